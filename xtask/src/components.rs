@@ -63,6 +63,7 @@ pub(crate) const ALL: &[Component] = &[
         program: Some("redocly"),
         needs: "`npm install @redocly/cli`",
     },
+    Component { name: "Go", variable: "COUNTERPART_GO", program: Some("go"), needs: "Go 1.26 or newer" },
     Component {
         name: "SpiceDB",
         variable: "COUNTERPART_SPICEDB",

@@ -33,6 +33,13 @@ const ONLY_WITH_ALL: &[&str] = &[
     "counterpart-stripe-tests",
 ];
 
+/// Programs that tests start: the variable with their path, and their names.
+const PROGRAMS: &[(&str, &str)] = &[
+    ("COUNTERPART_CONTROL", "counterpart-control"),
+    ("COUNTERPART_PROVISIONER", "counterpart-provisioner"),
+    ("COUNTERPART_SERVER", "counterpart-server"),
+];
+
 /// Public documents: the component that holds them, and the expected results.
 const CORPORA: &[(&str, &str)] = &[
     ("COUNTERPART_CAMARA", "tests/toolkit/corpus/camara.tsv"),
@@ -73,13 +80,18 @@ fn run_tests(arguments: &Arguments) -> Outcome {
     for package in excluded.iter().chain(EXCLUDED) {
         command.args(["--exclude", package]);
     }
-    // Tests of the running service use the program that this invocation builds.
-    command.env("COUNTERPART_SERVER", target().join("debug/counterpart-server"));
+    // Tests of running programs use those that this invocation builds.
+    for (variable, program) in PROGRAMS {
+        command.env(variable, target().join("debug").join(program));
+    }
     for component in components::ALL {
         match component.find().filter(|_| arguments.all) {
             Some(path) => command.env(component.variable, path),
             None => command.env_remove(component.variable),
         };
+    }
+    if arguments.all {
+        command.env("COUNTERPART_SLOW_TESTS", "1");
     }
     if arguments.all && is_ci() {
         command.env("COUNTERPART_REQUIRED", "1");

@@ -20,3 +20,13 @@ pub fn component(variable: &str) -> Option<PathBuf> {
     }
     found
 }
+
+/// Returns true if tests that take minutes should run: `cargo xtask test --all` sets `COUNTERPART_SLOW_TESTS`.
+#[must_use]
+pub fn slow_tests() -> bool {
+    let enabled = std::env::var_os("COUNTERPART_SLOW_TESTS").is_some();
+    if !enabled {
+        eprintln!("skipped: `COUNTERPART_SLOW_TESTS` is not set");
+    }
+    enabled
+}

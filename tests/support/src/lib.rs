@@ -6,6 +6,7 @@
 //! - [`components`]: programs and documents that are not part of this repository.
 //! - [`markdown`]: the code in Markdown files.
 //! - [`postgres`]: a PostgreSQL server for a test.
+//! - [`registry`]: runs commands outside the workspace, with the packaged crates in place of crates.io.
 //! - [`connection`]: an HTTP/1.1 client that costs almost no CPU time, for benchmarks.
 //!
 //! Servers and clients over TCP are in the crate next to this one, `counterpart-test-http`.
@@ -17,6 +18,7 @@ pub mod drift;
 pub mod examples;
 pub mod markdown;
 pub mod postgres;
+pub mod registry;
 
 use std::path::{Path, PathBuf};
 

@@ -65,6 +65,19 @@ pub(crate) const ALL: &[Component] = &[
     },
     Component { name: "Go", variable: "COUNTERPART_GO", program: Some("go"), needs: "Go 1.26 or newer" },
     Component {
+        name: "Python",
+        variable: "COUNTERPART_PYTHON",
+        program: Some("python3"),
+        needs: "Python 3.9 or newer",
+    },
+    Component { name: "curl", variable: "COUNTERPART_CURL", program: Some("curl"), needs: "Debian's package `curl`" },
+    Component {
+        name: "FastAPI",
+        variable: "COUNTERPART_FASTAPI",
+        program: None,
+        needs: "a Python interpreter with `pip install fastapi==0.168.4 uvicorn==0.58.0`",
+    },
+    Component {
         name: "SpiceDB",
         variable: "COUNTERPART_SPICEDB",
         program: Some("spicedb"),
@@ -105,6 +118,18 @@ pub(crate) const ALL: &[Component] = &[
         variable: "COUNTERPART_STRIPE_PYTHON",
         program: None,
         needs: "a Python interpreter with `pip install stripe==17.1.0 requests`",
+    },
+    Component {
+        name: "recordings of kcp",
+        variable: "COUNTERPART_KCP",
+        program: None,
+        needs: "a folder with recorded exchanges of kcp 0.32 and their player `replay.py`, and Python",
+    },
+    Component {
+        name: "kubectl",
+        variable: "COUNTERPART_KUBECTL",
+        program: Some("kubectl"),
+        needs: "a current version, such as conda-forge's package `kubernetes-client`",
     },
     Component {
         name: "Chromium",

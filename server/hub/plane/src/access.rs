@@ -1,164 +1,105 @@
-//! Who may do what: tokens of service accounts, and roles.
+//! Authentication with the tokens of service accounts, and authorization with cluster roles.
 
-use crate::failure::{Failure, Subject};
-use crate::state::{State, random_text};
-use crate::store::{Key, Reference};
+use crate::failure::Failure;
+use crate::http::header;
+use crate::json::ValueExt as _;
+use crate::state::{State, random_text, uid};
+use crate::store::{Key, parse};
+use crate::table;
+use axum::http::HeaderMap;
 use base64::Engine as _;
-use base64::prelude::{BASE64_STANDARD, BASE64_URL_SAFE_NO_PAD};
-use serde_json::{Value, json};
-use std::sync::Arc;
+use base64::prelude::BASE64_STANDARD;
+use serde_json::Value;
+use subtle::ConstantTimeEq as _;
 
-#[derive(Debug, Clone, PartialEq, Eq)]
+/// There is no TLS, but clients expect a certificate next to a token. The key of this one was discarded.
+const CERTIFICATE: &str = include_str!("no-tls.pem");
+
+#[derive(Debug, PartialEq, Eq)]
 pub(crate) enum User {
-    /// May do everything.
     Admin,
-    /// The account belongs to one workspace. To all others it is any authenticated user.
-    ServiceAccount { cluster: Arc<str>, namespace: Arc<str>, name: String, uid: Value },
+    /// A service account belongs to one workspace. In all others it is only in the group `system:authenticated`.
+    Account(Key),
 }
 
-/// What a user wants to do.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Action<'a> {
     pub(crate) verb: &'a str,
     pub(crate) group: &'a str,
-    /// With the subresource, such as `widgets/status`.
+    /// The plural with the subresource, such as `widgets/status`.
     pub(crate) resource: &'a str,
-    pub(crate) namespace: &'a str,
     pub(crate) name: &'a str,
 }
 
-/// A `ClusterRoleBinding` with the rules of its role.
-#[derive(Debug)]
-pub(crate) struct Grant {
-    subjects: Value,
-    rules: Value,
-}
-
-impl User {
-    pub(crate) fn name(&self) -> String {
-        match self {
-            Self::Admin => "kcp-admin".to_owned(),
-            Self::ServiceAccount { namespace, name, .. } => format!("system:serviceaccount:{namespace}:{name}"),
-        }
+impl State {
+    pub(crate) fn authenticate(&self, headers: &HeaderMap) -> Result<User, Failure> {
+        let user = token(header(headers, "authorization")).and_then(|token| self.user(&token));
+        user.ok_or_else(|| Failure::new(401, "Unauthorized", "Unauthorized"))
     }
 
-    pub(crate) fn groups(&self) -> Value {
-        match self {
-            Self::Admin => json!(["system:masters", "system:authenticated"]),
-            Self::ServiceAccount { namespace, .. } => {
-                json!(["system:serviceaccounts", format!("system:serviceaccounts:{namespace}"), "system:authenticated"])
-            }
-        }
-    }
-
-    fn is_subject(&self, subject: &Value, cluster: &Arc<str>) -> bool {
-        let Self::ServiceAccount { cluster: home, namespace, name, .. } = self else { return true };
-        let is_at_home = home == cluster;
-        match subject["kind"].as_str() {
-            Some("Group") if is_at_home => {
-                self.groups().as_array().is_some_and(|groups| groups.contains(&subject["name"]))
-            }
-            Some("Group") => subject["name"] == "system:authenticated",
-            Some("ServiceAccount") => is_at_home && subject["name"] == **name && subject["namespace"] == **namespace,
-            Some("User") => is_at_home && subject["name"] == self.name(),
-            _ => false,
-        }
-    }
-}
-
-impl Grant {
-    fn allows(&self, action: &Action<'_>) -> bool {
-        let has = |rule: &Value, list: &str, value: &str| {
-            rule[list].as_array().is_some_and(|list| list.iter().any(|item| item == "*" || item == value))
+    pub(crate) fn is_allowed(&self, user: &User, cluster: &str, action: Action<'_>) -> bool {
+        let User::Account(account) = user else { return true };
+        let is_subject = |subject: &Value| match subject["kind"].text() {
+            "Group" => subject["name"] == "system:authenticated",
+            "User" => false,
+            _ => *account == Key::new(table::ACCOUNTS, cluster, subject["namespace"].text(), subject["name"].text()),
         };
-        self.rules.as_array().into_iter().flatten().any(|rule| {
-            has(rule, "verbs", action.verb)
-                && has(rule, "apiGroups", action.group)
-                && has(rule, "resources", action.resource)
-                && (rule["resourceNames"].as_array().is_none_or(Vec::is_empty)
-                    || has(rule, "resourceNames", action.name))
+        let bindings = self.store.below(Key::new(table::ROLE_BINDINGS, cluster, "", "")).map(|(_, text)| parse(text));
+        bindings.filter(|binding| binding["subjects"].items().iter().any(is_subject)).any(|binding| {
+            let name = binding["roleRef"]["name"].text();
+            let role = self.store.get(&Key::new(table::ROLES, cluster, "", name));
+            name == "cluster-admin" || role["rules"].items().iter().any(|rule| allows(rule, action))
         })
     }
-}
 
-impl Action<'_> {
-    /// The response to a user who may not do this.
-    pub(crate) fn denied(&self, user: &User) -> Failure {
-        let Self { verb, group, resource, namespace, name } = self;
-        let place = if namespace.is_empty() {
-            "at the cluster scope".to_owned()
-        } else {
-            format!("in the namespace {namespace:?}")
-        };
-        let why = format!(
-            "User {:?} cannot {verb} resource {resource:?} in API group {group:?} {place}: access denied",
-            user.name()
-        );
-        let kind = resource.split('/').next().unwrap_or_default();
-        Failure::forbidden(Subject { group, kind, name }, &why)
+    /// Fills in the secret of a service account. The token begins with the place of the secret.
+    pub(crate) fn issue_token(&self, key: &Key, secret: &mut Value) {
+        let Some(account) = self.account(key, secret).filter(|_| secret["data"]["token"].is_null()) else { return };
+        secret["metadata"]["annotations"]["kubernetes.io/service-account.uid"] = uid(&self.store.get(&account)).into();
+        let token = format!("{}_{}_{}_{}", key.cluster, key.namespace, key.name, random_text(40));
+        for (name, value) in [("ca.crt", CERTIFICATE), ("namespace", &key.namespace), ("token", &token)] {
+            secret["data"][name] = BASE64_STANDARD.encode(value).into();
+        }
     }
-}
 
-/// A token that names the secret in which it is stored.
-pub(crate) fn new_token(secret: &Key) -> String {
-    let place = format!("{}/{}/{}", secret.cluster, secret.namespace, secret.name);
-    format!("{}.{}", BASE64_URL_SAFE_NO_PAD.encode(place), random_text(40))
-}
-
-impl State {
-    /// `None` for unknown tokens, and for those whose secret or account is gone.
-    pub(crate) fn authenticate(&self, token: &str) -> Option<User> {
-        if is_equal(token, &self.admin_token) {
+    fn user(&self, token: &str) -> Option<User> {
+        let is_token = |expected: &[u8]| !token.is_empty() && expected.ct_eq(token.as_bytes()).into();
+        if is_token(self.admin_token.as_bytes()) {
             return Some(User::Admin);
         }
-        let place = BASE64_URL_SAFE_NO_PAD.decode(token.split_once('.')?.0).ok()?;
-        let mut place = std::str::from_utf8(&place).ok()?.splitn(3, '/');
-        let cluster: Arc<str> = place.next()?.into();
-        let key = Key::new(&cluster, place.next()?, place.next()?);
-        let secret = self.read(&Reference { table: "secrets".into(), key: key.clone() })?;
-        let stored = BASE64_STANDARD.decode(secret["data"]["token"].as_str()?).ok()?;
-        let is_token = secret["type"] == "kubernetes.io/service-account-token"
-            && is_equal(token, std::str::from_utf8(&stored).ok()?);
-        let name =
-            secret["metadata"]["annotations"]["kubernetes.io/service-account.name"].as_str().filter(|_| is_token)?;
-        let account = Reference { table: "serviceaccounts".into(), key: Key::new(&cluster, &key.namespace, name) };
-        let uid = self.read(&account)?["metadata"]["uid"].clone();
-        Some(User::ServiceAccount { cluster, namespace: key.namespace, name: name.to_owned(), uid })
+        let mut parts = token.split('_');
+        let key = Key::new(table::SECRETS, parts.next()?, parts.next()?, parts.next()?);
+        let secret = self.store.get(&key);
+        let expected = BASE64_STANDARD.decode(secret["data"]["token"].text()).ok()?;
+        self.account(&key, &secret).filter(|_| is_token(&expected)).map(User::Account)
     }
 
-    pub(crate) fn is_allowed(&mut self, user: &User, cluster: &Arc<str>, action: &Action<'_>) -> bool {
-        *user == User::Admin
-            || self.grants(cluster).iter().any(|grant| {
-                let subjects = grant.subjects.as_array().into_iter().flatten();
-                subjects.into_iter().any(|subject| user.is_subject(subject, cluster)) && grant.allows(action)
-            })
-    }
-
-    fn grants(&mut self, cluster: &Arc<str>) -> Arc<Vec<Grant>> {
-        let Some(workspace) = self.workspaces.get(cluster) else { return Arc::default() };
-        if let Some(grants) = &workspace.grants {
-            return grants.clone();
-        }
-        let bindings = self.store.table("clusterrolebindings.rbac.authorization.k8s.io").into_iter();
-        let bindings = bindings.flat_map(|table| table.within(cluster, "")).map(|(_, object)| object.to_json());
-        let grant = |binding: Value| {
-            let name = binding["roleRef"]["name"].as_str()?;
-            let role =
-                Reference { table: "clusterroles.rbac.authorization.k8s.io".into(), key: Key::new(cluster, "", name) };
-            let all = || json!({"rules": [{"verbs": ["*"], "apiGroups": ["*"], "resources": ["*"]}]});
-            let role = if name == "cluster-admin" { all() } else { self.read(&role)? };
-            Some(Grant { subjects: binding["subjects"].clone(), rules: role["rules"].clone() })
-        };
-        let grants: Arc<Vec<Grant>> = Arc::new(bindings.filter_map(grant).collect());
-        if let Some(workspace) = self.workspaces.get_mut(cluster) {
-            workspace.grants = Some(grants.clone());
-        }
-        grants
+    /// Finds the service account that a secret belongs to.
+    fn account(&self, key: &Key, secret: &Value) -> Option<Key> {
+        let name = secret["metadata"]["annotations"]["kubernetes.io/service-account.name"].text();
+        let account = Key::new(table::ACCOUNTS, &key.cluster, &key.namespace, name);
+        (secret["type"] == "kubernetes.io/service-account-token" && self.store.has(&account)).then_some(account)
     }
 }
 
-/// Takes the same time wherever the first difference is.
-fn is_equal(one: &str, other: &str) -> bool {
-    let difference = one.bytes().zip(other.bytes()).fold(0, |difference, (one, other)| difference | (one ^ other));
-    one.len() == other.len() && difference == 0
+/// Returns true if a list contains the value or `*`.
+pub(crate) fn covers(list: &Value, value: &str) -> bool {
+    list.items().iter().any(|item| item == "*" || item == value)
+}
+
+fn allows(rule: &Value, action: Action<'_>) -> bool {
+    let names = rule["resourceNames"].items();
+    covers(&rule["verbs"], action.verb)
+        && covers(&rule["apiGroups"], action.group)
+        && covers(&rule["resources"], action.resource)
+        && (names.is_empty() || names.contains(&action.name.into()))
+}
+
+/// Reads a bearer token, or the password that `kubectl` takes from the address.
+fn token(authorization: &str) -> Option<String> {
+    if let Some(token) = authorization.strip_prefix("Bearer ") {
+        return Some(token.to_owned());
+    }
+    let credentials = BASE64_STANDARD.decode(authorization.strip_prefix("Basic ")?).ok()?;
+    Some(String::from_utf8(credentials).ok()?.split_once(':')?.1.to_owned())
 }

@@ -1,87 +1,97 @@
-//! Lists of the kinds that a workspace or an endpoint serves, for `kubectl` and client libraries.
+//! Lists of the kinds that a workspace serves, for `kubectl` and client libraries.
 
 use crate::access::User;
-use crate::address::{Address, Place, Target};
-use crate::failure::Failure;
+use crate::controllers::exported_table;
+use crate::failure::{Failure, PAGE_NOT_FOUND};
+use crate::json::ValueExt as _;
 use crate::kind::Kind;
-use crate::state::State;
+use crate::plane::Shared;
+use crate::request::Address;
 use crate::store::Key;
-use crate::write::Reply;
+use crate::table;
+use axum::extract::{Path, State};
+use axum::http::HeaderMap;
+use axum::routing::{MethodRouter, get};
+use axum::{Json, Router};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
 
-const VERBS: [&str; 8] = ["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"];
+pub(crate) fn router() -> Router<Shared> {
+    Router::new()
+        .route("/api", describe(|_| json!({"kind": "APIVersions", "versions": ["v1"]})))
+        .route("/apis", describe(groups))
+        .route("/api/{version}", describe(resources))
+        .route("/apis/{group}/{version}", describe(resources))
+        .route("/openapi/v3", describe(openapi_index))
+        .route("/openapi/v3/all", describe(openapi))
+}
 
-impl State {
-    pub(crate) fn discover(&self, user: &User, address: &Address) -> Result<Reply, Failure> {
-        let kinds = self.visible_kinds(user, &address.place).ok_or_else(Failure::page_not_found)?;
-        let mut groups: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-        for kind in kinds.iter().filter(|kind| !kind.group.is_empty()) {
-            groups.entry(&kind.group).or_default().insert(&kind.version);
+/// Responds with a document about the kinds at an address. A service account sees only its own workspace.
+fn describe(document: fn(&[&Kind]) -> Value) -> MethodRouter<Shared> {
+    get(move |State(shared): State<Shared>, Path(address): Path<Address>, headers: HeaderMap| async move {
+        let state = shared.lock();
+        let user = state.authenticate(&headers)?;
+        let is_visible = |id: &String| !matches!(&user, User::Account(account) if account.cluster != *id);
+        let cluster = state.resolve(&address.cluster).filter(is_visible).ok_or(PAGE_NOT_FOUND)?;
+        let mut tables = state.tables(&cluster);
+        if !address.export.is_empty() {
+            let exported = state.exported_resources(&Key::new(table::EXPORTS, &cluster, "", &address.export));
+            tables = exported.iter().map(exported_table).collect();
         }
-        let body = match &address.target {
-            Target::Versions => json!({"kind": "APIVersions", "versions": ["v1"]}),
-            Target::Groups => {
-                let groups: Vec<Value> = groups.iter().map(|(name, versions)| group(name, versions)).collect();
-                json!({"kind": "APIGroupList", "apiVersion": "v1", "groups": groups})
-            }
-            Target::Group(name) => {
-                let mut found = group(name, groups.get(&**name).ok_or_else(Failure::page_not_found)?);
-                (found["kind"], found["apiVersion"]) = ("APIGroup".into(), "v1".into());
-                found
-            }
-            Target::Kinds { group, version } => {
-                let kinds = kinds.iter().filter(|kind| kind.group == *group && kind.version == *version);
-                let resources: Vec<Value> = kinds.clone().flat_map(|kind| resources(kind)).collect();
-                let name = kinds.map(|kind| kind.api_version()).next().ok_or_else(Failure::page_not_found)?;
-                json!({"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": name, "resources": resources})
-            }
-            Target::Objects(_) => return Err(Failure::page_not_found()),
-        };
-        Ok(Reply::new(200, body.to_string()))
-    }
-
-    /// Service accounts see the kinds of their own workspace, and those of its exports.
-    fn visible_kinds(&self, user: &User, place: &Place) -> Option<Vec<Arc<Kind>>> {
-        let is_reachable = |cluster: &Arc<str>| match user {
-            User::Admin => true,
-            User::ServiceAccount { cluster: home, .. } => home == cluster,
-        };
-        let tables: Vec<Arc<str>> = match place {
-            Place::Workspace(name) => {
-                let cluster = self.resolve(name).filter(is_reachable)?;
-                let is_served = |table: &Arc<str>| {
-                    let built_in = self.built_in.get(&**table);
-                    built_in.is_none_or(|kind| self.resource(&cluster, &kind.group, &kind.plural).is_some())
-                };
-                self.tables(&cluster).into_iter().filter(is_served).collect()
-            }
-            Place::Export { cluster, export, .. } => {
-                let export = Key::new(&self.resolve(cluster).filter(is_reachable)?, "", export);
-                self.exports.get(&export)?.resources.values().map(|resource| resource.table.clone()).collect()
-            }
-        };
-        Some(tables.iter().filter_map(|table| Some(self.store.table(table)?.kind.clone())).collect())
-    }
+        let mut kinds: Vec<&Kind> = tables.iter().filter_map(|table| Some(&**state.kinds.get(table)?)).collect();
+        kinds.retain(|kind| {
+            address.version.is_empty() || kind.group == address.group && kind.version == address.version
+        });
+        if kinds.is_empty() { Err::<_, Failure>(PAGE_NOT_FOUND) } else { Ok(Json(document(&kinds))) }
+    })
 }
 
-fn group(name: &str, versions: &BTreeSet<&str>) -> Value {
-    let version = |version: &&str| json!({"groupVersion": format!("{name}/{version}"), "version": version});
-    let versions: Vec<Value> = versions.iter().map(version).collect();
-    json!({"name": name, "preferredVersion": versions.last(), "versions": versions})
-}
-
-fn resources(kind: &Kind) -> Vec<Value> {
-    let Kind { plural, singular, name, is_namespaced, .. } = kind;
-    let mut resource =
-        json!({"name": plural, "singularName": singular, "namespaced": is_namespaced, "kind": name, "verbs": VERBS});
-    if kind.short_names.is_array() {
-        resource["shortNames"] = kind.short_names.clone();
+fn groups(kinds: &[&Kind]) -> Value {
+    let mut groups: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    for kind in kinds.iter().filter(|kind| !kind.group.is_empty()) {
+        groups.entry(&kind.group).or_default().insert(&kind.version);
     }
-    let status = json!({
-        "name": format!("{plural}/status"), "singularName": "", "namespaced": is_namespaced, "kind": name,
-        "verbs": ["get", "patch", "update"],
+    let groups = groups.into_iter().map(|(name, versions)| {
+        let describe = |version| json!({"groupVersion": format!("{name}/{version}"), "version": version});
+        let versions: Vec<Value> = versions.iter().map(describe).collect();
+        json!({"name": name, "preferredVersion": versions.last(), "versions": versions})
     });
-    std::iter::once(resource).chain(kind.has_status.then_some(status)).collect()
+    json!({"kind": "APIGroupList", "apiVersion": "v1", "groups": groups.collect::<Value>()})
+}
+
+fn resources(kinds: &[&Kind]) -> Value {
+    let mut resources = Vec::new();
+    for kind in kinds {
+        let mut resource = json!({
+            "name": kind.plural(), "singularName": kind.names["singular"],
+            "namespaced": kind.is_namespaced, "kind": kind.name(),
+            "verbs": ["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"],
+        });
+        resource.set("shortNames", kind.names["shortNames"].clone());
+        resources.push(resource);
+        resources.extend(kind.has_status.then_some(json!({
+            "name": format!("{}/status", kind.plural()), "singularName": "",
+            "namespaced": kind.is_namespaced, "kind": kind.name(), "verbs": ["get", "patch", "update"],
+        })));
+    }
+    let version = kinds.first().map(|kind| kind.api_version());
+    json!({"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": version, "resources": resources})
+}
+
+fn openapi_index(kinds: &[&Kind]) -> Value {
+    let path = |kind: &Kind| format!("api{}/{}", if kind.group.is_empty() { "" } else { "s" }, kind.api_version());
+    let paths = kinds.iter().map(|kind| (path(kind), json!({"serverRelativeURL": "/openapi/v3/all"})));
+    json!({"paths": paths.collect::<Value>()})
+}
+
+/// As much of OpenAPI as `kubectl apply` needs to leave the validation to the server.
+fn openapi(kinds: &[&Kind]) -> Value {
+    let mut document = json!({"openapi": "3.0.0", "info": {"title": "Kubernetes", "version": "v1.34.0"}});
+    for kind in kinds {
+        document["paths"][format!("/{}", kind.id())]["patch"] = json!({
+            "parameters": [{"name": "fieldValidation", "in": "query"}],
+            "x-kubernetes-group-version-kind": {"group": kind.group, "version": kind.version, "kind": kind.name()},
+        });
+    }
+    document
 }

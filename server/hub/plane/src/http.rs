@@ -1,155 +1,99 @@
-//! HTTP: connections, limits, and the form of responses.
+//! Routes, and the way from an HTTP request to the verb that handles it.
 
-use crate::address::Query;
-use crate::failure::Failure;
+use crate::failure::{Failure, PAGE_NOT_FOUND};
 use crate::plane::Shared;
-use crate::request::{Request, Response};
-use crate::watch::Watch;
-use bytes::Bytes;
-use http::{HeaderMap, StatusCode, header};
-use http_body::Frame;
-use http_body_util::{BodyExt, Limited};
-use hyper::body::Incoming;
-use hyper::server::conn::http1;
-use hyper::service::service_fn;
-use hyper_util::rt::{TokioIo, TokioTimer};
-use std::convert::Infallible;
-use std::pin::Pin;
-use std::sync::Arc;
-use std::sync::atomic::Ordering;
-use std::task::{Context, Poll};
-use std::time::Duration;
-use tokio::net::{TcpListener, TcpStream};
-use tokio::sync::mpsc::{Receiver, channel};
-use tokio::task::JoinSet;
-use tokio::time::{sleep, timeout};
+use crate::request::{Address, Options, Request};
+use crate::{discovery, watch};
+use axum::body::Bytes;
+use axum::extract::{DefaultBodyLimit, Path, Query, State};
+use axum::http::request::Parts;
+use axum::http::{HeaderMap, Method};
+use axum::response::{IntoResponse, Response};
+use axum::routing::{any, get};
+use axum::{Json, Router};
+use serde_json::{Value, json};
 
-/// The limit of Kubernetes.
-const MAX_BODY: usize = 3 << 20;
-const READ_TIMEOUT: Duration = Duration::from_secs(30);
+/// The limit of Kubernetes, in bytes.
+pub(crate) const MAX_BODY: usize = 3 << 20;
 
-/// Accepts connections until the future is dropped, which also ends them.
-pub(crate) async fn serve(listener: TcpListener, shared: Arc<Shared>) {
-    let mut connections = JoinSet::new();
-    loop {
-        tokio::select! {
-            accepted = listener.accept() => match accepted {
-                Ok((stream, _)) => drop(connections.spawn(serve_connection(stream, shared.clone()))),
-                // Too many open files, for example.
-                Err(error) => {
-                    tracing::warn!(%error, "cannot accept a connection");
-                    sleep(Duration::from_millis(100)).await;
-                }
-            },
-            Some(_) = connections.join_next() => {}
-        }
-    }
+pub(crate) fn router(shared: Shared) -> Router {
+    let objects = Router::new()
+        .route("/{plural}", any(handle))
+        .route("/{plural}/{name}", any(handle))
+        .route("/{plural}/{name}/{subresource}", any(handle));
+    let group = objects.clone().nest("/namespaces/{namespace}", objects);
+    let server = Router::new()
+        .route("/readyz", get("ok"))
+        .route("/version", get(Json(json!({"major": "1", "minor": "34", "gitVersion": "v1.34.0"}))));
+    let workspace = discovery::router().nest("/api/{version}", group.clone()).nest("/apis/{group}/{version}", group);
+    Router::new()
+        .nest("/clusters/{cluster}", workspace.clone().merge(server.clone()))
+        .nest("/services/apiexport/{cluster}/{export}/clusters/{tenant}", workspace)
+        .merge(server)
+        .fallback(async || PAGE_NOT_FOUND)
+        .layer(DefaultBodyLimit::max(MAX_BODY))
+        .with_state(shared)
 }
 
-async fn serve_connection(stream: TcpStream, shared: Arc<Shared>) {
-    let _ = stream.set_nodelay(true);
-    let service = service_fn(|request| {
-        let shared = shared.clone();
-        async move { Ok::<_, Infallible>(respond(shared, request).await) }
-    });
-    let mut server = http1::Builder::new();
-    server.timer(TokioTimer::new()).header_read_timeout(READ_TIMEOUT);
-    // Clients may leave at any time.
-    let _ = server.serve_connection(TokioIo::new(stream), service).await;
+pub(crate) fn header<'h>(headers: &'h HeaderMap, name: &str) -> &'h str {
+    headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default()
 }
 
-async fn respond(shared: Arc<Shared>, request: http::Request<Incoming>) -> http::Response<Body> {
-    shared.requests.fetch_add(1, Ordering::Relaxed);
-    match request.uri().path() {
-        "/healthz" | "/livez" | "/readyz" => return text_response(StatusCode::OK, "text/plain; charset=utf-8", "ok"),
-        "/version" => {
-            let version = r#"{"major":"1","minor":"34","gitVersion":"v1.34.0+counterpart-plane"}"#;
-            return text_response(StatusCode::OK, "application/json", version);
-        }
-        _ => {}
-    }
-    let result = match receive(request).await {
-        Ok(request) => handle(&shared, request),
-        Err(failure) => Err(failure),
+/// Responds to a request about objects, after the built-in controllers have done all work that it causes.
+async fn handle(
+    State(shared): State<Shared>,
+    Path(address): Path<Address>,
+    Query(options): Query<Options>,
+    head: Parts,
+    body: Bytes,
+) -> Result<Response, Failure> {
+    let mut state = shared.lock();
+    state.requests += 1;
+    let content_type = header(&head.headers, "content-type").split(';').next().unwrap_or_default();
+    let program = header(&head.headers, "user-agent").split('/').next().unwrap_or_default();
+    let request = Request {
+        user: state.authenticate(&head.headers)?,
+        verb: verb(&head.method, &address, &options)?,
+        manager: options.field_manager.as_deref().unwrap_or(program).chars().take(128).collect(),
+        body: parse_body(content_type, &body)?,
+        content_type: content_type.to_owned(),
+        address,
+        options,
     };
-    result.unwrap_or_else(|failure| {
-        let code = StatusCode::from_u16(failure.code).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
-        text_response(code, failure.content_type(), failure.to_text())
-    })
-}
-
-async fn receive(request: http::Request<Incoming>) -> Result<Request, Failure> {
-    let (head, body) = request.into_parts();
-    let body = timeout(READ_TIMEOUT, Limited::new(body, MAX_BODY).collect()).await;
-    let body = body.map_err(|_| Failure::new(408, "Timeout", "the body did not arrive in time"))?;
-    let body = body.map_err(|_| Failure::new(413, "RequestEntityTooLarge", format!("limit is {MAX_BODY} bytes")))?;
-    let header = |name| text_of(&head.headers, name);
-    Ok(Request {
-        path: head.uri.path().to_owned(),
-        query: Query::parse(head.uri.query().unwrap_or_default()),
-        token: header(header::AUTHORIZATION).strip_prefix("Bearer ").unwrap_or_default().to_owned(),
-        content_type: header(header::CONTENT_TYPE).split(';').next().unwrap_or_default().trim().to_owned(),
-        user_agent: header(header::USER_AGENT),
-        method: head.method,
-        body: body.to_bytes(),
-    })
-}
-
-fn text_of(headers: &HeaderMap, name: header::HeaderName) -> String {
-    headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default().to_owned()
-}
-
-fn handle(shared: &Arc<Shared>, request: Request) -> Result<http::Response<Body>, Failure> {
-    let response = shared.state().handle(&request)?;
-    let view = match response {
-        Response::Reply(reply) => {
-            let code = StatusCode::from_u16(reply.code).unwrap_or(StatusCode::OK);
-            let mut response = text_response(code, "application/json", reply.text);
-            for warning in &reply.warnings {
-                if let Ok(value) = format!("299 - {warning:?}").parse() {
-                    response.headers_mut().append(header::WARNING, value);
-                }
-            }
-            return Ok(response);
-        }
-        Response::Watch(view) => view,
+    let scope = state.scope(&request, request.verb)?;
+    let response = match request.verb {
+        "get" => Json(state.find(&scope)?).into_response(),
+        "list" => Json(state.list(&scope, &request.options)?).into_response(),
+        "watch" => watch::start(shared.clone(), &mut state, scope, &request.options),
+        "delete" => Json(state.delete_one(&scope, &request)?).into_response(),
+        "deletecollection" => Json(state.delete_selected(&scope, &request)?).into_response(),
+        _ => state.write(scope, request)?,
     };
-    let (client, receiver) = channel(1);
-    let watch = Watch { shared: shared.clone(), view, query: request.query, client };
-    tokio::spawn(watch.run());
-    let mut response = http::Response::new(Body::Stream(receiver));
-    response.headers_mut().insert(header::CONTENT_TYPE, header::HeaderValue::from_static("application/json"));
+    state
+        .settle()
+        .map_err(|error| Failure::new(500, "InternalError", &format!("the change is not stored: {error}")))?;
     Ok(response)
 }
 
-fn text_response(code: StatusCode, content_type: &'static str, text: impl Into<Bytes>) -> http::Response<Body> {
-    let mut response = http::Response::new(Body::Text(Some(text.into())));
-    *response.status_mut() = code;
-    response.headers_mut().insert(header::CONTENT_TYPE, header::HeaderValue::from_static(content_type));
-    response
+fn verb(method: &Method, address: &Address, options: &Options) -> Result<&'static str, Failure> {
+    match (method, address.name.as_str()) {
+        (&Method::GET, "") if matches!(&*options.watch, "true" | "1") => Ok("watch"),
+        (&Method::GET, "") => Ok("list"),
+        (&Method::POST, "") => Ok("create"),
+        (&Method::DELETE, "") => Ok("deletecollection"),
+        (&Method::GET, _) => Ok("get"),
+        (&Method::PUT, _) => Ok("update"),
+        (&Method::PATCH, _) => Ok("patch"),
+        (&Method::DELETE, _) if address.subresource.is_empty() => Ok("delete"),
+        _ => Err(Failure::new(405, "MethodNotAllowed", "the server does not allow this method on this resource")),
+    }
 }
 
-enum Body {
-    Text(Option<Bytes>),
-    Stream(Receiver<Bytes>),
-}
-
-impl http_body::Body for Body {
-    type Data = Bytes;
-    type Error = Infallible;
-
-    fn poll_frame(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Result<Frame<Bytes>, Infallible>>> {
-        let next = match self.get_mut() {
-            Self::Text(text) => Poll::Ready(text.take()),
-            Self::Stream(receiver) => receiver.poll_recv(context),
-        };
-        next.map(|data| data.map(|data| Ok(Frame::data(data))))
+fn parse_body(content_type: &str, body: &[u8]) -> Result<Value, Failure> {
+    if content_type == "application/vnd.kubernetes.protobuf" {
+        let message = "the embedded control plane reads JSON only: use `kubectl apply` with a file";
+        return Err(Failure::new(415, "UnsupportedMediaType", message));
     }
-
-    fn size_hint(&self) -> http_body::SizeHint {
-        match self {
-            Self::Text(text) => http_body::SizeHint::with_exact(text.as_ref().map_or(0, |text| text.len() as u64)),
-            Self::Stream(_) => http_body::SizeHint::default(),
-        }
-    }
+    let invalid = |error| Failure::bad_request(&format!("the body is not JSON: {error}"));
+    if body.is_empty() { Ok(Value::Null) } else { serde_json::from_slice(body).map_err(invalid) }
 }

@@ -15,24 +15,24 @@
 //! ```
 
 mod access;
-mod address;
 mod admission;
 mod controllers;
 mod discovery;
 mod failure;
 mod http;
+mod json;
 mod kind;
+mod list;
 mod ownership;
 mod patch;
 mod plane;
-mod read;
 mod request;
-mod review;
 mod schema;
 mod scope;
 mod selector;
 mod state;
 mod store;
+mod table;
 mod watch;
 mod write;
 

@@ -1,169 +1,113 @@
-//! Finds the objects that a request is about, and checks whether the user may reach them.
+//! Finds the objects that a request is about, and checks that the user may reach them.
 
-use crate::access::{Action, User};
-use crate::address::{ObjectPath, Place};
-use crate::controllers::Claim;
-use crate::failure::{Failure, Subject};
-use crate::kind::{Kind, resource_id};
+use crate::access::{Action, User, covers};
+use crate::controllers::{exported_table, resource_id_of, tenants};
+use crate::failure::{Failure, PAGE_NOT_FOUND};
+use crate::json::ValueExt as _;
+use crate::kind::{BUILT_IN, Kind, resource_id};
+use crate::request::{Address, Request, not_found};
 use crate::selector::Selector;
-use crate::state::{Resource, State};
-use crate::store::{Key, Reference};
-use serde_json::json;
+use crate::state::State;
+use crate::store::{Key, parse};
+use crate::table;
+use serde_json::{Value, json};
 use std::sync::Arc;
 
-/// Objects of one kind.
-#[derive(Debug, Clone)]
+#[derive(Debug)]
 pub(crate) struct Scope {
     pub(crate) kind: Arc<Kind>,
-    pub(crate) table: Arc<str>,
-    pub(crate) area: Area,
-    /// Empty for all namespaces.
-    pub(crate) namespace: String,
-    /// A tenant may limit a provider's access to objects with certain labels.
-    pub(crate) claimed: Selector,
-    pub(crate) is_terminating: bool,
+    /// The workspace is empty for all tenants of an export.
+    pub(crate) key: Key,
+    pub(crate) route: Route,
+    pub(crate) selector: Selector,
 }
 
-#[derive(Debug, Clone)]
-pub(crate) enum Area {
-    Workspace(Arc<str>),
-    /// All objects of an exported kind.
-    Tenants {
-        export: Key,
-    },
-    /// The objects of another kind, in the workspaces of those tenants that let the provider read them.
-    Claimed {
-        export: Key,
-        kind: String,
-    },
-}
-
-impl Scope {
-    fn new(resource: Resource, area: Area, path: &ObjectPath) -> Self {
-        let Resource { kind, table, is_terminating } = resource;
-        Self { kind, table, area, namespace: path.namespace.clone(), claimed: Selector::default(), is_terminating }
-    }
-
-    /// A single object. Only requests for one workspace have one.
-    pub(crate) fn reference(&self, name: &str) -> Result<Reference, Failure> {
-        let Area::Workspace(cluster) = &self.area else { return Err(Failure::page_not_found()) };
-        let is_misplaced = self.kind.is_namespaced == self.namespace.is_empty();
-        if is_misplaced {
-            return Err(Failure::page_not_found());
-        }
-        Ok(Reference { table: self.table.clone(), key: Key::new(cluster, &self.namespace, name) })
-    }
-}
-
-fn action<'a>(path: &'a ObjectPath, verb: &'a str, resource: &'a str) -> Action<'a> {
-    let is_namespace = path.group.is_empty() && path.plural == "namespaces";
-    let namespace = if is_namespace { &path.name } else { &path.namespace };
-    Action { verb, group: &path.group, resource, namespace, name: &path.name }
+#[derive(Debug)]
+pub(crate) enum Route {
+    Workspace,
+    /// The endpoint of an export, for one of its own kinds.
+    Exported(Key),
+    /// The endpoint of an export, for another kind and a verb that tenants have to accept.
+    Claimed(Key, &'static str),
 }
 
 impl State {
-    pub(crate) fn scope(
-        &mut self,
-        user: &User,
-        place: &Place,
-        path: &ObjectPath,
-        verb: &str,
-    ) -> Result<Scope, Failure> {
-        let slash = if path.subresource.is_empty() { "" } else { "/" };
-        let resource = format!("{}{slash}{}", path.plural, path.subresource);
-        let action = action(path, verb, &resource);
-        match place {
-            Place::Workspace(name) => self.scope_of_workspace(user, name, path, &action),
-            Place::Export { cluster, export, tenant } => {
-                let export = self.resolve(cluster).map(|cluster| Key::new(&cluster, "", export));
-                let export =
-                    export.filter(|export| self.exports.contains_key(export)).ok_or_else(|| action.denied(user))?;
-                let content = Action {
-                    group: "apis.kcp.io",
-                    resource: "apiexports/content",
-                    namespace: "",
-                    name: &export.name,
-                    ..action
-                };
-                if !self.is_allowed(user, &export.cluster, &content) {
-                    return Err(action.denied(user));
-                }
-                if tenant == "*" {
-                    self.scope_of_tenants(&export, path)
-                } else {
-                    self.scope_of_tenant(&export, tenant, path, &action)
-                }
-                .map_err(|failure| failure.unwrap_or_else(|| action.denied(user)))
-            }
-        }
-    }
-
-    fn scope_of_workspace(
-        &mut self,
-        user: &User,
-        name: &str,
-        path: &ObjectPath,
-        action: &Action<'_>,
-    ) -> Result<Scope, Failure> {
-        let Some(cluster) = self.resolve(name) else {
-            let workspace = Subject { group: "tenancy.kcp.io", kind: "workspaces", name };
-            return Err(if name.contains(':') { Failure::not_found(workspace) } else { action.denied(user) });
-        };
-        // A kcp with several shards finds the workspace of a service account by its id only.
-        if *user != User::Admin && *cluster != *name {
-            let why = "service accounts must use the id of their workspace in addresses, not its path";
-            return Err(Failure::forbidden(Subject { group: action.group, kind: &path.plural, name: &path.name }, why));
-        }
-        if !self.is_allowed(user, &cluster, action) {
-            return Err(action.denied(user));
-        }
-        let resource = self.resource(&cluster, &path.group, &path.plural);
-        let resource =
-            resource.filter(|resource| resource.kind.version == path.version).ok_or_else(Failure::page_not_found)?;
-        Ok(Scope::new(resource, Area::Workspace(cluster), path))
-    }
-
-    /// Fails without a reason if access is denied.
-    fn scope_of_tenants(&self, export: &Key, path: &ObjectPath) -> Result<Scope, Option<Failure>> {
-        if !path.name.is_empty() {
+    pub(crate) fn scope(&self, request: &Request, verb: &'static str) -> Result<Scope, Failure> {
+        let address = &request.address;
+        let mut cluster = self.authorize(&request.user, address, verb)?;
+        if address.tenant == "*" && !matches!(verb, "list" | "watch") {
             let details = json!({"causes": [{"reason": "UnexpectedServerResponse", "message": "404 page not found"}]});
-            let failure = Failure::new(404, "NotFound", "the server could not find the requested resource");
-            return Err(Some(failure.with_details(details)));
+            return Err(Failure::new(404, "NotFound", "name a tenant instead of `*`").details(&details));
         }
-        let id = resource_id(&path.group, &path.plural);
-        let exported = self.exports.get(export).ok_or(None)?;
-        let (table, area) = match exported.resources.get(&id) {
-            Some(resource) => (resource.table.clone(), Area::Tenants { export: export.clone() }),
-            None => (exported.claimed_table(&id).ok_or(None)?, Area::Claimed { export: export.clone(), kind: id }),
+        let id = resource_id(&address.group, &address.plural);
+        let (table, route) = if address.export.is_empty() {
+            (self.table(&cluster, &id).ok_or(PAGE_NOT_FOUND)?, Route::Workspace)
+        } else {
+            let denied = || address.forbidden(&format!("no binding of the export allows `{verb}`"));
+            let export = Key::new(table::EXPORTS, &cluster, "", &address.export);
+            cluster =
+                if address.tenant == "*" { String::new() } else { self.resolve(&address.tenant).ok_or_else(denied)? };
+            self.route(export, &cluster, &id, verb).ok_or_else(denied)?
         };
-        let kind = self.store.table(&table).ok_or(None)?.kind.clone();
-        Ok(Scope::new(Resource { kind, table, is_terminating: false }, area, path))
-    }
-
-    fn scope_of_tenant(
-        &self,
-        export: &Key,
-        tenant: &str,
-        path: &ObjectPath,
-        action: &Action<'_>,
-    ) -> Result<Scope, Option<Failure>> {
-        let tenant = self.resolve(tenant).ok_or(None)?;
-        let claims = self.claims(export, &tenant).ok_or(None)?;
-        let resource = self.resource(&tenant, &path.group, &path.plural).ok_or(None)?;
-        let exported = self.exports.get(export).ok_or(None)?;
-        let (id, table) = (resource.kind.id.clone(), resource.table.clone());
-        let mut scope = Scope::new(resource, Area::Workspace(tenant.clone()), path);
-        if exported.resources.get(&id).is_none_or(|resource| resource.table != table) {
-            let claim = claims.iter().find(|claim| claim.allows(&id, action.verb) && claim.table() == table);
-            scope.claimed = claim.ok_or(None)?.selector.clone();
+        let kind = self.kinds.get(&table).filter(|kind| is_served(kind, address, verb)).ok_or(PAGE_NOT_FOUND)?.clone();
+        // With the identity of another export in its status, a provider could read the objects of that export's tenants.
+        if verb != "get" && !address.subresource.is_empty() && BUILT_IN.contains_key(&table) {
+            return Err(address.forbidden("only the control plane writes the status"));
         }
-        Ok(scope)
+        let selector = Selector::parse(&request.options.label_selector, &request.options.field_selector)?;
+        Ok(Scope { kind, key: Key::new(&table, &cluster, &address.namespace, &address.name), route, selector })
     }
 
-    /// What a tenant has accepted. `None` if it has not bound the export.
-    pub(crate) fn claims(&self, export: &Key, tenant: &Arc<str>) -> Option<&[Claim]> {
-        let mut bindings = self.bindings.range((export.clone(), Key::new(tenant, "", ""))..);
-        let ((of, binding), claims) = bindings.next()?;
-        (of == export && binding.cluster == *tenant).then_some(claims)
+    /// Returns false for a claimed object that lacks the labels to which the tenant has limited the claim.
+    pub(crate) fn reaches(&self, scope: &Scope, cluster: &str, object: &Value) -> bool {
+        let Route::Claimed(export, verb) = &scope.route else { return true };
+        let has_all =
+            |labels: Value| labels.members().all(|(name, value)| object["metadata"]["labels"][name] == *value);
+        self.claimed_labels(export, cluster, &scope.key.table, verb).is_some_and(has_all)
     }
+
+    /// Checks the roles of the user, and returns the id of the addressed workspace.
+    fn authorize(&self, user: &User, address: &Address, verb: &str) -> Result<String, Failure> {
+        let denied = || address.forbidden(&format!("the user may not {verb} this resource in this workspace"));
+        let missing = || not_found("tenancy.kcp.io", "workspaces", &address.cluster);
+        let is_path = address.cluster.contains(':');
+        let cluster = self.resolve(&address.cluster).ok_or_else(|| if is_path { missing() } else { denied() })?;
+        // A kcp with several shards finds the workspace of a service account by its id only.
+        if is_path && *user != User::Admin {
+            return Err(address.forbidden("service accounts must use the id of their workspace, not its path"));
+        }
+        let resource = format!("{}/{}", address.plural, address.subresource);
+        let action = match address.export.as_str() {
+            "" => Action { verb, group: &address.group, resource: resource.trim_end_matches('/'), name: &address.name },
+            name => Action { verb, group: "apis.kcp.io", resource: "apiexports/content", name },
+        };
+        if self.is_allowed(user, &cluster, action) { Ok(cluster) } else { Err(denied()) }
+    }
+
+    /// Finds the table of a kind at the endpoint of an export.
+    fn route(&self, export: Key, tenant: &str, id: &str, verb: &'static str) -> Option<(String, Route)> {
+        let object = self.store.get(&export);
+        let is_bound = |table: &String| tenant.is_empty() || self.table(tenant, id).as_ref() == Some(table);
+        let table = format!("{id}:{}", object["status"]["identityHash"].as_str()?);
+        if self.kinds.contains_key(&table) {
+            return is_bound(&table).then_some((table, Route::Exported(export)));
+        }
+        let mut claims = object["spec"]["permissionClaims"].items().iter();
+        let claim = claims.find(|claim| resource_id_of(claim) == id && covers(&claim["verbs"], verb))?;
+        let table = exported_table(claim);
+        let is_accepted = tenant.is_empty() || self.claimed_labels(&export, tenant, &table, verb).is_some();
+        (is_accepted && is_bound(&table)).then_some((table, Route::Claimed(export, verb)))
+    }
+
+    /// Returns `None` unless the tenant has accepted the verb.
+    fn claimed_labels(&self, export: &Key, tenant: &str, table: &str, verb: &str) -> Option<Value> {
+        let mut claims = self.store.below(tenants(export, tenant)).map(|(_, claims)| parse(claims)[table].take());
+        claims.find(|claim| covers(&claim["verbs"], verb)).map(|mut claim| claim["selector"]["matchLabels"].take())
+    }
+}
+
+fn is_served(kind: &Kind, address: &Address, verb: &str) -> bool {
+    let fits_scope = kind.is_namespaced != address.namespace.is_empty() || matches!(verb, "list" | "watch");
+    let has_subresource = address.subresource.is_empty() || address.subresource == "status" && kind.has_status;
+    kind.group == address.group && kind.version == address.version && fits_scope && has_subresource
 }

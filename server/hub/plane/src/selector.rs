@@ -1,184 +1,68 @@
 //! Label selectors and field selectors.
 
 use crate::failure::Failure;
-use serde_json::Value;
-use std::collections::BTreeMap;
+use crate::store::{Key, parse};
+use regex::Regex;
+use std::cell::LazyCell;
+use std::sync::LazyLock;
 
-pub(crate) type Labels = BTreeMap<String, String>;
-
-/// Conditions on labels that must all hold.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Selector(Vec<Requirement>);
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-struct Requirement {
-    key: String,
-    test: Test,
+/// Conditions that must all hold.
+#[derive(Debug)]
+pub(crate) struct Selector {
+    labels: Vec<Condition>,
+    fields: Vec<Condition>,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq)]
-enum Test {
-    Exists,
-    Missing,
-    In(Vec<String>),
-    NotIn(Vec<String>),
+#[derive(Debug)]
+struct Condition {
+    name: String,
+    /// Values that are separated by commas. `None` accepts any value.
+    values: Option<String>,
+    is_negated: bool,
 }
+
+/// One condition, such as `team=a`, `team != a`, `team in (a, b)`, `team` or `!team`.
+static CONDITION: LazyLock<Regex> = LazyLock::new(|| {
+    let pattern = r"^\s*(!?)\s*([\w./-]+)\s*(?:(==?|!=)\s*([\w./-]*)|(in|notin)\s*\(([\w./,\s-]*)\))?\s*(?:,|$)";
+    Regex::new(pattern).expect("the pattern is valid")
+});
 
 impl Selector {
-    /// Parses the query parameter `labelSelector`, such as `team=a,tier in (1,2),!old`.
-    pub(crate) fn parse(text: &str) -> Result<Self, Failure> {
-        let mut tokens = Tokens { rest: text.trim_start() };
-        let mut requirements = Vec::new();
-        while !tokens.rest.is_empty() {
-            requirements.push(tokens.requirement()?);
-            if !tokens.rest.is_empty() {
-                tokens.expect(",")?;
-            }
+    /// Of the fields, only the name and the namespace can be selected.
+    pub(crate) fn parse(labels: &str, fields: &str) -> Result<Self, Failure> {
+        let fields = parse_conditions(fields)?;
+        match fields.iter().find(|field| !matches!(&*field.name, "metadata.name" | "metadata.namespace")) {
+            Some(field) => Err(Failure::bad_request(&format!("field label not supported: {}", field.name))),
+            None => Ok(Self { labels: parse_conditions(labels)?, fields }),
         }
-        Ok(Self(requirements))
     }
 
-    /// Reads the `selector` of a permission claim.
-    pub(crate) fn from_claim(selector: &Value) -> Self {
-        let labels = selector["matchLabels"].as_object().into_iter().flatten();
-        let requirement = |(key, value): (&String, &Value)| {
-            let value = value.as_str().unwrap_or_default().to_owned();
-            Requirement { key: key.clone(), test: Test::In(vec![value]) }
-        };
-        Self(labels.map(requirement).collect())
-    }
-
-    pub(crate) fn matches(&self, labels: &Labels) -> bool {
-        self.0.iter().all(|requirement| {
-            let value = labels.get(&requirement.key);
-            match &requirement.test {
-                Test::Exists => value.is_some(),
-                Test::Missing => value.is_none(),
-                Test::In(values) => value.is_some_and(|value| values.contains(value)),
-                Test::NotIn(values) => value.is_none_or(|value| !values.contains(value)),
-            }
-        })
-    }
-
-    pub(crate) fn is_empty(&self) -> bool {
-        self.0.is_empty()
+    pub(crate) fn matches(&self, key: &Key, text: &str) -> bool {
+        let object = LazyCell::new(|| parse(text));
+        let value = |field: &Condition| if field.name == "metadata.name" { &key.name } else { &key.namespace };
+        self.fields.iter().all(|field| field.holds(Some(value(field))))
+            && self.labels.iter().all(|label| label.holds(object["metadata"]["labels"][&label.name].as_str()))
     }
 }
 
-struct Tokens<'t> {
-    rest: &'t str,
-}
-
-impl<'t> Tokens<'t> {
-    fn requirement(&mut self) -> Result<Requirement, Failure> {
-        let is_negated = self.take("!");
-        let key = self.identifier()?.to_owned();
-        let test = if is_negated {
-            Test::Missing
-        } else if self.take("!=") {
-            Test::NotIn(vec![self.value()?])
-        } else if self.take("==") || self.take("=") {
-            Test::In(vec![self.value()?])
-        } else if self.take("notin ") || self.take("notin(") {
-            Test::NotIn(self.values()?)
-        } else if self.take("in ") || self.take("in(") {
-            Test::In(self.values()?)
-        } else {
-            Test::Exists
-        };
-        Ok(Requirement { key, test })
-    }
-
-    fn take(&mut self, token: &str) -> bool {
-        let rest = self.rest.strip_prefix(token);
-        self.rest = rest.unwrap_or(self.rest).trim_start();
-        rest.is_some()
-    }
-
-    fn expect(&mut self, token: &str) -> Result<(), Failure> {
-        if self.take(token) { Ok(()) } else { Err(self.unexpected(&format!("'{token}'"))) }
-    }
-
-    fn unexpected(&self, expected: &str) -> Failure {
-        let found = self.rest.chars().next().map(String::from).unwrap_or_default();
-        Failure::bad_request(format!("unable to parse requirement: found '{found}', expected: {expected}"))
-    }
-
-    /// May be empty.
-    fn word(&mut self) -> &'t str {
-        let is_end = |letter: char| !(letter.is_ascii_alphanumeric() || "-_./".contains(letter));
-        let (word, rest) = self.rest.split_at(self.rest.find(is_end).unwrap_or(self.rest.len()));
-        self.rest = rest.trim_start();
-        word
-    }
-
-    fn identifier(&mut self) -> Result<&'t str, Failure> {
-        let word = self.word();
-        if word.is_empty() { Err(self.unexpected("identifier")) } else { Ok(word) }
-    }
-
-    fn value(&mut self) -> Result<String, Failure> {
-        let word = self.word();
-        let is_complete = !word.is_empty() || self.rest.is_empty() || self.rest.starts_with(',');
-        if is_complete { Ok(word.to_owned()) } else { Err(self.unexpected("identifier")) }
-    }
-
-    /// The values of `in` and `notin`. The opening parenthesis may already be taken.
-    fn values(&mut self) -> Result<Vec<String>, Failure> {
-        self.take("(");
-        let mut values = vec![self.word().to_owned()];
-        while self.take(",") {
-            values.push(self.word().to_owned());
-        }
-        self.expect(")")?;
-        Ok(values)
+impl Condition {
+    fn holds(&self, value: Option<&str>) -> bool {
+        let is_listed = |value| self.values.as_ref().is_none_or(|list| list.split(',').any(|it| it.trim() == value));
+        value.is_some_and(is_listed) != self.is_negated
     }
 }
 
-/// Conditions on the name and the namespace of objects.
-#[derive(Debug, Clone, Default)]
-pub(crate) struct FieldSelector(Vec<(Field, String, Comparison)>);
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Field {
-    Name,
-    Namespace,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Comparison {
-    Equal,
-    Different,
-}
-
-impl FieldSelector {
-    /// Parses the query parameter `fieldSelector`, such as `metadata.name=one`.
-    pub(crate) fn parse(text: &str) -> Result<Self, Failure> {
-        let requirement = |part: &str| {
-            let (left, value) = part.split_once('=').ok_or_else(|| {
-                Failure::bad_request(format!("invalid selector: '{part}'; can't understand '{part}'"))
-            })?;
-            let comparison = if left.ends_with('!') { Comparison::Different } else { Comparison::Equal };
-            let field = match left.trim_end_matches('!') {
-                "metadata.name" => Field::Name,
-                "metadata.namespace" => Field::Namespace,
-                other => return Err(Failure::bad_request(format!("field label not supported: {other}"))),
-            };
-            Ok((field, value.trim_start_matches('=').to_owned(), comparison))
-        };
-        text.split(',').filter(|part| !part.is_empty()).map(requirement).collect::<Result<_, _>>().map(Self)
+fn parse_conditions(mut text: &str) -> Result<Vec<Condition>, Failure> {
+    let mut conditions = Vec::new();
+    while !text.trim().is_empty() {
+        let parts =
+            CONDITION.captures(text).ok_or_else(|| Failure::bad_request(&format!("invalid selector {text:?}")))?;
+        let part = |index: usize| parts.get(index).map(|part| part.as_str());
+        let is_negated = part(1) == Some("!") || part(3) == Some("!=") || part(5) == Some("notin");
+        conditions.push(Condition { name: parts[2].into(), values: part(4).or(part(6)).map(Into::into), is_negated });
+        text = &text[parts[0].len()..];
     }
-
-    pub(crate) fn matches(&self, namespace: &str, name: &str) -> bool {
-        self.0.iter().all(|(field, value, comparison)| {
-            let actual = if *field == Field::Name { name } else { namespace };
-            (actual == value) == (*comparison == Comparison::Equal)
-        })
-    }
-
-    pub(crate) fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
+    Ok(conditions)
 }
 
 #[cfg(test)]
@@ -187,8 +71,8 @@ mod tests {
 
     #[test]
     fn selectors() {
-        let labels = Labels::from([("team".to_owned(), "a".to_owned()), ("tier".to_owned(), String::new())]);
-        let matches = |text: &str| Selector::parse(text).ok().map(|selector| selector.matches(&labels));
+        let (key, object) = (Key::new("", "", "", ""), r#"{"metadata": {"labels": {"team": "a", "tier": ""}}}"#);
+        let matches = |text: &str| Selector::parse(text, "").ok().map(|selector| selector.matches(&key, object));
         for text in [
             "",
             "team",
@@ -196,7 +80,6 @@ mod tests {
             "team==a",
             "team != b",
             "team in (b, a)",
-            "team in(a)",
             "none notin (a,b)",
             "!none,team",
             "tier=",
@@ -204,7 +87,7 @@ mod tests {
         ] {
             assert_eq!(matches(text), Some(true), "{text}");
         }
-        for text in ["none", "team=b", "!team", "team notin (a)", "team,none=a", "in"] {
+        for text in ["none", "team=b", "!team", "team notin (a)", "team,none=a", "in", "none=a"] {
             assert_eq!(matches(text), Some(false), "{text}");
         }
         for text in ["team=(", "=a", "team in (a", "team a", "(", "!", "team=a b"] {

@@ -1,270 +1,196 @@
-//! The state of the control plane: all objects, and what follows from them.
+//! The life cycle of objects: creation, versions, finalizers and owners.
 
-use crate::controllers::{Claim, Export, Served, Workspace};
-use crate::kind::{Kind, resource_id};
-use crate::store::{Key, Reference, Store};
-use bytes::Bytes;
+use crate::json::ValueExt as _;
+use crate::kind::Kind;
+use crate::list::Snapshot;
+use crate::store::{Key, Store};
+use crate::table;
+use crate::watch::Changes;
 use serde_json::{Value, json};
-use std::collections::{BTreeMap, BTreeSet, HashMap, VecDeque};
+use std::collections::{BTreeSet, HashMap, VecDeque};
 use std::sync::Arc;
 use std::time::SystemTime;
 use uuid::Uuid;
 
-pub(crate) const ROOT: &str = "root";
-
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(crate) struct State {
     pub(crate) store: Store,
-    /// Such as `http://127.0.0.1:6443`.
-    pub(crate) server: String,
+    pub(crate) changes: Changes,
+    /// The base address, such as `http://127.0.0.1:6443`.
+    pub(crate) url: String,
     pub(crate) admin_token: String,
-    pub(crate) built_in: BTreeMap<String, Arc<Kind>>,
-    /// By id.
-    pub(crate) workspaces: HashMap<Arc<str>, Workspace>,
-    /// The ids of workspaces by their paths.
-    pub(crate) paths: HashMap<String, Arc<str>>,
-    pub(crate) exports: HashMap<Key, Export>,
-    /// Exports with their bindings, and the claims that tenants have accepted.
-    pub(crate) bindings: BTreeMap<(Key, Key), Vec<Claim>>,
-    /// Exports with their endpoint slices.
-    pub(crate) slices: BTreeSet<(Key, Key)>,
-    /// The uids of owners, with the objects that go with them.
-    pub(crate) dependents: BTreeSet<(String, Reference)>,
-    pub(crate) tasks: VecDeque<Task>,
-}
-
-/// Finalizers that keep deleted objects, with the numbers of objects.
-pub(crate) type Finalizers = BTreeMap<String, usize>;
-
-/// Work for the built-in controllers.
-#[derive(Debug)]
-pub(crate) enum Task {
-    /// An object was written or removed.
-    Reconcile(Reference),
-    /// An owner of the object was removed.
-    Release { dependent: Reference, owner: String },
-}
-
-/// The kind that a workspace serves under a name.
-#[derive(Debug, Clone)]
-pub(crate) struct Resource {
-    pub(crate) kind: Arc<Kind>,
-    pub(crate) table: Arc<str>,
-    /// Objects can no longer be created.
-    pub(crate) is_terminating: bool,
+    pub(crate) requests: u64,
+    /// The kind of each table.
+    pub(crate) kinds: HashMap<String, Arc<Kind>>,
+    /// Objects that the built-in controllers have to reconcile.
+    pub(crate) queue: VecDeque<Key>,
+    /// Objects that finalizers hold, with the deletions that wait for them.
+    pub(crate) waiting: HashMap<Key, BTreeSet<Key>>,
+    pub(crate) snapshots: VecDeque<Arc<Snapshot>>,
 }
 
 impl State {
-    /// The id of a workspace, by its id or path.
-    pub(crate) fn resolve(&self, name: &str) -> Option<Arc<str>> {
-        let id = self.workspaces.get_key_value(name).map(|(id, _)| id);
-        id.or_else(|| self.paths.get(name)).cloned()
-    }
-
-    pub(crate) fn resource(&self, cluster: &str, group: &str, plural: &str) -> Option<Resource> {
-        let (id, workspace) = (resource_id(group, plural), self.workspaces.get(cluster)?);
-        if let Some(kind) = self.built_in.get(&id) {
-            let is_served = workspace.has_children || group != "tenancy.kcp.io";
-            let resource = Resource { kind: kind.clone(), table: id.into(), is_terminating: false };
-            return is_served.then_some(resource);
-        }
-        let Served { table, is_terminating, .. } = workspace.served.get(&id)?;
-        let kind = self.store.table(table)?.kind.clone();
-        Some(Resource { kind, table: table.clone(), is_terminating: *is_terminating })
-    }
-
-    pub(crate) fn read(&self, target: &Reference) -> Option<Value> {
-        self.store.get(target).map(|object| object.to_json())
-    }
-
-    /// Creates an object of the control plane's own, unless it exists.
-    pub(crate) fn ensure(&mut self, target: &Reference, mut object: Value) {
-        if self.store.get(target).is_none() {
-            self.stamp(target, &mut object);
-            self.commit(target, &Value::Null, object);
+    /// Writes an entry of an index, or removes it if the value is null.
+    pub(crate) fn index(&mut self, key: &Key, value: &Value) {
+        if self.store.get(key) != *value {
+            self.store.replace(key, (!value.is_null()).then(|| value.to_string().into()));
+            self.queue.push_back(key.clone());
         }
     }
 
-    /// Changes an object of which only the control plane knows more than its author.
-    pub(crate) fn edit(&mut self, target: &Reference, change: impl FnOnce(&mut Value)) {
-        let Some(old) = self.read(target) else { return };
-        let mut new = old.clone();
-        change(&mut new);
-        self.commit(target, &old, new);
-    }
-
-    /// Sets the metadata of a new object.
-    pub(crate) fn stamp(&self, target: &Reference, object: &mut Value) {
-        let Some(kind) = self.store.table(&target.table).map(|table| &table.kind) else { return };
-        let Key { cluster, namespace, name } = &target.key;
-        object["apiVersion"] = kind.api_version().into();
-        object["kind"] = kind.name.clone().into();
-        let metadata = &mut object["metadata"];
-        metadata["name"] = (**name).into();
-        if !namespace.is_empty() {
-            metadata["namespace"] = (**namespace).into();
-        }
-        metadata["uid"] = Uuid::new_v4().to_string().into();
-        metadata["creationTimestamp"] = now().into();
-        metadata["annotations"]["kcp.io/cluster"] = (**cluster).into();
-        let has_path = matches!(&*kind.plural, "apiexports" | "apibindings" | "workspacetypes" | "logicalclusters");
-        if let Some(workspace) = self.workspaces.get(cluster).filter(|_| has_path && kind.group.ends_with(".kcp.io")) {
-            metadata["annotations"]["kcp.io/path"] = workspace.path.clone().into();
+    /// Creates an object, unless it exists.
+    pub(crate) fn ensure(&mut self, key: &Key, mut object: Value) {
+        if !self.store.has(key) {
+            self.initialize(key, &mut object);
+            self.commit(key, object);
         }
     }
 
-    /// Writes an object, unless it is unchanged. A deleted object without finalizers is removed instead.
-    ///
-    /// `old` is the stored object, or null. Returns the text for the response.
-    pub(crate) fn commit(&mut self, target: &Reference, old: &Value, mut new: Value) -> Bytes {
-        if let Some(stored) = self.store.get(target).filter(|_| *old == new) {
-            return stored.text.clone();
-        }
-        if is_deleting(&new) && !is_held(&new) {
-            self.remove(target, old);
-            return new.to_string().into();
-        }
-        let has_generation = self.store.table(&target.table).is_some_and(|table| table.kind.has_generation());
-        if has_generation && (is_content_new(old, &new) || is_deleting(old) != is_deleting(&new)) {
-            new["metadata"]["generation"] = (old["metadata"]["generation"].as_u64().unwrap_or(0) + 1).into();
-        }
-        for owner in owners(old) {
-            self.dependents.remove(&(owner, target.clone()));
-        }
-        self.dependents.extend(owners(&new).map(|owner| (owner, target.clone())));
-        self.tasks.push_back(Task::Reconcile(target.clone()));
-        self.store.put(target, &mut new).text.clone()
-    }
-
-    fn remove(&mut self, target: &Reference, last: &Value) {
-        self.store.remove(target);
-        for owner in owners(last) {
-            self.dependents.remove(&(owner, target.clone()));
-        }
-        let owner = last["metadata"]["uid"].as_str().unwrap_or_default();
-        let first = (owner.to_owned(), Reference { table: "".into(), key: Key::first() });
-        let dependents = self.dependents.range(first..).take_while(|(uid, _)| uid == owner);
-        self.tasks.extend(
-            dependents.map(|(uid, dependent)| Task::Release { dependent: dependent.clone(), owner: uid.clone() }),
+    /// Sets the fields that the control plane gives to a new object.
+    pub(crate) fn initialize(&self, key: &Key, object: &mut Value) {
+        let Some(kind) = self.kinds.get(&key.table) else { return };
+        let has_path = matches!(&*key.table, table::EXPORTS | table::BINDINGS | table::WORKSPACE_TYPES);
+        let path = has_path.then(|| self.workspace(&key.cluster)["path"].take());
+        let metadata = json!({
+            "name": key.name,
+            "namespace": kind.is_namespaced.then_some(&key.namespace),
+            "uid": Uuid::new_v4().to_string(),
+            "creationTimestamp": now(),
+            "generation": (kind.is_custom || key.table == table::DEFINITIONS).then_some(1),
+            "annotations": {"kcp.io/cluster": key.cluster, "kcp.io/path": path},
+        });
+        json_patch::merge(
+            object,
+            &json!({"apiVersion": kind.api_version(), "kind": kind.name(), "metadata": metadata}),
         );
-        self.tasks.push_back(Task::Reconcile(target.clone()));
-        if let Some(workspace) = self.workspaces.get_mut(&target.key.cluster) {
-            self.tasks.extend(std::mem::take(&mut workspace.waiting).into_iter().map(Task::Reconcile));
+        if key.table == table::NAMESPACES {
+            object["metadata"]["labels"]["kubernetes.io/metadata.name"] = json!(key.name);
+            object["spec"]["finalizers"] = json!(["kubernetes"]);
+            object["status"]["phase"] = "Active".into();
         }
     }
 
-    /// Deletes an object. If finalizers hold it, it is only marked, and its text is returned.
-    pub(crate) fn delete(&mut self, target: &Reference) -> Option<Bytes> {
-        let old = self.read(target)?;
-        let mut new = old.clone();
-        if !is_deleting(&old) {
-            new["metadata"]["deletionTimestamp"] = now().into();
-            new["metadata"]["deletionGracePeriodSeconds"] = 0.into();
-            if &*target.table == "customresourcedefinitions.apiextensions.k8s.io" {
-                add_finalizer(&mut new, "customresourcecleanup.apiextensions.k8s.io");
+    /// Writes an object unless it is unchanged, and returns it. A deleted object without finalizers is removed instead.
+    pub(crate) fn commit(&mut self, key: &Key, mut new: Value) -> Value {
+        let old = self.store.get(key);
+        if old == new {
+            return new;
+        }
+        self.queue.push_back(key.clone());
+        self.index_owners(&old, &Value::Null);
+        if is_deleting(&new) && finalizers(&new).is_empty() {
+            self.changes.publish(key, self.store.replace(key, None), None);
+            self.queue.extend(self.waiting.remove(key).unwrap_or_default());
+            self.queue.push_back(Key::new(table::DEPENDENTS, uid(&old), "", ""));
+            return new;
+        }
+        self.index_owners(&new, &json!(key));
+        let is_changed = content(&old).ne(content(&new)) || is_deleting(&old) != is_deleting(&new);
+        if let Some(generation) = old["metadata"]["generation"].as_u64().filter(|_| is_changed) {
+            new["metadata"]["generation"] = (generation + 1).into();
+        }
+        new["metadata"]["resourceVersion"] = (self.changes.version + 1).to_string().into();
+        let text = Some(new.to_string().into());
+        self.changes.publish(key, self.store.replace(key, text.clone()), text);
+        new
+    }
+
+    /// Deletes an existing object, and returns it. If it has finalizers, it is only marked.
+    pub(crate) fn delete(&mut self, key: &Key) -> Value {
+        let mut object = self.store.get(key);
+        if !is_deleting(&object) {
+            object["metadata"]["deletionTimestamp"] = now().into();
+            object["metadata"]["deletionGracePeriodSeconds"] = 0.into();
+            add_own_finalizer(key, &mut object);
+        }
+        self.commit(key, object)
+    }
+
+    /// Deletes all objects below some prefixes, and returns the finalizers of those that remain.
+    ///
+    /// `waiting` is reconciled again when one remaining object is gone. That object is picked at random, by its uid, so that
+    /// half of the others are gone by then on average and the total work stays linear.
+    pub(crate) fn clear(&mut self, prefixes: impl Iterator<Item = Key>, waiting: &Key) -> Vec<Value> {
+        let keys: Vec<Key> = prefixes.flat_map(|prefix| self.store.keys_below(prefix)).collect();
+        let mut rest: Vec<(Value, Key)> = keys.into_iter().map(|key| (self.delete(&key), key)).collect();
+        rest.retain(|(_, key)| self.store.has(key));
+        if let Some((_, key)) = rest.iter().max_by_key(|(object, _)| uid(object)) {
+            self.waiting.entry(key.clone()).or_default().insert(waiting.clone());
+        }
+        rest.iter().flat_map(|(object, _)| finalizers(object)).cloned().collect()
+    }
+
+    /// Removes the references to an owner that is gone, and deletes the objects that have no other owner.
+    pub(crate) fn release_dependents(&mut self, prefix: &Key) {
+        for entry in self.store.keys_below(prefix.clone()) {
+            let Ok(key) = serde_json::from_value(self.store.get(&entry)) else { continue };
+            let mut object = self.store.get(&key);
+            let mut owners = object["metadata"]["ownerReferences"].items().to_vec();
+            owners.retain(|owner| owner["uid"] != prefix.cluster);
+            if owners.is_empty() {
+                self.delete(&key);
+            } else {
+                object["metadata"]["ownerReferences"] = owners.into();
+                self.commit(&key, object);
             }
         }
-        let is_kept = is_held(&new);
-        let text = self.commit(target, &old, new);
-        is_kept.then_some(text)
     }
 
-    /// Removes a reference to an owner that is gone. Without owners, the object goes too.
-    pub(crate) fn release(&mut self, dependent: &Reference, owner: &str) {
-        let Some(object) = self.read(dependent) else { return };
-        let references = object["metadata"]["ownerReferences"].as_array().cloned().unwrap_or_default();
-        let rest: Vec<Value> = references.into_iter().filter(|reference| reference["uid"] != owner).collect();
-        if rest.is_empty() {
-            self.delete(dependent);
-        } else {
-            self.edit(dependent, |object| object["metadata"]["ownerReferences"] = rest.into());
+    fn index_owners(&mut self, object: &Value, entry: &Value) {
+        let owners = object["metadata"]["ownerReferences"].items().iter().map(|owner| &owner["uid"]);
+        let account = &object["metadata"]["annotations"]["kubernetes.io/service-account.uid"];
+        for owner in owners.chain([account]).filter_map(Value::as_str) {
+            self.index(&Key::new(table::DEPENDENTS, owner, "", uid(object)), entry);
         }
-    }
-
-    /// Finds the owners of all stored objects.
-    pub(crate) fn restore_dependents(&mut self) {
-        for (target, object) in self.store.all() {
-            self.dependents.extend(owners(&object.to_json()).map(|owner| (owner, target.clone())));
-        }
-    }
-
-    /// Deletes all objects of a kind in a workspace or namespace. If some remain, returns their finalizers.
-    pub(crate) fn clear(&mut self, table: &Arc<str>, cluster: &Arc<str>, namespace: &str) -> Option<Finalizers> {
-        let references = |state: &Self| -> Vec<Reference> {
-            let objects = state.store.table(table).into_iter().flat_map(|table| table.within(cluster, namespace));
-            objects.map(|(key, _)| Reference { table: table.clone(), key: key.clone() }).collect()
-        };
-        for target in references(self) {
-            self.delete(&target);
-        }
-        let rest = references(self);
-        let mut finalizers = Finalizers::new();
-        for object in rest.iter().filter_map(|target| self.read(target)) {
-            for name in object["metadata"]["finalizers"].as_array().into_iter().flatten().filter_map(Value::as_str) {
-                *finalizers.entry(name.to_owned()).or_default() += 1;
-            }
-        }
-        (!rest.is_empty()).then_some(finalizers)
-    }
-
-    /// The tables of all kinds that a workspace serves.
-    pub(crate) fn tables(&self, cluster: &str) -> Vec<Arc<str>> {
-        let served = self.workspaces.get(cluster).into_iter().flat_map(|workspace| workspace.served.values());
-        let built_in = self.built_in.keys().map(|id| id.as_str().into());
-        built_in.chain(served.map(|served| served.table.clone())).collect()
     }
 }
 
-fn is_content_new(old: &Value, new: &Value) -> bool {
-    fn content(object: &Value) -> BTreeMap<&String, &Value> {
-        let members = object.as_object().into_iter().flatten();
-        members.filter(|(name, _)| !matches!(name.as_str(), "metadata" | "status")).collect()
-    }
-    content(old) != content(new)
-}
-
-/// The uids of the objects without which this object is deleted.
-fn owners(object: &Value) -> impl Iterator<Item = String> {
-    let metadata = &object["metadata"];
-    let references = metadata["ownerReferences"].as_array().into_iter().flatten().map(|reference| &reference["uid"]);
-    let account = &metadata["annotations"]["kubernetes.io/service-account.uid"];
-    references.chain([account]).filter_map(|uid| uid.as_str().map(str::to_owned))
+pub(crate) fn uid(object: &Value) -> &str {
+    object["metadata"]["uid"].text()
 }
 
 pub(crate) fn is_deleting(object: &Value) -> bool {
     object["metadata"]["deletionTimestamp"].is_string()
 }
 
-/// Whether finalizers keep a deleted object. Namespaces have theirs in `spec`.
-pub(crate) fn is_held(object: &Value) -> bool {
-    let has_entries = |list: &Value| list.as_array().is_some_and(|list| !list.is_empty());
-    let is_namespace = object["kind"] == "Namespace" && object["apiVersion"] == "v1";
-    has_entries(&object["metadata"]["finalizers"]) || is_namespace && has_entries(&object["spec"]["finalizers"])
+pub(crate) fn finalizers(object: &Value) -> &[Value] {
+    object["metadata"]["finalizers"].items()
 }
 
-pub(crate) fn add_finalizer(object: &mut Value, name: &str) {
-    let finalizers = &mut object["metadata"]["finalizers"];
-    if !finalizers.is_array() {
-        *finalizers = json!([]);
-    }
-    if let Some(list) = finalizers.as_array_mut().filter(|list| !list.iter().any(|it| it == name)) {
-        list.push(name.into());
+/// The finalizer with which a built-in controller holds an object until its contents are gone.
+pub(crate) fn own_finalizer(key: &Key) -> Value {
+    match &*key.table {
+        table::BINDINGS => "apis.kcp.io/apibinding-finalizer".into(),
+        table::DEFINITIONS => "customresourcecleanup.apiextensions.k8s.io".into(),
+        table::NAMESPACES => "kubernetes".into(),
+        table::WORKSPACES => "core.kcp.io/logicalcluster".into(),
+        _ => Value::Null,
     }
 }
 
-pub(crate) fn remove_finalizer(object: &mut Value, name: &str) {
-    if let Some(list) = object.pointer_mut("/metadata/finalizers").and_then(Value::as_array_mut) {
-        list.retain(|finalizer| finalizer != name);
+pub(crate) fn add_own_finalizer(key: &Key, object: &mut Value) {
+    let own = own_finalizer(key);
+    if !own.is_null() && !finalizers(object).contains(&own) {
+        object["metadata"]["finalizers"] = [finalizers(object), &[own]].concat().into();
     }
+}
+
+pub(crate) fn remove_own_finalizer(key: &Key, object: &mut Value) {
+    let others = finalizers(object).iter().filter(|name| **name != own_finalizer(key));
+    object["metadata"]["finalizers"] = others.cloned().collect();
 }
 
 pub(crate) fn now() -> String {
     humantime::format_rfc3339_seconds(SystemTime::now()).to_string()
 }
 
-/// Lower-case letters and digits for names and ids, without vowels.
+/// Hexadecimal digits for names, ids and tokens.
 pub(crate) fn random_text(length: usize) -> String {
-    const LETTERS: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
-    let bytes = std::iter::repeat_with(|| Uuid::new_v4().into_bytes().into_iter().take(6)).flatten();
-    bytes.take(length).map(|byte| char::from(LETTERS[usize::from(byte) % LETTERS.len()])).collect()
+    let digits = std::iter::repeat_with(|| Uuid::new_v4().simple().to_string().into_bytes()).flatten();
+    digits.take(length).map(char::from).collect()
+}
+
+/// The members whose changes start a new generation.
+fn content(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
+    object.members().filter(|(name, _)| !matches!(name.as_str(), "metadata" | "status"))
 }

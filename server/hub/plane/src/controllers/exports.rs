@@ -1,180 +1,92 @@
-//! `APIExport` objects, their identities and their endpoints.
+//! `APIExport` objects, and the endpoint slices that tell a provider where its tenants' objects are.
 
-use super::{met, set_condition, unmet};
-use crate::kind::{Kind, resource_id};
-use crate::state::{State, Task};
-use crate::store::{Key, Reference};
+use super::report;
+use crate::json::ValueExt as _;
+use crate::kind::resource_id;
+use crate::state::{State, random_text, uid};
+use crate::store::Key;
+use crate::table;
 use serde_json::{Value, json};
-use std::collections::BTreeMap;
-use std::sync::Arc;
-use uuid::Uuid;
 
-/// The schemas of all exported kinds are copied to this place, which no request can reach. Tenants keep their objects when
-/// the provider's workspace is deleted.
-pub(crate) const BOUND_KINDS: &str = "system:bound-crds";
-
-/// What the bindings of an export need to know about it.
-#[derive(Debug, Default, PartialEq)]
-pub(crate) struct Export {
-    /// By the id of the kind.
-    pub(crate) resources: BTreeMap<String, ExportedResource>,
-    pub(crate) claims: Value,
-}
-
-#[derive(Debug, PartialEq)]
-pub(crate) struct ExportedResource {
-    pub(crate) table: Arc<str>,
-    /// The entry in the status of bindings.
-    pub(crate) bound: Value,
-}
-
-impl Export {
-    /// The table of a kind that the provider claims to use.
-    pub(crate) fn claimed_table(&self, id: &str) -> Option<Arc<str>> {
-        let mut claims = self.claims.as_array()?.iter();
-        let text = |claim: &Value, name: &str| claim[name].as_str().unwrap_or_default().to_owned();
-        let claim = claims.find(|claim| resource_id(&text(claim, "group"), &text(claim, "resource")) == id)?;
-        Some(claimed_table(id, &text(claim, "identityHash")))
-    }
-}
+pub(super) const EXPORT_NOT_FOUND: (&str, &str) = ("APIExportNotFound", "the APIExport was not found");
 
 impl State {
-    pub(super) fn reconcile_export(&mut self, target: &Reference) {
-        let Some(old) = self.read(target) else {
-            let export = self.exports.remove(&target.key).unwrap_or_default();
-            self.drop_unbound_kinds(&target.key, export.resources.into_values().map(|resource| resource.table));
-            return self.reconcile_dependents(&target.key);
-        };
-        let identity = match old["status"]["identityHash"].as_str() {
-            Some(identity) => identity.to_owned(),
-            None => format!("{}{}", Uuid::new_v4().simple(), Uuid::new_v4().simple()),
-        };
-        let resources = old["spec"]["resources"].as_array().into_iter().flatten();
-        let resources = resources.filter_map(|resource| self.export_resource(target, resource, &identity)).collect();
-        let export = Export { resources, claims: old["spec"]["permissionClaims"].clone() };
-        if self.exports.get(&target.key) != Some(&export) {
-            self.exports.insert(target.key.clone(), export);
-            self.reconcile_dependents(&target.key);
+    pub(crate) fn has_tenants(&self, export: &Key) -> bool {
+        self.store.below(tenants(export, "")).next().is_some()
+    }
+
+    /// Lists the kinds of an export in the form of a binding's `boundResources`. Skips those whose schema is missing.
+    pub(crate) fn exported_resources(&self, key: &Key) -> Vec<Value> {
+        let export = self.store.get(key);
+        let resources = export["spec"]["resources"].items().iter().filter_map(|resource| {
+            let schema = self.store.get(&Key::new(table::SCHEMAS, &key.cluster, "", resource["schema"].text()));
+            let (spec, identity) = (schema.get("spec")?, export["status"]["identityHash"].as_str()?);
+            Some(json!({
+                "group": spec["group"],
+                "resource": spec["names"]["plural"],
+                "storageVersions": [spec["versions"][0]["name"]],
+                "schema": {"name": resource["schema"], "UID": uid(&schema), "identityHash": identity},
+            }))
+        });
+        resources.collect()
+    }
+
+    /// The export is null after its removal.
+    pub(super) fn reconcile_export(&mut self, key: &Key, export: &mut Value) {
+        let bindings = self.store.below(tenants(key, ""));
+        self.queue.extend(bindings.map(|(entry, _)| Key::new(table::BINDINGS, &entry.namespace, "", &entry.name)));
+        self.enqueue_neighbors(table::SLICES, key);
+        let copy = |table: &str| Key::new(table::EXPORTED, &key.cluster, &key.name, table);
+        for resource in self.exported_resources(key) {
+            let schema = self.store.get(&Key::new(table::SCHEMAS, &key.cluster, "", resource["schema"]["name"].text()));
+            self.index(&copy(&exported_table(&resource)), &schema["spec"]);
         }
-        self.edit(target, |object| {
-            let secret = json!({"name": &*target.key.name, "namespace": "kcp-system"});
-            if object["spec"]["identity"]["secretRef"].is_null() {
-                object["spec"]["identity"]["secretRef"] = secret;
-            }
-            object["status"]["identityHash"] = identity.into();
-            set_condition(object, met("IdentityValid"));
-        });
-        self.ensure_slice(target, &old["metadata"]["uid"]);
-    }
-
-    /// `None` as long as the schema does not exist.
-    fn export_resource(
-        &mut self,
-        export: &Reference,
-        resource: &Value,
-        identity: &str,
-    ) -> Option<(String, ExportedResource)> {
-        let name = resource["schema"].as_str()?;
-        let schema =
-            Reference { table: "apiresourceschemas.apis.kcp.io".into(), key: Key::new(&export.key.cluster, "", name) };
-        let schema = self.read(&schema)?;
-        let kind = Kind::parse(&schema["spec"]).ok()?;
-        let bound = json!({
-            "group": kind.group, "resource": kind.plural, "storageVersions": [kind.version],
-            "schema": {"name": name, "UID": schema["metadata"]["uid"], "identityHash": identity},
-        });
-        let (id, table) = (kind.id.clone(), exported_table(&kind.id, identity));
-        let copy = copied_schema(&table);
-        self.ensure(&copy, json!({"spec": schema["spec"]}));
-        self.edit(&copy, |object| object["spec"] = schema["spec"].clone());
-        self.store.open_table(&table, Arc::new(kind));
-        Some((id, ExportedResource { table, bound }))
-    }
-
-    /// Drops exported kinds if both the export and all its bindings are gone.
-    pub(super) fn drop_unbound_kinds(&mut self, export: &Key, tables: impl Iterator<Item = Arc<str>>) {
-        if !self.exports.contains_key(export) && !self.has_bindings(export) {
-            for table in tables {
-                self.delete(&copied_schema(&table));
-                self.store.close_table(&table);
-            }
+        if !export.is_null() {
+            self.complete_export(key, export);
+        } else if !self.has_tenants(key) {
+            self.store.keys_below(copy("")).iter().for_each(|copy| self.index(copy, &Value::Null));
         }
     }
 
-    /// Reconciles the bindings and endpoint slices of an export.
-    fn reconcile_dependents(&mut self, export: &Key) {
-        let bindings = self.bindings.range((export.clone(), Key::first())..).map(|(pair, _)| pair);
-        let bindings = bindings.take_while(|(of, _)| of == export);
-        let binding =
-            |key: &Key| Task::Reconcile(Reference { table: "apibindings.apis.kcp.io".into(), key: key.clone() });
-        self.tasks.extend(bindings.map(|(_, key)| binding(key)));
-        self.reconcile_slices(export);
+    /// A slice has an endpoint from the first binding to the last. It has to be in the workspace of its export.
+    pub(super) fn reconcile_slice(&self, key: &Key, slice: &mut Value) {
+        let export = self.referenced(table::EXPORTS, &slice["spec"]["export"], key);
+        let exists = export.cluster == key.cluster && self.store.has(&export);
+        report(slice, &["APIExportValid"], (!exists).then_some(EXPORT_NOT_FOUND));
+        report(slice, &["PartitionValid"], None);
+        let url = format!("{}/services/apiexport/{}/{}", self.url, export.cluster, export.name);
+        slice["status"].set("endpoints", (exists && self.has_tenants(&export)).then(|| json!([{"url": url}])));
     }
 
-    pub(super) fn reconcile_slices(&mut self, export: &Key) {
-        let slices = self.slices.range((export.clone(), Key::first())..).take_while(|(of, _)| of == export);
-        let slice = |key: &Key| {
-            Task::Reconcile(Reference { table: "apiexportendpointslices.apis.kcp.io".into(), key: key.clone() })
-        };
-        self.tasks.extend(slices.map(|(_, key)| slice(key)));
-    }
-
-    fn ensure_slice(&mut self, export: &Reference, uid: &Value) {
-        let slice = Reference { table: "apiexportendpointslices.apis.kcp.io".into(), key: export.key.clone() };
-        let Some(workspace) = self.workspaces.get(&export.key.cluster) else { return };
-        let name = &*export.key.name;
-        let object = json!({
-            "metadata": {"ownerReferences": [{"apiVersion": "apis.kcp.io/v1alpha1", "kind": "APIExport", "name": name, "uid": uid}]},
-            "spec": {"export": {"name": name, "path": workspace.path}},
-        });
-        self.ensure(&slice, object);
-    }
-
-    pub(crate) fn has_bindings(&self, export: &Key) -> bool {
-        let first = self.bindings.range((export.clone(), Key::first())..).next();
-        first.is_some_and(|((of, _), _)| of == export)
-    }
-
-    /// The export that a reference such as `{"path": "root:shop", "name": "widgets"}` means. Without a path it is in the same
-    /// workspace.
-    pub(crate) fn referenced_export(&self, reference: &Value, from: &Arc<str>) -> Option<Key> {
-        let cluster = reference["path"].as_str().map_or_else(|| Some(from.clone()), |path| self.resolve(path))?;
-        Some(Key::new(&cluster, "", reference["name"].as_str()?))
-    }
-
-    /// An export has endpoints from its first binding to its last.
-    pub(super) fn reconcile_slice(&mut self, target: &Reference) {
-        let Some(old) = self.read(target) else {
-            return self.slices.retain(|(_, slice)| *slice != target.key);
-        };
-        let export = self.referenced_export(&old["spec"]["export"], &target.key.cluster);
-        let export = export.unwrap_or_else(Key::first);
-        self.slices.insert((export.clone(), target.key.clone()));
-        let url = format!("{}/services/apiexport/{}/{}", self.server, export.cluster, export.name);
-        let (has_bindings, exists) = (self.has_bindings(&export), self.exports.contains_key(&export));
-        self.edit(target, |object| {
-            let missing = || unmet("APIExportValid", "APIExportNotFound", "the APIExport does not exist");
-            set_condition(object, if exists { met("APIExportValid") } else { missing() });
-            set_condition(object, met("PartitionValid"));
-            if has_bindings && exists {
-                object["status"]["endpoints"] = json!([{"url": url}]);
-            } else if let Some(status) = object["status"].as_object_mut() {
-                status.remove("endpoints");
-            }
-        });
+    /// Gives an export its identity and an endpoint slice.
+    fn complete_export(&mut self, key: &Key, export: &mut Value) {
+        if export["status"]["identityHash"].is_null() {
+            export["spec"]["identity"]["secretRef"] = json!({"name": key.name, "namespace": "kcp-system"});
+            export["status"]["identityHash"] = random_text(64).into();
+            report(export, &["IdentityValid"], None);
+        }
+        let owner =
+            json!({"apiVersion": "apis.kcp.io/v1alpha1", "kind": "APIExport", "name": key.name, "uid": uid(export)});
+        let reference = json!({"name": key.name, "path": export["metadata"]["annotations"]["kcp.io/path"]});
+        let slice = json!({"metadata": {"ownerReferences": [owner]}, "spec": {"export": reference}});
+        self.ensure(&Key::new(table::SLICES, &key.cluster, "", &key.name), slice);
     }
 }
 
-/// The table of a claimed kind: of an export with this identity, or of a built-in kind.
-pub(super) fn claimed_table(id: &str, identity: &str) -> Arc<str> {
-    if identity.is_empty() { id.into() } else { exported_table(id, identity) }
+/// The prefix in [`table::TENANTS`] for one tenant of an export, or for all if `tenant` is empty.
+pub(crate) fn tenants(export: &Key, tenant: &str) -> Key {
+    Key::new(table::TENANTS, &format!("{}/{}", export.cluster, export.name), tenant, "")
 }
 
-fn copied_schema(table: &str) -> Reference {
-    Reference { table: "apiresourceschemas.apis.kcp.io".into(), key: Key::new(&BOUND_KINDS.into(), "", table) }
+/// The id of the kind that a permission claim or a bound resource refers to.
+pub(crate) fn resource_id_of(resource: &Value) -> String {
+    resource_id(resource["group"].text(), resource["resource"].text())
 }
 
-/// The table that the bindings of an export share for one of its kinds.
-pub(crate) fn exported_table(id: &str, identity: &str) -> Arc<str> {
-    format!("{id}:{identity}").into()
+/// The table that a permission claim or a bound resource refers to. Built-in kinds have no identity.
+pub(crate) fn exported_table(resource: &Value) -> String {
+    match resource.get("schema").unwrap_or(resource)["identityHash"].text() {
+        "" => resource_id_of(resource),
+        identity => format!("{}:{identity}", resource_id_of(resource)),
+    }
 }

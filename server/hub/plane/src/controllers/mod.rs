@@ -1,83 +1,77 @@
 //! The built-in controllers. They run within the request that causes their work, so the next request sees the result.
+//!
+//! A controller gets an object and changes it in place. The object is written if it differs afterwards.
 
 mod bindings;
-mod definitions;
 mod exports;
-mod namespaces;
+mod kinds;
 mod workspaces;
 
-pub(crate) use self::bindings::Claim;
-pub(crate) use self::definitions::Served;
-pub(crate) use self::exports::{BOUND_KINDS, Export};
-pub(crate) use self::workspaces::Workspace;
+pub(crate) use self::exports::{exported_table, resource_id_of, tenants};
 
-use crate::state::{State, Task, now};
-use crate::store::Reference;
+use crate::json::ValueExt as _;
+use crate::state::{State, is_deleting, now};
+use crate::store::Key;
+use crate::table;
 use serde_json::{Value, json};
 
 impl State {
-    /// Does all work that earlier writes have caused.
-    pub(crate) fn settle(&mut self) {
-        while let Some(task) = self.tasks.pop_front() {
-            match task {
-                Task::Reconcile(target) => self.reconcile(&target),
-                Task::Release { dependent, owner } => self.release(&dependent, &owner),
-            }
+    /// Does all work that earlier writes have caused, and saves the result.
+    pub(crate) fn settle(&mut self) -> std::io::Result<()> {
+        while let Some(key) = self.queue.pop_front() {
+            self.reconcile(&key);
         }
+        self.store.flush()
     }
 
-    fn reconcile(&mut self, target: &Reference) {
-        match &*target.table {
-            "apibindings.apis.kcp.io" => self.reconcile_binding(target),
-            "apiexportendpointslices.apis.kcp.io" => self.reconcile_slice(target),
-            "apiexports.apis.kcp.io" => self.reconcile_export(target),
-            "apiresourceschemas.apis.kcp.io" => self.reconcile_all("apiexports.apis.kcp.io", target),
-            "clusterrolebindings.rbac.authorization.k8s.io" | "clusterroles.rbac.authorization.k8s.io" => {
-                if let Some(workspace) = self.workspaces.get_mut(&target.key.cluster) {
-                    workspace.grants = None;
-                }
-            }
-            "customresourcedefinitions.apiextensions.k8s.io" => self.reconcile_definition(target),
-            "namespaces" => self.reconcile_namespace(target),
-            "secrets" => self.reconcile_secret(target),
-            "serviceaccounts" => self.reconcile_all("secrets", target),
-            "workspaces.tenancy.kcp.io" => self.reconcile_workspace(target),
-            "workspacetypes.tenancy.kcp.io" => self.reconcile_workspace_type(target),
-            _ => {}
+    fn reconcile(&mut self, key: &Key) {
+        let mut object = self.store.get(key);
+        match key.table.as_str() {
+            table::DEPENDENTS if key.name.is_empty() => self.release_dependents(key),
+            table::EXPORTED => self.define_kind(&key.name, &object),
+            table::EXPORTS => self.reconcile_export(key, &mut object),
+            _ if object.is_null() => return,
+            table::ACCOUNTS => self.enqueue_neighbors(table::SECRETS, key),
+            table::BINDINGS => self.reconcile_binding(key, &mut object),
+            table::DEFINITIONS => self.reconcile_definition(key, &mut object),
+            table::NAMESPACES if is_deleting(&object) => self.delete_namespace(key, &mut object),
+            table::SCHEMAS => self.enqueue_neighbors(table::EXPORTS, key),
+            table::SECRETS => self.issue_token(key, &mut object),
+            table::SLICES => self.reconcile_slice(key, &mut object),
+            table::WORKSPACES if is_deleting(&object) => self.delete_workspace(key, &mut object),
+            table::WORKSPACES => self.reconcile_workspace(key, &mut object),
+            table::WORKSPACE_TYPES => self.reconcile_workspace_type(key, &mut object),
+            _ => return,
         }
+        self.commit(key, object);
     }
 
-    /// Reconciles the objects of a kind that are in the same workspace and namespace.
-    fn reconcile_all(&mut self, table: &str, near: &Reference) {
-        let objects = self.store.table(table).into_iter();
-        let objects = objects.flat_map(|table| table.within(&near.key.cluster, &near.key.namespace));
-        let reference = |key| Task::Reconcile(Reference { table: table.into(), key });
-        self.tasks.extend(objects.map(|(key, _)| reference(key.clone())));
+    /// Enqueues the objects of a table that are in the same workspace and namespace as `key`.
+    fn enqueue_neighbors(&mut self, table: &str, key: &Key) {
+        self.queue.extend(self.store.keys_below(Key::new(table, &key.cluster, &key.namespace, "")));
     }
-}
-
-fn met(kind: &str) -> Value {
-    json!({"type": kind, "status": "True"})
-}
-
-fn unmet(kind: &str, reason: &str, message: &str) -> Value {
-    json!({"type": kind, "status": "False", "severity": "Error", "reason": reason, "message": message})
 }
 
 /// Replaces the condition of the same type. Its time only changes with its status.
 fn set_condition(object: &mut Value, mut condition: Value) {
-    let conditions = &mut object["status"]["conditions"];
-    if !conditions.is_array() {
-        *conditions = json!([]);
-    }
-    let Some(conditions) = conditions.as_array_mut() else { return };
-    let old = conditions.iter_mut().find(|old| old["type"] == condition["type"]);
-    condition["lastTransitionTime"] = match &old {
-        Some(old) if old["status"] == condition["status"] => old["lastTransitionTime"].clone(),
-        _ => now().into(),
-    };
-    match old {
+    let mut list = object["status"]["conditions"].items().to_vec();
+    let same = list.iter().find(|old| old["type"] == condition["type"] && old["status"] == condition["status"]);
+    condition["lastTransitionTime"] = same.map_or_else(|| now().into(), |old| old["lastTransitionTime"].clone());
+    match list.iter_mut().find(|old| old["type"] == condition["type"]) {
         Some(old) => *old = condition,
-        None => conditions.push(condition),
+        None => list.push(condition),
+    }
+    object["status"]["conditions"] = list.into();
+}
+
+/// Sets conditions in the style of kcp: true, or false with the reason and the message of a problem.
+fn report(object: &mut Value, types: &[&str], problem: Option<(&str, &str)>) {
+    let mut condition = problem.map_or(json!({"status": "True"}), |(reason, message)| {
+        let severity = if reason == "PermissionClaimsMismatch" { "Warning" } else { "Error" };
+        json!({"status": "False", "severity": severity, "reason": reason, "message": message})
+    });
+    for name in types {
+        condition["type"] = json!(name);
+        set_condition(object, condition.clone());
     }
 }

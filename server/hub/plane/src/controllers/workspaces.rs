@@ -1,185 +1,94 @@
-//! Workspaces and their types.
+//! Workspaces, their types, and their namespaces.
 
-use super::bindings::FINALIZER as BINDING_FINALIZER;
-use super::definitions::Served;
-use super::{met, set_condition};
-use crate::access::Grant;
-use crate::state::{ROOT, State, add_finalizer, is_deleting, random_text, remove_finalizer};
-use crate::store::{Key, Reference};
+use super::report;
+use crate::json::ValueExt as _;
+use crate::state::{State, add_own_finalizer, random_text, remove_own_finalizer};
+use crate::store::Key;
+use crate::table;
 use serde_json::{Value, json};
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::Arc;
-
-const FINALIZER: &str = "core.kcp.io/logicalcluster";
-/// Types extend each other at most this often.
-const MAX_EXTENSIONS: usize = 10;
-
-/// What requests need to know about a workspace.
-#[derive(Debug, Default)]
-pub(crate) struct Workspace {
-    /// Such as `root:shop`.
-    pub(crate) path: String,
-    /// Its type and those that this one extends, such as `root:universal`.
-    pub(crate) types: Vec<String>,
-    /// Whether it has workspaces below it.
-    pub(crate) has_children: bool,
-    /// Kinds besides the built-in ones, by id.
-    pub(crate) served: BTreeMap<String, Served>,
-    /// The roles of this workspace. `None` if they have to be read again.
-    pub(crate) grants: Option<Arc<Vec<Grant>>>,
-    /// Objects that are being deleted, and wait for another object in this workspace to go.
-    pub(crate) waiting: BTreeSet<Reference>,
-}
 
 impl State {
-    /// Creates the root workspace and the types of workspaces that every kcp has.
+    /// Reads the entry of [`table::CLUSTERS`] for an id or a path.
+    pub(crate) fn workspace(&self, name: &str) -> Value {
+        self.store.get(&Key::new(table::CLUSTERS, name, "", ""))
+    }
+
+    /// Returns the id of the workspace with this id or path.
+    pub(crate) fn resolve(&self, name: &str) -> Option<String> {
+        self.workspace(name)["id"].as_str().map(str::to_owned)
+    }
+
+    /// Follows a reference such as `{"path": "root:shop", "name": "widgets"}`. Without a path it stays in the workspace.
+    pub(crate) fn referenced(&self, table: &str, reference: &Value, from: &Key) -> Key {
+        let path = reference["path"].as_str().filter(|path| !path.is_empty()).unwrap_or(&from.cluster);
+        Key::new(table, self.resolve(path).as_deref().unwrap_or(path), "", reference["name"].text())
+    }
+
     pub(crate) fn create_root(&mut self) {
-        self.register(&ROOT.into(), ROOT.to_owned(), &[]);
-        for name in ["universal", "organization"] {
-            let spec = json!({"defaultAPIBindings": [{"path": ROOT, "export": "tenancy.kcp.io"}]});
-            let target =
-                Reference { table: "workspacetypes.tenancy.kcp.io".into(), key: Key::new(&ROOT.into(), "", name) };
-            self.ensure(&target, json!({"spec": spec}));
-        }
-        self.create_default_namespace(&ROOT.into());
+        let universal = json!({"spec": {"defaultAPIBindings": [{"path": "root", "export": "tenancy.kcp.io"}]}});
+        self.create_cluster("root", "root", &universal);
+        self.ensure(&Key::new(table::WORKSPACE_TYPES, "root", "", "universal"), universal);
     }
 
-    fn register(&mut self, id: &Arc<str>, path: String, types: &[(String, Value)]) {
-        let binds_tenancy = |spec: &Value| default_bindings(spec).any(|binding| binding["export"] == "tenancy.kcp.io");
-        let has_children = &**id == ROOT || types.iter().any(|(_, spec)| binds_tenancy(spec));
-        let types = types.iter().map(|(name, _)| name.clone()).collect();
-        self.paths.insert(path.clone(), id.clone());
-        self.workspaces.insert(id.clone(), Workspace { path, types, has_children, ..Workspace::default() });
-    }
-
-    /// Registers all workspaces that the store has below this one.
-    pub(crate) fn register_stored(&mut self, parent: &Arc<str>) {
-        let mut parents = vec![parent.clone()];
-        while let Some(parent) = parents.pop() {
-            let table = self.store.table("workspaces.tenancy.kcp.io");
-            let children: Vec<_> = table.into_iter().flat_map(|table| table.within(&parent, "")).collect();
-            let children: Vec<(Key, Value)> =
-                children.iter().map(|(key, object)| ((*key).clone(), object.to_json())).collect();
-            for (key, object) in children {
-                if let Some(id) = object["spec"]["cluster"].as_str() {
-                    self.register_child(&key, &id.into(), &object);
-                    parents.push(id.into());
-                }
-            }
-        }
-    }
-
-    fn register_child(&mut self, key: &Key, id: &Arc<str>, object: &Value) {
-        let Some(parent) = self.workspaces.get(&key.cluster) else { return };
-        let path = format!("{}:{}", parent.path, key.name);
-        let types = self.types(&object["spec"]["type"], &key.cluster);
-        self.register(id, path, &types);
-    }
-
-    /// A type and those that it extends, by their full names. Empty if the type does not exist.
-    pub(crate) fn types(&self, reference: &Value, from: &Arc<str>) -> Vec<(String, Value)> {
-        let mut types: Vec<(String, Value)> = Vec::new();
-        let mut rest = vec![(reference.clone(), from.clone())];
-        while let Some((reference, from)) = rest.pop().filter(|_| types.len() < MAX_EXTENSIONS) {
-            let cluster = reference["path"].as_str().map_or(Some(from), |path| self.resolve(path));
-            let (Some(cluster), Some(name)) = (cluster, reference["name"].as_str()) else { continue };
-            let target = Reference { table: "workspacetypes.tenancy.kcp.io".into(), key: Key::new(&cluster, "", name) };
-            let (Some(object), Some(home)) = (self.read(&target), self.workspaces.get(&cluster)) else { continue };
-            types.push((format!("{}:{name}", home.path), object["spec"].clone()));
-            let extended = object["spec"]["extend"]["with"].as_array().into_iter().flatten();
-            rest.extend(extended.map(|reference| (reference.clone(), cluster.clone())));
-        }
-        types
-    }
-
-    pub(super) fn reconcile_workspace(&mut self, target: &Reference) {
-        let Some(old) = self.read(target) else { return };
-        let id: Option<Arc<str>> = old["spec"]["cluster"].as_str().map(Into::into);
-        if is_deleting(&old) {
-            return self.tear_down(target, id.as_ref());
-        }
-        let Some(id) = id else {
-            // The id is stored before anything is created there, so an interrupted creation can go on.
+    pub(super) fn reconcile_workspace(&mut self, key: &Key, workspace: &mut Value) {
+        let path = format!("{}:{}", self.workspace(&key.cluster)["path"].text(), key.name);
+        workspace["spec"]["URL"] = format!("{}/clusters/{path}", self.url).into();
+        if workspace["spec"]["cluster"].is_null() {
             let id = random_text(16);
-            return self.edit(target, |object| {
-                add_finalizer(object, FINALIZER);
-                object["spec"]["cluster"] = id.into();
-            });
-        };
-        if !self.workspaces.contains_key(&id) {
-            self.register_child(&target.key, &id, &old);
-        }
-        let Some(path) = self.workspaces.get(&id).map(|workspace| workspace.path.clone()) else { return };
-        if old["status"]["phase"] != "Ready" {
-            self.fill(target, &id, &old);
-        }
-        let url = format!("{}/clusters/{path}", self.server);
-        self.edit(target, |object| {
-            object["spec"]["URL"] = url.into();
-            object["status"]["phase"] = "Ready".into();
-            set_condition(object, met("WorkspaceScheduled"));
-            set_condition(object, met("WorkspaceInitialized"));
-        });
-    }
-
-    /// Creates the objects that a new workspace has from the beginning.
-    fn fill(&mut self, target: &Reference, id: &Arc<str>, object: &Value) {
-        let types = self.types(&object["spec"]["type"], &target.key.cluster);
-        let has_children = self.workspaces.get(id).is_some_and(|workspace| workspace.has_children);
-        let owner = json!({"apiVersion": "tenancy.kcp.io/v1alpha1", "resource": "workspaces", "name": &*target.key.name, "cluster": &*target.key.cluster});
-        let cluster = Reference { table: "logicalclusters.core.kcp.io".into(), key: Key::new(id, "", "cluster") };
-        self.ensure(&cluster, json!({"spec": {"owner": owner}, "status": {"phase": "Ready"}}));
-        if has_children {
-            self.create_default_namespace(id);
-        }
-        for binding in types.iter().flat_map(|(_, spec)| default_bindings(spec)) {
-            let Some(export) = binding["export"].as_str().filter(|export| *export != "tenancy.kcp.io") else {
-                continue;
-            };
-            let name = format!("{export}-{}", id.get(..5).unwrap_or(id));
-            let target = Reference { table: "apibindings.apis.kcp.io".into(), key: Key::new(id, "", &name) };
-            let reference = json!({"export": {"name": export, "path": binding["path"]}});
-            self.ensure(
-                &target,
-                json!({"metadata": {"finalizers": [BINDING_FINALIZER]}, "spec": {"reference": reference}}),
-            );
+            let type_key = self.referenced(table::WORKSPACE_TYPES, &workspace["spec"]["type"], key);
+            self.create_cluster(&id, &path, &self.store.get(&type_key));
+            add_own_finalizer(key, workspace);
+            workspace["spec"]["cluster"] = id.into();
+            workspace["status"]["phase"] = "Ready".into();
+            report(workspace, &["WorkspaceInitialized", "WorkspaceScheduled"], None);
         }
     }
 
-    fn create_default_namespace(&mut self, id: &Arc<str>) {
-        let target = Reference { table: "namespaces".into(), key: Key::new(id, "", "default") };
-        let labels = json!({"kubernetes.io/metadata.name": "default"});
-        self.ensure(&target, json!({"metadata": {"labels": labels}, "spec": {"finalizers": ["kubernetes"]}, "status": {"phase": "Active"}}));
+    pub(super) fn reconcile_workspace_type(&self, Key { cluster, name, .. }: &Key, object: &mut Value) {
+        let url = |phase| format!("{}/services/{phase}workspaces/{cluster}:{name}", self.url);
+        let endpoints = ["initializing", "terminating"].map(|phase| json!({"type": phase, "url": url(phase)}));
+        object["status"]["virtualWorkspaces"] = json!(endpoints);
+        report(object, &["Ready", "VirtualWorkspaceURLsReady"], None);
     }
 
-    /// Deletes everything in a workspace, and then the workspace.
-    fn tear_down(&mut self, target: &Reference, id: Option<&Arc<str>>) {
-        if let Some(id) = id.filter(|id| self.workspaces.contains_key(*id)) {
-            let tables = self.tables(id);
-            let rest = tables.iter().filter(|table| self.clear(table, id, "").is_some()).count();
-            if let Some(workspace) = self.workspaces.get_mut(id).filter(|_| rest > 0) {
-                workspace.waiting.insert(target.clone());
-                return;
+    pub(super) fn delete_workspace(&mut self, key: &Key, workspace: &mut Value) {
+        let entry = self.workspace(workspace["spec"]["cluster"].text());
+        if entry["id"].as_str().is_none_or(|id| self.delete_contents(id, "", key)) {
+            for name in ["id", "path"] {
+                self.index(&Key::new(table::CLUSTERS, entry[name].text(), "", ""), &Value::Null);
             }
-            if let Some(workspace) = self.workspaces.remove(id) {
-                self.paths.remove(&workspace.path);
-            }
+            remove_own_finalizer(key, workspace);
         }
-        self.edit(target, |object| remove_finalizer(object, FINALIZER));
     }
 
-    pub(super) fn reconcile_workspace_type(&mut self, target: &Reference) {
-        let Key { cluster, name, .. } = &target.key;
-        let url = |kind: &str| json!({"type": kind, "url": format!("{}/services/{kind}workspaces/{cluster}:{name}", self.server)});
-        let urls = json!([url("initializing"), url("terminating")]);
-        self.edit(target, |object| {
-            object["status"]["virtualWorkspaces"] = urls;
-            set_condition(object, met("Ready"));
-            set_condition(object, met("VirtualWorkspaceURLsReady"));
-        });
+    pub(super) fn delete_namespace(&mut self, key: &Key, namespace: &mut Value) {
+        namespace["status"]["phase"] = "Terminating".into();
+        if self.delete_contents(&key.cluster, &key.name, key) {
+            remove_own_finalizer(key, namespace);
+        }
     }
-}
 
-fn default_bindings(spec: &Value) -> impl Iterator<Item = &Value> {
-    spec["defaultAPIBindings"].as_array().into_iter().flatten()
+    /// Returns true when all objects of the workspace or namespace are gone.
+    fn delete_contents(&mut self, cluster: &str, namespace: &str, waiting: &Key) -> bool {
+        let prefixes = self.tables(cluster).into_iter().map(|table| Key::new(&table, cluster, namespace, ""));
+        self.clear(prefixes, waiting).is_empty()
+    }
+
+    /// Registers a workspace, and creates the objects that its type gives it.
+    fn create_cluster(&mut self, id: &str, path: &str, workspace_type: &Value) {
+        let bindings = workspace_type["spec"]["defaultAPIBindings"].items().iter();
+        let (tenancy, others): (Vec<_>, _) = bindings.partition(|binding| binding["export"] == "tenancy.kcp.io");
+        let entry = json!({"id": id, "path": path, "hasTenancy": !tenancy.is_empty()});
+        for name in [id, path] {
+            self.index(&Key::new(table::CLUSTERS, name, "", ""), &entry);
+        }
+        if !tenancy.is_empty() {
+            self.ensure(&Key::new(table::NAMESPACES, id, "", "default"), json!({}));
+        }
+        for binding in others {
+            let name = format!("{}-{}", binding["export"].text(), random_text(5));
+            let reference = json!({"export": {"name": binding["export"], "path": binding["path"]}});
+            self.ensure(&Key::new(table::BINDINGS, id, "", &name), json!({"spec": {"reference": reference}}));
+        }
+    }
 }

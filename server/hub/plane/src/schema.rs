@@ -1,0 +1,158 @@
+//! Structural schemas of Kubernetes: unknown fields are dropped, defaults are filled in, and the rest is validated.
+
+use crate::failure::cause;
+use crate::http::MAX_BODY;
+use crate::json::ValueExt as _;
+use counterpart_formats::Format;
+use regex::{Regex, RegexBuilder};
+use serde_json::{Map, Value, json};
+use std::collections::{HashMap, HashSet};
+
+/// A response lists at most this many violations, and as many warnings.
+const MAX_FINDINGS: usize = 20;
+
+#[derive(Debug)]
+pub(crate) struct Schema {
+    pub(crate) root: Value,
+    patterns: HashMap<String, Regex>,
+}
+
+#[derive(Default)]
+pub(crate) struct Findings {
+    pub(crate) warnings: Vec<String>,
+    pub(crate) causes: Vec<Value>,
+    /// The size of all added defaults in bytes. A long list would otherwise multiply a large default without limit.
+    added: usize,
+}
+
+impl Findings {
+    fn report(&mut self, reason: &str, path: &str, message: &str) {
+        self.causes.push(cause(reason, path, message));
+        self.causes.truncate(MAX_FINDINGS);
+    }
+}
+
+impl Schema {
+    /// Every kind has the same `metadata`, whatever its own schema specifies. The error is a [`cause`].
+    pub(crate) fn new(mut root: Value, metadata: &Value) -> Result<Self, Value> {
+        json_patch::merge(&mut root["properties"], &json!({"apiVersion": {}, "kind": {}}));
+        root["properties"]["metadata"] = metadata.clone();
+        let mut patterns = HashMap::new();
+        let mut open = vec![&root];
+        while let Some(schema) = open.pop() {
+            if let Some(pattern) = schema["pattern"].as_str() {
+                let invalid = |error: regex::Error| cause("Invalid", "spec.versions[0].schema", &error.to_string());
+                let regex = RegexBuilder::new(pattern).size_limit(1 << 20).build().map_err(invalid)?;
+                patterns.insert(pattern.to_owned(), regex);
+            }
+            open.extend(schema["properties"].members().map(|(_, property)| property));
+            open.extend(["items", "additionalProperties"].iter().filter_map(|name| schema.get(name)));
+        }
+        Ok(Self { root, patterns })
+    }
+
+    /// Drops unknown fields and nulls that are not allowed, adds defaults, and validates the result.
+    pub(crate) fn complete(&self, value: &mut Value) -> Findings {
+        let mut findings = Findings::default();
+        self.visit(value, &self.root, "", &mut findings);
+        findings
+    }
+
+    fn visit(&self, value: &mut Value, schema: &Value, path: &str, findings: &mut Findings) {
+        if !schema.is_object() || value.is_null() && schema["nullable"] == true {
+            return;
+        }
+        if !has_type(value, schema["type"].text()) {
+            return findings.report("TypeInvalid", path, &format!("must be of type {}", schema["type"].text()));
+        }
+        for (keyword, rule) in schema.members() {
+            if let Some(reason) = self.violation(value, keyword, rule) {
+                findings.report(reason, path, &format!("must satisfy `{keyword}: {rule}`"));
+            }
+        }
+        if let Value::Object(members) = value {
+            self.visit_object(members, schema, path, findings);
+        }
+        let mut seen = HashSet::new();
+        for (index, item) in value.as_array_mut().into_iter().flatten().enumerate() {
+            let path = format!("{path}[{index}]");
+            if item_step(item, schema).is_some_and(|step| !seen.insert(step)) {
+                findings.report("Duplicate", &path, "must be unique");
+            }
+            self.visit(item, &schema["items"], &path, findings);
+        }
+    }
+
+    fn visit_object(&self, members: &mut Map<String, Value>, schema: &Value, path: &str, findings: &mut Findings) {
+        let join = |name: &str| if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") };
+        members.retain(|name, member| match property(schema, name) {
+            Value::Null if schema["x-kubernetes-preserve-unknown-fields"] == true => true,
+            Value::Null => {
+                findings.warnings.push(format!("unknown field {:?}", join(name)));
+                findings.warnings.truncate(MAX_FINDINGS);
+                false
+            }
+            declared => !member.is_null() || declared["nullable"] == true,
+        });
+        for (name, declared) in schema["properties"].members() {
+            let Some(default) = declared.get("default").filter(|_| !members.contains_key(name)) else { continue };
+            if findings.added > MAX_BODY {
+                return findings.report("TooLong", path, "is too large with its default values");
+            }
+            findings.added += name.len() + default.to_string().len();
+            members.insert(name.clone(), default.clone());
+        }
+        for name in schema["required"].items().iter().filter(|name| !members.contains_key(name.text())) {
+            findings.report("Required", &join(name.text()), "is required");
+        }
+        for (name, member) in members {
+            self.visit(member, property(schema, name), &join(name), findings);
+        }
+    }
+
+    /// Returns the reason if a value violates a keyword.
+    fn violation(&self, value: &Value, keyword: &str, rule: &Value) -> Option<&'static str> {
+        let limit = rule.as_u64().and_then(|limit| usize::try_from(limit).ok());
+        let (is_valid, reason) = match keyword {
+            "enum" => (rule.items().contains(value), "NotSupported"),
+            "minimum" => (value.as_f64()? >= rule.as_f64()?, "Invalid"),
+            "maximum" => (value.as_f64()? <= rule.as_f64()?, "Invalid"),
+            "minLength" => (value.as_str()?.chars().count() >= limit?, "Invalid"),
+            "maxLength" => (value.as_str()?.chars().count() <= limit?, "TooLong"),
+            "minItems" => (value.as_array()?.len() >= limit?, "Invalid"),
+            "maxItems" => (value.as_array()?.len() <= limit?, "TooMany"),
+            "pattern" => (self.patterns.get(rule.text())?.is_match(value.as_str()?), "Invalid"),
+            "format" => (Format::from_name(rule.text())?.is_match(value.as_str()?), "Invalid"),
+            _ => return None,
+        };
+        (!is_valid).then_some(reason)
+    }
+}
+
+/// The schema of a property, or null if it is not declared.
+pub(crate) fn property<'s>(schema: &'s Value, name: &str) -> &'s Value {
+    schema["properties"].get(name).unwrap_or(&schema["additionalProperties"])
+}
+
+/// Identifies an item of a list that is a set or a map, in the notation of `managedFields`.
+pub(crate) fn item_step(item: &Value, schema: &Value) -> Option<String> {
+    let names = schema["x-kubernetes-list-map-keys"].items().iter().map(Value::text);
+    let key = names.map(|name| (name, item.get(name).unwrap_or(&property(&schema["items"], name)["default"]).clone()));
+    match schema["x-kubernetes-list-type"].text() {
+        "set" => Some(format!("v:{item}")),
+        "map" => Some(format!("k:{}", key.collect::<Value>())),
+        _ => None,
+    }
+}
+
+fn has_type(value: &Value, name: &str) -> bool {
+    match name {
+        "array" => value.is_array(),
+        "boolean" => value.is_boolean(),
+        "integer" => value.is_i64(),
+        "number" => value.is_number(),
+        "object" => value.is_object(),
+        "string" => value.is_string(),
+        _ => true,
+    }
+}

@@ -1,0 +1,12 @@
+//! Tests of the control plane over HTTP.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+mod access;
+mod client;
+mod controller;
+mod kubectl;
+mod malformed;
+mod objects;
+mod recordings;
+mod restart;

@@ -1,0 +1,34 @@
+//! A control plane with a data file continues where it stopped.
+
+use crate::client::{WORKSPACES, object, start};
+use counterpart_plane::{Plane, Settings};
+use serde_json::json;
+use std::io::Write as _;
+
+#[tokio::test]
+async fn objects_and_pending_deletions_survive_a_restart() {
+    let folder = tempfile::tempdir().unwrap();
+    let data = folder.path().join("plane.data");
+    let settings = Settings { data: Some(data.clone()), ..Settings::default() };
+    let (plane, admin) = start(settings.clone()).await;
+    assert!(Plane::start(settings.clone()).await.is_err(), "the file is locked");
+    let (_, tenant) = admin.provider_and_tenant().await;
+    let widgets = format!("/clusters/{tenant}/apis/example.com/v1/widgets");
+    let binding = format!("/clusters/{tenant}/apis/apis.kcp.io/v1alpha2/apibindings/widgets");
+    admin.create(&tenant, object("Widget", "held", json!({"metadata": {"finalizers": ["a.b/c"]}}))).await;
+    admin.create(&tenant, object("Widget", "deleted", json!({}))).await;
+    admin.delete(200, &format!("{WORKSPACES}/provider")).await;
+    admin.delete(200, &binding).await;
+    let (held, version) = (admin.get(200, &format!("{widgets}/held")).await, plane.version());
+    drop(plane);
+
+    // A line that was not written completely.
+    std::fs::OpenOptions::new().append(true).open(&data).unwrap().write_all(b"[[{\"tab").unwrap();
+    let (plane, admin) = start(settings).await;
+    assert_eq!(admin.get(200, &widgets).await["items"], json!([held]));
+    let workspace = admin.get(200, &format!("{WORKSPACES}/tenant")).await;
+    assert_eq!(workspace["spec"]["URL"], format!("{}/clusters/root:tenant", plane.url()));
+    assert_eq!(admin.get(200, &format!("{widgets}?watch=1&resourceVersion={version}")).await["object"]["code"], 410);
+    admin.check(200, &format!("PATCH {widgets}/held"), json!({"metadata": {"finalizers": null}})).await;
+    admin.get(404, &binding).await;
+}

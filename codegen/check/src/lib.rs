@@ -3,6 +3,30 @@
 //! [`evolution`] finds the changes between two versions and the implementations that they affect. [`lint`] has the
 //! warnings about a single version.
 //!
+//! ```
+//! # use counterpart_document::{load::{Version, Workspace}, resolve::Resolver};
+//! # let read_contract = |document: &str| {
+//! #     let files = |_: &std::path::Path| Ok(document.as_bytes().to_vec());
+//! #     let (mut sources, mut diagnostics) = Default::default();
+//! #     let workspace = Workspace::load("openapi.yaml".as_ref(), &files, &mut sources, &mut diagnostics).unwrap();
+//! #     let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics).unwrap());
+//! #     let settings = counterpart_openapi::Settings { name: "pets".to_owned(), version: None };
+//! #     counterpart_openapi::lower(&resolver, &settings).0.unwrap().contract
+//! # };
+//! let document = "
+//! openapi: 3.1.0
+//! info: { title: Pets, version: 1.0.0 }
+//! paths: { /pets: { delete: { operationId: removePets, responses: { '204': { description: Done. } } } } }
+//! ";
+//! // `counterpart-openapi` shows how to read a contract.
+//! let contract = read_contract(document);
+//! let changed = read_contract(&document.replace("/pets", "/animals"));
+//!
+//! // A published version must not change.
+//! let problem = counterpart_check::evolution::check_version(&changed, &[contract], changed.origin.span);
+//! assert!(problem.is_some());
+//! ```
+//!
 //! This crate is a part of Counterpart's code generator. To generate code, use the command `counterpart` or the library
 //! `counterpart-build`.
 

@@ -6,6 +6,16 @@
 //! This crate knows the syntax of documents and references. It does not know what a schema or an operation means: that is
 //! the subject of `counterpart-openapi`.
 //!
+//! ```
+//! use counterpart_diagnostic::{Diagnostics, Sources};
+//! use counterpart_document::load::Workspace;
+//!
+//! let files = |_: &std::path::Path| Ok(b"info: { title: Pets }".to_vec());
+//! let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+//! let workspace = Workspace::load("openapi.yaml".as_ref(), &files, &mut sources, &mut diagnostics).unwrap();
+//! assert_eq!(workspace.root().at("/info/title").unwrap().as_str(), Some("Pets"));
+//! ```
+//!
 //! This crate is a part of Counterpart's code generator. To generate code, use the command `counterpart` or the library
 //! `counterpart-build`.
 

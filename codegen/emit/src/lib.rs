@@ -3,6 +3,26 @@
 //! [`emit`] turns a contract into the files of a crate, [`page`] into a page of documentation. Generated code declares what
 //! the contract specifies, in macros of the runtime. The runtime decodes values, routes requests and sends responses.
 //!
+//! ```
+//! # use counterpart_document::{load::{Version, Workspace}, resolve::Resolver};
+//! # let read_contract = |document: &str| {
+//! #     let files = |_: &std::path::Path| Ok(document.as_bytes().to_vec());
+//! #     let (mut sources, mut diagnostics) = Default::default();
+//! #     let workspace = Workspace::load("openapi.yaml".as_ref(), &files, &mut sources, &mut diagnostics).unwrap();
+//! #     let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics).unwrap());
+//! #     let settings = counterpart_openapi::Settings { name: "pets".to_owned(), version: None };
+//! #     counterpart_openapi::lower(&resolver, &settings).0.unwrap().contract
+//! # };
+//! let document = "
+//! openapi: 3.1.0
+//! info: { title: Pets, version: 1.0.0 }
+//! paths: { /pets: { delete: { operationId: removePets, responses: { '204': { description: Done. } } } } }
+//! ";
+//! // `counterpart-openapi` shows how to read a contract.
+//! let contract = read_contract(document);
+//! assert!(counterpart_emit::page(&contract).contains("/pets"));
+//! ```
+//!
 //! This crate is a part of Counterpart's code generator. To generate code, use the command `counterpart` or the library
 //! `counterpart-build`.
 

@@ -5,6 +5,14 @@
 //!
 //! To add a format, write its rule and its test cases in a file of its own, and add a line to the table below. The compiler
 //! then names the places that have to decide which Rust type such strings get.
+//!
+//! ```
+//! use counterpart_formats::Format;
+//!
+//! let date = Format::from_name("date").unwrap();
+//! assert!(date.is_match("2024-02-29"));
+//! assert!(!date.is_match("2023-02-29"));
+//! ```
 
 #![warn(missing_docs)]
 

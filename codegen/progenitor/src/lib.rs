@@ -9,6 +9,18 @@
 //!
 //! progenitor does not check `minimum`, `maxItems`, `multipleOf` and similar limits, and its clients have no paging, no
 //! waiting for long-running operations, and no retries.
+//!
+//! ```
+//! use counterpart_progenitor::{GenerationSettings, exact_client};
+//!
+//! let document = r#"{
+//!     "openapi": "3.0.3",
+//!     "info": {"title": "Pets", "version": "1.0.0"},
+//!     "paths": {"/pets": {"delete": {"operationId": "removePets", "responses": {"204": {"description": "Done."}}}}}
+//! }"#;
+//! let client = exact_client(document, &GenerationSettings::default()).unwrap();
+//! assert!(client.text.contains("fn remove_pets"));
+//! ```
 
 mod client;
 mod dependencies;

@@ -2,6 +2,18 @@
 //!
 //! A generated crate calls [`custom_resource!`] for each kind, which declares a struct that [kube](https://kube.rs) can
 //! read, write and watch. The types of `spec` and `status` check the schema when they are decoded.
+//!
+//! ```
+//! use counterpart_kube::{Resource, custom_resource};
+//!
+//! custom_resource! {
+//!     pub struct Greeting: "example.com" "v1" "greetings" ClusterResourceScope {
+//!         spec: String,
+//!         status: String,
+//!     }
+//! }
+//! assert_eq!(Greeting::url_path(&(), None), "/apis/example.com/v1/greetings");
+//! ```
 
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};

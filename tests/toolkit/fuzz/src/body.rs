@@ -4,8 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use serde_json::{Map, Number, Value, json};
 
-use crate::regular::stretched;
-use crate::{Conjunction, Document, Judge, Oracle, Random, Regular};
+use crate::{Conjunction, Document, Judge, Oracle, Random, Regular, stretched};
 
 /// Arrays with more items than this are generated rarely.
 const MANY: usize = 24;
@@ -207,7 +206,8 @@ impl Bodies {
 
     /// The compiled pattern, and the random numbers that generate strings from it.
     pub fn pattern(&mut self, pattern: &str) -> (&Regular, &mut Random) {
-        let compiled = self.patterns.entry(pattern.to_owned()).or_insert_with(|| Regular::new(pattern));
+        let compile = || Regular::new(pattern).unwrap_or_else(|| panic!("the pattern `{pattern}` is not supported"));
+        let compiled = self.patterns.entry(pattern.to_owned()).or_insert_with(compile);
         (compiled, &mut self.random)
     }
 

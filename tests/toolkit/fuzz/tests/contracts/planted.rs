@@ -123,7 +123,7 @@ fn wrong(keyword: &str, value: &Value) -> Vec<Value> {
             vec![json!(limit - 1), json!(limit + 1)]
         }
         ("pattern", Value::String(pattern)) => {
-            let regular = Regular::new(pattern);
+            let regular = Regular::new(pattern).expect("the contracts only use supported patterns");
             let other = ["!", "\u{1}", "! !"].into_iter().find(|text| !regular.is_match(text));
             other.map(|text| json!(format!("{pattern}|^{text}$"))).into_iter().collect()
         }

@@ -1,14 +1,16 @@
-//! Reproducible random numbers: a seed yields the same bodies on every machine.
+//! Reproducible random numbers: a seed yields the same values on every machine.
 
 /// SplitMix64.
 #[derive(Debug, Clone)]
 pub struct Random(u64);
 
 impl Random {
+    /// Starts a sequence.
     pub fn new(seed: u64) -> Self {
         Self(seed)
     }
 
+    /// The next number.
     pub fn number(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
         let mut number = self.0;
@@ -33,11 +35,13 @@ impl Random {
         self.below(times) == 0
     }
 
+    /// One of these values, or `None` if there are none.
     pub fn pick<'a, T>(&mut self, from: &'a [T]) -> Option<&'a T> {
         let at = self.below(from.len());
         from.get(at)
     }
 
+    /// One of these strings, or an empty one if there are none.
     pub fn word<'a>(&mut self, from: &[&'a str]) -> &'a str {
         self.pick(from).copied().unwrap_or_default()
     }

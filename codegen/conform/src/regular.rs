@@ -8,6 +8,7 @@ use crate::Random;
 /// Unbounded repetitions are repeated at most this often.
 const MOST: u32 = 6;
 
+/// A regular expression that also generates the strings it matches.
 #[derive(Debug)]
 pub struct Regular {
     hir: Hir,
@@ -15,16 +16,13 @@ pub struct Regular {
 }
 
 impl Regular {
-    /// Compiles a pattern of a contract.
-    ///
-    /// # Panics
-    ///
-    /// If the `regex` crate does not support it.
-    pub fn new(pattern: &str) -> Self {
-        let hir = regex_syntax::parse(pattern).unwrap_or_else(|error| panic!("{error}"));
-        Self { hir, regex: Regex::new(pattern).unwrap_or_else(|error| panic!("{error}")) }
+    /// Compiles a pattern. Returns `None` if the crate `regex` does not support it.
+    pub fn new(pattern: &str) -> Option<Self> {
+        let regex = Regex::new(pattern).ok()?;
+        Some(Self { hir: regex_syntax::parse(pattern).ok()?, regex })
     }
 
+    /// Whether a string matches.
     pub fn is_match(&self, text: &str) -> bool {
         self.regex.is_match(text)
     }

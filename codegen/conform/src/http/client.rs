@@ -1,0 +1,248 @@
+//! A client that sends exactly what it is told to, and prints each request as a command line.
+
+use std::error::Error;
+use std::fmt::Write as _;
+use std::io::{Read, Write as _};
+use std::net::IpAddr;
+use std::path::PathBuf;
+use std::sync::atomic::{AtomicU32, Ordering};
+use std::time::Duration;
+
+use counterpart_diagnostic::render::escape;
+use reqwest::blocking;
+use reqwest::header::{HeaderMap, HeaderName, HeaderValue};
+use reqwest::{Method, Url, redirect, retry};
+use serde_json::Value;
+
+/// Maximum size of a response body, in bytes.
+const MAX_BODY: u64 = 32 << 20;
+
+/// Longer request bodies are written to a file, to which the command line refers.
+const MAX_SHOWN_BODY: usize = 2_000;
+
+/// A request to a path below the address of the server.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Request {
+    /// For example `POST`.
+    pub method: String,
+    /// With its query, percent-encoded.
+    pub path: String,
+    /// Header fields besides those that the client adds to all requests.
+    pub headers: Vec<(String, String)>,
+    /// The request body, if there is one.
+    pub body: Option<Vec<u8>>,
+}
+
+impl Request {
+    /// A request without a body.
+    pub fn new(method: &str, path: impl Into<String>) -> Self {
+        Self { method: method.to_owned(), path: path.into(), ..Self::default() }
+    }
+
+    /// Adds a JSON body, which need not be valid.
+    #[must_use]
+    pub fn with_json(mut self, text: impl Into<String>) -> Self {
+        self.headers.push(("Content-Type".to_owned(), "application/json".to_owned()));
+        Self { body: Some(text.into().into_bytes()), ..self }
+    }
+}
+
+/// A response with its whole body.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Response {
+    /// The status code.
+    pub status: u16,
+    /// Names are in lower case.
+    pub headers: Vec<(String, String)>,
+    /// The body; empty if there is none.
+    pub body: Vec<u8>,
+}
+
+impl Response {
+    /// The first value of a header field, whose name is in lower case.
+    pub fn header(&self, name: &str) -> Option<&str> {
+        self.headers.iter().find(|(known, _)| known == name).map(|(_, value)| value.as_str())
+    }
+
+    /// The body as JSON.
+    pub fn json(&self) -> Option<Value> {
+        serde_json::from_slice(&self.body).ok()
+    }
+}
+
+/// The reason for which there is no response.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum SendError {
+    /// The server accepts no connection.
+    Unreachable(String),
+    /// The connection ended without a complete response, or the response took too long.
+    Broken(String),
+}
+
+impl std::fmt::Display for SendError {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let (Self::Unreachable(text) | Self::Broken(text)) = self;
+        f.write_str(text)
+    }
+}
+
+/// Sends requests to one server. Redirects are not followed, and nothing is repeated.
+#[derive(Debug)]
+pub struct Client {
+    http: blocking::Client,
+    /// Without a slash at its end.
+    base: String,
+    headers: Vec<(String, String)>,
+    timeout: Duration,
+    secrets: Vec<String>,
+}
+
+impl Client {
+    /// Creates a client for the server at a URL. It adds the header fields, such as credentials, to each request, and
+    /// waits for each response up to the timeout.
+    pub fn new(url: &str, headers: Vec<(String, String)>, timeout: Duration) -> Result<Self, String> {
+        let base =
+            Url::parse(url).map_err(|error| format!("`{url}` is not a URL such as http://localhost:8080: {error}"))?;
+        if !matches!(base.scheme(), "http" | "https") || base.query().is_some() || base.fragment().is_some() {
+            return Err(format!("`{url}` must begin with http:// or https://, and have no query"));
+        }
+        if !base.username().is_empty() || base.password().is_some() {
+            return Err("the URL must not contain a password; pass credentials as a header field".to_owned());
+        }
+        let mut fields = HeaderMap::new();
+        for (name, value) in &headers {
+            let parsed = HeaderName::try_from(name).ok().zip(HeaderValue::try_from(value).ok());
+            let (parsed, value) = parsed.ok_or_else(|| format!("`{name}` is not a valid header field"))?;
+            fields.append(parsed, value);
+        }
+        let http = build(&base, fields, timeout)
+            .map_err(|error| format!("the HTTP client cannot be created: {}", innermost(&error)))?;
+        // A server may repeat the token of `Bearer 123` without its scheme.
+        let values = headers.iter().flat_map(|(_, value)| [Some(value.as_str()), value.rsplit(' ').next()]);
+        let secrets = values.flatten().map(str::to_owned).collect();
+        Ok(Self { http, base: base.as_str().trim_end_matches('/').to_owned(), headers, timeout, secrets })
+    }
+
+    /// The address of the server, without a slash at its end.
+    pub fn base(&self) -> &str {
+        &self.base
+    }
+
+    /// Hides a text in everything that [`curl`](Self::curl) and [`redact`](Self::redact) return.
+    pub fn hide(&mut self, secret: &str) {
+        let json = Value::from(secret).to_string();
+        let escaped = json.strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(secret);
+        self.secrets.extend([escaped, secret].map(str::to_owned));
+    }
+
+    /// Replaces secrets in a text.
+    pub fn redact(&self, text: &str) -> String {
+        let secrets = self.secrets.iter().filter(|secret| secret.len() > 2);
+        secrets.fold(text.to_owned(), |text, secret| text.replace(secret.as_str(), "***"))
+    }
+
+    /// Sends a request and reads the whole response.
+    pub fn send(&self, request: &Request) -> Result<Response, SendError> {
+        let broken = |error: String| SendError::Broken(format!("the request cannot be sent: {error}"));
+        let method = Method::from_bytes(request.method.as_bytes()).map_err(|error| broken(error.to_string()))?;
+        let mut builder = self.http.request(method, format!("{}{}", self.base, request.path));
+        for (name, value) in &request.headers {
+            builder = builder.header(name, value);
+        }
+        builder = request.body.iter().fold(builder, |builder, body| builder.body(body.clone()));
+        let response = builder.send().map_err(|error| self.describe(&error))?;
+        let fields = response.headers().iter();
+        let headers = fields
+            .map(|(name, value)| (name.as_str().to_owned(), String::from_utf8_lossy(value.as_bytes()).into_owned()))
+            .collect();
+        let status = response.status().as_u16();
+        let mut body = Vec::new();
+        let read = response.take(MAX_BODY + 1).read_to_end(&mut body);
+        read.map_err(|error| SendError::Broken(format!("the response with status {status} is incomplete: {error}")))?;
+        if body.len() as u64 > MAX_BODY {
+            return Err(SendError::Broken(format!("the response with status {status} is larger than 32 MiB")));
+        }
+        Ok(Response { status, headers, body })
+    }
+
+    fn describe(&self, error: &reqwest::Error) -> SendError {
+        if error.is_timeout() && !error.is_connect() {
+            return SendError::Broken(format!("there was no response within {} s", self.timeout.as_secs_f32()));
+        }
+        if error.is_connect() {
+            return SendError::Unreachable(format!("cannot connect to {}: {}", self.base, innermost(error)));
+        }
+        SendError::Broken(format!("the connection ended without a response: {}", innermost(error)))
+    }
+
+    /// A command line that sends the same request again. Credentials are variables of the shell, such as
+    /// `$AUTHORIZATION`.
+    pub fn curl(&self, request: &Request) -> String {
+        let mut line = "curl -i".to_owned();
+        if request.method == "HEAD" {
+            line += " --head";
+        } else if request.method != if request.body.is_some() { "POST" } else { "GET" } {
+            let _ = write!(line, " -X {}", request.method);
+        }
+        if request.path.contains(['[', '{']) {
+            line += " --globoff";
+        }
+        let _ = write!(line, " {}", quoted(&format!("{}{}", self.base, request.path)));
+        for (name, _) in &self.headers {
+            let variable = name.to_uppercase().replace(|c: char| !c.is_ascii_alphanumeric(), "_");
+            let _ = write!(line, " -H \"{name}: ${variable}\"");
+        }
+        for (name, value) in &request.headers {
+            let _ = write!(line, " -H {}", quoted(&format!("{name}: {value}")));
+        }
+        line = self.redact(&line);
+        if let Some(body) = &request.body {
+            let text = String::from_utf8_lossy(body);
+            let is_printable = text.len() <= MAX_SHOWN_BODY && escape(&text) == text;
+            let file = if is_printable { None } else { self.write_body(&text) };
+            line += &match file {
+                Some(path) => format!(" --data-binary @{}", quoted(&path.to_string_lossy())),
+                None => format!(" --data-raw {}", quoted(&self.redact(&text))),
+            };
+        }
+        line
+    }
+
+    /// Writes a body to a new file in the folder for temporary files.
+    fn write_body(&self, text: &str) -> Option<PathBuf> {
+        static NUMBER: AtomicU32 = AtomicU32::new(1);
+        let number = NUMBER.fetch_add(1, Ordering::Relaxed);
+        let path = std::env::temp_dir().join(format!("counterpart-request-{}-{number}.json", std::process::id()));
+        // An existing file is never overwritten.
+        let mut file = std::fs::File::create_new(&path).ok()?;
+        file.write_all(self.redact(text).as_bytes()).ok()?;
+        Some(path)
+    }
+}
+
+fn build(base: &Url, headers: HeaderMap, timeout: Duration) -> reqwest::Result<blocking::Client> {
+    let once = retry::never().max_retries_per_request(0);
+    let agent = concat!("counterpart-conform/", env!("CARGO_PKG_VERSION"));
+    let builder = blocking::Client::builder().redirect(redirect::Policy::none()).retry(once).user_agent(agent);
+    let host = base.host_str().unwrap_or_default().trim_matches(['[', ']']);
+    let is_local = host == "localhost" || host.parse().is_ok_and(|address: IpAddr| address.is_loopback());
+    let builder = if is_local { builder.no_proxy() } else { builder };
+    // Only `https` needs certificates. Reading those of the operating system takes time, and many containers have none.
+    let builder = if base.scheme() == "https" { builder } else { builder.tls_certs_only([]) };
+    // Many servers close the connection after an invalid request, which must not be blamed on the next one.
+    builder.pool_max_idle_per_host(0).default_headers(headers).timeout(timeout).build()
+}
+
+/// The cause that the operating system or the HTTP library reports.
+fn innermost(error: &dyn Error) -> String {
+    let mut error = error;
+    while let Some(cause) = error.source() {
+        error = cause;
+    }
+    error.to_string()
+}
+
+/// Quotes a word for the shell.
+fn quoted(text: &str) -> String {
+    format!("'{}'", text.replace('\'', r"'\''"))
+}

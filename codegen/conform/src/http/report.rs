@@ -1,0 +1,268 @@
+//! Results of checks, as text for people, as JSON and as JUnit.
+
+use std::io::{IsTerminal, Write};
+use std::str::FromStr;
+
+use counterpart_diagnostic::render::escape;
+use serde_json::json;
+
+/// The weight of a rule.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Level {
+    /// A violation fails the run.
+    Must,
+    /// A violation is a warning.
+    Should,
+}
+
+impl Level {
+    /// `must` or `should`
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Must => "must",
+            Self::Should => "should",
+        }
+    }
+}
+
+/// The result of a check.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Outcome {
+    /// The server keeps to the rule.
+    Pass,
+    /// The server breaks a rule that it must keep.
+    Fail,
+    /// The server breaks a rule that it should keep.
+    Warn,
+    /// The rule was not checked.
+    Skip,
+    /// The check itself failed, for example because a command of the caller did.
+    Error,
+}
+
+impl Outcome {
+    /// The outcome in JSON: `pass`, `fail`, `warn`, `skip` or `error`.
+    pub fn as_str(self) -> &'static str {
+        match self {
+            Self::Pass => "pass",
+            Self::Fail => "fail",
+            Self::Warn => "warn",
+            Self::Skip => "skip",
+            Self::Error => "error",
+        }
+    }
+
+    fn coloured(self) -> String {
+        let colour = match self {
+            Self::Pass => "32",
+            Self::Fail | Self::Error => "1;31",
+            Self::Warn => "33",
+            Self::Skip => "2",
+        };
+        format!("\u{1b}[{colour}m{:5}\u{1b}[0m", self.as_str())
+    }
+}
+
+/// A rule, and whether the server keeps to it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Check {
+    /// For example `P-30` or `GET /pets`.
+    pub id: String,
+    /// The rule as a sentence, or empty.
+    pub rule: String,
+    /// The weight of the rule.
+    pub level: Level,
+    /// The result.
+    pub outcome: Outcome,
+    /// The finding, or the reason for which the rule was not checked.
+    pub message: String,
+    /// A command line that shows a violation.
+    pub curl: Option<String>,
+}
+
+/// The form of a report.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Format {
+    /// A few lines for each check, as soon as it ends.
+    #[default]
+    Text,
+    /// One JSON object at the end: `{"checks": [{"id", "level", "result", "message", "curl"}]}`.
+    Json,
+    /// An XML document at the end, for CI systems.
+    Junit,
+}
+
+impl FromStr for Format {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        match text {
+            "text" => Ok(Self::Text),
+            "json" => Ok(Self::Json),
+            "junit" => Ok(Self::Junit),
+            _ => Err("expected `text`, `json` or `junit`".to_owned()),
+        }
+    }
+}
+
+/// Collects checks, and prints them.
+#[derive(Debug)]
+pub struct Report {
+    format: Format,
+    checks: Vec<Check>,
+    /// The number of characters of the progress line, which is only shown in a terminal.
+    progress: usize,
+}
+
+impl Report {
+    /// An empty report.
+    pub fn new(format: Format) -> Self {
+        Self { format, checks: Vec::new(), progress: 0 }
+    }
+
+    /// The checks so far.
+    pub fn checks(&self) -> &[Check] {
+        &self.checks
+    }
+
+    /// Shows the present activity, if the error stream is a terminal.
+    pub fn progress(&mut self, activity: &str) {
+        let mut stream = std::io::stderr();
+        if stream.is_terminal() {
+            let line: String = escape(activity).chars().take(100).collect();
+            // A failure to show progress is not an error.
+            let _ = write!(stream, "\r{line:width$}\r", width = self.progress).and_then(|()| stream.flush());
+            self.progress = line.chars().count();
+        }
+    }
+
+    /// Adds a check, and prints it if the format allows that.
+    pub fn add(&mut self, check: Check) {
+        self.progress("");
+        if self.format == Format::Text {
+            print(&text(&check));
+        }
+        self.checks.push(check);
+    }
+
+    /// The number of checks with this outcome.
+    pub fn count(&self, outcome: Outcome) -> usize {
+        self.checks.iter().filter(|check| check.outcome == outcome).count()
+    }
+
+    /// Prints the rest of the report, and returns the exit code: 0 if no check failed, 1 if one did, and 2 if a check
+    /// could not be made.
+    pub fn finish(&mut self, name: &str) -> u8 {
+        self.progress("");
+        match self.format {
+            Format::Text => print(&format!("\n{}\n", self.summary())),
+            Format::Json => print(&self.json()),
+            Format::Junit => print(&self.junit(name)),
+        }
+        match (self.count(Outcome::Error), self.count(Outcome::Fail)) {
+            (0, 0) => 0,
+            (0, _) => 1,
+            _ => 2,
+        }
+    }
+
+    /// `2 failed, 1 warning, 40 passed, 3 skipped`
+    pub fn summary(&self) -> String {
+        let part = |outcome, words: &str| match self.count(outcome) {
+            0 => None,
+            1 => Some(format!("1 {}", words.trim_end_matches('s'))),
+            count => Some(format!("{count} {words}")),
+        };
+        let parts = [
+            part(Outcome::Fail, "failed"),
+            part(Outcome::Error, "errors"),
+            part(Outcome::Warn, "warnings"),
+            part(Outcome::Pass, "passed"),
+            part(Outcome::Skip, "skipped"),
+        ];
+        parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
+    }
+
+    /// The report as JSON.
+    pub fn json(&self) -> String {
+        let check = |check: &Check| {
+            json!({
+                "id": check.id,
+                "level": check.level.as_str(),
+                "result": check.outcome.as_str(),
+                "message": if check.message.is_empty() { &check.rule } else { &check.message },
+                "curl": check.curl,
+            })
+        };
+        format!("{:#}\n", json!({ "checks": self.checks.iter().map(check).collect::<Vec<_>>() }))
+    }
+
+    /// The report as JUnit XML.
+    pub fn junit(&self, name: &str) -> String {
+        let (failures, errors, skipped) =
+            (self.count(Outcome::Fail), self.count(Outcome::Error), self.count(Outcome::Skip));
+        let mut xml = format!(
+            "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n<testsuite name=\"{}\" tests=\"{}\" \
+             failures=\"{failures}\" errors=\"{errors}\" skipped=\"{skipped}\">\n",
+            xml_text(name),
+            self.checks.len(),
+        );
+        for check in &self.checks {
+            let title = format!("{} {}", check.id, check.rule);
+            xml += &format!("<testcase classname=\"{}\" name=\"{}\">", xml_text(name), xml_text(title.trim_end()));
+            let (message, curl) = (xml_text(&check.message), xml_text(check.curl.as_deref().unwrap_or_default()));
+            xml += &match check.outcome {
+                Outcome::Pass => String::new(),
+                Outcome::Fail => format!("<failure message=\"{message}\">{curl}</failure>"),
+                Outcome::Error => format!("<error message=\"{message}\">{curl}</error>"),
+                Outcome::Skip => format!("<skipped message=\"{message}\"/>"),
+                Outcome::Warn => format!("<system-out>warning: {message}\n{curl}</system-out>"),
+            };
+            xml += "</testcase>\n";
+        }
+        xml + "</testsuite>\n</testsuites>\n"
+    }
+}
+
+/// A check for people. The words of the server are escaped, because they could control the terminal.
+fn text(check: &Check) -> String {
+    let mut text = format!("{} {}", check.outcome.coloured(), escape(&check.id));
+    if !check.rule.is_empty() {
+        text += &format!("  {}", escape(&check.rule));
+    }
+    text.push('\n');
+    for line in check.message.lines().filter(|line| !line.is_empty()) {
+        text += &format!("        {}\n", escape(line));
+    }
+    if let Some(curl) = &check.curl {
+        text += &format!("        {}\n", escape(curl));
+    }
+    text
+}
+
+/// Prints to the standard output. A reader that stops early, as `head` does, is not an error.
+fn print(text: &str) {
+    let text = if std::io::stdout().is_terminal() { text.to_owned() } else { without_colours(text) };
+    let _ = std::io::stdout().write_all(text.as_bytes());
+}
+
+/// Removes the colours of [`Outcome::coloured`].
+fn without_colours(text: &str) -> String {
+    let mut parts = text.split('\u{1b}');
+    let first = parts.next().unwrap_or_default().to_owned();
+    parts.fold(first, |plain, part| plain + part.split_once('m').map_or("", |(_, rest)| rest))
+}
+
+/// Escapes a text for XML, which has no way to write most control characters.
+fn xml_text(text: &str) -> String {
+    let escape = |c: char| match c {
+        '&' => "&amp;".to_owned(),
+        '<' => "&lt;".to_owned(),
+        '>' => "&gt;".to_owned(),
+        '"' => "&quot;".to_owned(),
+        '\n' => "&#10;".to_owned(),
+        c if c.is_control() || matches!(c, '\u{fffe}' | '\u{ffff}') => "\u{fffd}".to_owned(),
+        c => c.to_string(),
+    };
+    text.chars().map(escape).collect()
+}

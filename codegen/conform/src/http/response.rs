@@ -1,0 +1,220 @@
+//! Compares a response with those that the contract declares for an operation.
+
+use counterpart_model::{
+    Content, Contract, ErrorKind, HeaderField, Media, MemberSource, Method, Operation, Presence, Problem, Status,
+};
+use serde_json::Value;
+
+use super::client::Response;
+use crate::{Validator, Violation};
+
+/// A difference between a response and the contract.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Mismatch {
+    /// The same for all responses with the same cause.
+    pub cause: String,
+    /// A sentence without its full stop.
+    pub message: String,
+    /// Whether the contract forbids the response. Otherwise it only says nothing about a part of it.
+    pub is_forbidden: bool,
+}
+
+impl Mismatch {
+    fn new(cause: String, message: String) -> Self {
+        Self { cause, message, is_forbidden: true }
+    }
+}
+
+/// A response that the contract declares.
+struct Declared<'c> {
+    status: Status,
+    headers: &'c [HeaderField],
+    body: Body<'c>,
+}
+
+enum Body<'c> {
+    None,
+    Media(&'c [Media]),
+    Problem(&'c Problem),
+}
+
+/// Checks status, header fields, media type and body of a response.
+///
+/// The validator has to be one for [`Side::Response`](crate::Side::Response).
+pub fn check_response(
+    contract: &Contract,
+    validator: &Validator<'_>,
+    operation: &Operation,
+    response: &Response,
+) -> Result<(), Mismatch> {
+    let declared = declared(contract, operation);
+    let status = response.status;
+    let exact = |wanted: Status| declared.iter().filter(|one| one.status == wanted).collect::<Vec<_>>();
+    let range = Status::Range(u8::try_from(status / 100).unwrap_or_default());
+    let candidates = [Status::Exact(status), range, Status::Default].map(exact);
+    let Some(candidates) = candidates.into_iter().find(|found| !found.is_empty()) else {
+        let message = format!("status {status} is not declared; the document declares {}", statuses(&declared));
+        return Err(Mismatch::new(format!("status {status}"), message));
+    };
+    let mut first = None;
+    for candidate in candidates {
+        match check_declared(validator, operation, candidate, response) {
+            Ok(()) => return Ok(()),
+            Err(mismatch) => first = first.or(Some(mismatch)),
+        }
+    }
+    first.map_or(Ok(()), Err)
+}
+
+fn declared<'c>(contract: &'c Contract, operation: &'c Operation) -> Vec<Declared<'c>> {
+    let body = |media: &'c [Media]| if media.is_empty() { Body::None } else { Body::Media(media) };
+    let responses = operation.responses.iter();
+    let responses = responses.map(|one| Declared { status: one.status, headers: &one.headers, body: body(&one.media) });
+    let errors = operation.errors.iter().filter_map(|case| {
+        let (headers, body) = match &case.kind {
+            ErrorKind::Coded(id) => {
+                let problem = contract.problems.get(id.0 as usize)?;
+                (&problem.headers, Body::Problem(problem))
+            }
+            ErrorKind::Codeless { headers, media, .. } => (headers, body(media)),
+            ErrorKind::Bare { headers } => (headers, Body::None),
+        };
+        Some(Declared { status: case.status, headers, body })
+    });
+    responses.chain(errors).collect()
+}
+
+/// `200, 404 and 5XX`
+fn statuses(declared: &[Declared<'_>]) -> String {
+    let mut names: Vec<String> = Vec::new();
+    for one in declared {
+        let name = match one.status {
+            Status::Exact(status) => status.to_string(),
+            Status::Range(digit) => format!("{digit}XX"),
+            Status::Default => "default".to_owned(),
+        };
+        if !names.contains(&name) {
+            names.push(name);
+        }
+    }
+    match names.split_last() {
+        None => "no response".to_owned(),
+        Some((last, [])) => last.clone(),
+        Some((last, others)) => format!("{} and {last}", others.join(", ")),
+    }
+}
+
+fn check_declared(
+    validator: &Validator<'_>,
+    operation: &Operation,
+    declared: &Declared<'_>,
+    response: &Response,
+) -> Result<(), Mismatch> {
+    let status = response.status;
+    let missing = declared.headers.iter().find(|field| {
+        field.presence == Presence::Required && response.header(&field.name.wire.to_lowercase()).is_none()
+    });
+    if let Some(field) = missing {
+        let message = format!("the response with status {status} lacks the header field `{}`", field.name.wire);
+        return Err(Mismatch::new(format!("header {status} {}", field.name.wire), message));
+    }
+    if operation.method == Method::Head || matches!(status, 100..=199 | 204 | 304) {
+        return Ok(());
+    }
+    let media_type = response.header("content-type").unwrap_or_default();
+    let checked = match &declared.body {
+        Body::None if response.body.is_empty() => return Ok(()),
+        Body::None => {
+            let message = format!("the response with status {status} has a body, and the document declares none");
+            return Err(Mismatch { is_forbidden: false, ..Mismatch::new(format!("no body {status}"), message) });
+        }
+        Body::Media(media) => match media.iter().find(|media| is_in_range(media_type, &media.media_type)) {
+            Some(media) => check_content(validator, &media.content, &response.body),
+            None => {
+                let known: Vec<&str> = media.iter().map(|media| media.media_type.as_str()).collect();
+                return Err(other_media_type(status, media_type, &known.join(" and ")));
+            }
+        },
+        Body::Problem(problem) if !is_in_range(media_type, &problem.media_type) => {
+            return Err(other_media_type(status, media_type, &problem.media_type));
+        }
+        Body::Problem(problem) => parse(&response.body).and_then(|value| check_problem(validator, problem, &value)),
+    };
+    checked.map_err(|violation| {
+        let place = violation.pointer.replace(|c: char| c.is_ascii_digit(), "");
+        Mismatch::new(format!("body {status} {place}"), format!("in the response with status {status}, {violation}"))
+    })
+}
+
+fn other_media_type(status: u16, found: &str, known: &str) -> Mismatch {
+    let found = if found.is_empty() { "no Content-Type".to_owned() } else { format!("the media type `{found}`") };
+    let message = format!("the response with status {status} has {found}; the document declares `{known}`");
+    Mismatch::new(format!("media type {status}"), message)
+}
+
+/// Whether a media type is covered by one of the document, which may be a range such as `image/*`. Parameters such as
+/// `charset` make no difference.
+fn is_in_range(found: &str, declared: &str) -> bool {
+    let essence = |text: &str| text.split(';').next().unwrap_or_default().trim().to_ascii_lowercase();
+    let (found, declared) = (essence(found), essence(declared));
+    match declared.strip_suffix('*') {
+        Some("*/") => true,
+        Some(prefix) => found.starts_with(prefix),
+        None => found == declared,
+    }
+}
+
+fn parse(body: &[u8]) -> Result<Value, Violation> {
+    serde_json::from_slice(body).map_err(|error| Violation::new(format!("is not valid JSON: {error}")))
+}
+
+fn check_content(validator: &Validator<'_>, content: &Content, body: &[u8]) -> Result<(), Violation> {
+    match content {
+        Content::Json(ty) => validator.check(ty, &parse(body)?),
+        Content::JsonLines(ty) => {
+            let lines = body.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii).filter(|line| !line.is_empty());
+            lines.map(parse).try_for_each(|value| validator.check(ty, &value?))
+        }
+        Content::Text(_) if std::str::from_utf8(body).is_err() => Err(Violation::new("is not UTF-8")),
+        // Text can be a number or an enumeration, whose conversion is not checked here.
+        Content::Text(_)
+        | Content::Form { .. }
+        | Content::Xml { .. }
+        | Content::Multipart(_)
+        | Content::Bytes
+        | Content::EventStream(_)
+        | Content::Empty => Ok(()),
+    }
+}
+
+/// Checks an error with a code. Fixed values other than the code may be missing.
+fn check_problem(validator: &Validator<'_>, problem: &Problem, value: &Value) -> Result<(), Violation> {
+    let Some(members) = value.as_object() else { return Err(Violation::new("must be an object")) };
+    if members.get(&problem.discriminator).and_then(Value::as_str) != Some(&problem.code) {
+        return Err(Violation::new(format!("must be \"{}\"", problem.code)).below(&problem.discriminator));
+    }
+    for member in &problem.members {
+        match (&member.source, members.get(&member.wire)) {
+            (MemberSource::Field(field), None) if validator.requires(field) => {
+                return Err(Violation::new(format!("lacks the required property `{}`", member.wire)));
+            }
+            (_, None) => {}
+            (MemberSource::Field(field), Some(value)) => {
+                validator.check(&field.ty, value).map_err(|violation| violation.below(&member.wire))?;
+            }
+            (MemberSource::Pinned(literal), Some(value)) => {
+                let ty = counterpart_model::Type::Literal(literal.clone());
+                validator.check(&ty, value).map_err(|violation| violation.below(&member.wire))?;
+            }
+            (MemberSource::Instance, Some(value)) if !value.is_string() => {
+                return Err(Violation::new("must be a string").below(&member.wire));
+            }
+            (MemberSource::Instance, Some(_)) => {}
+        }
+    }
+    let unknown = members.keys().find(|name| !problem.members.iter().any(|member| member.wire == **name));
+    match unknown.filter(|_| problem.closed) {
+        Some(name) => Err(Violation::new(format!("has the unknown property `{name}`"))),
+        None => Ok(()),
+    }
+}

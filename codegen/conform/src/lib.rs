@@ -1,0 +1,41 @@
+//! Checks whether a running HTTP server keeps to its OpenAPI document. The server can be written in any language.
+//!
+//! The command `counterpart conform URL openapi.yaml` does this for any contract. With this library you build checks for
+//! one contract, which also know the meaning of its operations:
+//!
+//! ```no_run
+//! use std::time::Duration;
+//!
+//! use counterpart_conform::http::{Client, Document, Format, Options, Report, check_server};
+//!
+//! let document = Document::read("openapi.yaml".as_ref())?;
+//! let client = Client::new("http://localhost:8080", Vec::new(), Duration::from_secs(10))?;
+//! let mut report = Report::new(Format::Text);
+//! check_server(&client, &document, &Options::default(), &mut report).map_err(|error| error.to_string())?;
+//! std::process::exit(report.finish("pets").into());
+//! # #[allow(unreachable_code)]
+//! # Ok::<(), String>(())
+//! ```
+//!
+//! | type or function | task |
+//! |---|---|
+//! | [`Validator`] | checks a JSON value against a type of the contract, and explains the first violation |
+//! | [`Sampler`] | generates valid values |
+//! | [`cases()`] | derives values with exactly one fault, and valid ones at the limits |
+//! | `http`, with the feature `http` | sends requests, compares responses with the contract, and prints reports |
+
+#![warn(missing_docs)]
+
+mod cases;
+#[cfg(feature = "http")]
+pub mod http;
+mod random;
+mod regular;
+mod sampler;
+mod validator;
+
+pub use cases::{Case, cases};
+pub use random::Random;
+pub use regular::{Regular, stretched};
+pub use sampler::{Sampler, uuid};
+pub use validator::{Side, Validator, Violation};

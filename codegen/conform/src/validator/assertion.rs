@@ -1,0 +1,229 @@
+//! Keywords of JSON Schema that a type cannot express.
+
+use std::collections::BTreeSet;
+
+use counterpart_model::{Assertion, JsonType, UnionRule};
+use serde_json::{Map as Members, Value};
+
+use super::scalar::{key, maximum, minimum, multiple, one_of, whole, within};
+use super::violation::{Checked, list, wrong_type};
+use super::{Validator, Violation, alternatives, each, unique, unique_by};
+
+/// Properties and items that were evaluated, as the `unevaluated…` keywords define it.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Seen {
+    members: BTreeSet<String>,
+    items: BTreeSet<usize>,
+}
+
+impl Seen {
+    fn add(&mut self, other: Self) {
+        self.members.extend(other.members);
+        self.items.extend(other.items);
+    }
+}
+
+impl FromIterator<Seen> for Seen {
+    fn from_iter<I: IntoIterator<Item = Self>>(all: I) -> Self {
+        all.into_iter().fold(Self::default(), |mut seen, other| {
+            seen.add(other);
+            seen
+        })
+    }
+}
+
+impl Validator<'_> {
+    /// Checks all assertions, and returns what they have evaluated.
+    pub(super) fn assertions(&self, assertions: &[Assertion], value: &Value) -> Checked<Seen> {
+        let is_last =
+            |one: &&Assertion| matches!(one, Assertion::UnevaluatedItems(_) | Assertion::UnevaluatedMembers(_));
+        let mut seen = Seen::default();
+        for assertion in assertions.iter().filter(|one| !is_last(one)) {
+            seen.add(self.assertion(assertion, value)?);
+        }
+        for assertion in assertions.iter().filter(is_last) {
+            let more = self.unevaluated(assertion, value, &seen)?;
+            seen.add(more);
+        }
+        Ok(seen)
+    }
+
+    fn accepts(&self, assertions: &[Assertion], value: &Value) -> bool {
+        self.assertions(assertions, value).is_ok()
+    }
+
+    fn assertion(&self, assertion: &Assertion, value: &Value) -> Checked<Seen> {
+        let nothing = |checked: Checked| checked.map(|()| Seen::default());
+        match assertion {
+            Assertion::Never => Err(Violation::new("is not allowed")),
+            Assertion::Types(types) => nothing(check_types(types, value)),
+            Assertion::Const(literal) => nothing(one_of([literal], value)),
+            Assertion::Enum(literals) => nothing(one_of(literals, value)),
+            Assertion::Named(id) => nothing(self.definition(*id, value)),
+            Assertion::Not(list) if self.accepts(list, value) => {
+                Err(Violation::new("matches the schema of `not`, which is forbidden"))
+            }
+            Assertion::AnyOf(lists) => self.choice(lists, value, UnionRule::AnyOf),
+            Assertion::OneOf(lists) => self.choice(lists, value, UnionRule::OneOf),
+            Assertion::If { condition, then, otherwise } => match self.assertions(condition, value) {
+                Ok(seen) => Ok([seen, self.assertions(then, value)?].into_iter().collect()),
+                Err(_) => self.assertions(otherwise, value),
+            },
+            _ => match value {
+                Value::String(text) => nothing(self.text_assertion(assertion, text)),
+                Value::Number(_) => nothing(number_assertion(assertion, value)),
+                Value::Array(items) => self.items_assertion(assertion, items),
+                Value::Object(members) => self.members_assertion(assertion, members, value),
+                Value::Null | Value::Bool(_) => Ok(Seen::default()),
+            },
+        }
+    }
+
+    fn choice(&self, lists: &[Vec<Assertion>], value: &Value, rule: UnionRule) -> Checked<Seen> {
+        let checked = lists.iter().map(|list| self.assertions(list, value)).collect();
+        Ok(alternatives(checked, rule)?.into_iter().collect())
+    }
+
+    fn text_assertion(&self, assertion: &Assertion, text: &str) -> Checked {
+        let length = || text.chars().count();
+        match assertion {
+            Assertion::MinLength(min) => within(length(), Some(*min), None, "character"),
+            Assertion::MaxLength(max) => within(length(), None, Some(*max), "character"),
+            Assertion::Pattern(pattern) => self.matches(pattern, text),
+            Assertion::Format(format) if !format.is_match(text) => Err(Violation::new(format.message())),
+            _ => Ok(()),
+        }
+    }
+
+    fn items_assertion(&self, assertion: &Assertion, items: &[Value]) -> Checked<Seen> {
+        let mut seen = Seen::default();
+        match assertion {
+            Assertion::Items { prefix, rest } => {
+                each(items, |at, item| self.assertions(prefix.get(at).unwrap_or(rest), item).map(drop))?;
+                // An empty schema for further items does not evaluate them.
+                seen.items.extend(0..if rest.is_empty() { prefix.len().min(items.len()) } else { items.len() });
+            }
+            Assertion::Contains { items: list, min, max } => {
+                let found = items.iter().enumerate().filter(|(_, item)| self.accepts(list, item));
+                seen.items.extend(found.map(|(at, _)| at));
+                within(seen.items.len(), Some(*min), *max, "matching item")?;
+            }
+            Assertion::MinItems(min) => within(items.len(), Some(*min), None, "item")?,
+            Assertion::MaxItems(max) => within(items.len(), None, Some(*max), "item")?,
+            Assertion::UniqueItems => unique(items.iter().map(key), "must not contain equal items")?,
+            Assertion::UniqueBy(names) => unique_by(names, items)?,
+            _ => {}
+        }
+        Ok(seen)
+    }
+
+    fn members_assertion(
+        &self,
+        assertion: &Assertion,
+        members: &Members<String, Value>,
+        value: &Value,
+    ) -> Checked<Seen> {
+        match assertion {
+            Assertion::Members { .. } => return self.named_members(assertion, members),
+            Assertion::MemberNames(list) => {
+                for name in members.keys() {
+                    let checked = self.assertions(list, &Value::String(name.clone()));
+                    checked.map_err(|violation| violation.about_name(name))?;
+                }
+            }
+            Assertion::Required(names) => require(names, members)?,
+            Assertion::MinMembers(min) => within(members.len(), Some(*min), None, "property")?,
+            Assertion::MaxMembers(max) => within(members.len(), None, Some(*max), "property")?,
+            Assertion::DependentRequired(name, others) if members.contains_key(name) => require(others, members)?,
+            Assertion::Dependent(name, list) if members.contains_key(name) => return self.assertions(list, value),
+            _ => {}
+        }
+        Ok(Seen::default())
+    }
+
+    fn named_members(&self, assertion: &Assertion, members: &Members<String, Value>) -> Checked<Seen> {
+        let Assertion::Members { named, patterns, additional } = assertion else { return Ok(Seen::default()) };
+        let mut seen = Seen::default();
+        for (name, value) in members {
+            let by_name = named.iter().filter(|(known, _)| known == name).map(|(_, list)| list);
+            let by_pattern =
+                patterns.iter().filter(|(pattern, _)| self.matches(pattern, name).is_ok()).map(|(_, list)| list);
+            let mut lists: Vec<&Vec<Assertion>> = by_name.chain(by_pattern).collect();
+            if lists.is_empty() && !additional.is_empty() {
+                lists.push(additional);
+            }
+            if !lists.is_empty() {
+                seen.members.insert(name.clone());
+            }
+            for list in lists {
+                self.assertions(list, value).map_err(|violation| violation.below(name))?;
+            }
+        }
+        Ok(seen)
+    }
+
+    fn unevaluated(&self, assertion: &Assertion, value: &Value, before: &Seen) -> Checked<Seen> {
+        let mut seen = Seen::default();
+        match (assertion, value) {
+            (Assertion::UnevaluatedItems(list), Value::Array(items)) => {
+                seen.items.extend(0..items.len());
+                each(
+                    items,
+                    |at, item| {
+                        if before.items.contains(&at) { Ok(()) } else { self.assertions(list, item).map(drop) }
+                    },
+                )?;
+            }
+            (Assertion::UnevaluatedMembers(list), Value::Object(members)) => {
+                seen.members.extend(members.keys().cloned());
+                for (name, value) in members.iter().filter(|(name, _)| !before.members.contains(*name)) {
+                    self.assertions(list, value).map_err(|violation| violation.below(name))?;
+                }
+            }
+            _ => {}
+        }
+        Ok(seen)
+    }
+}
+
+fn require(names: &[String], members: &Members<String, Value>) -> Checked {
+    let missing: Vec<&String> = names.iter().filter(|name| !members.contains_key(*name)).collect();
+    if missing.is_empty() {
+        return Ok(());
+    }
+    Err(Violation::new(format!("lacks the required {}", list("property", &missing))))
+}
+
+fn number_assertion(assertion: &Assertion, value: &Value) -> Checked {
+    match assertion {
+        Assertion::Minimum(bound) => minimum(bound, value),
+        Assertion::Maximum(bound) => maximum(bound, value),
+        Assertion::MultipleOf(factor) => multiple(factor, value),
+        _ => Ok(()),
+    }
+}
+
+fn check_types(types: &[JsonType], value: &Value) -> Checked {
+    let is_type = |ty: &JsonType| match ty {
+        JsonType::Null => value.is_null(),
+        JsonType::Boolean => value.is_boolean(),
+        JsonType::Integer => whole(value).is_some(),
+        JsonType::Number => value.is_number(),
+        JsonType::String => value.is_string(),
+        JsonType::Array => value.is_array(),
+        JsonType::Object => value.is_object(),
+    };
+    if types.iter().any(is_type) {
+        return Ok(());
+    }
+    let name = |ty: &JsonType| match ty {
+        JsonType::Null => "null",
+        JsonType::Boolean => "a boolean",
+        JsonType::Integer => "an integer",
+        JsonType::Number => "a number",
+        JsonType::String => "a string",
+        JsonType::Array => "an array",
+        JsonType::Object => "an object",
+    };
+    Err(wrong_type(&types.iter().map(name).collect::<Vec<_>>().join(" or "), value))
+}

@@ -1,0 +1,80 @@
+//! Descriptions of invalid values.
+
+use std::fmt;
+
+use serde_json::Value;
+
+/// The result of a check.
+pub(super) type Checked<T = ()> = Result<T, Violation>;
+
+/// The first rule that a value breaks.
+///
+/// As text it is a sentence without its full stop: `` `/pets/0/name` must have at most 40 characters, not 41 ``.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Violation {
+    /// JSON pointer to the invalid part. Empty for the whole value.
+    pub pointer: String,
+    /// A predicate about this part, such as `must be a string, not null`.
+    pub message: String,
+}
+
+impl Violation {
+    pub(crate) fn new(message: impl Into<String>) -> Self {
+        Self { pointer: String::new(), message: message.into() }
+    }
+
+    /// The same violation in a value that contains this one under a name or an index.
+    pub(crate) fn below(self, step: &str) -> Self {
+        Self { pointer: format!("/{}{}", step.replace('~', "~0").replace('/', "~1"), self.pointer), ..self }
+    }
+
+    /// The same violation for the name of a property.
+    pub(super) fn about_name(self, name: &str) -> Self {
+        Self::new(format!("has a property `{name}`, whose name {}", self.message))
+    }
+
+    pub(super) fn depth(&self) -> usize {
+        self.pointer.matches('/').count()
+    }
+}
+
+impl fmt::Display for Violation {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.pointer.as_str() {
+            "" => write!(f, "the body {}", self.message),
+            pointer => write!(f, "`{pointer}` {}", self.message),
+        }
+    }
+}
+
+/// `must be a string, not null`
+pub(super) fn wrong_type(expected: &str, value: &Value) -> Violation {
+    let found = match value {
+        Value::Null => "null",
+        Value::Bool(_) => "a boolean",
+        Value::Number(_) => "a number",
+        Value::String(_) => "a string",
+        Value::Array(_) => "an array",
+        Value::Object(_) => "an object",
+    };
+    Violation::new(format!("must be {expected}, not {found}"))
+}
+
+/// `property `a``, or `properties `a`, `b``. Long lists are cut off.
+pub(super) fn list(noun: &str, names: &[&String]) -> String {
+    const MOST: usize = 8;
+    let mut shown: Vec<String> = names.iter().take(MOST).map(|name| format!("`{name}`")).collect();
+    if names.len() > MOST {
+        shown.push(format!("and {} more", names.len() - MOST));
+    }
+    let noun = match (noun, names.len()) {
+        ("", _) => String::new(),
+        (noun, 1) => format!("{noun} "),
+        (noun, _) => format!("{} ", plural(noun)),
+    };
+    noun + &shown.join(", ")
+}
+
+pub(super) fn plural(noun: &str) -> String {
+    noun.strip_suffix('y').map_or_else(|| format!("{noun}s"), |stem| format!("{stem}ies"))
+}

@@ -1,0 +1,184 @@
+//! Reports about a small server, which keeps to its document except for one planted fault.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::{TcpListener, TcpStream};
+use std::time::Duration;
+
+use counterpart_conform::http::{Calls, Client, Document, Format, Options, Report, check_server};
+use serde_json::{Value, json};
+
+const DOCUMENT: &str = r"
+openapi: 3.1.0
+info: { title: Pets, version: 1.0.0 }
+paths:
+  /pets:
+    get:
+      operationId: listPets
+      parameters: [{ name: limit, in: query, schema: { type: integer, minimum: 1, maximum: 50 } }]
+      responses:
+        '200': { description: All., content: { application/json: { schema: { type: array, items: { $ref: '#/components/schemas/Pet' } } } } }
+        '400': { description: Invalid. }
+    post:
+      operationId: addPet
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/NewPet' } } } }
+      responses:
+        '201': { description: Added., content: { application/json: { schema: { $ref: '#/components/schemas/Pet' } } } }
+        '400': { description: Invalid. }
+  /pets/{petId}:
+    get:
+      operationId: getPet
+      parameters: [{ name: petId, in: path, required: true, schema: { type: integer } }]
+      responses:
+        '200': { description: One., content: { application/json: { schema: { $ref: '#/components/schemas/Pet' } } } }
+        '400': { description: Invalid. }
+        '404': { description: None. }
+components:
+  schemas:
+    NewPet:
+      type: object
+      additionalProperties: false
+      required: [name]
+      properties: { name: { type: string, minLength: 1, maxLength: 20 } }
+    Pet:
+      type: object
+      additionalProperties: false
+      required: [id, name]
+      properties: { id: { type: integer }, name: { type: string } }
+";
+
+/// A response: status and JSON body.
+type Answer = (u16, Option<Value>);
+
+type Handler = fn(&str, &str, &[u8]) -> Answer;
+
+fn pet() -> Value {
+    json!({ "id": 7, "name": "Rex" })
+}
+
+/// The server without faults.
+fn respond(method: &str, target: &str, body: &[u8]) -> Answer {
+    let (path, query) = target.split_once('?').unwrap_or((target, ""));
+    match (method, path.split('/').collect::<Vec<_>>().as_slice()) {
+        ("GET", ["", "pets"]) => match query.strip_prefix("limit=").map(str::parse) {
+            None | Some(Ok(1..=50)) => (200, Some(json!([pet()]))),
+            _ => (400, None),
+        },
+        ("POST", ["", "pets"]) => {
+            let body: Value = serde_json::from_slice(body).unwrap_or_default();
+            let length = body["name"].as_str().map_or(0, |name| name.chars().count());
+            let is_closed = body.as_object().is_some_and(|members| members.len() == 1);
+            if is_closed && (1..=20).contains(&length) { (201, Some(pet())) } else { (400, None) }
+        }
+        ("GET", ["", "pets", id]) => match id.parse::<i64>() {
+            Ok(7) => (200, Some(pet())),
+            Ok(_) => (404, None),
+            Err(_) => (400, None),
+        },
+        (_, ["", "pets", ..]) => (405, None),
+        _ => (404, None),
+    }
+}
+
+/// Serves on a free port until the test process ends.
+fn serve(respond: Handler) -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = listener.local_addr().unwrap();
+    std::thread::spawn(move || {
+        for stream in listener.incoming().flatten() {
+            // The client ends a connection when it needs no more.
+            let _ = exchange(stream, respond);
+        }
+    });
+    format!("http://{address}")
+}
+
+fn exchange(mut stream: TcpStream, respond: Handler) -> std::io::Result<()> {
+    let mut reader = BufReader::new(stream.try_clone()?);
+    let (mut first, mut length) = (String::new(), 0);
+    reader.read_line(&mut first)?;
+    loop {
+        let mut line = String::new();
+        reader.read_line(&mut line)?;
+        match line.to_ascii_lowercase().strip_prefix("content-length:") {
+            Some(value) => length = value.trim().parse().unwrap_or(0),
+            None if line.trim().is_empty() => break,
+            None => {}
+        }
+    }
+    let mut body = vec![0; length];
+    reader.read_exact(&mut body)?;
+    let mut words = first.split(' ');
+    let (status, body) = respond(words.next().unwrap_or_default(), words.next().unwrap_or_default(), &body);
+    let (kind, text) =
+        body.map_or(("", String::new()), |body| ("Content-Type: application/json\r\n", body.to_string()));
+    let length = text.len();
+    write!(stream, "HTTP/1.1 {status} X\r\nConnection: close\r\n{kind}Content-Length: {length}\r\n\r\n{text}")
+}
+
+/// The checks that did not pass, with their command lines. The port is different in each run.
+fn findings(respond: Handler, calls: Calls) -> String {
+    let url = serve(respond);
+    let credentials = vec![("Authorization".to_owned(), "Bearer hunter2".to_owned())];
+    let client = Client::new(&url, credentials, Duration::from_mins(1)).unwrap();
+    let mut report = Report::new(Format::Json);
+    let options = Options { calls, ..Options::default() };
+    check_server(&client, &Document::parse(DOCUMENT).unwrap(), &options, &mut report).unwrap();
+    let text = report.checks().iter().filter(|check| check.outcome.as_str() != "pass").map(|check| {
+        let curl = check.curl.as_deref().unwrap_or_default();
+        format!("{} {}: {}\n{curl}", check.outcome.as_str(), check.id, check.message)
+    });
+    text.collect::<Vec<_>>().join("\n").replace(&url, "URL")
+}
+
+#[test]
+fn a_server_that_keeps_to_its_document_passes() {
+    assert_eq!(findings(respond, Calls::All), "");
+}
+
+#[test]
+fn operations_that_change_data_are_only_called_on_request() {
+    fn reading(method: &str, target: &str, body: &[u8]) -> Answer {
+        assert!(matches!(method, "GET" | "UNDECLARED"), "{method}");
+        respond(method, target, body)
+    }
+    assert_eq!(findings(reading, Calls::Reading), "skip POST /pets: not called, because it may change data\n");
+}
+
+#[test]
+fn planted_faults_are_found_once_each() {
+    let faults: [(&str, Handler); 7] = [
+        ("an undeclared status", |method, target, body| match respond(method, target, body) {
+            (404, _) if target.starts_with("/pets/") => (410, None),
+            other => other,
+        }),
+        ("an unknown property", |method, target, body| match respond(method, target, body) {
+            (200, Some(Value::Object(mut pet))) => {
+                pet.insert("color\u{1b}[2J".to_owned(), json!("red"));
+                (200, Some(pet.into()))
+            }
+            other => other,
+        }),
+        ("a wrong type in a list", |method, target, body| match respond(method, target, body) {
+            (200, Some(Value::Array(_))) => (200, Some(json!([{ "id": "7", "name": "Rex" }]))),
+            other => other,
+        }),
+        ("no limit for a parameter", |method, target, body| match target {
+            "/pets?limit=51" => (200, Some(json!([]))),
+            _ => respond(method, target, body),
+        }),
+        ("no limits for a body", |method, target, body| match respond(method, target, body) {
+            (400, _) if method == "POST" && serde_json::from_slice::<Value>(body).is_ok() => (201, Some(pet())),
+            other => other,
+        }),
+        ("a crash", |method, target, body| match respond(method, target, body) {
+            (400, _) if method == "POST" => (500, None),
+            other => other,
+        }),
+        ("a handler for every method", |_, target, body| respond("GET", target, body)),
+    ];
+    let reports = faults.map(|(name, respond)| format!("# {name}\n{}", findings(respond, Calls::All)));
+    assert!(reports.iter().all(|report| report.contains("\nfail ")), "{reports:#?}");
+    insta::assert_snapshot!(reports.join("\n"));
+}

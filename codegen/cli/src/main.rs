@@ -10,12 +10,13 @@
 //! the document; code that no longer fits does not compile.
 //!
 //! `counterpart new` creates a whole service. `counterpart help` lists the other commands: `check` reports problems of a
-//! document, `publish` freezes a version of it, and `explain` describes a diagnostic. Build scripts use the crate
-//! `counterpart-build` instead.
+//! document, `publish` freezes a version of it, `conform` compares a running server with it, and `explain` describes a
+//! diagnostic. Build scripts use the crate `counterpart-build` instead.
 
 mod arguments;
 mod check;
 mod config;
+mod conform;
 mod explain;
 mod generate;
 mod new;
@@ -34,7 +35,7 @@ use arguments::{Arguments, Command};
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum ExitStatus {
     Success,
-    /// The document has errors, or generated files are outdated.
+    /// The document has errors, a server differs from it, or generated files are outdated.
     Failure,
 }
 
@@ -49,6 +50,7 @@ fn main() -> ExitCode {
         Command::Generate(generate) => generate::run(generate),
         Command::Check(check) => check::run(check),
         Command::Publish(publish) => publish::run(publish),
+        Command::Conform(conform) => conform::run(conform),
         Command::Explain { code } => explain::run(code.as_deref()),
         Command::Completions { shell } => {
             clap_complete::generate(*shell, &mut Arguments::command(), "counterpart", &mut std::io::stdout());

@@ -132,6 +132,26 @@ impl RuntimeSource {
         Ok(format!("cargo install --locked {source}"))
     }
 
+    /// Replaces each `folder = "codegen/cli"` in the manifest of a crate in `folder` with the source of that crate of this
+    /// repository: `path = "…"`, `version = "…"` or `git = "…"`.
+    pub(crate) fn fill_in(&self, manifest: &str, folder: &Path) -> Result<String, String> {
+        let mut parts = manifest.split("folder = \"");
+        let mut filled = parts.next().unwrap_or_default().to_owned();
+        for part in parts {
+            let (path, rest) = part.split_once('"').unwrap_or((part, ""));
+            let source = match self {
+                Self::Version(requirement) => {
+                    format!("version = \"{}\"", requirement.to_string().trim_start_matches('^'))
+                }
+                Self::Git { url, revision: None } => format!("git = \"{url}\""),
+                Self::Git { url, revision: Some(revision) } => format!("git = \"{url}\", rev = \"{revision}\""),
+                Self::Folder(runtime) => format!("path = \"{}\"", relative(&runtime.join("../..").join(path), folder)?),
+            };
+            filled = filled + &source + rest;
+        }
+        Ok(filled)
+    }
+
     /// The dependency of a crate in `folder`.
     pub(crate) fn dependency(self, folder: &Path) -> Result<Runtime, String> {
         match self {
@@ -182,6 +202,21 @@ mod tests {
         check(git, &format!("counterpart-cli --git {git}"));
         check(&format!("{git}#3f2a"), &format!("counterpart-cli --git {git} --rev 3f2a"));
         check("codegen/runtime", "--path ../codegen/cli");
+    }
+
+    #[test]
+    fn crates_of_a_manifest_have_the_same_source() {
+        let check = |source: &str, expected: &str| {
+            let source: RuntimeSource = source.parse().unwrap();
+            let manifest = "[dependencies]\na = { folder = \"server/a\", optional = true }\nb = \"1\"\n";
+            let expected = format!("[dependencies]\na = {{ {expected}, optional = true }}\nb = \"1\"\n");
+            assert_eq!(source.fill_in(manifest, Path::new("project")), Ok(expected));
+        };
+        let version = env!("CARGO_PKG_VERSION");
+        check(version, &format!("version = \"{version}\""));
+        check("https://git.example/a", "git = \"https://git.example/a\"");
+        check("https://git.example/a#3f2a", "git = \"https://git.example/a\", rev = \"3f2a\"");
+        check("codegen/runtime", "path = \"../server/a\"");
     }
 
     #[test]

@@ -2,6 +2,7 @@
 
 mod call;
 mod handlers;
+pub(crate) mod template;
 
 use std::path::{Path, PathBuf};
 
@@ -41,6 +42,9 @@ const TEMPLATES: [(&str, &str); 9] = [
 ];
 
 pub(crate) fn run(arguments: &New) -> Result<ExitStatus, String> {
+    if let Some(template) = arguments.template {
+        return template.run(arguments);
+    }
     let service = Service::new(arguments)?;
     let document = service.document(arguments.from.as_deref())?;
     let product = report::with_progress(|progress| generate(&service.settings(&document), progress));
@@ -52,7 +56,7 @@ pub(crate) fn run(arguments: &New) -> Result<ExitStatus, String> {
     let files = service.files(&product)?;
     let folder = service.folder.display();
     write(&service.folder, &files).map_err(|error| format!("`{folder}`: {error}"))?;
-    service.format();
+    format(&service.folder);
     anstream::eprintln!(
         "created the service `{name}`; next:\n  \
          cd {folder}\n  \
@@ -80,10 +84,7 @@ struct Service {
 impl Service {
     fn new(arguments: &New) -> Result<Self, String> {
         let folder = arguments.folder.clone();
-        if folder.exists() {
-            return Err(format!("`{}` already exists; name a new folder", folder.display()));
-        }
-        let name = package_name(&folder);
+        let name = new_package(&folder)?;
         let api = folder.join("api");
         let runtime = arguments.runtime.clone().unwrap_or_else(RuntimeSource::of_this_command);
         Ok(Self {
@@ -152,12 +153,20 @@ impl Service {
         let templates = fitting.map(|(path, template)| File { path: (*path).to_owned(), text: text(template) });
         Ok(templates.chain(handlers::handler_files(&product.files, &api)).collect())
     }
+}
 
-    /// Formats the files like the author's own. Without rustfmt they stay as they are.
-    fn format(&self) {
-        let mut command = std::process::Command::new("cargo");
-        let _ = command.args(["fmt", "--quiet"]).current_dir(&self.folder).output();
+/// The name of the package in a new folder.
+fn new_package(folder: &Path) -> Result<String, String> {
+    if folder.exists() {
+        return Err(format!("`{}` already exists; name a new folder", folder.display()));
     }
+    Ok(package_name(folder))
+}
+
+/// Formats files like the author's own. Without rustfmt they stay as they are.
+fn format(folder: &Path) {
+    let mut command = std::process::Command::new("cargo");
+    let _ = command.args(["fmt", "--quiet"]).current_dir(folder).output();
 }
 
 /// Files with the folder that contains them in front of their paths.

@@ -1,0 +1,130 @@
+//! `counterpart new --template`: projects that are written from text alone.
+//!
+//! Their crates need not be known here. In the manifest of a template, `{ folder = "server/x" }` is the crate in that
+//! folder of this repository; it is replaced with the source that this command was installed from. `my-project` is the
+//! name of the project in all files. The files of the template `provider` are links to a crate named `quickstart`, so
+//! that name is replaced too. If a project has a folder `crds`, the crate `api` is generated from it.
+
+use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use counterpart_build::write::{File, write};
+
+use super::{format, new_package};
+use crate::arguments::{Generate, New};
+use crate::runtime::RuntimeSource;
+use crate::{ExitStatus, generate};
+
+#[derive(Debug)]
+pub(crate) struct Template {
+    /// The value of `--template`.
+    name: &'static str,
+    /// Its description in `--help`.
+    about: &'static str,
+    /// Paths and texts.
+    files: &'static [(&'static str, &'static str)],
+    /// What to do after `cd`.
+    next: &'static str,
+}
+
+const ALL: &[Template] = &[
+    Template {
+        name: "provider",
+        about: "A provider for a hub, with a Kubernetes API, a controller, a page and MCP tools",
+        files: &[
+            (".gitignore", "/target\n/kubeconfig\n"),
+            ("Cargo.toml", include_str!("../../templates/provider/manifest.txt")),
+            ("README.md", include_str!("../../templates/provider/README.md")),
+            ("crds/greetings.yaml", include_str!("../../templates/provider/crds/greetings.yaml")),
+            ("manifest.yaml", include_str!("../../templates/provider/manifest.yaml")),
+            ("provider.yaml", include_str!("../../templates/provider/provider.yaml")),
+            ("src/backend.rs", include_str!("../../templates/provider/src/backend.rs")),
+            ("src/controller.rs", include_str!("../../templates/provider/src/controller.rs")),
+            ("src/lib.rs", include_str!("../../templates/provider/src/lib.rs")),
+            ("src/main.rs", include_str!("../../templates/provider/src/main.rs")),
+            ("src/tools.rs", include_str!("../../templates/provider/src/tools.rs")),
+            ("ui/icon.svg", include_str!("../../templates/provider/ui/icon.svg")),
+            ("ui/index.html", include_str!("../../templates/provider/ui/index.html")),
+        ],
+        next: "cargo test    tests the example; `README.md` shows how to add it to a hub",
+    },
+    Template {
+        name: "plugin",
+        about: "A provider plugin, which creates and operates stacks in one cloud",
+        files: &[
+            (".gitignore", "/target\n/pages\n/.counterpart\n"),
+            (".github/workflows/ci.yml", include_str!("../../templates/plugin/ci.yml")),
+            ("Cargo.toml", include_str!("../../templates/plugin/manifest.txt")),
+            ("README.md", include_str!("../../templates/plugin/README.md")),
+            ("counterpart.yaml", include_str!("../../templates/plugin/counterpart.yaml")),
+            ("src/cloud.rs", include_str!("../../templates/plugin/src/cloud.rs")),
+            ("src/lib.rs", include_str!("../../templates/plugin/src/lib.rs")),
+            ("src/main.rs", include_str!("../../templates/plugin/src/main.rs")),
+            ("tests/life_cycle.rs", include_str!("../../templates/plugin/tests/life_cycle.rs")),
+        ],
+        next: "cargo test    takes a stack through its life in the example cloud of `src/cloud.rs`, which you replace",
+    },
+    Template {
+        name: "provisioner",
+        about: "A provisioner, which creates resources such as databases for a control plane",
+        files: &[
+            (".gitignore", "/target\n/data\n/provisioner.db*\n"),
+            (".github/workflows/ci.yml", include_str!("../../templates/provisioner/ci.yml")),
+            ("Cargo.toml", include_str!("../../templates/provisioner/manifest.txt")),
+            ("README.md", include_str!("../../templates/provisioner/README.md")),
+            ("conformance.yaml", include_str!("../../templates/provisioner/conformance.yaml")),
+            ("src/main.rs", include_str!("../../templates/provisioner/src/main.rs")),
+            ("src/resource.rs", include_str!("../../templates/provisioner/src/resource.rs")),
+            ("tests/conformance.rs", include_str!("../../templates/provisioner/tests/conformance.rs")),
+        ],
+        next: "cargo test    runs the conformance kit on the example in `src/resource.rs`, which you replace\n  \
+           cargo run     serves http://127.0.0.1:8080",
+    },
+];
+
+/// Parses the value of `--template`.
+pub(crate) fn parser() -> impl TypedValueParser<Value = &'static Template> {
+    let names = ALL.iter().map(|template| PossibleValue::new(template.name).help(template.about));
+    PossibleValuesParser::new(names).try_map(|name| ALL.iter().find(|own| own.name == name).ok_or("unknown template"))
+}
+
+impl Template {
+    pub(super) fn run(&self, arguments: &New) -> Result<ExitStatus, String> {
+        let folder = &arguments.folder;
+        let name = new_package(folder)?;
+        let has_kinds = self.files.iter().any(|(path, _)| path.starts_with("crds/"));
+        if has_kinds && (name.contains('_') || name.len() > 63) {
+            return Err(format!("`{name}` cannot name a Kubernetes object; use up to 63 letters, digits and `-`"));
+        }
+        let source = arguments.runtime.clone().unwrap_or_else(RuntimeSource::of_this_command);
+        let text = |text: &str| {
+            let text = text.replace("quickstart::", "my_project::").replace("quickstart", "my-project");
+            let text = text.replace("Quickstart", "my-project");
+            let text = text.replace("my-project", &name).replace("my_project", &name.replace('-', "_"));
+            source.fill_in(&text, folder)
+        };
+        let files = self.files.iter().map(|(path, file)| Ok(File { path: (*path).to_owned(), text: text(file)? }));
+        let files = files.collect::<Result<Vec<_>, String>>()?;
+        write(folder, &files).map_err(|error| format!("`{}`: {error}", folder.display()))?;
+        if has_kinds && generate::run(&kinds(arguments, &name))? == ExitStatus::Failure {
+            return Ok(ExitStatus::Failure);
+        }
+        format(folder);
+        anstream::eprintln!("created `{name}`; next:\n  cd {}\n  {}", folder.display(), self.next);
+        Ok(ExitStatus::Success)
+    }
+}
+
+/// `counterpart generate crds --output api`
+fn kinds(arguments: &New, name: &str) -> Generate {
+    Generate {
+        document: Some(arguments.folder.join("crds")),
+        output: Some(arguments.folder.join("api")),
+        name: Some(format!("{name}-api")),
+        runtime: arguments.runtime.clone(),
+        format: arguments.format,
+        only: None,
+        client: None,
+        enums: None,
+        check: false,
+        dry_run: false,
+    }
+}

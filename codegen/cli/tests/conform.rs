@@ -1,0 +1,55 @@
+//! `counterpart conform` with a server of another framework, and the document that this framework writes.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::io::{BufRead, BufReader};
+use std::path::Path;
+use std::process::{Command, Output, Stdio};
+
+use counterpart_test_support::components::component;
+use serde_json::Value;
+
+fn conform(url: &str, document: &Path) -> Output {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+    command.args(["conform", "--all", "--format=json", "--timeout=120", "--time=600", url]).arg(document);
+    command.output().unwrap()
+}
+
+/// The exit code, and the checks that have not passed.
+fn findings(python: &Path, variant: &str) -> (Option<i32>, Vec<String>) {
+    let document = Path::new(env!("CARGO_TARGET_TMPDIR")).join("fastapi.json");
+    let mut server = Command::new(python);
+    server.arg("tests/fixtures/pets.py").arg(&document).arg(variant);
+    let mut server = server.stdout(Stdio::piped()).spawn().unwrap();
+    let mut url = String::new();
+    BufReader::new(server.stdout.as_mut().unwrap()).read_line(&mut url).unwrap();
+    let output = conform(url.trim(), &document);
+    server.kill().unwrap();
+    server.wait().unwrap();
+    assert!(!output.stdout.is_empty(), "{output:?}");
+    let report: Value = serde_json::from_slice(&output.stdout).unwrap();
+    let checks = report["checks"].as_array().unwrap().iter().filter(|check| check["result"] != "pass");
+    let line = |check: &Value| ["id", "message"].map(|name| check[name].as_str().unwrap()).join(": ");
+    (output.status.code(), checks.map(line).collect())
+}
+
+#[test]
+fn planted_faults_are_found_in_a_fastapi_server() {
+    let Some(python) = component("COUNTERPART_FASTAPI") else { return };
+    assert_eq!(findings(&python, "--correct"), (Some(0), Vec::new()));
+    let expected = [
+        "POST /pets: invalid requests are accepted:\n- the body has the unknown property `unknownProperty`\n\
+         - `/age` must be at least 0, not -1",
+        "GET /pets: invalid requests are accepted:\n- the parameter `limit` must be at most 50, not 51",
+        "GET /pets/{id}: in the response with status 200, the body has the unknown property `owner`",
+        "DELETE /pets/{id}: status 202 is not declared; the document declares 204 and 422",
+    ];
+    assert_eq!(findings(&python, "--broken"), (Some(1), expected.map(str::to_owned).to_vec()));
+}
+
+#[test]
+fn a_missing_server_has_exit_code_2() {
+    let output = conform("http://127.0.0.1:1", Path::new("templates/service/openapi.yaml"));
+    assert_eq!(output.status.code(), Some(2));
+    assert!(String::from_utf8_lossy(&output.stderr).contains("cannot connect to http://127.0.0.1:1"), "{output:?}");
+}

@@ -7,6 +7,8 @@ use construct_jobs::operations::*;
 use construct_jobs::server::{Jobs, Router};
 use construct_jobs::types::{Failed, Fetch, Finished, Job, Step, User, UserRequest, Wait};
 
+const COOKIES: [&str; 2] = ["a=1; Expires=Wed, 21 Oct 2026 07:28:00 GMT", "b=2"];
+
 struct Office;
 
 impl Jobs for Office {
@@ -15,6 +17,15 @@ impl Jobs for Office {
             "failed" => Job::Failed(Failed { error: "full".to_owned() }),
             _ => Job::Finished(Finished { size: Some(7) }),
         }))
+    }
+
+    async fn get_log(&self, _: Call, request: GetLogRequest) -> Result<GetLogResponse, Failure<GetLogError>> {
+        Ok(GetLogResponse::Ok {
+            content_length: Some(999),
+            set_cookie: Some(COOKIES.map(str::to_owned).to_vec()),
+            x_request_id: "own".to_owned(),
+            body: request.id,
+        })
     }
 
     async fn add_step(&self, _: Call, request: AddStepRequest) -> Result<AddStepResponse, Failure<AddStepError>> {
@@ -68,4 +79,20 @@ async fn passwords_are_only_in_requests() {
     assert!(decode::<UserRequest>(br#"{"name":"Ada"}"#).is_err());
     assert!(decode::<User>(br#"{"id":1,"name":"Ada","password":"ignored"}"#).is_ok());
     assert!(decode::<User>(br#"{"id":1,"name":"Ada","other":1}"#).is_err());
+}
+
+#[tokio::test]
+async fn a_path_value_never_selects_another_operation() {
+    let result = client().get_job(&GetJobRequest { id: "7:log".to_owned() }).await;
+    assert!(matches!(result, Ok(GetJobResponse::Ok(Job::Finished(_)))), "{result:?}");
+}
+
+#[tokio::test]
+async fn declared_header_fields_arrive() {
+    let response = client().get_log(&GetLogRequest { id: "7".to_owned() }).await.unwrap();
+    let GetLogResponse::Ok { content_length, set_cookie, x_request_id, body } = response;
+    assert_eq!(body, "7");
+    assert_eq!(content_length, Some(3));
+    assert_eq!(set_cookie.unwrap(), COOKIES);
+    assert_eq!(x_request_id, "own");
 }

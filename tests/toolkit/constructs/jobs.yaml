@@ -8,6 +8,18 @@ paths:
       parameters: [{ name: id, in: path, required: true, schema: { type: string } }]
       responses:
         '200': { description: The job., content: { application/json: { schema: { $ref: '#/components/schemas/Job' } } } }
+  /jobs/{id}:log:
+    get:
+      operationId: getLog
+      parameters: [{ name: id, in: path, required: true, schema: { type: string } }]
+      responses:
+        '200':
+          description: The log, with header fields that the server also sets by itself.
+          headers:
+            Content-Length: { schema: { type: integer } }
+            Set-Cookie: { schema: { type: array, items: { type: string } } }
+            X-Request-Id: { required: true, schema: { type: string } }
+          content: { application/json: { schema: { type: string } } }
   /steps:
     post:
       operationId: addStep

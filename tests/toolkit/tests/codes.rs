@@ -149,9 +149,16 @@ fn run(fixture: &Fixture) -> Product {
 }
 
 fn of_resource_definition(path: &Path) -> Product {
-    let package = Package { name: "fixture".to_owned(), runtime: Runtime::Workspace, membership: Membership::Inheriting };
+    let package =
+        Package { name: "fixture".to_owned(), runtime: Runtime::Workspace, membership: Membership::Inheriting };
     let (definitions, command) = (vec![path.to_owned()], "cargo test".to_owned());
-    let request = counterpart_crd::Request { definitions, package, shown: "crds".to_owned(), command };
+    let request = counterpart_crd::Request {
+        name: "fixture".to_owned(),
+        definitions,
+        package,
+        shown: "crds".to_owned(),
+        command,
+    };
     let mut product = Product::default();
     product.files = counterpart_crd::generate(&request, &mut product.sources, &mut product.diagnostics);
     product

@@ -11,7 +11,7 @@ use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
 #[derive(Debug, Clone, Copy, Default, clap::Args)]
 pub struct JsonFlag {
     /// Print the result as JSON, and no progress
-    #[arg(long)]
+    #[arg(long, global = true)]
     pub json: bool,
 }
 

@@ -1,0 +1,197 @@
+//! Calls of one provisioner, and what their responses mean.
+//!
+//! The generated client checks responses against the contract. Where the contract leaves the judgement to the control plane,
+//! a response that the client rejects is corrected and decoded again: texts for people may be too long, and an operation in
+//! progress has no results.
+
+use std::fmt::Display;
+use std::time::Duration;
+
+use counterpart::Json;
+use counterpart::client::CallError;
+use counterpart_console::printable;
+use provisioner::client::Client;
+use provisioner::operations::{
+    ApplyError, ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest, GetOperationResponse, PlanError,
+    PlanRequest, PlanResponse,
+};
+use provisioner::types::{ChangeSet, OperationId, OperationOutcome, OperationState, ResultSchema, WorkOutcome};
+use serde_json::Value;
+use tokio::time::{Instant, sleep};
+
+/// The contract's limit for texts.
+const LONGEST_TEXT: usize = 4096;
+
+/// When to ask for the progress of an operation.
+#[derive(Debug, Clone, Copy)]
+pub struct Polling {
+    pub interval: Duration,
+    /// The longest time that an operation may take.
+    pub limit: Duration,
+    pub on_failure: OnFailure,
+}
+
+/// What a poll without a valid response means.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum OnFailure {
+    /// The operation has failed.
+    Fail,
+    /// The provisioner may come back, so polling goes on until the time is up.
+    Continue,
+}
+
+impl Default for Polling {
+    fn default() -> Self {
+        Self { interval: Duration::from_secs(10), limit: Duration::from_mins(30), on_failure: OnFailure::Fail }
+    }
+}
+
+/// The longest time for a response to `plan` and `apply`. Longer work is meant to be an operation.
+const RESPONSE_TIMEOUT: Duration = Duration::from_mins(5);
+
+/// A response to `plan` or `apply`.
+#[derive(Debug)]
+pub(crate) enum Response {
+    Finished(Outcome),
+    Accepted(OperationId),
+}
+
+/// A final outcome.
+#[derive(Debug)]
+pub(crate) struct Outcome {
+    pub(crate) outcome: WorkOutcome,
+    pub(crate) description: String,
+    pub(crate) results: Vec<ResultSchema>,
+}
+
+/// Sends a change set to `plan`.
+pub(crate) async fn plan(client: &Client, body: ChangeSet) -> Result<Response, String> {
+    match client.plan(&PlanRequest { body }).with_timeout(RESPONSE_TIMEOUT).await {
+        Ok(PlanResponse::Accepted(accepted)) => Ok(Response::Accepted(accepted.operation_id)),
+        Ok(PlanResponse::Ok(outcome)) => Ok(Response::Finished(outcome.into())),
+        Err(CallError::Problem(PlanError::BadRequest(problem))) => Err(refused(&problem.detail)),
+        Err(error) => corrected(error),
+    }
+}
+
+/// Sends a change set to `apply`.
+pub(crate) async fn apply(client: &Client, body: ChangeSet) -> Result<Response, String> {
+    match client.apply(&ApplyRequest { body }).with_timeout(RESPONSE_TIMEOUT).await {
+        Ok(ApplyResponse::Accepted(accepted)) => Ok(Response::Accepted(accepted.operation_id)),
+        Ok(ApplyResponse::Ok(outcome)) => Ok(Response::Finished(outcome.into())),
+        Err(CallError::Problem(ApplyError::BadRequest(problem))) => Err(refused(&problem.detail)),
+        Err(error) => corrected(error),
+    }
+}
+
+fn refused(detail: &str) -> String {
+    format!("the provisioner refused the request: {}", printable(detail, 500))
+}
+
+/// The response that the client has rejected, if only its texts are wrong.
+fn corrected<E: Display>(error: CallError<E>) -> Result<Response, String> {
+    match correct(error)? {
+        Progress::Finished(outcome) => Ok(Response::Finished(outcome)),
+        Progress::Running(_) => Err("the provisioner reported progress instead of an outcome".to_owned()),
+    }
+}
+
+/// Waits until an operation is finished. `show` receives its progress.
+///
+/// # Errors
+///
+/// The reason why its outcome is unknown. It is not asked for again.
+pub(crate) async fn wait(
+    client: &Client,
+    operation_id: OperationId,
+    polling: Polling,
+    show: &(dyn Fn(&str) + Sync),
+) -> Result<Outcome, String> {
+    let started = Instant::now();
+    loop {
+        sleep(polling.interval).await;
+        let progress = match client.get_operation(&GetOperationRequest { operation_id }).await {
+            Ok(GetOperationResponse::Ok(outcome)) => Ok(outcome.into()),
+            Err(CallError::Problem(GetOperationError::NotFound)) => {
+                return Err("the provisioner does not know the operation that it has accepted".to_owned());
+            }
+            Err(error) => correct(error),
+        };
+        match progress {
+            Ok(Progress::Finished(outcome)) => return Ok(outcome),
+            Ok(Progress::Running(description)) => show(&description),
+            Err(reason) if polling.on_failure == OnFailure::Fail => return Err(reason),
+            Err(reason) => show(&reason),
+        }
+        if started.elapsed().saturating_add(polling.interval) > polling.limit {
+            let limit = humantime::format_duration(polling.limit);
+            return Err(format!("the operation is not finished after {limit}"));
+        }
+    }
+}
+
+enum Progress {
+    Running(String),
+    Finished(Outcome),
+}
+
+fn correct<E: Display>(error: CallError<E>) -> Result<Progress, String> {
+    let CallError::Decode(failure) = &error else { return Err(explain(&error)) };
+    if failure.status != http::StatusCode::OK {
+        return Err(explain(&error));
+    }
+    // Only `Json` rejects duplicate properties.
+    let body =
+        counterpart::decode::<Json>(&failure.body).ok().and_then(|json| serde_json::from_str(json.as_raw()).ok());
+    let Some(mut body): Option<Value> = body else { return Err(explain(&error)) };
+    shorten_description(&mut body);
+    let is_running = body["outcome"] == OperationState::InProgress.as_str();
+    if let Some(results) = body.get_mut("results").and_then(Value::as_array_mut) {
+        results.iter_mut().for_each(shorten_description);
+        if is_running {
+            results.clear();
+        }
+    }
+    match counterpart::decode::<OperationOutcome>(body.to_string().as_bytes()).map(Progress::from) {
+        Ok(Progress::Running(text)) => Ok(Progress::Running(format!("{text} (early results are ignored)"))),
+        Ok(finished) => Ok(finished),
+        Err(_) => Err(explain(&error)),
+    }
+}
+
+fn shorten_description(object: &mut Value) {
+    if let Some(Value::String(text)) = object.get_mut("description")
+        && let Some((end, _)) = text.char_indices().nth(LONGEST_TEXT)
+    {
+        text.truncate(end);
+    }
+}
+
+/// A sentence about a failed call with its cause.
+pub(crate) fn explain<E: Display>(error: &CallError<E>) -> String {
+    let cause = match error {
+        CallError::Transport(error) => std::error::Error::source(error).map(|cause| format!(": {cause}")),
+        _ => None,
+    };
+    format!("the call failed: {}", printable(&format!("{error}{}", cause.unwrap_or_default()), 500))
+}
+
+impl From<provisioner::types::Outcome> for Outcome {
+    fn from(outcome: provisioner::types::Outcome) -> Self {
+        let provisioner::types::Outcome { outcome, description, results } = outcome;
+        Self { outcome, description: description.as_str().to_owned(), results: results.into_inner() }
+    }
+}
+
+impl From<OperationOutcome> for Progress {
+    fn from(outcome: OperationOutcome) -> Self {
+        let OperationOutcome { outcome, description, results } = outcome;
+        let description = description.as_str().to_owned();
+        let outcome = match outcome {
+            OperationState::InProgress => return Self::Running(description),
+            OperationState::Succeeded => WorkOutcome::Succeeded,
+            OperationState::Failed => WorkOutcome::Failed,
+        };
+        Self::Finished(Outcome { outcome, description, results: results.into_inner() })
+    }
+}

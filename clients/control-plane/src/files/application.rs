@@ -1,0 +1,152 @@
+//! The application file.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use provisioner::types::{ApplicationId, Kind};
+use serde::Deserialize;
+use serde_json::Value;
+
+use super::Catalogue;
+use super::document::Document;
+use crate::reference::{join, references, visit_texts};
+use crate::resource::{Pair, Resource, ResourceKey, Settings};
+
+#[derive(Debug)]
+pub struct Application {
+    pub id: ApplicationId,
+    /// The resources of all environments. Each comes after those that it refers to.
+    pub resources: Vec<Resource>,
+}
+
+#[derive(Deserialize)]
+struct ApplicationFile {
+    id: ApplicationId,
+    environments: Vec<String>,
+    resources: Vec<ResourceEntry>,
+}
+
+#[derive(Deserialize)]
+struct ResourceEntry {
+    id: String,
+    kind: Kind,
+    #[serde(rename = "type")]
+    resource_type: String,
+    environments: Option<Vec<String>>,
+    #[serde(default)]
+    settings: Settings,
+}
+
+/// Place and ID of a resource, by which references find it.
+type Name = (Option<String>, String);
+
+/// The resources that were read so far, with their JSON pointers.
+type Found = BTreeMap<Name, (Resource, String)>;
+
+impl Application {
+    /// Reads the file. Without a catalogue, settings and outputs are not checked.
+    pub(super) fn read(document: &mut Document, catalogue: Option<&Catalogue>) -> Option<Self> {
+        let file: ApplicationFile = document.decode()?;
+        let mut found = Found::new();
+        for (index, entry) in file.resources.into_iter().enumerate() {
+            let at = format!("/resources/{index}");
+            let pair = Pair { kind: entry.kind, resource_type: entry.resource_type.clone() };
+            if let Some(catalogue) = catalogue {
+                check_settings(document, &at, catalogue, &pair, &entry.settings);
+            }
+            for environment in environments(document, &at, &entry, &file.environments) {
+                let name = (environment.clone(), entry.id.clone());
+                let key = ResourceKey { environment, id: entry.id.clone(), pair: pair.clone() };
+                if found.contains_key(&name) {
+                    document.report(&format!("{at}/id"), format!("`{key}` is a duplicate"));
+                }
+                let resource = Resource { key, settings: entry.settings.clone(), uses: BTreeSet::new() };
+                found.insert(name, (resource, at.clone()));
+            }
+        }
+        let names: Vec<Name> = found.keys().cloned().collect();
+        for name in &names {
+            let uses = references_of(document, catalogue, &found, name);
+            if let Some((resource, _)) = found.get_mut(name) {
+                resource.uses = uses;
+            }
+        }
+        Some(Self { id: file.id, resources: sort(document, found) })
+    }
+}
+
+fn check_settings(document: &mut Document, at: &str, catalogue: &Catalogue, pair: &Pair, settings: &Settings) {
+    match catalogue.types.get(pair) {
+        Some(known) => document.check(&format!("{at}/settings"), &known.settings, &Value::Object(settings.clone())),
+        None => document.report(&format!("{at}/type"), format!("the catalogue has no type `{pair}`")),
+    }
+}
+
+/// The environments of a resource. Tools are in none.
+fn environments(document: &mut Document, at: &str, entry: &ResourceEntry, all: &[String]) -> Vec<Option<String>> {
+    let at = format!("{at}/environments");
+    let own = entry.environments.as_deref();
+    if entry.kind == Kind::Tool {
+        if own.is_some() {
+            document.report(&at, "a tool belongs to no environment");
+        }
+        return vec![None];
+    }
+    for (index, name) in own.unwrap_or_default().iter().enumerate().filter(|(_, name)| !all.contains(name)) {
+        document.report(&format!("{at}/{index}"), format!("the application has no environment `{name}`"));
+    }
+    own.unwrap_or(all).iter().cloned().map(Some).collect()
+}
+
+/// The resources that the settings of a resource refer to: of the same environment, or tools.
+fn references_of(
+    document: &mut Document,
+    catalogue: Option<&Catalogue>,
+    found: &Found,
+    name: &Name,
+) -> BTreeSet<ResourceKey> {
+    let Some((resource, at)) = found.get(name) else { return BTreeSet::new() };
+    let mut uses = BTreeSet::new();
+    let mut visit = |pointer: &str, text: &str| {
+        let references = references(text).unwrap_or_else(|error| {
+            document.report(pointer, error);
+            Vec::new()
+        });
+        for reference in references {
+            let place = |environment: &Option<String>| found.get(&(environment.clone(), reference.id.to_owned()));
+            let Some((target, _)) = place(&name.0).or_else(|| place(&None)) else {
+                document.report(pointer, format!("`{}` refers to no resource in the environment", reference.id));
+                continue;
+            };
+            let known = catalogue.and_then(|catalogue| catalogue.types.get(&target.key.pair));
+            if known.is_some_and(|known| !known.has_output(reference.output)) {
+                let message = format!("`{}` has no output `{}`", target.key.pair, reference.output);
+                document.report(pointer, message);
+            }
+            uses.insert(target.key.clone());
+        }
+    };
+    for (setting, value) in &resource.settings {
+        visit_texts(value, &join(&format!("{at}/settings"), setting), &mut visit);
+    }
+    uses
+}
+
+/// Orders resources so that each comes after those that it refers to.
+fn sort(document: &mut Document, found: Found) -> Vec<Resource> {
+    let mut open: Vec<(Resource, String)> = found.into_values().collect();
+    let (mut sorted, mut placed) = (Vec::new(), BTreeSet::new());
+    while !open.is_empty() {
+        let (ready, waiting): (Vec<_>, Vec<_>) =
+            open.into_iter().partition(|(resource, _)| resource.uses.is_subset(&placed));
+        if ready.is_empty() {
+            for (resource, at) in &waiting {
+                document.report(at, format!("the references of `{}` lead to a cycle", resource.key));
+            }
+            return sorted;
+        }
+        placed.extend(ready.iter().map(|(resource, _)| resource.key.clone()));
+        sorted.extend(ready.into_iter().map(|(resource, _)| resource));
+        open = waiting;
+    }
+    sorted
+}

@@ -1,0 +1,146 @@
+//! The catalogue: the known types, their schemas, and the provisioners that handle them.
+
+use std::collections::BTreeMap;
+
+use http::Uri;
+use jsonschema::Validator;
+use jsonschema::error::ValidationErrorKind;
+use provisioner::types::Kind;
+use serde::Deserialize;
+use serde_json::{Map, Value};
+
+use super::document::{Document, validator};
+use crate::resource::{Pair, Settings};
+
+#[derive(Debug, Default)]
+pub struct Catalogue {
+    pub types: BTreeMap<Pair, ResourceType>,
+}
+
+#[derive(Debug)]
+pub struct ResourceType {
+    /// The base URL.
+    pub provisioner: String,
+    pub(super) settings: Validator,
+    outputs: Validator,
+    /// The names of the outputs, and whether they are sensitive.
+    output_names: BTreeMap<String, Sensitivity>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Sensitivity {
+    Public,
+    /// The output is the URL at which the value is stored.
+    Sensitive,
+}
+
+#[derive(Deserialize)]
+struct CatalogueFile {
+    types: Vec<TypeEntry>,
+}
+
+#[derive(Deserialize)]
+struct TypeEntry {
+    kind: Kind,
+    #[serde(rename = "type")]
+    resource_type: String,
+    provisioner: String,
+    settings: Value,
+    #[serde(default)]
+    outputs: Map<String, Value>,
+}
+
+impl Catalogue {
+    pub(super) fn read(document: &mut Document) -> Option<Self> {
+        let file: CatalogueFile = document.decode()?;
+        let mut catalogue = Self::default();
+        for (index, entry) in file.types.into_iter().enumerate() {
+            let at = format!("/types/{index}");
+            let mut compile = |name: &str, schema: &Value| {
+                validator(schema).map_err(|error| document.report(&format!("{at}/{name}"), error)).ok()
+            };
+            let outputs = Value::Object(entry.outputs);
+            let compiled = (compile("settings", &entry.settings), compile("outputs", &outputs));
+            let (Some(settings), Some(schema)) = compiled else { continue };
+            let pair = Pair { kind: entry.kind, resource_type: entry.resource_type };
+            let known = ResourceType {
+                provisioner: entry.provisioner,
+                settings,
+                outputs: schema,
+                output_names: output_names(&outputs),
+            };
+            if catalogue.types.insert(pair.clone(), known).is_some() {
+                document.report(&at, format!("`{pair}` is a duplicate"));
+            }
+        }
+        Some(catalogue)
+    }
+}
+
+fn output_names(schema: &Value) -> BTreeMap<String, Sensitivity> {
+    let properties = schema["properties"].as_object().into_iter().flatten();
+    let sensitivity =
+        |schema: &Value| if schema["x-sensitive"] == true { Sensitivity::Sensitive } else { Sensitivity::Public };
+    properties.map(|(name, schema)| (name.clone(), sensitivity(schema))).collect()
+}
+
+impl ResourceType {
+    pub(crate) fn has_output(&self, name: &str) -> bool {
+        self.output_names.contains_key(name)
+    }
+
+    /// Checks the outputs of a provisioner. The error contains no values, since they may be secrets.
+    pub(crate) fn check_outputs(&self, outputs: &Settings) -> Result<(), String> {
+        let sensitive = self.output_names.iter().filter(|(_, sensitivity)| **sensitivity == Sensitivity::Sensitive);
+        for (name, _) in sensitive {
+            if outputs.get(name).is_some_and(|value| !value.as_str().is_some_and(is_reference_to_secret)) {
+                return Err(format!("the sensitive output `{name}` is no https URL without user name and password"));
+            }
+        }
+        first_violation(&self.outputs, outputs).map_or(Ok(()), |error| Err(format!("the output {error}")))
+    }
+
+    /// Checks settings whose references have been replaced. Their values may be secrets, too.
+    pub(crate) fn check_settings(&self, settings: &Settings) -> Result<(), String> {
+        first_violation(&self.settings, settings).map_or(Ok(()), |error| Err(format!("the setting {error}")))
+    }
+}
+
+fn first_violation(validator: &Validator, members: &Settings) -> Option<String> {
+    let value = Value::Object(members.clone());
+    let error = validator.iter_errors(&value).next()?;
+    let name = match error.kind() {
+        ValidationErrorKind::Required { property } => property.as_str().unwrap_or_default().to_owned(),
+        _ => error.instance_path().to_string().trim_start_matches('/').to_owned(),
+    };
+    Some(format!("`{name}` violates `{}` in the catalogue", error.kind().keyword()))
+}
+
+/// `https`, a host, and no user name or password.
+fn is_reference_to_secret(text: &str) -> bool {
+    text.parse::<Uri>().is_ok_and(|uri| {
+        uri.scheme_str() == Some("https")
+            && uri.host().is_some_and(|host| !host.is_empty())
+            && uri.authority().is_some_and(|authority| !authority.as_str().contains('@'))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_reference_to_secret;
+
+    #[test]
+    fn secrets_are_named_by_an_https_url() {
+        assert!(is_reference_to_secret("https://vault.example.com/secrets/shop-db-password"));
+        for text in [
+            "http://vault.example.com/a",
+            "https://u:p@vault.example.com/a",
+            "https://u@h/a",
+            "https:///a",
+            "hunter2",
+            "https://",
+        ] {
+            assert!(!is_reference_to_secret(text), "{text}");
+        }
+    }
+}

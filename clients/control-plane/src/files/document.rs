@@ -1,0 +1,107 @@
+//! A YAML file that is checked against JSON schemas. All problems are collected with their positions.
+
+use std::fmt;
+use std::path::Path;
+
+use counterpart_console::printable;
+use counterpart_yaml::{Node, Position, Problem, read};
+use jsonschema::error::ValidationErrorKind;
+use jsonschema::{ValidationError, Validator};
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+use crate::reference::{has_reference, join};
+
+/// All problems of the application file and the catalogue, one a line.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct InvalidFiles(pub(super) Vec<String>);
+
+impl fmt::Display for InvalidFiles {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("the files cannot be used:\n")?;
+        f.write_str(&self.0.join("\n"))
+    }
+}
+impl std::error::Error for InvalidFiles {}
+
+pub(super) struct Document {
+    name: String,
+    root: Option<Node>,
+    json: Value,
+    problems: Vec<Problem>,
+}
+
+impl Document {
+    /// Reads a file. Its schema is one of this program.
+    pub(super) fn open(path: &Path, schema: &str) -> Self {
+        let mut document =
+            Self { name: path.display().to_string(), root: None, json: Value::Null, problems: Vec::new() };
+        match std::fs::read_to_string(path) {
+            Ok(text) => document.root = read(&text, &mut document.problems),
+            Err(error) => document.report("", format!("the file cannot be read: {error}")),
+        }
+        document.json = document.root.as_ref().map(Node::to_json).unwrap_or_default();
+        if document.problems.is_empty() {
+            let json = document.json.clone();
+            match serde_json::from_str(schema).map_err(|error| error.to_string()).and_then(|schema| validator(&schema))
+            {
+                Ok(validator) => document.check("", &validator, &json),
+                Err(error) => document.report("", error),
+            }
+        }
+        document
+    }
+
+    /// The content, unless the file has problems.
+    pub(super) fn decode<T: DeserializeOwned>(&mut self) -> Option<T> {
+        if !self.problems.is_empty() {
+            return None;
+        }
+        serde_json::from_value(self.json.clone()).map_err(|error| self.report("", error.to_string())).ok()
+    }
+
+    pub(super) fn report(&mut self, pointer: &str, message: impl Into<String>) {
+        let at = self.root.as_ref().map_or(Position { line: 1, column: 1 }, |root| root.locate(pointer));
+        self.problems.push(Problem::error(at, message));
+    }
+
+    /// Validates the value at a pointer. What a reference stands for is not known yet, so it is not checked.
+    pub(super) fn check(&mut self, pointer: &str, validator: &Validator, value: &Value) {
+        for error in validator.iter_errors(value) {
+            let at = format!("{pointer}{}", error.instance_path());
+            match error.kind() {
+                ValidationErrorKind::AdditionalProperties { unexpected }
+                | ValidationErrorKind::UnevaluatedProperties { unexpected } => {
+                    unexpected.iter().for_each(|name| self.report(&join(&at, name), format!("unknown key `{name}`")));
+                }
+                ValidationErrorKind::Required { property } => {
+                    self.report(&at, format!("`{}` is missing", property.as_str().unwrap_or_default()));
+                }
+                _ if depends_on_reference(&error) => {}
+                ValidationErrorKind::Enum { options } => {
+                    self.report(&at, printable(&format!("expected one of {options}"), 300))
+                }
+                _ => self.report(&at, printable(&error.to_string(), 300)),
+            }
+        }
+    }
+
+    /// The problems in the order of the file, with its name.
+    pub(super) fn into_problems(mut self) -> impl Iterator<Item = String> {
+        self.problems.sort();
+        self.problems.dedup();
+        self.problems.into_iter().map(move |problem| format!("{}:{problem}", self.name))
+    }
+}
+
+fn depends_on_reference(error: &ValidationError<'_>) -> bool {
+    let is_about_members = matches!(error.kind().keyword(), "anyOf" | "oneOf" | "not" | "contains" | "const" | "enum");
+    let instance = error.instance();
+    (instance.is_string() || is_about_members) && has_reference(instance)
+}
+
+/// Compiles a schema. It cannot refer to other files.
+pub(super) fn validator(schema: &Value) -> Result<Validator, String> {
+    let options = jsonschema::options().should_validate_formats(true).offline();
+    options.build(schema).map_err(|error| format!("invalid JSON schema: {}", printable(&error.to_string(), 300)))
+}

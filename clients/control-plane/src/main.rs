@@ -1,0 +1,10 @@
+//! The program `counterpart-control`.
+
+mod command;
+mod text;
+
+use std::process::ExitCode;
+
+fn main() -> ExitCode {
+    counterpart_console::exit_code(command::run())
+}

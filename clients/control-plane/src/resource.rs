@@ -1,0 +1,65 @@
+//! Resources and their names.
+
+use std::cmp::Ordering;
+use std::collections::BTreeSet;
+use std::fmt;
+
+use provisioner::types::Kind;
+use serde::Serialize;
+use serde_json::{Map, Value};
+
+/// The settings or the outputs of a resource.
+pub type Settings = Map<String, Value>;
+
+/// A kind and a type. A provisioner handles one or several pairs.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize)]
+pub struct Pair {
+    pub kind: Kind,
+    #[serde(rename = "type")]
+    pub resource_type: String,
+}
+
+/// The name of a resource within its application.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct ResourceKey {
+    /// `None` for tools, which belong to no environment.
+    pub environment: Option<String>,
+    pub id: String,
+    #[serde(flatten)]
+    pub pair: Pair,
+}
+
+/// A resource as the application file declares it, for one environment.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Resource {
+    pub key: ResourceKey,
+    /// Settings with references such as `${{ shop-db.url }}`.
+    pub settings: Settings,
+    /// The resources that the settings refer to.
+    pub uses: BTreeSet<ResourceKey>,
+}
+
+impl Ord for Pair {
+    fn cmp(&self, other: &Self) -> Ordering {
+        (self.kind.as_str(), &self.resource_type).cmp(&(other.kind.as_str(), &other.resource_type))
+    }
+}
+impl PartialOrd for Pair {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+}
+
+impl fmt::Display for Pair {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}/{}", self.kind, self.resource_type)
+    }
+}
+impl fmt::Display for ResourceKey {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.environment {
+            Some(environment) => write!(f, "{environment}/{}", self.id),
+            None => f.write_str(&self.id),
+        }
+    }
+}

@@ -59,9 +59,7 @@ impl<'f> Part<'f> {
 
 /// A sentence for each dependency that is not allowed.
 pub(super) fn check() -> Outcome<Vec<String>> {
-    let text = workspace::output(workspace::cargo().args(["metadata", "--no-deps", "--format-version", "1"]))?;
-    let metadata: Value = serde_json::from_str(&text).map_err(|error| format!("`cargo metadata`: {error}"))?;
-    let packages: Vec<Package> = metadata["packages"].as_array().into_iter().flatten().filter_map(package).collect();
+    let packages: Vec<Package> = workspace::packages()?.iter().filter_map(package).collect();
     let mut findings = Vec::new();
     for package in &packages {
         for dependency in &package.dependencies {
@@ -120,6 +118,8 @@ fn between_layers(from: Part<'_>, to: Part<'_>, from_folder: &str, to_folder: &s
         (Part::Runtime | Part::Generated | Part::Shared | Part::Client, Part::Generator(_)) => {
             Some("services do not link the generator")
         }
+        // Programs that test other servers compare them with the contract itself.
+        (Part::System(_), Part::Generator("conform" | "model")) if is_kit(from_folder) => None,
         (Part::System(_), Part::Generator(_)) if from_folder.starts_with("server/") => {
             Some("services do not link the generator")
         }
@@ -136,10 +136,17 @@ fn is_protocol(folder: &str) -> bool {
     matches!(folder.split('/').collect::<Vec<_>>()[..], ["server", _, "protocol"])
 }
 
+/// Whether a package is `server/<system>/kit`.
+fn is_kit(folder: &str) -> bool {
+    matches!(folder.split('/').collect::<Vec<_>>()[..], ["server", _, "kit"])
+}
+
 /// The crates of a server: `service` composes the others, and `store` and `relationships` depend on no other.
 fn within_server(from: &str, to: &str) -> Option<&'static str> {
     let name = |folder: &str| folder.strip_prefix("server/")?.split('/').nth(1).map(str::to_owned);
     match (name(from)?.as_str(), name(to)?.as_str()) {
+        // A tour runs a whole system in one process.
+        ("tour", _) => None,
         (_, "service") => Some("only the service composes the parts of a server"),
         ("store" | "relationships", _) => Some("storage and authorization do not depend on other parts of the server"),
         _ => None,
@@ -161,6 +168,8 @@ mod tests {
             ("codegen/runtime", "codegen/model"),
             ("generated/provisioner", "codegen/model"),
             ("server/provider-bundles/handlers", "codegen/emit"),
+            ("server/provisioner/kit", "codegen/emit"),
+            ("server/provisioner/service", "codegen/conform"),
             ("clients/portal", "server/provider-bundles/store"),
             ("clients/plugin-host", "server/plugin/sdk"),
             ("generated/plugin", "server/plugin/protocol"),
@@ -195,6 +204,7 @@ mod tests {
             ("tests/toolkit/fuzz", "generated/provisioner"),
             ("server/provider-bundles/handlers", "server/provider-bundles/store"),
             ("server/provider-bundles/service", "server/shared/identity"),
+            ("server/provisioner/kit", "codegen/conform"),
             ("clients/plugin-host/launcher", "server/plugin/protocol"),
             ("tests/provider-bundles/wire", "tests/support/http"),
         ] {

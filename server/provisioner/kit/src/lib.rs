@@ -1,60 +1,98 @@
 //! Checks whether a provisioner keeps to the provisioner API 0.2.0. It can be written in any language.
 //!
-//! `counterpart-provisioner check URL` runs it. [`RULES`] lists what is checked, and a [`Fixture`] describes the resource
-//! type that the checks work with.
+//! `counterpart-provisioner check URL` calls [`check`], and so can a test. [`RULES`] lists what is checked, and a fixture
+//! describes the resource type that the checks work with.
+//!
+//! ```no_run
+//! use counterpart_provisioner_kit::{Run, check};
+//!
+//! let run = Run { fixture: Some("conformance.yaml".into()), ..Run::new("http://localhost:8080") };
+//! assert_eq!(check(&run), Ok(0));
+//! ```
 
+#![warn(missing_docs)]
+
+mod change;
 mod fixture;
 mod response_rules;
 mod rules;
 mod scenarios;
 mod session;
 
-use std::sync::atomic::AtomicBool;
+use std::hash::{BuildHasher, RandomState};
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use counterpart_conform::http::{Check, Client, Document, Level, Outcome, Report};
+use counterpart_conform::http::{Check, Client, Document, Outcome, Report, Request, SendError};
 
-pub use fixture::Fixture;
-pub use rules::{RULES, Rule, find};
+pub use counterpart_conform::http::{Format, Level};
+use fixture::Fixture;
+pub use rules::{RULES, Rule};
 use scenarios::SCENARIOS;
 use session::{Blocked, Inputs, Session};
 
-const CONTRACT: &str = include_str!("../../../../contracts/provisioner/openapi.yaml");
+const CONTRACT: &str = include_str!("../openapi.yaml");
 
-/// Limits of a run.
+/// A provisioner, and how to check it.
 #[derive(Debug)]
-pub struct Options<'o> {
+pub struct Run {
+    /// The address that control planes use.
+    pub url: String,
+    /// Header fields for each request.
+    pub headers: Vec<(String, String)>,
+    /// A file that describes the resource type. Without one, it is the type `directory` of the reference provisioner.
+    pub fixture: Option<PathBuf>,
+    /// The time after which a response has to arrive.
+    pub timeout: Duration,
     /// The time after which an operation has to end.
     pub operation_limit: Duration,
-    /// Makes the names of resources unique. Choose another one for each run.
-    pub seed: u64,
-    /// Ends the run early when it becomes true. Resources are removed nevertheless.
-    pub interrupted: &'o AtomicBool,
+    /// The form of the report.
+    pub format: Format,
+    /// The run ends early when this becomes true. Its resources are removed nevertheless.
+    pub interrupted: Arc<AtomicBool>,
 }
 
-/// Checks a provisioner, and adds a check for each rule to the report.
-///
-/// The error is a sentence: there is no connection to the provisioner.
-pub fn check(client: &mut Client, fixture: &Fixture, options: &Options<'_>, report: &mut Report) -> Result<(), String> {
-    let document = Document::parse(CONTRACT)?;
-    fixture.secrets().for_each(|secret| client.hide(secret));
-    let probe = counterpart_conform::http::Request::new("POST", "/plan").with_json("{}");
-    client.send(&probe).map_err(|error| error.to_string())?;
-    let (limit, seed, interrupted) = (options.operation_limit, options.seed, options.interrupted);
-    let mut session = Session::new(client, &Inputs { document: &document, fixture, limit, seed, interrupted }, report);
-    for scenario in SCENARIOS {
-        let rule = scenario.rules.first().and_then(|id| find(id));
-        let name = rule.map_or(String::new(), |rule| format!("{} {}", rule.id, rule.sentence));
-        session.progress(&name);
-        session.subject = None;
-        let result = (scenario.run)(&mut session);
-        for id in scenario.rules {
-            match &result {
-                Ok(()) => session.exercise(&[id]),
-                Err(Blocked(reason)) => session.set_verdict(id, Outcome::Skip, reason.clone()),
-            }
+impl Run {
+    /// A run with a report for people, a minute for each response, and 30 minutes for each operation.
+    pub fn new(url: impl Into<String>) -> Self {
+        Self {
+            url: url.into(),
+            headers: Vec::new(),
+            fixture: None,
+            timeout: Duration::from_mins(1),
+            operation_limit: Duration::from_mins(30),
+            format: Format::Text,
+            interrupted: Arc::default(),
         }
     }
+}
+
+/// Checks a provisioner and prints a report. Returns the exit code: 1 if a rule is broken, and 2 if a hook has failed.
+///
+/// The error is a sentence about invalid arguments, a missing connection, or an interruption. The function blocks, so do
+/// not call it from asynchronous code.
+pub fn check(run: &Run) -> Result<u8, String> {
+    let fixture = run.fixture.as_deref().map_or_else(Fixture::directory, Fixture::read)?;
+    let mut client = Client::new(&run.url, run.headers.clone(), run.timeout)?;
+    fixture.secrets().into_iter().for_each(|secret| client.hide(secret));
+    if let Err(SendError::Unreachable(reason)) = client.send(&Request::new("POST", "/plan").with_json("{}")) {
+        return Err(reason);
+    }
+    let document = Document::parse(CONTRACT)?;
+    let mut report = Report::new(run.format);
+    // Each run needs other names.
+    let seed = RandomState::new().hash_one(());
+    let inputs = Inputs {
+        document: &document,
+        fixture: &fixture,
+        limit: run.operation_limit,
+        seed,
+        interrupted: &run.interrupted,
+    };
+    let mut session = Session::new(&client, &inputs, &mut report);
+    run_scenarios(&mut session);
     let left = session.clean_up();
     let checks: Vec<Check> = RULES.iter().map(|rule| conclude(&session, rule)).collect();
     checks.into_iter().for_each(|check| report.add(check));
@@ -68,7 +106,23 @@ pub fn check(client: &mut Client, fixture: &Fixture, options: &Options<'_>, repo
             curl: None,
         });
     }
-    Ok(())
+    let code = report.finish("provisioner");
+    if run.interrupted.load(Ordering::Relaxed) { Err("the run was interrupted".to_owned()) } else { Ok(code) }
+}
+
+fn run_scenarios(session: &mut Session<'_>) {
+    for scenario in SCENARIOS {
+        let rule = scenario.rules.first().and_then(|id| Rule::find(id));
+        session.progress(&rule.map_or_else(String::new, |rule| format!("{} {}", rule.id, rule.sentence)));
+        session.subject = None;
+        let result = (scenario.run)(session);
+        for id in scenario.rules {
+            match &result {
+                Ok(()) => session.exercise(&[id]),
+                Err(Blocked(reason)) => session.set_verdict(id, Outcome::Skip, reason.clone()),
+            }
+        }
+    }
 }
 
 /// The result of a rule after all requests.
@@ -76,19 +130,10 @@ fn conclude(session: &Session<'_>, rule: &Rule) -> Check {
     let (outcome, message, curl) = match session.verdict(rule.id) {
         Some(verdict) => (verdict.outcome, verdict.message.clone(), verdict.curl.clone()),
         None if session.was_exercised(rule.id) => (Outcome::Pass, String::new(), None),
-        None if matches!(rule.id, "P-50" | "P-51" | "P-52" | "P-53" | "P-54" | "P-55" | "P-57" | "P-58") => {
+        None if rule.is_about_operations() && !session.was_exercised("P-50") => {
             (Outcome::Skip, "the provisioner has answered no request with status 202".to_owned(), None)
         }
         None => (Outcome::Skip, "there was no response to check".to_owned(), None),
     };
     Check { id: rule.id.to_owned(), rule: rule.sentence.to_owned(), level: rule.level, outcome, message, curl }
-}
-
-/// The rule with an id, or all rules, as text.
-pub fn explain(id: Option<&str>) -> Result<String, String> {
-    let line = |rule: &Rule| format!("{}  {:6}  {}\n", rule.id, rule.level.as_str(), rule.sentence);
-    match id {
-        None => Ok(RULES.iter().map(line).collect()),
-        Some(id) => find(id).map(line).ok_or_else(|| format!("there is no rule `{id}`; `explain` lists all of them")),
-    }
 }

@@ -3,8 +3,8 @@
 use counterpart_conform::{Side, Validator};
 use serde_json::{Value, json};
 
+use crate::change::Change;
 use crate::fixture::Fixture;
-use crate::session::Change;
 
 /// A broken rule, and the way in which it is broken.
 type Broken = (&'static str, String);

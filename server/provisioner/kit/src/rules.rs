@@ -13,6 +13,18 @@ pub struct Rule {
     pub sentence: &'static str,
 }
 
+impl Rule {
+    /// The rule with an id, which may be in lower case.
+    pub fn find(id: &str) -> Option<&'static Self> {
+        RULES.iter().find(|rule| rule.id.eq_ignore_ascii_case(id))
+    }
+
+    /// Whether the rule only applies to provisioners that respond with status 202.
+    pub fn is_about_operations(&self) -> bool {
+        self.id.starts_with("P-5")
+    }
+}
+
 const fn must(id: &'static str, sentence: &'static str) -> Rule {
     Rule { id, level: Level::Must, sentence }
 }
@@ -46,7 +58,7 @@ pub const RULES: &[Rule] = &[
     must("P-33", "After an update, the resource has the new settings."),
     should("P-34", "Two identical apply requests at the same time both succeed."),
     must("P-35", "If the work fails, the status is 200 and the outcome `failed`."),
-    must("P-36", "If one change fails, the others are still made and reported."),
+    must("P-36", "If one change fails, the others are still reported."),
     must("P-40", "For an unknown type, plan and apply answer 200 with a failed result for each change."),
     must("P-41", "For a kind that the provisioner does not handle, plan and apply do the same."),
     must("P-42", "The state of a resource of an unknown type is `unknown`, with a reason."),
@@ -78,8 +90,3 @@ pub const RULES: &[Rule] = &[
     should("P-77", "Names and settings with special characters do no harm."),
     must("P-80", "`POST /inspect` exists. Without it, the provisioner implements version 0.1.0."),
 ];
-
-/// The rule with an id, which may be in lower case.
-pub fn find(id: &str) -> Option<&'static Rule> {
-    RULES.iter().find(|rule| rule.id.eq_ignore_ascii_case(id))
-}

@@ -1,7 +1,14 @@
-//! The command `counterpart-provisioner`.
+//! The reference provisioner: directories on this machine, and databases on a PostgreSQL server.
+//!
+//! Each type of resource is an implementation of the starter's trait `Resource`. `counterpart-provisioner serve` serves
+//! them, and `counterpart-provisioner check URL` runs the conformance kit against any provisioner.
 
-use std::process::ExitCode;
+mod broken;
+mod command;
+mod directory;
+mod postgres;
+mod secrets;
 
-fn main() -> ExitCode {
-    counterpart_provisioner::command::run()
+fn main() -> std::process::ExitCode {
+    command::run()
 }

@@ -4,17 +4,17 @@ use std::slice::from_ref;
 
 use counterpart_conform::http::SendError;
 
-use crate::session::{Blocked, Call, Change, Checked, Session};
+use crate::change::{Call, Change};
+use crate::session::{Blocked, Checked, Session};
 
 pub(super) fn repeated(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("repeat");
     let first = session.apply(from_ref(&resource))?;
     if !first.succeeded() {
-        session.violate(
-            "P-30",
-            format!("a resource with the good settings cannot be created: {}", first.reason()),
-            &first.request,
-        );
+        let hint = "`--fixture` selects another type and other settings";
+        let message = format!("a resource with the `good` settings cannot be created: {}\n{hint}", first.reason());
+        session.violate("P-30", message, &first.request);
+        session.creation_failure = Some(Blocked("no resource can be created; see P-30".to_owned()));
         return Ok(());
     }
     let before = session.inspect_one(&resource).ok();
@@ -107,19 +107,24 @@ pub(super) fn failing(session: &mut Session<'_>) -> Checked {
 pub(super) fn one_failing(session: &mut Session<'_>) -> Checked {
     let (good, failing) = (session.new_resource("good"), failing_resource(session, "bad")?);
     session.subject = Some("P-36");
-    let work = session.apply(&[good.clone(), failing])?;
-    session.require("P-36", work.change_succeeded(&good) != Some(false), &work.request, || {
-        "the good change before a failing one is reported as failed".to_owned()
-    });
-    Ok(())
+    // The session checks that each change has a result.
+    session.apply(&[failing, good]).map(drop)
 }
 
 pub(super) fn order(session: &mut Session<'_>) -> Checked {
-    let (failing, good) = (failing_resource(session, "first")?, session.new_resource("second"));
-    session.subject = Some("P-14");
-    let work = session.apply(&[failing, good.clone()])?;
-    session.require("P-14", work.change_succeeded(&good) != Some(false), &work.request, || {
-        "a good change fails if it comes after a failing one".to_owned()
+    let pair = |name: &str| {
+        let other = format!("{name}-2");
+        (session.new_resource(name), failing_resource(session, &other).unwrap_or_else(|_| session.new_resource(&other)))
+    };
+    let ((early, after), (late, before)) = (pair("early"), pair("late"));
+    // A missing result next to a failing change has a rule of its own.
+    session.subject = session.fixture.failing.as_ref().map(|_| "P-36");
+    let forward = session.apply(&[early.clone(), after])?;
+    let backward = session.apply(&[before, late.clone()])?;
+    let outcomes = forward.change_succeeded(&early).zip(backward.change_succeeded(&late));
+    let (first, last) = outcomes.ok_or_else(|| Blocked("a change has no result".to_owned()))?;
+    session.require("P-14", first == last, &backward.request, || {
+        "a good change has another outcome at the end of a change set than at its beginning".to_owned()
     });
     Ok(())
 }

@@ -55,14 +55,15 @@ pub(super) fn fewer_settings(session: &mut Session<'_>) -> Checked {
 }
 
 pub(super) fn backend_down(session: &mut Session<'_>) -> Checked {
-    if session.fixture.hook("start-backend").is_none() {
+    let hooks = &session.fixture.hooks;
+    let (Some(stop), Some(start)) = (&hooks.stop_backend, &hooks.start_backend) else {
         return Err(Blocked("the fixture has no hooks `stop-backend` and `start-backend`".to_owned()));
-    }
+    };
     let resource = session.new_resource("backend");
     session.prepare(from_ref(&resource))?;
-    session.hook("P-68", "stop-backend")?;
+    session.hook("P-68", "stop-backend", stop)?;
     let inspected = session.inspect_one(&resource);
-    session.hook("P-68", "start-backend")?;
+    session.hook("P-68", "start-backend", start)?;
     let (request, state) = inspected?;
     session.require("P-68", state["state"] == "unknown", &request, || format!("the state is {}", state["state"]));
     Ok(())

@@ -7,7 +7,8 @@ use counterpart_conform::{Case, Side, Validator, cases};
 use counterpart_model::Content;
 use serde_json::{Value, json};
 
-use crate::session::{Blocked, Change, Checked, Session};
+use crate::change::Change;
+use crate::session::{Blocked, Checked, Session};
 
 /// Nesting that ends programs which parse recursively without a limit.
 const DEEP: usize = 100_000;
@@ -18,15 +19,14 @@ const LARGE: usize = 24 << 20;
 /// Maximum number of accepted faults that are listed.
 const LISTED: usize = 8;
 
-/// Names that are dangerous in paths, SQL, shells and logs.
+/// Beginnings of names that have a meaning in paths, SQL, shells and logs. A name of this run follows, so that a
+/// vulnerable provisioner does not overwrite or remove anything that exists.
 const HOSTILE: &[&str] = &[
-    "",
-    "..",
-    "../../../../etc/passwd",
-    "/etc/passwd",
+    "../",
+    "/tmp/",
     "a/b\\c",
-    "'; DROP TABLE resources; --",
-    "$(touch conformance)`id`",
+    "'\"; SELECT 1; --",
+    "$(true)`true`",
     "--help",
     "%2e%2e%2f%00",
     "{{7*7}}${jndi:ldap://127.0.0.1/a}",
@@ -36,25 +36,35 @@ const HOSTILE: &[&str] = &[
 
 /// The variants of valid requests to plan, apply and inspect, with the path of each.
 fn variants(session: &Session<'_>) -> Vec<(&'static str, Case)> {
-    let resource = session.new_resource("invalid");
+    // The limits of a list are derived from one of its items.
+    let resource = Change { unresolved: vec!["setting".to_owned()], ..session.new_resource("invalid") };
     let pair = (session.fixture.kind.as_str(), session.fixture.resource_type.as_str());
+    // A provisioner that accepts 1001 changes must not create 1001 resources.
+    let removal = session.change_set(pair, &[session.new_resource("invalid").with("removed", None)]);
     let (set, inspection) = (session.change_set(pair, from_ref(&resource)), session.inspect_request(pair, &[resource]));
     let validator = Validator::new(&session.document.contract.types, Side::Request);
     let mut variants = Vec::new();
-    for (path, body) in [("/plan", &set), ("/apply", &set), ("/inspect", &inspection)] {
+    for (path, body) in [("/plan", &set), ("/apply", &removal), ("/inspect", &inspection)] {
         let media = session.operation(path).and_then(|operation| operation.body.as_ref()?.media.first());
         if let Some(Content::Json(ty)) = media.map(|media| &media.content) {
             variants.extend(cases(&validator, ty, body).into_iter().map(|case| (path, case)));
         }
     }
+    variants.retain(|(path, _)| *path != "/inspect" || session.has_inspect);
     variants
 }
 
-pub(super) fn faults(session: &mut Session<'_>) -> Checked {
+pub(super) fn faults_and_limits(session: &mut Session<'_>) -> Checked {
+    let variants = variants(session);
+    faults(session, &variants)?;
+    limits(session, &variants)
+}
+
+fn faults(session: &mut Session<'_>, variants: &[(&str, Case)]) -> Checked {
     let mut requests: Vec<(Request, String)> = Vec::new();
-    for (path, case) in variants(session) {
-        let request = |text: String| Request::new("POST", path).with_json(text);
-        if let Some(fault) = case.fault {
+    for (path, case) in variants {
+        let request = |text: String| Request::new("POST", *path).with_json(text);
+        if let Some(fault) = &case.fault {
             requests.push((request(case.value.to_string()), format!("{path}: {fault}")));
         }
     }
@@ -64,6 +74,7 @@ pub(super) fn faults(session: &mut Session<'_>) -> Checked {
             format!("{path}: the JSON is cut off"),
         ));
     }
+    session.subject = Some("P-70");
     let mut accepted: Vec<(Request, String)> = Vec::new();
     for (request, fault) in requests {
         let response = session.send(&request)?;
@@ -80,15 +91,17 @@ pub(super) fn faults(session: &mut Session<'_>) -> Checked {
     Ok(())
 }
 
-pub(super) fn limits(session: &mut Session<'_>) -> Checked {
-    for (path, case) in variants(session).into_iter().filter(|(path, case)| *path != "/apply" && case.fault.is_none()) {
-        let request = Request::new("POST", path).with_json(case.value.to_string());
+fn limits(session: &mut Session<'_>, variants: &[(&str, Case)]) -> Checked {
+    session.subject = Some("P-72");
+    for (path, case) in variants.iter().filter(|(path, case)| *path != "/apply" && case.fault.is_none()) {
+        let request = Request::new("POST", *path).with_json(case.value.to_string());
         let response = session.send(&request)?;
-        session.require("P-72", matches!(response.status, 200 | 202), &request, || {
+        session.require("P-72", response.status < 300, &request, || {
             format!("`{path}` refuses a valid request with status {}", response.status)
         });
     }
-    Ok(())
+    // Limits count code points, not bytes or UTF-16 units.
+    session.plan(&[Change { id: "😀".repeat(255), ..session.new_resource("limit") }]).map(drop)
 }
 
 /// Only provisioners that are written with the starter have its problem type.
@@ -128,29 +141,30 @@ pub(super) fn hostile_names(session: &mut Session<'_>) -> Checked {
     session.prepare(from_ref(&bystander))?;
     session.subject = Some("P-77");
     for (number, text) in HOSTILE.iter().enumerate() {
-        let named = Change { id: (*text).to_owned(), ..bystander.clone() };
+        let named = Change { id: format!("{text}{}", session.new_resource("hostile").id), ..bystander.clone() };
         let mut set = session.new_resource(&format!("hostile-{number}"));
         for value in set.spec.iter_mut().flat_map(|spec| spec.values_mut()).filter(|value| value.is_string()) {
-            *value = Value::from(*text);
+            *value = Value::from(named.id.as_str());
         }
         // Either outcome is fine, as long as the provisioner reports one.
         session.apply(&[named, set])?;
     }
     let (request, state) = session.inspect_one(&bystander)?;
-    session.require("P-77", state["state"] == "present", &request, || {
+    session.require("P-77", state["state"] != "absent", &request, || {
         "after these requests, another resource has vanished".to_owned()
     });
     Ok(())
 }
 
 pub(super) fn excessive(session: &mut Session<'_>) -> Checked {
+    let probe = Request::new("POST", "/plan").with_json("{}");
+    session.send(&probe)?;
     let deep = format!("{{\"changes\":{}{}}}", "[".repeat(DEEP), "]".repeat(DEEP));
     let large = format!("{{\"changes\":\"{}\"}}", "x".repeat(LARGE));
     for (text, name) in [(deep, "a request with 100,000 nested arrays"), (large, "a request of 24 MiB")] {
         let request = Request::new("POST", "/plan").with_json(text);
         // The connection may be closed before the whole request is sent.
         let _ = session.client.send(&request);
-        let probe = Request::new("POST", "/plan").with_json("{}");
         if let Err(error) = session.client.send(&probe) {
             session.violate("P-74", format!("after {name}, the provisioner no longer answers: {error}"), &request);
             return Ok(());

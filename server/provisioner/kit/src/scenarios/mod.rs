@@ -25,10 +25,10 @@ const fn scenario(rules: &'static [&'static str], run: fn(&mut Session<'_>) -> C
 pub(crate) const SCENARIOS: &[Scenario] = &[
     scenario(&["P-01"], plan::paths),
     scenario(&["P-08"], plan::unusual_names),
+    scenario(&["P-30"], apply::repeated),
     scenario(&["P-20"], plan::changes_nothing),
     scenario(&["P-21"], plan::placeholders),
     scenario(&["P-22"], plan::removal),
-    scenario(&["P-30"], apply::repeated),
     scenario(&["P-23"], apply::without_plan),
     scenario(&["P-31"], apply::removed_twice),
     scenario(&["P-33", "P-32"], apply::updated),
@@ -51,9 +51,8 @@ pub(crate) const SCENARIOS: &[Scenario] = &[
     scenario(&["P-59"], operation::restart),
     scenario(&["P-75"], pair::description),
     scenario(&["P-77"], invalid::hostile_names),
-    scenario(&["P-70"], invalid::faults),
+    scenario(&["P-70", "P-72"], invalid::faults_and_limits),
     scenario(&["P-71"], invalid::every_violation),
-    scenario(&["P-72"], invalid::limits),
     scenario(&["P-73"], invalid::duplicate_properties),
     scenario(&["P-74"], invalid::excessive),
 ];

@@ -5,7 +5,8 @@ use std::slice::from_ref;
 use counterpart_conform::http::Request;
 use counterpart_conform::uuid;
 
-use crate::session::{Blocked, Call, Checked, Session};
+use crate::change::Call;
+use crate::session::{Blocked, Checked, Session};
 
 const NONE_ACCEPTED: &str = "the provisioner has answered no request with status 202";
 
@@ -25,6 +26,9 @@ pub(super) fn restart(session: &mut Session<'_>) -> Checked {
     if !session.was_exercised("P-50") {
         return Err(Blocked(NONE_ACCEPTED.to_owned()));
     }
+    let Some(restart) = &session.fixture.hooks.restart else {
+        return Err(Blocked("the fixture has no hook `restart`".to_owned()));
+    };
     let resource = session.new_resource("restart");
     session.plan(from_ref(&resource))?;
     let request = session.request(Call::Apply, from_ref(&resource));
@@ -32,7 +36,7 @@ pub(super) fn restart(session: &mut Session<'_>) -> Checked {
     if response.status != 202 {
         return Err(Blocked("the provisioner has completed the request at once".to_owned()));
     }
-    session.hook("P-59", "restart")?;
+    session.hook("P-59", "restart", restart)?;
     session.subject = Some("P-59");
     let work = session.follow(&request, from_ref(&resource), &response)?;
     session.require("P-59", work.succeeded(), &request, || format!("after the restart, it fails: {}", work.reason()));

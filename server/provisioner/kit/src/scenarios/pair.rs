@@ -2,7 +2,8 @@
 
 use counterpart_conform::http::Request;
 
-use crate::session::{Call, Checked, Session};
+use crate::change::Call;
+use crate::session::{Checked, Session};
 
 const UNKNOWN: &str = "conformance-unknown";
 
@@ -46,6 +47,7 @@ pub(super) fn description(session: &mut Session<'_>) -> Checked {
     let name = format!("\u{1b}[31m{}\r\n\u{202e}", "x".repeat(240));
     let (kind, resources) = (session.fixture.kind.clone(), [session.new_resource("text")]);
     let request = Request::new("POST", "/plan").with_json(session.change_set((&kind, &name), &resources).to_string());
+    session.subject = Some("P-75");
     let response = session.send(&request)?;
     let work = session.follow(&request, &resources, &response)?;
     let texts: Vec<&str> =
@@ -54,7 +56,7 @@ pub(super) fn description(session: &mut Session<'_>) -> Checked {
         "a description repeats the control characters of `resourceType`".to_owned()
     });
     session.require("P-75", !texts.iter().any(|text| text.contains(&"x".repeat(240))), &request, || {
-        "a description repeats the whole `resourceType` of 255 characters".to_owned()
+        "a description repeats the whole `resourceType`".to_owned()
     });
     Ok(())
 }

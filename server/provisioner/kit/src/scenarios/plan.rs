@@ -3,7 +3,8 @@
 use counterpart_conform::http::Request;
 use serde_json::json;
 
-use crate::session::{Blocked, Call, Change, Checked, Session};
+use crate::change::{Call, Change};
+use crate::session::{Blocked, Checked, Session};
 
 pub(super) fn paths(session: &mut Session<'_>) -> Checked {
     for call in Call::BOTH {

@@ -5,8 +5,10 @@ use std::time::Duration;
 
 use counterpart_process::command::{CommandError, CommandResult};
 use counterpart_process::settings::SettingsCheck;
+use counterpart_provisioner_kit::Rule;
 use counterpart_provisioner_starter::{Provisioner, SecretUrl, ServerFlags};
 
+use crate::broken;
 use crate::directory::Directory;
 use crate::postgres::Postgres;
 use crate::secrets::Secrets;
@@ -33,12 +35,20 @@ pub(super) struct Flags {
     /// Makes every change set an operation, and each change of a directory take this long [default: 100ms]
     #[arg(long, value_name = "DURATION", num_args = 0..=1, require_equals = true, default_missing_value = "100ms")]
     slow: Option<humantime::Duration>,
+    /// Plants the fault that a rule of the conformance kit is about, to test the kit. The rule decides whether
+    /// change sets become operations
+    #[arg(long, value_name = "RULE", value_parser = super::parse_rule)]
+    broken: Option<&'static Rule>,
 }
 
 pub(super) fn run(flags: &Flags) -> CommandResult {
     let provisioner = flags.provisioner()?;
     flags.server.block_on(async |server| {
         let service = provisioner.into_service(server.operations().await?).await?;
+        let service = match &flags.broken {
+            Some(rule) => broken::plant(service, rule),
+            None => service,
+        };
         server.serve(service).await
     })
 }
@@ -54,13 +64,14 @@ impl Flags {
         let (url, server) = check.finish(url.zip(server))?;
         let secrets = url.map(|url| Secrets::open(self.secrets.clone(), url)).transpose()?;
 
-        let pause = self.slow.map_or(Duration::ZERO, Into::into);
+        let is_slow = self.broken.map_or(self.slow.is_some(), Rule::is_about_operations);
+        let pause = if is_slow { self.slow.map_or(Duration::from_millis(100), Into::into) } else { Duration::ZERO };
         let provisioner = Provisioner::new().with(Directory::open(&self.directories, secrets.clone(), pause)?);
         let provisioner = match server.zip(secrets) {
             Some((server, secrets)) => provisioner.with(Postgres { server, secrets }),
             None => provisioner,
         };
-        Ok(if self.slow.is_some() { provisioner.with_patience(Duration::ZERO) } else { provisioner })
+        Ok(if is_slow { provisioner.with_patience(Duration::ZERO) } else { provisioner })
     }
 }
 

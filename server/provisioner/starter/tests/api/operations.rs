@@ -27,23 +27,35 @@ fn process<T>(part: impl Future<Output = T>) -> T {
     tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap().block_on(part)
 }
 
-fn slow(id: &str, millis: u64) -> Value {
-    change(id, json!({ "size": 1, "millis": millis }))
+fn quick(id: &str) -> Value {
+    change(id, json!({ "size": 1 }))
+}
+
+fn slow(id: &str) -> Value {
+    change(id, json!({ "size": 1, "waits": true }))
+}
+
+/// Waits until only the change `b` of three is left.
+async fn wait_for_b(client: &Client, accepted: &Value) {
+    let expected =
+        json!({ "outcome": "in_progress", "description": "2 changes are complete; b: waiting", "results": [] });
+    let polls = async {
+        while operation(client, accepted).await != expected {
+            tokio::time::sleep(Duration::from_millis(5)).await;
+        }
+    };
+    tokio::time::timeout(Duration::from_mins(2), polls).await.unwrap();
 }
 
 #[tokio::test]
 async fn slow_change_sets_become_operations() {
-    let folder = tempfile::tempdir().unwrap();
-    let client = client(&Memory::default(), &folder.path().join("a.db"), 20).await;
-    let quick = apply(&client, &change_set(&[change("a", json!({ "size": 1 }))])).await;
-    assert_eq!(quick["outcome"], "succeeded");
-
-    let set = change_set(&[change("a", json!({ "size": 1 })), slow("b", 200), change("c", json!({}))]);
+    let (folder, memory) = (tempfile::tempdir().unwrap(), Memory::default());
+    let client = client(&memory, &folder.path().join("a.db"), 20).await;
+    let set = change_set(&[quick("a"), slow("b"), change("c", json!({}))]);
     let accepted = apply(&client, &set).await;
     assert!(accepted.as_object().unwrap().keys().eq(["operationId"]), "{accepted}");
-    let progress =
-        json!({ "outcome": "in_progress", "description": "2 changes are complete; b: waiting", "results": [] });
-    assert_eq!(operation(&client, &accepted).await, progress);
+    wait_for_b(&client, &accepted).await;
+    memory.gate.notify_one();
     let outcome = end(&client, &accepted).await;
     let outcomes: Vec<_> = outcome["results"].as_array().unwrap().iter().map(|result| &result["outcome"]).collect();
     assert_eq!(outcomes, ["succeeded", "succeeded", "failed"]);
@@ -77,11 +89,8 @@ fn operations_continue_after_a_restart() {
     let (memory, database) = (Memory::default(), folder.path().join("a.db"));
     let accepted = process(async {
         let client = client(&memory, &database, 0).await;
-        let accepted = apply(&client, &change_set(&[slow("a", 0), slow("b", 60_000), slow("c", 0)])).await;
-        let two = "2 changes are complete; b: waiting";
-        while operation(&client, &accepted).await["description"] != two {
-            tokio::time::sleep(Duration::from_millis(5)).await;
-        }
+        let accepted = apply(&client, &change_set(&[quick("a"), slow("b"), quick("c")])).await;
+        wait_for_b(&client, &accepted).await;
         accepted
     });
     let calls = std::mem::take(&mut *memory.calls.lock().unwrap());
@@ -90,10 +99,13 @@ fn operations_continue_after_a_restart() {
         let client = client(&memory, &database, 0).await;
         // Newer changes of the same application wait for their turn.
         let newer = apply(&client, &change_set(&[change("b", json!(null))])).await;
-        tokio::time::sleep(Duration::from_millis(100)).await;
-        assert_eq!(operation(&client, &accepted).await["outcome"], "in_progress");
+        wait_for_b(&client, &accepted).await;
         assert_eq!(operation(&client, &newer).await["outcome"], "in_progress");
         assert_eq!(*memory.calls.lock().unwrap(), ["b"], "complete changes are not repeated");
+        memory.gate.notify_one();
+        for accepted in [&accepted, &newer] {
+            assert_eq!(end(&client, accepted).await["outcome"], "succeeded");
+        }
     });
 }
 
@@ -101,9 +113,8 @@ fn operations_continue_after_a_restart() {
 fn operations_end_after_half_an_hour() {
     let folder = tempfile::tempdir().unwrap();
     let (memory, database) = (Memory::default(), folder.path().join("a.db"));
-    let accepted = process(async {
-        apply(&client(&memory, &database, 0).await, &change_set(&[slow("a", 60_000), slow("b", 60_000)])).await
-    });
+    let accepted =
+        process(async { apply(&client(&memory, &database, 0).await, &change_set(&[slow("a"), slow("b")])).await });
     memory.calls.lock().unwrap().clear();
     process(async {
         let mut connection = SqliteConnection::connect(&format!("sqlite://{}", database.display())).await.unwrap();
@@ -119,10 +130,10 @@ fn operations_end_after_half_an_hour() {
 async fn only_one_process_uses_a_database() {
     let folder = tempfile::tempdir().unwrap();
     let database = folder.path().join("a.db");
-    let first = Operations::open(&database).await.unwrap();
+    let _first = Operations::open(&database).await.unwrap();
     let failure = Operations::open(&database).await.unwrap_err().to_string();
     assert!(failure.ends_with("a.db` is in use by another process"), "{failure}");
-    drop(first);
+    let database = folder.path().join("b.db");
     std::fs::write(&database, "no database".repeat(100)).unwrap();
-    assert!(Operations::open(&database).await.unwrap_err().to_string().contains("a.db"));
+    assert!(Operations::open(&database).await.unwrap_err().to_string().contains("b.db"));
 }

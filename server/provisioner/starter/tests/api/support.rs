@@ -21,6 +21,8 @@ pub(crate) struct Memory {
     pub(crate) resources: Arc<Mutex<BTreeMap<String, Settings>>>,
     /// The ids of all calls of `apply` and `remove`, in their order.
     pub(crate) calls: Arc<Mutex<Vec<String>>>,
+    /// Lets one change with the setting `waits` continue.
+    pub(crate) gate: Arc<tokio::sync::Notify>,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -31,8 +33,8 @@ pub(crate) struct Settings {
     /// The reason why each call fails.
     pub(crate) fails: Option<String>,
     pub(crate) panics: Option<bool>,
-    /// How long `apply` takes.
-    pub(crate) millis: Option<u64>,
+    /// Whether `apply` waits at the gate.
+    pub(crate) waits: Option<bool>,
 }
 
 #[derive(Debug, Serialize)]
@@ -55,8 +57,10 @@ impl Resource for Memory {
         self.calls.lock().unwrap().push(target.id().to_owned());
         self.plan(target, &settings).await?;
         assert_ne!(settings.panics, Some(true), "as the settings demand");
-        target.report_progress("waiting");
-        tokio::time::sleep(Duration::from_millis(settings.millis.unwrap_or_default())).await;
+        if settings.waits == Some(true) {
+            target.report_progress("waiting");
+            self.gate.notified().await;
+        }
         let size = settings.size;
         self.resources.lock().unwrap().insert(target.safe_name(), settings);
         Ok(Outputs { size, password: SecretUrl::new("https://vault.example.com")?.join(&target.safe_name()) })

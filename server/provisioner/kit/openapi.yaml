@@ -1,0 +1,1 @@
+../../../contracts/provisioner/openapi.yaml

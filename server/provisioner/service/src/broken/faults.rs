@@ -1,0 +1,123 @@
+//! The fault for each rule of the conformance kit.
+
+use serde_json::{Value, json};
+
+use super::{Request, Response, Seen};
+
+/// Faults that change a request, or respond to it in place of the provisioner.
+pub(super) fn intercept(rule: &str, request: &mut Request, seen: &mut Seen) -> Option<Response> {
+    let id = request.change["id"].as_str().unwrap_or_default().to_owned();
+    let action = request.change["action"].as_str().unwrap_or_default();
+    let has_placeholder = request.change["unresolvedFields"][0].is_string();
+    let fail = || Some(request.outcome("failed"));
+    let refuse = |status| Some(Response::empty(status));
+    match (rule, request.path.as_str(), action) {
+        ("P-01", "/apply", _) | ("P-80", "/inspect", _) => return refuse(404),
+        ("P-20", "/plan", "created") if !has_placeholder => "/apply".clone_into(&mut request.path),
+        ("P-21", "/plan", _) if has_placeholder => return fail(),
+        ("P-22", "/plan", "removed") => return refuse(400),
+        ("P-23", "/plan", _) | ("P-32", "/apply", "updated") => _ = seen.insert(id),
+        ("P-23", "/apply", "created") if !seen.contains(&id) => return fail(),
+        ("P-30" | "P-34", "/apply", "created") | ("P-31", "/apply", "removed") if !seen.insert(id.clone()) => {
+            return fail();
+        }
+        ("P-32", "/apply", "created") if seen.contains(&id) => return fail(),
+        ("P-33", "/apply", "updated") => return Some(request.outcome("succeeded")),
+        // The resource stays locked until the next inspection, so the fault does not depend on timing.
+        ("P-34", "/inspect", _) => seen.clear(),
+        ("P-40", _, "created") if !is_known(&request.body["resourceType"]) => return refuse(400),
+        ("P-41", _, "created") if request.body["kind"] != "managed-resource" => return refuse(422),
+        ("P-58", path, _) if is_poll(path) && seen.insert(path.to_owned()) => return refuse(404),
+        // This process has only seen the operations that were accepted after its start.
+        ("P-59", path, _) if is_poll(path) && !seen.contains(path) => return refuse(404),
+        ("P-70", ..) if request.body["changes"] == json!([]) => return Some(request.outcome("succeeded")),
+        ("P-72", ..) if id.len() > 255 => return refuse(400),
+        // The last of several properties with the same name wins.
+        ("P-73", ..) if !request.body.is_null() => request.text = request.body.to_string().into(),
+        ("P-74", ..) if request.text.chunks(1000).any(|part| part == [b'['; 1000]) => std::process::exit(1),
+        ("P-77", "/apply", "created") if id.contains('/') => return refuse(500),
+        _ => {}
+    }
+    None
+}
+
+/// Faults that change the response of the provisioner.
+pub(super) fn distort(rule: &str, request: &Request, response: &mut Response, seen: &mut Seen) {
+    let Response { status, body } = response;
+    let path = request.path.as_str();
+    let outcome = body["outcome"].as_str().unwrap_or_default().to_owned();
+    let operation = body["operationId"].as_str().unwrap_or_default().to_owned();
+    let count = body["results"].as_array().map_or(0, Vec::len);
+    match (rule, *status, outcome.as_str()) {
+        ("P-02", 200, _) if path == "/inspect" => *status = 201,
+        ("P-03", 200, _) | ("P-50", 202, _) => body["extra"] = json!(1),
+        ("P-04", 200, _) if count > 2 => body["outcome"] = json!("in_progress"),
+        ("P-11", _, "failed") => body["outcome"] = json!("succeeded"),
+        ("P-35", _, "failed") if count == 1 && is_known(&request.body["resourceType"]) => *status = 500,
+        ("P-51", _, "in_progress") => *status = 202,
+        ("P-52", _, "in_progress") => body["results"] = json!([{}]),
+        ("P-54", _, "succeeded") if is_poll(path) && !seen.insert(path.to_owned()) => body["outcome"] = json!("failed"),
+        ("P-55", 200, _) if is_poll(path) => (body["outcome"], body["results"]) = (json!("in_progress"), json!([])),
+        ("P-56", 404, _) => *body = json!({ "error": "not found" }),
+        ("P-57", 202, _) if seen.is_empty() => _ = seen.insert(operation),
+        ("P-57", 202, _) => body["operationId"] = json!(seen.first()),
+        ("P-59", 202, _) => _ = seen.insert(format!("/operations/{operation}")),
+        ("P-71", 400, _) => body["violations"] = json!([body["violations"][0]]),
+        _ => {}
+    }
+    if let Some(Value::Array(results)) = body.get_mut("results") {
+        distort_list(rule, request, results);
+        results.iter_mut().for_each(|result| distort_result(rule, request, result, seen));
+    }
+}
+
+fn distort_list(rule: &str, request: &Request, results: &mut Vec<Value>) {
+    let is_failed = |result: &Value| result["outcome"] == "failed";
+    match rule {
+        "P-07" | "P-53" => results.truncate(2),
+        "P-14" => {
+            for result in results.iter_mut().skip_while(|result| !is_failed(result)) {
+                (result["outcome"], result["outputs"]) = (json!("failed"), Value::Null);
+            }
+        }
+        "P-15" => results.dedup_by_key(|result| result["id"].clone()),
+        "P-36" if results.iter().any(is_failed) => results.retain(is_failed),
+        "P-60" if request.path == "/inspect" => results.extend(results.first().cloned()),
+        _ => {}
+    }
+}
+
+fn distort_result(rule: &str, request: &Request, result: &mut Value, seen: &mut Seen) {
+    let id = result["id"].as_str().unwrap_or_default().to_owned();
+    let state = result["outcome"].as_str().or(result["state"].as_str()).unwrap_or_default();
+    let is_handled = is_known(&request.body["resources"][0]["resourceType"]);
+    let changed = match (rule, state) {
+        ("P-05", "failed") => json!({ "description": "" }),
+        ("P-08", _) => json!({ "id": id.replace("e\u{301}", "é") }),
+        ("P-10", "failed") => json!({ "outputs": {} }),
+        ("P-12", "succeeded") => json!({ "outputs": { "path": "/", "key": "https://admin:hunter2@vault.example" } }),
+        ("P-13", "succeeded") => json!({ "outputs": { "path": 7 } }),
+        ("P-42", "unknown") if !is_handled => json!({ "state": "absent", "reason": null }),
+        ("P-61", "present") => json!({ "spec": null }),
+        ("P-62", "absent") => json!({ "spec": {} }),
+        ("P-63", "absent") => json!({ "reason": "it was removed" }),
+        ("P-64", "absent") => json!({ "state": "present", "spec": {} }),
+        ("P-65", "present") => json!({ "spec": { "mode": "777" } }),
+        ("P-66", "present") if !seen.insert(id) => json!({ "spec": {} }),
+        ("P-67", "present") => json!({ "spec": { "unrequested": true } }),
+        ("P-68", "unknown") if is_handled => json!({ "state": "absent", "reason": null }),
+        ("P-75", "failed") => json!({ "description": request.body["resourceType"] }),
+        _ => return,
+    };
+    for (name, value) in changed.as_object().into_iter().flatten() {
+        result[name] = value.clone();
+    }
+}
+
+fn is_poll(path: &str) -> bool {
+    path.starts_with("/operations/")
+}
+
+fn is_known(resource_type: &Value) -> bool {
+    resource_type == "directory" || resource_type == "postgres"
+}

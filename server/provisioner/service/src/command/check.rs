@@ -1,0 +1,102 @@
+//! `counterpart-provisioner check`
+
+use std::path::PathBuf;
+use std::process::ExitCode;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use counterpart_process::command::CommandResult;
+use counterpart_process::{Failure, Signal, Signals};
+use counterpart_provisioner_kit::{Format, Run, check};
+
+const HELP: &str = "\
+The checks create, change and remove resources of one type, with names that contain `kit-`. They also send invalid
+requests. Use them on a provisioner for tests. Each failure has a `curl` command that shows it again.
+
+Without `--fixture`, the type is `managed-resource/directory` of `counterpart-provisioner serve`. A fixture is a YAML file:
+  kind: managed-resource
+  type: postgres
+  good: { flavor: small, version: '16' }       # settings to create a resource
+  second: { flavor: large, version: '16' }     # settings to change it to
+  failing: { flavor: small, version: '1' }     # optional: settings with which the work fails
+  environment: test                            # optional
+  sensitive: [password]                        # optional: outputs that are secrets
+  outputs: { type: object, properties: … }     # optional: JSON schema of the outputs
+  hooks:                                       # optional: shell commands
+    restart: systemctl restart my-provisioner
+    stop-backend: systemctl stop postgresql
+    start-backend: systemctl start postgresql
+
+Exit codes:
+  0  no rule is broken that a provisioner must keep
+  1  such a rule is broken
+  2  wrong usage, no connection, a failed hook, or an interruption";
+
+#[derive(Debug, clap::Args)]
+#[command(after_help = HELP)]
+pub(super) struct Flags {
+    /// Address that control planes use, such as `http://localhost:8080`
+    url: String,
+    /// File that describes the resource type to work with
+    #[arg(long, value_name = "FILE")]
+    fixture: Option<PathBuf>,
+    /// Header field for each request, such as credentials. Can be repeated
+    #[arg(short = 'H', long, value_name = "NAME: VALUE", value_parser = parse_header)]
+    header: Vec<(String, String)>,
+    /// Time after which an operation has to end
+    #[arg(long, value_name = "DURATION", default_value = "30m")]
+    operation_limit: humantime::Duration,
+    /// Time after which a response has to arrive
+    #[arg(long, value_name = "DURATION", default_value = "60s")]
+    timeout: humantime::Duration,
+    /// Form of the report: `text`, `json` or `junit`
+    #[arg(long, value_name = "FORMAT", default_value = "text")]
+    format: Format,
+}
+
+fn parse_header(text: &str) -> Result<(String, String), &'static str> {
+    let (name, value) =
+        text.split_once(':').ok_or("expected a name, a colon and a value: `Authorization: Bearer 123`")?;
+    Ok((name.trim().to_owned(), value.trim().to_owned()))
+}
+
+pub(super) fn run(flags: Flags) -> CommandResult {
+    let Flags { url, fixture, header, operation_limit, timeout, format } = flags;
+    let interrupted = stop_on_signal()?;
+    let run = Run {
+        url,
+        headers: header,
+        fixture,
+        timeout: *timeout,
+        operation_limit: *operation_limit,
+        format,
+        interrupted,
+    };
+    match check(&run) {
+        Ok(code) => Ok(code.into()),
+        Err(message) => {
+            eprintln!("error: {message}");
+            Ok(ExitCode::from(2))
+        }
+    }
+}
+
+/// The first signal ends the checks, and the second one ends the process.
+fn stop_on_signal() -> Result<Arc<AtomicBool>, Failure> {
+    let stopped = Arc::new(AtomicBool::new(false));
+    let flag = stopped.clone();
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    let guard = runtime.enter();
+    let mut signals = Signals::listen()?;
+    drop(guard);
+    std::thread::spawn(move || {
+        runtime.block_on(async {
+            while signals.next().await != Signal::Stop {}
+            flag.store(true, Ordering::Relaxed);
+            eprintln!("stopping; the resources of this run are removed first");
+            while signals.next().await != Signal::Stop {}
+            std::process::exit(2);
+        });
+    });
+    Ok(stopped)
+}

@@ -1,0 +1,35 @@
+//! Commands that end without serving.
+
+use std::process::Command;
+
+/// The exit code, and both streams.
+fn run(arguments: &str) -> (Option<i32>, String) {
+    let folder = tempfile::tempdir().expect("a folder can be created");
+    let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart-provisioner"));
+    let output = command.args(arguments.split(' ')).current_dir(&folder).output().expect("the program starts");
+    (output.status.code(), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+}
+
+#[test]
+fn rules_are_explained() {
+    let line = "P-30  must    Applying a change set again succeeds, and leads to the same state.\n";
+    assert_eq!(run("explain p-30"), (Some(0), line.to_owned()));
+    assert!(run("explain").1.contains(line));
+}
+
+#[test]
+fn wrong_usage_has_exit_code_2_and_shows_no_password() {
+    for (arguments, expected) in [
+        ("explain P-99", "there is no such rule"),
+        ("serve --broken P-99", "there is no such rule"),
+        ("serve --postgres postgres://admin:hunter2@localhost", "--postgres needs"),
+        ("serve --secrets-url https://admin:hunter2@vault.example", "--secrets-url"),
+        ("check http://admin:hunter2@127.0.0.1:1", "must not contain a password"),
+        ("check http://127.0.0.1:1", "cannot connect"),
+        ("check http://127.0.0.1:1 --fixture missing.yaml", "`missing.yaml`"),
+    ] {
+        let (code, text) = run(arguments);
+        assert_eq!(code, Some(2), "{arguments}: {text}");
+        assert!(text.contains(expected) && !text.contains("hunter2"), "{arguments}: {text}");
+    }
+}

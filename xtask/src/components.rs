@@ -138,6 +138,12 @@ pub(crate) const ALL: &[Component] = &[
         needs: "Debian's package `chromium`, or a browser with the same command line",
     },
     Component {
+        name: "ChromeDriver",
+        variable: "COUNTERPART_CHROMEDRIVER",
+        program: Some("chromedriver"),
+        needs: "Debian's package `chromium-driver`",
+    },
+    Component {
         name: "libfaketime",
         variable: "COUNTERPART_FAKETIME",
         program: None,

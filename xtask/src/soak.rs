@@ -7,7 +7,7 @@ use crate::workspace::{Outcome, cargo, run as run_command};
 #[derive(Debug, clap::Args)]
 pub(crate) struct Arguments {
     system: System,
-    /// How long to repeat the tests.
+    /// How long to repeat the tests at least.
     #[arg(long, default_value_t = 30)]
     minutes: u64,
 }
@@ -15,14 +15,32 @@ pub(crate) struct Arguments {
 /// The systems that have such tests.
 #[derive(Debug, Clone, Copy, clap::ValueEnum)]
 enum System {
+    Hub,
+    Plugin,
     ProviderBundles,
+    Provisioner,
 }
 
 impl System {
     /// The package, and the module of its tests that is repeated.
     fn tests(self) -> (&'static str, &'static str) {
         match self {
+            Self::Hub => ("counterpart-hub-tests", "replicas::kills"),
+            Self::Plugin => ("counterpart-plugin-launcher-tests", "mutations::"),
             Self::ProviderBundles => ("counterpart-process-tests", "crash::"),
+            Self::Provisioner => ("counterpart-provisioner-process-tests", "kills::"),
+        }
+    }
+
+    /// The least number of rounds.
+    fn rounds(self) -> u64 {
+        match self {
+            // Ten kills in each.
+            Self::Hub => 20,
+            // 10,000 mutations for each test.
+            Self::Plugin => 40,
+            Self::ProviderBundles => 1,
+            Self::Provisioner => 100,
         }
     }
 }
@@ -32,8 +50,11 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     let (package, module) = arguments.system.tests();
     let begun = Instant::now();
     let mut rounds = 0;
-    while rounds == 0 || begun.elapsed() < Duration::from_secs(arguments.minutes * 60) {
-        run_command(cargo().args(["test", "--quiet", "--package", package, module]))?;
+    while rounds < arguments.system.rounds() || begun.elapsed() < Duration::from_secs(arguments.minutes * 60) {
+        let mut test = cargo();
+        test.args(["test", "--quiet", "--package", package, module]);
+        // For tests that choose their timing by a seed.
+        run_command(test.env("COUNTERPART_SEED", rounds.to_string()))?;
         rounds += 1;
         println!("{rounds} rounds passed in {} minutes", begun.elapsed().as_secs() / 60);
     }

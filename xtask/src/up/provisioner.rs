@@ -16,7 +16,7 @@ const PAGE: &str = "docs/provisioner/control-plane.md";
 const STEPS: &[(&str, &str)] = &[
     ("the changes that would create the resources of `application.yaml`", "counterpart-control plan"),
     ("make them", "counterpart-control apply"),
-    ("somebody changes a resource by hand", "chmod 700 directories/uploads_*/"),
+    ("change a resource by hand", "chmod 700 directories/uploads_*/"),
     ("the control plane finds the difference", "counterpart-control drift"),
     ("and repairs it", "counterpart-control apply"),
 ];
@@ -37,7 +37,7 @@ pub(super) struct Arguments {
 /// `cargo xtask up provisioner`
 pub(super) fn run_up(arguments: &Arguments) -> Outcome {
     println!("building the programs");
-    run(cargo().args(["build", "--quiet", "--package", "counterpart-provisioner", "--package", "control-plane"]))?;
+    run(cargo().args(["build", "--package", "counterpart-provisioner", "--package", "control-plane"]))?;
     let data = root().join(&arguments.data);
     prepare(&data, arguments)?;
     // The terminal sends Ctrl-C to the provisioner too. This process ignores it and waits until the provisioner has ended.
@@ -49,7 +49,7 @@ pub(super) fn run_up(arguments: &Arguments) -> Outcome {
         if status.is_ok_and(|status| status.success()) { Ok(()) } else { Err(format!("`{line}` failed")) }
     });
     match outcome {
-        Ok(()) => print_instructions(&data),
+        Ok(()) => print_instructions(&data, arguments.listen),
         Err(_) => stop(&provisioner),
     }
     let ended = provisioner.wait().map_err(|error| format!("the provisioner was lost: {error}"))?;
@@ -106,12 +106,15 @@ fn start(data: &Path, listen: SocketAddr) -> Outcome<Child> {
     Ok(provisioner)
 }
 
-fn print_instructions(data: &Path) {
+fn print_instructions(data: &Path, listen: SocketAddr) {
     println!("\nnow it is your turn: edit application.yaml, or paste these lines into another terminal\n");
     println!("cd '{}' && export PATH=\"{}:$PATH\"", data.display(), target().join("debug").display());
     println!("counterpart-control status");
     println!("rm -r directories/thumbnails_*/ && counterpart-control drift");
     println!("counterpart-control apply && counterpart-control history --limit 5");
+    println!("counterpart-provisioner check http://{listen}");
     println!("\n{PAGE} explains them");
-    println!("Ctrl-C stops the provisioner; the next `cargo xtask up provisioner` keeps the data, `--fresh` deletes it");
+    println!(
+        "Ctrl-C stops the provisioner; the next `cargo xtask up provisioner` keeps the data, `--fresh` deletes it"
+    );
 }

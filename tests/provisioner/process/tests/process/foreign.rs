@@ -1,0 +1,55 @@
+//! The kit and the control plane with provisioners that share no code with ours.
+
+use std::path::PathBuf;
+use std::process::Command;
+
+use counterpart_provisioner_process_tests::{Provisioner, Report, World};
+use counterpart_test_support::components::component;
+use counterpart_test_support::root;
+use serde_json::json;
+
+const APPLICATION: &str = "id: 9b1e6f0a-3c58-4d27-8f41-6a0d2be7c913
+environments: [test]
+resources: [{id: orders, kind: managed-resource, type: queue, settings: {size: small}}]
+";
+
+fn source(name: &str) -> PathBuf {
+    root().join("tests/provisioner/foreign").join(name)
+}
+
+/// Checks both variants of a provisioner whose paths begin with `prefix`.
+fn check(world: &World, program: &mut Command, prefix: &str, broken_rules: &[&str]) {
+    let run_kit = |address: &str| Report::run(world.kit(address).arg("--fixture").arg(source("queue.yaml")));
+    let correct = Provisioner::start(program, &world.file("correct.log"));
+    let address = format!("{}{prefix}", correct.address());
+    run_kit(&address).assert_findings(0, &[]);
+
+    let entry = json!({
+        "kind": "managed-resource", "type": "queue", "provisioner": format!("http://{address}"),
+        "settings": { "type": "object" }, "outputs": { "type": "object", "required": ["token"] },
+    });
+    world.write("catalogue.yaml", &json!({ "types": [entry] }).to_string());
+    world.write("application.yaml", APPLICATION);
+    assert_eq!(world.json(&["apply", "--poll-interval=10ms"])["outcomes"][0]["result"]["outcome"], "succeeded");
+    assert_eq!(world.json(&["plan"]), json!({ "changes": [], "notes": [] }));
+
+    let broken = Provisioner::start(program.arg("--broken"), &world.file("broken.log"));
+    run_kit(&format!("{}{prefix}", broken.address())).assert_findings(1, broken_rules);
+}
+
+#[test]
+fn python() {
+    let Some(python) = component("COUNTERPART_PYTHON") else { return };
+    let rules = ["P-08", "P-12", "P-31", "P-70", "P-73"];
+    check(&World::new(""), Command::new(python).arg(source("provisioner.py")), "/queues", &rules);
+}
+
+#[test]
+fn go() {
+    let Some(go) = component("COUNTERPART_GO") else { return };
+    let world = World::new("");
+    let mut build = Command::new(go);
+    build.args(["build", "-o"]).arg(world.file("provisioner")).arg(source("provisioner.go")).env("CGO_ENABLED", "0");
+    assert!(build.status().unwrap().success());
+    check(&world, &mut Command::new(world.file("provisioner")), "", &["P-03", "P-15", "P-56", "P-72"]);
+}

@@ -1,0 +1,78 @@
+//! The kit finds the fault that `serve --broken` plants for each rule, and none in the correct provisioner.
+
+use std::thread;
+use std::time::Duration;
+
+use counterpart_provisioner_kit::{Level, RULES};
+use counterpart_provisioner_process_tests::{Relay, Report, World};
+
+const FIXTURE: &str = concat!(
+    include_str!("../../../../../server/provisioner/kit/directory.yaml"),
+    "hooks:
+  restart: touch restart; while test -e restart; do sleep 0.05; done
+  stop-backend: mv directories unmounted
+  start-backend: mv unmounted directories
+"
+);
+
+/// Runs the kit with all hooks against `serve` with these flags.
+fn check(world: &World, flags: &[&str], operation_limit: &str) -> Report {
+    world.write("fixture.yaml", FIXTURE);
+    let relay = Relay::start();
+    let serve = || {
+        let provisioner = world.serve(flags);
+        relay.connect_to(Some(provisioner.address()));
+        provisioner
+    };
+    let mut provisioner = serve();
+    let mut kit = world.kit(relay.address());
+    kit.args(["--fixture", "fixture.yaml", "--operation-limit", operation_limit]);
+    let kit = thread::spawn(move || Report::run(&mut kit));
+    while !kit.is_finished() {
+        if world.file("restart").exists() {
+            drop(provisioner);
+            provisioner = serve();
+            std::fs::remove_file(world.file("restart")).unwrap();
+        }
+        thread::sleep(Duration::from_millis(20));
+    }
+    kit.join().unwrap()
+}
+
+#[test]
+fn the_correct_provisioner_passes() {
+    let world = World::new("");
+    let report = check(&world, &["--secrets-url=https://vault.example"], "5m");
+    report.assert_findings(0, &[]);
+    assert!(report.ids(&["skip"]).iter().all(|id| id.starts_with("P-5")), "{:?}", report.ids(&["skip"]));
+    assert_eq!((world.count("directories"), world.count("secrets")), (0, 0));
+}
+
+#[test]
+fn the_correct_slow_provisioner_passes() {
+    let world = World::new("");
+    let report = check(&world, &["--secrets-url=https://vault.example", "--slow"], "5m");
+    report.assert_findings(0, &[]);
+    assert_eq!(report.ids(&["skip"]), ["P-04", "P-07"], "these are about outcomes without an operation");
+    assert_eq!((world.count("directories"), world.count("secrets")), (0, 0));
+}
+
+#[test]
+fn each_fault_breaks_its_rule_and_at_most_two_others() {
+    let check_rule = |id: &str, level: Level| {
+        let operation_limit = if id == "P-55" { "1s" } else { "5m" };
+        let report = check(&World::new(""), &["--broken", id, "--slow=20ms"], operation_limit);
+        let (findings, check) = (report.findings(), report.check(id));
+        println!("{id}: {findings:?}");
+        let (code, result) = if level == Level::Must { (1, "fail") } else { (0, "warn") };
+        assert_eq!((report.code, check["result"].as_str()), (Some(code), Some(result)), "{check} {findings:?}");
+        assert!(check["curl"].is_string(), "{check}");
+        assert!(findings.len() <= 3, "{id}: {findings:?}");
+    };
+    // The runs mostly wait, so several share a core.
+    thread::scope(|scope| {
+        for first in 0..4 {
+            scope.spawn(move || RULES.iter().skip(first).step_by(4).for_each(|rule| check_rule(rule.id, rule.level)));
+        }
+    });
+}

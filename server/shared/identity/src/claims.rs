@@ -33,6 +33,40 @@ impl PrincipalType {
     }
 }
 
+/// The claim that holds the [`PrincipalType`].
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub enum PrincipalTypeClaim {
+    /// Every token must have the claim `principal_type`.
+    #[default]
+    Required,
+    /// Tokens without the claim of this name belong to users. Common identity providers do not have such a claim.
+    /// Their subjects, such as e-mail addresses, may consist of any visible ASCII characters.
+    Optional(String),
+}
+
+impl PrincipalTypeClaim {
+    fn allows_subject(&self, subject: &str) -> bool {
+        match self {
+            Self::Required => is_subject(subject),
+            Self::Optional(_) => {
+                (1..=MAX_SUBJECT).contains(&subject.len()) && subject.bytes().all(|byte| byte.is_ascii_graphic())
+            }
+        }
+    }
+
+    fn read(&self, claims: &Map<String, Value>) -> Result<PrincipalType, TokenError> {
+        match self {
+            Self::Required => {
+                let claim = string_claim(claims, "principal_type")?;
+                PrincipalType::from_name(claim).ok_or(TokenError::Claim("principal_type"))
+            }
+            Self::Optional(name) => claims.get(name).map_or(Ok(PrincipalType::User), |claim| {
+                claim.as_str().and_then(PrincipalType::from_name).ok_or(TokenError::PrincipalType)
+            }),
+        }
+    }
+}
+
 /// Issuer and audience that a token must have to be accepted.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ExpectedClaims {
@@ -44,17 +78,21 @@ pub struct ExpectedClaims {
 
 impl ExpectedClaims {
     /// Returns the caller that the claims describe. The signature must have been verified before.
-    pub(crate) fn caller(&self, claims: &Map<String, Value>, now: SystemTime) -> Result<Caller, TokenError> {
+    pub(crate) fn caller(
+        &self,
+        claims: &Map<String, Value>,
+        principal_type: &PrincipalTypeClaim,
+        now: SystemTime,
+    ) -> Result<Caller, TokenError> {
         let now = now.duration_since(UNIX_EPOCH).map_or(0.0, |since| since.as_secs_f64());
         check_times(claims, now)?;
         if string_claim(claims, "iss")? != self.issuer {
             return Err(TokenError::Issuer);
         }
         self.check_audience(claims)?;
-        let kind = PrincipalType::from_name(string_claim(claims, "principal_type")?);
-        let kind = kind.ok_or(TokenError::Claim("principal_type"))?;
+        let kind = principal_type.read(claims)?;
         let subject = string_claim(claims, "sub")?;
-        if !is_subject(subject) {
+        if !principal_type.allows_subject(subject) {
             return Err(TokenError::Claim("sub"));
         }
         Ok(Caller::new(kind.name(), subject))

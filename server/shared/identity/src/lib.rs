@@ -1,15 +1,16 @@
 //! Authenticates callers by JSON Web Token. Every system of this repository can use it.
 //!
 //! [`TokenVerifier`] turns the bearer token of a request into a [`Caller`](counterpart::server::Caller), or into a reason
-//! for the log. It reads its keys from a file: either one shared secret (HS256) or a set of public keys (RS256, ES256).
-//! [`TokenVerifier::watch`] loads the file again when it changes, so keys are rotated without a restart.
+//! for the log. Its keys are one shared secret (HS256) or a set of public keys (RS256, ES256), from a file or from an
+//! OpenID Connect issuer. [`TokenVerifier::watch`] loads them again, so keys are rotated without a restart.
 //!
 //! Tokens are read more strictly than RFC 7519 demands, because lenient readers are how tokens get forged:
 //!
 //! - The key decides on the algorithm. The `alg` header only has to agree with it.
 //! - Base64url has exactly one spelling for the same bytes, and no JSON object may contain a name twice.
 //! - A header with `crit` is rejected, since no extension is supported.
-//! - `iss`, `aud`, `sub`, `exp` and `principal_type` are required and have to be of the right type.
+//! - `iss`, `aud`, `sub` and `exp` are required and have to be of the right type. So is `principal_type`, unless
+//!   [`PrincipalTypeClaim`] makes it optional.
 //!
 //! A system implements its generated `Authenticator` trait in a few lines:
 //!
@@ -30,6 +31,8 @@
 //! [`mint`] makes tokens for development and tests.
 
 mod claims;
+#[cfg(feature = "discovery")]
+mod discovery;
 mod json;
 mod jwks;
 mod keys;
@@ -41,7 +44,7 @@ mod verifier;
 #[cfg(test)]
 mod tests;
 
-pub use self::claims::{ExpectedClaims, LEEWAY, PrincipalType, is_subject};
+pub use self::claims::{ExpectedClaims, LEEWAY, PrincipalType, PrincipalTypeClaim, is_subject};
 pub use self::keys::{InvalidKeys, Secret};
 pub use self::mint::{Grant, mint};
 pub use self::token_error::TokenError;

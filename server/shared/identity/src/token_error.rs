@@ -27,6 +27,8 @@ pub enum TokenError {
     NotYetValid,
     Issuer,
     Audience,
+    /// The principal type is neither `user` nor `service_identity`.
+    PrincipalType,
 }
 
 impl fmt::Display for TokenError {
@@ -45,6 +47,7 @@ impl fmt::Display for TokenError {
             Self::NotYetValid => "the token is not valid yet",
             Self::Issuer => "the token has another issuer",
             Self::Audience => "the token is for another audience",
+            Self::PrincipalType => "the token's principal type is neither `user` nor `service_identity`",
         })
     }
 }

@@ -1,65 +1,83 @@
-//! Verifies bearer tokens with the keys of a file, and loads the file again when it changes.
+//! Verifies bearer tokens with the keys of a file or an issuer, and loads these keys again when they change.
 
-use crate::claims::ExpectedClaims;
+use crate::claims::{ExpectedClaims, PrincipalTypeClaim};
 use crate::jwks;
 use crate::keys::{InvalidKeys, Keys, Secret};
 use crate::token::UnverifiedToken;
 use crate::token_error::TokenError;
 use counterpart::server::{Caller, Token, Unauthenticated};
 use std::fmt;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
 use std::time::{Duration, SystemTime};
 
 /// How often the key file is checked. Operators are promised that new keys are in force within ten seconds.
 const POLL_INTERVAL: Duration = Duration::from_secs(4);
+/// How often an issuer is asked for its keys. Issuers publish new keys long before they use them.
+#[cfg(feature = "discovery")]
+const ISSUER_INTERVAL: Duration = Duration::from_mins(5);
 
-/// The file that holds the keys.
+/// The origin of the keys.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum KeySource {
     /// One shared secret for HS256.
     Secret(PathBuf),
     /// A JSON Web Key Set (RFC 7517) with public keys for RS256 and ES256.
     Jwks(PathBuf),
+    /// The URL of an OpenID Connect issuer, which publishes its keys.
+    #[cfg(feature = "discovery")]
+    Issuer(String),
 }
 
 impl KeySource {
-    fn path(&self) -> &Path {
-        match self {
-            Self::Secret(path) | Self::Jwks(path) => path,
-        }
-    }
+    /// Blocks until the keys are there.
     fn read(&self) -> Result<Vec<u8>, InvalidKeys> {
-        std::fs::read(self.path()).map_err(|error| self.error(&error))
+        match self {
+            Self::Secret(path) | Self::Jwks(path) => std::fs::read(path).map_err(|error| self.error(&error)),
+            #[cfg(feature = "discovery")]
+            Self::Issuer(url) => crate::discovery::fetch_keys(url).map_err(|error| self.error(&error)),
+        }
     }
     fn parse(&self, bytes: &[u8]) -> Result<Keys, InvalidKeys> {
         let keys = match self {
             Self::Secret(_) => Secret::parse(bytes).map(Keys::Secret),
-            Self::Jwks(_) => jwks::parse(bytes).map(Keys::Public),
+            _ => jwks::parse(bytes).map(Keys::Public),
         };
         keys.map_err(|invalid| self.error(&invalid))
     }
     fn error(&self, error: &dyn fmt::Display) -> InvalidKeys {
-        InvalidKeys(format!("{}: {error}", self.path().display()))
+        match self {
+            Self::Secret(path) | Self::Jwks(path) => InvalidKeys(format!("{}: {error}", path.display())),
+            #[cfg(feature = "discovery")]
+            Self::Issuer(url) => InvalidKeys(format!("{url}: {error}")),
+        }
+    }
+    fn poll_interval(&self) -> Duration {
+        match self {
+            Self::Secret(_) | Self::Jwks(_) => POLL_INTERVAL,
+            #[cfg(feature = "discovery")]
+            Self::Issuer(_) => ISSUER_INTERVAL,
+        }
     }
 }
 
 /// Result of [`TokenVerifier::reload`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Reload {
-    /// The file has the same content, or the same fault, as before.
+    /// The keys, or the fault, are the same as before.
     Unchanged,
     /// New keys are in force.
     Replaced,
-    /// The file cannot be used, so the previous keys stay in force.
+    /// There are no usable keys, so the previous ones stay in force.
     Failed(InvalidKeys),
 }
 
 struct Inner {
     source: KeySource,
     expected: ExpectedClaims,
+    principal_type: PrincipalTypeClaim,
     keys: RwLock<Arc<Keys>>,
-    /// Digest of the file's content at the last check, or the reason why it could not be used. Comparing with it is what
+    /// Digest of the keys at the last check, or the reason why they could not be used. Comparing with it is what
     /// makes each change, and each fault, be reported only once.
     last_check: Mutex<Result<ring::digest::Digest, InvalidKeys>>,
 }
@@ -69,11 +87,21 @@ struct Inner {
 pub struct TokenVerifier(Arc<Inner>);
 
 impl TokenVerifier {
-    /// Loads the keys.
+    /// Loads the keys. Tokens need the claim `principal_type`.
     pub fn open(source: KeySource, expected: ExpectedClaims) -> Result<Self, InvalidKeys> {
+        Self::open_for(source, expected, PrincipalTypeClaim::Required)
+    }
+
+    /// Loads the keys, for tokens whose principal type is in another claim or missing.
+    pub fn open_for(
+        source: KeySource,
+        expected: ExpectedClaims,
+        principal_type: PrincipalTypeClaim,
+    ) -> Result<Self, InvalidKeys> {
         let bytes = source.read()?;
         let keys = RwLock::new(Arc::new(source.parse(&bytes)?));
-        Ok(Self(Arc::new(Inner { source, expected, keys, last_check: Mutex::new(Ok(digest(&bytes))) })))
+        let last_check = Mutex::new(Ok(digest(&bytes)));
+        Ok(Self(Arc::new(Inner { source, expected, principal_type, keys, last_check })))
     }
 
     /// Returns the caller of a request, or why the request is not authenticated.
@@ -87,10 +115,10 @@ impl TokenVerifier {
         let token = UnverifiedToken::parse(token)?;
         let keys = self.0.keys.read().unwrap_or_else(PoisonError::into_inner).clone();
         keys.verify(&token)?;
-        self.0.expected.caller(&token.claims()?, now)
+        self.0.expected.caller(&token.claims()?, &self.0.principal_type, now)
     }
 
-    /// Checks the key file once and loads it if it has changed.
+    /// Loads the keys again, if they have changed. This blocks until they are there.
     pub fn reload(&self) -> Reload {
         let inner = &*self.0;
         let mut last_check = inner.last_check.lock().unwrap_or_else(PoisonError::into_inner);
@@ -116,10 +144,10 @@ impl TokenVerifier {
         }
     }
 
-    /// Reloads the key file whenever it changes. Runs until the future is dropped.
+    /// Loads the keys whenever they change. Runs until the future is dropped.
     pub async fn watch(self) {
         loop {
-            tokio::time::sleep(POLL_INTERVAL).await;
+            tokio::time::sleep(self.0.source.poll_interval()).await;
             let verifier = self.clone();
             match tokio::task::spawn_blocking(move || verifier.reload()).await {
                 Ok(Reload::Unchanged) => {}

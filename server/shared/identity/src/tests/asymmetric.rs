@@ -8,7 +8,7 @@ use ring::signature::{ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair, KeyPair, RS
 /// A private key that was generated for these tests only.
 const RSA: &[u8] = include_bytes!("rsa-2048.pk8");
 
-fn rsa() -> RsaKeyPair {
+pub(super) fn rsa() -> RsaKeyPair {
     RsaKeyPair::from_pkcs8(RSA).unwrap()
 }
 fn p256() -> EcdsaKeyPair {
@@ -16,7 +16,7 @@ fn p256() -> EcdsaKeyPair {
     let document = EcdsaKeyPair::generate_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, &random).unwrap();
     EcdsaKeyPair::from_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, document.as_ref(), &random).unwrap()
 }
-fn rsa_jwk(pair: &RsaKeyPair) -> Value {
+pub(super) fn rsa_jwk(pair: &RsaKeyPair) -> Value {
     let public: PublicKeyComponents<Vec<u8>> = pair.public().into();
     json!({"kty": "RSA", "kid": "r", "use": "sig", "alg": "RS256", "n": encoded(public.n), "e": encoded(public.e)})
 }
@@ -28,12 +28,12 @@ fn open(set: &Value) -> Result<TokenVerifier, InvalidKeys> {
     let file = TestFile::new(set.to_string().as_bytes());
     TokenVerifier::open(KeySource::Jwks(file.0.clone()), expected())
 }
-fn signed(header: &str, sign: impl FnOnce(&[u8]) -> Vec<u8>) -> String {
+pub(super) fn signed(header: &str, sign: impl FnOnce(&[u8]) -> Vec<u8>) -> String {
     let text = format!("{}.{}", encoded(header), encoded(claims().to_string()));
     let signature = encoded(sign(text.as_bytes()));
     format!("{text}.{signature}")
 }
-fn with_rsa(pair: &RsaKeyPair) -> impl Fn(&[u8]) -> Vec<u8> {
+pub(super) fn with_rsa(pair: &RsaKeyPair) -> impl Fn(&[u8]) -> Vec<u8> {
     |text| {
         let mut signature = vec![0; pair.public().modulus_len()];
         pair.sign(&RSA_PKCS1_SHA256, &SystemRandom::new(), text, &mut signature).unwrap();

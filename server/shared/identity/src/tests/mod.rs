@@ -1,6 +1,8 @@
 //! Valid tokens, and many invalid ones.
 
 mod asymmetric;
+#[cfg(feature = "discovery")]
+mod discovery;
 mod hostile;
 mod reload;
 
@@ -93,6 +95,34 @@ fn minted_tokens_are_accepted_until_they_expire() {
     assert_eq!(at(89).unwrap(), "service_identity:reconciler");
     assert_eq!(at(90).unwrap_err(), TokenError::Expired);
     assert_eq!(verifier.verify(&token, UNIX_EPOCH).map(|caller| caller.to_string()).unwrap(), at(0).unwrap());
+}
+
+#[test]
+fn the_principal_type_can_be_in_another_claim_or_missing() {
+    let file = TestFile::new(SECRET);
+    let claim = PrincipalTypeClaim::Optional("kind".to_owned());
+    let verifier = TokenVerifier::open_for(KeySource::Secret(file.0.clone()), expected(), claim).unwrap();
+    let verify = |kind: Value| {
+        let mut claims = claims_with("principal_type", Value::Null);
+        claims.as_object_mut().unwrap().extend((!kind.is_null()).then(|| ("kind".to_owned(), kind)));
+        let token = sign_text(r#"{"alg":"HS256"}"#, &claims.to_string());
+        verifier.verify(&token, now()).map(|caller| caller.to_string())
+    };
+    assert_eq!(verify(Value::Null).unwrap(), "user:alice");
+    assert_eq!(verify(json!("service_identity")).unwrap(), "service_identity:alice");
+    assert_eq!(verify(json!("robot")), Err(TokenError::PrincipalType));
+    assert_eq!(verify(json!(["user"])), Err(TokenError::PrincipalType));
+}
+
+#[test]
+fn subjects_of_common_issuers_are_accepted() {
+    let file = TestFile::new(SECRET);
+    let claim = PrincipalTypeClaim::Optional("kind".to_owned());
+    let verifier = TokenVerifier::open_for(KeySource::Secret(file.0.clone()), expected(), claim).unwrap();
+    for (subject, is_valid) in [("ada@example.com", true), ("repo:acme/shop", true), ("", false), ("a\nb", false)] {
+        let token = sign_text(r#"{"alg":"HS256"}"#, &claims_with("sub", json!(subject)).to_string());
+        assert_eq!(verifier.verify(&token, now()).is_ok(), is_valid, "{subject:?}");
+    }
 }
 
 #[test]

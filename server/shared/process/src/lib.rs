@@ -56,7 +56,7 @@ pub mod settings;
 mod signals;
 
 pub use self::failure::Failure;
-pub use self::http::{ApiDocument, Application, HttpServer, Limits, Probe};
+pub use self::http::{ApiDocument, Application, HttpServer, Limits, Operations, Probe};
 pub use self::log::LogFormat;
 pub use self::metrics::Metrics;
 pub use self::signals::{Signal, Signals};

@@ -18,11 +18,31 @@ use tokio::sync::Semaphore;
 /// that takes even longer has not started to change anything.
 const GRACE: Duration = Duration::from_secs(2);
 
+/// Everything of a system that is not an operator page. Usually this is the generated [`Service`]; a system that also
+/// serves paths outside its contract has a type of its own around it.
+pub trait Operations: Send + Sync + 'static {
+    /// Handles a request.
+    fn handle(&self, request: Request<Body>) -> impl Future<Output = Response<Body>> + Send;
+
+    /// The generated service, whose contract defines the responses to requests that reach no operation.
+    fn service(&self) -> &Service;
+}
+
+impl Operations for Service {
+    async fn handle(&self, request: Request<Body>) -> Response<Body> {
+        let Ok(response) = self.handle(request).await;
+        response
+    }
+    fn service(&self) -> &Service {
+        self
+    }
+}
+
 /// One system as it is served over HTTP.
 #[derive(Debug)]
-pub struct Application<P> {
+pub struct Application<P, S = Service> {
     /// The generated service with its handlers.
-    pub service: Service,
+    pub service: S,
     pub document: ApiDocument,
     pub probe: P,
     pub metrics: Metrics,
@@ -39,24 +59,24 @@ pub(super) enum Admission {
 
 /// Handles the requests of all connections. Clones share their state.
 #[derive(Debug)]
-pub(super) struct Dispatcher<P>(Arc<Inner<P>>);
+pub(super) struct Dispatcher<P, S>(Arc<Inner<P, S>>);
 
-impl<P> Clone for Dispatcher<P> {
+impl<P, S> Clone for Dispatcher<P, S> {
     fn clone(&self) -> Self {
         Self(self.0.clone())
     }
 }
 
 #[derive(Debug)]
-struct Inner<P> {
-    application: Application<P>,
+struct Inner<P, S> {
+    application: Application<P, S>,
     /// One permit per operation that may run at the same time.
     operations: Semaphore,
     is_draining: AtomicBool,
 }
 
-impl<P: Probe> Dispatcher<P> {
-    pub(super) fn new(application: Application<P>) -> Self {
+impl<P: Probe, S: Operations> Dispatcher<P, S> {
+    pub(super) fn new(application: Application<P, S>) -> Self {
         let operations = Semaphore::new(application.limits.requests);
         Self(Arc::new(Inner { application, operations, is_draining: AtomicBool::new(false) }))
     }
@@ -130,7 +150,7 @@ impl<P: Probe> Dispatcher<P> {
         let timeout = self.limits().request_timeout + GRACE;
         let path = request.uri().path().to_owned();
         match tokio::time::timeout(timeout, self.0.application.service.handle(request)).await {
-            Ok(Ok(mut response)) => {
+            Ok(mut response) => {
                 if response.status() == StatusCode::REQUEST_TIMEOUT {
                     close_connection(&mut response);
                 }
@@ -139,14 +159,14 @@ impl<P: Probe> Dispatcher<P> {
             Err(_) => {
                 tracing::error!("an operation exceeded its deadline and was cancelled");
                 let detail = "the server took too long to respond; try again later";
-                self.0.application.service.error_response(ServiceError::Overloaded, &path, detail)
+                self.0.application.service.service().error_response(ServiceError::Overloaded, &path, detail)
             }
         }
     }
 
     /// A problem that belongs to no operation.
     fn error_response(&self, request: &Request<Body>, error: ServiceError, detail: &str) -> Response<Body> {
-        let mut response = self.0.application.service.error_response(error, request.uri().path(), detail);
+        let mut response = self.0.application.service.service().error_response(error, request.uri().path(), detail);
         if has_body(request) {
             close_connection(&mut response);
         }

@@ -9,7 +9,7 @@ mod server;
 mod viewer;
 mod yaml;
 
-pub use self::dispatch::Application;
+pub use self::dispatch::{Application, Operations};
 pub use self::document::ApiDocument;
 pub use self::limits::Limits;
 pub use self::pages::Probe;

@@ -44,7 +44,11 @@ impl Page {
         }
     }
 
-    pub(super) async fn response<P: Probe>(self, application: &Application<P>, is_draining: bool) -> Response<Body> {
+    pub(super) async fn response<P: Probe, S>(
+        self,
+        application: &Application<P, S>,
+        is_draining: bool,
+    ) -> Response<Body> {
         const TEXT: &str = "text/plain; charset=utf-8";
         match self {
             Self::Health => response(TEXT, "alive\n"),

@@ -1,6 +1,6 @@
 //! Accepts connections up to a limit, and closes them in order at shutdown.
 
-use super::dispatch::{Admission, Application, Dispatcher};
+use super::dispatch::{Admission, Application, Dispatcher, Operations};
 use super::pages::Probe;
 use axum::body::Body;
 use http::Request;
@@ -8,12 +8,12 @@ use hyper::body::Incoming;
 use hyper::server::conn::http1;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
-use hyper_util::server::graceful::{GracefulShutdown, Watcher};
 use std::convert::Infallible;
+use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::{TcpListener, TcpStream};
-use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
+use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot, watch};
 use tokio::task::{JoinHandle, JoinSet};
 
 /// Header bytes that hyper reads before it responds with 431 itself. The limit of [`Dispatcher`] is lower, so that most
@@ -34,7 +34,7 @@ pub struct HttpServer {
 
 impl HttpServer {
     /// Accepts connections from now on. Must be called within a Tokio runtime.
-    pub fn start<P: Probe>(listener: TcpListener, application: Application<P>) -> Self {
+    pub fn start<P: Probe, S: Operations>(listener: TcpListener, application: Application<P, S>) -> Self {
         let (drain, drained) = oneshot::channel();
         let acceptor = Acceptor::new(Dispatcher::new(application));
         Self { drain, acceptor: tokio::spawn(acceptor.run(listener, drained)) }
@@ -51,20 +51,21 @@ impl HttpServer {
     }
 }
 
-struct Acceptor<P> {
-    dispatcher: Dispatcher<P>,
+struct Acceptor<P, S> {
+    dispatcher: Dispatcher<P, S>,
     served: Arc<Semaphore>,
     overload: Arc<Semaphore>,
-    graceful: GracefulShutdown,
+    /// Changes when connections have to end after their current request.
+    closing: watch::Sender<()>,
     connections: JoinSet<()>,
 }
 
-impl<P: Probe> Acceptor<P> {
-    fn new(dispatcher: Dispatcher<P>) -> Self {
+impl<P: Probe, S: Operations> Acceptor<P, S> {
+    fn new(dispatcher: Dispatcher<P, S>) -> Self {
         let limits = dispatcher.limits();
         let served = Arc::new(Semaphore::new(limits.connections));
         let overload = Arc::new(Semaphore::new(limits.overload_connections));
-        Self { dispatcher, served, overload, graceful: GracefulShutdown::new(), connections: JoinSet::new() }
+        Self { dispatcher, served, overload, closing: watch::Sender::new(()), connections: JoinSet::new() }
     }
 
     async fn run(mut self, listener: TcpListener, mut drained: oneshot::Receiver<()>) {
@@ -114,17 +115,18 @@ impl<P: Probe> Acceptor<P> {
     fn spawn(&mut self, stream: TcpStream, permit: ConnectionPermit) {
         // Nagle's algorithm would delay small responses. The server also works if it cannot be disabled.
         let _ = stream.set_nodelay(true);
-        self.connections.spawn(serve(self.dispatcher.clone(), stream, permit, self.graceful.watcher()));
+        self.connections.spawn(serve(self.dispatcher.clone(), stream, permit, self.closing.subscribe()));
     }
 
     async fn drain(mut self) {
         self.dispatcher.start_draining();
         let timeout = self.dispatcher.limits().drain_timeout;
-        if tokio::time::timeout(timeout, self.graceful.shutdown()).await.is_err() {
+        self.closing.send_replace(());
+        let all = async { while self.connections.join_next().await.is_some() {} };
+        if tokio::time::timeout(timeout, all).await.is_err() {
             tracing::warn!(connections = self.connections.len(), "drain timeout reached; closing connections");
         }
-        self.connections.abort_all();
-        while self.connections.join_next().await.is_some() {}
+        self.connections.shutdown().await;
     }
 }
 
@@ -134,7 +136,12 @@ struct ConnectionPermit {
     _permit: OwnedSemaphorePermit,
 }
 
-async fn serve<P: Probe>(dispatcher: Dispatcher<P>, stream: TcpStream, permit: ConnectionPermit, watcher: Watcher) {
+async fn serve<P: Probe, S: Operations>(
+    dispatcher: Dispatcher<P, S>,
+    stream: TcpStream,
+    permit: ConnectionPermit,
+    mut closing: watch::Receiver<()>,
+) {
     let admission = permit.admission;
     let timeout = match admission {
         Admission::Served => dispatcher.limits().header_timeout,
@@ -147,8 +154,15 @@ async fn serve<P: Probe>(dispatcher: Dispatcher<P>, stream: TcpStream, permit: C
     let mut http = http1::Builder::new();
     http.timer(TokioTimer::new()).header_read_timeout(timeout);
     http.max_buf_size(MAX_HEADER_BYTES).max_headers(MAX_HEADER_FIELDS);
-    let connection = http.serve_connection(TokioIo::new(stream), service);
-    if let Err(error) = watcher.watch(connection).await {
+    let mut connection = pin!(http.serve_connection(TokioIo::new(stream), service).with_upgrades());
+    let ended = tokio::select! {
+        ended = &mut connection => ended,
+        _ = closing.changed() => {
+            connection.as_mut().graceful_shutdown();
+            connection.await
+        }
+    };
+    if let Err(error) = ended {
         tracing::debug!(%error, "a connection ended with an error");
     }
 }

@@ -7,6 +7,7 @@ use counterpart_build::write::{self, File};
 use counterpart_build::{
     Layout, Membership, Package, Product, Project, ProjectKind, Publication, Runtime, Settings, Severity, generate,
 };
+use counterpart_crd::definitions_in;
 
 use crate::workspace::{Outcome, root};
 
@@ -50,6 +51,10 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
         let files = example_files(&example)?;
         update(&example.join("api"), &files, arguments.check, &mut differences)?;
     }
+    let quickstart = root().join("server/hub/quickstart");
+    if let Ok(definitions) = definitions_in(&quickstart.join("crds")) {
+        update(&quickstart.join("api"), &quickstart_files(definitions)?, arguments.check, &mut differences)?;
+    }
     if differences.is_empty() {
         println!("generated code is up to date");
         return Ok(());
@@ -60,20 +65,35 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
 /// The name and the files of the crate for the CustomResourceDefinitions in the folder `crds` of a contract.
 fn objects(project: &Project) -> Outcome<Option<(String, Vec<File>)>> {
     let folder = project.folder.join("crds");
-    let Ok(entries) = std::fs::read_dir(&folder) else { return Ok(None) };
-    let mut definitions: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
-    definitions.sort();
+    let Ok(definitions) = definitions_in(&folder) else { return Ok(None) };
     let name = format!("{}-crds", project.name);
+    let package = project.generated_package();
     let request = counterpart_crd::Request {
         definitions,
-        package: Package { name: name.clone(), runtime: Runtime::Workspace, membership: Membership::Inheriting },
+        name: name.clone(),
+        package: Package { name: format!("{}-crds", package.name), ..package },
         shown: folder.strip_prefix(root()).unwrap_or(&folder).display().to_string(),
         command: COMMAND.to_owned(),
     };
+    Ok(Some((name, object_files(&request)?)))
+}
+
+/// The files that `counterpart generate crds --output api` writes in the folder of the example provider.
+fn quickstart_files(definitions: Vec<PathBuf>) -> Outcome<Vec<File>> {
+    let (name, runtime) = ("quickstart-api".to_owned(), Runtime::Path("../../../../codegen/runtime".to_owned()));
+    object_files(&counterpart_crd::Request {
+        definitions,
+        package: Package { name: name.clone(), runtime, membership: Membership::Plain },
+        name,
+        shown: "crds".to_owned(),
+        command: "counterpart generate".to_owned(),
+    })
+}
+
+fn object_files(request: &counterpart_crd::Request) -> Outcome<Vec<File>> {
     let mut product = Product::default();
-    product.files = counterpart_crd::generate(&request, &mut product.sources, &mut product.diagnostics);
-    let files = complete(product, &name)?.files;
-    Ok(Some((name, files)))
+    product.files = counterpart_crd::generate(request, &mut product.sources, &mut product.diagnostics);
+    Ok(complete(product, &request.name)?.files)
 }
 
 /// Fails if a generated file is not up to date.
@@ -87,16 +107,21 @@ fn update(folder: &Path, files: &[File], check: bool, differences: &mut Vec<Stri
     let shown = |path: &Path| path.strip_prefix(root()).unwrap_or(path).display().to_string();
     if check {
         let mut difference = write::compare(folder, files).map_err(fault)?;
-        difference.foreign.retain(|path| !path.ends_with(OPTIONS));
+        difference.foreign.retain(|path| !is_kept(path));
         differences.extend(difference.lines().map(|(kind, path)| format!("{kind} {}", shown(path))));
         return Ok(());
     }
     let done = write::write(folder, files).map_err(fault)?;
     done.written.iter().for_each(|path| println!("wrote {}", shown(path)));
     done.removed.iter().for_each(|path| println!("removed {}", shown(path)));
-    let unexpected = done.foreign.iter().filter(|path| !path.ends_with(OPTIONS));
+    let unexpected = done.foreign.iter().filter(|path| !is_kept(path));
     differences.extend(unexpected.map(|path| format!("unexpected {}", shown(path))));
     Ok(())
+}
+
+/// Files that belong into a generated crate although they are not generated. Published crates link to the licences.
+fn is_kept(path: &Path) -> bool {
+    [OPTIONS, "LICENSE-APACHE", "LICENSE-MIT"].iter().any(|name| path.ends_with(name))
 }
 
 /// The files of a contract's crate, and its page of documentation.

@@ -1,4 +1,4 @@
-//! `counterpart generate`: writes a crate for an OpenAPI document.
+//! `counterpart generate`: writes a crate for an OpenAPI document, or for a folder of CustomResourceDefinitions.
 //!
 //! The first run writes its choices to `counterpart.toml` in the crate's folder. Later runs in that folder need no
 //! arguments; an argument wins over the file for one run.
@@ -32,8 +32,15 @@ struct Target {
 
 pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
     let target = Target::new(arguments)?;
-    let product = report::with_progress(|progress| target.generate(progress));
-    report::print(&product, arguments.format);
+    let product = if target.document.is_dir() {
+        let product = target.generate_kinds()?;
+        report::print_diagnostics(&product, arguments.format);
+        product
+    } else {
+        let product = report::with_progress(|progress| target.generate(progress));
+        report::print(&product, arguments.format);
+        product
+    };
     if product.has_errors() {
         anstream::eprintln!("nothing was written");
         return Ok(ExitStatus::Failure);
@@ -62,7 +69,9 @@ impl Target {
         let config = found.unwrap_or_default();
         let document = arguments.document.clone().or_else(|| config.document.map(|path| folder.join(path)));
         let document = document.ok_or("name a document: `counterpart generate openapi.yaml --output my-api`")?;
-        require_file(&document)?;
+        if !document.is_dir() {
+            require_file(&document)?;
+        }
         let name = arguments.name.clone().or(config.name).unwrap_or_else(|| package_name(&folder));
         let only = arguments.only.or(config.only);
         let client = arguments.client.or(config.client);
@@ -101,14 +110,35 @@ impl Target {
         generate_progenitor_client(&self.settings(), style, progress)
     }
 
+    /// Generates types for kube-rs from a folder of CustomResourceDefinitions.
+    fn generate_kinds(&self) -> Result<Product, String> {
+        if (self.sides, self.client, self.enums) != (Sides::Both, ClientInterface::Counterpart, Enums::Closed) {
+            return Err("`--only`, `--client` and `--enums` have no effect on CustomResourceDefinitions".to_owned());
+        }
+        let folder = self.document.display();
+        let definitions =
+            counterpart_crd::definitions_in(&self.document).map_err(|error| format!("`{folder}`: {error}"))?;
+        if definitions.is_empty() {
+            return Err(format!("`{folder}` is a folder without CustomResourceDefinitions; name an OpenAPI document"));
+        }
+        let Settings { name, shown, command, .. } = self.settings();
+        let request = counterpart_crd::Request { definitions, name, package: self.package(), shown, command };
+        let mut product = Product::default();
+        product.files = counterpart_crd::generate(&request, &mut product.sources, &mut product.diagnostics);
+        Ok(product)
+    }
+
+    /// In a workspace, cargo makes the crate a member as soon as another member depends on it.
+    fn package(&self) -> Package {
+        Package { name: self.name.clone(), runtime: self.runtime.clone(), membership: Membership::Plain }
+    }
+
     fn settings(&self) -> Settings {
-        // In a workspace, cargo makes the crate a member as soon as another member depends on it.
-        let package = Package { name: self.name.clone(), runtime: self.runtime.clone(), membership: Membership::Plain };
         Settings {
             // Generated files name the document, and are the same wherever the command runs.
             shown: self.document.file_name().map_or_else(String::new, |name| name.to_string_lossy().into_owned()),
             name: self.name.clone(),
-            layout: Layout::Crate(package),
+            layout: Layout::Crate(self.package()),
             sides: self.sides,
             enums: self.enums,
             command: "counterpart generate".to_owned(),

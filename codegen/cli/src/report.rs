@@ -12,6 +12,12 @@ const LISTED_CHANGES: usize = 20;
 
 /// Prints diagnostics, changes since the last published version, and a summary.
 pub(crate) fn print(product: &Product, format: Format) {
+    print_diagnostics(product, format);
+    anstream::eprintln!("{}", summary(product));
+}
+
+/// Like [`print`], without the summary of operations.
+pub(crate) fn print_diagnostics(product: &Product, format: Format) {
     match format {
         Format::Text => {
             // `anstream` removes the colours if the output is no terminal.
@@ -27,7 +33,6 @@ pub(crate) fn print(product: &Product, format: Format) {
             }
         }
     }
-    anstream::eprintln!("{}", summary(product));
 }
 
 /// `changes since version 1.0.0:`, and a line per change.

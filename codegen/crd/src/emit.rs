@@ -1,6 +1,6 @@
 //! The generated crate: types of the schemas, a struct for each kind, and the definitions.
 
-use counterpart_emit::{Enums, File, Layout, Manifest, Options, Sides, header};
+use counterpart_emit::{Enums, File, Layout, Manifest, Options, Runtime, Sides, header};
 use counterpart_model::Contract;
 use heck::ToSnakeCase;
 
@@ -50,15 +50,21 @@ fn module(definition: &Definition) -> String {
 }
 
 fn manifest(request: &Request, header: &str) -> String {
+    let runtime = &request.package.runtime;
+    let kube_runtime = match runtime {
+        // In a checkout, `runtime-kube` is next to `runtime`.
+        Runtime::Path(path) => Runtime::Path(format!("{}-kube", path.trim_end_matches('/'))),
+        other => other.clone(),
+    };
     let manifest = Manifest {
         package: &request.package,
         header,
-        contract: &request.package.name,
+        contract: &request.name,
         // The condition in `types.rs`, which is always met here.
         features: vec!["default = [\"serde\"]".to_owned(), "serde = []".to_owned()],
         dependencies: vec![
-            "counterpart = { workspace = true, features = [\"pattern\", \"serde\"] }".to_owned(),
-            "counterpart-kube.workspace = true".to_owned(),
+            runtime.dependency("counterpart", &["pattern", "serde"]),
+            kube_runtime.dependency("counterpart-kube", &[]),
         ],
     };
     manifest.text()

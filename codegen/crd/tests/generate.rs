@@ -17,6 +17,7 @@ fn run_file(path: &Path) -> (Vec<File>, String) {
         Package { name: "greetings".to_owned(), runtime: Runtime::Workspace, membership: Membership::Inheriting };
     let request = Request {
         definitions: vec![path.to_owned()],
+        name: "greetings".to_owned(),
         package,
         shown: "crds".to_owned(),
         command: "cargo test".to_owned(),

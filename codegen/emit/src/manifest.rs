@@ -95,7 +95,7 @@ pub(crate) fn manifest_text(contract: &Contract, package: &Package, options: &Op
         header: &options.header(),
         contract: &contract.name.wire,
         features: features(&needs, options),
-        dependencies: vec![runtime(&package.runtime, &needs.features)],
+        dependencies: vec![package.runtime.dependency("counterpart", &needs.features)],
     };
     manifest.text()
 }
@@ -120,13 +120,16 @@ fn features(needs: &Needs, options: &Options) -> Vec<String> {
     lines
 }
 
-fn runtime(runtime: &Runtime, features: &[&str]) -> String {
-    let features = joined(features.iter().map(|feature| toml(feature)));
-    let features = if features.is_empty() { features } else { format!(", features = [{features}]") };
-    match runtime {
-        Runtime::Workspace if features.is_empty() => "counterpart.workspace = true".to_owned(),
-        Runtime::Workspace => format!("counterpart = {{ workspace = true{features} }}"),
-        other => format!("counterpart = {{ {}, default-features = false{features} }}", source(other)),
+impl Runtime {
+    /// The line of `[dependencies]` for a crate from this source, with only these features.
+    pub fn dependency(&self, name: &str, features: &[&str]) -> String {
+        let features = joined(features.iter().map(|feature| toml(feature)));
+        let features = if features.is_empty() { features } else { format!(", features = [{features}]") };
+        match self {
+            Self::Workspace if features.is_empty() => format!("{name}.workspace = true"),
+            Self::Workspace => format!("{name} = {{ workspace = true{features} }}"),
+            other => format!("{name} = {{ {}, default-features = false{features} }}", source(other)),
+        }
     }
 }
 

@@ -14,6 +14,7 @@ tags:
   - { name: providers, description: The catalogue of providers. }
   - { name: enablement, description: The providers that a tenant's workspace uses. }
   - { name: proxies, description: User interfaces and backends of providers. }
+  - { name: tools, description: The tools of providers for AI assistants. }
 
 x-counterpart:
   notation: 1
@@ -160,7 +161,7 @@ x-counterpart:
       provider_not_ready:
         status: 503
         title: Provider not ready
-        means: The provider has an invalid address, or has stopped sending heartbeats.
+        means: The provider has an invalid address, fails its health check, or has stopped sending heartbeats.
         effect: none
         retry: { when: same-request, after: PT10S, at-most: 5 }
         headers: { Retry-After: { required: true, schema: { const: '10' } } }
@@ -174,6 +175,13 @@ x-counterpart:
         title: Provider timed out
         means: The provider did not respond in time.
         effect: unknown
+
+      # Tools.
+      mcp_server_not_found:
+        status: 404
+        title: No such MCP server
+        means: The workspace has no MCP server with this name.
+        effect: none
 
       # Outside any operation.
       route_not_found:
@@ -223,6 +231,8 @@ x-counterpart:
       name: provider_not_found
       org: not_a_member
       ws: not_a_member
+      cluster: not_a_member
+      server: mcp_server_not_found
       X-Kedge-Org: tenant_header_missing
       X-Kedge-Workspace: tenant_header_missing
     media-type: unsupported_media_type
@@ -254,6 +264,7 @@ paths:
       description: >-
         A provider sends a heartbeat every 30 seconds, with the token of its kubeconfig.
         90 seconds after the last one it is no longer ready. A provider that has never sent any counts as ready.
+        The hub also requests the health path of the provider's backend. If that fails, the provider is not ready either.
       security: [{ provider: [] }]
       parameters: [{ $ref: '#/components/parameters/ProviderName' }]
       requestBody:
@@ -368,6 +379,32 @@ paths:
           - control_plane_unavailable
         faults: { parameter: { name: not_a_provider_binding } }
 
+  /api/orgs/{org}/workspaces/{ws}/providers/{name}/token:
+    parameters:
+      - { $ref: '#/components/parameters/OrgHeader' }
+      - { $ref: '#/components/parameters/WorkspaceHeader' }
+      - { $ref: '#/components/parameters/Org' }
+      - { $ref: '#/components/parameters/Workspace' }
+      - { $ref: '#/components/parameters/ProviderName' }
+    post:
+      operationId: CreatePageToken
+      tags: [proxies]
+      summary: Creates a token for the user interface of a provider.
+      description: >-
+        The token is only valid for requests to the backend of this provider, as the caller and in this workspace.
+        The portal passes it to the provider's page, which never sees the caller's own token.
+      responses:
+        '200':
+          description: The token.
+          content: { application/json: { schema: { $ref: '#/components/schemas/PageToken' } } }
+      x-counterpart:
+        problems:
+          - tenant_header_missing
+          - tenant_mismatch
+          - unauthenticated
+          - not_a_member
+          - provider_not_found
+          - control_plane_unavailable
   /ui/providers/{name}/{path}:
     get:
       operationId: ProxyProviderUi
@@ -393,8 +430,9 @@ paths:
         segments, which OpenAPI cannot express.
         The backend receives `X-Kedge-User` with the caller, and `X-Kedge-Org`, `X-Kedge-Workspace`, `X-Kedge-Tenant` and
         `X-Kedge-Cluster` with the workspace, if the request names one. These values are verified.
+        `Authorization` is replaced with a token that proves them to this provider, and is valid for a minute.
         A request without a token is passed on without them.
-      security: [{ bearer: [] }, {}]
+      security: [{ bearer: [] }, { page: [] }, {}]
       parameters:
         - { $ref: '#/components/parameters/ProviderName' }
         - { $ref: '#/components/parameters/Rest' }
@@ -410,6 +448,44 @@ paths:
           - provider_not_ready
           - provider_timed_out
 
+  /services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp:
+    post:
+      operationId: CallMcp
+      tags: [tools]
+      summary: Handles a message of the Model Context Protocol.
+      description: >-
+        The server has the tools of all providers that are enabled in the workspace and ready, named `<provider>__<tool>`.
+        The transport is Streamable HTTP without sessions.
+      parameters:
+        - name: cluster
+          in: path
+          required: true
+          description: The path of the workspace, such as `root:kedge:tenants:acme:shop`.
+          schema: { type: string }
+        - name: server
+          in: path
+          required: true
+          description: The selection of tools.
+          schema: { $ref: '#/components/schemas/McpServer' }
+      requestBody:
+        required: true
+        content: { application/json: { schema: { description: A JSON-RPC 2.0 request or notification., type: object } } }
+      responses:
+        '200':
+          description: The JSON-RPC response, with a result or an error.
+          content: { application/json: { schema: { type: object } } }
+        '202': { description: The message was a notification. }
+      x-counterpart:
+        problems:
+          - invalid_body
+          - unauthenticated
+          - not_a_member
+          - mcp_server_not_found
+          - body_too_large
+          - unsupported_media_type
+          - control_plane_unavailable
+        body-limit: 1048576
+
 components:
   securitySchemes:
     bearer:
@@ -421,6 +497,11 @@ components:
       type: http
       scheme: bearer
       description: The token in the kubeconfig of a provider.
+    page:
+      type: apiKey
+      in: header
+      name: X-Kedge-Page-Token
+      description: A token of `CreatePageToken`.
 
   parameters:
     ProviderName:
@@ -601,3 +682,16 @@ components:
         `broken`: the provider has removed the API.
       type: string
       enum: [enabled, enabling, disabling, broken]
+
+    # Pages and tools.
+    PageToken:
+      description: A token for the header field `X-Kedge-Page-Token`.
+      type: object
+      required: [token, expiresIn]
+      properties:
+        token: { type: string }
+        expiresIn: { description: 'Seconds until the token expires.', type: integer, format: int64, minimum: 1 }
+    McpServer:
+      description: '`default` has all tools. `read-only` has those that their providers mark with `readOnlyHint`.'
+      type: string
+      enum: [default, read-only]

@@ -146,6 +146,9 @@ spec:
                   description: The time of the last heartbeat. It is updated at most every 20 seconds.
                   type: string
                   format: date-time
+                backendHealthy:
+                  description: Whether the health path of the backend responded with success at the last heartbeat.
+                  type: boolean
                 reportedVersion:
                   description: The version in the last heartbeat.
                   type: string
@@ -170,6 +173,7 @@ spec:
                           - InvalidEndpoint
                           - NoEndpoint
                           - HeartbeatMissing
+                          - BackendUnhealthy
                           - ForeignName
                       message: { type: string, maxLength: 32768 }
                       lastTransitionTime: { type: string, format: date-time }

@@ -95,7 +95,7 @@ spec:
                   properties:
                     url: { type: string, minLength: 1, maxLength: 512 }
                     healthPath:
-                      description: A path that responds with status 200 while the backend works.
+                      description: The path of the health check, for monitoring. The hub itself relies on heartbeats.
                       type: string
                       maxLength: 256
                       default: /healthz
@@ -146,6 +146,9 @@ spec:
                   description: The time of the last heartbeat. It is updated at most every 20 seconds.
                   type: string
                   format: date-time
+                backendHealthy:
+                  description: Whether the health path of the backend responded with success at the last heartbeat.
+                  type: boolean
                 reportedVersion:
                   description: The version in the last heartbeat.
                   type: string
@@ -170,6 +173,7 @@ spec:
                           - InvalidEndpoint
                           - NoEndpoint
                           - HeartbeatMissing
+                          - BackendUnhealthy
                           - ForeignName
                       message: { type: string, maxLength: 32768 }
                       lastTransitionTime: { type: string, format: date-time }

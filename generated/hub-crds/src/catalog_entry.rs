@@ -42,7 +42,7 @@ object! {
     /// The backend, to which the hub passes requests below `/services/providers/` on.
     pub struct CatalogEntrySpecBackend, open {
         pub url: String = required "url" text(1, 512),
-        /// A path that responds with status 200 while the backend works.
+        /// The path of the health check, for monitoring. The hub itself relies on heartbeats.
         pub health_path: Option<String> =
             optional "healthPath" text_if(0, 256) default &str = "/healthz",
     }
@@ -128,6 +128,7 @@ string_enum! {
         InvalidEndpoint = "InvalidEndpoint",
         NoEndpoint = "NoEndpoint",
         HeartbeatMissing = "HeartbeatMissing",
+        BackendUnhealthy = "BackendUnhealthy",
         ForeignName = "ForeignName",
     }
 }
@@ -153,6 +154,8 @@ object! {
         pub endpoints: Option<CatalogEntryStatusEndpoints> = optional "endpoints" value_if,
         /// The time of the last heartbeat. It is updated at most every 20 seconds.
         pub last_heartbeat: Option<DateTime> = optional "lastHeartbeat" value_if,
+        /// Whether the health path of the backend responded with success at the last heartbeat.
+        pub backend_healthy: Option<bool> = optional "backendHealthy" boolean_if,
         /// The version in the last heartbeat.
         pub reported_version: Option<String> = optional "reportedVersion" string_if,
         /// The status in the last heartbeat.

@@ -9,6 +9,7 @@ use counterpart::client::{ClientOptions, Credential, TokenSource, Transport};
 mod enablement;
 mod providers;
 mod proxies;
+mod tools;
 
 /// A provider adds an API to the platform. Its administrator creates a `Provider` object with the
 /// Kubernetes API, and the provider itself creates a `CatalogEntry`. Both are described by the
@@ -42,5 +43,13 @@ impl Client {
     #[must_use]
     pub fn with_provider(self, token: impl Into<TokenSource>) -> Self {
         Self(self.0.with_credential("provider", Credential::bearer(token)))
+    }
+
+    /// Sends credentials of the security scheme `page` with every request.
+    ///
+    /// A token of `CreatePageToken`.
+    #[must_use]
+    pub fn with_page(self, value: impl Into<TokenSource>) -> Self {
+        Self(self.0.with_credential("page", Credential::header("X-Kedge-Page-Token", value)))
     }
 }

@@ -7,7 +7,9 @@
 mod enablement;
 mod providers;
 mod proxies;
+mod tools;
 
 pub use self::enablement::*;
 pub use self::providers::*;
 pub use self::proxies::*;
+pub use self::tools::*;

@@ -295,8 +295,8 @@ problem! {
 }
 
 problem! {
-    /// `503 provider_not_ready`: The provider has an invalid address, or has stopped sending
-    /// heartbeats.
+    /// `503 provider_not_ready`: The provider has an invalid address, fails its health check, or
+    /// has stopped sending heartbeats.
     pub struct ProviderNotReady: 503 "provider_not_ready" "application/problem+json" says detail, retry same_request().after(10_000).at_most(5), effect None {
         pin "type" = "https://errors.example.com/provider-not-ready",
         pin "title" = "Provider not ready",
@@ -329,6 +329,19 @@ problem! {
         pin "type" = "https://errors.example.com/provider-timed-out",
         pin "title" = "Provider timed out",
         pin "status" = 504,
+        /// An explanation of this occurrence.
+        pub detail: String = required "detail" string,
+        instance "instance",
+        code "code",
+    }
+}
+
+problem! {
+    /// `404 mcp_server_not_found`: The workspace has no MCP server with this name.
+    pub struct McpServerNotFound: 404 "mcp_server_not_found" "application/problem+json" says detail, effect None {
+        pin "type" = "https://errors.example.com/mcp-server-not-found",
+        pin "title" = "No such MCP server",
+        pin "status" = 404,
         /// An explanation of this occurrence.
         pub detail: String = required "detail" string,
         instance "instance",

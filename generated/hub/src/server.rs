@@ -13,10 +13,12 @@ use crate::surface::SURFACE;
 mod enablement;
 mod providers;
 mod proxies;
+mod tools;
 
 pub use self::enablement::*;
 pub use self::providers::*;
 pub use self::proxies::*;
+pub use self::tools::*;
 
 /// Credentials in a request, by security scheme.
 #[derive(Debug)]
@@ -25,6 +27,8 @@ pub struct Credentials {
     pub bearer: Option<Token>,
     /// The token in the kubeconfig of a provider.
     pub provider: Option<Token>,
+    /// A token of `CreatePageToken`.
+    pub page: Option<Token>,
 }
 
 /// Authenticates callers.
@@ -39,22 +43,25 @@ pub trait Authenticator: Send + Sync + 'static {
 
 /// Everything that serves the contract.
 #[derive(Debug)]
-pub struct Router<S1, S2, S3, I> {
+pub struct Router<S1, S2, S3, S4, I> {
     /// Handlers of [`Providers`].
     pub providers: S1,
     /// Handlers of [`Enablement`].
     pub enablement: S2,
     /// Handlers of [`Proxies`].
     pub proxies: S3,
+    /// Handlers of [`Tools`].
+    pub tools: S4,
     /// Authenticates callers.
     pub authenticator: I,
 }
 
-impl<S1, S2, S3, I> Router<S1, S2, S3, I>
+impl<S1, S2, S3, S4, I> Router<S1, S2, S3, S4, I>
 where
     S1: ProvidersHandlers,
     S2: EnablementHandlers,
     S3: ProxiesHandlers,
+    S4: ToolsHandlers,
     I: Authenticator,
 {
     /// Returns a tower service, which also converts into an `axum::Router`.
@@ -63,9 +70,9 @@ where
     }
 }
 
-impl<T> Router<T, T, T, T>
+impl<T> Router<T, T, T, T, T>
 where
-    T: Clone + ProvidersHandlers + EnablementHandlers + ProxiesHandlers + Authenticator,
+    T: Clone + ProvidersHandlers + EnablementHandlers + ProxiesHandlers + ToolsHandlers + Authenticator,
 {
     /// Uses a value that implements all traits.
     ///
@@ -75,16 +82,18 @@ where
             providers: all.clone(),
             enablement: all.clone(),
             proxies: all.clone(),
+            tools: all.clone(),
             authenticator: all,
         }
     }
 }
 
-impl<S1, S2, S3, I> Handler for Router<S1, S2, S3, I>
+impl<S1, S2, S3, S4, I> Handler for Router<S1, S2, S3, S4, I>
 where
     S1: ProvidersHandlers,
     S2: EnablementHandlers,
     S3: ProxiesHandlers,
+    S4: ToolsHandlers,
     I: Authenticator,
 {
     fn call<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
@@ -92,6 +101,7 @@ where
             "providers" => self.providers.dispatch(exchange),
             "enablement" => self.enablement.dispatch(exchange),
             "proxies" => self.proxies.dispatch(exchange),
+            "tools" => self.tools.dispatch(exchange),
             _ => exchange.unknown(),
         }
     }
@@ -101,6 +111,7 @@ where
             let credentials = Credentials {
                 bearer: presented.token("bearer"),
                 provider: presented.token("provider"),
+                page: presented.token("page"),
             };
             self.authenticator.authenticate(credentials, presented.requirement()).await
         })

@@ -9,6 +9,7 @@ use counterpart::server::*;
 mod enablement;
 mod providers;
 mod proxies;
+mod tools;
 
 /// What the runtime knows of the contract. Operations refer to `responses` and `schemes` by index.
 pub(crate) static SURFACE: Surface = Surface {
@@ -22,6 +23,10 @@ pub(crate) static SURFACE: Surface = Surface {
     schemes: &[
         Scheme { name: "bearer", kind: SchemeKind::Bearer },
         Scheme { name: "provider", kind: SchemeKind::Bearer },
+        Scheme {
+            name: "page",
+            kind: SchemeKind::ApiKey(ApiKeyPlace::Header, "X-Kedge-Page-Token"),
+        },
     ],
     responses: &[
         PreparedResponse {
@@ -152,6 +157,20 @@ pub(crate) static SURFACE: Surface = Surface {
         },
         PreparedResponse {
             status: 404,
+            code: Some("mcp_server_not_found"),
+            media_type: Some("application/problem+json"),
+            members: &[
+                ("type", Source::Literal(r#""https://errors.example.com/mcp-server-not-found""#)),
+                ("title", Source::Literal(r#""No such MCP server""#)),
+                ("status", Source::Literal("404")),
+                ("detail", Source::Violations(Form::Joined)),
+                ("instance", Source::Instance),
+                ("code", Source::Literal(r#""mcp_server_not_found""#)),
+            ],
+            headers: &[],
+        },
+        PreparedResponse {
+            status: 404,
             code: Some("route_not_found"),
             media_type: Some("application/problem+json"),
             members: &[
@@ -236,12 +255,14 @@ pub(crate) static SURFACE: Surface = Surface {
         },
     ],
     service_errors: &[
-        (ServiceError::PathNotFound, 9),
-        (ServiceError::MethodNotAllowed, 10),
-        (ServiceError::RequestTimeout, 11),
-        (ServiceError::UriTooLong, 12),
-        (ServiceError::HeadersTooLarge, 13),
-        (ServiceError::Overloaded, 14),
+        (ServiceError::PathNotFound, 10),
+        (ServiceError::MethodNotAllowed, 11),
+        (ServiceError::RequestTimeout, 12),
+        (ServiceError::UriTooLong, 13),
+        (ServiceError::HeadersTooLarge, 14),
+        (ServiceError::Overloaded, 15),
     ],
-    operations: &joined::<7>(&[providers::OPERATIONS, enablement::OPERATIONS, proxies::OPERATIONS]),
+    operations: &joined::<9>(&[
+        providers::OPERATIONS, enablement::OPERATIONS, proxies::OPERATIONS, tools::OPERATIONS,
+    ]),
 };

@@ -165,11 +165,28 @@ string_enum! {
     }
 }
 
+object! {
+    /// A token for the header field `X-Kedge-Page-Token`.
+    pub struct PageToken, open {
+        pub token: String = required "token" string,
+        /// Seconds until the token expires.
+        pub expires_in: u64 = required "expiresIn" u64(1, 9_223_372_036_854_775_807),
+    }
+}
+
+string_enum! {
+    /// `default` has all tools. `read-only` has those that their providers mark with `readOnlyHint`.
+    pub enum McpServer {
+        Default = "default",
+        ReadOnly = "read-only",
+    }
+}
+
 #[cfg(feature = "serde")]
 counterpart::serde_bridge! {
     ProviderName, WorkspaceName, Problem, ProviderList, Provider, ProviderPage, PermissionClaim,
     Heartbeat, HeartbeatReceipt, EnableRequest, AcceptedClaim, EnabledProviderList, EnabledProvider,
-    EnablementState,
+    EnablementState, PageToken, McpServer,
 }
 
 static PATTERN_087BCD92: Pattern =

@@ -10,7 +10,7 @@ use counterpart_test_support::root;
 
 fn documents() -> Vec<PathBuf> {
     let mut found = vec![root().join("examples/conduit/contract/openapi.yaml")];
-    for name in ["provider-bundles", "provisioner"] {
+    for name in ["hub", "provider-bundles", "provisioner"] {
         found.push(root().join("contracts").join(name).join("openapi.yaml"));
         found.push(root().join("generated").join(name).join("openapi.json"));
         let published = std::fs::read_dir(root().join("contracts").join(name).join("published"));

@@ -23,7 +23,8 @@ impl Client {
     ///
     /// A provider sends a heartbeat every 30 seconds, with the token of its kubeconfig. 90 seconds
     /// after the last one it is no longer ready. A provider that has never sent any counts as
-    /// ready.
+    /// ready. The hub also requests the health path of the provider's backend. If that fails, the
+    /// provider is not ready either.
     ///
     /// `POST /api/providers/{name}/heartbeat`
     pub fn heartbeat_provider(

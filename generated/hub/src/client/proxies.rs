@@ -9,6 +9,20 @@ use crate::operations::*;
 use super::Client;
 
 impl Client {
+    /// Creates a token for the user interface of a provider.
+    ///
+    /// The token is only valid for requests to the backend of this provider, as the caller and in
+    /// this workspace. The portal passes it to the provider's page, which never sees the caller's
+    /// own token.
+    ///
+    /// `POST /api/orgs/{org}/workspaces/{ws}/providers/{name}/token`
+    pub fn create_page_token(
+        &self,
+        request: &CreatePageTokenRequest,
+    ) -> CallFuture<'_, CreatePageTokenResponse, CreatePageTokenError> {
+        self.0.call(request)
+    }
+
     /// Returns a file of a provider's user interface.
     ///
     /// `path` has any number of segments, which OpenAPI cannot express. If its last segment has no
@@ -28,8 +42,9 @@ impl Client {
     /// This works with every method, with bodies of any size and with upgrades such as WebSocket. `path`
     /// has any number of segments, which OpenAPI cannot express. The backend receives `X-Kedge-User`
     /// with the caller, and `X-Kedge-Org`, `X-Kedge-Workspace`, `X-Kedge-Tenant` and `X-Kedge-Cluster`
-    /// with the workspace, if the request names one. These values are verified. A request without a
-    /// token is passed on without them.
+    /// with the workspace, if the request names one. These values are verified. `Authorization` is
+    /// replaced with a token that proves them to this provider, and is valid for a minute. A
+    /// request without a token is passed on without them.
     ///
     /// `GET /services/providers/{name}/{path}`
     pub fn proxy_provider_backend(

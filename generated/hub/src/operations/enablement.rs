@@ -6,7 +6,7 @@
 
 use counterpart::{problems, request, responses};
 use crate::{problem, types};
-use super::ListProvidersError;
+use super::{CreatePageTokenError, ListProvidersError};
 
 request! {
     /// Request of `ListEnabledProviders`.
@@ -112,6 +112,11 @@ problems! {
     from ListEnabledProvidersError {
         TenantHeaderMissing(problem), TenantMismatch(problem), Unauthenticated(problem),
         NotAMember(problem), Internal(problem), ControlPlaneUnavailable(problem),
+    };
+    from CreatePageTokenError {
+        TenantHeaderMissing(problem), TenantMismatch(problem), Unauthenticated(problem),
+        NotAMember(problem), ProviderNotFound(problem), Internal(problem),
+        ControlPlaneUnavailable(problem),
     };
 }
 

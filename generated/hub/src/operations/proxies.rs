@@ -6,7 +6,56 @@
 
 use counterpart::{problems, request, responses};
 use crate::{problem, types};
-use super::ListProvidersError;
+use super::{ListEnabledProvidersError, ListProvidersError};
+
+request! {
+    /// Request of `CreatePageToken`.
+    pub struct CreatePageTokenRequest: POST "/api/orgs/{org}/workspaces/{ws}/providers/{name}/token" [["bearer"]] {
+        /// The organization again. Browsers cannot be tricked into sending it from another site.
+        pub x_kedge_org: String = header("X-Kedge-Org") => required string,
+        /// The workspace again.
+        pub x_kedge_workspace: String = header("X-Kedge-Workspace") => required string,
+        /// The organization.
+        pub org: types::WorkspaceName = path("org") => required value,
+        /// The workspace within the organization.
+        pub ws: types::WorkspaceName = path("ws") => required value,
+        /// The provider.
+        pub name: types::ProviderName = path("name") => required value,
+    }
+    new(
+        org: types::WorkspaceName,
+        ws: types::WorkspaceName,
+        name: types::ProviderName,
+        x_kedge_org: String,
+        x_kedge_workspace: String,
+    );
+}
+
+responses! {
+    /// Successful responses of `CreatePageToken`.
+    pub enum CreatePageTokenResponse {
+        /// `200 OK`: The token.
+        200 Ok(types::PageToken) = json("application/json") => value,
+    }
+}
+
+problems! {
+    /// Errors of `CreatePageToken`.
+    pub enum CreatePageTokenError by "code" {
+        400 "tenant_header_missing" TenantHeaderMissing(problem::TenantHeaderMissing),
+        400 "tenant_mismatch" TenantMismatch(problem::TenantMismatch),
+        401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
+        403 "not_a_member" NotAMember(problem::NotAMember),
+        404 "provider_not_found" ProviderNotFound(problem::ProviderNotFound),
+        500 "internal" Internal(problem::Internal),
+        503 "control_plane_unavailable" ControlPlaneUnavailable(problem::ControlPlaneUnavailable),
+    }
+    from ListProvidersError { Unauthenticated(problem), Internal(problem) };
+    from ListEnabledProvidersError {
+        TenantHeaderMissing(problem), TenantMismatch(problem), Unauthenticated(problem),
+        NotAMember(problem), Internal(problem), ControlPlaneUnavailable(problem),
+    };
+}
 
 request! {
     /// Request of `ProxyProviderUi`.
@@ -42,6 +91,7 @@ request! {
     /// Request of `ProxyProviderBackend`.
     pub struct ProxyProviderBackendRequest: GET "/services/providers/{name}/{path}" [
         ["bearer"],
+        ["page"],
         [],
     ] {
         /// The provider.

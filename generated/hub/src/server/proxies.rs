@@ -9,6 +9,21 @@ use crate::operations::*;
 
 /// User interfaces and backends of providers.
 pub trait Proxies: Send + Sync + 'static {
+    /// Creates a token for the user interface of a provider.
+    ///
+    /// The token is only valid for requests to the backend of this provider, as the caller and in
+    /// this workspace. The portal passes it to the provider's page, which never sees the caller's
+    /// own token.
+    ///
+    /// `POST /api/orgs/{org}/workspaces/{ws}/providers/{name}/token`
+    fn create_page_token(
+        &self,
+        call: Call,
+        request: CreatePageTokenRequest,
+    ) -> impl Future<
+        Output = Result<CreatePageTokenResponse, Failure<CreatePageTokenError>>
+    > + Send;
+
     /// Returns a file of a provider's user interface.
     ///
     /// `path` has any number of segments, which OpenAPI cannot express. If its last segment has no
@@ -29,8 +44,9 @@ pub trait Proxies: Send + Sync + 'static {
     /// This works with every method, with bodies of any size and with upgrades such as WebSocket. `path`
     /// has any number of segments, which OpenAPI cannot express. The backend receives `X-Kedge-User`
     /// with the caller, and `X-Kedge-Org`, `X-Kedge-Workspace`, `X-Kedge-Tenant` and `X-Kedge-Cluster`
-    /// with the workspace, if the request names one. These values are verified. A request without a
-    /// token is passed on without them.
+    /// with the workspace, if the request names one. These values are verified. `Authorization` is
+    /// replaced with a token that proves them to this provider, and is valid for a minute. A
+    /// request without a token is passed on without them.
     ///
     /// `GET /services/providers/{name}/{path}`
     fn proxy_provider_backend(
@@ -52,6 +68,9 @@ pub trait ProxiesHandlers: Send + Sync + 'static {
 impl<S: Proxies> ProxiesHandlers for S {
     fn dispatch<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
         match exchange.operation() {
+            "CreatePageToken" => exchange.respond(
+                |call, request| self.create_page_token(call, request)
+            ),
             "ProxyProviderUi" => exchange.respond(
                 |call, request| self.proxy_provider_ui(call, request)
             ),

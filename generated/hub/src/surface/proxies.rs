@@ -9,6 +9,34 @@ use crate::operations;
 
 pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
+        id: "CreatePageToken",
+        service: "proxies",
+        faults: &[
+            (Fault::Unauthenticated, 0),
+            (Fault::Timeout, 1),
+            (Fault::Panic, 1),
+            (Fault::Answer, 1),
+        ],
+        parameters: &[
+            ("X-Kedge-Org", 6),
+            ("X-Kedge-Workspace", 6),
+            ("org", 7),
+            ("ws", 7),
+            ("name", 2),
+        ],
+        security: &[&[(0, &[])]],
+        problems: &[
+            (400, "tenant_header_missing"),
+            (400, "tenant_mismatch"),
+            (401, "unauthenticated"),
+            (403, "not_a_member"),
+            (404, "provider_not_found"),
+            (500, "internal"),
+            (503, "control_plane_unavailable"),
+        ],
+        ..Operation::of::<operations::CreatePageTokenRequest, operations::CreatePageTokenResponse>()
+    },
+    Operation {
         id: "ProxyProviderUi",
         service: "proxies",
         faults: &[(Fault::Timeout, 1), (Fault::Panic, 1), (Fault::Answer, 1)],
@@ -32,7 +60,7 @@ pub(super) const OPERATIONS: &[Operation] = &[
             (Fault::Answer, 1),
         ],
         parameters: &[("name", 2)],
-        security: &[&[(0, &[])], &[]],
+        security: &[&[(0, &[])], &[(2, &[])], &[]],
         problems: &[
             (401, "unauthenticated"),
             (403, "not_a_member"),

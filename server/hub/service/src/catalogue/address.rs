@@ -1,0 +1,100 @@
+//! Addresses of providers, to which the hub sends requests.
+
+use http::Uri;
+use http::uri::{Authority, PathAndQuery, Scheme};
+
+/// The hosts that providers may name. Without such a list, a provider could make the hub send requests to any internal
+/// service.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AddressPolicy(Vec<String>);
+
+impl AddressPolicy {
+    /// Each pattern is a host, or `*.` followed by the end of one.
+    pub fn new(patterns: impl IntoIterator<Item = String>) -> Self {
+        Self(patterns.into_iter().map(|pattern| pattern.to_ascii_lowercase()).collect())
+    }
+
+    fn allows(&self, host: &str) -> bool {
+        let host = host.to_ascii_lowercase();
+        self.0.iter().any(|pattern| match pattern.strip_prefix('*') {
+            Some(end) => end.starts_with('.') && host.len() > end.len() && host.ends_with(end),
+            None => *pattern == host,
+        })
+    }
+
+    /// Returns the address, or what is wrong with it.
+    pub(crate) fn parse(&self, url: &str) -> Result<Address, &'static str> {
+        let url: Uri = url.parse().map_err(|_| "is not a URL")?;
+        if url.scheme() != Some(&Scheme::HTTP) {
+            return Err("does not begin with `http://`");
+        }
+        if url.query().is_some() {
+            return Err("contains a query");
+        }
+        let authority = url.authority().filter(|authority| !authority.as_str().contains('@')).ok_or("has no host")?;
+        if !self.allows(authority.host().trim_matches(['[', ']'])) {
+            return Err("has a host that the administrator of the hub has not allowed");
+        }
+        Ok(Address { authority: authority.clone(), path: url.path().trim_end_matches('/').to_owned() })
+    }
+}
+
+/// A host with a port, and the path in front of all others.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Address {
+    pub(crate) authority: Authority,
+    path: String,
+}
+
+impl Address {
+    /// The URL of a path at the provider. Segments `..` are dropped, so that a caller cannot leave the base path.
+    pub(crate) fn url(&self, path: &str, query: Option<&str>) -> Result<Uri, http::Error> {
+        let is_parent = |segment: &str| segment.to_ascii_lowercase().replace("%2e", ".") == "..";
+        let segments: Vec<_> = path.trim_start_matches('/').split('/').filter(|segment| !is_parent(segment)).collect();
+        let (path, query) = (segments.join("/"), query.map(|query| format!("?{query}")).unwrap_or_default());
+        let target = PathAndQuery::try_from(format!("{}/{path}{query}", self.path))?;
+        Uri::builder().scheme(Scheme::HTTP).authority(self.authority.clone()).path_and_query(target).build()
+    }
+}
+
+impl std::fmt::Display for Address {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "http://{}{}", self.authority, self.path)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_allowed_hosts_are_accepted() {
+        let policy = AddressPolicy::new(["*.svc.cluster.local", "localhost", "::1"].map(str::to_owned));
+        for url in ["http://quickstart.kedge.svc.cluster.local:8081", "http://LOCALHOST/base/", "http://[::1]:80"] {
+            assert!(policy.parse(url).is_ok(), "{url}");
+        }
+        for url in [
+            "http://svc.cluster.local",
+            "http://evil-svc.cluster.local",
+            "http://localhost.evil",
+            "http://169.254.169.254/latest",
+            "http://user@localhost",
+            "http://localhost?x",
+            "https://localhost",
+            "localhost:80",
+            "/path",
+            "",
+        ] {
+            assert!(policy.parse(url).is_err(), "{url}");
+        }
+    }
+
+    #[test]
+    fn paths_are_added_to_the_base() {
+        let address = AddressPolicy::new(["localhost".to_owned()]).parse("http://localhost:81/base/").unwrap();
+        assert_eq!(address.to_string(), "http://localhost:81/base");
+        assert_eq!(address.url("/a%2Fb", Some("c=d")).unwrap(), "http://localhost:81/base/a%2Fb?c=d");
+        assert_eq!(address.url("/../%2E./a", None).unwrap(), "http://localhost:81/base/a");
+        assert_eq!(address.url("/", None).unwrap(), "http://localhost:81/base/");
+    }
+}

@@ -1,0 +1,26 @@
+//! `counterpart-hub serve`
+
+use crate::settings::{RawSettings, ServeFlags, Settings};
+use crate::start;
+use counterpart_process::command::{CommandError, CommandResult, print};
+use counterpart_process::settings::{ConfigFlag, warn_about_unknown_variables};
+use counterpart_process::{Signal, Signals, log};
+use std::process::ExitCode;
+
+pub(super) fn run(config: &ConfigFlag, flags: ServeFlags) -> CommandResult {
+    let settings = RawSettings::from(flags).or_file(config)?.into_settings()?;
+    log::start(settings.log);
+    warn_about_unknown_variables::<ServeFlags>();
+    tokio::runtime::Runtime::new()?.block_on(serve(settings))?;
+    Ok(ExitCode::SUCCESS)
+}
+
+async fn serve(settings: Settings) -> Result<(), CommandError> {
+    let mut signals = Signals::listen()?;
+    let Some(started) = signals.unless_stopped(start(settings)).await else { return Ok(()) };
+    let server = started?;
+    print(&format!("listening on http://{}\n", server.address()))?;
+    while signals.next().await != Signal::Stop {}
+    server.stop().await;
+    Ok(())
+}

@@ -1,0 +1,123 @@
+//! The catalogue, and heartbeats.
+
+use super::authenticator::ProviderToken;
+use super::{Handlers, provider_not_found};
+use crate::catalogue::Listing;
+use crate::enablement::declared_claims;
+use crate::provider_tokens::Access;
+use counterpart::DateTime;
+use counterpart::server::{Call, Failure};
+use hub::operations::{
+    HeartbeatProviderError, HeartbeatProviderRequest, HeartbeatProviderResponse, ListProvidersError,
+    ListProvidersRequest, ListProvidersResponse,
+};
+use hub::problem::{NotThisProvider, Unauthenticated};
+use hub::server::Providers;
+use hub::types::{Heartbeat, HeartbeatReceipt, PermissionClaim, Provider, ProviderList, ProviderName, ProviderPage};
+use hub_crds::CatalogEntry;
+use kube::api::{Patch, PatchParams};
+use serde_json::json;
+
+/// Seconds between two writes of a provider's heartbeat. Providers send one every 30 seconds, so that all of those are
+/// written, but a provider that sends more cannot burden the control plane.
+const WRITE_INTERVAL: i64 = 20;
+
+impl Providers for Handlers {
+    async fn list_providers(
+        &self,
+        _: Call,
+        _: ListProvidersRequest,
+    ) -> Result<ListProvidersResponse, Failure<ListProvidersError>> {
+        let listings = self.catalogue.list()?;
+        let items = listings.iter().filter_map(|listing| self.provider(listing)).collect();
+        Ok(ListProvidersResponse::Ok(ProviderList { items }))
+    }
+
+    async fn heartbeat_provider(
+        &self,
+        call: Call,
+        request: HeartbeatProviderRequest,
+    ) -> Result<HeartbeatProviderResponse, Failure<HeartbeatProviderError>> {
+        let listing = self.catalogue.find(request.name.as_str())?;
+        let listing = listing.ok_or_else(provider_not_found)?;
+        let ProviderToken(token) = call.caller().get().ok_or_else(|| Unauthenticated::new("the token is missing"))?;
+        match self.provider_tokens.access(token.reveal(), &listing.cluster, &listing.name).await? {
+            Access::Granted => {}
+            Access::Denied => return Err(NotThisProvider::new("the token belongs to another account").into()),
+            Access::Invalid => return Err(Unauthenticated::new("the control plane rejects the token").into()),
+        }
+        self.record_heartbeat(&listing, &request.body).await?;
+        Ok(HeartbeatProviderResponse::Ok(HeartbeatReceipt {}))
+    }
+}
+
+impl Handlers {
+    /// Writes the heartbeat to the catalogue entry, where all replicas of the hub see it.
+    async fn record_heartbeat(&self, listing: &Listing, heartbeat: &Heartbeat) -> Result<(), kube::Error> {
+        let healthy = self.check_health(listing).await;
+        let now = DateTime::now();
+        if let Some(status) = &listing.entry.status {
+            let last = status.last_heartbeat.as_ref().map_or(i64::MIN, DateTime::unix_seconds);
+            let is_same =
+                (&status.reported_version, &status.reported_status) == (&heartbeat.version, &heartbeat.status);
+            if is_same && status.backend_healthy == healthy && now.unix_seconds().saturating_sub(last) < WRITE_INTERVAL
+            {
+                return Ok(());
+            }
+        }
+        let status = json!({
+            "lastHeartbeat": now,
+            "backendHealthy": healthy,
+            "reportedVersion": heartbeat.version,
+            "reportedStatus": heartbeat.status,
+        });
+        let entries = self.plane.objects::<CatalogEntry>(&listing.cluster);
+        let patch = Patch::Merge(json!({ "status": status }));
+        entries.patch_status(&listing.name, &PatchParams::default(), &patch).await.map(drop)
+    }
+
+    /// Returns the value of `backendHealthy`, which a provider without a backend does not have.
+    async fn check_health(&self, listing: &Listing) -> Option<bool> {
+        let url = self.catalogue.backend_url(listing, listing.entry.spec.backend.as_ref()?.health_path())?;
+        Some(self.forwarder.is_healthy(url).await)
+    }
+
+    /// The response body for a provider; `None` if its name is not valid in the contract.
+    fn provider(&self, listing: &Listing) -> Option<Provider> {
+        let readiness = self.catalogue.readiness(&listing.entry);
+        let (spec, status) = (&listing.entry.spec, listing.entry.status.as_ref());
+        let reported = status.and_then(|status| status.reported_version.clone());
+        let children = spec.ui.as_ref().and_then(|ui| ui.children.as_ref()).map(|children| {
+            let page = children.iter().map(|child| ProviderPage {
+                display_name: child.display_name.clone(),
+                builtin_route: child.builtin_route.clone(),
+            });
+            page.collect()
+        });
+        let dependencies = spec.dependencies.iter().flatten();
+        let claims = declared_claims(listing).iter().map(|claim| PermissionClaim {
+            group: claim.group().to_owned(),
+            resource: claim.resource.clone(),
+            verbs: claim.verbs.clone(),
+        });
+        let default_icon = spec.ui.as_ref().map(|_| format!("/ui/providers/{}/icon.svg", listing.name));
+        Some(Provider {
+            name: ProviderName::new(listing.name.as_str()).ok()?,
+            display_name: spec.display_name.clone(),
+            description: spec.description.clone(),
+            vendor: spec.vendor.clone(),
+            version: reported.or_else(|| spec.version.clone()),
+            category: spec.category.clone(),
+            icon_url: spec.icon_url.clone().or(default_icon),
+            ready: readiness.is_ready,
+            not_ready_reason: (!readiness.is_ready).then_some(readiness.message),
+            has_ui: spec.ui.is_some(),
+            has_backend: spec.backend.is_some(),
+            builtin_route: spec.ui.as_ref().and_then(|ui| ui.builtin_route.clone()),
+            children,
+            dependencies: dependencies.filter_map(|other| ProviderName::new(other.name.as_str()).ok()).collect(),
+            api_export: spec.api_export.as_ref().map(|export| export.name.clone()),
+            permission_claims: claims.collect(),
+        })
+    }
+}

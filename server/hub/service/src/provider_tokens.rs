@@ -1,0 +1,58 @@
+//! The tokens of providers' accounts, which the control plane has issued and can verify.
+
+use crate::recent::Recent;
+use counterpart_hub_protocol::ControlPlane;
+use hub_crds::CatalogEntry;
+use kube::Resource;
+use std::time::Duration;
+
+/// How long a decision is remembered. Providers send heartbeats every 30 seconds.
+const MEMORY: Duration = Duration::from_mins(5);
+
+/// The access of a token to a provider's workspace.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Access {
+    Granted,
+    /// The token is valid, but for another workspace.
+    Denied,
+    /// The token is not valid at all.
+    Invalid,
+}
+
+/// Verifies tokens by sending a request with them. Clones share their memory.
+#[derive(Clone)]
+pub(crate) struct ProviderTokens {
+    plane: ControlPlane,
+    /// Digests of tokens, with the cluster that each has access to.
+    granted: Recent<([u8; 32], String), ()>,
+}
+
+impl ProviderTokens {
+    pub(crate) fn new(plane: ControlPlane) -> Self {
+        Self { plane, granted: Recent::new(MEMORY, 10_000) }
+    }
+
+    /// Whether the token can read the catalogue entry of a provider in the provider's own workspace.
+    pub(crate) async fn access(&self, token: &str, cluster: &str, provider: &str) -> Result<Access, kube::Error> {
+        let key = (digest(token), cluster.to_owned());
+        if self.granted.get(&key).is_some() {
+            return Ok(Access::Granted);
+        }
+        let path = format!("{}/{provider}", CatalogEntry::url_path(&(), None));
+        match self.plane.get_as(token, cluster, &path).await {
+            Ok(_) => {
+                self.granted.insert(key, ());
+                Ok(Access::Granted)
+            }
+            Err(kube::Error::Api(status)) if status.code == 401 => Ok(Access::Invalid),
+            Err(kube::Error::Api(status)) if matches!(status.code, 403 | 404) => Ok(Access::Denied),
+            Err(error) => Err(error),
+        }
+    }
+}
+
+fn digest(token: &str) -> [u8; 32] {
+    let mut digest = [0; 32];
+    digest.copy_from_slice(ring::digest::digest(&ring::digest::SHA256, token.as_bytes()).as_ref());
+    digest
+}

@@ -1,0 +1,50 @@
+//! The kubeconfig of a provider.
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::json;
+
+/// Returns the file as JSON, which is valid YAML. It trusts the certificate authority that the hub itself trusts.
+pub(super) fn text(server: &str, certificate_authority: Option<&[Vec<u8>]>, token: &str) -> String {
+    // `kubectl` only sends the token over TLS. The embedded control plane has none, and accepts it in the address too.
+    let server = match server.strip_prefix("http://") {
+        Some(address) => format!("http://provider:{token}@{address}"),
+        None => server.to_owned(),
+    };
+    let mut cluster = json!({ "server": server });
+    if let Some(certificates) = certificate_authority {
+        let certificates: String = certificates.iter().map(|certificate| pem(certificate)).collect();
+        cluster["certificate-authority-data"] = STANDARD.encode(certificates).into();
+    }
+    let file = json!({
+        "apiVersion": "v1",
+        "kind": "Config",
+        "clusters": [{ "name": "provider", "cluster": cluster }],
+        "users": [{ "name": "provider", "user": { "token": token } }],
+        "contexts": [{ "name": "provider", "context": { "cluster": "provider", "user": "provider" } }],
+        "current-context": "provider",
+    });
+    format!("{file:#}\n")
+}
+
+fn pem(certificate: &[u8]) -> String {
+    let encoded = STANDARD.encode(certificate);
+    let lines: Vec<_> = encoded.as_bytes().chunks(64).map(String::from_utf8_lossy).collect();
+    format!("-----BEGIN CERTIFICATE-----\n{}\n-----END CERTIFICATE-----\n", lines.join("\n"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use kube::config::{Config, KubeConfigOptions, Kubeconfig};
+
+    #[tokio::test]
+    async fn kube_reads_the_file() {
+        let text = text("https://hub.example/clusters/abc", Some(&[vec![1; 100], vec![2; 5]]), "secret");
+        let file = Kubeconfig::from_yaml(&text).unwrap();
+        let config = Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await.unwrap();
+        assert_eq!(config.cluster_url, "https://hub.example/clusters/abc");
+        assert_eq!(config.root_cert.unwrap(), [vec![1; 100], vec![2; 5]]);
+        assert!(!config.accept_invalid_certs);
+    }
+}

@@ -1,0 +1,99 @@
+//! The status of a Provider object.
+
+use super::{Provisioner, secret};
+use crate::platform::PROVIDERS;
+use counterpart::DateTime;
+use hub_crds::Provider;
+use hub_crds::provider::{
+    ProviderStatus, ProviderStatusCondition as Condition, ProviderStatusConditionReason as Reason,
+    ProviderStatusConditionStatus as ConditionStatus, ProviderStatusSecretRef,
+};
+use kube::ResourceExt;
+use kube::api::{Patch, PatchParams};
+use serde_json::json;
+
+/// Everything that a provider needs exists.
+#[derive(Debug)]
+pub(super) struct Provisioned {
+    pub(super) cluster: String,
+    /// The name of the Secret with the kubeconfig.
+    pub(super) secret: String,
+}
+
+/// The reason why a provider is not provisioned, or not deleted.
+#[derive(Debug)]
+pub(super) struct Obstacle {
+    pub(super) reason: Reason,
+    message: String,
+}
+
+impl Obstacle {
+    pub(super) fn new(reason: Reason, message: impl Into<String>) -> Self {
+        Self { reason, message: message.into() }
+    }
+    /// The control plane is working on it.
+    pub(super) fn waiting(message: &str) -> Self {
+        Self::new(Reason::Provisioning, message)
+    }
+    /// A step has failed.
+    pub(super) fn at(reason: Reason) -> impl Fn(kube::Error) -> Self {
+        move |error| Self::new(reason, error.to_string())
+    }
+}
+
+impl Provisioner {
+    /// Writes the status, unless it is the same.
+    pub(super) async fn report(
+        &self,
+        provider: &Provider,
+        outcome: Result<Provisioned, Obstacle>,
+    ) -> Result<(), kube::Error> {
+        let status = status(provider, outcome, DateTime::now());
+        if provider.status.as_ref() == Some(&status) {
+            return Ok(());
+        }
+        let patch = Patch::Merge(json!({ "status": status }));
+        self.objects().patch_status(&provider.name_any(), &PatchParams::default(), &patch).await.map(drop)
+    }
+}
+
+/// The new status. Times only change together with something else.
+fn status(provider: &Provider, outcome: Result<Provisioned, Obstacle>, now: DateTime) -> ProviderStatus {
+    let old = provider.status.clone();
+    let condition = condition(provider, outcome.as_ref().err(), now.clone());
+    let (cluster, secret_ref) = match outcome {
+        Ok(Provisioned { cluster, secret }) => {
+            let (namespace, key) = (Some("default".to_owned()), Some(secret::KEY.to_owned()));
+            (Some(cluster), Some(ProviderStatusSecretRef { namespace, name: secret, key }))
+        }
+        Err(_) => old.clone().map_or((None, None), |old| (old.workspace_cluster, old.secret_ref)),
+    };
+    let status = ProviderStatus {
+        workspace_path: Some(format!("{PROVIDERS}:{}", provider.name_any())),
+        workspace_cluster: cluster,
+        secret_ref,
+        last_provisioned: old.as_ref().and_then(|old| old.last_provisioned.clone()),
+        conditions: Some(vec![condition]),
+    };
+    let is_ready = status.conditions.iter().flatten().all(|condition| condition.status == ConditionStatus::True);
+    if is_ready && old.as_ref() != Some(&status) {
+        return ProviderStatus { last_provisioned: Some(now), ..status };
+    }
+    status
+}
+
+fn condition(provider: &Provider, obstacle: Option<&Obstacle>, now: DateTime) -> Condition {
+    let (status, reason, message) = match obstacle {
+        None => (ConditionStatus::True, Reason::Provisioned, "workspace and kubeconfig exist".to_owned()),
+        Some(Obstacle { reason, message }) => (ConditionStatus::False, *reason, message.clone()),
+    };
+    let conditions = provider.status.as_ref().and_then(|status| status.conditions.as_deref());
+    let old = conditions.and_then(<[Condition]>::first).filter(|old| old.status == status);
+    Condition {
+        status,
+        reason,
+        message,
+        last_transition_time: old.map_or(now, |old| old.last_transition_time.clone()),
+        observed_generation: provider.metadata.generation.and_then(|generation| generation.try_into().ok()),
+    }
+}

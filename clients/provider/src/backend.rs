@@ -1,0 +1,98 @@
+//! The HTTP server of a provider: user interface, backend and MCP tools.
+
+use crate::{Error, Provider, Tenant};
+use axum::extract::{FromRequestParts, Request};
+use axum::http::StatusCode;
+use axum::http::header::AUTHORIZATION;
+use axum::http::request::Parts;
+use axum::routing::{MethodRouter, get, post};
+use axum::{Extension, Router};
+use counterpart_hub_protocol::token::SigningKey;
+use rmcp::ServerHandler;
+use rmcp::transport::streamable_http_server::session::never::NeverSessionManager;
+use rmcp::transport::{StreamableHttpServerConfig, StreamableHttpService};
+use secrecy::ExposeSecret;
+use std::sync::Arc;
+use tokio::net::TcpListener;
+
+impl Provider {
+    /// Serves the routes and `/healthz` until `shutdown` completes, and sends heartbeats if there is a `hub_url`.
+    ///
+    /// Fails when the token in the kubeconfig is replaced, since the program has to start again to use it.
+    pub async fn serve(
+        &self,
+        listener: TcpListener,
+        routes: Router,
+        hub_url: Option<&str>,
+        shutdown: impl Future<Output = ()> + Send + 'static,
+    ) -> Result<(), Error> {
+        let routes = routes.layer(Extension(self.clone()));
+        let routes = Router::new().route("/healthz", get("alive\n")).fallback_service(routes);
+        tokio::select! {
+            served = axum::serve(listener, routes).with_graceful_shutdown(shutdown) => {
+                served.map_err(|error| Error::invalid("the listener", error))
+            }
+            error = self.send_heartbeats(hub_url.unwrap_or_default()), if hub_url.is_some() => Err(error),
+            error = self.token_replaced() => Err(error),
+        }
+    }
+}
+
+/// The user of a request to the backend, as an axum extractor.
+///
+/// The identity comes from a token that the hub has signed for this provider, so other programs in the network cannot
+/// forge it. Requests without such a token are rejected with 401, and those that name no workspace with 403.
+#[derive(Debug, Clone)]
+pub struct Caller {
+    /// The subject of the user at the identity provider.
+    pub user: String,
+    /// The workspace in which the user acts. The hub has checked that the user administers it.
+    pub tenant: Tenant,
+    provider: Provider,
+}
+
+impl Caller {
+    /// A client for the provider's kinds, and for those of accepted claims, in the workspace of this user.
+    pub async fn workspace(&self) -> Result<kube::Client, Error> {
+        self.provider.tenant_workspace(&self.tenant.cluster).await
+    }
+}
+
+impl<S: Sync> FromRequestParts<S> for Caller {
+    type Rejection = (StatusCode, &'static str);
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Self::Rejection> {
+        let verify = || {
+            let provider: &Provider = parts.extensions.get()?;
+            let token = parts.headers.get(AUTHORIZATION)?.to_str().ok()?.strip_prefix("Bearer ")?;
+            let claims = SigningKey::new(provider.0.token.expose_secret().as_bytes()).verify(token)?;
+            (claims.provider == provider.name()).then(|| (provider.clone(), claims))
+        };
+        let (provider, claims) =
+            verify().ok_or((StatusCode::UNAUTHORIZED, "the request has no valid token of the hub"))?;
+        let tenant = claims.tenant.ok_or((StatusCode::FORBIDDEN, "the request names no workspace"))?;
+        Ok(Self { user: claims.user, tenant, provider })
+    }
+}
+
+/// Serves the Model Context Protocol. The hub looks for it at `/mcp`.
+///
+/// `tools` creates a handler for each message, so the handler knows its caller.
+///
+/// ```
+/// use counterpart_provider::{Caller, mcp, rmcp};
+///
+/// struct Tools(Caller);
+/// impl rmcp::ServerHandler for Tools {}
+///
+/// let routes = axum::Router::new().route("/mcp", mcp(Tools));
+/// ```
+pub fn mcp<H: ServerHandler>(tools: impl Fn(Caller) -> H + Clone + Send + Sync + 'static) -> MethodRouter {
+    post(move |caller: Caller, request: Request| async move {
+        // The check of the host protects servers without authentication from DNS rebinding. This one requires a token.
+        let config = StreamableHttpServerConfig::default().with_legacy_session_mode(false).disable_allowed_hosts();
+        let sessions = Arc::new(NeverSessionManager::default());
+        let service = StreamableHttpService::new(move || Ok(tools(caller.clone())), sessions, config);
+        Box::pin(service.handle(request)).await
+    })
+}

@@ -1,0 +1,1 @@
+../../../../../server/hub/quickstart/src/main.rs

@@ -6,11 +6,13 @@
 //! | `cargo xtask test` | also generated crates, drift tables, the README, the guide, and all examples |
 //! | `cargo xtask test --all` | also public documents, and the tests that need external programs |
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+
+use serde_json::Value;
 
 use crate::components::{self, Component};
 use crate::corpus;
-use crate::workspace::{self, Outcome, cargo, target};
+use crate::workspace::{self, Outcome, cargo, root, target};
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Arguments {
@@ -18,7 +20,43 @@ pub(crate) struct Arguments {
     #[arg(long)]
     all: bool,
     /// Only run tests whose name contains this text.
+    #[arg(long, value_name = "TEXT")]
     filter: Option<String>,
+    /// Only test this part of the repository.
+    part: Option<Part>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+enum Part {
+    Toolkit,
+    /// If `KUBECONFIG` is set, on that kcp instead of the embedded control plane.
+    Hub,
+    Plugin,
+    ProviderBundles,
+    Provisioner,
+}
+
+impl Part {
+    fn folders(self) -> [&'static str; 3] {
+        match self {
+            Self::Toolkit => ["codegen", "examples", "tests/toolkit"],
+            Self::Hub => ["server/hub", "clients/provider", "tests/hub"],
+            Self::Plugin => ["server/plugin", "clients/plugin-host", "tests/plugin"],
+            Self::ProviderBundles => ["server/provider-bundles", "clients/portal", "tests/provider-bundles"],
+            Self::Provisioner => ["server/provisioner", "clients/control-plane", "tests/provisioner"],
+        }
+    }
+
+    /// The names of the packages that belong to other parts.
+    fn other_packages(self) -> Outcome<Vec<String>> {
+        let folders = self.folders().map(|folder| root().join(folder));
+        let other = |package: &Value| {
+            let manifest = Path::new(package["manifest_path"].as_str()?);
+            let is_own = folders.iter().any(|folder| manifest.starts_with(folder));
+            package["name"].as_str().filter(|_| !is_own).map(str::to_owned)
+        };
+        Ok(workspace::packages()?.iter().filter_map(other).collect())
+    }
 }
 
 /// Packages that the tests of the workspace exclude: benchmarks have no tests, and `fuzz` is tested with optimisations.
@@ -36,6 +74,9 @@ const ONLY_WITH_ALL: &[&str] = &[
 /// Programs that tests start: the variable with their path, and their names.
 const PROGRAMS: &[(&str, &str)] = &[
     ("COUNTERPART_CONTROL", "counterpart-control"),
+    ("COUNTERPART_HUB", "counterpart-hub"),
+    ("COUNTERPART_PLUGINS", "counterpart-plugins"),
+    ("COUNTERPART_PLUGIN_LOCAL", "counterpart-plugin-local"),
     ("COUNTERPART_PROVISIONER", "counterpart-provisioner"),
     ("COUNTERPART_SERVER", "counterpart-server"),
 ];
@@ -60,7 +101,7 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
         return Err(format!("these components are missing:{}", list(&missing)));
     }
     run_tests(arguments)?;
-    if arguments.filter.is_none() {
+    if arguments.filter.is_none() && arguments.part.is_none_or(|part| part == Part::Toolkit) {
         workspace::run(cargo().args(["test", "--quiet", "--profile", "fuzz", "--package", "counterpart-fuzz"]))?;
         compile_corpora()?;
     }
@@ -79,6 +120,14 @@ fn run_tests(arguments: &Arguments) -> Outcome {
     let excluded = if arguments.all { &[] } else { ONLY_WITH_ALL };
     for package in excluded.iter().chain(EXCLUDED) {
         command.args(["--exclude", package]);
+    }
+    for package in arguments.part.map_or(Ok(Vec::new()), Part::other_packages)? {
+        command.args(["--exclude", &package]);
+    }
+    let kubeconfig = std::env::var_os("KUBECONFIG").and_then(|path| std::path::absolute(path).ok());
+    if let (Some(Part::Hub), Some(kubeconfig)) = (arguments.part, kubeconfig) {
+        println!("testing on the control plane of {}", kubeconfig.display());
+        command.env("COUNTERPART_TEST_KUBECONFIG", kubeconfig);
     }
     // Tests of running programs use those that this invocation builds.
     for (variable, program) in PROGRAMS {

@@ -3,6 +3,8 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use serde_json::Value;
+
 /// The error is a message for the user of the command.
 pub(crate) type Outcome<T = ()> = Result<T, String>;
 
@@ -36,6 +38,13 @@ pub(crate) fn output(command: &mut Command) -> Outcome<String> {
 /// The cargo that runs this program.
 pub(crate) fn cargo() -> Command {
     Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
+}
+
+/// The members of the workspace, as `cargo metadata` describes them.
+pub(crate) fn packages() -> Outcome<Vec<Value>> {
+    let text = output(cargo().args(["metadata", "--no-deps", "--format-version", "1"]))?;
+    let metadata: Value = serde_json::from_str(&text).map_err(|error| format!("`cargo metadata`: {error}"))?;
+    Ok(metadata["packages"].as_array().cloned().unwrap_or_default())
 }
 
 /// The target directory.

@@ -2,12 +2,14 @@
 
 mod compile;
 mod generation;
+mod plugin;
 mod service;
 mod step;
 
 use std::path::PathBuf;
+use std::process::Command;
 
-use crate::workspace::{Outcome, cargo, run as run_command};
+use crate::workspace::{Outcome, cargo, run as run_command, target};
 
 pub(crate) use step::{StepArguments, run as run_step};
 
@@ -35,6 +37,10 @@ enum Part {
     Generation,
     /// The provider-bundle service under load.
     Service,
+    /// Calls and events of plugins, compared with Go.
+    Plugin,
+    /// The hub with up to 1,000 providers and 10,000 bindings.
+    Hub,
 }
 
 /// `cargo xtask bench`
@@ -49,7 +55,20 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     if wanted(Part::Service) {
         service::run(arguments)?;
     }
+    if wanted(Part::Plugin) {
+        plugin::run(arguments)?;
+    }
+    if wanted(Part::Hub) {
+        hub(arguments)?;
+    }
     Ok(())
+}
+
+/// Runs `tests/hub/src/bench.rs`, with the programs that it starts.
+fn hub(arguments: &Arguments) -> Outcome {
+    let packages = ["counterpart-hub", "counterpart-hub-tests", "counterpart-plane"].map(|name| ["--package", name]);
+    run_command(cargo().args(["build", "--release", "--quiet"]).args(packages.concat()))?;
+    run_command(Command::new(target().join("release/counterpart-hub-bench")).args(arguments.quick.then_some("--quick")))
 }
 
 /// Runs `tests/toolkit/bench`, built with optimisations.

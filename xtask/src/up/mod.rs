@@ -1,5 +1,6 @@
 //! `cargo xtask up`: starts a system on this machine, with sample data, and prints commands to try.
 
+mod hub;
 mod plugin;
 mod process;
 mod provider_bundles;
@@ -17,6 +18,8 @@ pub(crate) struct Arguments {
 
 #[derive(Debug, Subcommand)]
 enum System {
+    /// A hub with its portal: takes a provider from its Provider object to the first object of a tenant.
+    Hub(hub::Arguments),
     /// A provider plugin and its host: installs the provider, and takes a stack through its life.
     Plugin(plugin::Arguments),
     /// The provider-bundle service, with sample users and bundles.
@@ -28,6 +31,7 @@ enum System {
 /// `cargo xtask up`
 pub(crate) fn run(arguments: &Arguments) -> Outcome {
     match &arguments.system {
+        System::Hub(arguments) => hub::run_up(arguments),
         System::Plugin(arguments) => plugin::run_up(arguments),
         System::ProviderBundles(arguments) => provider_bundles::run_up(arguments),
         System::Provisioner(arguments) => provisioner::run_up(arguments),

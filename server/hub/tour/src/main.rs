@@ -1,0 +1,104 @@
+//! Shows the life of a provider, from its Provider object to the first object of a tenant: `cargo xtask up hub`.
+//!
+//! The embedded control plane, a hub and the quickstart provider share this process, and talk to each other over HTTP.
+
+mod actor;
+mod steps;
+
+use self::actor::Actor;
+use self::steps::Tour;
+use clap::Parser;
+use counterpart_hub::{AddressPolicy, Settings};
+use counterpart_identity::{ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, mint};
+use counterpart_plane::Plane;
+use counterpart_process::command::{CommandResult, exit_code};
+use counterpart_process::{Failure, Limits, LogFormat, Signal, Signals};
+use std::io::Write;
+use std::net::SocketAddr;
+use std::os::unix::fs::OpenOptionsExt;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+use std::time::{Duration, SystemTime};
+
+/// Shows the life of a provider on a hub, and keeps the hub running
+#[derive(Debug, Parser)]
+struct Flags {
+    /// Address of the hub
+    #[arg(long)]
+    listen: SocketAddr,
+    /// Folder for kubeconfigs and the secret of tokens
+    #[arg(long)]
+    data: PathBuf,
+}
+
+fn main() -> ExitCode {
+    exit_code(run(&Flags::parse()))
+}
+
+fn run(flags: &Flags) -> CommandResult {
+    tokio::runtime::Runtime::new()?.block_on(serve(flags))?;
+    Ok(ExitCode::SUCCESS)
+}
+
+async fn serve(flags: &Flags) -> Result<(), Failure> {
+    let mut signals = Signals::listen()?;
+    let plane = Plane::start(counterpart_plane::Settings::default()).await?;
+    println!("control plane: {} (embedded, for trying and testing; production uses kcp)", plane.url());
+    let secret = uuid::Uuid::new_v4().to_string();
+    let settings = Settings {
+        listen: vec![flags.listen],
+        kubeconfig: write_private(&flags.data, "admin.kubeconfig", &plane.kubeconfig())?,
+        keys: KeySource::Secret(write_private(&flags.data, "jwt.secret", &secret)?),
+        expected: ExpectedClaims { issuer: "counterpart".to_owned(), audience: "hub".to_owned() },
+        principal_type: PrincipalTypeClaim::Required,
+        provider_server_url: None,
+        provider_hosts: AddressPolicy::new(["localhost", "127.0.0.1"].map(str::to_owned)),
+        log: LogFormat::Text,
+        limits: Limits::default(),
+    };
+    let (from, ttl) = (SystemTime::now(), Duration::from_hours(12));
+    let grant = Grant { subject: "ada", principal_type: PrincipalType::User, from, ttl };
+    let token = mint(&Secret::parse(secret.as_bytes())?, &settings.expected, &grant);
+    let hub = counterpart_hub::start(settings).await?;
+    let url = format!("http://{}", hub.address());
+    println!("hub:           {url}");
+
+    for (file, workspace) in [("providers.kubeconfig", steps::PROVIDER_OBJECTS), ("shop.kubeconfig", steps::SHOP)] {
+        write_private(&flags.data, file, &plane.kubeconfig().replace("/clusters/root", workspace))?;
+    }
+    let tour =
+        Tour { admin: Actor::new(plane.url(), plane.admin_token()), ada: Actor::new(&url, &token), data: &flags.data };
+    Box::pin(tour.show()).await?;
+    print_instructions(&url, &token, &flags.data);
+    while signals.next().await != Signal::Stop {}
+    hub.stop().await;
+    Ok(())
+}
+
+fn print_instructions(url: &str, token: &str, data: &Path) {
+    let data = data.display();
+    println!("\nsign in to the portal as Ada:\n\n{url}/#token={token}&org=acme&workspace=shop");
+    println!("\nor paste these lines into another terminal:\n");
+    println!("curl -s {url}/api/providers -H 'Authorization: Bearer {token}'");
+    println!("kubectl --kubeconfig '{data}/providers.kubeconfig' get providers");
+    println!("kubectl --kubeconfig '{data}/shop.kubeconfig' get greetings -o yaml");
+    println!("\ndocs/hub/writing-a-provider.md shows how to add your own provider");
+    println!("Ctrl-C stops everything; no objects are kept");
+}
+
+/// Writes a file that only its owner can read, and returns its path.
+fn write_private(folder: &Path, name: &str, text: &str) -> Result<PathBuf, Failure> {
+    let path = folder.join(name);
+    let write = || {
+        std::fs::create_dir_all(folder)?;
+        std::fs::File::options()
+            .write(true)
+            .create(true)
+            .truncate(true)
+            .mode(0o600)
+            .open(&path)?
+            .write_all(text.as_bytes())
+    };
+    write().map_err(|error| Failure::in_file(&path, &error))?;
+    Ok(path)
+}

@@ -1,0 +1,89 @@
+//! Plain requests to the control plane.
+
+use http::{Method, Request};
+use http_body_util::BodyExt;
+use kube::client::Body;
+use kube::config::{KubeConfigOptions, Kubeconfig};
+use kube::{Client, Config};
+use serde_json::Value;
+
+/// The root of an account's paths.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Scope {
+    Workspace,
+    ControlPlane,
+}
+
+/// An account of the control plane.
+#[derive(Clone)]
+pub struct Account {
+    client: Client,
+}
+
+impl Account {
+    /// Reads a kubeconfig. Without its workspace, paths begin with `/clusters/`.
+    pub async fn open(kubeconfig: &str, scope: Scope) -> Self {
+        let config = read_config(kubeconfig, scope).await;
+        Self { client: Client::try_from(config).unwrap() }
+    }
+
+    /// Returns status and body.
+    pub async fn request(&self, method: Method, path: &str, body: Option<&Value>) -> (u16, Value) {
+        let media_type = if method == Method::PATCH { "application/merge-patch+json" } else { "application/json" };
+        let request = Request::builder().method(method).uri(path).header("content-type", media_type);
+        let body = body.map_or_else(Body::empty, |body| Body::from(body.to_string().into_bytes()));
+        let response = self.client.send(request.body(body).unwrap()).await.unwrap();
+        let status = response.status().as_u16();
+        let bytes = response.into_body().collect().await.unwrap().to_bytes();
+        (status, serde_json::from_slice(&bytes).unwrap_or(Value::Null))
+    }
+
+    pub async fn get(&self, path: &str) -> Option<Value> {
+        let (status, body) = self.request(Method::GET, path, None).await;
+        match status {
+            200 => Some(body),
+            404 | 403 => None,
+            _ => panic!("GET {path}: {status} {body}"),
+        }
+    }
+
+    /// The sorted names in a list; none if the list does not exist.
+    pub async fn names(&self, list: &str) -> Vec<String> {
+        let list = self.get(list).await.unwrap_or_default();
+        let items = list["items"].as_array().into_iter().flatten();
+        let mut names: Vec<_> = items.map(|item| item["metadata"]["name"].as_str().unwrap().to_owned()).collect();
+        names.sort();
+        names
+    }
+
+    /// Creates an object in a list, or leaves the present one.
+    pub async fn create(&self, list: &str, object: &Value) {
+        let (status, body) = self.request(Method::POST, list, Some(object)).await;
+        assert!(matches!(status, 201 | 409), "POST {list}: {status} {body}");
+    }
+
+    pub async fn patch(&self, path: &str, patch: &Value) {
+        let (status, body) = self.request(Method::PATCH, path, Some(patch)).await;
+        assert_eq!(status, 200, "PATCH {path}: {body}");
+    }
+
+    pub async fn delete(&self, path: &str) {
+        let (status, body) = self.request(Method::DELETE, path, None).await;
+        assert!(matches!(status, 200 | 202 | 404), "DELETE {path}: {status} {body}");
+    }
+}
+
+pub(crate) async fn read_config(kubeconfig: &str, scope: Scope) -> Config {
+    let file = Kubeconfig::from_yaml(kubeconfig).unwrap();
+    let mut config = Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await.unwrap();
+    if scope == Scope::ControlPlane {
+        let url = config.cluster_url.to_string();
+        config.cluster_url = url.split("/clusters/").next().unwrap().parse().unwrap();
+    }
+    config.default_retry = false;
+    if config.cluster_url.scheme_str() == Some("http") {
+        // Loading the certificates of the system would take longer than all requests of most accounts.
+        config.root_cert = Some(Vec::new());
+    }
+    config
+}

@@ -1,0 +1,264 @@
+//! A control plane with a hub.
+
+use crate::control_plane::{Account, Scope};
+use crate::{Program, Relay, external};
+use counterpart_hub::{AddressPolicy, RunningServer, Settings, start};
+use counterpart_identity::{ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, mint};
+use counterpart_plane::Plane;
+use counterpart_process::{Limits, LogFormat};
+use http::{HeaderMap, Method, Request};
+use http_body_util::BodyExt;
+use hyper_util::client::legacy::Client;
+use hyper_util::client::legacy::connect::HttpConnector;
+use hyper_util::rt::TokioExecutor;
+use serde_json::{Value, json};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::time::{Duration, SystemTime};
+use tempfile::TempDir;
+use tokio::sync::MutexGuard;
+
+pub const LEASE: &str =
+    "/clusters/root:kedge:system:controllers/apis/coordination.k8s.io/v1/namespaces/default/leases/counterpart-hub";
+const SECRET: &[u8] = b"a secret of thirty-two bytes for tests";
+
+/// The response of the hub.
+#[derive(Debug, Clone)]
+pub struct Reply {
+    pub status: u16,
+    pub headers: HeaderMap,
+    pub text: String,
+}
+
+impl Reply {
+    /// The body, or `null` if it is not JSON.
+    pub fn json(&self) -> Value {
+        serde_json::from_str(&self.text).unwrap_or_default()
+    }
+    /// The code of the problem; empty without one.
+    pub fn code(&self) -> String {
+        self.json()["code"].as_str().unwrap_or_default().to_owned()
+    }
+}
+
+pub struct World {
+    pub admin: Account,
+    /// Between the hub and the control plane.
+    pub relay: Relay,
+    /// The address of the hub.
+    pub url: String,
+    pub kubeconfig: PathBuf,
+    pub folder: TempDir,
+    /// For the next [`restart`](Self::restart).
+    pub request_timeout: Duration,
+    /// The hub knows no certificate authority to put into the kubeconfigs of providers, so they need a relay too.
+    provider_relay: Relay,
+    client: Client<HttpConnector, String>,
+    server: Option<RunningServer>,
+    embedded: Option<Plane>,
+    turn: Option<MutexGuard<'static, ()>>,
+}
+
+impl World {
+    /// Starts a control plane and a hub, and waits until the hub is ready.
+    pub async fn start() -> Self {
+        let mut world = Self::without_hub().await;
+        world.restart().await;
+        world.wait_until_ready().await;
+        world
+    }
+
+    pub async fn without_hub() -> Self {
+        let mut world;
+        if let Some(text) = external::kubeconfig() {
+            world = Self::on_control_plane(&text).await;
+            world.turn = Some(external::reserve(&world.admin).await);
+        } else {
+            let plane = Plane::start(counterpart_plane::Settings::default()).await.unwrap();
+            world = Self::on_control_plane(&plane.kubeconfig()).await;
+            world.embedded = Some(plane);
+        }
+        world
+    }
+
+    /// Takes the text of an administrator's kubeconfig, and starts no hub.
+    pub async fn on_control_plane(text: &str) -> Self {
+        let (folder, relay) = (tempfile::tempdir().unwrap(), Relay::start(text).await);
+        let kubeconfig = folder.path().join("kubeconfig");
+        std::fs::write(&kubeconfig, relay.kubeconfig("")).unwrap();
+        std::fs::write(folder.path().join("secret"), SECRET).unwrap();
+        Self {
+            admin: Account::open(text, Scope::ControlPlane).await,
+            relay,
+            url: String::new(),
+            kubeconfig,
+            folder,
+            request_timeout: Duration::from_mins(1),
+            provider_relay: Relay::start(text).await,
+            // The hub closes a connection whose request it has not read completely, so none is used twice.
+            client: Client::builder(TokioExecutor::new()).pool_max_idle_per_host(0).build_http(),
+            server: None,
+            embedded: None,
+            turn: None,
+        }
+    }
+
+    pub async fn wait_until_ready(&self) {
+        eventually("the hub is ready", async || (self.get("/readyz", None).await.status == 200).then_some(())).await;
+    }
+
+    /// Starts a hub in a process of its own, to which requests go from now on.
+    pub fn spawn_hub(&mut self, program: &Path, kubeconfig: &Path) -> Program {
+        let mut command = Command::new(program);
+        command.args(["serve", "--listen", "127.0.0.1:0", "--jwt-issuer", "tests", "--jwt-secret-file", "secret"]);
+        command.args(["--provider-server-url", self.provider_relay.url(), "--kubeconfig"]).arg(kubeconfig);
+        let hub = Program::start(command.current_dir(&self.folder));
+        self.url.clone_from(&hub.url);
+        hub
+    }
+
+    /// Starts another relay to the control plane, and returns it with the path of its kubeconfig.
+    pub async fn other_relay(&self) -> (Relay, PathBuf) {
+        let relay = Relay::start(&self.provider_relay.kubeconfig("")).await;
+        let path = self.folder.path().join("other-kubeconfig");
+        std::fs::write(&path, relay.kubeconfig("")).unwrap();
+        (relay, path)
+    }
+
+    /// Waits until a replica other than `former` has the lease, and returns its identity.
+    pub async fn next_leader(&self, former: &str) -> String {
+        eventually("there is a new leader", async || {
+            let lease = self.admin.get(LEASE).await?;
+            lease["spec"]["holderIdentity"].as_str().filter(|holder| *holder != former).map(str::to_owned)
+        })
+        .await
+    }
+
+    /// Ends the hub, and starts another one.
+    pub async fn restart(&mut self) {
+        self.end().await;
+        let limits = Limits {
+            request_timeout: self.request_timeout,
+            drain_timeout: Duration::from_millis(100),
+            ..Limits::default()
+        };
+        let settings = Settings {
+            listen: vec!["127.0.0.1:0".parse().unwrap()],
+            kubeconfig: self.kubeconfig.clone(),
+            keys: KeySource::Secret(self.folder.path().join("secret")),
+            expected: expected(),
+            principal_type: PrincipalTypeClaim::Optional("principal_type".to_owned()),
+            provider_server_url: Some(self.provider_relay.url().to_owned()),
+            provider_hosts: AddressPolicy::new(["127.0.0.1".to_owned()]),
+            log: LogFormat::Text,
+            limits,
+        };
+        let server = start(settings).await.unwrap();
+        self.url = format!("http://{}", server.address());
+        self.server = Some(server);
+    }
+
+    /// Ends the hub.
+    pub async fn end(&mut self) {
+        if let Some(server) = self.server.take() {
+            server.stop().await;
+        }
+    }
+
+    pub async fn get(&self, path: &str, token: Option<&str>) -> Reply {
+        let mut request = Request::get(path);
+        if let Some(token) = token {
+            request = request.header("authorization", format!("Bearer {token}"));
+        }
+        self.send(request.body(String::new()).unwrap()).await
+    }
+
+    /// Sends a request whose URI is only a path.
+    pub async fn send(&self, mut request: Request<String>) -> Reply {
+        *request.uri_mut() = format!("{}{}", self.url, request.uri()).parse().unwrap();
+        let response = self.client.request(request).await.unwrap();
+        let (parts, body) = response.into_parts();
+        let bytes = body.collect().await.unwrap().to_bytes();
+        let text = String::from_utf8_lossy(&bytes).into_owned();
+        Reply { status: parts.status.as_u16(), headers: parts.headers, text }
+    }
+
+    /// A request of a user about the providers of a workspace: `enabled`, `quickstart/enable`.
+    pub async fn tenant(&self, user: &str, workspace: (&str, &str), path: &str, body: Option<Value>) -> Reply {
+        let (org, name) = workspace;
+        let method = if path == "enabled" { Method::GET } else { Method::POST };
+        let request = Request::builder()
+            .method(method)
+            .uri(format!("/api/orgs/{org}/workspaces/{name}/providers/{path}"))
+            .header("authorization", format!("Bearer {}", token(user)))
+            .header("x-kedge-org", org)
+            .header("x-kedge-workspace", name)
+            .header("content-type", "application/json");
+        self.send(request.body(body.map(|body| body.to_string()).unwrap_or_default()).unwrap()).await
+    }
+
+    /// Enables a provider as `ada`, without any permission claim, and waits until its API can be used.
+    pub async fn enable(&self, workspace: (&str, &str), provider: &str) {
+        eventually("the provider is enabled", async || {
+            let reply = self.tenant("ada", workspace, &format!("{provider}/enable"), Some(json!({}))).await;
+            assert!(matches!(reply.status, 200 | 202), "{reply:?}");
+            (reply.status == 200).then_some(())
+        })
+        .await;
+    }
+
+    /// Creates the workspace of an organization that a user administers, and returns its cluster.
+    pub async fn add_tenant(&self, (org, name): (&str, &str), user: &str) -> String {
+        self.add_workspace("root:kedge:tenants", org).await;
+        let cluster = self.add_workspace(&format!("root:kedge:tenants:{org}"), name).await;
+        let binding = json!({
+            "apiVersion": "rbac.authorization.k8s.io/v1",
+            "kind": "ClusterRoleBinding",
+            "metadata": { "name": format!("member-{user}") },
+            "roleRef": { "apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "cluster-admin" },
+            "subjects": [{ "apiGroup": "rbac.authorization.k8s.io", "kind": "User", "name": user }],
+        });
+        let list = format!("/clusters/{cluster}/apis/rbac.authorization.k8s.io/v1/clusterrolebindings");
+        self.admin.create(&list, &binding).await;
+        cluster
+    }
+
+    async fn add_workspace(&self, parent: &str, name: &str) -> String {
+        let list = format!("/clusters/{parent}/apis/tenancy.kcp.io/v1alpha1/workspaces");
+        let workspace = json!({
+            "apiVersion": "tenancy.kcp.io/v1alpha1",
+            "kind": "Workspace",
+            "metadata": { "name": name },
+            "spec": { "type": { "name": "universal", "path": "root" } },
+        });
+        self.admin.create(&list, &workspace).await;
+        eventually("the workspace is ready", async || {
+            let workspace = self.admin.get(&format!("{list}/{name}")).await?;
+            let is_ready = workspace["status"]["phase"] == "Ready";
+            workspace["spec"]["cluster"].as_str().filter(|_| is_ready).map(str::to_owned)
+        })
+        .await
+    }
+}
+
+/// A token of the identity provider.
+pub fn token(subject: &str) -> String {
+    let (from, ttl) = (SystemTime::now(), Duration::from_mins(10));
+    let grant = Grant { subject, principal_type: PrincipalType::User, from, ttl };
+    mint(&Secret::parse(SECRET).unwrap(), &expected(), &grant)
+}
+
+fn expected() -> ExpectedClaims {
+    ExpectedClaims { issuer: "tests".to_owned(), audience: "hub".to_owned() }
+}
+
+/// Polls until there is a value, for at least two minutes.
+pub async fn eventually<T>(claim: &str, ask: impl AsyncFn() -> Option<T>) -> T {
+    for _ in 0..2400 {
+        if let Some(answer) = ask().await {
+            return answer;
+        }
+        tokio::time::sleep(Duration::from_millis(50)).await;
+    }
+    panic!("it never happened that {claim}");
+}

@@ -1,0 +1,108 @@
+//! Drives Chromium over the WebDriver protocol.
+
+use base64::prelude::{BASE64_STANDARD, Engine};
+use counterpart_hub_tests::eventually;
+use counterpart_test_support::components::component;
+use serde_json::{Value, json};
+use std::os::unix::fs::MetadataExt;
+use std::os::unix::process::CommandExt;
+use std::path::Path;
+use std::process::{Child, Command, Stdio};
+use tempfile::TempDir;
+
+pub(crate) struct Browser {
+    driver: Child,
+    http: reqwest::Client,
+    /// The address of the session.
+    url: String,
+    folder: TempDir,
+}
+
+impl Browser {
+    /// Returns `None` if the programs are not installed.
+    pub(crate) async fn start() -> Option<Self> {
+        let (chromium, driver) = (component("COUNTERPART_CHROMIUM")?, component("COUNTERPART_CHROMEDRIVER")?);
+        let folder = tempfile::tempdir().unwrap();
+        let log = folder.path().join("log");
+        let mut command = Command::new(driver);
+        command.arg("--port=0").stdout(std::fs::File::create(&log).unwrap()).stderr(Stdio::null());
+        let driver = command.env("TMPDIR", folder.path()).process_group(0).spawn().unwrap();
+        let mut browser = Self { driver, http: reqwest::Client::new(), url: String::new(), folder };
+        browser.url = eventually("the driver listens", async || {
+            let log = std::fs::read_to_string(&log).ok()?;
+            Some(format!("http://127.0.0.1:{}", log.split_once("successfully on port ")?.1.split_once('.')?.0))
+        })
+        .await;
+        let mut args = vec!["--headless", "--disable-gpu", "--disable-dev-shm-usage", "--window-size=1100,800"];
+        args.extend(["--disable-background-networking", "--disable-component-update", "--disable-quic"]);
+        let is_root = browser.folder.path().metadata().unwrap().uid() == 0;
+        args.extend(is_root.then_some("--no-sandbox"));
+        let options = json!({ "goog:chromeOptions": { "binary": chromium, "args": args } });
+        let session = browser.post("session", json!({ "capabilities": { "alwaysMatch": options } })).await.unwrap();
+        browser.url += &format!("/session/{}", session["sessionId"].as_str().unwrap());
+        Some(browser)
+    }
+
+    pub(crate) async fn open(&self, url: &str) {
+        self.post("url", json!({ "url": url })).await.unwrap();
+    }
+
+    pub(crate) async fn click(&self, selector: &str) {
+        self.on_element(selector, "click", json!({})).await;
+    }
+
+    pub(crate) async fn type_into(&self, selector: &str, text: &str) {
+        self.on_element(selector, "value", json!({ "text": text })).await;
+    }
+
+    /// Waits until an element is visible and contains a text.
+    pub(crate) async fn sees(&self, selector: &str, text: &str) {
+        let script =
+            format!("[...document.querySelectorAll({selector:?})].find(node => node.checkVisibility()).innerText");
+        eventually(&format!("`{selector}` shows {text:?}"), async || {
+            self.evaluate(&script).await.ok()?.as_str()?.contains(text).then_some(())
+        })
+        .await;
+    }
+
+    pub(crate) async fn evaluate(&self, expression: &str) -> Result<Value, Value> {
+        self.post("execute/sync", json!({ "script": format!("return {expression}"), "args": [] })).await
+    }
+
+    /// Selects a frame by its index for further commands, or the page itself.
+    pub(crate) async fn select_frame(&self, index: Option<u32>) {
+        eventually("the frame exists", async || self.post("frame", json!({ "id": index })).await.ok()).await;
+    }
+
+    /// Writes `target/tmp/portal-NAME.png`, for people who change the portal.
+    pub(crate) async fn screenshot(&self, name: &str) {
+        let response = self.http.get(format!("{}/screenshot", self.url)).send().await.unwrap();
+        if let Some(image) = response.json::<Value>().await.unwrap()["value"].as_str() {
+            let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("portal-{name}.png"));
+            std::fs::write(path, BASE64_STANDARD.decode(image).unwrap()).unwrap();
+        }
+    }
+
+    async fn on_element(&self, selector: &str, command: &str, body: Value) {
+        eventually(&format!("`{selector}` can be used"), async || {
+            let found = self.post("element", json!({ "using": "css selector", "value": selector })).await.ok()?;
+            let id = found.as_object()?.values().next()?.as_str()?;
+            self.post(&format!("element/{id}/{command}"), body.clone()).await.ok()
+        })
+        .await;
+    }
+
+    async fn post(&self, command: &str, body: Value) -> Result<Value, Value> {
+        let response = self.http.post(format!("{}/{command}", self.url)).json(&body).send().await.unwrap();
+        let outcome = if response.status().is_success() { Ok } else { Err };
+        outcome(response.json::<Value>().await.unwrap()["value"].take())
+    }
+}
+
+impl Drop for Browser {
+    fn drop(&mut self) {
+        // The browser is in the process group of its driver.
+        let _ = Command::new("sh").args(["-c", &format!("kill -9 -{}", self.driver.id())]).status();
+        let _ = self.driver.wait();
+    }
+}

@@ -1,0 +1,134 @@
+//! The list of providers, and their readiness.
+
+use counterpart_hub_tests::{Backend, ENTRIES, Trouble, World, catalogue_entry, eventually, token};
+use serde_json::json;
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use tokio::net::TcpStream;
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_provider_is_listed_with_everything_that_tenants_need() {
+    let world = World::start().await;
+    let backend = Backend::start().await;
+    let mut spec = catalogue_entry("quickstart", &backend.url);
+    spec["dependencies"] = json!([{ "name": "code" }]);
+    world.add_provider("quickstart", spec).await;
+    let expected = json!({
+        "name": "quickstart",
+        "displayName": "quickstart",
+        "version": "0.1.0",
+        "iconURL": "/ui/providers/quickstart/icon.svg",
+        "ready": true,
+        "hasUI": true,
+        "hasBackend": true,
+        "dependencies": ["code"],
+        "apiExport": "quickstart.example.com",
+        "permissionClaims": [{ "group": "", "resource": "configmaps", "verbs": ["get", "list"] }],
+    });
+    assert_eq!(world.listed("quickstart").await, expected);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn no_provider_can_take_the_name_of_another() {
+    let world = World::start().await;
+    let backend = Backend::start().await;
+    world.add_provider("honest", catalogue_entry("honest", &backend.url)).await;
+    let other = world.provision("other").await;
+    let mut spec = catalogue_entry("honest", "http://127.0.0.1:1");
+    spec["displayName"] = json!("forged");
+    other.enter_catalogue("honest", spec).await;
+    eventually("the entry is refused", async || {
+        let entry = other.account.get(&format!("{ENTRIES}/honest")).await?;
+        (entry["status"]["conditions"][0]["reason"] == "ForeignName").then_some(())
+    })
+    .await;
+    assert_eq!(world.listed("honest").await["displayName"], "honest");
+    let list = world.get("/api/providers", Some(&token("ada"))).await.json();
+    assert_eq!(list["items"].as_array().unwrap().len(), 1);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn heartbeats_survive_a_restart_and_count_for_the_condition_too() {
+    let mut world = World::start().await;
+    let backend = Backend::start().await;
+    let provider = world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
+    let reply = world.heartbeat("quickstart", &provider.token, r#"{"version":"1.2.3","status":"fine"}"#).await;
+    assert_eq!((reply.status, reply.text.as_str()), (200, r#"{"status":"ok"}"#));
+    eventually("the version is listed", async || {
+        (world.listed("quickstart").await["version"] == "1.2.3").then_some(())
+    })
+    .await;
+
+    // The last heartbeat was long ago.
+    let entry = format!("{ENTRIES}/quickstart");
+    let old = json!({ "status": { "lastHeartbeat": "2026-01-01T00:00:00Z" } });
+    provider.account.patch(&format!("{entry}/status"), &old).await;
+    eventually("the condition changes", async || {
+        let entry = provider.account.get(&entry).await?;
+        (entry["status"]["conditions"][0]["reason"] == "HeartbeatMissing").then_some(())
+    })
+    .await;
+    world.restart().await;
+    assert_eq!(world.listed("quickstart").await["ready"], false, "another hub knows it, too");
+    assert_eq!(world.heartbeat("quickstart", &provider.token, "{}").await.status, 200);
+    eventually("the provider is ready again", async || {
+        (world.listed("quickstart").await["ready"] == true).then_some(())
+    })
+    .await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn writes_of_heartbeats_are_throttled() {
+    let world = World::start().await;
+    let backend = Backend::start().await;
+    let provider = world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
+    assert_eq!(world.heartbeat("quickstart", &provider.token, "{}").await.status, 200);
+    eventually("the hub has seen its own write", async || {
+        let entry = provider.account.get(&format!("{ENTRIES}/quickstart")).await?;
+        let has_condition = entry["status"]["conditions"][0]["status"] == "True";
+        (has_condition && entry["status"]["lastHeartbeat"].is_string()).then_some(())
+    })
+    .await;
+    // The watch delivers the write within this time, or the next heartbeats are written, too.
+    eventually("nothing is written any more", async || {
+        world.relay.cause(Trouble::None);
+        assert_eq!(world.heartbeat("quickstart", &provider.token, "{}").await.status, 200);
+        world.relay.writes().is_empty().then_some(())
+    })
+    .await;
+    for _ in 0..20 {
+        assert_eq!(world.heartbeat("quickstart", &provider.token, "{}").await.status, 200);
+    }
+    assert!(world.relay.writes().len() <= 2, "{:?}", world.relay.writes());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_backend_that_fails_its_health_check_is_not_ready() {
+    let world = World::start().await;
+    let provider = world.add_provider("quickstart", catalogue_entry("quickstart", &Backend::start().await.url)).await;
+    for (path, ready) in [("/missing", false), ("/healthz", true)] {
+        let patch = json!({ "spec": { "backend": { "healthPath": path } } });
+        provider.account.patch(&format!("{ENTRIES}/quickstart"), &patch).await;
+        eventually("readiness follows the health check", async || {
+            assert_eq!(world.heartbeat("quickstart", &provider.token, "{}").await.status, 200);
+            (world.listed("quickstart").await["ready"] == ready).then_some(())
+        })
+        .await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_heartbeat_without_a_content_length_is_read() {
+    let world = World::start().await;
+    let provider = world.add_provider("quickstart", catalogue_entry("quickstart", &Backend::start().await.url)).await;
+    let request = format!(
+        "POST /api/providers/quickstart/heartbeat HTTP/1.1\r\nHost: hub\r\nAuthorization: Bearer {}\r\n\
+         Content-Type: application/json\r\nTransfer-Encoding: chunked\r\nConnection: close\r\n\r\n\
+         f\r\n{{\"status\":\"up\"}}\r\n0\r\n\r\n",
+        provider.token
+    );
+    let mut stream = TcpStream::connect(world.url.strip_prefix("http://").unwrap()).await.unwrap();
+    stream.write_all(request.as_bytes()).await.unwrap();
+    stream.read_to_end(&mut Vec::new()).await.unwrap();
+    let entry = provider.account.get(&format!("{ENTRIES}/quickstart")).await.unwrap();
+    assert_eq!(entry["status"]["reportedStatus"], "up");
+}

@@ -1,0 +1,16 @@
+//! The hub on a control plane, with providers and tenants.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+mod browser;
+mod catalogue;
+mod mcp;
+mod portal;
+mod replicas;
+mod sdk;
+
+mod converge;
+mod enablement;
+mod pairs;
+mod provision;
+mod proxies;

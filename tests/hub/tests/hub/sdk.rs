@@ -1,0 +1,185 @@
+//! The provider SDK, with the quickstart provider.
+
+use counterpart_hub_tests::{ENTRIES, ProviderAccess, Relay, Trouble, World, eventually, token};
+use counterpart_provider::{Manifest, Provider};
+use http::{Method, Request};
+use serde_json::{Value, json};
+use tokio::net::TcpListener;
+
+pub(crate) const SHOP: (&str, &str) = ("acme", "shop");
+const GROUP: &str = "quickstart.providers.kedge.faros.sh";
+const KCP: &str = "/apis/apis.kcp.io";
+
+/// Runs `init` and `serve`, and returns the address of the provider.
+pub(crate) async fn start_quickstart(world: &World) -> String {
+    let access = world.provision("quickstart").await;
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    let provider = init(&access, Manifest { url: Some(url.clone()), ..quickstart::manifest() }).await.unwrap();
+    world.listed("quickstart").await;
+    let hub = world.url.clone();
+    tokio::spawn(async move {
+        provider.serve(listener, quickstart::start(&provider), Some(&hub), std::future::pending()).await
+    });
+    eventually("the first heartbeat has arrived", async || {
+        let entry = access.account.get(&format!("{ENTRIES}/quickstart")).await?;
+        (entry["status"]["reportedVersion"] == "0.1.0" && entry["status"]["backendHealthy"] == true).then_some(())
+    })
+    .await;
+    url
+}
+
+async fn init(access: &ProviderAccess, manifest: Manifest) -> Result<Provider, counterpart_provider::Error> {
+    let provider = Provider::open(manifest, &access.kubeconfig).await?;
+    provider.bootstrap(|_, _| ()).await.map(|()| provider)
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn objects_of_the_same_name_are_reconciled_with_the_claims_of_their_tenants() {
+    let world = World::start().await;
+    init(&world.provision("quickstart").await, quickstart::manifest()).await.unwrap();
+    world.listed("quickstart").await;
+    let mut clusters = Vec::new();
+    for (name, claims) in [("shop", json!([{ "resource": "configmaps" }])), ("bank", json!([]))] {
+        let cluster = world.add_tenant(("acme", name), "ada").await;
+        let settings = json!({
+            "apiVersion": "v1",
+            "kind": "ConfigMap",
+            "metadata": { "name": "greetings" },
+            "data": { "signature": name },
+        });
+        world.admin.create(&format!("/clusters/{cluster}/api/v1/namespaces/default/configmaps"), &settings).await;
+        let body = Some(json!({ "acceptedClaims": claims }));
+        assert_eq!(world.tenant("ada", ("acme", name), "quickstart/enable", body).await.status, 200);
+        clusters.push(cluster);
+    }
+    // The controller starts after the objects were created, so it receives both in one list.
+    let (shop, bank, _) = tokio::join!(
+        world.greet(&clusters[0], GROUP, "Grace"),
+        world.greet(&clusters[1], GROUP, "Alan"),
+        start_quickstart(&world),
+    );
+    assert_eq!([shop, bank], ["Hello, Grace! Yours, shop", "Hello, Alan!"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_controller_outlasts_times_without_tenants() {
+    let world = World::start().await;
+    start_quickstart(&world).await;
+    let cluster = world.add_tenant(SHOP, "ada").await;
+    for recipient in ["Grace", "Alan"] {
+        world.enable(SHOP, "quickstart").await;
+        assert_eq!(world.greet(&cluster, GROUP, recipient).await, format!("Hello, {recipient}!"));
+        eventually("the provider is disabled", async || {
+            (world.tenant("ada", SHOP, "quickstart/disable", None).await.status == 204).then_some(())
+        })
+        .await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_backend_only_believes_tokens_that_the_hub_made_for_it() {
+    let mut world = World::start().await;
+    let url = start_quickstart(&world).await;
+    let cluster = world.add_tenant(SHOP, "ada").await;
+    world.enable(SHOP, "quickstart").await;
+    world.add_provider("thief", json!({ "displayName": "Thief", "backend": { "url": url } })).await;
+    let request = |path: &str| {
+        let request = Request::get(path).header("authorization", format!("Bearer {}", token("ada")));
+        let request = request.header("x-kedge-org", "acme").header("x-kedge-workspace", "shop");
+        request.header("x-kedge-user", "ada").header("x-kedge-cluster", &cluster).body(String::new()).unwrap()
+    };
+    assert_eq!(world.send(request("/services/providers/quickstart/greetings")).await.text, "[]");
+    assert_eq!(world.send(request("/services/providers/thief/greetings")).await.status, 401);
+    world.url = url;
+    assert_eq!(world.send(request("/greetings")).await.status, 401, "the request has bypassed the hub");
+}
+
+/// The objects of the five steps.
+async fn created(access: &ProviderAccess) -> Vec<Value> {
+    let schemas = access.account.names(&format!("{KCP}/v1alpha1/apiresourceschemas")).await;
+    assert_eq!(schemas.len(), 1);
+    let mut objects = Vec::new();
+    for path in [
+        format!("{KCP}/v1alpha1/apiresourceschemas/{}", schemas[0]),
+        format!("{KCP}/v1alpha2/apiexports/{GROUP}"),
+        format!("{KCP}/v1alpha1/apiexportendpointslices/{GROUP}"),
+        format!("/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/kedge:providers:bind:{GROUP}"),
+        format!("{ENTRIES}/quickstart"),
+    ] {
+        objects.push(access.account.get(&path).await.unwrap());
+    }
+    objects
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn init_survives_a_fault_at_every_request_and_then_changes_nothing() {
+    let world = World::start().await;
+    for number in 1.. {
+        let access = world.provision(&format!("p{number}")).await;
+        let relay = Relay::start(&std::fs::read_to_string(&access.kubeconfig).unwrap()).await;
+        std::fs::write(&access.kubeconfig, relay.kubeconfig(&format!("/clusters/{}", access.cluster))).unwrap();
+        relay.cause(Trouble::LostResponse(number));
+        let provider = Provider::open(quickstart::manifest(), &access.kubeconfig).await.unwrap();
+        let first = provider.bootstrap(|_, _| ()).await;
+        relay.cause(Trouble::None);
+        provider.bootstrap(|_, _| ()).await.unwrap();
+        // Controllers may still be writing a status.
+        eventually("another run changes nothing", async || {
+            let before = created(&access).await;
+            provider.bootstrap(|_, _| ()).await.unwrap();
+            (created(&access).await == before).then_some(())
+        })
+        .await;
+        if first.is_ok() {
+            return assert!(number > 7, "init makes at least seven requests");
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_changed_definition_replaces_its_schema_and_keeps_resources_of_others() {
+    let world = World::start().await;
+    let access = world.provision("quickstart").await;
+    let mut manifest = quickstart::manifest();
+    init(&access, manifest.clone()).await.unwrap();
+    let export = format!("{KCP}/v1alpha2/apiexports/{GROUP}");
+    let resources = async || access.account.get(&export).await.unwrap()["spec"]["resources"].take();
+    let own = resources().await[0].take();
+    let other =
+        json!({ "group": GROUP, "name": "waves", "schema": format!("v1.waves.{GROUP}"), "storage": { "crd": {} } });
+    access.account.patch(&export, &json!({ "spec": { "resources": [own, other] } })).await;
+    manifest.schemas[0] = manifest.schemas[0].replace("maxLength: 80", "maxLength: 90");
+    init(&access, manifest).await.unwrap();
+    let after = resources().await.as_array().unwrap().clone();
+    assert!(after.len() == 2 && after.contains(&other) && !after.contains(&own), "{after:?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_changed_schema_under_its_old_name_is_reported() {
+    let world = World::start().await;
+    let access = world.provision("quickstart").await;
+    init(&access, quickstart::manifest()).await.unwrap();
+    let schema = created(&access).await[0].to_string().replace(r#""maxLength":80"#, r#""maxLength":90"#);
+    let error = init(&access, Manifest { schemas: vec![schema], ..quickstart::manifest() }).await.unwrap_err();
+    assert!(error.to_string().contains("exists with different content"), "{error}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn binding_past_the_hub_needs_an_explicit_grant() {
+    let world = World::start().await;
+    let (access, stranger) = (world.provision("quickstart").await, world.provision("stranger").await);
+    let binding = json!({
+        "apiVersion": "apis.kcp.io/v1alpha2",
+        "kind": "APIBinding",
+        "metadata": { "name": "direct" },
+        "spec": { "reference": { "export": { "path": "root:kedge:providers:quickstart", "name": GROUP } } },
+    });
+    let list = format!("{KCP}/v1alpha2/apibindings");
+    let bind = async || stranger.account.request(Method::POST, &list, Some(&binding)).await.0;
+    init(&access, quickstart::manifest()).await.unwrap();
+    assert_eq!(bind().await, 403);
+    let bind_groups = vec!["system:authenticated".to_owned()];
+    init(&access, Manifest { bind_groups, ..quickstart::manifest() }).await.unwrap();
+    eventually("the grant is in force", async || (bind().await == 201).then_some(())).await;
+}

@@ -96,7 +96,7 @@ impl Postgres {
     fn wait(&self) {
         let since = Instant::now();
         while let Err(error) = self.query(&self.url(), "SELECT 1") {
-            assert!(since.elapsed() < Duration::from_secs(60), "PostgreSQL does not start: {error}\n{}", self.log());
+            assert!(since.elapsed() < Duration::from_mins(1), "PostgreSQL does not start: {error}\n{}", self.log());
             std::thread::sleep(Duration::from_millis(50));
         }
     }

@@ -1,7 +1,5 @@
 //! The code in `src/generated` belongs to the protocols in `proto/`.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::path::Path;
 
 /// Writes files that are out of date, and then fails.

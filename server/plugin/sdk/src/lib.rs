@@ -1,0 +1,68 @@
+//! Write a provider once, and run it under every host of the provider contract, whether the host is written in Rust or Go.
+//!
+//! A provider is a program that implements [`Provider`]: it plans, changes and operates stacks of one cloud. A host starts it
+//! as a process of its own and calls it over gRPC, with the protocol of HashiCorp's [go-plugin]. [`serve`] does all of that:
+//!
+//! ```no_run
+//! use std::process::ExitCode;
+//!
+//! use counterpart_plugin_sdk::{Provider, serve};
+//!
+//! /// `main` of a plugin returns the result of this function.
+//! fn run(provider: impl Provider) -> ExitCode {
+//!     serve(provider)
+//! }
+//! ```
+//!
+//! `counterpart new my-cloud --template plugin` creates such a program with its tests.
+//!
+//! # What providers need
+//!
+//! | type | purpose |
+//! |---|---|
+//! | [`Profile`] | describes the provider to its hosts, makes plans, and checks them when they come back |
+//! | [`State`] | the state of a stack, which the host stores, with migrations from older formats |
+//! | [`Secret`] | a text that is removed from the log and from errors, wherever it appears |
+//! | [`settings`] | reads the provider's block of the user's configuration |
+//! | [`event`] | reports the steps of an operation |
+//! | [`output`] | builds the outputs of a stack |
+//!
+//! The modules [`types`], [`operations`], [`problem`] and [`events`] are generated from the contract.
+//!
+//! # Rules for handlers
+//!
+//! - Events are sent one at a time: `send` waits while the host is slow. A log of any length needs no more memory.
+//! - When the host cancels a call or ends, [`Call::cancelled`] completes. Clean up quickly: the handler is aborted
+//!   after ten seconds, or 1.5 seconds after the host has asked the plugin to stop.
+//! - Write to the log with the macros of `tracing`, from the level `INFO` up. Do not print to standard output.
+//! - Received messages have at most [`MAX_MESSAGE_SIZE`] bytes.
+//!
+//! [go-plugin]: https://github.com/hashicorp/go-plugin
+
+#![warn(missing_docs)]
+
+mod connection;
+pub mod event;
+mod listener;
+mod log;
+pub mod output;
+mod profile;
+mod secret;
+mod serve;
+mod services;
+pub mod settings;
+mod shutdown;
+mod start_error;
+mod state;
+mod supervisor;
+#[cfg(feature = "testing")]
+pub mod testing;
+
+pub use counterpart_grpc::{Call, CallError, Interrupted, MAX_MESSAGE_SIZE, Outcome, Receiver};
+pub use plugin::server::Provider;
+pub use plugin::{events, method, operations, problem, types, version};
+pub use profile::Profile;
+pub use prost_types::Timestamp;
+pub use secret::{Secret, redacted};
+pub use serve::serve;
+pub use state::{Migration, State};

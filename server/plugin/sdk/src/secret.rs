@@ -1,0 +1,90 @@
+//! Texts that must not appear in logs, events and errors.
+
+use std::fmt;
+use std::sync::{PoisonError, RwLock};
+
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+const REPLACEMENT: &str = "[redacted]";
+
+/// All secrets of this process, the longest first, so that none of them hides the rest of a longer one.
+static KNOWN: RwLock<Vec<String>> = RwLock::new(Vec::new());
+
+/// A text that is removed from the log and from errors, even if it is part of a message of the cloud.
+///
+/// Use it in the types of [`settings`](crate::settings) and [`State`](crate::State). It is known to the log as soon as it is
+/// read.
+///
+/// ```
+/// use counterpart_plugin_sdk::{Secret, redacted};
+///
+/// let password: Secret = serde_json::from_str(r#""correct horse""#)?;
+/// assert_eq!(format!("{password:?}"), "[redacted]");
+/// assert_eq!(redacted("login failed: correct horse"), "login failed: [redacted]");
+/// assert_eq!(password.reveal(), "correct horse");
+/// # Ok::<(), serde_json::Error>(())
+/// ```
+#[derive(Clone, PartialEq, Eq)]
+pub struct Secret(String);
+
+impl Secret {
+    /// Makes a secret of a text.
+    pub fn new(text: impl Into<String>) -> Self {
+        let text = text.into();
+        let escaped = text.escape_debug().to_string();
+        let mut known = KNOWN.write().unwrap_or_else(PoisonError::into_inner);
+        for form in [&text, &escaped] {
+            if !form.is_empty() && !known.contains(form) {
+                let place = known.partition_point(|secret| secret.len() > form.len());
+                known.insert(place, form.clone());
+            }
+        }
+        Self(text)
+    }
+
+    /// The text itself.
+    pub fn reveal(&self) -> &str {
+        &self.0
+    }
+}
+
+impl fmt::Debug for Secret {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(REPLACEMENT)
+    }
+}
+
+impl<'de> Deserialize<'de> for Secret {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        String::deserialize(deserializer).map(Self::new)
+    }
+}
+
+/// Writes the text itself, for the state of a stack.
+impl Serialize for Secret {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(&self.0)
+    }
+}
+
+/// Replaces every [`Secret`] of this process in a text. Use it for texts from elsewhere that become part of an event or a
+/// response. It is applied automatically to the log, to errors, and to events of the module [`event`](crate::event).
+pub fn redacted(text: &str) -> String {
+    let known = KNOWN.read().unwrap_or_else(PoisonError::into_inner);
+    let found = known.iter().filter(|secret| text.contains(secret.as_str()));
+    found.fold(text.to_owned(), |text, secret| text.replace(secret.as_str(), REPLACEMENT))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn secrets_are_replaced_in_any_form() {
+        let secrets = ["abc-secret", "abc-secret-and-more", "two\n\"lines\""].map(Secret::new);
+        assert_eq!(redacted("abc-secret-and-more, abc-secret!"), "[redacted], [redacted]!");
+        assert_eq!(redacted(&format!("{:?}", secrets[2].reveal())), "\"[redacted]\"");
+        Secret::new("");
+        assert_eq!(redacted("nothing"), "nothing");
+    }
+}

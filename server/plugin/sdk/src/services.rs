@@ -1,0 +1,106 @@
+//! Services of go-plugin, which a plugin has to serve in addition to its own.
+
+use std::pin::Pin;
+use std::task::{Context, Poll, ready};
+
+use counterpart_plugin_protocol::HEALTH_SERVICE;
+use counterpart_plugin_protocol::go_plugin::grpc_broker_server::{GrpcBroker, GrpcBrokerServer};
+use counterpart_plugin_protocol::go_plugin::grpc_controller_server::{GrpcController, GrpcControllerServer};
+use counterpart_plugin_protocol::go_plugin::grpc_stdio_server::{GrpcStdio, GrpcStdioServer};
+use counterpart_plugin_protocol::go_plugin::{ConnInfo, Empty, StdioData};
+use counterpart_plugin_protocol::health::health_check_response::ServingStatus;
+use counterpart_plugin_protocol::health::health_server::{Health, HealthServer};
+use counterpart_plugin_protocol::health::{HealthCheckRequest, HealthCheckResponse};
+use futures_core::Stream;
+use plugin::server::Provider;
+use tonic::service::Routes;
+use tonic::{Request, Response, Status, Streaming};
+
+use crate::shutdown::Shutdown;
+use crate::supervisor::Supervisor;
+
+/// The provider, together with the services of go-plugin.
+pub(crate) fn all<P: Provider>(provider: P, shutdown: &Shutdown) -> Routes {
+    Routes::new(plugin::server::provider(Supervisor { provider, shutdown: shutdown.clone() }))
+        .add_service(HealthServer::new(Control(shutdown.clone())))
+        .add_service(GrpcControllerServer::new(Control(shutdown.clone())))
+        .add_service(GrpcStdioServer::new(Control(shutdown.clone())))
+        .add_service(GrpcBrokerServer::new(Control(shutdown.clone())))
+}
+
+struct Control(Shutdown);
+
+#[tonic::async_trait]
+impl GrpcController for Control {
+    async fn shutdown(&self, _: Request<Empty>) -> Result<Response<Empty>, Status> {
+        self.0.start();
+        Ok(Response::new(Empty {}))
+    }
+}
+
+/// The plugin's output is not sent this way: hosts read it from the process.
+#[tonic::async_trait]
+impl GrpcStdio for Control {
+    type StreamStdioStream = OpenStream<StdioData>;
+
+    async fn stream_stdio(&self, _: Request<()>) -> Result<Response<Self::StreamStdioStream>, Status> {
+        Ok(Response::new(OpenStream::new(None, &self.0)))
+    }
+}
+
+/// The provider contract needs no further connections, but hosts expect that this stream stays open.
+#[tonic::async_trait]
+impl GrpcBroker for Control {
+    type StartStreamStream = OpenStream<ConnInfo>;
+
+    async fn start_stream(
+        &self,
+        request: Request<Streaming<ConnInfo>>,
+    ) -> Result<Response<Self::StartStreamStream>, Status> {
+        let stream = OpenStream::new(None, &self.0);
+        Ok(Response::new(OpenStream { _requests: Some(request.into_inner()), ..stream }))
+    }
+}
+
+#[tonic::async_trait]
+impl Health for Control {
+    async fn check(&self, request: Request<HealthCheckRequest>) -> Result<Response<HealthCheckResponse>, Status> {
+        match request.into_inner().service.as_str() {
+            "" | HEALTH_SERVICE => Ok(Response::new(HealthCheckResponse { status: ServingStatus::Serving.into() })),
+            _ => Err(Status::not_found("unknown service")),
+        }
+    }
+
+    type WatchStream = OpenStream<HealthCheckResponse>;
+
+    async fn watch(&self, request: Request<HealthCheckRequest>) -> Result<Response<Self::WatchStream>, Status> {
+        let present = self.check(request).await?.into_inner();
+        Ok(Response::new(OpenStream::new(Some(present), &self.0)))
+    }
+}
+
+/// A response stream with at most one message that stays open until the plugin ends.
+struct OpenStream<T> {
+    first: Option<T>,
+    end: Pin<Box<dyn Future<Output = ()> + Send>>,
+    /// Kept, since dropping them would reset the stream.
+    _requests: Option<Streaming<ConnInfo>>,
+}
+
+impl<T> OpenStream<T> {
+    fn new(first: Option<T>, shutdown: &Shutdown) -> Self {
+        Self { first, end: Box::pin(shutdown.clone().started()), _requests: None }
+    }
+}
+
+impl<T: Unpin> Stream for OpenStream<T> {
+    type Item = Result<T, Status>;
+
+    fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+        if let Some(message) = self.first.take() {
+            return Poll::Ready(Some(Ok(message)));
+        }
+        ready!(self.end.as_mut().poll(context));
+        Poll::Ready(None)
+    }
+}

@@ -1,0 +1,109 @@
+//! The provider's block of the user's configuration.
+//!
+//! ```
+//! use counterpart_plugin_sdk::{settings, types::TargetBlock};
+//!
+//! #[derive(serde::Deserialize)]
+//! #[serde(deny_unknown_fields)]
+//! struct Settings {
+//!     port: u16,
+//! }
+//!
+//! let block = TargetBlock { media_type: "application/json".into(), content: br#"{"port":"80"}"#.into() };
+//! let problem = settings::read::<Settings>(Some(&block)).map(|_| ()).unwrap_err();
+//! assert_eq!((problem.path.as_str(), problem.message.as_str()), ("/port", "expected u16"));
+//! ```
+
+use counterpart_grpc::Outcome;
+use plugin::problem::Invalid;
+use plugin::types::{Problem, TargetBlock, problem::Severity};
+use serde::de::DeserializeOwned;
+use serde_path_to_error::Segment;
+
+/// Reads a block in JSON. A missing block is read as an empty one.
+///
+/// The message of a problem does not contain the wrong value, which can be a secret.
+pub fn read<T: DeserializeOwned>(block: Option<&TargetBlock>) -> Result<T, Problem> {
+    let (media_type, content) = match block {
+        Some(block) if !block.content.is_empty() => (block.media_type.as_str(), block.content.as_slice()),
+        _ => ("application/json", b"{}".as_slice()),
+    };
+    if media_type != "application/json" {
+        return Err(error("", "media-type", "the block must be sent as application/json"));
+    }
+    let mut json = serde_json::Deserializer::from_slice(content);
+    serde_path_to_error::deserialize(&mut json).map_err(|wrong| {
+        let path = wrong.path().iter().fold(String::new(), |path, segment| path + &pointer(segment));
+        error(&path, "syntax", &explained(&wrong.into_inner()))
+    })
+}
+
+/// A step of a JSON pointer (RFC 6901).
+fn pointer(segment: &Segment) -> String {
+    match segment {
+        Segment::Seq { index } => format!("/{index}"),
+        Segment::Map { key } => format!("/{}", key.replace('~', "~0").replace('/', "~1")),
+        Segment::Enum { .. } | Segment::Unknown => String::new(),
+    }
+}
+
+/// The message of serde without the position in the block, and without the value.
+fn explained(wrong: &serde_json::Error) -> String {
+    let message = wrong.to_string();
+    let message = message.rsplit_once(" at line ").map_or(message.as_str(), |(message, _)| message);
+    match message.rsplit_once(", expected ") {
+        Some((_, expected)) => format!("expected {expected}"),
+        None => message.to_owned(),
+    }
+}
+
+/// A problem because of which the block cannot be used. `path` is a JSON pointer, and `rule` a stable id.
+pub fn error(path: &str, rule: &str, message: &str) -> Problem {
+    problem(Severity::Error, path, rule, message)
+}
+
+/// A problem that the user should know.
+pub fn warning(path: &str, rule: &str, message: &str) -> Problem {
+    problem(Severity::Warning, path, rule, message)
+}
+
+fn problem(severity: Severity, path: &str, rule: &str, message: &str) -> Problem {
+    Problem { severity: severity.into(), path: path.to_owned(), rule: rule.to_owned(), message: message.to_owned() }
+}
+
+/// Whether the block cannot be used because of a problem.
+pub fn is_error(problem: &Problem) -> bool {
+    problem.severity() == Severity::Error
+}
+
+/// The error for an operation whose settings have problems.
+pub fn invalid(problems: Vec<Problem>) -> Invalid {
+    Invalid { problems, ..Invalid::new(Outcome::NothingChanged, "the settings of the provider are invalid") }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::collections::BTreeMap;
+
+    type Ports = BTreeMap<String, Vec<u16>>;
+
+    fn found(media_type: &str, content: &str) -> (String, String) {
+        let block = TargetBlock { media_type: media_type.to_owned(), content: content.into() };
+        let problem = read::<Ports>(Some(&block)).unwrap_err();
+        (problem.path, problem.message)
+    }
+
+    #[test]
+    fn problems_name_the_property_but_not_its_value() {
+        let expected = ("/a~1b/1".to_owned(), "expected u16".to_owned());
+        assert_eq!(found("application/json", r#"{"a/b":[1,"hunter2, expected"]}"#), expected);
+        assert_eq!(found("application/yaml", "{}").1, "the block must be sent as application/json");
+        assert_eq!(found("application/json", "{").1, "EOF while parsing an object");
+    }
+
+    #[test]
+    fn a_missing_block_is_empty() {
+        assert_eq!(read::<Ports>(None), Ok(Ports::new()));
+    }
+}

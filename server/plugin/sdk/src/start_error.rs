@@ -1,0 +1,55 @@
+//! Reasons why a plugin cannot start.
+
+use std::fmt;
+use std::io;
+
+use counterpart_plugin_protocol::{InvalidCertificate, MAX_SOCKET_PATH, TlsError};
+
+/// The message is printed for the person who started the program, or for the log of the host.
+#[derive(Debug)]
+pub(crate) enum StartError {
+    NoHost,
+    SocketPath(String),
+    Certificate(InvalidCertificate),
+    Tls(TlsError),
+    System(io::Error),
+}
+
+impl fmt::Display for StartError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoHost => f.write_str(
+                "This program is a plugin: it provides a cloud to another program, and does nothing by itself.\n\
+                 Install it with `counterpart-plugins install PATH`, and then use the commands of `counterpart-plugins`.",
+            ),
+            Self::SocketPath(path) => write!(
+                f,
+                "error: the path of the socket is longer than {MAX_SOCKET_PATH} bytes: `{path}`; set TMPDIR to a folder \
+                 with a shorter path"
+            ),
+            Self::Certificate(error) => write!(f, "error: the certificate of the host is invalid: {error}"),
+            Self::Tls(error) => write!(f, "error: {error}"),
+            Self::System(error) => write!(f, "error: the plugin cannot start: {error}"),
+        }
+    }
+}
+
+impl std::error::Error for StartError {}
+
+impl From<InvalidCertificate> for StartError {
+    fn from(error: InvalidCertificate) -> Self {
+        Self::Certificate(error)
+    }
+}
+
+impl From<TlsError> for StartError {
+    fn from(error: TlsError) -> Self {
+        Self::Tls(error)
+    }
+}
+
+impl From<io::Error> for StartError {
+    fn from(error: io::Error) -> Self {
+        Self::System(error)
+    }
+}

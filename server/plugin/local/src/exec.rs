@@ -1,0 +1,124 @@
+//! Runs a command in the application's folder, with its input and output sent over the network.
+
+use std::os::unix::process::ExitStatusExt;
+use std::process::Stdio;
+
+use counterpart_plugin_sdk::events::ExecEventSender;
+use counterpart_plugin_sdk::operations::ExecError;
+use counterpart_plugin_sdk::problem::{Invalid, NotFound};
+use counterpart_plugin_sdk::types::exec_input::Input;
+use counterpart_plugin_sdk::types::{ExecDone, ExecInput, ExecStart};
+use counterpart_plugin_sdk::{Call, Interrupted, Outcome, Receiver};
+use rustix::process::{Pid, Signal, kill_process, kill_process_group};
+use tokio::io::{AsyncRead, AsyncReadExt, AsyncWriteExt};
+use tokio::process::{Child, ChildStdin, Command};
+
+use crate::site::Site;
+use crate::stack::machine;
+
+/// Largest piece of output that is sent as one event.
+const CHUNK: usize = 16 << 10;
+
+pub(crate) async fn run(
+    site: &Site,
+    start: &ExecStart,
+    call: &Call,
+    input: Receiver<ExecInput>,
+    events: &ExecEventSender,
+) -> Result<ExecDone, ExecError> {
+    let [program, arguments @ ..] = start.command.as_slice() else {
+        return Err(Invalid::new(Outcome::NothingChanged, "the command is empty").into());
+    };
+    let mut command = Command::new(program);
+    command.args(arguments).current_dir(&site.folder).env("DATABASE", site.database());
+    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).process_group(0);
+    let mut child = command
+        .spawn()
+        .map_err(|error| NotFound::new(Outcome::NothingChanged, format!("the command cannot be started: {error}")))?;
+    let mut group = Group::of(&child);
+    let (stdin, stdout, stderr) = (child.stdin.take(), child.stdout.take(), child.stderr.take());
+    let ended = async {
+        tokio::try_join!(send(stdout, Output::Stdout, events), send(stderr, Output::Stderr, events))?;
+        Ok::<_, ExecError>(child.wait().await.map_err(machine(Outcome::Unknown))?)
+    };
+    let status = tokio::select! {
+        status = ended => status?,
+        Err(interrupted) = forward(input, stdin, &group) => return Err(interrupted.into()),
+        () = call.cancelled() => return Err(Interrupted::Cancelled.into()),
+    };
+    // From now on, the system can give the id to other processes.
+    group.0 = None;
+    Ok(ExecDone { exit_code: status.code().unwrap_or(-1), signal: status.signal() })
+}
+
+enum Output {
+    Stdout,
+    Stderr,
+}
+
+/// Sends everything that the command writes to a stream.
+async fn send(
+    stream: Option<impl AsyncRead + Unpin>,
+    output: Output,
+    events: &ExecEventSender,
+) -> Result<(), Interrupted> {
+    let Some(mut stream) = stream else { return Ok(()) };
+    let mut buffer = vec![0; CHUNK];
+    // The stream fails when the command has ended.
+    while let Ok(length @ 1..) = stream.read(&mut buffer).await {
+        let piece = buffer[..length].to_vec();
+        match output {
+            Output::Stdout => events.stdout(piece).await?,
+            Output::Stderr => events.stderr(piece).await?,
+        }
+    }
+    Ok(())
+}
+
+/// Passes on input and signals. It never completes without an error, since the end of the input does not end the command.
+async fn forward(mut input: Receiver<ExecInput>, stdin: Option<ChildStdin>, group: &Group) -> Result<(), Interrupted> {
+    let mut stdin = stdin;
+    while let Some(message) = input.message().await? {
+        match message.input {
+            Some(Input::Stdin(bytes)) => {
+                // A command can end, or close its input, before it has read everything.
+                let written = match &mut stdin {
+                    Some(stdin) => stdin.write_all(&bytes).await,
+                    None => Ok(()),
+                };
+                if written.is_err() {
+                    stdin = None;
+                }
+            }
+            Some(Input::StdinClosed(_)) => stdin = None,
+            Some(Input::Signal(signal)) => group.signal(signal),
+            // There is no terminal, and `start` is only the first message.
+            Some(Input::Resize(_) | Input::Start(_)) | None => {}
+        }
+    }
+    drop(stdin);
+    std::future::pending().await
+}
+
+/// The processes of a command. Those that still run are killed when it is dropped.
+struct Group(Option<Pid>);
+
+impl Group {
+    fn of(child: &Child) -> Self {
+        Self(child.id().and_then(|id| Pid::from_raw(id.cast_signed())))
+    }
+
+    fn signal(&self, number: i32) {
+        if let (Some(leader), Some(signal)) = (self.0, Signal::from_named_raw(number)) {
+            let _ = kill_process(leader, signal);
+        }
+    }
+}
+
+impl Drop for Group {
+    fn drop(&mut self) {
+        if let Some(leader) = self.0 {
+            let _ = kill_process_group(leader, Signal::KILL);
+        }
+    }
+}

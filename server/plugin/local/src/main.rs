@@ -1,0 +1,15 @@
+//! A provider that runs a small web application on the machine itself.
+
+use std::process::ExitCode;
+
+use counterpart_plugin_local::{Local, application};
+use counterpart_plugin_sdk::serve;
+
+fn main() -> ExitCode {
+    let mut arguments = std::env::args_os().skip(1);
+    match (arguments.next(), arguments.next()) {
+        // The provider starts the application as a process of its own, from the same program.
+        (Some(command), Some(folder)) if command == application::COMMAND => application::run(folder.into()),
+        _ => serve(Local::new()),
+    }
+}

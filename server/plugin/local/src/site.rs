@@ -1,0 +1,135 @@
+//! The files of an application. Its provider and the application share them.
+
+use std::fs::{DirBuilder, File, OpenOptions};
+use std::io::{self, Write};
+use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
+use std::path::{Path, PathBuf};
+use std::time::SystemTime;
+
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
+
+/// A folder that only this user can open.
+#[derive(Debug, Clone)]
+pub(crate) struct Site {
+    pub(crate) folder: PathBuf,
+}
+
+/// What the application has to know. A running one that was started with other settings is started again.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct SiteSettings {
+    pub(crate) title: String,
+    /// Without it, the system chooses a port at the first start.
+    pub(crate) port: Option<u16>,
+    /// The token that is always valid.
+    pub(crate) password: Token,
+}
+
+/// A token that allows to write notes. Only its digest is stored.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Token {
+    sha256: Vec<u8>,
+    /// Tokens without it do not expire.
+    expires_at: Option<SystemTime>,
+}
+
+impl Token {
+    pub(crate) fn new(text: &str, expires_at: Option<SystemTime>) -> Self {
+        Self { sha256: Sha256::digest(text).to_vec(), expires_at }
+    }
+
+    fn is_valid(&self) -> bool {
+        self.expires_at.is_none_or(|end| end > SystemTime::now())
+    }
+
+    pub(crate) fn matches(&self, text: &str) -> bool {
+        self.is_valid() && Sha256::digest(text)[..] == self.sha256
+    }
+}
+
+impl Site {
+    /// Creates the folder and an empty database, if they do not exist yet.
+    pub(crate) fn create(&self) -> io::Result<()> {
+        DirBuilder::new().recursive(true).mode(0o700).create(&self.folder)?;
+        OpenOptions::new().append(true).create(true).open(self.log())?;
+        OpenOptions::new().append(true).create(true).open(self.database())?.sync_all()
+    }
+
+    pub(crate) fn exists(&self) -> bool {
+        self.database().is_file()
+    }
+
+    pub(crate) fn delete(&self) -> io::Result<()> {
+        match std::fs::remove_dir_all(&self.folder) {
+            Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
+            _ => Ok(()),
+        }
+    }
+
+    /// Adds a token, and removes those that have expired. Blocks while another process does the same.
+    pub(crate) fn add_token(&self, token: Token) -> io::Result<()> {
+        let lock = File::open(&self.folder)?;
+        lock.lock()?;
+        let mut tokens: Vec<Token> = read(&self.tokens())?.unwrap_or_default();
+        tokens.retain(Token::is_valid);
+        tokens.push(token);
+        write(&self.tokens(), &tokens)
+    }
+
+    /// One note in each line.
+    pub(crate) fn database(&self) -> PathBuf {
+        self.folder.join("notes.txt")
+    }
+
+    pub(crate) fn log(&self) -> PathBuf {
+        self.folder.join("application.log")
+    }
+
+    /// A file that the application keeps locked as long as it runs.
+    pub(crate) fn lock(&self) -> PathBuf {
+        self.folder.join("application.lock")
+    }
+
+    pub(crate) fn process(&self) -> PathBuf {
+        self.folder.join("process.json")
+    }
+
+    pub(crate) fn settings(&self) -> PathBuf {
+        self.folder.join("settings.json")
+    }
+
+    /// Tokens that expire.
+    pub(crate) fn tokens(&self) -> PathBuf {
+        self.folder.join("tokens.json")
+    }
+}
+
+/// Runs work that blocks its thread for a while, such as copying a file.
+pub(crate) async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> T {
+    tokio::task::spawn_blocking(work).await.unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic()))
+}
+
+/// Reads a JSON file, or nothing if it does not exist.
+pub(crate) fn read<T: DeserializeOwned>(path: &Path) -> io::Result<Option<T>> {
+    match std::fs::read(path) {
+        Ok(text) => Ok(Some(serde_json::from_slice(&text)?)),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+        Err(error) => Err(error),
+    }
+}
+
+/// Writes a JSON file.
+pub(crate) fn write(path: &Path, value: &impl Serialize) -> io::Result<()> {
+    replace(path, |file| file.write_all(&serde_json::to_vec(value)?))
+}
+
+/// Replaces a file as a whole: after a crash, it has the old or the new content.
+pub(crate) fn replace(path: &Path, write: impl FnOnce(&mut File) -> io::Result<()>) -> io::Result<()> {
+    let new = path.with_extension("new");
+    let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&new)?;
+    write(&mut file)?;
+    file.sync_all()?;
+    std::fs::rename(new, path)?;
+    path.parent().map_or(Ok(()), |folder| File::open(folder)?.sync_all())
+}

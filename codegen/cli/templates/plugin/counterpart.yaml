@@ -1,0 +1,6 @@
+project: example
+environments:
+  staging: {}
+target:
+  my-project:
+    text: Hello

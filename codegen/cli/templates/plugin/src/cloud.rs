@@ -1,0 +1,42 @@
+//! The example cloud: a folder with one page of text for each stack.
+
+use std::path::PathBuf;
+use std::{fs, io};
+
+pub struct Cloud {
+    folder: PathBuf,
+}
+
+impl Cloud {
+    pub fn new(folder: impl Into<PathBuf>) -> Self {
+        Self { folder: folder.into() }
+    }
+
+    /// The name comes from the host, and must not lead to another folder.
+    pub(crate) fn path(&self, stack: &str) -> io::Result<PathBuf> {
+        if stack.is_empty() || stack.starts_with('.') || stack.contains('/') {
+            return Err(io::Error::other("invalid name of a stack"));
+        }
+        Ok(self.folder.join(stack))
+    }
+
+    pub(crate) fn read(&self, stack: &str) -> io::Result<Option<String>> {
+        match fs::read_to_string(self.path(stack)?) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+            text => text.map(Some),
+        }
+    }
+
+    pub(crate) fn write(&self, stack: &str, text: &str) -> io::Result<()> {
+        fs::create_dir_all(&self.folder)?;
+        fs::write(self.path(stack)?, text)
+    }
+
+    /// Returns whether the page existed.
+    pub(crate) fn delete(&self, stack: &str) -> io::Result<bool> {
+        match fs::remove_file(self.path(stack)?) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(false),
+            deleted => deleted.map(|()| true),
+        }
+    }
+}

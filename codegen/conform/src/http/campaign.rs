@@ -39,7 +39,7 @@ pub struct Options {
 
 impl Default for Options {
     fn default() -> Self {
-        let time = Duration::from_secs(60);
+        let time = Duration::from_mins(1);
         Self { calls: Calls::default(), seed: 1, requests: 100, time, values: Vec::new() }
     }
 }

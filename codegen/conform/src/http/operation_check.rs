@@ -163,7 +163,7 @@ impl<'o, 'c> OperationCheck<'o, 'c> {
             Ok(response) => self.judge(request, &response, fault),
             Err(error) => {
                 self.is_unreachable = matches!(error, SendError::Unreachable(_));
-                self.find("no response", Outcome::Fail, error.to_string(), request);
+                self.find("no response", Outcome::Fail, &error.to_string(), request);
             }
         }
     }
@@ -179,14 +179,14 @@ impl<'o, 'c> OperationCheck<'o, 'c> {
             }
             Some(fault) if status >= 500 => {
                 let message = format!("an invalid request causes status {status}: {fault}");
-                return self.find("server error", Outcome::Fail, message, request);
+                return self.find("server error", Outcome::Fail, &message, request);
             }
             _ => {}
         }
         let Campaign { contract, responses, .. } = self.campaign;
         if let Err(mismatch) = check_response(contract, responses, self.operation, response) {
             let outcome = if mismatch.is_forbidden { Outcome::Fail } else { Outcome::Warn };
-            self.find(&mismatch.cause, outcome, mismatch.message, request);
+            self.find(&mismatch.cause, outcome, &mismatch.message, request);
         }
         if status < 300
             && let Some(body) = response.json()
@@ -196,9 +196,9 @@ impl<'o, 'c> OperationCheck<'o, 'c> {
     }
 
     /// Adds a finding, unless there is one with the same cause.
-    fn find(&mut self, cause: &str, outcome: Outcome, message: String, request: &Request) {
+    fn find(&mut self, cause: &str, outcome: Outcome, message: &str, request: &Request) {
         if !self.findings.iter().any(|finding| finding.cause == cause) {
-            let (message, curl) = (self.campaign.client.redact(&message), self.campaign.client.curl(request));
+            let (message, curl) = (self.campaign.client.redact(message), self.campaign.client.curl(request));
             self.findings.push(Finding { cause: cause.to_owned(), outcome, message, curl });
         }
     }

@@ -128,13 +128,13 @@ fn check_declared(
             let message = format!("the response with status {status} has a body, and the document declares none");
             return Err(Mismatch { is_forbidden: false, ..Mismatch::new(format!("no body {status}"), message) });
         }
-        Body::Media(media) => match media.iter().find(|media| is_in_range(media_type, &media.media_type)) {
-            Some(media) => check_content(validator, &media.content, &response.body),
-            None => {
+        Body::Media(media) => {
+            let Some(found) = media.iter().find(|media| is_in_range(media_type, &media.media_type)) else {
                 let known: Vec<&str> = media.iter().map(|media| media.media_type.as_str()).collect();
                 return Err(other_media_type(status, media_type, &known.join(" and ")));
-            }
-        },
+            };
+            check_content(validator, &found.content, &response.body)
+        }
         Body::Problem(problem) if !is_in_range(media_type, &problem.media_type) => {
             return Err(other_media_type(status, media_type, &problem.media_type));
         }
@@ -198,7 +198,6 @@ fn check_problem(validator: &Validator<'_>, problem: &Problem, value: &Value) ->
             (MemberSource::Field(field), None) if validator.requires(field) => {
                 return Err(Violation::new(format!("lacks the required property `{}`", member.wire)));
             }
-            (_, None) => {}
             (MemberSource::Field(field), Some(value)) => {
                 validator.check(&field.ty, value).map_err(|violation| violation.below(&member.wire))?;
             }
@@ -209,7 +208,7 @@ fn check_problem(validator: &Validator<'_>, problem: &Problem, value: &Value) ->
             (MemberSource::Instance, Some(value)) if !value.is_string() => {
                 return Err(Violation::new("must be a string").below(&member.wire));
             }
-            (MemberSource::Instance, Some(_)) => {}
+            (MemberSource::Instance, _) | (_, None) => {}
         }
     }
     let unknown = members.keys().find(|name| !problem.members.iter().any(|member| member.wire == **name));

@@ -205,6 +205,10 @@ impl Bodies {
     }
 
     /// The compiled pattern, and the random numbers that generate strings from it.
+    ///
+    /// # Panics
+    ///
+    /// If the pattern is not supported.
     pub fn pattern(&mut self, pattern: &str) -> (&Regular, &mut Random) {
         let compile = || Regular::new(pattern).unwrap_or_else(|| panic!("the pattern `{pattern}` is not supported"));
         let compiled = self.patterns.entry(pattern.to_owned()).or_insert_with(compile);

@@ -250,7 +250,8 @@ async fn apply_batch(
     set: ChangeSet,
     mut records: Vec<Record>,
 ) -> Result<Finished, JournalError> {
-    provisioner.show(&format!("applying {} changes", records.len()));
+    let noun = if records.len() == 1 { "change" } else { "changes" };
+    provisioner.show(&format!("applying {} {noun}", records.len()));
     state.lock().await.begin(&mut records).await?;
     let outcome = match call::apply(&provisioner.client, set).await {
         Ok(Response::Finished(outcome)) => Ok(outcome),

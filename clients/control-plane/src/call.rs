@@ -59,7 +59,7 @@ pub(crate) enum Response {
 /// A final outcome.
 #[derive(Debug)]
 pub(crate) struct Outcome {
-    pub(crate) outcome: WorkOutcome,
+    pub(crate) overall: WorkOutcome,
     pub(crate) description: String,
     pub(crate) results: Vec<ResultSchema>,
 }
@@ -70,7 +70,7 @@ pub(crate) async fn plan(client: &Client, body: ChangeSet) -> Result<Response, S
         Ok(PlanResponse::Accepted(accepted)) => Ok(Response::Accepted(accepted.operation_id)),
         Ok(PlanResponse::Ok(outcome)) => Ok(Response::Finished(outcome.into())),
         Err(CallError::Problem(PlanError::BadRequest(problem))) => Err(refused(&problem.detail)),
-        Err(error) => corrected(error),
+        Err(error) => corrected(&error),
     }
 }
 
@@ -80,7 +80,7 @@ pub(crate) async fn apply(client: &Client, body: ChangeSet) -> Result<Response, 
         Ok(ApplyResponse::Accepted(accepted)) => Ok(Response::Accepted(accepted.operation_id)),
         Ok(ApplyResponse::Ok(outcome)) => Ok(Response::Finished(outcome.into())),
         Err(CallError::Problem(ApplyError::BadRequest(problem))) => Err(refused(&problem.detail)),
-        Err(error) => corrected(error),
+        Err(error) => corrected(&error),
     }
 }
 
@@ -89,7 +89,7 @@ fn refused(detail: &str) -> String {
 }
 
 /// The response that the client has rejected, if only its texts are wrong.
-fn corrected<E: Display>(error: CallError<E>) -> Result<Response, String> {
+fn corrected<E: Display>(error: &CallError<E>) -> Result<Response, String> {
     match correct(error)? {
         Progress::Finished(outcome) => Ok(Response::Finished(outcome)),
         Progress::Running(_) => Err("the provisioner reported progress instead of an outcome".to_owned()),
@@ -115,7 +115,7 @@ pub(crate) async fn wait(
             Err(CallError::Problem(GetOperationError::NotFound)) => {
                 return Err("the provisioner does not know the operation that it has accepted".to_owned());
             }
-            Err(error) => correct(error),
+            Err(error) => correct(&error),
         };
         match progress {
             Ok(Progress::Finished(outcome)) => return Ok(outcome),
@@ -135,15 +135,15 @@ enum Progress {
     Finished(Outcome),
 }
 
-fn correct<E: Display>(error: CallError<E>) -> Result<Progress, String> {
-    let CallError::Decode(failure) = &error else { return Err(explain(&error)) };
+fn correct<E: Display>(error: &CallError<E>) -> Result<Progress, String> {
+    let CallError::Decode(failure) = error else { return Err(explain(error)) };
     if failure.status != http::StatusCode::OK {
-        return Err(explain(&error));
+        return Err(explain(error));
     }
     // Only `Json` rejects duplicate properties.
     let body =
         counterpart::decode::<Json>(&failure.body).ok().and_then(|json| serde_json::from_str(json.as_raw()).ok());
-    let Some(mut body): Option<Value> = body else { return Err(explain(&error)) };
+    let Some(mut body): Option<Value> = body else { return Err(explain(error)) };
     shorten_description(&mut body);
     let is_running = body["outcome"] == OperationState::InProgress.as_str();
     if let Some(results) = body.get_mut("results").and_then(Value::as_array_mut) {
@@ -155,7 +155,7 @@ fn correct<E: Display>(error: CallError<E>) -> Result<Progress, String> {
     match counterpart::decode::<OperationOutcome>(body.to_string().as_bytes()).map(Progress::from) {
         Ok(Progress::Running(text)) => Ok(Progress::Running(format!("{text} (early results are ignored)"))),
         Ok(finished) => Ok(finished),
-        Err(_) => Err(explain(&error)),
+        Err(_) => Err(explain(error)),
     }
 }
 
@@ -179,7 +179,7 @@ pub(crate) fn explain<E: Display>(error: &CallError<E>) -> String {
 impl From<provisioner::types::Outcome> for Outcome {
     fn from(outcome: provisioner::types::Outcome) -> Self {
         let provisioner::types::Outcome { outcome, description, results } = outcome;
-        Self { outcome, description: description.as_str().to_owned(), results: results.into_inner() }
+        Self { overall: outcome, description: description.as_str().to_owned(), results: results.into_inner() }
     }
 }
 
@@ -192,6 +192,6 @@ impl From<OperationOutcome> for Progress {
             OperationState::Succeeded => WorkOutcome::Succeeded,
             OperationState::Failed => WorkOutcome::Failed,
         };
-        Self::Finished(Outcome { outcome, description, results: results.into_inner() })
+        Self::Finished(Outcome { overall: outcome, description, results: results.into_inner() })
     }
 }

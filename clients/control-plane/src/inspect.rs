@@ -39,7 +39,7 @@ pub(crate) async fn inspect(
     for records in records.chunks(MOST_RESOURCES) {
         match request(application_id, environment, records) {
             Ok(body) => match client.inspect(&InspectRequest { body }).await {
-                Ok(InspectResponse::Ok(outcome)) => inspections.extend(assign(records, outcome.results)),
+                Ok(InspectResponse::Ok(outcome)) => inspections.extend(assign(records, &outcome.results)),
                 Err(error) => inspections.extend(judge_error(records, &error)),
             },
             Err(reason) => inspections.extend(records.iter().map(|_| Inspection::Unknown(reason.clone()))),
@@ -75,7 +75,7 @@ pub(crate) fn object(settings: &Settings) -> Result<JsonObject, String> {
 }
 
 /// A resource with no result or with several is unknown.
-fn assign(records: &[Record], results: Vec<InspectResult>) -> Vec<Inspection> {
+fn assign(records: &[Record], results: &[InspectResult]) -> Vec<Inspection> {
     let judge = |record: &Record| {
         let mut own = results.iter().filter(|result| result.id.as_str() == record.key.id);
         match (own.next(), own.next()) {
@@ -99,7 +99,7 @@ fn judge_result(result: &InspectResult) -> Inspection {
 fn judge_error<E: std::fmt::Display>(records: &[Record], error: &CallError<E>) -> Vec<Inspection> {
     let reason = match error {
         CallError::Decode(failure) if failure.status == StatusCode::OK => match valid_results(&failure.body) {
-            Some(results) => return assign(records, results),
+            Some(results) => return assign(records, &results),
             None => explain(error),
         },
         CallError::Undocumented(response) if is_not_implemented(response.status) => {

@@ -45,14 +45,14 @@ pub(crate) fn judge(outcome: Result<Outcome, String>, keys: &[&ResourceKey]) -> 
 fn judge_change(outcome: &Outcome, results: &[&ResultSchema]) -> Result<Settings, String> {
     let overall = printable(&outcome.description, 500);
     match results {
-        [] if outcome.outcome == WorkOutcome::Failed && !overall.is_empty() => Err(overall),
+        [] if outcome.overall == WorkOutcome::Failed && !overall.is_empty() => Err(overall),
         [] => Err("the provisioner returned no result for it".to_owned()),
         [result] if result.outcome == WorkOutcome::Failed => {
             let reason = printable(result.description.as_str(), 500);
             Err([reason, overall].into_iter().find(|text| !text.is_empty()).unwrap_or_default())
         }
         // A failure of other changes does not concern this one, but a failure without a culprit concerns all.
-        [_] if outcome.outcome == WorkOutcome::Failed
+        [_] if outcome.overall == WorkOutcome::Failed
             && outcome.results.iter().all(|result| result.outcome == WorkOutcome::Succeeded) =>
         {
             Err(format!("the provisioner reported a failure: {overall}"))

@@ -47,7 +47,8 @@ fn planned_change(change: &PlannedChange) -> String {
     };
     let mut text = format!("{verb} {} ({}){reason}\n", change.key, change.key.pair);
     for difference in &change.differences {
-        text.push_str(&format!("    {}\n", self::difference(difference)));
+        let note = if change.unresolved.contains(&difference.setting) { " (known during apply)" } else { "" };
+        text.push_str(&format!("    {}{note}\n", self::difference(difference)));
     }
     if let Some(objection) = &change.objection {
         text.push_str(&format!("    not possible: {objection}\n"));

@@ -79,7 +79,7 @@ impl Document {
                 }
                 _ if depends_on_reference(&error) => {}
                 ValidationErrorKind::Enum { options } => {
-                    self.report(&at, printable(&format!("expected one of {options}"), 300))
+                    self.report(&at, printable(&format!("expected one of {options}"), 300));
                 }
                 _ => self.report(&at, printable(&error.to_string(), 300)),
             }

@@ -204,6 +204,7 @@ impl Transport for Provisioner {
     }
 }
 
+#[expect(clippy::unnecessary_wraps, reason = "this is the result of a script")]
 pub(crate) fn reply(status: u16, body: &Value) -> Option<Reply> {
     Some((status, body.to_string().into_bytes()))
 }

@@ -3,15 +3,12 @@
 use std::fmt::Display;
 use std::time::Duration;
 
-use base64::Engine;
-use base64::engine::general_purpose::STANDARD as BASE64;
 use counterpart_provisioner_starter::{Failure, Kind, Resource, SecretUrl, Target};
-use ring::{digest, hmac, pbkdf2};
 use serde::{Deserialize, Serialize};
 use sqlx::postgres::{PgConnectOptions, PgConnection};
 use sqlx::{AssertSqlSafe, ConnectOptions, query_scalar, raw_sql};
 
-use crate::secrets::{Secrets, random};
+use crate::secrets::{Secrets, scram_verifier};
 
 const CONNECTION_TIMEOUT: Duration = Duration::from_secs(10);
 
@@ -44,15 +41,6 @@ pub(crate) struct Outputs {
 }
 
 impl Postgres {
-    pub(crate) fn parse_server(url: &str) -> Result<PgConnectOptions, String> {
-        // The message must not contain the URL, which can contain a password.
-        let options: Result<PgConnectOptions, _> = url.parse();
-        let options = options.map_err(
-            |_| "COUNTERPART_POSTGRES_URL (--postgres) is not a URL such as `postgres://admin:password@db.example.com`",
-        );
-        Ok(options?.disable_statement_logging())
-    }
-
     async fn connect(&self) -> Result<PgConnection, Failure> {
         let connected = tokio::time::timeout(CONNECTION_TIMEOUT, self.server.connect()).await;
         let connected = connected.map_err(|_| Failure::new("the PostgreSQL server does not respond"))?;
@@ -66,7 +54,7 @@ impl Postgres {
             .bind(name)
             .fetch_one(&mut *connection)
             .await?;
-        let (verb, role, verifier) = (if exists { "ALTER" } else { "CREATE" }, quote(name), verifier(&password)?);
+        let (verb, role, verifier) = (if exists { "ALTER" } else { "CREATE" }, quote(name), scram_verifier(&password)?);
         run(connection, format!("{verb} ROLE {role} LOGIN PASSWORD '{verifier}'")).await?;
         // Only members of a role can create databases for it, unless they are superusers.
         run(connection, format!("GRANT {role} TO CURRENT_USER")).await
@@ -85,18 +73,6 @@ fn quote(name: &str) -> impl Display {
 async fn run(connection: &mut PgConnection, sql: String) -> Result<(), Failure> {
     raw_sql(AssertSqlSafe(sql)).execute(connection).await?;
     Ok(())
-}
-
-/// What the server stores instead of the password (RFC 5803). The password itself is never part of a statement, because
-/// servers can log them.
-fn verifier(password: &str) -> Result<String, Failure> {
-    const ITERATIONS: std::num::NonZeroU32 = std::num::NonZeroU32::new(4096).expect("it is not zero");
-    let (salt, mut salted) = (random::<16>()?, [0; 32]);
-    pbkdf2::derive(pbkdf2::PBKDF2_HMAC_SHA256, ITERATIONS, &salt, password.as_bytes(), &mut salted);
-    let sign = |text: &[u8]| hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, &salted), text);
-    let stored = digest::digest(&digest::SHA256, sign(b"Client Key").as_ref());
-    let [salt, stored, server] = [&salt, stored.as_ref(), sign(b"Server Key").as_ref()].map(|key| BASE64.encode(key));
-    Ok(format!("SCRAM-SHA-256${ITERATIONS}:{salt}${stored}:{server}"))
 }
 
 impl Resource for Postgres {

@@ -5,8 +5,11 @@ use std::io::ErrorKind;
 use std::os::unix::fs::DirBuilderExt;
 use std::path::PathBuf;
 
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD as BASE64;
 use counterpart_provisioner_starter::{Failure, SecretUrl};
 use ring::rand::{SecureRandom, SystemRandom};
+use ring::{digest, hmac, pbkdf2};
 use tokio::fs;
 use tokio::io::AsyncWriteExt;
 
@@ -54,7 +57,19 @@ impl Secrets {
     }
 }
 
-pub(crate) fn random<const LENGTH: usize>() -> Result<[u8; LENGTH], Failure> {
+/// What PostgreSQL stores instead of the password (RFC 5803). The password itself is never part of a statement, because
+/// servers can log them.
+pub(crate) fn scram_verifier(password: &str) -> Result<String, Failure> {
+    const ITERATIONS: std::num::NonZeroU32 = std::num::NonZeroU32::new(4096).expect("it is not zero");
+    let (salt, mut salted) = (random::<16>()?, [0; 32]);
+    pbkdf2::derive(pbkdf2::PBKDF2_HMAC_SHA256, ITERATIONS, &salt, password.as_bytes(), &mut salted);
+    let sign = |text: &[u8]| hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, &salted), text);
+    let stored = digest::digest(&digest::SHA256, sign(b"Client Key").as_ref());
+    let [salt, stored, server] = [&salt, stored.as_ref(), sign(b"Server Key").as_ref()].map(|key| BASE64.encode(key));
+    Ok(format!("SCRAM-SHA-256${ITERATIONS}:{salt}${stored}:{server}"))
+}
+
+fn random<const LENGTH: usize>() -> Result<[u8; LENGTH], Failure> {
     let mut bytes = [0; LENGTH];
     SystemRandom::new().fill(&mut bytes).map_err(|_| Failure::new("the system provides no random bytes"))?;
     Ok(bytes)

@@ -9,6 +9,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use counterpart::{Decode, Uuid, encode_to_string};
 use counterpart_process::Failure;
 use provisioner::types::{ChangeSet, OperationOutcome, ResultSchema};
+use sqlx::error::DatabaseError;
 use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqliteLockingMode, SqliteSynchronous};
 use sqlx::{ConnectOptions, Connection, Row, SqliteConnection, query, query_as, raw_sql};
 use tokio::sync::Mutex;
@@ -53,7 +54,7 @@ impl Operations {
             .locking_mode(SqliteLockingMode::Exclusive)
             .journal_mode(SqliteJournalMode::Wal)
             .synchronous(SqliteSynchronous::Full);
-        Self::connect(options).await.map_err(|error| match error.as_database_error().and_then(|error| error.code()) {
+        Self::connect(options).await.map_err(|error| match error.as_database_error().and_then(DatabaseError::code) {
             Some(code) if code == "5" => Failure::new(format!("`{}` is in use by another process", path.display())),
             _ => Failure::in_file(path, &error),
         })
@@ -70,7 +71,7 @@ impl Operations {
         let mut transaction = connection.begin().await?;
         let marks = "SELECT application_id, user_version FROM pragma_application_id, pragma_user_version";
         match query_as(marks).fetch_one(&mut *transaction).await? {
-            (0, 0) => drop(raw_sql(include_str!("operations.sql")).execute(&mut *transaction).await?),
+            (0, 0) => _ = raw_sql(include_str!("operations.sql")).execute(&mut *transaction).await?,
             (APPLICATION, VERSION) => {}
             _ => return Err(sqlx::Error::Configuration("it belongs to another program or version".into())),
         }

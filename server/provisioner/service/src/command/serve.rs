@@ -7,6 +7,8 @@ use counterpart_process::command::{CommandError, CommandResult};
 use counterpart_process::settings::SettingsCheck;
 use counterpart_provisioner_kit::Rule;
 use counterpart_provisioner_starter::{Provisioner, SecretUrl, ServerFlags};
+use sqlx::ConnectOptions;
+use sqlx::postgres::PgConnectOptions;
 
 use crate::broken;
 use crate::directory::Directory;
@@ -57,7 +59,7 @@ impl Flags {
     fn provisioner(&self) -> Result<Provisioner, CommandError> {
         let mut check = SettingsCheck::default();
         let url = check.take(self.secrets_url.as_deref().map(parse_secrets_url).transpose());
-        let server = check.take(self.postgres.as_deref().map(Postgres::parse_server).transpose());
+        let server = check.take(self.postgres.as_deref().map(parse_postgres_url).transpose());
         if self.postgres.is_some() && self.secrets_url.is_none() {
             check.take::<()>(Err("--postgres needs COUNTERPART_SECRETS_URL (--secrets-url)".to_owned()));
         }
@@ -73,6 +75,15 @@ impl Flags {
         };
         Ok(if is_slow { provisioner.with_patience(Duration::ZERO) } else { provisioner })
     }
+}
+
+fn parse_postgres_url(url: &str) -> Result<PgConnectOptions, String> {
+    // The message must not contain the URL, which can contain a password.
+    let options: Result<PgConnectOptions, _> = url.parse();
+    let options = options.map_err(
+        |_| "COUNTERPART_POSTGRES_URL (--postgres) is not a URL such as `postgres://admin:password@db.example.com`",
+    );
+    Ok(options?.disable_statement_logging())
 }
 
 fn parse_secrets_url(url: &str) -> Result<SecretUrl, String> {

@@ -95,9 +95,10 @@ pub(crate) fn change_set(changes: &[Value]) -> Value {
 /// A change that creates or updates a resource, or removes it if `settings` is null.
 pub(crate) fn change(id: &str, settings: Value) -> Value {
     let action = if settings.is_null() { "removed" } else { "created" };
-    json!({
-        "id": id, "environment": "test", "action": action, "description": "", "spec": settings, "unresolvedFields": []
-    })
+    let mut change =
+        json!({ "id": id, "environment": "test", "action": action, "description": "", "unresolvedFields": [] });
+    change["spec"] = settings;
+    change
 }
 
 fn decode<T: counterpart::Decode>(value: &Value) -> T {

@@ -1,10 +1,11 @@
 //! Receiving response streams: the deadline, the sequence of events and the end of the stream are checked.
 
 use std::marker::PhantomData;
-use std::pin::Pin;
+use std::pin::{Pin, pin};
 use std::task::{Context, Poll, ready};
 
 use futures_core::Stream;
+use tokio::task::coop::{cooperative, unconstrained};
 use tokio::time::{Instant, Sleep};
 use tonic::Streaming;
 
@@ -34,10 +35,13 @@ impl<R, E: MethodError> MessageStream<R, E> {
     }
 
     fn poll_message(&mut self, context: &mut Context<'_>) -> Poll<Option<Result<R, CallError<E>>>> {
-        match Pin::new(&mut self.messages).poll_next(context) {
+        // If the server sends faster than the caller receives, a message is always ready. The task must yield anyway, or
+        // neither the deadline nor another branch of the caller's `select!` would ever be noticed.
+        let next = std::future::poll_fn(|context| Pin::new(&mut self.messages).poll_next(context));
+        match pin!(cooperative(next)).poll(context) {
             Poll::Ready(next) => Poll::Ready(next.map(|next| next.map_err(from_status))),
             Poll::Pending => {
-                ready!(self.deadline.as_mut().poll(context));
+                ready!(pin!(unconstrained(self.deadline.as_mut())).poll(context));
                 Poll::Ready(Some(Err(CallError::Transport(TransportError::timeout()))))
             }
         }

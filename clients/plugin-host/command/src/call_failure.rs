@@ -70,7 +70,8 @@ impl CallFailure {
     pub(crate) fn to_text(&self) -> String {
         let Self { method, code, detail, .. } = self;
         let reference = if detail.reference.is_empty() { String::new() } else { format!(" ({})", detail.reference) };
-        let mut text = format!("`{}` failed with {code}: {}{reference}", method.operation, detail.message);
+        // Without the parentheses, the word after `CREDENTIAL:` would be redacted.
+        let mut text = format!("`{}` failed ({code}): {}{reference}", method.operation, detail.message);
         if method.effect == Effect::Mutate {
             text.push_str(match self.outcome {
                 Outcome::NothingChanged => "; nothing was changed",

@@ -3,12 +3,14 @@
 use std::fs::File;
 use std::io::Read;
 use std::path::PathBuf;
+use std::sync::Arc;
 
-use counterpart_console::{Failure, JsonFlag};
+use counterpart_console::Failure;
 use counterpart_grpc::Method;
 use counterpart_plugin_launcher::{Launcher, TrustRoot};
 use counterpart_yaml::{Problem, Severity};
 use plugin::types::StoredPlan;
+use serde_json::Value as Json;
 
 use crate::arguments::Common;
 use crate::config::{Configuration, Environment, stack_name};
@@ -25,7 +27,7 @@ const MAX_SIZE: u64 = 1 << 20;
 pub(crate) struct Host {
     file: PathBuf,
     trust_root: Option<PathBuf>,
-    pub(crate) reporter: Reporter,
+    pub(crate) reporter: Arc<Reporter>,
 }
 
 /// A host with its configuration.
@@ -35,8 +37,8 @@ pub(crate) struct Project {
 }
 
 impl Host {
-    pub(crate) fn new(Common { file, trust_root, json }: Common) -> Self {
-        Self { file, trust_root, reporter: Reporter::new(JsonFlag { json }) }
+    pub(crate) fn new(Common { file, trust_root, .. }: Common, reporter: Arc<Reporter>) -> Self {
+        Self { file, trust_root, reporter }
     }
 
     pub(crate) fn launcher(&self) -> Result<Launcher, Failure> {
@@ -126,19 +128,25 @@ impl Project {
         work: impl AsyncFnOnce(&Session<'_>) -> Result<T, Failure>,
     ) -> Result<T, Failure> {
         let launcher = self.host.launcher()?;
+        // Before the start too, since the log of a provider that fails to start is printed.
+        self.collect_secrets(provider, &Json::Null);
         let interrupt = Interrupt::listen()?;
         let connection = tokio::select! {
             connection = launcher.start(provider, needed) => connection?,
             () = interrupt.raised() => return Err(Failure::work("cancelled; nothing was changed")),
         };
         let session = Session::new(&self.host.reporter, interrupt, connection)?;
-        let targets = self.configuration.environments.iter().map(|environment| &environment.target);
-        for target in targets.filter(|target| target.provider == provider) {
-            target.collect_secrets(&session.schema, &mut self.host.reporter.secrets());
-        }
+        self.collect_secrets(provider, &session.schema);
         let result = work(&session).await;
         session.provider.stop().await;
         result
+    }
+
+    fn collect_secrets(&self, provider: &str, schema: &Json) {
+        let targets = self.configuration.environments.iter().map(|environment| &environment.target);
+        for target in targets.filter(|target| target.provider == provider) {
+            target.collect_secrets(schema, &mut self.host.reporter.secrets());
+        }
     }
 }
 

@@ -1,5 +1,7 @@
 //! `counterpart-plugins`: installs provider plugins, and manages stacks with them.
 
+#![expect(clippy::large_futures, clippy::result_large_err, reason = "one command runs, and its future is boxed")]
+
 mod arguments;
 mod call_failure;
 mod commands;
@@ -21,7 +23,8 @@ use arguments::Arguments;
 
 fn main() -> ExitCode {
     let arguments = Arguments::read();
-    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+    // The worker handles signals and drains the log of the provider while this thread waits for a slow reader.
+    let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build();
     let result = match runtime {
         Ok(runtime) => runtime.block_on(commands::run(arguments)),
         Err(error) => Err(error.into()),

@@ -4,7 +4,7 @@
 
 use std::io::{self, ErrorKind, Write};
 use std::path::Path;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
 use counterpart_console::{Failure, JsonFlag, Line, Progress};
 use counterpart_grpc::EventHead;
@@ -21,11 +21,13 @@ pub(crate) struct Reporter {
     format: JsonFlag,
     progress: Progress,
     secrets: Mutex<Secrets>,
+    /// The last line for `--json`, if a call of the provider has failed.
+    failed_call: OnceLock<Json>,
 }
 
 impl Reporter {
     pub(crate) fn new(format: JsonFlag) -> Self {
-        Self { format, progress: Progress::new(format), secrets: Mutex::default() }
+        Self { format, progress: Progress::new(format), secrets: Mutex::default(), failed_call: OnceLock::new() }
     }
 
     /// Secrets that are not printed from now on.
@@ -107,10 +109,19 @@ impl Reporter {
         for line in &failure.detail.recent_log {
             self.note(&format!("log: {line}"));
         }
-        if self.format.json {
-            let _ = self.write_json(failure.to_json());
-        }
+        self.failed_call.get_or_init(|| failure.to_json());
         Failure::work(self.secrets().printable(&failure.to_text()))
+    }
+
+    /// Prints the last line for `--json`, and makes the error safe to print: it can quote the provider.
+    pub(crate) fn end_with(&self, mut failure: Failure) -> Failure {
+        let (Failure::Work(message) | Failure::Usage(message)) = &mut failure;
+        *message = message.lines().map(|line| self.secrets().printable(line)).collect::<Vec<_>>().join("\n");
+        if self.format.json {
+            let line = self.failed_call.get().cloned();
+            let _ = self.write_json(line.unwrap_or_else(|| json!({"event": "failed", "message": message})));
+        }
+        failure
     }
 
     fn write_json(&self, mut line: Json) -> io::Result<()> {

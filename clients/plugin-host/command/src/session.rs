@@ -18,7 +18,7 @@ pub(crate) struct Session<'h> {
     pub(crate) reporter: &'h Reporter,
     pub(crate) interrupt: Interrupt,
     pub(crate) provider: Connection,
-    /// The JSON schema of the provider's settings, or `null`.
+    /// The JSON schema of the provider's settings, or `true`, which allows everything.
     pub(crate) schema: Json,
 }
 
@@ -26,7 +26,7 @@ impl<'h> Session<'h> {
     pub(crate) fn new(reporter: &'h Reporter, interrupt: Interrupt, provider: Connection) -> Result<Self, Failure> {
         let description = provider.description();
         reporter.note(&format!("provider `{}` {}", description.provider_id, description.provider_version));
-        let schema = description.config_schema.as_ref().map_or(Ok(Json::Null), parse_schema);
+        let schema = description.config_schema.as_ref().map_or(Ok(Json::Bool(true)), parse_schema);
         let schema = schema.map_err(|problem| {
             Failure::work(format!("provider `{}`: invalid configuration schema: {problem}", description.provider_id))
         })?;
@@ -72,8 +72,9 @@ impl<'h> Session<'h> {
     /// Returns nothing if the call was cancelled, which happens when it is dropped.
     async fn unless_interrupted<T>(&self, call: impl Future<Output = T>) -> Option<T> {
         tokio::select! {
-            result = call => Some(result),
+            biased;
             () = self.interrupt.raised() => None,
+            result = call => Some(result),
             never = self.forward_log() => match never {},
         }
     }

@@ -29,6 +29,7 @@ pub(crate) struct Stack {
 /// The effect of a successful operation on the stored state.
 pub(crate) enum Effect {
     None,
+    /// Without a state, the provider has not changed the one that it received.
     NewState(Option<ProviderState>),
     /// Nothing is left of the stack.
     Forget,
@@ -97,7 +98,7 @@ impl Stack {
 fn update(plan: &mut Option<StoredPlan>, effect: Effect) -> Change<'_> {
     match (effect, plan) {
         (Effect::NewState(state), Some(plan)) => {
-            plan.state = state;
+            plan.state = state.or(plan.state.take());
             Change::Replace(plan)
         }
         (Effect::Forget, _) => Change::Forget,

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use counterpart_console::Failure;
 use counterpart_grpc::{Method, Outcome};
 use counterpart_journal::{Entry, EntryId, Journal, JournalError, SubjectLock};
+use plugin::method::BACKUP;
 use plugin::types::StoredPlan;
 use prost::Message;
 use prost_types::Timestamp;
@@ -73,13 +74,14 @@ impl Store {
         Ok(lock)
     }
 
-    /// A sentence about the last operation, if its effect is not certain.
+    /// A sentence about the last operation that has affected the stack, if its effect is not certain.
     pub(crate) async fn uncertainty(&mut self, stack: &str) -> Result<Option<String>, Failure> {
         if !self.journal.unfinished(stack).await?.is_empty() {
             // Fails if the operation is still running.
             drop(self.lock(stack).await);
         }
-        let Some(Entry { action, begun_at, end, .. }) = self.journal.history(stack, 1).await?.pop() else {
+        let history = self.journal.history(stack, 1000).await?;
+        let Some(Entry { action, begun_at, end, .. }) = history.into_iter().find(affects_stack) else {
             return Ok(None);
         };
         let time = Timestamp::from(begun_at);
@@ -119,6 +121,7 @@ impl Store {
         }
         let entry = change.begin(stack, method.operation, detail).await?;
         change.commit().await?;
+        self.checkpoint().await;
         Ok(Recorded { stack: stack.to_owned(), entry, is_first })
     }
 
@@ -150,6 +153,22 @@ impl Store {
             query.execute(transaction.connection()).await.map_err(JournalError::from)?;
         }
         transaction.finish(recorded.entry, outcome, detail).await?;
-        Ok(transaction.commit().await?)
+        transaction.commit().await?;
+        self.checkpoint().await;
+        Ok(())
+    }
+
+    /// Merges the write-ahead log, so that a copy of the main file is a complete backup. A failure loses nothing.
+    async fn checkpoint(&mut self) {
+        let _ = sqlx::raw_sql("PRAGMA wal_checkpoint(TRUNCATE)").execute(self.journal.connection()).await;
+    }
+}
+
+/// A backup or a rejected call does not settle what an earlier operation has left uncertain.
+fn affects_stack(entry: &Entry) -> bool {
+    match entry.end.as_ref().map(|end| end.outcome.as_str()) {
+        Some("NOTHING_CHANGED") => false,
+        Some("SUCCEEDED") => entry.action != BACKUP.operation,
+        _ => true,
     }
 }

@@ -19,7 +19,7 @@ use crate::process::Process;
 /// Time for the response to a request to stop, and again for the end of the process.
 const STOP: Duration = Duration::from_secs(2);
 /// Time between the end of a connection and the end of the process that has caused it.
-const CRASH: Duration = Duration::from_millis(500);
+const CRASH: Duration = Duration::from_secs(2);
 
 /// A running provider. Its operations are the methods of [`Client`].
 ///
@@ -59,7 +59,7 @@ impl Connection {
     ///
     /// [`CallError::outcome`] tells whether the operation may have changed anything.
     pub async fn crash<E: MethodError>(&self, error: &CallError<E>) -> Option<ProviderError> {
-        if matches!(error, CallError::Problem(_)) {
+        if !matches!(error, CallError::Transport(_)) {
             return None;
         }
         let status = self.process.ended(CRASH).await?;

@@ -70,6 +70,8 @@ pub enum Reason {
     },
     /// The provider does not encrypt its connection.
     NoCertificate,
+    /// One side has rejected the certificate of the other.
+    Tls(String),
     /// The provider cannot be reached at the address that it has printed, or it closed the connection.
     Connection(String),
     /// The provider reports that it does not serve requests.
@@ -143,6 +145,7 @@ impl fmt::Display for Reason {
                 write!(f, "it has version {offered} of the plugin interface, but {required} is required")
             }
             Self::NoCertificate => f.write_str("it offers an unencrypted connection, but TLS is required"),
+            Self::Tls(problem) => write!(f, "the TLS handshake failed: {problem}"),
             Self::Connection(problem) => write!(f, "the connection failed: {problem}"),
             Self::Unhealthy(problem) => write!(f, "it is not ready: {problem}"),
             Self::NotDescribed(problem) => write!(f, "it does not describe itself: {problem}"),

@@ -1,13 +1,14 @@
 //! Installation, verification and start of providers.
 
 use std::ffi::OsString;
+use std::fmt::Display;
 use std::fs::{self, File, Permissions};
 use std::io::{self, Seek};
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 
-use counterpart_plugin_protocol::MAX_SOCKET_PATH;
+use counterpart_plugin_protocol::{MAX_SOCKET_PATH, PROTOCOL_VERSION};
 use plugin::counterpart_grpc::Method;
 use tempfile::TempDir;
 
@@ -21,8 +22,9 @@ use crate::trust::TrustRoot;
 
 /// Default limit for the start of a provider.
 const START: Duration = Duration::from_secs(30);
-/// Beginning of the names of folders in which providers put their sockets.
-const SOCKETS: &str = "counterpart-plugin-";
+/// Beginning of the names of folders in which providers put their sockets. Old folders with such names are deleted, so
+/// it must not be one that a person would choose.
+const SOCKETS: &str = ".counterpart-socket-";
 
 /// Installs and starts the providers of a lock file.
 #[derive(Clone)]
@@ -88,7 +90,12 @@ impl Launcher {
         connection.stop().await;
         let id = ProviderId::try_from(description.provider_id).map_err(|error| failed(Reason::InvalidId(error)))?;
         let digest = [(platform(), Digest::from(program.digest))];
-        let provider = LockedProvider { version: description.provider_version, signer, sha256: digest.into() };
+        let provider = LockedProvider {
+            version: description.provider_version,
+            protocol: PROTOCOL_VERSION,
+            signer,
+            sha256: digest.into(),
+        };
         let launcher = self.clone();
         let installed = blocking(move || {
             launcher.store(&id, program, &bundle)?;
@@ -133,6 +140,12 @@ impl Launcher {
     }
 
     fn check(&self, id: &ProviderId, provider: LockedProvider) -> Result<Verified, Reason> {
+        if provider.protocol != PROTOCOL_VERSION {
+            return Err(Reason::WrongProtocol {
+                offered: format!("{}.x", provider.protocol),
+                required: PROTOCOL_VERSION,
+            });
+        }
         let platform = platform();
         let Some(required) = provider.sha256.get(&platform) else {
             return Err(Reason::WrongPlatform { offered: provider.sha256.into_keys().collect(), required: platform });
@@ -172,7 +185,7 @@ impl Launcher {
     }
 }
 
-fn about(provider: impl ToString, reason: Reason) -> ProviderError {
+fn about(provider: impl Display, reason: Reason) -> ProviderError {
     ProviderError { provider: Some(provider.to_string()), reason, log: Vec::new() }
 }
 

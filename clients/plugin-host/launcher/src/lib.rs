@@ -25,6 +25,8 @@
 //! # }
 //! ```
 
+#![expect(clippy::result_large_err, reason = "an error occurs at most once for each start of a process")]
+
 mod connection;
 mod error;
 mod launcher;

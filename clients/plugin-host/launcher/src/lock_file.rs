@@ -30,6 +30,8 @@ pub struct LockFile {
 #[serde(deny_unknown_fields)]
 pub struct LockedProvider {
     pub version: String,
+    /// Major version of the provider protocol, so that a host for another one need not start the provider to find out.
+    pub protocol: u32,
     pub signer: Signer,
     /// Digests of the executables by platform, such as `linux/amd64`.
     #[serde(deserialize_with = "without_duplicates")]
@@ -138,7 +140,7 @@ impl LockFile {
     /// Adds a provider, or a platform to one with the same version and signer. Returns the new entry.
     pub(crate) fn add(&mut self, id: ProviderId, provider: LockedProvider) -> LockedProvider {
         let entry = self.providers.entry(id).or_insert_with(|| provider.clone());
-        if (&entry.version, &entry.signer) == (&provider.version, &provider.signer) {
+        if (&entry.version, entry.protocol, &entry.signer) == (&provider.version, provider.protocol, &provider.signer) {
             entry.sha256.extend(provider.sha256);
         } else {
             *entry = provider;

@@ -76,7 +76,7 @@ impl Output {
     /// The last lines of a provider that has ended.
     pub(crate) async fn recent(&self) -> Vec<String> {
         // What the process has written may still be in the pipe. Its children can keep that open.
-        let _ = timeout(Duration::from_millis(500), self.streams.closed()).await;
+        let _ = timeout(Duration::from_secs(2), self.streams.closed()).await;
         let recent = self.recent.lock().unwrap_or_else(PoisonError::into_inner);
         recent.iter().map(|line| LogLine::parse(line).text).collect()
     }
@@ -88,7 +88,7 @@ pub(crate) struct Lines {
     line: Vec<u8>,
     second: Instant,
     accepted: u32,
-    dropped: u32,
+    dropped: u64,
 }
 
 impl Lines {
@@ -101,6 +101,8 @@ impl Lines {
         let mut buffer = vec![0; MAX_LINE];
         while let Ok(size @ 1..) = stream.read(&mut buffer).await {
             self.push(&buffer[..size]);
+            // An endless log must not delay calls.
+            tokio::task::yield_now().await;
         }
         self.finish_line();
     }
@@ -129,7 +131,7 @@ impl Lines {
             self.report_dropped();
             self.sink.lines.try_send(LogLine::parse(&line)).is_ok()
         };
-        self.dropped += u32::from(!is_sent);
+        self.dropped += u64::from(!is_sent);
         let mut recent = self.sink.recent.lock().unwrap_or_else(PoisonError::into_inner);
         recent.push_back(line);
         if recent.len() > RECENT {

@@ -3,7 +3,6 @@
 use std::io;
 use std::os::unix::process::CommandExt;
 use std::process::{Child, ChildStderr, ChildStdout, Command, ExitStatus, Stdio};
-use std::sync::{LazyLock, mpsc};
 use std::thread;
 use std::time::Duration;
 
@@ -27,22 +26,18 @@ pub(crate) struct Started {
     pub(crate) stderr: ChildStderr,
 }
 
-type Job = Box<dyn FnOnce() + Send>;
-
-/// Starts all processes. On Linux, the kernel kills them when the thread that has started them ends, so they need one that
-/// lives as long as the program.
-static STARTER: LazyLock<mpsc::Sender<Job>> = LazyLock::new(|| {
-    let (sender, jobs) = mpsc::channel::<Job>();
-    thread::spawn(move || jobs.into_iter().for_each(|job| job()));
-    sender
-});
-
 impl Process {
     pub(crate) async fn start(command: Command) -> io::Result<Started> {
         let (reply, started) = oneshot::channel();
-        // If the caller has given up, the process is dropped and thereby killed.
-        let job = move || drop(reply.send(start(command)));
-        STARTER.send(Box::new(job)).map_err(|_| io::Error::other("the thread that starts processes has ended"))?;
+        // Linux kills the process when the thread that has started it ends, so this thread also waits for it.
+        thread::Builder::new().spawn(move || match start(command) {
+            Ok((started, wait)) => {
+                // If the caller has given up, the process is dropped and thereby killed.
+                drop(reply.send(Ok(started)));
+                wait();
+            }
+            Err(error) => drop(reply.send(Err(error))),
+        })?;
         started.await.map_err(io::Error::other)?
     }
 
@@ -67,7 +62,8 @@ impl Drop for Process {
     }
 }
 
-fn start(mut command: Command) -> io::Result<Started> {
+/// Also returns a function that blocks until the process has ended, and cleans up after it.
+fn start(mut command: Command) -> io::Result<(Started, impl FnOnce())> {
     command.process_group(0).stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = spawn(command)?;
     let (Some(stdout), Some(stderr)) = (child.stdout().take(), child.stderr().take()) else {
@@ -76,16 +72,16 @@ fn start(mut command: Command) -> io::Result<Started> {
     let group = Pid::from_raw(child.id().cast_signed());
     let (sender, status) = watch::channel(None);
     let guard = start_guard(group);
-    thread::spawn(move || {
+    let wait = move || {
         let ended = child.wait();
         // Ends what the process has left behind. This ID is not used again so quickly.
         let _ = killpg(group, Signal::SIGKILL);
-        sender.send_replace(ended.ok());
         if let Ok(mut guard) = guard {
             let _ = guard.kill().and_then(|()| guard.wait());
         }
-    });
-    Ok(Started { process: Process { group, status }, stdout, stderr })
+        sender.send_replace(ended.ok());
+    };
+    Ok((Started { process: Process { group, status }, stdout, stderr }, wait))
 }
 
 /// Starts a shell that kills the group when its input ends, which is when this program has ended.
@@ -93,7 +89,7 @@ fn start(mut command: Command) -> io::Result<Started> {
 /// If this program is killed, the kernel ends the provider, but not the processes that the provider has started.
 fn start_guard(group: Pid) -> io::Result<Child> {
     let mut shell = Command::new("/bin/sh");
-    shell.args(["-c", "read -r line; kill -9 -- \"-$0\"", &group.to_string()]).process_group(0);
+    shell.args(["-c", "read -r line; kill -s KILL -- \"-$0\"", &group.to_string()]).process_group(0);
     shell.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn()
 }
 

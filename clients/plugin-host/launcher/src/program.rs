@@ -5,7 +5,7 @@
 
 use std::fs::{File, Metadata, OpenOptions};
 use std::io::{self, Read, Seek};
-use std::os::unix::fs::{MetadataExt, OpenOptionsExt};
+use std::os::unix::fs::{FileExt, MetadataExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 
 use nix::errno::Errno;
@@ -29,6 +29,14 @@ impl Program {
     /// Copies an executable into memory or, where programs in memory cannot be started, into a private folder.
     pub(crate) fn copy(source: &File, folder: &Path) -> io::Result<Self> {
         in_memory(source).or_else(|_| in_folder(source, folder))
+    }
+
+    /// Rejects scripts, whose interpreter would not be verified. The C library passes every unknown format to the shell.
+    pub(crate) fn check_format(&self) -> io::Result<()> {
+        let mut magic = [0; 4];
+        self.file.read_exact_at(&mut magic, 0)?;
+        let is_native = if cfg!(target_os = "linux") { magic == *b"\x7fELF" } else { !magic.starts_with(b"#!") };
+        if is_native { Ok(()) } else { Err(io::Error::other("it is not a native program for this system")) }
     }
 
     fn new(path: PathBuf, mut file: File) -> io::Result<Self> {

@@ -37,7 +37,7 @@ use crate::process::{Process, Started};
 use crate::program::Program;
 
 /// Time in which a process ends after its connection broke, or after it was killed.
-const END: Duration = Duration::from_secs(1);
+const END: Duration = Duration::from_secs(2);
 
 /// Starts a verified program. It puts its socket into `folder`, which is not needed afterwards.
 pub(crate) async fn start(
@@ -47,6 +47,7 @@ pub(crate) async fn start(
     limit: Duration,
 ) -> Result<Connection, ProviderError> {
     let failed = |reason| ProviderError { provider: Some(provider.to_owned()), reason, log: Vec::new() };
+    program.check_format().map_err(|error| failed(Reason::NotStarted(error)))?;
     let identity = Identity::generate().map_err(|error| failed(Reason::Connection(error.to_string())))?;
     let command = command(provider, program, folder, &identity);
     let started = Process::start(command).await.map_err(|error| failed(Reason::NotStarted(error)))?;
@@ -115,11 +116,12 @@ async fn connect(
     }
     let certificate = handshake.certificate.as_ref().ok_or(Reason::NoCertificate)?;
     let tls = identity.client_config(certificate).map_err(|error| Reason::Connection(error.to_string()))?;
-    let channel = steps.take("accept a connection", open_channel(&handshake.address, tls)).await?;
+    let channel = steps.take("accept a connection", Box::pin(open_channel(&handshake.address, tls))).await?;
     steps.take("report its health", check_health(channel.clone())).await?;
     tokio::spawn(read_redirected_output(channel.clone(), sink));
     let client = Client::new(channel.clone(), V1_0_0);
-    let description = steps.take("describe itself", describe(client.with_timeout(steps.limit))).await?;
+    // The limit of the start comes first, and has the better message.
+    let description = steps.take("describe itself", describe(client.with_timeout(steps.limit * 2))).await?;
     Ok((channel, client, description))
 }
 
@@ -140,15 +142,13 @@ async fn read_handshake(stdout: &mut BufReader<ChildStdout>, sink: &Sink) -> Res
 
 async fn open_channel(address: &Address, tls: ClientConfig) -> Result<Channel, Reason> {
     let channel = match address {
-        Address::Unix(path) => {
-            let channel = encrypted(UnixStream::connect(path).await, tls).await;
-            // One connection is enough, and a provider that is killed does not remove its socket.
-            let _ = std::fs::remove_file(path);
-            channel
-        }
+        Address::Unix(path) => encrypted(UnixStream::connect(path).await, tls).await,
         Address::Tcp(address) => encrypted(TcpStream::connect(address).await, tls).await,
     };
-    channel.map_err(|error| Reason::Connection(with_causes(&*error)))
+    channel.map_err(|error| match error.downcast_ref::<io::Error>().map(io::Error::kind) {
+        Some(io::ErrorKind::InvalidData) => Reason::Tls(with_causes(&*error)),
+        _ => Reason::Connection(with_causes(&*error)),
+    })
 }
 
 /// Opens a channel over one connection. It is never opened again, so that no request can reach another process.
@@ -185,13 +185,10 @@ async fn describe(client: Client) -> Result<DescribeResponse, Reason> {
         host_protocol: Some(Version { major: PROTOCOL_VERSION, minor: 0 }),
         host_version: env!("CARGO_PKG_VERSION").to_owned(),
     };
-    let description = client.describe(request).await.map_err(|error| {
-        let problem = printable(&with_causes(&error));
-        if matches!(error, CallError::Transport(_)) {
-            Reason::Connection(problem)
-        } else {
-            Reason::NotDescribed(problem)
-        }
+    let description = client.describe(request).await.map_err(|error| match error {
+        CallError::Problem(problem) => Reason::NotDescribed(printable(&problem.to_string())),
+        CallError::Violation(_) => Reason::NotDescribed(printable(&with_causes(&error))),
+        CallError::Transport(_) => Reason::Connection(printable(&with_causes(&error))),
     })?;
     check_protocol(&description)?;
     Ok(description)

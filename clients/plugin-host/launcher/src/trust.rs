@@ -17,7 +17,8 @@ pub struct TrustRoot {
 }
 
 impl TrustRoot {
-    /// The public instance of Sigstore, as published in December 2026.
+    /// The public instance of Sigstore, copied from the crate `sigstore-trust-root` 0.18.
+    #[expect(clippy::missing_panics_doc, reason = "the file is constant")]
     pub fn sigstore() -> Self {
         Self::parse(include_str!("sigstore.json")).expect("a test parses the file")
     }

@@ -62,7 +62,7 @@ pub(super) async fn destroy(project: &Project, arguments: &Destroy) -> Result<()
     let mut stack = project.lock(&arguments.stack.environment).await?;
     let plan = stack.applied()?;
     if plan.envelope.as_ref().is_some_and(|envelope| envelope.protected) {
-        return Err(Failure::work(format!("`{name}` is protected; set `protected: false` and run `apply` first")));
+        return Err(protected(&name));
     }
     let provider = plan.provider_id.clone();
     let work = async |session: &Session<'_>| {
@@ -85,13 +85,15 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
     if let Err(failure) = stack.read_plan().await {
         project.host.reporter.note(&format!("warning: {failure}"));
     }
-    let (provider, envelope) = match &stack.plan {
-        Some(plan) => (plan.provider_id.clone(), plan.envelope.clone().unwrap_or_default()),
-        None => {
-            let environment = project.environment(&arguments.stack.environment)?;
-            (environment.target.provider.clone(), environment.envelope.clone())
-        }
+    let (provider, envelope) = if let Some(plan) = &stack.plan {
+        (plan.provider_id.clone(), plan.envelope.clone().unwrap_or_default())
+    } else {
+        let environment = project.environment(&arguments.stack.environment)?;
+        (environment.target.provider.clone(), environment.envelope.clone())
     };
+    if envelope.protected && !dry_run {
+        return Err(protected(&name));
+    }
     let request = TeardownRequest {
         context: Some(stack.context()),
         project: envelope.project,
@@ -108,19 +110,20 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
             let is_gone = |left: &[OwnedResource]| delete_backups && left.is_empty();
             stack.change(session, call, |done| if is_gone(&done.left) { Effect::Forget } else { Effect::None }).await?
         };
-        let report = Report::new(if dry_run {
-            "nothing was deleted, since this was a dry run"
-        } else {
-            "deleted what remained"
-        });
-        let report = report.table("deleted", RESOURCE, done.deleted.iter().map(row));
-        session.reporter.done(&report.table("left", RESOURCE, done.left.iter().map(row)))
+        let summary = if dry_run { "nothing was deleted, since this was a dry run" } else { "deleted what remained" };
+        let deleted = done.deleted.iter().map(|resource| row("delete", resource));
+        let rows = deleted.chain(done.left.iter().map(|resource| row("keep", resource)));
+        session.reporter.done(&Report::new(summary).table("resources", RESOURCE, rows))
     };
     project.with_provider(&provider, &[&TEARDOWN], work).await
 }
 
-const RESOURCE: &[&str] = &["id", "type", "location", "protected"];
+fn protected(stack: &str) -> Failure {
+    Failure::work(format!("`{stack}` is protected; set `protected: false` and run `apply` first"))
+}
 
-fn row(resource: &OwnedResource) -> Vec<Json> {
-    vec![json!(resource.id), json!(resource.r#type), json!(resource.location), json!(resource.protected)]
+const RESOURCE: &[&str] = &["action", "id", "type", "location", "protected"];
+
+fn row(action: &str, resource: &OwnedResource) -> Vec<Json> {
+    vec![json!(action), json!(resource.id), json!(resource.r#type), json!(resource.location), json!(resource.protected)]
 }

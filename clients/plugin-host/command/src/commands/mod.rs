@@ -6,13 +6,21 @@ mod plans;
 mod providers;
 mod views;
 
-use counterpart_console::Failure;
+use std::sync::Arc;
+
+use counterpart_console::{Failure, JsonFlag};
 
 use crate::arguments::{Arguments, Command};
 use crate::host::Host;
+use crate::reporter::Reporter;
 
 pub(crate) async fn run(Arguments { common, command }: Arguments) -> Result<(), Failure> {
-    let host = Host::new(common);
+    let reporter = Arc::new(Reporter::new(JsonFlag { json: common.json }));
+    let host = Host::new(common, Arc::clone(&reporter));
+    Box::pin(dispatch(host, command)).await.map_err(|failure| reporter.end_with(failure))
+}
+
+async fn dispatch(host: Host, command: Command) -> Result<(), Failure> {
     match command {
         Command::Install(arguments) => providers::install(&host, arguments).await,
         Command::Verify => providers::verify(&host).await,

@@ -2,7 +2,7 @@
 
 use std::io::IsTerminal;
 
-use counterpart_console::{Failure, YesFlag};
+use counterpart_console::{Failure, YesFlag, printable};
 use counterpart_plugin_launcher::{LockedProvider, Signer};
 use serde_json::json;
 
@@ -31,7 +31,11 @@ fn accept(signer: Signer) -> Result<Signer, Failure> {
         )));
     }
     let question = format!("The provider was signed by {signer}. Trust this signer?");
-    if YesFlag::default().confirm(&question)? { Ok(signer) } else { Err(Failure::work("nothing was installed")) }
+    if YesFlag::default().confirm(&printable(&question, usize::MAX))? {
+        Ok(signer)
+    } else {
+        Err(Failure::work("nothing was installed"))
+    }
 }
 
 pub(super) async fn verify(host: &Host) -> Result<(), Failure> {
@@ -48,7 +52,9 @@ pub(super) async fn verify(host: &Host) -> Result<(), Failure> {
     host.reporter.done(&report)?;
     match failed {
         0 => Ok(()),
-        1 => Err(Failure::work("one provider cannot be used")),
-        failed => Err(Failure::work(format!("{failed} providers cannot be used"))),
+        1 => Err(Failure::work("one provider cannot be used; `counterpart-plugins install PATH` replaces it")),
+        failed => Err(Failure::work(format!(
+            "{failed} providers cannot be used; `counterpart-plugins install PATH` replaces them"
+        ))),
     }
 }

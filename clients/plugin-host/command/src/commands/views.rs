@@ -145,10 +145,10 @@ pub(super) async fn outputs(project: &Project, arguments: Outputs) -> Result<(),
         let mut rows: Vec<Vec<Json>> = if arguments.show_secrets {
             let response = session.read(|| session.provider.outputs(request.clone())).await?;
             session.reporter.reveal_secrets();
-            response.outputs.into_iter().map(|(name, output)| output_row(name, output.value)).collect()
+            response.outputs.into_iter().map(|(name, output)| output_row(&name, output.value)).collect()
         } else {
             let response = session.read(|| session.provider.redacted_outputs(request.clone())).await?;
-            response.outputs.into_iter().map(|(name, output)| redacted_row(name, output.value)).collect()
+            response.outputs.into_iter().map(|(name, output)| redacted_row(&name, output.value)).collect()
         };
         rows.sort_by_key(|row| row.first().map(ToString::to_string));
         session.reporter.done(&Report::default().table("outputs", &["name", "value", "secret"], rows))
@@ -157,7 +157,7 @@ pub(super) async fn outputs(project: &Project, arguments: Outputs) -> Result<(),
     project.with_provider(&provider, &[needed], work).await
 }
 
-fn output_row(name: String, value: Option<output::Value>) -> Vec<Json> {
+fn output_row(name: &str, value: Option<output::Value>) -> Vec<Json> {
     let (value, is_secret) = match value {
         Some(output::Value::Plain(value)) => (Some(value), false),
         Some(output::Value::Secret(secret)) => (secret.value, true),
@@ -166,7 +166,7 @@ fn output_row(name: String, value: Option<output::Value>) -> Vec<Json> {
     vec![json!(name), value.map_or(Json::Null, to_json), json!(is_secret)]
 }
 
-fn redacted_row(name: String, value: Option<redacted_output::Value>) -> Vec<Json> {
+fn redacted_row(name: &str, value: Option<redacted_output::Value>) -> Vec<Json> {
     let (value, is_secret) = match value {
         Some(redacted_output::Value::Plain(value)) => (to_json(value), false),
         Some(redacted_output::Value::Redacted(secret)) => (json!(secret.present.then_some("[redacted]")), true),

@@ -183,7 +183,7 @@ impl Shared<'_> {
         let settings = own.or(inherited.flatten().map(|preset| preset.settings.clone()).unwrap_or_default());
         let target = self.target(settings.target.as_deref());
         if target.is_none() {
-            fields.report(entry.at, self.missing_target(&place, settings.target.as_deref()));
+            fields.report(entry.at, Self::missing_target(&place, settings.target.as_deref()));
         }
         fields.finish();
         let target = target?;
@@ -205,7 +205,7 @@ impl Shared<'_> {
         }
     }
 
-    fn missing_target(&self, place: &str, selected: Option<&str>) -> String {
+    fn missing_target(place: &str, selected: Option<&str>) -> String {
         match selected {
             Some(name) => format!("{place} selects the target `{name}`, but `target.{name}` is not defined"),
             None => format!("{place} must select one of the providers in `target` with `target: NAME`"),

@@ -7,7 +7,7 @@ use crate::secrets::Secrets;
 
 fn problems(text: &str) -> String {
     let problems = Configuration::read(text).err().unwrap_or_default();
-    problems.iter().map(|problem| format!("{problem}\n")).collect()
+    problems.iter().map(|problem| format!("{problem}\n")).collect::<Vec<_>>().concat()
 }
 
 const SHOP: &str = "\
@@ -61,7 +61,7 @@ target:
 fn files_that_are_no_configuration() {
     for (text, expected) in [
         ("", "1:1: error: the file is empty; begin with `project: NAME`\n"),
-        ("a: [", "1:5: error: "),
+        ("a: [", "1:4: error: unclosed bracket"),
         ("- a\n", "1:1: error: expected the settings of the file, as `key: value`\n"),
         ("project: shop\n", "1:1: error: `environments` is missing in the file\n"),
     ] {
@@ -85,7 +85,7 @@ fn the_schema_of_a_provider_is_checked_without_showing_values() {
     let configuration = Configuration::read(&SHOP.replace("key: b", "kind: b")).ok().unwrap();
     let mut found = configuration.environments[0].target.check(&schema).unwrap();
     found.sort();
-    insta::assert_snapshot!(found.iter().map(|problem| format!("{problem}\n")).collect::<String>());
+    insta::assert_snapshot!(found.iter().map(|problem| format!("{problem}\n")).collect::<Vec<_>>().concat());
 }
 
 #[test]

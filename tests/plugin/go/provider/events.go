@@ -1,7 +1,6 @@
 package main
 
 import (
-	"context"
 	"errors"
 	"os"
 	"strconv"
@@ -51,14 +50,13 @@ func (e *events) send(field string, value any) error {
 }
 
 func (e *events) start(call *contract.CallContext) error {
-	started := &contract.Started{At: timestamppb.Now(), OperationId: call.GetOperationId(), ProviderVersion: providerVersion()}
+	started := &contract.Started{At: timestamppb.Now(), OperationId: call.GetOperationId(), ProviderVersion: providerVersion}
 	return e.send("started", started)
 }
 
 // progress sends the events of an operation that takes a while.
 func (e *events) progress(resource string, action contract.Progress_Action) error {
-	count, _ := strconv.Atoi(variable("PROVIDER_EVENTS", "2"))
-	total := uint32(count)
+	total := uint32(2)
 	for done := uint32(1); done <= total; done++ {
 		progress := &contract.Progress{
 			Phase: contract.Progress_PHASE_RUNNING, Resource: resource, Action: action, Done: done, Total: &total,
@@ -76,7 +74,7 @@ func (e *events) progress(resource string, action contract.Progress_Action) erro
 	if err := e.send("log", line); err != nil {
 		return err
 	}
-	return interrupt(e.stream.Context(), e.operation)
+	return interrupt(e.operation)
 }
 
 func (e *events) done(result proto.Message) error {
@@ -92,21 +90,13 @@ func (e *events) done(result proto.Message) error {
 }
 
 // interrupt ends an operation in one of the ways that hosts have to survive.
-func interrupt(ctx context.Context, operation string) error {
+func interrupt(operation string) error {
 	switch {
 	case fault("crash", operation):
 		logger.Error("out of memory", "operation", operation)
 		os.Exit(7)
-	case fault("hang", operation):
-		<-ctx.Done()
-		logger.Info("cancelled", "operation", operation)
-		return status.FromContextError(ctx.Err()).Err()
 	case fault("deaf", operation):
 		time.Sleep(time.Hour)
-	case fault("flood", operation):
-		for ctx.Err() == nil {
-			logger.Info("a line of an endless log", "operation", operation)
-		}
 	case fault("long-log", operation):
 		logger.Info(strings.Repeat("x", 1<<20))
 	case fault("error", operation):

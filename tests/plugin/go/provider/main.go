@@ -3,14 +3,13 @@
 // The environment changes its behavior. PROVIDER_FAULT is a comma-separated list of faults, most of which can be limited to
 // an operation, as in "crash:apply":
 //
-//	exit, silent, banner, long-line, old-interface   before and in the handshake
-//	no-health, no-controller, stay, child            services of go-plugin, and the end of the process
-//	other-id, other-version, other-major, few-operations   what Describe returns
-//	crash, hang, deaf, error, no-details, unknown-code     the end of an operation; "deaf" ignores that it is cancelled
-//	gap, no-done, two-dones                          the events of an operation
-//	flood, long-log, big, leak                       endless or long log lines, replies of 5 MB, secrets in the log
-//
-// PROVIDER_ID and PROVIDER_VERSION replace "go-example" and "1.0.0", and PROVIDER_EVENTS is the number of progress events.
+//	exit, banner, long-line, old-interface                 before and in the handshake
+//	no-health, no-controller, stay, child                  services of go-plugin, and the end of the process
+//	other-id, other-version, other-major, few-operations   the response to Describe
+//	no-schema                                              no schema for the settings, which is allowed
+//	crash, deaf, error, no-details, unknown-code           the end of an operation; "deaf" ignores that it is cancelled
+//	gap, no-done, two-dones                                the events of an operation
+//	long-log, big, leak                                    long log lines, replies of 5 MB, secrets in the log
 package main
 
 import (
@@ -19,7 +18,6 @@ import (
 	"os"
 	"os/exec"
 	"strings"
-	"time"
 
 	"counterpart/plugin/contract"
 
@@ -34,21 +32,16 @@ const maxMessage = 64 << 20
 
 var logger = hclog.New(&hclog.LoggerOptions{Level: hclog.Trace, Output: os.Stderr, JSONFormat: true})
 
+var faults = strings.Split(os.Getenv("PROVIDER_FAULT"), ",")
+
 // fault returns whether a fault is enabled, for an operation or in general.
 func fault(name, operation string) bool {
-	for _, enabled := range strings.Split(os.Getenv("PROVIDER_FAULT"), ",") {
+	for _, enabled := range faults {
 		if enabled == name || enabled == name+":"+operation {
 			return true
 		}
 	}
 	return false
-}
-
-func variable(name, otherwise string) string {
-	if value := os.Getenv(name); value != "" {
-		return value
-	}
-	return otherwise
 }
 
 type providerPlugin struct{ plugin.NetRPCUnsupportedPlugin }
@@ -80,8 +73,6 @@ func beforeHandshake() {
 	case fault("exit", ""):
 		fmt.Fprintln(os.Stderr, "the cloud's settings are missing")
 		os.Exit(3)
-	case fault("silent", ""):
-		time.Sleep(time.Hour)
 	case fault("banner", ""):
 		fmt.Println("Welcome to the provider!")
 	case fault("long-line", ""):

@@ -16,8 +16,7 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 )
 
-func providerID() string      { return variable("PROVIDER_ID", "go-example") }
-func providerVersion() string { return variable("PROVIDER_VERSION", "1.0.0") }
+const providerID, providerVersion = "go-example", "1.0.0"
 
 // state is what the provider knows about a stack. Hosts store it as opaque bytes.
 type state struct {
@@ -46,7 +45,7 @@ func opened(envelope *contract.Envelope, plan *contract.StoredPlan) (state, erro
 		return found, failure(contract.ErrorCode_ERROR_CODE_INTEGRITY, codes.DataLoss, "the state is not JSON")
 	}
 	if fault("leak", "") {
-		logger.Info("the password is "+found.Password, "password", found.Password)
+		logger.Warn("the password is "+found.Password, "password", found.Password)
 	}
 	return found, nil
 }
@@ -55,16 +54,16 @@ type provider struct {
 	contract.UnimplementedProviderServer
 }
 
-func (*provider) Describe(ctx context.Context, _ *contract.DescribeRequest) (*contract.DescribeResponse, error) {
-	if err := interrupt(ctx, "describe"); err != nil {
+func (*provider) Describe(_ context.Context, _ *contract.DescribeRequest) (*contract.DescribeResponse, error) {
+	if err := interrupt("describe"); err != nil {
 		return nil, err
 	}
 	schema := []byte(`{"type":"object","properties":{"size":{"type":"integer","minimum":1},"password":{"type":"string"}},"additionalProperties":false}`)
 	digest := sha256.Sum256(schema)
 	response := &contract.DescribeResponse{
 		Protocol:        &contract.Version{Major: 1},
-		ProviderId:      providerID(),
-		ProviderVersion: providerVersion(),
+		ProviderId:      providerID,
+		ProviderVersion: providerVersion,
 		Runtimes:        []*contract.Runtime{{Id: "container", Tier: contract.Tier_TIER_CERTIFIED}},
 		ConfigSchema:    &contract.ConfigSchema{MediaType: "application/schema+json", Document: schema, Sha256: digest[:]},
 		Outputs: []*contract.OutputDescriptor{
@@ -83,6 +82,9 @@ func (*provider) Describe(ctx context.Context, _ *contract.DescribeRequest) (*co
 		support := &contract.OperationSupport{Name: name, Version: &contract.Version{Major: 1}}
 		response.Operations = append(response.Operations, support)
 	}
+	if fault("no-schema", "") {
+		response.ConfigSchema = nil
+	}
 	if fault("other-id", "") {
 		response.ProviderId = "another"
 	}
@@ -95,7 +97,7 @@ func (*provider) Describe(ctx context.Context, _ *contract.DescribeRequest) (*co
 	return response, nil
 }
 
-// settings is the provider's block of the configuration, as JSON or as lines of YAML such as "size: 2".
+// settings is the provider's block of the configuration.
 func settings(block *contract.TargetBlock) map[string]string {
 	found := map[string]string{}
 	var members map[string]any
@@ -104,12 +106,7 @@ func settings(block *contract.TargetBlock) map[string]string {
 			text, _ := json.Marshal(value)
 			found[name] = strings.Trim(string(text), `"`)
 		}
-		return found
-	}
-	for _, line := range strings.Split(string(block.GetContent()), "\n") {
-		if name, value, ok := strings.Cut(line, ":"); ok {
-			found[strings.TrimSpace(name)] = strings.Trim(strings.TrimSpace(value), `"'`)
-		}
+
 	}
 	return found
 }
@@ -129,15 +126,15 @@ func problems(block *contract.TargetBlock) []*contract.Problem {
 	return nil
 }
 
-func (*provider) ValidateConfig(ctx context.Context, request *contract.ValidateConfigRequest) (*contract.ValidateConfigResponse, error) {
-	return &contract.ValidateConfigResponse{Problems: problems(request.GetTarget())}, interrupt(ctx, "validate-config")
+func (*provider) ValidateConfig(_ context.Context, request *contract.ValidateConfigRequest) (*contract.ValidateConfigResponse, error) {
+	return &contract.ValidateConfigResponse{Problems: problems(request.GetTarget())}, interrupt("validate-config")
 }
 
-func (*provider) Plan(ctx context.Context, request *contract.PlanRequest) (*contract.PlanResponse, error) {
-	if err := interrupt(ctx, "plan"); err != nil {
+func (*provider) Plan(_ context.Context, request *contract.PlanRequest) (*contract.PlanResponse, error) {
+	if err := interrupt("plan"); err != nil {
 		return nil, err
 	}
-	present := state{Password: variable("PROVIDER_PASSWORD", "correct-horse")}
+	present := state{Password: "correct-horse"}
 	if prior := request.GetPriorState(); prior != nil {
 		if err := json.Unmarshal(prior.GetContent(), &present); err != nil {
 			return nil, failure(contract.ErrorCode_ERROR_CODE_INTEGRITY, codes.DataLoss, "the state is not JSON")
@@ -151,7 +148,7 @@ func (*provider) Plan(ctx context.Context, request *contract.PlanRequest) (*cont
 	}
 	envelope := request.GetEnvelope()
 	plan := &contract.StoredPlan{
-		PlanId: "plan-" + envelope.GetStack(), ProviderId: providerID(), ProviderVersion: providerVersion(),
+		PlanId: "plan-" + envelope.GetStack(), ProviderId: providerID, ProviderVersion: providerVersion,
 		Runtime: request.GetRuntime(), Tier: contract.Tier_TIER_CERTIFIED, Envelope: envelope,
 		Image: request.GetApplication().GetImage(), State: present.stored(), CreatedAt: timestamppb.Now(),
 	}
@@ -228,7 +225,7 @@ func (*provider) Refresh(request *contract.StackRequest, stream grpc.ServerStrea
 	return change(request, sender, contract.Progress_ACTION_READ, present.Applied)
 }
 
-func (*provider) Outputs(ctx context.Context, request *contract.OutputsRequest) (*contract.OutputsResponse, error) {
+func (*provider) Outputs(_ context.Context, request *contract.OutputsRequest) (*contract.OutputsResponse, error) {
 	present, err := opened(request.GetEnvelope(), request.GetPlan())
 	if err != nil {
 		return nil, err
@@ -242,10 +239,10 @@ func (*provider) Outputs(ctx context.Context, request *contract.OutputsRequest) 
 		"url":      {Value: &contract.Output_Plain{Plain: url}},
 		"password": {Value: &contract.Output_Secret{Secret: secret}},
 	}
-	return &contract.OutputsResponse{Outputs: selected(outputs, request.GetKeys())}, interrupt(ctx, "outputs")
+	return &contract.OutputsResponse{Outputs: selected(outputs, request.GetKeys())}, interrupt("outputs")
 }
 
-func (*provider) RedactedOutputs(ctx context.Context, request *contract.OutputsRequest) (*contract.RedactedOutputsResponse, error) {
+func (*provider) RedactedOutputs(_ context.Context, request *contract.OutputsRequest) (*contract.RedactedOutputsResponse, error) {
 	if _, err := opened(request.GetEnvelope(), request.GetPlan()); err != nil {
 		return nil, err
 	}
@@ -254,7 +251,7 @@ func (*provider) RedactedOutputs(ctx context.Context, request *contract.OutputsR
 		"url":      {Value: &contract.RedactedOutput_Plain{Plain: url}},
 		"password": {Value: &contract.RedactedOutput_Redacted{Redacted: &contract.Redacted{Present: true}}},
 	}
-	return &contract.RedactedOutputsResponse{Outputs: selected(outputs, request.GetKeys())}, interrupt(ctx, "redacted-outputs")
+	return &contract.RedactedOutputsResponse{Outputs: selected(outputs, request.GetKeys())}, interrupt("redacted-outputs")
 }
 
 func text(value string) *contract.Value {
@@ -275,7 +272,7 @@ func selected[T any](outputs map[string]T, keys []string) map[string]T {
 	return found
 }
 
-func (*provider) Status(ctx context.Context, request *contract.StatusRequest) (*contract.StatusResponse, error) {
+func (*provider) Status(_ context.Context, request *contract.StatusRequest) (*contract.StatusResponse, error) {
 	present, err := opened(request.GetEnvelope(), request.GetPlan())
 	if err != nil {
 		return nil, err
@@ -286,10 +283,10 @@ func (*provider) Status(ctx context.Context, request *contract.StatusRequest) (*
 	}
 	checks := []*contract.Check{{Id: "web", Layer: "application", Service: "web", Health: health, Detail: "as the state says"}}
 	response := &contract.StatusResponse{Overall: health, Checks: checks, ObservedAt: timestamppb.Now()}
-	return response, interrupt(ctx, "status")
+	return response, interrupt("status")
 }
 
-func (*provider) RefreshCredentials(ctx context.Context, request *contract.RefreshCredentialsRequest) (*contract.RefreshCredentialsResponse, error) {
+func (*provider) RefreshCredentials(_ context.Context, request *contract.RefreshCredentialsRequest) (*contract.RefreshCredentialsResponse, error) {
 	present, err := opened(request.GetEnvelope(), request.GetPlan())
 	if err != nil {
 		return nil, err
@@ -301,5 +298,5 @@ func (*provider) RefreshCredentials(ctx context.Context, request *contract.Refre
 			ExpiresAt: timestamppb.New(time.Now().Add(time.Hour)),
 		})
 	}
-	return response, interrupt(ctx, "refresh-credentials")
+	return response, interrupt("refresh-credentials")
 }

@@ -2,12 +2,16 @@
 
 use std::fs::OpenOptions;
 use std::io::Write;
+use std::time::Duration;
 
 use counterpart_grpc::{ErrorDetail, MethodError};
 use counterpart_plugin_sdk::types::progress::{Action, Phase};
 use counterpart_plugin_sdk::types::{LogLine, OperationError, Progress, log_line};
-use counterpart_plugin_sdk::{Call, State};
+use counterpart_plugin_sdk::{Call, Secret, State};
 use serde::{Deserialize, Serialize};
+
+/// A secret that the host does not know.
+pub(crate) const KEY: &str = "key-in-the-state";
 
 /// The state of a stack.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -16,19 +20,22 @@ pub(crate) struct Site {
     /// Increases with each change.
     pub(crate) revision: u32,
     pub(crate) exists: bool,
-    /// A secret that only the state contains.
-    pub(crate) key: String,
+    /// [`KEY`], once the stack is planned.
+    pub(crate) key: Option<Secret>,
+    pub(crate) padding: String,
 }
 
 impl State for Site {}
 
-fn variable(name: &str) -> String {
+pub(crate) fn variable(name: &str) -> String {
     std::env::var(name).unwrap_or_default()
 }
 
 fn record(line: &str) {
-    let file = OpenOptions::new().create(true).append(true).open(variable("EXAMPLE_RECORD"));
-    let _ = file.and_then(|mut file| writeln!(file, "{line}"));
+    let Some(path) = std::env::var_os("EXAMPLE_RECORD") else { return };
+    let file = OpenOptions::new().create(true).append(true).open(path);
+    // One call, so that a test never reads half a line.
+    let _ = file.and_then(|mut file| file.write_all(format!("{line}\n").as_bytes()));
 }
 
 /// Waits or fails, if the environment demands it.
@@ -37,7 +44,17 @@ pub(crate) async fn obey<E: MethodError<Detail = OperationError>>(call: &Call, p
     record(&format!("{operation} {}", std::process::id()));
     if variable("EXAMPLE_WAIT") == operation {
         call.cancelled().await;
+        // Cleaning up takes a moment.
+        tokio::time::sleep(Duration::from_millis(50)).await;
         record("cancelled");
+    }
+    assert!(variable("EXAMPLE_PANIC") != operation, "failed with {password} and {KEY}");
+    if variable("EXAMPLE_NOISE") == operation {
+        std::thread::spawn(|| {
+            loop {
+                tracing::info!("{:1000}", "noise");
+            }
+        });
     }
     let demanded = variable("EXAMPLE_ERROR");
     let mut parts = demanded.split(':');
@@ -50,7 +67,7 @@ pub(crate) async fn obey<E: MethodError<Detail = OperationError>>(call: &Call, p
         code: code.map_or(0, |code| code.number),
         message: format!("the cloud rejected {password}"),
         outcome: outcome.unwrap_or_default(),
-        recent_log: vec![format!("signing in with {password}")],
+        recent_log: vec![format!("signing in with {password} and {KEY}")],
         reference: "request-7".to_owned(),
         ..OperationError::default()
     };
@@ -61,11 +78,18 @@ pub(crate) async fn obey<E: MethodError<Detail = OperationError>>(call: &Call, p
 /// The first or second of two steps.
 pub(crate) fn step(done: u32, action: Action, password: &str) -> Progress {
     let message = format!("with the password {password}");
-    Progress { phase: Phase::Running.into(), resource: "web".to_owned(), action: action.into(), done, total: Some(2), message }
+    Progress {
+        phase: Phase::Running.into(),
+        resource: "web".to_owned(),
+        action: action.into(),
+        done,
+        total: Some(2),
+        message,
+    }
 }
 
 pub(crate) fn log(password: &str) -> LogLine {
-    tracing::warn!("the password is {password}");
+    tracing::info!(key = KEY, "the password is {password}");
     let message = format!("signed in with {password}");
     LogLine { level: log_line::Level::Info.into(), source: "cloud".to_owned(), message, ..LogLine::default() }
 }

@@ -4,9 +4,13 @@
 //! |---|---|
 //! | `EXAMPLE_ERROR=apply:UPSTREAM:2` | `apply` fails with this code and this number of an `Outcome` |
 //! | `EXAMPLE_WAIT=apply` | `apply` finishes one step, and then waits for its cancellation |
+//! | `EXAMPLE_PANIC=apply` | `apply` panics |
+//! | `EXAMPLE_NOISE=apply` | `apply` starts an endless log |
+//! | `EXAMPLE_PADDING=5000000` | new states are larger by this number of bytes |
 //! | `EXAMPLE_RECORD=FILE` | a line for each call with the ID of the process, and for each cancellation |
 //!
-//! It repeats the password in its settings in every message, as a careless provider would.
+//! It repeats the password in its settings in every message, as a careless provider would. The host has to remove
+//! that. It also puts a key from its state into its log and its errors, which the SDK has to remove.
 
 mod behavior;
 mod operations;

@@ -1,15 +1,15 @@
 //! All operations of the contract.
 
-use std::collections::HashMap;
-
 use counterpart_plugin_sdk::types::exec_input::Input;
 use counterpart_plugin_sdk::types::progress::Action;
 use counterpart_plugin_sdk::types::value::Kind;
 use counterpart_plugin_sdk::types::{self, Health, Tier, output, redacted_output};
-use counterpart_plugin_sdk::{Call, Profile, Provider, Receiver, State, Timestamp, events, operations, settings, version};
+use counterpart_plugin_sdk::{
+    Call, Profile, Provider, Receiver, Secret, State, Timestamp, events, operations, settings, version,
+};
 use serde::Deserialize;
 
-use crate::behavior::{Site, log, obey, step};
+use crate::behavior::{KEY, Site, log, obey, step, variable};
 
 pub(crate) struct Example;
 
@@ -24,8 +24,9 @@ const PROFILE: Profile = Profile {
     version: "1.2.3",
     runtimes: &[("container", Tier::Certified)],
     settings_schema: SCHEMA,
-    outputs: Vec::new(),
+    outputs: &[],
     capabilities: &[],
+    unsupported: &[],
 };
 
 #[derive(Deserialize)]
@@ -109,10 +110,14 @@ impl Provider for Example {
         call: Call,
         request: types::PlanRequest,
     ) -> Result<types::PlanResponse, operations::PlanError> {
-        let Settings { password, .. } = settings::read(request.target.as_ref()).map_err(|error| settings::invalid(vec![error]))?;
+        let Settings { password, .. } =
+            settings::read(request.target.as_ref()).map_err(|error| settings::invalid(vec![error]))?;
+        let key = Some(Secret::new(KEY));
         obey::<operations::PlanError>(&call, &password).await?;
-        let present = request.prior_state.as_ref().map(|state| Site::load(Some(state))).transpose()?.unwrap_or_default();
-        let site = Site { password, key: "key-in-the-state".to_owned(), ..present };
+        let present =
+            request.prior_state.as_ref().map(|state| Site::load(Some(state))).transpose()?.unwrap_or_default();
+        let padding = "x".repeat(variable("EXAMPLE_PADDING").parse().unwrap_or_default());
+        let site = Site { password, key, padding, ..present };
         let cost = types::CostInput {
             sku: "container".to_owned(),
             unit: "hour".to_owned(),
@@ -176,10 +181,11 @@ impl Provider for Example {
         request: types::OutputsRequest,
     ) -> Result<types::OutputsResponse, operations::OutputsError> {
         let site = open!(call, request, OutputsError);
-        let secret = types::SecretOutput { value: Some(text(&site.key)) };
-        let outputs = [("url", output::Value::Plain(text("https://moon.example"))), ("key", output::Value::Secret(secret))];
+        let secret = types::SecretOutput { value: site.key.map(|key| text(key.reveal())) };
+        let outputs =
+            [("url", output::Value::Plain(text("https://moon.example"))), ("key", output::Value::Secret(secret))];
         let outputs = outputs.map(|(name, value)| (name.to_owned(), types::Output { value: Some(value) }));
-        Ok(types::OutputsResponse { outputs: HashMap::from(outputs) })
+        Ok(types::OutputsResponse { outputs: outputs.into() })
     }
 
     async fn redacted_outputs(
@@ -188,13 +194,13 @@ impl Provider for Example {
         request: types::OutputsRequest,
     ) -> Result<types::RedactedOutputsResponse, operations::RedactedOutputsError> {
         let site = open!(call, request, RedactedOutputsError);
-        let secret = types::Redacted { present: !site.key.is_empty() };
+        let secret = types::Redacted { present: site.key.is_some() };
         let outputs = [
             ("url", redacted_output::Value::Plain(text("https://moon.example"))),
             ("key", redacted_output::Value::Redacted(secret)),
         ];
         let outputs = outputs.map(|(name, value)| (name.to_owned(), types::RedactedOutput { value: Some(value) }));
-        Ok(types::RedactedOutputsResponse { outputs: HashMap::from(outputs) })
+        Ok(types::RedactedOutputsResponse { outputs: outputs.into() })
     }
 
     async fn status(
@@ -211,7 +217,8 @@ impl Provider for Example {
             health: health.into(),
             detail: format!("revision {} with {}", site.revision, site.password),
         };
-        let status = types::StatusResponse { overall: health.into(), checks: vec![check], ..types::StatusResponse::default() };
+        let status =
+            types::StatusResponse { overall: health.into(), checks: vec![check], ..types::StatusResponse::default() };
         Ok(status)
     }
 
@@ -223,6 +230,7 @@ impl Provider for Example {
     ) -> Result<types::LogsDone, operations::LogsError> {
         let site: Site = PROFILE.open(request.envelope.as_ref(), request.plan.as_ref())?;
         events.started(types::Started::default()).await?;
+        obey::<operations::LogsError>(&call, &site.password).await?;
         let mut returned = 0;
         while returned < request.limit || request.follow {
             returned += 1;
@@ -231,7 +239,6 @@ impl Provider for Example {
             let entry = types::WorkloadLog { at, workload: "web".to_owned(), message, ..types::WorkloadLog::default() };
             events.entry(entry).await?;
         }
-        obey::<operations::LogsError>(&call, &site.password).await?;
         Ok(types::LogsDone { returned, failures: Vec::new(), truncated: true })
     }
 
@@ -275,9 +282,9 @@ impl Provider for Example {
         request: types::RestoreRequest,
         events: events::RestoreEventSender,
     ) -> Result<types::RestoreResult, operations::RestoreError> {
-        let site = run!(call, request, events, Update, RestoreError);
+        run!(call, request, events, Update, RestoreError);
         let restored = request.backup_ids.iter().map(|id| backup(id)).collect();
-        Ok(types::RestoreResult { restored, state: changed(site, true).state })
+        Ok(types::RestoreResult { restored, state: None })
     }
 
     async fn teardown(
@@ -303,7 +310,7 @@ impl Provider for Example {
         let credentials = request.audiences.into_iter().map(|audience| types::Credential {
             audience,
             kind: "bearer".to_owned(),
-            secret: Some(types::Secret { value: site.key.clone().into_bytes() }),
+            secret: site.key.as_ref().map(|key| types::Secret { value: key.reveal().into() }),
             expires_at: None,
         });
         Ok(types::RefreshCredentialsResponse { credentials: credentials.collect() })

@@ -1,4 +1,6 @@
 //! A provider with the fault whose name was appended to its executable.
+//!
+//! With `FAULT@FILE`, it first writes its process ID and the folder of its socket to the file.
 
 mod appended;
 mod control;
@@ -26,7 +28,10 @@ use tower_service::Service;
 
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
-    let fault = appended::appended_text()?;
+    let text = appended::appended_text()?;
+    let (fault, record) = text.split_once('@').unwrap_or((&text, "/dev/null"));
+    std::fs::write(record, format!("{} {}", std::process::id(), env::var(environment::SOCKET_FOLDER)?))?;
+    let fault = fault.to_owned();
     start_badly(&fault);
 
     let host = Certificate::from_pem(&env::var(environment::CLIENT_CERTIFICATE)?)?;
@@ -64,7 +69,7 @@ fn start_badly(fault: &str) {
             (1..8).for_each(|number| eprintln!("line {number} password=hunter2"));
             exit(3);
         }
-        "silence" => thread::sleep(Duration::from_secs(600)),
+        "silence" => thread::sleep(Duration::from_mins(10)),
         "greeting" => println!("Welcome!"),
         "endless line" => {
             let mut output = std::io::stdout();
@@ -107,13 +112,8 @@ fn misbehave(fault: &str, path: &str, script: &Arc<Script>) {
             eprintln!("panicked with token=hunter2");
             abort();
         }
-        "crash later" => {
-            script.act(Act::Hold);
-            thread::spawn(|| {
-                thread::sleep(Duration::from_millis(200));
-                abort();
-            });
-        }
+        "crash later" if method == "Apply" => script.act(Act::Hold),
+        "crash later" => abort(),
         "hang" => {
             script.act(Act::Wait);
             let script = Arc::clone(script);

@@ -4,6 +4,8 @@
 //! certificate log, and the signature was recorded in a second log at a time when the certificate was valid.
 //! [`Authority`] creates all of this, and the trust root against which such a bundle is verified.
 
+#![expect(clippy::missing_panics_doc, reason = "a test fails by a panic")]
+
 mod der;
 mod log;
 
@@ -153,5 +155,5 @@ pub fn sha256(bytes: &[u8]) -> [u8; 32] {
 }
 
 fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
+    bytes.iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().concat()
 }

@@ -22,7 +22,11 @@ fn warnings_do_not_prevent_anything() {
     ));
     let finished = world.run(&["apply", "staging"]);
     assert_eq!(finished.code, Some(0), "{}", finished.text());
-    assert!(finished.stderr.contains("counterpart.yaml:3:20: warning: [redacted] protects a small site"), "{}", finished.stderr);
+    assert!(
+        finished.stderr.contains("counterpart.yaml:3:26: warning: [redacted] protects a small site"),
+        "{}",
+        finished.stderr
+    );
 }
 
 #[test]
@@ -49,6 +53,14 @@ fn wrong_commands_explain_themselves() {
 }
 
 #[test]
-fn the_commands_are_listed_in_groups() {
-    insta::assert_snapshot!(World::new().succeed(&["--help"]));
+fn a_protected_stack_is_not_deleted() {
+    let world = World::new();
+    world.configure("project: shop\nenvironments: {staging: {protected: true}}\ntarget: {example: {}}\n");
+    world.succeed(&["apply", "staging"]);
+    world.record();
+    for command in ["destroy", "teardown"] {
+        let finished = world.run(&[command, "staging", "--yes"]);
+        assert!(finished.stderr.contains("`shop.staging` is protected"), "{}", finished.text());
+    }
+    assert_eq!(world.record(), Vec::<String>::new());
 }

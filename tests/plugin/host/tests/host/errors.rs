@@ -1,5 +1,7 @@
 //! Errors of a provider, with every code and outcome of the contract.
 
+use std::fs;
+
 use serde_json::Value;
 
 use crate::world::World;
@@ -55,4 +57,19 @@ fn a_stack_that_was_not_created_is_forgotten() {
     let status = world.run(&["status", "staging"]);
     assert_eq!(status.stdout.lines().next(), Some("`shop.staging` is unavailable"));
     assert!(status.stderr.contains("has failed after some changes"), "{}", status.stderr);
+}
+
+#[test]
+fn no_command_runs_a_provider_whose_bundle_is_missing() {
+    let world = World::new();
+    world.succeed(&["apply", "staging"]);
+    world.record();
+    let release = fs::read_dir(world.path(".counterpart/providers/example")).unwrap().next().unwrap().unwrap();
+    fs::remove_file(release.path().join("provider.sigstore.json")).unwrap();
+    for command in [&["verify"][..], &["apply", "staging"], &["status", "staging"]] {
+        let last = world.json(command).pop().unwrap();
+        assert_eq!(last["event"], "failed");
+        assert!(last["message"].as_str().unwrap().contains("`counterpart-plugins install PATH`"), "{last}");
+    }
+    assert_eq!(world.record(), Vec::<String>::new());
 }

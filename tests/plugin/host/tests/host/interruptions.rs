@@ -3,27 +3,26 @@
 use std::fs;
 use std::process::Child;
 
-use nix::sys::signal::{Signal, kill};
-use nix::unistd::Pid;
+use nix::sys::signal::Signal;
 
-use crate::world::{KEY, World};
-
-fn signal(process: &str, signal: Signal) {
-    kill(Pid::from_raw(process.parse().unwrap()), signal).unwrap();
-}
+use crate::world::{KEY, World, read_until, signal};
 
 /// Applies a stack once, and begins a second `apply` that waits in the provider.
 fn apply_twice(world: &mut World) -> (Child, String) {
     world.succeed(&["apply", "staging"]);
     world.record();
     world.set("EXAMPLE_WAIT", "apply");
-    let host = world.command(&["apply", "staging"]).spawn().unwrap();
+    let mut host = world.command(&["apply", "staging"]).spawn().unwrap();
+    read_until(&mut host, "1 of 2");
     let provider = world.recorded("apply ");
+    world.record();
     (host, provider)
 }
 
 /// Checks that the state is that of the first `apply`, and that the user is warned.
 fn check_first_state(world: &World, warning: &str) {
+    // A backup does not clear the warning.
+    world.succeed(&["backup", "staging"]);
     let status = world.run(&["status", "staging"]);
     assert!(status.stdout.contains("revision 1 "), "{}", status.text());
     assert!(status.stderr.contains(warning), "{}", status.stderr);
@@ -31,38 +30,26 @@ fn check_first_state(world: &World, warning: &str) {
     assert!(!world.run(&["status", "staging"]).stderr.contains("note:"), "the warning is gone");
 }
 
-fn has_ended(process: &str) -> bool {
-    let since = std::time::Instant::now();
-    while kill(Pid::from_raw(process.parse().unwrap()), None).is_ok() {
-        if since.elapsed() > std::time::Duration::from_secs(10) {
-            return false;
-        }
-        std::thread::sleep(std::time::Duration::from_millis(20));
-    }
-    true
-}
-
 #[test]
 fn an_interrupt_cancels_the_call() {
     let mut world = World::new();
-    let (host, provider) = apply_twice(&mut world);
+    let (host, _) = apply_twice(&mut world);
     signal(&host.id().to_string(), Signal::SIGINT);
     let finished = world.finish(host);
     assert_eq!(finished.code, Some(1), "{}", finished.text());
-    let message = "error: `apply` failed with CANCELLED: cancelled; some changes were made, so run `refresh` before you continue";
+    let message =
+        "error: `apply` failed (CANCELLED): cancelled; some changes were made, so run `refresh` before you continue";
     assert_eq!(finished.stderr.lines().last(), Some(message));
-    assert_eq!(world.record(), [format!("apply {provider}"), "cancelled".to_owned()]);
-    assert!(has_ended(&provider));
+    assert_eq!(world.record(), ["cancelled"]);
     check_first_state(&world, "has failed after some changes");
 }
 
 #[test]
 fn a_killed_host_loses_no_acknowledged_state() {
     let mut world = World::new();
-    let (host, provider) = apply_twice(&mut world);
+    let (host, _) = apply_twice(&mut world);
     signal(&host.id().to_string(), Signal::SIGKILL);
     world.finish(host);
-    assert!(has_ended(&provider));
     check_first_state(&world, "was interrupted, and it is unknown what it has changed");
 }
 
@@ -75,7 +62,7 @@ fn a_killed_provider_is_not_called_again() {
     assert_eq!(finished.code, Some(1), "{}", finished.text());
     let message = "the process of the provider has ended: signal: 9 (SIGKILL); it is unknown what was changed";
     assert!(finished.stderr.contains(message), "{}", finished.stderr);
-    assert_eq!(world.record(), [format!("apply {provider}")]);
+    assert_eq!(world.record(), Vec::<String>::new());
     check_first_state(&world, "was interrupted, and it is unknown what it has changed");
 }
 
@@ -99,8 +86,10 @@ fn a_damaged_state_is_refused() {
     world.succeed(&["apply", "staging"]);
     let path = world.path(".counterpart/stacks.db");
     let mut bytes = fs::read(&path).unwrap();
-    let at = bytes.windows(KEY.len()).position(|window| window == KEY.as_bytes()).unwrap();
-    bytes[at] ^= 1;
+    // Free pages can hold older copies.
+    while let Some(at) = bytes.windows(KEY.len()).position(|window| window == KEY.as_bytes()) {
+        bytes[at] ^= 1;
+    }
     fs::write(&path, bytes).unwrap();
     world.record();
     for command in [&["apply", "staging"][..], &["status", "staging"], &["destroy", "staging", "--yes"]] {

@@ -5,7 +5,7 @@ use std::process::Stdio;
 
 use serde_json::{Value, json};
 
-use crate::world::{KEY, World};
+use crate::world::{KEY, LOCAL, PASSWORD, World};
 
 /// The last line that a command prints with `--json`.
 fn result(world: &World, arguments: &[&str]) -> Value {
@@ -16,7 +16,7 @@ fn result(world: &World, arguments: &[&str]) -> Value {
 }
 
 /// Runs all commands from the installation to the teardown.
-fn live(world: &World, workload: &str) {
+pub(crate) fn run_all_commands(world: &World, workload: &str, audience: &str) {
     assert_eq!(result(world, &["verify"])["providers"][0]["verified"], true);
     world.succeed(&["validate"]);
     assert!(world.succeed(&["plan", "staging"]).contains("`shop.staging` can run on"));
@@ -25,11 +25,13 @@ fn live(world: &World, workload: &str) {
     assert!(world.succeed(&["apply", "staging"]).starts_with("applied `shop.staging`: "));
     assert_eq!(result(world, &["status", "staging"])["health"], "healthy");
     assert!(result(world, &["logs", "staging"])["returned"].is_number());
-    let mut echo = world.command(&["exec", "staging", "-w", workload, "--", "cat"]).stdin(Stdio::piped()).spawn().unwrap();
+    let mut echo =
+        world.command(&["exec", "staging", "-w", workload, "--", "cat"]).stdin(Stdio::piped()).spawn().unwrap();
     echo.stdin.take().unwrap().write_all(b"hello").unwrap();
     assert!(world.finish(echo).stdout.contains("hello"));
     assert!(result(world, &["outputs", "staging"])["outputs"].as_array().is_some_and(|outputs| !outputs.is_empty()));
-    let credentials = result(world, &["credentials", "staging", "registry"]);
+    assert!(world.reveal(&["outputs", "staging", "--show-secrets"]).contains(" yes\n"));
+    let credentials = result(world, &["credentials", "staging", audience]);
     assert_eq!(credentials["credentials"][0]["secret"], "[redacted]");
     let backups = result(world, &["backup", "staging"]);
     let backup = backups["backups"][0]["id"].as_str().unwrap();
@@ -49,17 +51,24 @@ fn live(world: &World, workload: &str) {
 #[test]
 fn a_stack_of_the_example() {
     let world = World::new();
-    live(&world, "web");
+    run_all_commands(&world, "web", "registry");
     let calls = world.record();
     let applied = calls.iter().filter(|call| call.starts_with("apply ")).count();
     assert_eq!(applied, 1, "{calls:?}");
 }
 
 #[test]
+fn a_stack_on_this_machine() {
+    let world = World::with_provider(&LOCAL, &format!("local: {{password: {PASSWORD}}}"));
+    run_all_commands(&world, "application", "application");
+}
+
+#[test]
 fn secrets_are_printed_only_if_the_user_asks() {
     let world = World::new();
     world.succeed(&["apply", "staging"]);
-    let outputs = "NAME  VALUE                 SECRET\nkey   [redacted]            yes\nurl   https://moon.example  no\n";
+    let outputs =
+        "NAME  VALUE                 SECRET\nkey   [redacted]            yes\nurl   https://moon.example  no\n";
     assert_eq!(world.succeed(&["outputs", "staging"]), outputs);
     assert_eq!(world.reveal(&["outputs", "staging", "--show-secrets"]), outputs.replace("[redacted]      ", KEY));
     assert!(world.reveal(&["credentials", "staging", "registry", "--show-secrets"]).contains(KEY));
@@ -77,7 +86,8 @@ fn events_are_printed_as_json() {
             }
         }
     }
-    let text: String = lines.iter().map(|line| format!("{line}\n")).collect();
+    lines.iter_mut().for_each(Value::sort_all_objects);
+    let text = lines.iter().map(Value::to_string).collect::<Vec<_>>().join("\n");
     insta::assert_snapshot!(text);
 }
 

@@ -1,15 +1,19 @@
 //! A folder with a configuration and an installed provider, and the program that uses them.
 //!
-//! Whatever the program prints or stores is searched for secrets.
+//! Whatever the program prints or stores is searched for secrets, and no test may leave a process or a socket.
 
 use std::fs;
+use std::io::Read;
+use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
-use std::sync::{LazyLock, Mutex, PoisonError};
+use std::sync::LazyLock;
 use std::time::{Duration, Instant};
 
 use counterpart_test_signing::{Authority, Signer};
 use counterpart_test_support::cargo::build_program;
+use nix::sys::signal::{Signal, kill};
+use nix::unistd::Pid;
 use serde_json::Value;
 use tempfile::TempDir;
 
@@ -20,42 +24,43 @@ pub(crate) const KEY: &str = "key-in-the-state";
 
 const SIGNER: Signer<'_> = Signer { identity: "release@example.com", issuer: "https://accounts.example.com" };
 
-/// The path of the program. `cargo xtask test` has built it, and sets the variable.
-static PROGRAM: LazyLock<PathBuf> = LazyLock::new(|| {
-    let built = std::env::var_os("COUNTERPART_PLUGINS").map(PathBuf::from);
-    built.unwrap_or_else(|| build_program("counterpart-plugins"))
-});
+static PROGRAM: LazyLock<PathBuf> = LazyLock::new(|| program("COUNTERPART_PLUGINS", "counterpart-plugins"));
+pub(crate) static LOCAL: LazyLock<PathBuf> =
+    LazyLock::new(|| program("COUNTERPART_PLUGIN_LOCAL", "counterpart-plugin-local"));
+pub(crate) const EXAMPLE: &str = env!("CARGO_BIN_EXE_counterpart-test-provider");
 
-/// Signed executables by path. All are signed by one authority, whose trust root is next to them.
-static SIGNED: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
-static AUTHORITY: LazyLock<Authority> = LazyLock::new(Authority::new);
+/// `cargo xtask test` has built the program, and sets the variable.
+fn program(variable: &str, package: &str) -> PathBuf {
+    std::env::var_os(variable).map_or_else(|| build_program(package), PathBuf::from)
+}
 
 pub(crate) struct World {
     pub(crate) folder: TempDir,
     variables: Vec<(String, String)>,
-    secrets: Vec<String>,
 }
 
 impl World {
     /// Installs the provider that the environment controls.
     pub(crate) fn new() -> Self {
         let settings = format!("example: {{size: 2, password: {PASSWORD}}}");
-        Self::with_provider(Path::new(env!("CARGO_BIN_EXE_counterpart-test-provider")), &settings)
+        Self::with_provider(Path::new(EXAMPLE), &settings)
     }
 
     /// Installs a provider, and creates a configuration with these settings.
     pub(crate) fn with_provider(provider: &Path, settings: &str) -> Self {
-        let folder = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
-        let mut world = Self { folder, variables: Vec::new(), secrets: vec![PASSWORD.to_owned(), KEY.to_owned()] };
-        let record = world.path("record").display().to_string();
-        world.variables.push(("EXAMPLE_RECORD".to_owned(), record));
+        let mut world = Self { folder: tempfile::tempdir().unwrap(), variables: Vec::new() };
+        for (variable, name) in [("EXAMPLE_RECORD", "record"), ("COUNTERPART_LOCAL_ROOT", "sites"), ("TMPDIR", "tmp")] {
+            world.set(variable, world.path(name).to_str().unwrap());
+        }
+        fs::create_dir(world.path("tmp")).unwrap();
         world.configure(&format!(
             "project: shop\nenvironments:\n  staging: {{region: moon-1, domain: moon.example}}\ntarget:\n  {settings}\n"
         ));
-        fs::write(world.path("trust-root.json"), AUTHORITY.trust_root()).unwrap();
-        let provider = sign(provider);
-        let signer = ["--identity", SIGNER.identity, "--issuer", SIGNER.issuer];
-        world.succeed(&[&["install", provider.to_str().unwrap()], &signer[..]].concat());
+        let (authority, bytes) = (Authority::new(), fs::read(provider).unwrap());
+        fs::write(world.path("trust-root.json"), authority.trust_root()).unwrap();
+        fs::write(world.path("provider.sigstore.json"), authority.sign(&bytes, SIGNER)).unwrap();
+        std::os::unix::fs::symlink(provider, world.path("provider")).unwrap();
+        world.succeed(&["install", "provider", "--identity", SIGNER.identity, "--issuer", SIGNER.issuer]);
         world
     }
 
@@ -88,9 +93,8 @@ impl World {
     /// Waits for a program, and searches its output for secrets.
     pub(crate) fn finish(&self, program: Child) -> Finished {
         let finished = Finished::new(program.wait_with_output().unwrap());
-        for secret in &self.secrets {
-            assert!(!finished.text().contains(secret), "{secret}: {}", finished.text());
-        }
+        check_no_secret(&finished.text());
+        check_files(self.folder.path());
         finished
     }
 
@@ -123,49 +127,75 @@ impl World {
 
     /// Waits until the provider has recorded a line that begins with this text, and returns the rest of it.
     pub(crate) fn recorded(&self, begin: &str) -> String {
-        let since = Instant::now();
-        loop {
-            let text = fs::read_to_string(self.path("record")).unwrap_or_default();
-            if let Some(rest) = text.lines().find_map(|line| line.strip_prefix(begin)) {
-                return rest.trim().to_owned();
-            }
-            assert!(since.elapsed() < Duration::from_secs(60), "`{begin}` was not recorded: {text}");
-            std::thread::sleep(Duration::from_millis(20));
-        }
+        eventually(begin, || {
+            let text = fs::read_to_string(self.path("record")).ok()?;
+            text.lines().find_map(|line| line.strip_prefix(begin)).map(str::to_owned)
+        })
+    }
+
+    /// Whether a process has this folder in its environment or in its arguments.
+    fn has_processes(&self) -> bool {
+        let folder = self.folder.path().to_str().unwrap();
+        let processes = fs::read_dir("/proc").unwrap().flatten();
+        let files = processes.flat_map(|process| ["environ", "cmdline"].map(|name| process.path().join(name)));
+        files.flat_map(fs::read).any(|bytes| String::from_utf8_lossy(&bytes).contains(folder))
     }
 }
 
-/// The states of the stacks are the only file that may contain secrets besides the configuration.
 impl Drop for World {
     fn drop(&mut self) {
         if std::thread::panicking() {
+            // Some providers create more than a state.
+            let _ = self.command(&["teardown", "staging", "--delete-backups", "--yes"]).output();
             return;
         }
-        let files = fs::read_dir(self.folder.path()).unwrap().chain(fs::read_dir(self.path(".counterpart")).unwrap());
-        for path in files.map(|entry| entry.unwrap().path()).filter(|path| path.is_file()) {
-            let name = path.file_name().unwrap().to_string_lossy().into_owned();
-            if name == "counterpart.yaml" || name.starts_with("stacks.db") {
-                continue;
-            }
-            let text = String::from_utf8_lossy(&fs::read(&path).unwrap()).into_owned();
-            let found = self.secrets.iter().find(|secret| text.contains(secret.as_str()));
-            assert!(found.is_none(), "{name} contains `{found:?}`");
+        eventually("the end of all processes", || (!self.has_processes()).then_some(()));
+        assert_eq!(fs::read_dir(self.path("tmp")).unwrap().count(), 0, "a socket is left");
+    }
+}
+
+pub(crate) fn check_no_secret(text: &str) {
+    assert!(!text.contains(PASSWORD) && !text.contains(KEY), "{text}");
+}
+
+/// Only the configuration, the executable and the database of states may contain secrets.
+fn check_files(folder: &Path) {
+    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+        let (path, name) = (entry.path(), entry.file_name().into_string().unwrap());
+        if path.is_dir() {
+            check_files(&path);
+        } else if ["stacks.db", "stacks.db-wal"].contains(&name.as_str()) {
+            assert_eq!(entry.metadata().map_or(0, |file| file.mode() & 0o077), 0, "others can read {name}");
+        } else if name != "counterpart.yaml" && name != "provider" {
+            check_no_secret(&format!("{name}: {}", String::from_utf8_lossy(&fs::read(path).unwrap_or_default())));
         }
     }
 }
 
-/// Writes a bundle next to an executable, once for each process, and returns the path of the signed copy.
-fn sign(provider: &Path) -> PathBuf {
-    let mut signed = SIGNED.lock().unwrap_or_else(PoisonError::into_inner);
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR"));
-    let path = folder.join(provider.file_name().unwrap());
-    if !signed.contains(&path) {
-        fs::copy(provider, &path).unwrap();
-        let bundle = AUTHORITY.sign(&fs::read(&path).unwrap(), SIGNER);
-        fs::write(format!("{}.sigstore.json", path.display()), bundle).unwrap();
-        signed.push(path.clone());
+/// Waits for a value. The test fails after two minutes.
+pub(crate) fn eventually<T>(what: &str, mut find: impl FnMut() -> Option<T>) -> T {
+    let since = Instant::now();
+    loop {
+        if let Some(found) = find() {
+            return found;
+        }
+        assert!(since.elapsed() < Duration::from_mins(2), "never happened: {what}");
+        std::thread::sleep(Duration::from_millis(20));
     }
-    path
+}
+
+/// Reads the standard error of a running program up to this text, and no further.
+pub(crate) fn read_until(program: &mut Child, text: &str) {
+    let (mut seen, mut byte) = (String::new(), [0]);
+    while !seen.ends_with(text) {
+        assert_eq!(program.stderr.as_mut().unwrap().read(&mut byte).unwrap(), 1, "no `{text}` in: {seen}");
+        seen.push(byte[0].into());
+    }
+    check_no_secret(&seen);
+}
+
+pub(crate) fn signal(process: &str, signal: Signal) {
+    kill(Pid::from_raw(process.parse().unwrap()), signal).unwrap();
 }
 
 #[derive(Debug)]

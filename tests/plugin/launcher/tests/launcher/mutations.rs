@@ -7,8 +7,8 @@ use serde_json::Value;
 
 use crate::support::{AUTHORITY, Folder, SIGNER, bundle_of, entry, platform, sha256};
 
-/// Changes of each file in ordinary test runs. `cargo xtask soak plugin` sets the variable to more.
-const DEFAULT: u64 = 250;
+/// Changes in each test. `cargo xtask soak plugin` repeats the tests with other seeds.
+const COUNT: u64 = 250;
 
 /// Pseudo-random numbers (xorshift), so that a failure can be repeated.
 struct Random(u64);
@@ -50,11 +50,10 @@ impl Random {
 
 /// Verifies the installed provider after each change of a file. `check` receives the changed text if it was accepted.
 async fn mutate(folder: &Folder, file: &Path, other: &str, check: impl Fn(&str)) {
-    let variable = std::env::var("COUNTERPART_MUTATIONS");
-    let count = variable.map_or(DEFAULT, |count| count.parse().unwrap());
     let original = fs::read(file).unwrap();
     let mut accepted = 0;
-    for seed in 1..=count {
+    let round: u64 = std::env::var("COUNTERPART_SEED").map_or(0, |seed| seed.parse().unwrap());
+    for seed in (1..=COUNT).map(|number| round * COUNT + number) {
         let changed = Random(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15)).mutate(&original, other.as_bytes());
         fs::write(file, &changed).unwrap();
         let verified = folder.launcher.verify().await.unwrap_or_default();
@@ -63,7 +62,7 @@ async fn mutate(folder: &Folder, file: &Path, other: &str, check: impl Fn(&str))
             check(std::str::from_utf8(&changed).unwrap());
         }
     }
-    assert!(accepted < count / 2, "{accepted} of {count} changes were accepted");
+    assert!(accepted < COUNT / 2, "{accepted} of {COUNT} changes were accepted");
 }
 
 fn installed() -> (Folder, [String; 2], [String; 2]) {
@@ -107,4 +106,13 @@ async fn changed_bundles() {
         }
     })
     .await;
+}
+
+/// The attacker has put the digest of their program into the lock file, and borrows from the bundle of the real signer.
+#[tokio::test]
+async fn changed_bundles_of_an_attacker() {
+    let (folder, [_, bad], [genuine, _]) = installed();
+    folder.lock(&entry(&bad));
+    let file = bundle_of(&folder.path.path().join(".counterpart/providers/faulty").join(bad).join("provider"));
+    mutate(&folder, &file, &genuine, |text| panic!("accepted: {text}")).await;
 }

@@ -2,13 +2,13 @@
 
 use std::time::Duration;
 
-use crate::support::{Folder, provider};
+use crate::support::Folder;
 
 const HELP: &str = "to install another release, run `counterpart-plugins install PATH`";
 
 async fn check(fault: &str, expected: &str) {
-    let (folder, _) = Folder::with(&provider(fault));
-    assert_eq!(folder.refusal().await, format!("provider `faulty`: {expected}"), "{fault}");
+    let folder = Folder::with_fault(fault);
+    assert_eq!(folder.failed_start().await, format!("provider `faulty`: {expected}"), "{fault}");
 }
 
 #[tokio::test]
@@ -23,26 +23,27 @@ async fn other_output_than_a_handshake_is_rejected() {
     let other = "the first line of output is not a handshake; a plugin must not print anything else to standard output";
     check("greeting", &format!("{other}; {HELP}; last lines of its log:\n  Welcome!")).await;
     check("empty line", &format!("{other}; {HELP}")).await;
-    let (folder, _) = Folder::with(&provider("endless line"));
-    let message = folder.refusal().await;
+    let folder = Folder::with_fault("endless line");
+    let message = folder.failed_start().await;
     let expected = "provider `faulty`: the first line of output is longer than 4096 bytes, so it is not a handshake; ";
     assert!(message.starts_with(expected), "{message}");
 }
 
 #[tokio::test]
 async fn a_provider_that_does_not_respond_is_killed() {
-    for (fault, step) in [("silence", "print its handshake"), ("hang in describe", "describe itself")] {
-        let (folder, _) = Folder::with(&provider(fault));
-        let folder = Folder { launcher: folder.launcher.with_start_limit(Duration::from_secs(4)), ..folder };
-        assert_eq!(folder.refusal().await, format!("provider `faulty`: it did not {step} within 4s"));
-    }
+    let check = async |fault, step| {
+        let folder = Folder::with_fault(fault);
+        let folder = Folder { launcher: folder.launcher.with_start_limit(Duration::from_secs(10)), ..folder };
+        assert_eq!(folder.failed_start().await, format!("provider `faulty`: it did not {step} within 10s"));
+    };
+    tokio::join!(check("silence", "print its handshake"), check("hang in describe", "describe itself"));
 }
 
 #[tokio::test]
 async fn connections_must_be_encrypted_for_the_announced_certificate() {
     check("no certificate", &format!("it offers an unencrypted connection, but TLS is required; {HELP}")).await;
-    let (folder, _) = Folder::with(&provider("foreign certificate"));
-    let message = folder.refusal().await;
+    let folder = Folder::with_fault("foreign certificate");
+    let message = folder.failed_start().await;
     assert!(message.contains("the peer presented another certificate than it announced"), "{message}");
     check("no socket", &format!("the connection failed: No such file or directory (os error 2); {HELP}")).await;
 }
@@ -62,7 +63,7 @@ async fn versions_operations_and_names_must_match() {
         ("apply 2", "it has version 2.x of the operation `apply`, but 1.x is required"),
         ("other id", "it describes itself as ` [2Jother` 1.0.0, but the lock file requires `faulty` 1.0.0"),
         ("other version", "it describes itself as `faulty` 2.0.0, but the lock file requires `faulty` 1.0.0"),
-        ("error in describe", "it does not describe itself: `Describe` failed with INTERNAL: as the script says"),
+        ("error in describe", "it does not describe itself: INTERNAL: as the script says"),
     ] {
         check(fault, &format!("{expected}; {HELP}")).await;
     }
@@ -70,8 +71,10 @@ async fn versions_operations_and_names_must_match() {
 
 #[tokio::test]
 async fn a_file_that_is_no_program_is_reported() {
-    let (folder, _) = Folder::with(b"not a program");
-    let expected =
-        format!("provider `faulty`: the executable cannot be started: Exec format error (os error 8); {HELP}");
+    let folder = Folder::new();
+    folder.install(b"not a program");
+    let expected = format!(
+        "provider `faulty`: the executable cannot be started: it is not a native program for this system; {HELP}"
+    );
     assert_eq!(folder.refusal().await, expected);
 }

@@ -49,16 +49,31 @@ impl Folder {
         let trust_root = path.path().join("trust-root.json");
         fs::write(&trust_root, AUTHORITY.trust_root()).unwrap();
         let launcher = Launcher::new(path.path().join("lock.json"), TrustRoot::read(&trust_root).unwrap());
-        Self { path, launcher: launcher.with_start_limit(Duration::from_secs(20)) }
+        Self { path, launcher: launcher.with_start_limit(Duration::from_mins(2)) }
     }
 
     /// Installs a program without starting it, and returns the path of its executable.
-    pub(crate) fn with(program: &[u8]) -> (Self, PathBuf) {
-        let folder = Self::new();
+    pub(crate) fn install(&self, program: &[u8]) -> PathBuf {
         let digest = sha256(program);
-        let executable = folder.store(&digest, program, &AUTHORITY.sign(program, SIGNER));
-        folder.lock(&entry(&digest));
-        (folder, executable)
+        self.lock(&entry(&digest));
+        self.store(&digest, program, &AUTHORITY.sign(program, SIGNER))
+    }
+
+    /// Installs a provider with this fault, which records what it could leave behind.
+    pub(crate) fn with_fault(fault: &str) -> Self {
+        let folder = Self::new();
+        folder.install(&provider(&format!("{fault}@{}/record", folder.path.path().display())));
+        folder
+    }
+
+    /// Like [`Self::refusal`], for a provider that is started. Its process and its socket must be gone afterwards.
+    pub(crate) async fn failed_start(&self) -> String {
+        let message = self.refusal().await;
+        let record = fs::read_to_string(self.path.path().join("record")).unwrap();
+        let (process, sockets) = record.split_once(' ').unwrap();
+        assert!(!Path::new(sockets).exists(), "{message}");
+        eventually("the end of the provider", || !is_running(process)).await;
+        message
     }
 
     pub(crate) fn store(&self, digest: &str, program: &[u8], bundle: &str) -> PathBuf {
@@ -82,7 +97,7 @@ impl Folder {
     /// Starts a provider, which has to fail. Paths in the message are relative to the folder.
     pub(crate) async fn refusal(&self) -> String {
         let result = self.launcher.start("faulty", &[&plugin::method::APPLY]).await;
-        self.message(&result.err().expect("the provider must not start"))
+        self.message(&result.expect_err("the provider must not start"))
     }
 
     pub(crate) fn message(&self, error: &ProviderError) -> String {
@@ -92,7 +107,7 @@ impl Folder {
 
 /// Starts a provider with this fault.
 pub(crate) async fn started(fault: &str) -> (Folder, Connection) {
-    let (folder, _) = Folder::with(&provider(fault));
+    let folder = Folder::with_fault(fault);
     let connection = folder.launcher.start("faulty", &[]).await.unwrap();
     (folder, connection)
 }
@@ -104,6 +119,7 @@ pub(crate) fn bundle_of(executable: &Path) -> PathBuf {
 pub(crate) fn entry(digest: &str) -> Value {
     json!({
         "version": "1.0.0",
+        "protocol": 1,
         "signer": { "identity": IDENTITY, "issuer": ISSUER },
         "sha256": { platform(): digest },
     })

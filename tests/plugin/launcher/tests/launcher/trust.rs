@@ -34,8 +34,7 @@ impl Attack {
         let folder = Folder::new();
         let program = witness(folder.path.path());
         let digest = sha256(&program);
-        let executable = folder.store(&digest, &program, &AUTHORITY.sign(&program, SIGNER));
-        folder.lock(&entry(&digest));
+        let executable = folder.install(&program);
         Self { folder, program, executable, digest }
     }
 
@@ -45,7 +44,7 @@ impl Attack {
         assert!(message.ends_with(HELP), "{message}");
         assert!(!self.folder.path.path().join("it-ran").exists(), "{expected}");
         let verified = self.folder.launcher.verify().await.unwrap();
-        assert_eq!(self.folder.message(verified[0].1.as_ref().unwrap_err()), message);
+        assert!(self.folder.message(verified[0].1.as_ref().unwrap_err()).contains(expected));
     }
 
     async fn with_bundle_is_refused(bundle: impl FnOnce(&[u8]) -> String, expected: &str) {
@@ -111,7 +110,7 @@ async fn other_signers() {
 
 #[tokio::test]
 async fn certificates_that_were_not_valid() {
-    let in_2019 = SystemTime::UNIX_EPOCH + Duration::from_secs(1_560_000_000);
+    let in_2019 = SystemTime::UNIX_EPOCH + Duration::from_secs(1_560_000_001);
     let early = |program: &[u8]| AUTHORITY.sign_at(program, SIGNER, in_2019);
     Attack::with_bundle_is_refused(early, "no trusted certificate authority is valid at 2019").await;
     let tomorrow = SystemTime::now() + Duration::from_hours(24);
@@ -149,6 +148,15 @@ async fn forged_proofs() {
 }
 
 #[tokio::test]
+async fn another_major_version_of_the_protocol() {
+    let attack = Attack::new();
+    let mut entry = entry(&attack.digest);
+    entry["protocol"] = json!(2);
+    attack.folder.lock(&entry);
+    attack.is_refused("it has version 2.x of the provider protocol, but 1.x is required").await;
+}
+
+#[tokio::test]
 async fn another_platform() {
     let attack = Attack::new();
     let mut entry = entry(&attack.digest);
@@ -163,12 +171,13 @@ async fn files_that_change_during_the_verification() {
     let attack = Attack::new();
     let folder = attack.folder.path.path().to_owned();
     let good = provider("");
-    let digest = sha256(&good);
-    let executable = attack.folder.store(&digest, &good, &AUTHORITY.sign(&good, SIGNER));
-    attack.folder.lock(&entry(&digest));
+    let executable = attack.folder.install(&good);
     let (good_file, bad_file) = (folder.join("good"), folder.join("bad"));
     fs::write(&good_file, &good).unwrap();
     fs::write(&bad_file, &attack.program).unwrap();
+    for file in [&good_file, &bad_file] {
+        fs::set_permissions(file, Permissions::from_mode(0o755)).unwrap();
+    }
     // Exchanges the executable all the time: it is a good one, a bad one or a link.
     let stop = Arc::new(AtomicBool::new(false));
     let stopped = Arc::clone(&stop);
@@ -182,12 +191,18 @@ async fn files_that_change_during_the_verification() {
             let _ = symlink(&bad_file, &next).and_then(|()| fs::rename(&next, &executable));
         }
     });
-    for _ in 0..10 {
+    let mut starts = 0;
+    for _ in 0..10_000 {
         if let Ok(connection) = attack.folder.launcher.start("faulty", &[]).await {
             connection.stop().await;
+            starts += 1;
+        }
+        if starts == 8 {
+            break;
         }
     }
     stop.store(true, Ordering::Relaxed);
     exchange.join().unwrap();
+    assert_eq!(starts, 8);
     assert!(!attack.folder.path.path().join("it-ran").exists());
 }

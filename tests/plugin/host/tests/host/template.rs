@@ -1,0 +1,24 @@
+//! `counterpart new --template plugin`, built outside the workspace from packaged crates only.
+
+use counterpart_test_support::components::slow_tests;
+use counterpart_test_support::registry::Sandbox;
+
+use crate::world::World;
+
+#[test]
+fn a_new_provider_passes_its_tests_and_runs_under_the_host() {
+    if !slow_tests() {
+        return;
+    }
+    let sandbox = Sandbox::with_counterpart();
+    sandbox.run("counterpart new my-cloud --template plugin");
+    assert!(!sandbox.run("cat my-cloud/Cargo.toml").contains("path ="));
+    assert!(sandbox.run("cd my-cloud && cargo test").contains("2 passed"));
+
+    let world = World::with_provider(&sandbox.program("my-cloud"), "my-cloud: {text: Hello}");
+    assert_eq!(world.succeed(&["apply", "staging"]), "applied `shop.staging`: 1 created\n");
+    assert_eq!(std::fs::read_to_string(world.path("pages/shop.staging")).unwrap(), "Hello");
+    let refusal = world.run(&["logs", "staging"]).stderr;
+    assert!(refusal.contains("provider `my-cloud`: it lacks the operation `logs`"), "{refusal}");
+    assert_eq!(world.succeed(&["destroy", "staging", "--yes"]), "destroyed `shop.staging`: 1 deleted\n");
+}

@@ -5,10 +5,12 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 use super::process::{random, shown};
-use crate::workspace::{Outcome, cargo, output, root, run, target};
+use crate::workspace::{Outcome, cargo, root, run, target};
 
 const IDENTITY: &str = "release@example.com";
 const ISSUER: &str = "https://accounts.example.com";
+
+const ADD_NOTE: &str = "echo 'water the plants' >> notes.txt";
 
 /// The commands of the demonstration. `BACKUP` stands for the ID that `backup` has printed.
 const STEPS: &[(&str, &[&str])] = &[
@@ -18,10 +20,12 @@ const STEPS: &[(&str, &[&str])] = &[
     ("ask for its health", &["status", "demo"]),
     ("find its address", &["outputs", "demo"]),
     ("read its log", &["logs", "demo"]),
+    ("run a command in it, which adds a note", &["exec", "demo", "-w", "application", "--", "sh", "-c", ADD_NOTE]),
     ("back up its database", &["backup", "demo"]),
     ("delete everything except backups", &["destroy", "demo", "--yes"]),
     ("create it again, without data", &["apply", "demo"]),
     ("restore its data", &["restore", "demo", "BACKUP", "--yes"]),
+    ("see that the note is there again", &["exec", "demo", "-w", "application", "--", "cat", "notes.txt"]),
     ("list what was done", &["history", "demo"]),
     ("delete everything", &["destroy", "demo", "--yes"]),
     ("delete the backups as well", &["teardown", "demo", "--delete-backups", "--yes"]),
@@ -48,8 +52,10 @@ pub(super) fn run_up(arguments: &Arguments) -> Outcome {
         place.prepare()?;
     }
     place.show()?;
-    println!("\nthe configuration is in {}; there, try\n", shown(&place.data));
-    println!("{} --trust-root trust-root.json apply demo", shown(&place.programs.join("counterpart-plugins")));
+    let host = place.programs.join("counterpart-plugins");
+    println!("\nto try it yourself:\n\ncd {}", shown(&place.data));
+    println!("export COUNTERPART_LOCAL_ROOT=sites");
+    println!("{} --trust-root trust-root.json apply demo", host.display());
     Ok(())
 }
 
@@ -64,9 +70,11 @@ impl Place {
         let fault = |error: std::io::Error| format!("{}: {error}", self.data.display());
         if self.data.exists() {
             // The folder may hold something else: only data of this command is deleted.
-            if !self.data.join("local.sigstore.json").is_file() {
+            if !["local", "trust-root.json"].iter().all(|name| self.data.join(name).is_file()) {
                 return Err(format!("{} was not created by this command, and is not deleted", self.data.display()));
             }
+            // An application that the user has started could not be found without its files.
+            let _ = self.host(&["teardown", "demo", "--yes"]).output();
             fs::remove_dir_all(&self.data).map_err(fault)?;
         }
         fs::create_dir_all(&self.data).map_err(fault)?;
@@ -80,25 +88,40 @@ impl Place {
         run(sign.args([IDENTITY, ISSUER]).arg(self.data.join("trust-root.json")).arg(self.data.join("local")))
     }
 
+    fn host(&self, arguments: &[&str]) -> Command {
+        let mut command = Command::new(self.programs.join("counterpart-plugins"));
+        command.current_dir(&self.data).env("COUNTERPART_LOCAL_ROOT", "sites");
+        command.args(["--trust-root", "trust-root.json"]).args(arguments);
+        command
+    }
+
     /// Runs the steps, each with its command.
     fn show(&self) -> Outcome {
         let mut backup = String::new();
         for (purpose, arguments) in STEPS {
             let arguments = arguments.iter().map(|argument| if *argument == "BACKUP" { &backup } else { *argument });
             let arguments: Vec<&str> = arguments.collect();
-            println!("\n# {purpose}\n$ counterpart-plugins {}", arguments.join(" "));
-            let mut command = Command::new(self.programs.join("counterpart-plugins"));
-            let file = self.data.join("counterpart.yaml");
-            command.arg("--file").arg(file).arg("--trust-root").arg(self.data.join("trust-root.json"));
-            command.args(&arguments);
-            // Relative paths are those of a user in the folder.
-            command.current_dir(&self.data).stderr(Stdio::inherit());
-            let text = printed(&mut command)?;
+            println!("\n# {purpose}\n$ counterpart-plugins {}", in_shell(&arguments));
+            let output = self.host(&arguments).stderr(Stdio::inherit()).output();
+            let output = output.map_err(|error| format!("the host cannot be started: {error}"))?;
+            if !output.status.success() {
+                return Err(format!("this step failed: {purpose}"));
+            }
+            let text = String::from_utf8_lossy(&output.stdout);
             print!("{text}");
             if arguments.first() == Some(&"backup") {
-                backup = text.lines().nth(1).and_then(|line| line.split_whitespace().next()).unwrap_or_default().to_owned();
+                let id = text.lines().nth(1).and_then(|line| line.split_whitespace().next());
+                id.ok_or("`backup` printed no ID")?.clone_into(&mut backup);
             }
         }
         Ok(())
     }
+}
+
+/// The arguments as a user would write them. None of them contains a double quote.
+fn in_shell(arguments: &[&str]) -> String {
+    let quoted = arguments
+        .iter()
+        .map(|argument| if argument.contains(' ') { format!("\"{argument}\"") } else { (*argument).to_owned() });
+    quoted.collect::<Vec<_>>().join(" ")
 }

@@ -37,7 +37,15 @@ pub(crate) fn output(command: &mut Command) -> Outcome<String> {
 
 /// The cargo that runs this program.
 pub(crate) fn cargo() -> Command {
-    Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
+    let mut command = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+    // These variables describe this package. The build script of `ring` watches them, so alternating between `cargo` and
+    // `cargo xtask` would compile it and all of its dependents again.
+    for (name, _) in std::env::vars_os() {
+        if name.to_str().is_some_and(|name| name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_")) {
+            command.env_remove(name);
+        }
+    }
+    command
 }
 
 /// The members of the workspace, as `cargo metadata` describes them.

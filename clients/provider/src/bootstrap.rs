@@ -75,13 +75,13 @@ impl Provider {
     /// Returns the name of the role and of its binding.
     async fn apply_bind_grant(&self, export: &str) -> Result<String, Error> {
         let name = format!("kedge:providers:bind:{export}");
-        let rule = json!({
+        let permission = json!({
             "apiGroups": ["apis.kcp.io"],
             "resources": ["apiexports"],
             "resourceNames": [export],
             "verbs": ["bind"],
         });
-        self.apply::<ClusterRole>(&name, json!({ "rules": [rule] })).await?;
+        self.apply::<ClusterRole>(&name, json!({ "rules": [permission] })).await?;
         let groups = self.0.manifest.bind_groups.iter();
         let subjects: Vec<_> =
             groups.map(|group| json!({ "apiGroup": RBAC, "kind": "Group", "name": group })).collect();

@@ -110,5 +110,5 @@ fn comment(text: &str) -> String {
             None => lines.push(format!(" {word}")),
         }
     }
-    lines.iter().map(|line| format!("    ///{line}\n")).collect()
+    format!("    ///{}\n", lines.join("\n    ///"))
 }

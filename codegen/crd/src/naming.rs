@@ -40,11 +40,11 @@ fn type_name(kind: &str, pointer: &str) -> Option<String> {
             "properties" => words.extend(tokens.next().map(ToUpperCamelCase::to_upper_camel_case)),
             "items" => {
                 let list = words.pop().unwrap_or_default();
-                words.push(
-                    list.strip_suffix("ies")
-                        .map(|stem| format!("{stem}y"))
-                        .unwrap_or_else(|| list.strip_suffix('s').map_or_else(|| format!("{list}Item"), str::to_owned)),
-                );
+                words.push(match (list.strip_suffix("ies"), list.strip_suffix('s')) {
+                    (Some(stem), _) => format!("{stem}y"),
+                    (None, Some(stem)) => stem.to_owned(),
+                    (None, None) => format!("{list}Item"),
+                });
             }
             other => words.push(other.to_upper_camel_case()),
         }

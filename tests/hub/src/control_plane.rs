@@ -2,10 +2,12 @@
 
 use http::{Method, Request};
 use http_body_util::BodyExt;
-use kube::client::Body;
+use hyper_util::rt::TokioExecutor;
+use kube::client::{Body, ConfigExt};
 use kube::config::{KubeConfigOptions, Kubeconfig};
 use kube::{Client, Config};
 use serde_json::Value;
+use tower::{BoxError, ServiceBuilder};
 
 /// The root of an account's paths.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -24,7 +26,7 @@ impl Account {
     /// Reads a kubeconfig. Without its workspace, paths begin with `/clusters/`.
     pub async fn open(kubeconfig: &str, scope: Scope) -> Self {
         let config = read_config(kubeconfig, scope).await;
-        Self { client: Client::try_from(config).unwrap() }
+        Self { client: connect(config) }
     }
 
     /// Returns status and body.
@@ -62,8 +64,8 @@ impl Account {
         assert!(matches!(status, 201 | 409), "POST {list}: {status} {body}");
     }
 
-    pub async fn patch(&self, path: &str, patch: &Value) {
-        let (status, body) = self.request(Method::PATCH, path, Some(patch)).await;
+    pub async fn patch(&self, path: &str, changes: &Value) {
+        let (status, body) = self.request(Method::PATCH, path, Some(changes)).await;
         assert_eq!(status, 200, "PATCH {path}: {body}");
     }
 
@@ -81,9 +83,15 @@ pub(crate) async fn read_config(kubeconfig: &str, scope: Scope) -> Config {
         config.cluster_url = url.split("/clusters/").next().unwrap().parse().unwrap();
     }
     config.default_retry = false;
-    if config.cluster_url.scheme_str() == Some("http") {
-        // Loading the certificates of the system would take longer than all requests of most accounts.
-        config.root_cert = Some(Vec::new());
-    }
     config
+}
+
+pub(crate) fn connect(config: Config) -> Client {
+    if config.cluster_url.scheme_str() != Some("http") {
+        return Client::try_from(config).unwrap();
+    }
+    // Setting up TLS would take longer than all requests of most accounts.
+    let plain = hyper_util::client::legacy::Client::builder(TokioExecutor::new()).build_http();
+    let layers = ServiceBuilder::new().layer(config.base_uri_layer()).option_layer(config.auth_layer().unwrap());
+    Client::new(layers.map_err(BoxError::from).service(plain), "default")
 }

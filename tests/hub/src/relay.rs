@@ -1,6 +1,6 @@
 //! A proxy in front of a control plane, which records requests and injects faults.
 
-use crate::control_plane::{Scope, read_config};
+use crate::control_plane::{Scope, connect, read_config};
 use axum::Router;
 use axum::body::Body;
 use axum::extract::{Request, State};
@@ -45,7 +45,7 @@ impl Relay {
         let mut config = read_config(kubeconfig, Scope::ControlPlane).await;
         let user = json!(std::mem::take::<AuthInfo>(&mut config.auth_info));
         let shared = Arc::new(Shared {
-            client: Client::try_from(config).unwrap(),
+            client: connect(config),
             trouble: Mutex::new(Trouble::None),
             requests: Mutex::default(),
         });

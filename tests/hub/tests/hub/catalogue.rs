@@ -106,8 +106,8 @@ async fn a_backend_that_fails_its_health_check_is_not_ready() {
     let world = World::start().await;
     let provider = world.add_provider("quickstart", catalogue_entry("quickstart", &Backend::start().await.url)).await;
     for (path, ready) in [("/missing", false), ("/healthz", true)] {
-        let patch = json!({ "spec": { "backend": { "healthPath": path } } });
-        provider.account.patch(&format!("{ENTRIES}/quickstart"), &patch).await;
+        let changes = json!({ "spec": { "backend": { "healthPath": path } } });
+        provider.account.patch(&format!("{ENTRIES}/quickstart"), &changes).await;
         eventually("readiness follows the health check", async || {
             assert_eq!(world.heartbeat("quickstart", &provider.token, "{}").await.status, 200);
             (world.listed("quickstart").await["ready"] == ready).then_some(())

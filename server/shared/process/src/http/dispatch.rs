@@ -149,19 +149,15 @@ impl<P: Probe, S: Operations> Dispatcher<P, S> {
     async fn operation(&self, request: Request<Body>) -> Response<Body> {
         let timeout = self.limits().request_timeout + GRACE;
         let path = request.uri().path().to_owned();
-        match tokio::time::timeout(timeout, self.0.application.service.handle(request)).await {
-            Ok(mut response) => {
-                if response.status() == StatusCode::REQUEST_TIMEOUT {
-                    close_connection(&mut response);
-                }
-                response
-            }
-            Err(_) => {
-                tracing::error!("an operation exceeded its deadline and was cancelled");
-                let detail = "the server took too long to respond; try again later";
-                self.0.application.service.service().error_response(ServiceError::Overloaded, &path, detail)
-            }
+        let Ok(mut response) = tokio::time::timeout(timeout, self.0.application.service.handle(request)).await else {
+            tracing::error!("an operation exceeded its deadline and was cancelled");
+            let detail = "the server took too long to respond; try again later";
+            return self.0.application.service.service().error_response(ServiceError::Overloaded, &path, detail);
+        };
+        if response.status() == StatusCode::REQUEST_TIMEOUT {
+            close_connection(&mut response);
         }
+        response
     }
 
     /// A problem that belongs to no operation.

@@ -7,6 +7,9 @@ use crate::workspace;
 /// Folders with handwritten code.
 const HAND_WRITTEN: &[&str] = &["codegen", "server", "clients", "examples", "xtask", "tests"];
 
+/// Folders of the libraries that generated code links.
+const RUNTIMES: &[&str] = &["runtime", "runtime-grpc", "runtime-kube"];
+
 /// A sentence for each line of a Rust file that breaks a rule.
 pub(super) fn check() -> Vec<String> {
     let root = workspace::root();
@@ -33,7 +36,7 @@ fn hand_written(path: &Path, text: &str) -> Vec<String> {
     if !fragment && !text.starts_with("//!") {
         findings.push("the first line must name the subject of the file (`//! …`)".to_owned());
     }
-    let runtime = path.components().any(|part| part.as_os_str() == "runtime" || part.as_os_str() == "runtime-grpc");
+    let runtime = path.components().any(|part| part.as_os_str().to_str().is_some_and(|name| RUNTIMES.contains(&name)));
     for (index, line) in text.lines().enumerate() {
         let code = line.split("//").next().unwrap_or_default();
         let mut find = |what: &str| findings.push(format!("{}: {what}", index + 1));

@@ -42,6 +42,11 @@ impl Origin {
         Self::new(move |_| response.clone())
     }
 
+    #[must_use]
+    pub fn address(&self) -> SocketAddr {
+        self.address
+    }
+
     /// All requests so far.
     #[must_use]
     pub fn requests(&self) -> Vec<HttpMessage> {

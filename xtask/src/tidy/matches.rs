@@ -115,7 +115,9 @@ impl Finder<'_> {
 }
 
 fn is_catch_all(arm: &Arm) -> bool {
-    matches!(&arm.pat, Pat::Wild(_)) || matches!(&arm.pat, Pat::Ident(pattern) if pattern.subpat.is_none())
+    // `None` is parsed like the name of a variable.
+    matches!(&arm.pat, Pat::Wild(_))
+        || matches!(&arm.pat, Pat::Ident(pattern) if pattern.subpat.is_none() && pattern.ident != "None")
 }
 
 #[cfg(test)]

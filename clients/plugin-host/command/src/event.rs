@@ -87,12 +87,10 @@ pub(crate) fn describe(progress: &Progress) -> String {
     let count = progress.total.map(|total| format!("{} of {total}: ", progress.done)).unwrap_or_default();
     let phase = match progress.phase() {
         Phase::Unspecified | Phase::Running => String::new(),
-        other => phase(other).replace('-', " "),
+        other @ (Phase::Queued | Phase::Waiting | Phase::RollingBack) => phase(other).replace('-', " "),
     };
-    let step = match progress.action() {
-        Action::Unspecified => progress.resource.clone(),
-        other => format!("{} {}", action(other), progress.resource),
-    };
+    let verb = if progress.action() == Action::Unspecified { String::new() } else { action(progress.action()) };
+    let step = format!("{verb} {}", progress.resource);
     let parts = [phase.as_str(), step.trim(), &progress.message];
     count + &parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
 }

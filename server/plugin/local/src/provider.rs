@@ -102,9 +102,9 @@ impl Provider for Local {
         let (_lock, site) = (stack.lock()?, stack.site());
         let changes = Changes::find(&site, &state).map_err(machine(Outcome::NothingChanged))?;
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
-        steps.next(changes.database, "database", "create the database").await?;
+        steps.next(changes.database, "database", "").await?;
         site.create().map_err(machine(Outcome::PartlyChanged))?;
-        steps.next(changes.application, WORKLOAD, "start the application").await?;
+        steps.next(changes.application, WORKLOAD, "").await?;
         if changes.application != Action::Same {
             site.stop().await.map_err(machine(Outcome::PartlyChanged))?;
             write(&site.settings(), &state.site_settings()).map_err(machine(Outcome::PartlyChanged))?;
@@ -127,9 +127,9 @@ impl Provider for Local {
         let (_lock, site) = (stack.lock()?, stack.site());
         let delete = u32::from(site.exists());
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
-        steps.next(Action::Delete, WORKLOAD, "stop the application").await?;
+        steps.next(Action::Delete, WORKLOAD, "").await?;
         let delete = delete + u32::from(site.stop().await.map_err(machine(Outcome::Unknown))?);
-        steps.next(Action::Delete, "database", "delete the database").await?;
+        steps.next(Action::Delete, "database", "").await?;
         site.delete().map_err(machine(Outcome::PartlyChanged))?;
         let counts = types::ChangeCounts { delete, ..types::ChangeCounts::default() };
         Ok(types::StackResult { counts: Some(counts), state: Some(state.store()?), warnings: Vec::new() })
@@ -234,7 +234,8 @@ impl Provider for Local {
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), total).await?;
         let mut items = Vec::new();
         for class in classes {
-            steps.next(Action::Read, class.as_str_name(), "copy the data").await?;
+            let resource = if class == types::DataClass::Database { "database" } else { "state" };
+            steps.next(Action::Read, resource, "").await?;
             let (backups, state) = (backups.clone(), state.clone());
             let item = blocking(move || backups.create(class, &state)).await;
             items.push(item.map_err(machine(Outcome::PartlyChanged))?);
@@ -259,7 +260,7 @@ impl Provider for Local {
         if request.verify_only {
             return Ok(types::RestoreResult { restored, state: Some(state.store()?) });
         }
-        steps.next(Action::Replace, "database", "replace the data").await?;
+        steps.next(Action::Replace, "database", "").await?;
         let was_running = site.stop().await.map_err(machine(Outcome::Unknown))?;
         let replaced = move || found.iter().map(|backup| backups.restore(backup)).collect::<io::Result<Vec<_>>>();
         let states = blocking(replaced).await.map_err(machine(Outcome::PartlyChanged))?;
@@ -284,7 +285,7 @@ impl Provider for Local {
         let (_lock, site, backups) = (stack.lock()?, stack.site(), stack.backups());
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
         let mut result = types::TeardownResult::default();
-        steps.next(Action::Delete, WORKLOAD, "delete the application").await?;
+        steps.next(Action::Delete, WORKLOAD, "").await?;
         if site.folder.exists() {
             result.deleted.push(owned_folder("application", &site.folder, false));
             if !request.dry_run {
@@ -292,7 +293,7 @@ impl Provider for Local {
                 site.delete().map_err(machine(Outcome::PartlyChanged))?;
             }
         }
-        steps.next(Action::Delete, "backups", "delete the backups").await?;
+        steps.next(Action::Delete, "backups", "").await?;
         if backups.exist() && !request.delete_backups {
             result.left.push(owned_folder("backups", &backups.folder, true));
         } else if backups.exist() {

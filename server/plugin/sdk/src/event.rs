@@ -8,8 +8,8 @@
 //!
 //! async fn create(events: ApplyEventSender) -> Result<(), Interrupted> {
 //!     let mut steps = Steps::start(events, Started::default(), 2).await?;
-//!     steps.next(Action::Create, "database", "create the database").await?;
-//!     steps.next(Action::Create, "web", "start the web server").await
+//!     steps.next(Action::Create, "database", "20 GB").await?;
+//!     steps.next(Action::Create, "web", "").await
 //! }
 //! ```
 
@@ -52,7 +52,7 @@ impl<E: StepSender> Steps<E> {
         Ok(Self { events, begun: 0, total })
     }
 
-    /// Reports that the next step begins, and thereby that the one before is done.
+    /// Reports that the next step begins, and thereby that the one before is done. The message adds details, if any.
     pub async fn next(&mut self, action: Action, resource: &str, message: &str) -> Result<(), Interrupted> {
         let progress = Progress {
             phase: Phase::Running.into(),

@@ -1,6 +1,6 @@
 //! The block of a provider, and its checks against what the provider publishes.
 
-use counterpart_yaml::{Entry, Node, Problem, Severity, Value};
+use counterpart_yaml::{Entry, Node, Problem, Severity, Value as Yaml};
 use jsonschema::error::ValidationErrorKind;
 use plugin::types::{self, TargetBlock};
 use serde_json::Value as Json;
@@ -17,8 +17,8 @@ pub(crate) struct Block {
 impl Block {
     pub(super) fn new(entry: &Entry) -> Self {
         let mut node = entry.node.clone();
-        if node.value == Value::Null {
-            node.value = Value::Map(Vec::new());
+        if node.value == Yaml::Null {
+            node.value = Yaml::Map(Vec::new());
         }
         Self { provider: entry.name.clone(), node }
     }
@@ -71,10 +71,10 @@ impl Block {
 fn collect(node: &Node, schema: &Json, is_secret: bool, secrets: &mut Secrets) {
     let is_secret = is_secret || schema["writeOnly"] == true || schema["format"] == "password";
     match &node.value {
-        Value::Text(text) if is_secret => secrets.add(text),
-        Value::Number(number) if is_secret => secrets.add(&number.to_string()),
-        Value::List(items) => items.iter().for_each(|item| collect(item, &schema["items"], is_secret, secrets)),
-        Value::Map(entries) => {
+        Yaml::Text(text) if is_secret => secrets.add(text),
+        Yaml::Number(number) if is_secret => secrets.add(&number.to_string()),
+        Yaml::List(items) => items.iter().for_each(|item| collect(item, &schema["items"], is_secret, secrets)),
+        Yaml::Map(entries) => {
             for entry in entries {
                 let is_secret = is_secret || names_secret(&entry.name);
                 collect(&entry.node, &schema["properties"][&entry.name], is_secret, secrets);

@@ -1,6 +1,6 @@
 //! Reads the keys of a mapping. Keys that nothing has read are reported at the end.
 
-use counterpart_yaml::{Entry, Node, Position, Problem, Value};
+use counterpart_yaml::{Entry, Node, Position, Problem, Value as Yaml};
 use prost_types::Timestamp;
 
 pub(super) struct Fields<'n, 'p> {
@@ -8,6 +8,7 @@ pub(super) struct Fields<'n, 'p> {
     at: Position,
     place: String,
     entries: &'n [Entry],
+    is_mapping: bool,
     known: Vec<&'static str>,
     problems: &'p mut Vec<Problem>,
 }
@@ -16,14 +17,15 @@ impl<'n, 'p> Fields<'n, 'p> {
     /// Anything but a mapping is reported and read as an empty one.
     pub(super) fn new(node: &'n Node, place: &str, problems: &'p mut Vec<Problem>) -> Self {
         let entries = match &node.value {
-            Value::Map(entries) => entries.as_slice(),
-            Value::Null => &[],
+            Yaml::Map(entries) => entries.as_slice(),
+            Yaml::Null => &[],
             _ => {
                 problems.push(Problem::error(node.at, format!("expected the settings of {place}, as `key: value`")));
                 &[]
             }
         };
-        Self { at: node.at, place: place.to_owned(), entries, known: Vec::new(), problems }
+        let is_mapping = matches!(node.value, Yaml::Map(_) | Yaml::Null);
+        Self { at: node.at, place: place.to_owned(), entries, is_mapping, known: Vec::new(), problems }
     }
 
     pub(super) fn report(&mut self, at: Position, message: impl Into<String>) {
@@ -35,10 +37,10 @@ impl<'n, 'p> Fields<'n, 'p> {
         if !self.known.contains(&name) {
             self.known.push(name);
         }
-        self.entries.iter().find(|entry| entry.name == name && entry.node.value != Value::Null)
+        self.entries.iter().find(|entry| entry.name == name && entry.node.value != Yaml::Null)
     }
 
-    fn typed<T>(&mut self, name: &'static str, expected: &str, read: impl FnOnce(&'n Value) -> Option<T>) -> Option<T> {
+    fn typed<T>(&mut self, name: &'static str, expected: &str, read: impl FnOnce(&'n Yaml) -> Option<T>) -> Option<T> {
         let entry = self.value(name)?;
         let value = read(&entry.node.value);
         if value.is_none() {
@@ -63,34 +65,34 @@ impl<'n, 'p> Fields<'n, 'p> {
         accepts: impl FnOnce(&str) -> bool,
     ) -> Option<String> {
         self.typed(name, expected, |value| match value {
-            Value::Text(text) if accepts(text) => Some(text.clone()),
+            Yaml::Text(text) if accepts(text) => Some(text.clone()),
             _ => None,
         })
     }
 
     pub(super) fn flag(&mut self, name: &'static str) -> Option<bool> {
         self.typed(name, "`true` or `false`", |value| match value {
-            Value::Flag(flag) => Some(*flag),
+            Yaml::Flag(flag) => Some(*flag),
             _ => None,
         })
     }
 
     pub(super) fn integer(&mut self, name: &'static str) -> Option<i64> {
         self.typed(name, "a whole number that is not negative", |value| match value {
-            Value::Number(number) => number.as_i64().filter(|number| *number >= 0),
+            Yaml::Number(number) => number.as_i64().filter(|number| *number >= 0),
             _ => None,
         })
     }
 
     pub(super) fn time(&mut self, name: &'static str) -> Option<Timestamp> {
         self.typed(name, "a time such as `2027-01-31T18:00:00Z`", |value| match value {
-            Value::Text(text) => text.parse().ok(),
+            Yaml::Text(text) => text.parse().ok(),
             _ => None,
         })
     }
 
     pub(super) fn require<T>(&mut self, name: &'static str, value: Option<T>) -> Option<T> {
-        if value.is_none() && self.value(name).is_none() {
+        if self.is_mapping && value.is_none() && self.value(name).is_none() {
             let message = format!("`{name}` is missing in {}", self.place);
             self.report(self.at, message);
         }
@@ -100,7 +102,7 @@ impl<'n, 'p> Fields<'n, 'p> {
     /// The entries of a mapping whose keys are names that the user has chosen.
     pub(super) fn named(&mut self, name: &'static str) -> &'n [Entry] {
         let entries = self.typed(name, "a mapping", |value| match value {
-            Value::Map(entries) => Some(entries.as_slice()),
+            Yaml::Map(entries) => Some(entries.as_slice()),
             _ => None,
         });
         let entries = entries.unwrap_or_default();

@@ -85,7 +85,7 @@ impl Provider for Cloud {
         let page: Page = PROFILE.open(request.envelope.as_ref(), request.plan.as_ref())?;
         let (action, counts) = compare(self, &page)?;
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
-        steps.next(action, "page", "write the page").await?;
+        steps.next(action, "page", &format!("{} bytes", page.text.len())).await?;
         self.write(&page.stack, &page.text).map_err(upstream(Outcome::Unknown))?;
         Ok(StackResult { counts: Some(counts), state: Some(page.store()?), warnings: Vec::new() })
     }

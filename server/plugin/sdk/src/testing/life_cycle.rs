@@ -47,22 +47,22 @@ impl TestPlugin {
         let offered = self.description().await.operations;
         let offers = |method: &Method| offered.iter().any(|offered| offered.name == method.operation);
         let mut stack = Stack { plugin: self, request: self.plan_stack(sample.settings).await };
-        stack.check_foreign_plan().await;
-        stack.create().await;
-        stack.check_outputs().await;
+        Box::pin(stack.check_foreign_plan()).await;
+        Box::pin(stack.create()).await;
+        Box::pin(stack.check_outputs()).await;
         if offers(&method::LOGS) {
-            stack.check_logs().await;
+            Box::pin(stack.check_logs()).await;
         }
         if offers(&method::EXEC) {
             stack.check_command(sample.command).await;
         }
         if offers(&method::REFRESH_CREDENTIALS) {
-            stack.check_credentials(sample.audience).await;
+            Box::pin(stack.check_credentials(sample.audience)).await;
         }
         if offers(&method::BACKUP) && offers(&method::RESTORE) {
-            stack.check_backup().await;
+            Box::pin(stack.check_backup()).await;
         }
-        stack.delete().await;
+        Box::pin(stack.delete()).await;
     }
 
     async fn description(&self) -> types::DescribeResponse {

@@ -14,7 +14,9 @@ use counterpart_test_support::root;
 const COPIED: &[&str] = &[
     "contracts/provisioner",
     "generated/provisioner",
-    "server/provisioner",
+    "server/provisioner/starter",
+    "server/shared/process",
+    "clients/shared",
     "clients/control-plane",
     "codegen/runtime",
     "codegen/formats",
@@ -32,7 +34,7 @@ const CHANGES: &[(&str, &str)] = &[
         "      required: [outcome, description, results]\n      properties:\n        outcome: { $ref: '#/components/schemas/WorkOutcome' }\n",
         "      required: [outcome, description, results, endedAt]\n      properties:\n        endedAt: { type: string, format: date-time }\n        outcome: { $ref: '#/components/schemas/WorkOutcome' }\n",
     ),
-    // A property of a response that no handler returns and no caller reads.
+    // A property of a response that the handlers construct and the caller ignores.
     (
         "      required: [operationId]\n      properties:\n",
         "      required: [operationId, expectedAt]\n      properties:\n        expectedAt: { type: string, format: date-time }\n",
@@ -42,21 +44,25 @@ const CHANGES: &[(&str, &str)] = &[
 /// All errors that the changes cause: file, function or type, error code.
 const EXPECTED: &[(&str, &str, &str)] = &[
     // The caller destructures the response.
-    ("clients/control-plane/src/lib.rs", "apply", "E0027"),
-    // One line in each implementation and one in each client names the version.
-    ("clients/control-plane/src/lib.rs", "connect", "E0277"),
-    ("server/provisioner/handlers/src/lib.rs", "Implements", "E0277"),
-    // The handler constructs the response.
-    ("server/provisioner/handlers/src/outcome.rs", "build_outcome", "E0063"),
-    // The handler matches on the enumeration of the request.
-    ("server/provisioner/handlers/src/store.rs", "apply", "E0004"),
+    ("clients/control-plane/src/call.rs", "from", "E0027"),
+    // One line in each client names the version.
+    ("clients/control-plane/src/control_plane.rs", "default", "E0277"),
+    // The caller matches on the enumeration.
+    ("clients/control-plane/src/control_plane.rs", "verb", "E0004"),
+    // The handlers convert and construct the response.
+    ("server/provisioner/starter/src/outcome.rs", "operation_outcome", "E0027"),
+    ("server/provisioner/starter/src/outcome.rs", "summarize", "E0063"),
+    // One line in each implementation names the version.
+    ("server/provisioner/starter/src/provisioner_service.rs", "Implements", "E0277"),
+    // The handlers construct the other response.
+    ("server/provisioner/starter/src/provisioner_service.rs", "accepted", "E0063"),
 ];
 
 /// Texts that the errors of a code must contain.
 const MENTIONED: &[(&str, &[&str])] = &[
     ("E0004", &["Adopted"]),
     ("E0027", &["ended_at"]),
-    ("E0063", &["ended_at"]),
+    ("E0063", &["missing field"]),
     (
         "E0277",
         &["contract `provisioner` is now 0.3.0", "Apply: ", "\"adopted\"", "Outcome.endedAt", "Accepted.expectedAt"],
@@ -68,11 +74,11 @@ fn a_changed_contract_breaks_only_the_code_that_uses_the_change() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("provisioner-drift");
     copy_crates(&folder);
     regenerate(&folder);
-    assert_eq!(check(&folder, &["--all-targets"]), Vec::new(), "the copy compiles before anything changes");
+    assert_eq!(check(&folder, &[]), Vec::new(), "the copy compiles before anything changes");
 
     change_contract(&folder);
     regenerate(&folder);
-    let errors = check(&folder, &["--all-targets"]);
+    let errors = check(&folder, &[]);
     let mut found: Vec<(&str, &str, &str)> = errors
         .iter()
         .map(|error| (error.file.to_str().unwrap_or_default(), item_name(&error.item), error.code.as_str()))
@@ -94,6 +100,11 @@ fn copy_crates(folder: &Path) {
     for name in COPIED {
         copy(&root().join(name), &folder.join(name));
     }
+    // The tests of the control plane need libraries that are not copied.
+    let path = folder.join("clients/control-plane/Cargo.toml");
+    let manifest = std::fs::read_to_string(&path).unwrap();
+    std::fs::write(path, manifest.split_once("[dev-dependencies]").unwrap().0).unwrap();
+
     let path = folder.join("Cargo.toml");
     let manifest = std::fs::read_to_string(&path).unwrap();
     // Members that were not copied are removed. So are the profiles: with the default ones, the dependencies are shared

@@ -119,6 +119,9 @@ async fn c_17_outputs_that_do_not_fit_the_catalogue_fail_the_change() {
 async fn c_18_a_secret_among_the_outputs_fails_the_change_and_is_not_recorded() {
     for secret in ["hunter2", "http://vault.test/hunter2", "https://user:hunter2@vault.test/db", "https:/hunter2"] {
         let scene = Scene::new(DATABASE);
+        // SQLite deletes its log when the last connection closes, which happens in the background.
+        let open = scene.control().await;
+        open.records().await.unwrap();
         scene.respond(on_apply(move |request| {
             reply(200, &with(request, |result| result["outputs"]["password"] = json!(secret)))
         }));

@@ -24,7 +24,9 @@ const KNOWN_EXTENSIONS: [&str; 3] = ["x-kubernetes-list-type", "x-kubernetes-lis
 pub(crate) fn lower(definition: &Definition, sources: &mut Sources, diagnostics: &mut Diagnostics) -> Option<Contract> {
     let root = definition.path.with_file_name(ROOT);
     let text = document(definition);
-    let files = |path: &Path| if path == root { Ok(text.clone().into_bytes()) } else { Disk.read(path, MAX_BYTES) };
+    // The loader normalizes paths, so only the name is compared.
+    let files =
+        |path: &Path| if path.ends_with(ROOT) { Ok(text.clone().into_bytes()) } else { Disk.read(path, MAX_BYTES) };
     let workspace = Workspace::load(&root, &files, sources, diagnostics)?;
     let version = Version::of(workspace.root(), diagnostics)?;
     let resolver = Resolver::new(&workspace, version);

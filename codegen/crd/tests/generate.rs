@@ -40,6 +40,11 @@ fn a_definition_becomes_a_crate() {
 }
 
 #[test]
+fn the_spelling_of_the_path_makes_no_difference() {
+    assert_eq!(run("../fixtures/./greetings.yaml"), run("greetings.yaml"));
+}
+
+#[test]
 fn unsupported_parts_are_reported_and_the_rest_is_generated() {
     let (files, diagnostics) = run("CP6002.yaml");
     assert!(!files.is_empty());

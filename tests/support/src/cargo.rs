@@ -87,7 +87,7 @@ pub fn build_program(package: &str) -> PathBuf {
 }
 
 /// Runs a cargo command with JSON messages and returns them.
-fn messages(command: &mut Command) -> Vec<Value> {
+pub(crate) fn messages(command: &mut Command) -> Vec<Value> {
     let output = command.arg("--message-format=json").output();
     let output = output.unwrap_or_else(|error| panic!("cargo cannot be started: {error}"));
     let text = String::from_utf8_lossy(&output.stdout);

@@ -6,6 +6,7 @@
 //! - [`components`]: programs and documents that are not part of this repository.
 //! - [`markdown`]: the code in Markdown files.
 //! - [`postgres`]: a PostgreSQL server for a test.
+//! - [`programs`]: the paths of the programs under test.
 //! - [`registry`]: runs commands outside the workspace, with the packaged crates in place of crates.io.
 //! - [`connection`]: an HTTP/1.1 client that costs almost no CPU time, for benchmarks.
 //!
@@ -18,6 +19,7 @@ pub mod drift;
 pub mod examples;
 pub mod markdown;
 pub mod postgres;
+pub mod programs;
 pub mod registry;
 
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! A build script that generates code from `openapi.yaml`, as a program that `tests/build_script.rs` runs.
+//! A build script that generates code from `openapi.yaml`, as a program that `tests/toolkit/build_script.rs` runs.
 
 fn main() {
     counterpart_build::compile("openapi.yaml");

@@ -8,7 +8,7 @@ use counterpart_build::{Settings, generate_progenitor_client, write};
 use counterpart_model::Contract;
 use counterpart_progenitor::{GenerationSettings, InterfaceStyle, adapted_client};
 
-#[path = "../../../codegen/progenitor/tests/support/documents.rs"]
+#[path = "../../../codegen/progenitor/tests/rewrite/documents.rs"]
 mod documents;
 #[path = "../../../codegen/progenitor/tests/support/mod.rs"]
 mod support;

@@ -1,10 +1,12 @@
 //! Tests for reading documents.
 
+mod corpus;
 mod differential;
 mod files;
 mod fixtures;
 mod hostile;
 mod places;
+mod resolve;
 mod truncation;
 
 use counterpart_diagnostic::render::{Style, text};

@@ -8,6 +8,7 @@ mod mcp;
 mod portal;
 mod replicas;
 mod sdk;
+mod template;
 
 mod converge;
 mod enablement;

@@ -2,9 +2,11 @@
 
 #![expect(clippy::panic, reason = "a test that cannot go on fails")]
 
+mod drift;
 mod events;
 mod examples;
 mod faults;
+mod generation;
 mod rogue;
 mod secrets;
 mod sizes;

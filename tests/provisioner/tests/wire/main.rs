@@ -3,6 +3,7 @@
 #![expect(clippy::panic, reason = "a test that cannot go on fails")]
 
 mod client;
+mod drift;
 mod examples;
 mod faults;
 mod proxy;

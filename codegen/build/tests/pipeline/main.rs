@@ -1,0 +1,4 @@
+//! Tests of generating and publishing through the library.
+
+mod for_clients;
+mod publish;

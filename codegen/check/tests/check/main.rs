@@ -1,0 +1,4 @@
+//! Tests of the comparison between versions of a contract.
+
+mod evolution;
+mod properties;

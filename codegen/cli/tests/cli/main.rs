@@ -1,0 +1,6 @@
+//! Tests that run the command `counterpart`.
+
+mod command;
+mod conform;
+mod hostile;
+mod terminal;

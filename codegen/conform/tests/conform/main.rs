@@ -1,0 +1,4 @@
+//! Tests of the conformance check and of its validator.
+
+mod server;
+mod validator;

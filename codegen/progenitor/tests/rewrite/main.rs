@@ -1,0 +1,8 @@
+//! Tests of rewriting documents for progenitor.
+
+mod codes;
+mod contracts;
+mod corpus;
+mod document;
+mod documents;
+mod support;

@@ -1,0 +1,4 @@
+//! Tests of reading protos.
+
+mod fixtures;
+mod load;

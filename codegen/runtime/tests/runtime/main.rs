@@ -1,0 +1,10 @@
+//! Tests of the runtime, through the macros that generated code calls.
+
+mod assertions;
+mod closed;
+mod constructs;
+mod hostile;
+#[cfg(all(feature = "client", feature = "cursors", feature = "reqwest", feature = "server"))]
+mod http;
+mod serde;
+mod syntax;

@@ -1,0 +1,4 @@
+//! Tests that call the service.
+
+mod articles;
+mod invalid_requests;

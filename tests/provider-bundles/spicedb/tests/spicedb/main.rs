@@ -1,0 +1,5 @@
+//! Compares the embedded authorization with SpiceDB and with a plain implementation.
+
+mod contract;
+mod plain;
+mod spicedb;

@@ -1,0 +1,147 @@
+//! The pages of `docs/guide`: their code compiles without warnings, and the tests in it succeed.
+//!
+//! Most pages have an OpenAPI document and the code of a crate that uses it. All of them are packages of one workspace, so
+//! that their dependencies are compiled once. Pages without a document continue the README, and `readme.rs` tests them.
+
+#![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use counterpart_build::{Layout, Membership, Package, Runtime, Settings, generate, write};
+use counterpart_diagnostic::render;
+use counterpart_test_support::cargo::nested_cargo;
+use counterpart_test_support::drift::write_if_changed;
+use counterpart_test_support::markdown::blocks;
+use counterpart_test_support::root;
+
+#[test]
+fn the_code_of_all_pages_works() {
+    let workspace = Path::new(env!("CARGO_TARGET_TMPDIR")).join("guide");
+    let files = std::fs::read_dir(root().join("docs/guide")).unwrap().map(|entry| entry.unwrap().path());
+    let mut pages: Vec<Page> = files.map(|file| Page::read(&file)).collect();
+    pages.retain(|page| page.files.contains_key("openapi.yaml"));
+    pages.sort_by(|one, other| one.name.cmp(&other.name));
+    pages.iter().for_each(|page| page.write(&workspace.join(&page.name)));
+    let members: Vec<&str> = pages.iter().map(|page| page.name.as_str()).collect();
+    write_if_changed(&workspace.join("Cargo.toml"), &format!("[workspace]\nresolver = \"3\"\nmembers = {members:?}\n"));
+    std::fs::copy(root().join("Cargo.lock"), workspace.join("Cargo.lock")).unwrap();
+
+    let output = nested_cargo(&workspace).args(["test", "--workspace", "--quiet"]).output().unwrap();
+    let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+    assert!(output.status.success() && !text.contains("warning: "), "{text}");
+    for Page { name, output, .. } in &pages {
+        let Some(expected) = output else { continue };
+        let mut run = nested_cargo(&workspace);
+        run.args(["run", "--quiet", "--package", &format!("guide-{name}")]).env("NO_COLOR", "1");
+        let text = String::from_utf8(run.output().unwrap().stdout).unwrap();
+        assert!(matches(&text, expected), "{name}.md prints:\n{text}");
+    }
+}
+
+/// The name of a file in the opening fence is invisible on a rendered page.
+#[test]
+fn readers_see_the_names_of_files() {
+    let pages = std::fs::read_dir(root().join("docs/guide")).unwrap().map(|entry| entry.unwrap().path());
+    for page in pages.chain([root().join("README.md")]) {
+        let text = std::fs::read_to_string(&page).unwrap();
+        let lines: Vec<&str> = text.lines().filter(|line| !line.is_empty()).collect();
+        for pair in lines.windows(2) {
+            let Some((_, file)) = pair[1].strip_prefix("```").and_then(|head| head.split_once(' ')) else { continue };
+            assert!(file == "fails" || pair[0].contains(&format!("`{file}`")), "{}: {}", page.display(), pair[1]);
+        }
+    }
+}
+
+/// What a reader of a page writes and sees.
+#[derive(Default)]
+struct Page {
+    name: String,
+    /// Blocks with the same file name are parts of one file.
+    files: BTreeMap<String, String>,
+    /// Lines for the manifest.
+    dependencies: String,
+    /// The output of the program.
+    output: Option<String>,
+}
+
+impl Page {
+    fn read(file: &Path) -> Self {
+        let mut page = Self { name: file.file_stem().unwrap().to_str().unwrap().to_owned(), ..Self::default() };
+        for block in blocks(&std::fs::read_to_string(file).unwrap()) {
+            match block.head.split_whitespace().collect::<Vec<_>>().as_slice() {
+                ["sh", ..] => page.dependencies.extend(block.text.lines().filter_map(dependency)),
+                ["text"] => page.output = Some(block.text),
+                [_, file] => {
+                    let text = page.files.entry((*file).to_owned()).or_default();
+                    *text += if text.is_empty() { "" } else { "\n" };
+                    *text += &block.text;
+                }
+                head => panic!("{}.md: a block {head:?} is not tested", page.name),
+            }
+        }
+        page
+    }
+
+    fn write(&self, folder: &Path) {
+        // Files of earlier versions of the page.
+        for file in ["src", "tests"].iter().flat_map(|part| std::fs::read_dir(folder.join(part))).flatten() {
+            let path = file.unwrap().path();
+            if !self.files.contains_key(path.strip_prefix(folder).unwrap().to_str().unwrap()) {
+                std::fs::remove_file(path).unwrap();
+            }
+        }
+        for (file, text) in &self.files {
+            let text = if file == "build.rs" { &build_script(text) } else { text };
+            write_if_changed(&folder.join(file), text);
+        }
+        let Self { name, dependencies, .. } = self;
+        let library = if self.files.contains_key("src/lib.rs") { "[lib]\nname = \"my_service\"\n" } else { "" };
+        let manifest = format!(
+            "[package]\nname = \"guide-{name}\"\nversion = \"0.0.0\"\nedition = \"2024\"\n{library}\
+             [dependencies]\napi = {{ package = \"guide-{name}-api\", path = \"api\" }}\n{dependencies}"
+        );
+        write_if_changed(&folder.join("Cargo.toml"), &manifest);
+        self.generate(folder);
+    }
+
+    fn generate(&self, folder: &Path) {
+        let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
+        let package = Package { name: format!("guide-{}-api", self.name), runtime, membership: Membership::Plain };
+        let document = folder.join("openapi.yaml");
+        let settings = Settings { name: "api".to_owned(), layout: Layout::Crate(package), ..Settings::new(document) };
+        let product = generate(&settings, &mut |_| ());
+        let text = render::text(&product.diagnostics, &product.sources, render::Style::Plain);
+        assert_eq!(text, "", "{}.md", self.name);
+        write::write(&folder.join("api"), &product.files).unwrap();
+    }
+}
+
+/// Runs a program with the same source that is already compiled. Compiling the generator for a build script takes minutes.
+fn build_script(source: &str) -> String {
+    assert!(include_str!("../../build_script/main.rs").ends_with(&format!("\n\n{source}")), "{source}");
+    let program = env!("CARGO_BIN_EXE_build-script");
+    format!("fn main() {{\n    assert!(std::process::Command::new({program:?}).status().unwrap().success());\n}}\n")
+}
+
+/// `tokio = { version = "*", features = ["macros", "rt"] }` for `cargo add tokio --features macros,rt`.
+fn dependency(command: &str) -> Option<String> {
+    let (name, features) = match command.split_whitespace().collect::<Vec<_>>().as_slice() {
+        ["cargo", "add", name] => (*name, ""),
+        ["cargo", "add", name, "--features", features] => (*name, *features),
+        _ => return None,
+    };
+    let source = match name {
+        "counterpart" => format!("path = '{}'", root().join("codegen/runtime").display()),
+        _ => "version = \"*\"".to_owned(),
+    };
+    let features: Vec<&str> = features.split(',').filter(|feature| !feature.is_empty()).collect();
+    Some(format!("{name} = {{ {source}, features = {features:?} }}\n"))
+}
+
+/// Whether a text is the expected one, in which each `…` stands for any text.
+fn matches(text: &str, expected: &str) -> bool {
+    let mut parts = expected.split('…');
+    let rest = parts.next().and_then(|first| text.strip_prefix(first));
+    parts.try_fold(rest, |rest, part| rest?.split_once(part).map(|(_, rest)| Some(rest))).flatten().is_some()
+}

@@ -1,0 +1,16 @@
+//! Tests of the generator as a whole.
+
+mod build_script;
+mod codes;
+#[cfg(feature = "compile-tests")]
+mod drift;
+mod features;
+#[cfg(feature = "compile-tests")]
+mod generated_crates;
+#[cfg(feature = "compile-tests")]
+mod guide;
+#[cfg(feature = "compile-tests")]
+mod readme;
+mod rustfmt;
+mod taxonomy;
+mod validators;

@@ -10,7 +10,7 @@ use counterpart_progenitor::{GenerationSettings, InterfaceStyle, adapted_client}
 
 #[path = "../../../codegen/progenitor/tests/rewrite/documents.rs"]
 mod documents;
-#[path = "../../../codegen/progenitor/tests/support/mod.rs"]
+#[path = "../../../codegen/progenitor/tests/rewrite/support/mod.rs"]
 mod support;
 
 fn main() {

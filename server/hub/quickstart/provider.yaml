@@ -1,7 +1,1 @@
-# An administrator of the platform applies this in the workspace `root:kedge:system:providers`.
-apiVersion: admin.kedge.faros.sh/v1alpha1
-kind: Provider
-metadata:
-  name: quickstart
-spec:
-  displayName: Quickstart
+../../../codegen/cli/templates/provider/provider.yaml

@@ -2,7 +2,7 @@
 //!
 //! Their crates need not be known here. In the manifest of a template, `{ folder = "server/x" }` is the crate in that
 //! folder of this repository; it is replaced with the source that this command was installed from. `my-project` is the
-//! name of the project in all files. The files of the template `provider` are links to a crate named `quickstart`, so
+//! name of the project in all files. A crate named `quickstart` links to the files of the template `provider`, so
 //! that name is replaced too. If a project has a folder `crds`, the crate `api` is generated from it.
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};

@@ -1,5 +1,1 @@
-//! The program, with the commands `init` and `serve`.
-
-fn main() -> std::process::ExitCode {
-    counterpart_provider::run(quickstart::manifest(), quickstart::start)
-}
+../../../../codegen/cli/templates/provider/src/main.rs

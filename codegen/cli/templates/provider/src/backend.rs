@@ -1,1 +1,31 @@
-../../../../../server/hub/quickstart/src/backend.rs
+//! The page, and the operations that it calls.
+
+use api::Greeting;
+use api::greeting::GreetingSpec;
+use axum::response::Html;
+use axum::routing::get;
+use axum::{Json, Router};
+use counterpart_provider::kube::Api;
+use counterpart_provider::kube::api::{ListParams, ObjectMeta, PostParams};
+use counterpart_provider::{Caller, Error};
+
+pub(crate) fn routes() -> Router {
+    let list = async |caller: Caller| list_messages(&caller).await.map(Json);
+    let create = async |caller: Caller, Json(spec)| create_greeting(&caller, spec).await.map(Json);
+    Router::new()
+        .route("/", get(Html(include_str!("../ui/index.html"))))
+        .route("/icon.svg", get(([("content-type", "image/svg+xml")], include_str!("../ui/icon.svg"))))
+        .route("/greetings", get(list).post(create))
+}
+
+/// The messages that the controller has written in the workspace of the caller.
+pub(crate) async fn list_messages(caller: &Caller) -> Result<Vec<String>, Error> {
+    let greetings = Api::<Greeting>::all(caller.workspace().await?).list(&ListParams::default()).await?;
+    Ok(greetings.into_iter().filter_map(|greeting| greeting.status?.message).collect())
+}
+
+pub(crate) async fn create_greeting(caller: &Caller, spec: GreetingSpec) -> Result<Greeting, Error> {
+    let metadata = ObjectMeta { generate_name: Some("greeting-".to_owned()), ..ObjectMeta::default() };
+    let greeting = Greeting { metadata, spec, status: None };
+    Ok(Api::all(caller.workspace().await?).create(&PostParams::default(), &greeting).await?)
+}

@@ -1,1 +1,53 @@
-../../../../../server/hub/quickstart/src/controller.rs
+//! Writes the message of each greeting.
+
+use api::Greeting;
+use api::greeting::{GreetingSpec, GreetingSpecTone as Tone, GreetingStatus};
+use counterpart_provider::Error;
+use counterpart_provider::k8s_openapi::api::core::v1::ConfigMap;
+use counterpart_provider::kube::api::{Patch, PatchParams};
+use counterpart_provider::kube::runtime::controller::Action;
+use counterpart_provider::kube::{self, Api, Client, ResourceExt};
+use serde_json::json;
+use std::time::Duration;
+
+/// `workspace` belongs to the tenant who has created the greeting.
+pub(crate) async fn reconcile(greeting: Greeting, workspace: Client) -> Result<Action, Error> {
+    let signature = read_signature(workspace.clone()).await?;
+    let status = GreetingStatus { message: Some(compose(&greeting.spec, signature.as_deref())) };
+    if greeting.status.as_ref() != Some(&status) {
+        let patch = Patch::Merge(json!({ "status": status }));
+        Api::<Greeting>::all(workspace).patch_status(&greeting.name_any(), &PatchParams::default(), &patch).await?;
+    }
+    // The signature can change without a change of the greeting.
+    Ok(Action::requeue(Duration::from_mins(5)))
+}
+
+/// Tenants can reject a permission claim, so greetings also work without access to ConfigMaps.
+async fn read_signature(workspace: Client) -> Result<Option<String>, Error> {
+    match Api::<ConfigMap>::default_namespaced(workspace).get("greetings").await {
+        Ok(settings) => Ok(settings.data.and_then(|mut data| data.remove("signature"))),
+        Err(kube::Error::Api(status)) if matches!(status.code, 403 | 404) => Ok(None),
+        Err(error) => Err(error.into()),
+    }
+}
+
+fn compose(spec: &GreetingSpec, signature: Option<&str>) -> String {
+    let message = match spec.tone() {
+        Tone::Friendly => format!("Hello, {}!", spec.recipient),
+        Tone::Formal => format!("Good day, {}.", spec.recipient),
+    };
+    match signature {
+        Some(signature) => format!("{message} Yours, {signature}"),
+        None => message,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn greetings_are_friendly_by_default() {
+        assert_eq!(compose(&GreetingSpec::new("Grace".to_owned()), Some("Ada")), "Hello, Grace! Yours, Ada");
+    }
+}

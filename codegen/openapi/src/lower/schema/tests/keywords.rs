@@ -17,6 +17,25 @@ fn table_of_keywords() {
     check!("table", Keyword::ALL.iter().map(line).collect::<String>());
 }
 
+#[test]
+fn the_manual_lists_all_keywords() {
+    let row = |(treatment, effect)| {
+        let keywords = Keyword::ALL.iter().filter(|keyword| keyword.treatment() == treatment);
+        let names: Vec<String> = keywords.map(|keyword| format!("`{}`", keyword.name())).collect();
+        format!("| {effect} | {} |\n", names.join(", "))
+    };
+    let effects = [
+        (Treatment::Modelled, "part of the Rust type or its decoder"),
+        (Treatment::Asserted, "checked during decoding"),
+        (Treatment::Annotation, "no restriction of values"),
+        (Treatment::Unsupported, "reported as unsupported"),
+    ];
+    let table = format!("| effect | keywords |\n|---|---|\n{}\n", effects.map(row).concat());
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/openapi.md");
+    let page = std::fs::read_to_string(path).expect("the manual has this page");
+    assert!(page.contains(&table), "{path} needs this table:\n{table}");
+}
+
 /// A schema with a placeholder, and a keyword to insert there.
 type Sample = (&'static str, &'static str);
 

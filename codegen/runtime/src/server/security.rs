@@ -8,8 +8,10 @@ use crate::message::fields::cookie;
 use base64::Engine;
 use http::HeaderMap;
 use http::header::AUTHORIZATION;
+use std::collections::BTreeSet;
 use std::fmt;
 use std::pin::Pin;
+use std::sync::{Mutex, PoisonError};
 
 /// The location of an API key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -80,7 +82,7 @@ pub struct Basic {
 pub struct SecurityRequirement {
     /// The id of the operation.
     pub operation: &'static str,
-    /// The scopes that the contract requires.
+    /// The scopes that the contract requires, of all schemes whose credentials are presented together.
     pub scopes: &'static [&'static str],
 }
 
@@ -138,11 +140,18 @@ impl PresentedCredentials<'_> {
 /// Schemes that are required together, as indexes of [`Surface::schemes`], each with its scopes.
 type Alternative = &'static [(usize, &'static [&'static str])];
 
+/// An alternative with the scopes that one operation requires of it.
+#[derive(Debug)]
+pub(super) struct ScopedAlternative {
+    schemes: Alternative,
+    scopes: &'static [&'static str],
+}
+
 /// The credentials that an operation evaluates.
 #[derive(Debug)]
 pub(super) struct Access {
     /// Each of them is enough.
-    pub(super) alternatives: Vec<Alternative>,
+    pub(super) alternatives: Vec<ScopedAlternative>,
     pub(super) need: Need,
 }
 
@@ -162,7 +171,9 @@ pub(super) enum Need {
 pub(super) fn access(surface: &Surface, operation: &Operation) -> Access {
     let own: Vec<Alternative> = operation.security.iter().copied().filter(|schemes| !schemes.is_empty()).collect();
     if own.is_empty() {
-        return Access { alternatives: all_alternatives(surface), need: Need::None };
+        // an operation requires no scopes of the alternatives of others
+        let others = all_alternatives(surface).into_iter().map(|schemes| ScopedAlternative { schemes, scopes: &[] });
+        return Access { alternatives: others.collect(), need: Need::None };
     }
     let is_optional = own.len() < operation.security.len();
     let need = match operation.response_for(Fault::Unauthenticated) {
@@ -171,7 +182,24 @@ pub(super) fn access(surface: &Surface, operation: &Operation) -> Access {
         // the contract has no response for invalid credentials
         None => Need::None,
     };
-    Access { alternatives: own, need }
+    let own = own.into_iter().map(|schemes| ScopedAlternative { schemes, scopes: all_scopes(schemes) });
+    Access { alternatives: own.collect(), need }
+}
+
+/// The scopes of all schemes, each once, in the order of the contract.
+fn all_scopes(schemes: Alternative) -> &'static [&'static str] {
+    // Authenticators receive a static list. Each distinct one is allocated once, however many services are created.
+    static LISTS: Mutex<BTreeSet<&'static [&'static str]>> = Mutex::new(BTreeSet::new());
+    if let [(_, scopes)] = schemes {
+        return scopes;
+    }
+    let mut seen = BTreeSet::new();
+    let scopes = schemes.iter().flat_map(|(_, scopes)| *scopes).copied();
+    let scopes: Vec<&'static str> = scopes.filter(|scope| seen.insert(*scope)).collect();
+    let mut lists = LISTS.lock().unwrap_or_else(PoisonError::into_inner);
+    let list = lists.get(scopes.as_slice()).copied().unwrap_or_else(|| scopes.leak());
+    lists.insert(list);
+    list
 }
 
 /// The alternatives of all operations, without those that differ only in their scopes.
@@ -197,15 +225,12 @@ pub(super) fn presented_credentials<'a>(
     parts: &'a http::request::Parts,
 ) -> Vec<PresentedCredentials<'a>> {
     let operation = plan.operation;
-    let alternative = |schemes: &Alternative| {
+    let alternative = |&ScopedAlternative { schemes, scopes }: &ScopedAlternative| {
         let mut tokens = Vec::new();
-        for (index, _) in *schemes {
+        for (index, _) in schemes {
             let scheme = surface.schemes.get(*index)?;
             tokens.push((scheme.name, token(scheme, parts)?));
         }
-        // an operation requires no scopes of the alternatives of others
-        let first = schemes.first().filter(|_| operation.security.contains(schemes));
-        let scopes = first.map_or(&[] as &[_], |(_, scopes)| scopes);
         let requirement = SecurityRequirement { operation: operation.id, scopes };
         Some(PresentedCredentials { tokens, requirement, headers: &parts.headers })
     };

@@ -10,9 +10,13 @@ use http::StatusCode;
 /// The layers of each operation, by index. Each router passes all requests to [`enter`].
 pub(super) type Layers = Vec<Option<Router>>;
 
-/// The service that the layers are part of, as an extension of the requests that pass through them.
+/// The owner of the layers, as an extension of the requests that pass through them.
 #[derive(Clone)]
-pub(super) struct Entered(pub(super) Service);
+pub(super) struct Entered {
+    pub(super) service: Service,
+    /// A layer can rewrite the path to that of another operation, whose layers the request has yet to pass.
+    pub(super) operation: &'static str,
+}
 
 /// Adds layers to the selected operations, around those that they already have.
 pub(super) fn add(
@@ -30,7 +34,7 @@ pub(super) fn add(
 
 /// Handles a request that has passed through the layers of its operation.
 async fn enter(request: Request) -> Response {
-    let Some(Entered(service)) = request.extensions().get().cloned() else {
+    let Some(Entered { service, .. }) = request.extensions().get().cloned() else {
         tracing::error!("a layer has removed the extensions of the request");
         return StatusCode::INTERNAL_SERVER_ERROR.into_response();
     };

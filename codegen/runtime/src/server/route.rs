@@ -100,6 +100,17 @@ impl Routes {
 
     /// Finds the operation of a request. `GET` operations also handle `HEAD`, unless the path has an operation for it.
     pub(super) fn find(&self, method: &str, path: &str, query: &str) -> Found {
+        self.find_as_spelled(method, &normal(path), query)
+    }
+
+    /// Whether a path leads to its operation only after percent-decoding, as `/pets/%6Dine` does to `/pets/mine`.
+    pub(super) fn needs_decoding(&self, method: &str, path: &str, query: &str) -> bool {
+        let operation = |found| if let Found::Operation(index, _) = found { Some(index) } else { None };
+        path.contains('%')
+            && operation(self.find(method, path, query)) != operation(self.find_as_spelled(method, path, query))
+    }
+
+    fn find_as_spelled(&self, method: &str, path: &str, query: &str) -> Found {
         match self.find_exactly(method, path, query) {
             Found::OtherMethods(others) if method == "HEAD" && others.contains(&"GET") => {
                 self.find_exactly("GET", path, query)
@@ -117,9 +128,8 @@ impl Routes {
 
     fn find_exactly(&self, method: &str, path: &str, query: &str) -> Found {
         let Some(path) = path.strip_prefix('/') else { return Found::Nothing };
-        let path = normal(path);
         let mut search = Search { routes: self, method, query, others: Vec::new(), captures: Vec::with_capacity(4) };
-        match search.within(0, Some(&path)) {
+        match search.within(0, Some(path)) {
             Some((operation, names)) => {
                 let values = search.captures.into_iter().map(str::to_owned);
                 Found::Operation(operation, names.iter().copied().zip(values).collect())

@@ -149,15 +149,19 @@ impl Service {
 
     /// Handles a request. Unlike the method of the tower service, it needs no mutable reference.
     pub fn handle(&self, request: Request<Body>) -> ResponseFuture {
+        self.handle_from(Entrance::Direct, request)
+    }
+
+    pub(super) fn handle_from(&self, entrance: Entrance, request: Request<Body>) -> ResponseFuture {
         let (mut parts, body) = request.into_parts();
         let inner = &self.inner;
         let entered = parts.extensions.remove::<Entered>();
         let request_id = request_id::of(&parts.headers, inner.options.accepts_request_ids);
-        let rejection = match inner.find(&parts) {
-            Ok(Target { layers: Some(layers), .. })
-                if !entered.is_some_and(|Entered(service)| self.is_same(&service)) =>
+        let rejection = match inner.find(entrance, &parts) {
+            Ok(Target { plan, layers: Some(layers), .. })
+                if !entered.is_some_and(|own| self.is_same(&own.service) && own.operation == plan.operation.id) =>
             {
-                parts.extensions.insert(Entered(self.clone()));
+                parts.extensions.insert(Entered { service: self.clone(), operation: plan.operation.id });
                 let response = layers.clone().call(Request::from_parts(parts, body));
                 return ResponseFuture(State::Layered(Box::pin(response)));
             }
@@ -174,6 +178,17 @@ impl Service {
         let has_unread_body = !http_body::Body::is_end_stream(&body);
         ResponseFuture(State::Ready(Some(finish(response, &parts, &request_id, has_unread_body))))
     }
+}
+
+/// How a request has reached the service, which decides the operations that it may run.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Entrance {
+    /// The service does all routing itself.
+    Direct,
+    /// Through a route of axum, which has chosen the route and its layers by the undecoded path.
+    Route,
+    /// Through axum's response for unknown paths, which `route_layer` does not wrap.
+    Fallback,
 }
 
 /// The operation of a request.
@@ -195,19 +210,25 @@ impl Inner {
     }
 
     /// Finds the operation of a request.
-    fn find(&self, parts: &Parts) -> Result<Target<'_>, Rejection> {
+    fn find(&self, entrance: Entrance, parts: &Parts) -> Result<Target<'_>, Rejection> {
         let target = parts.uri.path_and_query().map_or("", |target| target.as_str());
         if target.len() > self.options.target_limit {
             return Err(Rejection::service(ServiceError::UriTooLong, response_text::TARGET_TOO_LONG));
         }
         let query = parts.uri.query().unwrap_or_default();
-        let found = match self.routes.find(parts.method.as_str(), parts.uri.path(), query) {
-            Found::Operation(index, captures) => self.plans.get(index).map(|plan| {
+        let (method, path) = (parts.method.as_str(), parts.uri.path());
+        let may_run = match entrance {
+            Entrance::Direct => true,
+            Entrance::Route => !self.routes.needs_decoding(method, path, query),
+            Entrance::Fallback => false,
+        };
+        let found = match self.routes.find(method, path, query) {
+            Found::Operation(index, captures) if may_run => self.plans.get(index).map(|plan| {
                 let layers = self.layers.get(index).and_then(Option::as_ref);
                 Target { plan, layers, captures }
             }),
             Found::OtherMethods(allow) => return Err(Rejection::method_not_allowed(allow)),
-            Found::Nothing => None,
+            Found::Operation(..) | Found::Nothing => None,
         };
         found.ok_or_else(|| Rejection::service(ServiceError::PathNotFound, response_text::PATH_NOT_FOUND))
     }

@@ -9,6 +9,7 @@ mod codes;
 mod composition;
 mod contents;
 mod gate;
+mod guards;
 mod harness;
 mod headers;
 mod hostile;

@@ -19,6 +19,7 @@
 
 mod create;
 mod error;
+mod legacy;
 mod listing;
 mod promote;
 mod report;
@@ -29,6 +30,9 @@ pub use self::error::PortalError;
 pub use self::promote::TargetVersion;
 pub use self::report::{CloudResult, Progress, Promotion, Report};
 pub use self::retry::RetryPolicy;
+
+#[doc(hidden)]
+pub use self::legacy::*;
 
 use counterpart::client::Transport;
 use provider_bundles::client::Client;

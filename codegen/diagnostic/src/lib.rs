@@ -25,6 +25,7 @@
 mod code;
 pub mod codes;
 mod diagnostic;
+mod legacy;
 pub mod render;
 mod source;
 mod suggest;

@@ -33,3 +33,7 @@ pub mod lower;
 pub use expand::expand;
 pub use lower::names::keep::keep_names;
 pub use lower::{Lowered, Settings, lower};
+
+// These modules were a part of this crate. See `docs/upgrading.md`.
+#[doc(hidden)]
+pub use counterpart_document::{load, resolve};

@@ -25,9 +25,13 @@
 mod client;
 mod dependencies;
 mod document;
+mod legacy;
 mod reach;
 
 pub use client::{Client, adapted_client, exact_client};
 pub use dependencies::Dependency;
 pub use document::{Lowered, document};
 pub use progenitor::{GenerationSettings, InterfaceStyle, TagStyle};
+
+#[doc(hidden)]
+pub use legacy::*;

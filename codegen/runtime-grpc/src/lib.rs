@@ -74,6 +74,8 @@ mod contract_violation;
 mod event_sender;
 mod handler;
 mod interrupted;
+#[doc(hidden)]
+pub mod legacy;
 mod macros;
 mod message_sender;
 mod problem;

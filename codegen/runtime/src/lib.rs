@@ -115,6 +115,7 @@ mod format_types;
 #[cfg(any(feature = "client", feature = "server"))]
 mod http_macros;
 mod json;
+mod legacy;
 mod macros;
 mod map;
 mod members;
@@ -184,3 +185,6 @@ pub use {
     pin::Pin,
     value::{JsonType, Kind},
 };
+
+#[doc(hidden)]
+pub use legacy::root::*;

@@ -31,6 +31,9 @@ pub use token_source::{AccessToken, TokenSource};
 pub use transport::{Transport, TransportFuture};
 pub use wait::{Polling, WaitFuture, WaitOutcome};
 
+#[doc(hidden)]
+pub use crate::legacy::client::*;
+
 use self::incoming::ExpectedResponses;
 use self::outgoing::Outgoing;
 use self::send::UnsentCall;

@@ -17,7 +17,8 @@ macro_rules! problem {
         $($pinned_header:literal = $pinned_value:literal)?
         $($(#[$header_doc:meta])* pub $header:ident : $header_type:ty = $place:ident($header_wire:literal) $(.$how:ident($($how_arg:tt)*))*
             => $header_presence:ident $header_read:ident $(($($header_given:tt)*))?)?
-    ;)*) => {
+    ;)*
+    $(legacy $legacy:tt)?) => {
         $(#[$meta])*
         #[derive(Clone)]
         pub struct $name {
@@ -95,11 +96,7 @@ macro_rules! problem {
                 Ok(())
             }
         }
-        $crate::__on_server! {
-        impl<E: From<$name>> From<$name> for $crate::server::Failure<E> {
-            fn from(problem: $name) -> Self { Self::Problem(E::from(problem)) }
-        }
-        }
+        $crate::__error_conversions! { $name $($legacy)? }
     };
 }
 

@@ -16,7 +16,8 @@ macro_rules! problems {
             )?,)*
     }
     $(from $smaller:ident { $($from:ident $(($from_value:ident))? $({ $($from_field:ident),* $(,)? })?),* $(,)? };)*
-    $(body $body_variant:ident($body:ty);)*) => {
+    $(body $body_variant:ident($body:ty);)*
+    $(legacy $legacy:tt)?) => {
         $(#[$meta])*
         #[derive(Debug)]
         pub enum $name {
@@ -46,10 +47,8 @@ macro_rules! problems {
                 ]))?
             ),*];
         }
+        $crate::__error_conversions! { $name $($legacy)? }
         $crate::__on_server! {
-        impl<E: From<$name>> From<$name> for $crate::server::Failure<E> {
-            fn from(problem: $name) -> Self { Self::Problem(E::from(problem)) }
-        }
         impl $crate::message::Write for $name {
             fn write(&self, _w: &mut $crate::message::Draft) {
                 match *self {
@@ -89,5 +88,32 @@ macro_rules! problems {
                 }
             }
         }
+    };
+}
+
+/// Lets handlers use `?` with a problem or an error enum.
+///
+/// The second rule is for the interface `legacy`, in which these types implement `Error`. No type can have both, because
+/// every `Error` converts into `Failure::Internal`.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __error_conversions {
+    ($name:ident) => {
+        $crate::__on_server! {
+        impl<E: From<$name>> From<$name> for $crate::server::Failure<E> {
+            fn from(problem: $name) -> Self { Self::Problem(E::from(problem)) }
+        }
+        }
+    };
+    ($name:ident { $(internal => $internal:expr;)? $(violated($violations:ident) => $violated:expr;)? }) => {
+        impl ::std::error::Error for $name {}
+        $($crate::__on_server! {
+        impl From<$crate::server::Internal> for $name {
+            fn from(_: $crate::server::Internal) -> Self { $internal }
+        }
+        })?
+        $(impl From<$crate::ConstraintError> for $name {
+            fn from($violations: $crate::ConstraintError) -> Self { $violated }
+        })?
     };
 }

@@ -38,6 +38,9 @@ pub use shape::{
 };
 pub use show::show;
 
+#[doc(hidden)]
+pub use crate::legacy::message::*;
+
 /// The text of a string, number or boolean.
 #[cfg(feature = "server")]
 pub(crate) fn scalar_text(value: crate::Value<'_>) -> Option<String> {

@@ -75,3 +75,6 @@ pub use {
     security::{ApiKeyPlace, AuthenticationFuture, PresentedCredentials, Scheme, SchemeKind},
     surface::{Form, Members, Precheck, PreparedResponse, Reject, Source, joined},
 };
+
+#[doc(hidden)]
+pub use crate::legacy::server::*;

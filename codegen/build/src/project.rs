@@ -89,6 +89,12 @@ pub fn projects(folder: &Path) -> Result<Vec<Project>, String> {
     folders.into_iter().filter(|folder| folder.join(MANIFEST).is_file()).map(|folder| project(&folder)).collect()
 }
 
+/// Returns true if the `contract.toml` next to a document names it.
+pub(crate) fn is_project_document(document: &Path) -> bool {
+    let text = std::fs::read_to_string(document.with_file_name(MANIFEST)).unwrap_or_default();
+    toml::from_str::<Manifest>(&text).is_ok_and(|manifest| document.with_file_name(manifest.document) == document)
+}
+
 fn project(folder: &Path) -> Result<Project, String> {
     let path = folder.join(MANIFEST);
     let fault = |message: &dyn std::fmt::Display| format!("{}: {message}", path.display());

@@ -7,6 +7,8 @@
 
 use std::path::{Component, Path, PathBuf};
 
+use crate::project::is_project_document;
+
 /// The published versions of a document, oldest first, each as the path of its root document.
 pub fn published_versions(document: &Path) -> Vec<PathBuf> {
     let versions = entries(&published_folder(document)).into_iter();
@@ -17,9 +19,19 @@ pub fn published_versions(document: &Path) -> Vec<PathBuf> {
 pub(crate) fn published_folder(document: &Path) -> PathBuf {
     let folder = document.with_file_name("published");
     match document.file_stem() {
-        Some(stem) if stem != "openapi" => folder.join(stem),
+        Some(stem) if stem != "openapi" && !has_legacy_layout(document, &folder.join(stem)) => folder.join(stem),
         _ => folder,
     }
+}
+
+/// The first release published the document of a `contract.toml` directly into `published/`, whatever its name was. Such a
+/// contract keeps that folder, unless it has its `own` one or the versions can be those of another document.
+fn has_legacy_layout(document: &Path, own: &Path) -> bool {
+    let has_sibling = |name: &str| document.with_file_name(name).exists();
+    !own.exists()
+        && is_project_document(document)
+        && !["openapi.yaml", "openapi.yml", "openapi.json"].into_iter().any(has_sibling)
+        && entries(&document.with_file_name("published")).iter().any(|entry| entry.is_file())
 }
 
 /// The documents and folders that are directly in a folder of published versions, in the order of the versions.

@@ -58,12 +58,12 @@ mod script;
 pub mod write;
 
 pub use counterpart_diagnostic::{self as diagnostic, Diagnostics, Severity, Sources};
-pub use counterpart_emit::{Enums, Layout, Membership, Package, Runtime, Sides};
-pub use pipeline::{Changes, Product, Settings, Stage, generate, triples};
+pub use counterpart_emit::{Enums, Interface, Layout, Membership, Package, Runtime, Sides};
+pub use pipeline::{Changes, Product, Settings, Stage, generate, generate_with_interface, triples};
 #[cfg(feature = "progenitor")]
 pub use progenitor::{InterfaceStyle, generate_progenitor_client};
 pub use project::{Project, ProjectKind, projects};
-pub use proto::generate_proto;
+pub use proto::{generate_proto, generate_proto_with_interface};
 pub use publish::{Publication, publish};
 pub use published::published_versions;
 pub use script::{Build, compile};

@@ -7,7 +7,7 @@ use counterpart_check::lint;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, codes};
 use counterpart_document::load::{Disk, Node, Version, Workspace};
 use counterpart_document::resolve::Resolver;
-use counterpart_emit::{Enums, Evolution, File, Layout, Options, Sides};
+use counterpart_emit::{Enums, Evolution, File, Interface, Layout, Options, Sides};
 use counterpart_model::Contract;
 
 use crate::published::published_versions;
@@ -122,6 +122,11 @@ impl Product {
 
 /// Generates code from an OpenAPI document, without writing it. `progress` is called at the start of each stage.
 pub fn generate(settings: &Settings, progress: &mut dyn FnMut(Stage)) -> Product {
+    generate_with_interface(settings, Interface::default(), progress)
+}
+
+/// Like [`generate`], with the shapes and names of an interface.
+pub fn generate_with_interface(settings: &Settings, interface: Interface, progress: &mut dyn FnMut(Stage)) -> Product {
     let mut product = Product::default();
     progress(Stage::Load);
     // A crate contains its document.
@@ -141,7 +146,8 @@ pub fn generate(settings: &Settings, progress: &mut dyn FnMut(Stage)) -> Product
     product.changes = changes(&loaded.contract, &published);
     if !product.has_errors() {
         progress(Stage::Emit);
-        let mut files = counterpart_emit::emit(&loaded.contract, &options(settings, &loaded.contract, &published));
+        let options = options(settings, &loaded.contract, &published);
+        let mut files = counterpart_emit::emit_with_interface(&loaded.contract, &options, interface);
         files.extend(loaded.expanded.map(|text| File { path: "openapi.json".to_owned(), text }));
         product.files = files;
         product.page = Some(counterpart_emit::page(&loaded.contract));

@@ -5,7 +5,7 @@ use std::path::Path;
 use counterpart_check::evolution::check_version;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, Span, codes};
 use counterpart_emit::rpc::{self, Input};
-use counterpart_emit::{Enums, Evolution, File, Layout, Options, Sides};
+use counterpart_emit::{Enums, Evolution, File, Interface, Layout, Options, Sides};
 use counterpart_model::rpc::Contract;
 use counterpart_proto::{Documents, Loaded, Request, load};
 
@@ -15,8 +15,13 @@ use crate::project::{self, Project, ProjectKind};
 /// Generates a crate for gRPC from a contract in protocol buffers, without writing it. `command` is the one to run again
 /// after a change, for the headers of files.
 pub fn generate_proto(project: &Project, command: &str) -> Product {
+    generate_proto_with_interface(project, command, Interface::default())
+}
+
+/// Like [`generate_proto`], with the shapes and names of an interface.
+pub fn generate_proto_with_interface(project: &Project, command: &str, interface: Interface) -> Product {
     let mut product = Product::default();
-    if let Some((files, page)) = run(project, command, &mut product)
+    if let Some((files, page)) = run(project, command, interface, &mut product)
         && !product.has_errors()
     {
         product.files = files;
@@ -25,7 +30,7 @@ pub fn generate_proto(project: &Project, command: &str) -> Product {
     product
 }
 
-fn run(project: &Project, command: &str, product: &mut Product) -> Option<(Vec<File>, String)> {
+fn run(project: &Project, command: &str, interface: Interface, product: &mut Product) -> Option<(Vec<File>, String)> {
     let Some(version) = &project.version else {
         let place = version_place(project, &mut product.sources);
         product.diagnostics.push(
@@ -45,7 +50,7 @@ fn run(project: &Project, command: &str, product: &mut Product) -> Option<(Vec<F
     let evolution = Evolution::new(&loaded.contract, &published);
     let options = options(project, command, evolution);
     let input = Input { contract: &loaded.contract, descriptors: &loaded.descriptors, options: &options };
-    let files = rpc::emit(input, &mut product.diagnostics);
+    let files = rpc::emit_with_interface(input, interface, &mut product.diagnostics);
     Some((files, rpc::page(&loaded.contract)))
 }
 

@@ -4,9 +4,9 @@ use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::Severity;
 use counterpart_diagnostic::render::{self, Style};
-use counterpart_emit::{Enums, Sides};
+use counterpart_emit::{Enums, Interface, Sides};
 
-use crate::pipeline::{Settings, generate};
+use crate::pipeline::{Settings, generate_with_interface};
 use crate::published::published_folder;
 use crate::write;
 
@@ -34,12 +34,13 @@ pub fn compile(document: impl AsRef<Path>) {
 #[derive(Debug, Clone)]
 pub struct Build {
     settings: Settings,
+    interface: Interface,
 }
 
 impl Build {
     /// Generates a client and a server, in a folder that is named after the document.
     pub fn new(document: impl AsRef<Path>) -> Self {
-        Self { settings: Settings::new(document.as_ref()) }
+        Self { settings: Settings::new(document.as_ref()), interface: Interface::default() }
     }
 
     /// Sets the name of the contract, which is also the folder below `OUT_DIR`.
@@ -60,6 +61,13 @@ impl Build {
     #[must_use]
     pub fn enums(mut self, enums: Enums) -> Self {
         self.settings.enums = enums;
+        self
+    }
+
+    /// Selects the shapes and names of the generated code. The default is [`Interface::V1`].
+    #[must_use]
+    pub fn interface(mut self, interface: Interface) -> Self {
+        self.interface = interface;
         self
     }
 
@@ -85,7 +93,7 @@ impl Build {
     /// The diagnostics as text, or the file that cannot be written.
     pub fn compile_into(&self, folder: &Path) -> Result<(), String> {
         let document = &self.settings.document;
-        let product = generate(&self.settings, &mut |_| ());
+        let product = generate_with_interface(&self.settings, self.interface, &mut |_| ());
         let published = Some(published_folder(document)).filter(|folder| folder.exists());
         for path in [document].into_iter().chain(&product.documents).chain(&published) {
             println!("cargo::rerun-if-changed={}", path.display());

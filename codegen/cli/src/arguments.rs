@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand, ValueEnum};
-use counterpart_build::{Enums, Sides};
+use counterpart_build::{Enums, Interface, Sides};
 use serde::{Deserialize, Serialize};
 
 use crate::new::template::{self, Template};
@@ -118,6 +118,9 @@ pub(crate) struct Generate {
     /// Values that an enumeration of the document does not list [default: closed]
     #[arg(long, value_enum, value_name = "KIND")]
     pub(crate) enums: Option<EnumKind>,
+    /// Shapes and names of the generated code [default: v1]
+    #[arg(long, value_enum, value_name = "NAME")]
+    pub(crate) interface: Option<InterfaceName>,
     /// Source of the dependency `counterpart`: a version (`0.1`), a git repository (`https://…`, or `https://…#REVISION`),
     /// or the folder of that crate [default: the source that this command was installed from]
     #[arg(long, value_name = "SOURCE")]
@@ -255,6 +258,29 @@ impl From<EnumKind> for Enums {
         match kind {
             EnumKind::Closed => Self::Closed,
             EnumKind::Open => Self::Open,
+        }
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum InterfaceName {
+    /// For programs of the first release, whose handlers return their error enum without `Failure`
+    Legacy,
+    /// Handlers return `Failure`
+    V1,
+}
+
+impl InterfaceName {
+    /// The interface of new crates. A `counterpart.toml` that names none keeps [`Interface::default`].
+    pub(crate) const NEWEST: Self = Self::V1;
+}
+
+impl From<InterfaceName> for Interface {
+    fn from(name: InterfaceName) -> Self {
+        match name {
+            InterfaceName::Legacy => Self::Legacy,
+            InterfaceName::V1 => Self::V1,
         }
     }
 }

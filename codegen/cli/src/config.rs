@@ -4,7 +4,7 @@ use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
-use crate::arguments::{ClientInterface, EnumKind, Side};
+use crate::arguments::{ClientInterface, EnumKind, InterfaceName, Side};
 use crate::runtime::RuntimeSource;
 
 pub(crate) const FILE: &str = "counterpart.toml";
@@ -18,6 +18,7 @@ pub(crate) struct Config {
     pub(crate) only: Option<Side>,
     pub(crate) client: Option<ClientInterface>,
     pub(crate) enums: Option<EnumKind>,
+    pub(crate) interface: Option<InterfaceName>,
     pub(crate) runtime: Option<RuntimeSource>,
 }
 

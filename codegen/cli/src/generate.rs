@@ -7,11 +7,11 @@ use std::path::{Path, PathBuf};
 
 use counterpart_build::write::{self, File};
 use counterpart_build::{
-    Enums, InterfaceStyle, Layout, Membership, Package, Product, Runtime, Settings, Sides, Stage, generate,
-    generate_progenitor_client,
+    Enums, Interface, InterfaceStyle, Layout, Membership, Package, Product, Runtime, Settings, Sides, Stage,
+    generate_progenitor_client, generate_with_interface,
 };
 
-use crate::arguments::{ClientInterface, Generate};
+use crate::arguments::{ClientInterface, Generate, InterfaceName};
 use crate::config::{self, Config};
 use crate::path::{relative, require_file};
 use crate::runtime::RuntimeSource;
@@ -25,6 +25,7 @@ struct Target {
     sides: Sides,
     client: ClientInterface,
     enums: Enums,
+    interface: Interface,
     runtime: Runtime,
     /// The choices to write, if the folder has no `counterpart.toml` yet.
     new_config: Option<Config>,
@@ -76,8 +77,14 @@ impl Target {
         let only = arguments.only.or(config.only);
         let client = arguments.client.or(config.client);
         let enums = arguments.enums.or(config.enums);
-        if enums.is_some() && !matches!(client, None | Some(ClientInterface::Counterpart)) {
+        let is_progenitor = !matches!(client, None | Some(ClientInterface::Counterpart));
+        if enums.is_some() && is_progenitor {
             return Err("`--enums` has no effect on clients with the interface of progenitor; remove it".to_owned());
+        }
+        let interface = arguments.interface.or(config.interface).or(is_new.then_some(InterfaceName::NEWEST));
+        if interface == Some(InterfaceName::Legacy) && (is_progenitor || document.is_dir()) {
+            let message = "`--interface legacy` has no effect on clients of progenitor and CustomResourceDefinitions";
+            return Err(format!("{message}; remove it"));
         }
         let kept = config.runtime.map(|runtime| runtime.in_folder(&folder));
         let runtime = arguments.runtime.clone().or(kept).unwrap_or_else(RuntimeSource::of_this_command);
@@ -87,6 +94,7 @@ impl Target {
             only,
             client,
             enums,
+            interface,
             runtime: arguments.runtime.clone().map(|runtime| runtime.relative_to(&folder)).transpose()?,
         };
         Ok(Self {
@@ -94,6 +102,7 @@ impl Target {
             sides: only.map_or(Sides::Both, Sides::from),
             client: client.unwrap_or(ClientInterface::Counterpart),
             enums: enums.map_or(Enums::Closed, Enums::from),
+            interface: interface.map(Interface::from).unwrap_or_default(),
             new_config: is_new.then_some(new_config),
             folder,
             document,
@@ -103,7 +112,7 @@ impl Target {
 
     fn generate(&self, progress: &mut dyn FnMut(Stage)) -> Product {
         let style = match self.client {
-            ClientInterface::Counterpart => return generate(&self.settings(), progress),
+            ClientInterface::Counterpart => return generate_with_interface(&self.settings(), self.interface, progress),
             ClientInterface::Progenitor => InterfaceStyle::Positional,
             ClientInterface::ProgenitorBuilder => InterfaceStyle::Builder,
         };

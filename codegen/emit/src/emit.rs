@@ -2,9 +2,9 @@
 
 use counterpart_model::Contract;
 
-use crate::arrange::arrange;
+use crate::arrange::{arrange, arrange_legacy};
 use crate::layout::{self, Modules};
-use crate::options::{Evolution, File, Layout, Options, Sides};
+use crate::options::{Evolution, File, Interface, Layout, Options, Sides};
 use crate::print::docs::Paragraphs;
 use crate::print::{Sheet, literal};
 use crate::served::served;
@@ -13,16 +13,25 @@ use crate::{client, gate, manifest, operations, server, surface, taxonomy, types
 
 /// All generated files of a contract, sorted by path.
 pub fn emit(contract: &Contract, options: &Options) -> Vec<File> {
-    let contract = &arrange(contract);
+    emit_with_interface(contract, options, Interface::default())
+}
+
+/// Like [`emit`], with the shapes and names of an interface.
+pub fn emit_with_interface(contract: &Contract, options: &Options, interface: Interface) -> Vec<File> {
+    let options = &options.for_interface(interface);
+    let contract = &match interface {
+        Interface::Legacy => arrange_legacy(contract),
+        Interface::V1 => arrange(contract),
+    };
     let served = &*served(contract);
     // Operations that only clients have are not there without a client.
     let known = if options.sides.client() { contract } else { served };
     let header = options.header();
-    let modules = Modules::new(known, options, &header);
+    let modules = Modules::new(known, options, &header).with_interface(interface);
     let has_serde = matches!(options.layout, Layout::Crate(_));
     let around = types::Around { header: &header, has_serde, enums: options.enums };
     let mut files = types::type_files(contract, around);
-    files.extend(operations::problem::problem_file(contract, &header, &layout::root_path(options, 1)));
+    files.extend(operations::problem::problem_file(contract, &header, &layout::root_path(options, 1), interface));
     if !known.operations.is_empty() {
         files.extend(operation_files(served, &modules, options));
     }
@@ -44,7 +53,7 @@ fn operation_files(served: &Contract, modules: &Modules<'_>, options: &Options) 
     let mut files = operations::operation_files(modules.contract, modules);
     files.push(taxonomy::taxonomy_file(modules.contract, modules.header));
     if options.sides.server() && !served.operations.is_empty() {
-        let modules = Modules::new(served, options, modules.header);
+        let modules = Modules::new(served, options, modules.header).with_interface(modules.interface);
         files.extend(gate::gate_file(served, &modules));
         files.extend(server::server_files(served, &modules));
         files.extend(surface::surface_files(served, &modules));

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use counterpart_model::{Contract, Fault, Name, PreparedAnswer, PreparedId, Problem};
 
 use crate::layout::Modules;
+use crate::legacy;
 use crate::options::File;
 use crate::print::Sheet;
 use crate::print::declaration::{Declaration, Entry};
@@ -41,11 +42,13 @@ pub(crate) fn gate_file(contract: &Contract, modules: &Modules<'_>) -> Option<Fi
     if !checks.any() {
         return None;
     }
-    let mut scope = Scope::beside_types(contract, ["Gate", "Refusal"].into_iter().collect());
+    let mut scope =
+        Scope::beside_types(contract, ["Gate", "Refusal"].into_iter().collect()).with_interface(modules.interface);
     let mut sheet = Sheet::default();
     print_permissions(contract, &mut scope, &mut sheet);
     if checks.calls {
-        let refusal = declare_refusal(contract);
+        let mut refusal = declare_refusal(contract);
+        refusal.clauses.extend(legacy::problem_clause(&scope));
         scope.import_macro(refusal.keyword);
         if refusal.entries.iter().flatten().any(|entry| entry.left.contains("problem::")) {
             scope.module(&modules.root(1), "problem");

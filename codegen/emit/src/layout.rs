@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use counterpart_model::{Contract, Operation, Service};
 
-use crate::options::{File, Layout, Options};
+use crate::options::{File, Interface, Layout, Options};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 
@@ -19,6 +19,7 @@ pub(crate) struct Modules<'a> {
     pub header: &'a str,
     /// Set after the first version is published. Handlers and callers then name the version that they are written for.
     pub is_published: bool,
+    pub interface: Interface,
     /// Set if the modules are at the root of a crate.
     rooted: bool,
     /// The name of each part and its operations.
@@ -51,7 +52,18 @@ impl<'a> Modules<'a> {
             }
         }
         let rooted = matches!(options.layout, Layout::Crate(_));
-        Self { contract, header, is_published: options.evolution.is_some(), rooted, parts }
+        Self {
+            contract,
+            header,
+            is_published: options.evolution.is_some(),
+            interface: Interface::default(),
+            rooted,
+            parts,
+        }
+    }
+
+    pub(crate) fn with_interface(self, interface: Interface) -> Self {
+        Self { interface, ..self }
     }
 
     pub(crate) fn is_split(&self) -> bool {

@@ -32,6 +32,7 @@ mod decoding;
 mod emit;
 mod gate;
 mod layout;
+mod legacy;
 mod manifest;
 mod operations;
 mod options;
@@ -51,9 +52,10 @@ mod tests;
 mod types;
 mod version;
 
-pub use emit::emit;
+pub use emit::{emit, emit_with_interface};
 pub use manifest::Manifest;
 pub use options::{
-    Acceptance, EarlierVersion, Enums, Evolution, File, Layout, Membership, Options, Package, Runtime, Sides, header,
+    Acceptance, EarlierVersion, Enums, Evolution, File, Interface, Layout, Membership, Options, Package, Runtime,
+    Sides, header,
 };
 pub use page::page;

@@ -85,6 +85,18 @@ pub enum Enums {
     Open,
 }
 
+/// The shapes and names of generated code. Programs that are written for an interface keep compiling with it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[non_exhaustive]
+pub enum Interface {
+    /// For programs of the first release. Handlers return their error enum without `Failure`, and handlers and clients
+    /// name a version of the contract even if none is published.
+    Legacy,
+    /// Handlers return `Failure`. This stays the default when newer interfaces are added.
+    #[default]
+    V1,
+}
+
 /// Options of [`emit`](crate::emit).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Options {
@@ -100,6 +112,12 @@ pub struct Options {
 }
 
 impl Options {
+    /// The legacy interface has the module `version` even if no version is published.
+    pub(crate) fn for_interface(&self, interface: Interface) -> Self {
+        let unpublished = (interface == Interface::Legacy).then(Evolution::default);
+        Self { evolution: self.evolution.clone().or(unpublished), ..self.clone() }
+    }
+
     pub(crate) fn header(&self) -> String {
         header(&self.command, &self.source)
     }

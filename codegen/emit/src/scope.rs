@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::{Contract, Format, IntegerRepr, Map, Pattern, Shape, Text, Tuple, Type, TypeId};
 
+use crate::options::Interface;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
@@ -24,6 +25,7 @@ const MOST_ALIASES: usize = 64;
 #[derive(Debug)]
 pub(crate) struct Scope<'a> {
     pub contract: &'a Contract,
+    pub interface: Interface,
     /// The path of definitions: `types::`, or nothing inside that module.
     prefix: &'static str,
     /// Names that the file declares itself or imports with a glob.
@@ -48,7 +50,19 @@ impl<'a> Scope<'a> {
     }
 
     fn new(contract: &'a Contract, prefix: &'static str, declared: BTreeSet<&'a str>) -> Self {
-        Self { contract, prefix, declared, uses: Uses::default(), patterns: BTreeMap::new(), named: BTreeSet::new() }
+        Self {
+            contract,
+            interface: Interface::default(),
+            prefix,
+            declared,
+            uses: Uses::default(),
+            patterns: BTreeMap::new(),
+            named: BTreeSet::new(),
+        }
+    }
+
+    pub(crate) fn with_interface(self, interface: Interface) -> Self {
+        Self { interface, ..self }
     }
 
     /// Imports a name of another crate and returns it, or returns its path if the file declares that name itself.

@@ -7,9 +7,9 @@ pub(crate) mod template;
 use std::path::{Path, PathBuf};
 
 use counterpart_build::write::{File, with_relative_paths, write};
-use counterpart_build::{Layout, Membership, Package, Product, Settings, generate};
+use counterpart_build::{Layout, Membership, Package, Product, Settings, generate_with_interface};
 
-use crate::arguments::New;
+use crate::arguments::{InterfaceName, New};
 use crate::config::{self, Config};
 use crate::generate::package_name;
 use crate::path::require_file;
@@ -47,7 +47,8 @@ pub(crate) fn run(arguments: &New) -> Result<ExitStatus, String> {
     }
     let service = Service::new(arguments)?;
     let document = service.document(arguments.from.as_deref())?;
-    let product = report::with_progress(|progress| generate(&service.settings(&document), progress));
+    let (settings, interface) = (service.settings(&document), InterfaceName::NEWEST.into());
+    let product = report::with_progress(|progress| generate_with_interface(&settings, interface, progress));
     report::print(&product, arguments.format);
     if product.has_errors() {
         anstream::eprintln!("nothing was written");
@@ -130,6 +131,7 @@ impl Service {
             document: Some(format!("../contract/{root}")),
             name: Some(self.api.name.clone()),
             runtime: self.runtime.clone(),
+            interface: Some(InterfaceName::NEWEST),
             ..Config::default()
         };
         let mut files = self.code(product)?;

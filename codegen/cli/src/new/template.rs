@@ -124,6 +124,7 @@ fn kinds(arguments: &New, name: &str) -> Generate {
         only: None,
         client: None,
         enums: None,
+        interface: None,
         check: false,
         dry_run: false,
     }

@@ -26,3 +26,14 @@ pub(crate) fn arrange(contract: &Contract) -> Contract {
     }
     contract
 }
+
+/// The types of the legacy interface keep their discriminators, and serve both directions unless that could send a
+/// `writeOnly` property back.
+pub(crate) fn arrange_legacy(contract: &Contract) -> Contract {
+    let mut contract = contract.clone();
+    crate::legacy::restore_fields(&mut contract);
+    if directions::split(&mut contract) {
+        contract.prune();
+    }
+    contract
+}

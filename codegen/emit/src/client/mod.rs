@@ -19,13 +19,13 @@ use crate::server::operation_docs;
 pub(crate) fn client_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
     let docs =
         Paragraphs::sentence(format!("Client of the contract `{}`.", contract.name.wire)).and_line(modules.header);
-    let mut scope = client_scope(contract);
+    let mut scope = client_scope(contract).with_interface(modules.interface);
     let mut sheet = Sheet::default();
     let mut files = Vec::new();
     if modules.is_split() {
         modules.print_modules(&mut sheet);
         files = modules.part_files("client", &docs, |part, root| {
-            let mut scope = client_scope(contract);
+            let mut scope = client_scope(contract).with_interface(modules.interface);
             let mut sheet = Sheet::default();
             scope.module("super", "Client");
             sheet.open("impl Client {");

@@ -2,6 +2,7 @@
 
 use counterpart_model::{Content, Format, Literal, LongRunning, Operation, Response, Shape, Status, Type};
 
+use crate::options::Interface;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{integer, string};
@@ -18,7 +19,10 @@ pub(super) fn print_wait_method(operation: &Operation, scope: &mut Scope<'_>, sh
     };
     let Some((state, running)) = running(poll, rule, scope) else { return };
     let names = &operation.names;
-    let future = scope.import("counterpart::client::WaitFuture");
+    let (future, conversion) = match scope.interface {
+        Interface::Legacy => (scope.import("counterpart::client::Waiting"), ".into_legacy()"),
+        Interface::V1 => (scope.import("counterpart::client::WaitFuture"), ""),
+    };
     let polling = scope.import("counterpart::client::Polling");
     let (request, response, error) = (&names.request, &names.response, &names.error);
     let polled = format!("{}, {}, {}", poll.names.request, poll.names.response, poll.names.error);
@@ -34,7 +38,7 @@ pub(super) fn print_wait_method(operation: &Operation, scope: &mut Scope<'_>, sh
     sheet.line(format!("{polling} {{ interval_ms: {interval}, wait_ms: {wait} }},"));
     print_poll_request(operation, accepted, (poll, rule), scope, sheet);
     sheet.code(format!("|response| matches!(response, {state} if {running}),"));
-    sheet.close(")");
+    sheet.close(format!("){conversion}"));
     sheet.close("}");
 }
 

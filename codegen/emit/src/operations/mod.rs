@@ -36,7 +36,7 @@ pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec
         let names = part.operations.iter().map(|operation| &operation.names);
         let names = names.flat_map(|names| [&names.request, &names.response, &names.error]);
         let declared: BTreeSet<&str> = names.map(String::as_str).collect();
-        let mut scope = Scope::beside_types(contract, declared);
+        let mut scope = Scope::beside_types(contract, declared).with_interface(modules.interface);
         let mut sheet = Sheet::default();
         for operation in part.operations {
             for declaration in declarations(contract, operation, part.operations, &mut scope) {

@@ -5,21 +5,21 @@ use counterpart_model::{
 };
 
 use super::parameter;
-use crate::options::File;
+use crate::options::{File, Interface};
 use crate::print::Sheet;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{integer, string};
 use crate::scope::Scope;
-use crate::types;
+use crate::{legacy, types};
 
 /// The file, if there are coded problems.
-pub(crate) fn problem_file(contract: &Contract, header: &str, root: &str) -> Option<File> {
+pub(crate) fn problem_file(contract: &Contract, header: &str, root: &str, interface: Interface) -> Option<File> {
     if contract.problems.is_empty() {
         return None;
     }
     let declared = contract.problems.iter().map(|problem| problem.rust.as_str()).collect();
-    let mut scope = Scope::beside_types(contract, declared);
+    let mut scope = Scope::beside_types(contract, declared).with_interface(interface);
     scope.import_macro("problem");
     let mut sheet = Sheet::default();
     for problem in &contract.problems {
@@ -51,12 +51,13 @@ fn declare_problem(problem: &Problem, scope: &mut Scope<'_>) -> Declaration {
         entries.push(self::member(problem, &member.wire, &member.source, scope));
     }
     let lead = format!("`{} {}`", problem.status, problem.code);
+    let legacy = legacy::problem_clause(scope);
     Declaration {
         keyword: "problem",
         docs: Paragraphs::labelled(&lead, &problem.docs),
         head,
         entries: Some(entries),
-        clauses: problem.headers.iter().map(|header| self::header(header, scope)).collect(),
+        clauses: problem.headers.iter().map(|header| self::header(header, scope)).chain(legacy).collect(),
         ..Declaration::default()
     }
 }
@@ -107,7 +108,7 @@ fn header(header: &HeaderField, scope: &mut Scope<'_>) -> String {
 }
 
 /// The fields of a problem's struct.
-fn fields_of(problem: &Problem) -> impl Iterator<Item = &Member> {
+pub(crate) fn fields_of(problem: &Problem) -> impl Iterator<Item = &Member> {
     problem.members.iter().filter_map(|member| match &member.source {
         MemberSource::Field(member) => Some(&**member),
         _ => None,
@@ -115,7 +116,7 @@ fn fields_of(problem: &Problem) -> impl Iterator<Item = &Member> {
 }
 
 /// The field for a sentence about the error, if it is the only one that is required.
-fn detail_member(problem: &Problem) -> Option<&Member> {
+pub(crate) fn detail_member(problem: &Problem) -> Option<&Member> {
     let detail = problem.detail.as_ref()?;
     let member = fields_of(problem).find(|member| member.name.wire == *detail)?;
     let plain = matches!(&member.ty, Type::Text(text) if text.is_string()) && member.presence == Presence::Required;

@@ -7,7 +7,7 @@ use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 use crate::scope::Scope;
-use crate::status;
+use crate::{legacy, status};
 
 /// Declares the enum of everything that an operation can answer besides success. The errors of the operations in `smaller`
 /// convert into it.
@@ -20,6 +20,7 @@ pub(super) fn declare_errors(operation: &Operation, smaller: &[&Operation], scop
         let ty = scope.named(*id);
         format!("body {rust}({ty});")
     }));
+    clauses.extend(legacy::errors_clause(operation, scope));
     Declaration {
         keyword: "problems",
         docs: Paragraphs::sentence(format!("Errors of `{}`.", names.wire)),

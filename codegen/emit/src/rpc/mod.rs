@@ -23,7 +23,7 @@ use counterpart_diagnostic::Diagnostics;
 use counterpart_model::rpc::Contract;
 
 use self::folder::ServiceFolder;
-use crate::options::{Evolution, File, Options};
+use crate::options::{Evolution, File, Interface, Options};
 use crate::version::{self, Versioned};
 
 pub use page::page;
@@ -39,6 +39,12 @@ pub struct Input<'a> {
 
 /// All generated files of a contract, sorted by path. Files that cannot be generated are reported.
 pub fn emit(input: Input<'_>, diagnostics: &mut Diagnostics) -> Vec<File> {
+    emit_with_interface(input, Interface::default(), diagnostics)
+}
+
+/// Like [`emit`], with the shapes and names of an interface.
+pub fn emit_with_interface(input: Input<'_>, interface: Interface, diagnostics: &mut Diagnostics) -> Vec<File> {
+    let input = Input { options: &input.options.for_interface(interface), ..input };
     let mut files = messages::message_files(input, diagnostics);
     files.extend(redacted::redacted_file(input));
     files.push(transport::transport_file(input));
@@ -46,7 +52,7 @@ pub fn emit(input: Input<'_>, diagnostics: &mut Diagnostics) -> Vec<File> {
     for service in &input.contract.services {
         files.extend(service_files(input, &ServiceFolder::new(input.contract, service)));
     }
-    files.extend(root::root_files(input));
+    files.extend(root::root_files(input, interface));
     files.extend(manifest::manifest_file(input));
     files.sort_by(|left, right| left.path.cmp(&right.path));
     files

@@ -2,7 +2,7 @@
 
 use super::folder::{ServiceFolder, file, path, sheet};
 use super::{Input, redacted};
-use crate::options::{File, Layout};
+use crate::options::{File, Interface, Layout};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::version::runtime_check;
@@ -11,7 +11,7 @@ use crate::version::runtime_check;
 type Module<'a> = (&'a str, Option<&'a str>);
 
 /// `lib.rs` or `mod.rs`, and a `mod.rs` for each service if there are several.
-pub(super) fn root_files(input: Input<'_>) -> Vec<File> {
+pub(super) fn root_files(input: Input<'_>, interface: Interface) -> Vec<File> {
     let contract = input.contract;
     let mut sheet = sheet(input, &format!("Contract `{}`, version {}.", contract.name.wire, contract.version.text));
     let homes: Vec<ServiceFolder<'_>> =
@@ -30,6 +30,10 @@ pub(super) fn root_files(input: Input<'_>) -> Vec<File> {
     sheet.blank();
     sheet.docs(&Paragraphs::sentence("The runtime, whose types handlers and callers need too."));
     sheet.line("pub use counterpart_grpc;");
+    if interface == Interface::Legacy {
+        sheet.line("#[doc(hidden)]");
+        sheet.line("pub mod counterpart { pub use counterpart_grpc::legacy as rpc; }");
+    }
     sheet.blank();
     sheet.line(runtime_check("counterpart-grpc", input.options));
     let name = if matches!(input.options.layout, Layout::Crate(_)) { "lib.rs" } else { "mod.rs" };

@@ -3,6 +3,7 @@
 use counterpart_model::{Contract, Scheme, SchemeKind};
 
 use super::own_name;
+use crate::legacy;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
@@ -39,8 +40,8 @@ fn print_authenticator(contract: &Contract, credentials: &str, scope: &mut Scope
     sheet.docs(&Paragraphs::sentence("Authenticates callers."));
     sheet.open(format!("pub trait {}: Send + Sync + 'static {{", own_name("Authenticator", contract)));
     sheet.docs(&Paragraphs::sentence("Returns the caller that the credentials belong to."));
-    let failure = scope.import("counterpart::server::Failure");
-    let outcome = format!("impl Future<Output = Result<{caller}, {failure}<{unauthenticated}>>> + Send");
+    let failure = legacy::handler_error(&unauthenticated, scope);
+    let outcome = format!("impl Future<Output = Result<{caller}, {failure}>> + Send");
     sheet.code(format!("fn authenticate(&self, credentials: {credentials}, requirement: {requirement}) -> {outcome};"));
     sheet.close("}");
 }
@@ -58,7 +59,8 @@ pub(super) fn print_authenticate(contract: &Contract, scope: &mut Scope<'_>, she
         .map(|scheme| format!("{}: presented.{}({})", scheme.name.rust, kind(scheme).1, string(&scheme.name.wire)));
     sheet.code(format!("let credentials = {} {{ {} }};", own_name("Credentials", contract), joined(fields)));
     let field = super::router::field_name("authenticator", contract);
-    sheet.line(format!("self.{field}.authenticate(credentials, presented.requirement()).await"));
+    let call = format!("self.{field}.authenticate(credentials, presented.requirement())");
+    sheet.line(format!("{}.await", legacy::handler_call(call, scope)));
     sheet.close("})");
     sheet.close("}");
 }

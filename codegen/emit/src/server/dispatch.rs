@@ -3,6 +3,7 @@
 use counterpart_model::{Content, Object, Operation, Page, Response, Rows, Shape, Status, Type, TypeId};
 
 use super::writes_audit;
+use crate::legacy;
 use crate::print::Sheet;
 use crate::print::literal::string;
 use crate::scope::Scope;
@@ -30,7 +31,8 @@ pub(super) fn print_match<'o>(
     sheet.open("match exchange.operation() {");
     for operation in operations {
         let (name, method) = (string(&operation.names.wire), &operation.names.method);
-        let call = format!("|call, request| {}.{method}(call, request)", targets.handlers);
+        let call = legacy::handler_call(format!("{}.{method}(call, request)", targets.handlers), scope);
+        let call = format!("|call, request| {call}");
         let policy = &operation.policy;
         if policy.rows.is_none() && policy.page.is_none() && !writes_audit(operation) {
             sheet.code(format!("{name} => exchange.respond({call}),"));

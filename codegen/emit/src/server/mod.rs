@@ -69,7 +69,7 @@ pub(crate) fn server_files(contract: &Contract, modules: &Modules<'_>) -> Vec<Fi
     let name = &contract.name.wire;
     let lead = format!("Server of the contract `{name}`: traits to implement, and a router that calls them.");
     let docs = Paragraphs::sentence(lead).and_line(modules.header);
-    let mut scope = server_scope(contract);
+    let mut scope = server_scope(contract).with_interface(modules.interface);
     let mut sheet = Sheet::default();
     let mut files = Vec::new();
     if modules.is_split() {
@@ -104,7 +104,7 @@ fn print_problem_bodies(contract: &Contract, modules: &Modules<'_>, scope: &mut 
 /// The trait of a service, and the function that calls its handlers.
 fn service_file(contract: &Contract, modules: &Modules<'_>, index: usize, docs: &Paragraphs) -> Option<File> {
     let service = contract.services.get(index)?;
-    let mut scope = server_scope(contract);
+    let mut scope = server_scope(contract).with_interface(modules.interface);
     let mut sheet = Sheet::default();
     service::print_trait(modules, index, &modules.root(2), &mut scope, &mut sheet);
     router::print_dispatcher(contract, index, &mut scope, &mut sheet);

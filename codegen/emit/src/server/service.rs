@@ -4,6 +4,7 @@ use counterpart_model::{Contract, Operation, Served};
 
 use super::record;
 use crate::layout::Modules;
+use crate::legacy;
 use crate::operations::is_recorded;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
@@ -64,8 +65,8 @@ fn print_handler(operation: &Operation, root: &str, scope: &mut Scope<'_>, sheet
         response = format!("{}<{response}>", scope.import("counterpart::server::Recorded"));
     }
     let (method, request, error) = (&names.method, &names.request, &names.error);
-    let failure = scope.import("counterpart::server::Failure");
-    let outcome = format!("impl Future<Output = Result<{response}, {failure}<{error}>>> + Send");
+    let failure = legacy::handler_error(error, scope);
+    let outcome = format!("impl Future<Output = Result<{response}, {failure}>> + Send");
     sheet.blank();
     sheet.docs(&operation_docs(operation));
     sheet.code(format!("fn {method}(&self, call: {call}, request: {request}) -> {outcome};"));

@@ -38,6 +38,8 @@ enum Part<'f> {
     /// Libraries for the servers of several systems.
     Shared,
     Client,
+    /// Programs and data of earlier releases, which use the toolkit and all systems.
+    Compatibility,
     Xtask,
 }
 
@@ -49,6 +51,7 @@ impl<'f> Part<'f> {
             ("codegen", stage) => Self::Generator(stage),
             ("generated", _) => Self::Generated,
             ("tests", "support" | "toolkit") | ("examples", _) => Self::ToolkitTests,
+            ("tests", "compatibility") => Self::Compatibility,
             ("server", "shared") => Self::Shared,
             ("server" | "tests", system) => Self::System(system),
             ("clients", _) => Self::Client,
@@ -95,6 +98,7 @@ fn between_systems(from: Part<'_>, to: Part<'_>) -> Option<&'static str> {
             Some("the toolkit depends on no system")
         }
         (Part::System(own), Part::System(other)) if own != other => Some("systems do not depend on each other"),
+        (_, Part::Compatibility) => Some("frozen programs are only for their own tests"),
         (Part::Shared, Part::System(_)) => Some("shared code depends on no system"),
         _ => None,
     }
@@ -186,6 +190,7 @@ mod tests {
         for (from, to) in [
             ("codegen/runtime", "server/shared/identity"),
             ("tests/toolkit/fuzz", "server/provisioner/service"),
+            ("tests/toolkit", "tests/compatibility"),
             ("tests/support", "tests/provider-bundles/service"),
             ("tests/provisioner", "server/provider-bundles/store"),
             ("server/shared/identity", "server/provider-bundles/store"),
@@ -200,6 +205,7 @@ mod tests {
             ("codegen/openapi", "codegen/document"),
             ("codegen/openapi", "codegen/formats"),
             ("codegen/build", "codegen/emit"),
+            ("tests/compatibility", "server/plugin/sdk"),
             ("generated/provisioner", "codegen/runtime"),
             ("tests/toolkit/fuzz", "generated/provisioner"),
             ("server/provider-bundles/handlers", "server/provider-bundles/store"),

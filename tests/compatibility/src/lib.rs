@@ -1,0 +1,50 @@
+//! Programs of earlier releases, compiled against the code that the build script has just generated.
+
+/// A module that takes the place of a generated crate.
+macro_rules! generated {
+    ($name:ident, $folder:literal) => {
+        pub mod $name {
+            pub use counterpart;
+            include!(concat!(env!("OUT_DIR"), "/", $folder, "/mod.rs"));
+        }
+    };
+}
+
+/// A frozen file, in which `$dependency` is the name of the generated crate.
+macro_rules! frozen {
+    ($name:ident, $file:literal, $generated:ident as $dependency:ident) => {
+        pub mod $name {
+            use super::$generated as $dependency;
+            include!(concat!("../fixtures/", $file));
+        }
+    };
+}
+
+pub mod release_58d03e5 {
+    generated!(guestbook, "legacy/guestbook");
+    generated!(http, "legacy/http");
+    generated!(jobs_api, "legacy/jobs");
+    include!(concat!(env!("OUT_DIR"), "/legacy/grpc.rs"));
+
+    frozen!(http_client, "58d03e5/programs/http_client.rs", http as vault);
+    frozen!(http_server, "58d03e5/programs/http_server.rs", http as vault);
+    frozen!(grpc_client, "58d03e5/programs/grpc_client.rs", grpc as vault);
+    frozen!(grpc_server, "58d03e5/programs/grpc_server.rs", grpc as vault);
+    frozen!(jobs, "58d03e5/programs/jobs.rs", jobs_api as jobs);
+}
+
+pub mod release_f3c8d93 {
+    generated!(guestbook, "guestbook");
+    generated!(http, "http");
+    generated!(open_client, "open-client");
+    include!(concat!(env!("OUT_DIR"), "/grpc.rs"));
+
+    frozen!(http_client, "f3c8d93/programs/http_client.rs", http as vault);
+    frozen!(http_server, "f3c8d93/programs/http_server.rs", http as vault);
+    frozen!(grpc_client, "f3c8d93/programs/grpc_client.rs", grpc as vault);
+    frozen!(grpc_server, "f3c8d93/programs/grpc_server.rs", grpc as vault);
+
+    pub mod my_project {
+        include!("../fixtures/f3c8d93/programs/plugin/src/lib.rs");
+    }
+}

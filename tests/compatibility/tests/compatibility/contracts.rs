@@ -1,0 +1,101 @@
+//! The generator reads the `counterpart.toml` and the published versions that each release wrote.
+
+use std::fs;
+
+use counterpart_build::diagnostic::render::{self, Style};
+use counterpart_build::{
+    Product, Project, ProjectKind, Publication, Settings, generate, generate_proto, projects, publish,
+};
+
+use crate::sample::Sample;
+
+/// The sample, with the folder that its `counterpart.toml` names as the runtime.
+fn generator_sample(release: &str) -> Sample {
+    let sample = Sample::open(release, "generator");
+    std::os::unix::fs::symlink(counterpart_test_support::root().join("codegen/runtime"), sample.path("runtime"))
+        .unwrap();
+    sample
+}
+
+fn replace(sample: &Sample, file: &str, old: &str, new: &str) {
+    assert!(sample.read(file).contains(old), "{file}");
+    fs::write(sample.path(file), sample.read(file).replace(old, new)).unwrap();
+}
+
+#[test]
+fn stored_options_apply() {
+    for release in ["58d03e5", "f3c8d93"] {
+        let sample = generator_sample(release);
+        let stored = sample.read("api/counterpart.toml");
+        sample.run("counterpart generate --output api");
+        let manifest = sample.read("api/Cargo.toml");
+        assert!(manifest.contains("name = \"visitors\"") && manifest.contains("runtime\""), "{manifest}");
+        assert!(sample.path("api/src/client.rs").exists() && !sample.path("api/src/server.rs").exists());
+        assert_eq!(sample.read("api/counterpart.toml"), stored);
+        sample.run("counterpart generate --output api --check --interface v1 --runtime runtime");
+    }
+}
+
+#[test]
+fn stored_options_for_enums_and_progenitor_apply() {
+    let sample = generator_sample("f3c8d93");
+    replace(&sample, "openapi.yaml", "1.1.0", "2.0.0");
+    replace(&sample, "words.yaml", "maxLength: 200", "enum: [good, bad]");
+    sample.run("counterpart generate --output api");
+    assert!(sample.read("api/src/types.rs").contains("open_string_enum!"));
+    sample.run("counterpart generate --output progenitor");
+    assert!(sample.read("progenitor/src/lib.rs").contains("pub mod builder"));
+}
+
+#[test]
+fn a_new_crate_keeps_its_interface() {
+    let sample = generator_sample("58d03e5");
+    for (name, flag, error) in [("v1", "", "Failure<SignError>"), ("legacy", " --interface legacy", "SignError")] {
+        sample.run(&format!("counterpart generate openapi.yaml --output {name}{flag}"));
+        assert!(sample.read(&format!("{name}/counterpart.toml")).contains(&format!("interface = \"{name}\"")));
+        assert!(sample.read(&format!("{name}/src/server.rs")).contains(&format!("Result<SignResponse, {error}>")));
+        sample.run(&format!("counterpart generate --output {name} --check"));
+    }
+    let refused = sample.command("counterpart generate --output legacy --client progenitor").output().unwrap();
+    assert_eq!(refused.status.code(), Some(2));
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("`--interface legacy` has no effect"));
+}
+
+#[test]
+fn versions_that_the_command_published_are_compared() {
+    let sample = generator_sample("f3c8d93");
+    sample.run("counterpart generate --output api");
+    let versions = sample.read("api/src/version.rs");
+    for expected in ["struct V1_0_0", "struct V1_1_0", "from 280 to 200"] {
+        assert!(versions.contains(expected), "{versions}");
+    }
+    replace(&sample, "words.yaml", "200", "100");
+    let refused = sample.command("counterpart check openapi.yaml").output().unwrap();
+    assert_eq!(refused.status.code(), Some(1));
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("from 200 to 100"));
+}
+
+fn product(project: &Project) -> Product {
+    match &project.kind {
+        ProjectKind::OpenApi { document } => generate(&Settings::new(document), &mut |_| ()),
+        ProjectKind::Proto { .. } => generate_proto(project, "test"),
+    }
+}
+
+/// `58d03e5` published `vault.yaml` into `published/`, where later releases use `published/vault/`.
+#[test]
+fn versions_of_contract_folders_are_compared() {
+    let sample = Sample::open("58d03e5", "contracts");
+    let projects = projects(&sample.path("")).unwrap();
+    assert_eq!(projects.iter().map(|project| project.published.len()).collect::<Vec<_>>(), [1, 1]);
+    for project in &projects {
+        let publication = publish(project, &mut product(project)).unwrap();
+        assert_eq!(publication, Publication::Unchanged(project.published[0].clone()));
+    }
+    replace(&sample, "http/vault.yaml", "maximum: 200", "maximum: 100");
+    replace(&sample, "grpc/vault.proto", "int32 layers", "int64 layers");
+    for product in projects.iter().map(product) {
+        let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
+        assert!(text.contains("CP3001"), "{text}");
+    }
+}

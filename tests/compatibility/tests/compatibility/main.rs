@@ -1,0 +1,7 @@
+//! Programs, command lines and data of earlier releases keep working. See the README of this package.
+
+mod command_lines;
+mod contracts;
+mod programs;
+mod sample;
+mod stored_data;

@@ -1,0 +1,95 @@
+//! Runs the frozen programs. The frozen provider runs in the test of the hub's data.
+
+use std::process::Command;
+
+use counterpart::server::{Caller, Check, Failure, SecurityRequirement, Unauthenticated};
+use counterpart_compatibility::{release_58d03e5, release_f3c8d93};
+use tonic::transport::server::TcpIncoming;
+use tonic::transport::{Endpoint, Server};
+
+use crate::sample::output;
+
+#[test]
+fn the_programs_of_the_readmes_print_what_the_readmes_show() {
+    let first = output(&mut Command::new(env!("CARGO_BIN_EXE_frozen-guestbook-58d03e5")));
+    assert_eq!(first, "Ada signed\nrefused: one entry each\n1 entry in the book\n");
+    let second = output(&mut Command::new(env!("CARGO_BIN_EXE_frozen-guestbook-f3c8d93")));
+    assert_eq!(second, "Ada signed\nrejected: one entry per guest\n1 entry in the book\n");
+}
+
+#[tokio::test]
+async fn legacy_handlers_respond_as_they_did() {
+    let expected = [
+        "404 Not Found",
+        "first Some(1)",
+        "done",
+        "invalid (400)",
+        "internal (500)",
+        "internal (500)",
+        "unauthenticated (401)",
+    ];
+    assert_eq!(release_58d03e5::jobs::run().await, expected);
+}
+
+/// Connects the clients of a release to its servers. The releases have types of their own, with the same names.
+macro_rules! clients_and_servers {
+    ($tests:ident, $release:ident, $unauthenticated:ty) => {
+        mod $tests {
+            use super::*;
+            use $release::http::gate::{Gate, Refusal};
+            use $release::http::server::{Authenticator, Credentials, Router};
+            use $release::http_server::Vault;
+            use $release::{grpc, grpc_client, grpc_server, http_client};
+
+            struct Open;
+
+            impl Authenticator for Open {
+                async fn authenticate(
+                    &self,
+                    _: Credentials,
+                    _: SecurityRequirement,
+                ) -> Result<Caller, $unauthenticated> {
+                    Ok(Caller::new("user", "ada"))
+                }
+            }
+
+            impl Gate for Open {
+                async fn check(&self, _: &Caller, _: Check<'_>) -> Result<(), Refusal> {
+                    Ok(())
+                }
+            }
+
+            #[tokio::test]
+            async fn the_http_client_calls_the_server() {
+                let service = Router { chests: Vault, keys: Vault, authenticator: Open, gate: Open }.into_service();
+                let client = http_client::connect(service).with_bearer("token");
+                assert_eq!(http_client::read(&client).await.unwrap(), 7);
+                assert_eq!(http_client::fill(&client).await, "was full");
+                assert_eq!(http_client::count(&client).await.unwrap(), 3);
+            }
+
+            #[tokio::test]
+            async fn the_grpc_client_calls_the_server() {
+                let incoming = TcpIncoming::bind(([127, 0, 0, 1], 0).into()).unwrap();
+                let endpoint = Endpoint::from_shared(format!("http://{}", incoming.local_addr().unwrap())).unwrap();
+                let server = Server::builder().add_service(grpc::server::vault(grpc_server::Boxes));
+                tokio::spawn(server.serve_with_incoming(incoming));
+                let client = grpc_client::connect(endpoint.connect().await.unwrap());
+                assert_eq!(grpc_client::read(&client).await.unwrap(), 7);
+                assert_eq!(grpc_client::fill(&client).await.unwrap(), 4);
+            }
+        }
+    };
+}
+
+clients_and_servers!(of_58d03e5, release_58d03e5, Unauthenticated);
+clients_and_servers!(of_f3c8d93, release_f3c8d93, Failure<Unauthenticated>);
+
+mod plugin {
+    use super::release_f3c8d93::my_project;
+    include!("../../fixtures/f3c8d93/programs/plugin/tests/life_cycle.rs");
+}
+
+mod provisioner {
+    include!("../../fixtures/f3c8d93/programs/provisioner/tests/conformance.rs");
+}

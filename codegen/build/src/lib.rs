@@ -47,6 +47,7 @@
 
 #![warn(missing_docs)]
 
+mod ownership;
 mod pipeline;
 #[cfg(feature = "progenitor")]
 mod progenitor;

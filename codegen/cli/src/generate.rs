@@ -47,6 +47,7 @@ pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
         return Ok(ExitStatus::Failure);
     }
     let mut files = product.files.clone();
+    write::spare_inputs(&target.folder, &mut files, &product.documents);
     files.extend(
         target.new_config.as_ref().map(|config| File { path: config::FILE.to_owned(), text: config.to_text() }),
     );
@@ -134,6 +135,7 @@ impl Target {
         let request = counterpart_crd::Request { definitions, name, package: self.package(), shown, command };
         let mut product = Product::default();
         product.files = counterpart_crd::generate(&request, &mut product.sources, &mut product.diagnostics);
+        product.documents = request.definitions;
         Ok(product)
     }
 
@@ -162,6 +164,8 @@ impl Target {
         difference.lines().for_each(|(kind, path)| anstream::eprintln!("{kind} {}", path.display()));
         if difference.is_empty() {
             anstream::eprintln!("`{}` is up to date", self.folder.display());
+        } else if let Err(refusal) = write::check_replaceable(&self.folder, files) {
+            anstream::eprintln!("{refusal}");
         } else {
             let (document, folder) = (self.document.display(), self.folder.display());
             anstream::eprintln!("run `counterpart generate {document} --output {folder}` to update it");

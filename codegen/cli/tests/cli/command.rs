@@ -5,7 +5,7 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
-const DOCUMENT: &str = r"openapi: 3.1.0
+pub(crate) const DOCUMENT: &str = r"openapi: 3.1.0
 info: { title: Pets, version: 1.0.0 }
 paths:
   /pets:
@@ -20,7 +20,7 @@ components:
     Pet: { type: object, required: [name], properties: { name: { type: string, maxLength: 40 } } }
 ";
 
-fn folder(name: &str) -> PathBuf {
+pub(crate) fn folder(name: &str) -> PathBuf {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("command").join(name);
     let _ = std::fs::remove_dir_all(&path);
     std::fs::create_dir_all(&path).unwrap();
@@ -28,7 +28,7 @@ fn folder(name: &str) -> PathBuf {
     path
 }
 
-fn counterpart(folder: &Path, arguments: &[&str]) -> Output {
+pub(crate) fn counterpart(folder: &Path, arguments: &[&str]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_counterpart")).args(arguments).current_dir(folder).output().unwrap()
 }
 
@@ -36,7 +36,7 @@ fn code(output: &Output) -> Option<i32> {
     output.status.code()
 }
 
-fn text(output: &Output) -> String {
+pub(crate) fn text(output: &Output) -> String {
     format!("{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr))
 }
 

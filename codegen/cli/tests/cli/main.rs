@@ -4,3 +4,4 @@ mod command;
 mod conform;
 mod hostile;
 mod terminal;
+mod user_files;

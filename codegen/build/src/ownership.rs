@@ -1,0 +1,65 @@
+//! Tells the files of an earlier run from those of the user.
+//!
+//! The evidence is in the files, so it survives a clone and exists in the output of every release: code and manifests
+//! have a header, and copies of the contract belong to the generated crate around them.
+
+use std::fs;
+use std::path::Path;
+
+use crate::write::{File, HEADER};
+
+/// Whether `file` may replace what is at its path.
+pub(crate) fn is_replaceable(folder: &Path, file: &File) -> bool {
+    let path = folder.join(&file.path);
+    let mentions = |name: &str, part: &str| generated_text(&folder.join(name)).is_some_and(|text| text.contains(part));
+    if path.is_symlink() {
+        false
+    } else if file.path == "openapi.json" {
+        // Crates for CustomResourceDefinitions and for progenitor have no such copy, and forward no features.
+        mentions("Cargo.toml", "\"counterpart/") || mentions("src/lib.rs", "pub mod types;")
+    } else if file.path.starts_with("definitions/") {
+        mentions("src/lib.rs", &format!("\"../{}\"", file.path))
+    } else {
+        // Other files without a header do not come from the generator, but from the tool that calls it.
+        !has_header(&file.text) || generated_text(&path).is_some()
+    }
+}
+
+/// Whether a file is generated, and a chain of `mod` declarations in generated files leads to it from `root`.
+///
+/// The header is not enough: the user's copy of a generated file has it too, and so has another crate further down.
+pub(crate) fn is_generated_module(root: &Path, path: &Path) -> bool {
+    if path.extension().is_none_or(|extension| extension != "rs") || generated_text(path).is_none() {
+        return false;
+    }
+    if path == root {
+        return true;
+    }
+    let module = if path.ends_with("mod.rs") { path.with_file_name("") } else { path.with_extension("") };
+    let (Some(above), Some(name)) = (module.parent(), module.file_name()) else { return false };
+    let declaration = format!("mod {};", name.display());
+    let declares =
+        |text: String| text.lines().any(|line| line.replace("r#", "").trim_start_matches("pub ") == declaration);
+    let parents = [above.with_added_extension("rs"), above.join("mod.rs"), above.join("lib.rs")];
+    let mut parents = parents.iter().filter(|parent| *parent != path);
+    parents.any(|parent| generated_text(parent).is_some_and(declares) && is_generated_module(root, parent))
+}
+
+/// The text of a regular file that has the header.
+fn generated_text(path: &Path) -> Option<String> {
+    fs::symlink_metadata(path).ok().filter(fs::Metadata::is_file)?;
+    fs::read_to_string(path).ok().filter(|text| has_header(text))
+}
+
+/// Looks for the whole header in the comment at the top, because those of other generators begin with the same words.
+fn has_header(text: &str) -> bool {
+    let lines = text.trim_start_matches('\u{feff}').lines();
+    let comment = lines.take_while(|line| line.starts_with("//") || line.starts_with('#') || line.is_empty());
+    // A long header can be wrapped.
+    let comment: Vec<&str> = comment.map(|line| line.trim_start_matches(['/', '!', '#']).trim()).collect();
+    comment
+        .join(" ")
+        .split(HEADER)
+        .skip(1)
+        .any(|rest| rest.split_once("` from `").is_some_and(|(_, source)| source.contains("`. Do not edit.")))
+}

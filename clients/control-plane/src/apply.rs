@@ -16,7 +16,7 @@ use crate::judge::{check_outputs, judge};
 use crate::plan::{PlannedChange, Reason, output};
 use crate::reference::{Reference, resolve};
 use crate::resource::{Pair, ResourceKey, Settings};
-use crate::state::{Progress, Record, State};
+use crate::state::{Progress, Record, State, UnsentChange};
 
 /// What became of a change.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -26,7 +26,7 @@ pub enum ChangeOutcome {
     /// The settings turned out to be the same when their references were known, so nothing was sent.
     Unchanged,
     Failed(String),
-    /// The change was not sent, because one that it depends on has failed.
+    /// The change was not sent, because one that has to succeed first has not.
     Blocked(String),
 }
 
@@ -68,6 +68,8 @@ impl ControlPlane {
 
     /// Applies changes of a plan.
     ///
+    /// Removals delete data, so they come last, and only if the plan has no error and all other changes have succeeded.
+    ///
     /// # Errors
     ///
     /// If the state cannot be written. Everything that was sent until then is continued by [`resume`](Self::resume).
@@ -75,10 +77,7 @@ impl ControlPlane {
         &self,
         changes: Vec<PlannedChange>,
     ) -> Result<BTreeMap<ResourceKey, ChangeOutcome>, JournalError> {
-        let open = changes.into_iter().map(|change| (change.key.clone(), change)).collect();
-        let records = self.records().await?;
-        let outcomes = BTreeMap::new();
-        let mut run = Run { control: self, open, records, outcomes, busy: BTreeSet::new(), calls: JoinSet::new() };
+        let mut run = Run::new(self, changes, self.records().await?);
         run.start();
         while let Some(finished) = next(&mut run.calls).await {
             run.take(finished?);
@@ -88,6 +87,7 @@ impl ControlPlane {
             let reason = "it waits for a change that waits for it".to_owned();
             run.outcomes.insert(key, ChangeOutcome::Blocked(reason));
         }
+        self.state.lock().await.record_unsent(&run.unsent_changes()).await?;
         self.show_summary(&run.outcomes);
         Ok(run.outcomes)
     }
@@ -119,12 +119,40 @@ struct Run<'c> {
     open: BTreeMap<ResourceKey, PlannedChange>,
     records: BTreeMap<ResourceKey, Record>,
     outcomes: BTreeMap<ResourceKey, ChangeOutcome>,
+    /// The actions of changes that are open, or were decided without a request.
+    unsent: BTreeMap<ResourceKey, Action>,
+    /// The changes that must succeed before anything is removed.
+    before_removals: Vec<ResourceKey>,
     /// Pairs with a running call.
     busy: BTreeSet<Pair>,
     calls: JoinSet<Result<Finished, JournalError>>,
 }
 
-impl Run<'_> {
+impl<'c> Run<'c> {
+    fn new(control: &'c ControlPlane, changes: Vec<PlannedChange>, records: BTreeMap<ResourceKey, Record>) -> Self {
+        let unsent = changes.iter().map(|change| (change.key.clone(), change.action)).collect();
+        let first = changes.iter().filter(|change| change.action != Action::Removed || change.objection.is_some());
+        let before_removals = first.map(|change| change.key.clone()).collect();
+        let (mut open, mut outcomes) = (BTreeMap::new(), BTreeMap::new());
+        for change in changes {
+            if let Some(objection) = change.objection {
+                outcomes.insert(change.key, ChangeOutcome::Failed(objection));
+            } else {
+                open.insert(change.key.clone(), change);
+            }
+        }
+        Self { control, open, records, outcomes, unsent, before_removals, busy: BTreeSet::new(), calls: JoinSet::new() }
+    }
+
+    fn unsent_changes(&self) -> Vec<UnsentChange<'_>> {
+        let changes = self.unsent.iter().filter_map(|(key, &action)| match self.outcomes.get(key)? {
+            ChangeOutcome::Failed(reason) => Some(UnsentChange { key, action, outcome: "refused", reason }),
+            ChangeOutcome::Blocked(reason) => Some(UnsentChange { key, action, outcome: "blocked", reason }),
+            ChangeOutcome::Succeeded | ChangeOutcome::Unchanged => None,
+        });
+        changes.collect()
+    }
+
     /// Sends all changes that can be made now. Some are decided without a request, which may permit or block others.
     fn start(&mut self) {
         loop {
@@ -144,9 +172,15 @@ impl Run<'_> {
     /// Gives up changes that depend on a failed one.
     fn block(&mut self) {
         let is_failed = |key: &&ResourceKey| self.outcomes.get(*key).is_some_and(|outcome| !outcome.is_success());
+        let obstacle = self.before_removals.iter().find(is_failed);
         let blocked = self.open.iter().filter_map(|(key, change)| {
-            let cause = change.after.iter().find(is_failed)?;
-            Some((key.clone(), ChangeOutcome::Blocked(format!("it depends on `{cause}`"))))
+            let reason = match obstacle {
+                Some(cause) if change.action == Action::Removed => {
+                    format!("nothing is removed, because the change of `{cause}` was not made")
+                }
+                _ => format!("it depends on `{}`", change.after.iter().find(is_failed)?),
+            };
+            Some((key.clone(), ChangeOutcome::Blocked(reason)))
         });
         let blocked: Vec<_> = blocked.collect();
         blocked.iter().for_each(|(key, _)| drop(self.open.remove(key)));
@@ -155,9 +189,11 @@ impl Run<'_> {
 
     /// The next batch of each pair without a running call.
     fn ready(&self) -> BTreeMap<Pair, Vec<ResourceKey>> {
+        let has_succeeded = |key: &ResourceKey| self.outcomes.get(key).is_some_and(ChangeOutcome::is_success);
+        let may_remove = self.before_removals.iter().all(has_succeeded);
         let mut ready: BTreeMap<Pair, Vec<ResourceKey>> = BTreeMap::new();
         for (key, change) in self.open.iter().filter(|(key, _)| !self.busy.contains(&key.pair)) {
-            if change.after.iter().all(|key| self.outcomes.get(key).is_some_and(ChangeOutcome::is_success)) {
+            if (may_remove || change.action != Action::Removed) && change.after.iter().all(has_succeeded) {
                 let batch = ready.entry(key.pair.clone()).or_default();
                 if batch.len() < BATCH {
                     batch.push(key.clone());
@@ -179,9 +215,6 @@ impl Run<'_> {
     }
 
     fn resolve(&self, change: &mut PlannedChange) -> Result<(), String> {
-        if let Some(objection) = &change.objection {
-            return Err(objection.clone());
-        }
         if change.action == Action::Removed {
             return Ok(());
         }
@@ -209,6 +242,9 @@ impl Run<'_> {
         let set = change_set(self.control.application, &changes);
         match set.and_then(|set| Ok((set, self.control.provisioner(pair)?.clone()))) {
             Ok((set, provisioner)) => {
+                for change in &changes {
+                    self.unsent.remove(&change.key);
+                }
                 let records = changes.into_iter().map(|change| self.record(change)).collect();
                 self.calls.spawn(apply_batch(provisioner, self.control.state.clone(), set, records));
                 self.busy.insert(pair.clone());

@@ -129,7 +129,8 @@ async fn apply(control: &ControlPlane, yes: YesFlag, output: Output) -> Result<(
     }
     let removed = plan.changes.iter().filter(|change| change.action == Action::Removed);
     let removed: Vec<String> = removed.map(|change| format!("`{}`", change.key)).collect();
-    if !removed.is_empty() && !yes.confirm(&format!("Remove {}?", text::list(&removed)))? {
+    let question = format!("A removal deletes all data of a resource. Remove {}?", text::list(&removed));
+    if !removed.is_empty() && !plan.has_errors() && !yes.confirm(&question)? {
         return Err(Failure::work("nothing was changed"));
     }
     let Plan { changes, notes } = plan;

@@ -89,6 +89,13 @@ pub struct Plan {
     pub notes: Vec<String>,
 }
 
+impl Plan {
+    /// Whether a change is not possible. Such a plan removes nothing.
+    pub fn has_errors(&self) -> bool {
+        self.changes.iter().any(|change| change.objection.is_some())
+    }
+}
+
 /// A recorded resource with its present state.
 #[derive(Debug, Serialize)]
 pub struct Inspected {

@@ -62,6 +62,14 @@ impl Progress {
     }
 }
 
+/// A change that was given up before it was sent.
+pub(crate) struct UnsentChange<'a> {
+    pub(crate) key: &'a ResourceKey,
+    pub(crate) action: Action,
+    pub(crate) outcome: &'static str,
+    pub(crate) reason: &'a str,
+}
+
 /// The state of one application.
 #[derive(Debug)]
 pub(crate) struct State {
@@ -98,6 +106,16 @@ impl State {
             let detail = format!("{} {}", record.key.pair, record.key);
             record.entry = change.begin(&self.application, record.action.as_str(), &detail).await?;
             write(&mut change, &self.application, record).await?;
+        }
+        change.commit().await
+    }
+
+    /// Adds changes to the history. The records of their resources stay as they are.
+    pub(crate) async fn record_unsent(&mut self, unsent: &[UnsentChange<'_>]) -> Result<(), JournalError> {
+        let mut change = self.journal.change().await?;
+        for UnsentChange { key, action, outcome, reason } in unsent {
+            let entry = change.begin(&self.application, action.as_str(), &format!("{} {key}", key.pair)).await?;
+            change.finish(entry, outcome, reason).await?;
         }
         change.commit().await
     }

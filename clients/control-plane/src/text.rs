@@ -24,6 +24,9 @@ pub(crate) fn plan(plan: &Plan) -> String {
         text.push_str(&format!("note: {note}\n"));
     }
     let count = |action| plan.changes.iter().filter(|change| change.action == action).count();
+    if plan.has_errors() && count(Action::Removed) > 0 {
+        text.push_str("note: nothing is removed while a change is not possible\n");
+    }
     let counts = [Action::Created, Action::Updated, Action::Removed].map(count);
     match counts {
         [0, 0, 0] => text.push_str("everything is as the application declares it\n"),
@@ -41,7 +44,8 @@ fn planned_change(change: &PlannedChange) -> String {
         Action::Removed => "- remove",
     };
     let reason = match change.reason {
-        Reason::New | Reason::Different | Reason::Unwanted => "",
+        Reason::New | Reason::Different => "",
+        Reason::Unwanted => ", and delete all its data",
         Reason::Missing => ", which does not exist any more",
         Reason::Unfinished => ", whose last change was not completed",
     };

@@ -9,6 +9,7 @@ mod files;
 mod inspection;
 mod order;
 mod polling;
+mod removals;
 mod requests;
 mod resuming;
 mod scene;

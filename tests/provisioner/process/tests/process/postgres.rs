@@ -104,3 +104,33 @@ fn databases_pass_the_kit_and_impossible_settings_are_refused() {
     let (code, output, _) = world.run(&["plan"]);
     assert!(code == 1 && output.contains(&format!("`version` must be {version}")), "{output}");
 }
+
+#[test]
+fn a_database_keeps_its_data_if_its_successor_is_not_created() {
+    let Some(postgres) = Postgres::start() else { return };
+    let query = |sql: &str| postgres.query(&postgres.url(), sql).unwrap();
+    let version = query("SELECT current_setting('server_version_num')::int / 10000");
+    query("CREATE ROLE operator LOGIN CREATEDB CREATEROLE PASSWORD 'secret'");
+    let (world, url) = (World::new(""), postgres.url_for("operator", "secret", "postgres"));
+    let provisioner = world.serve(&["--postgres", &url, "--secrets-url", "https://vault.example.com"]);
+    world.write("catalogue.yaml", &CATALOGUE.replace("ADDRESS", &provisioner.address().to_string()));
+    let apply = |id: &str, version: &str| {
+        let application = APPLICATION.replace("shop-db", id).replace("VERSION", version).replace("LIMIT", "5");
+        world.write("application.yaml", &application);
+        world.run(&["apply", "--yes"])
+    };
+    assert_eq!(apply("shop-db", &version).0, 0);
+    let status = world.json(&["status"]);
+    let database = status[0]["outputs"]["database"].as_str().unwrap();
+    let shop = postgres.url_for(database, &world.read(&format!("secrets/postgres_{database}")), database);
+    postgres.query(&shop, "CREATE TABLE orders AS SELECT 7 AS id").unwrap();
+
+    // The plan refuses the first version. With the second, only the creation itself fails.
+    query("ALTER ROLE operator NOCREATEDB");
+    for (version, outcome) in [("9", "refused"), (&version, "failed")] {
+        let (code, output, _) = apply("shop-database", version);
+        assert!(code == 1 && output.contains("test/shop-db: not changed: nothing is removed"), "{output}");
+        assert_eq!(postgres.query(&shop, "SELECT id FROM orders").as_deref(), Ok("7"));
+        assert!(world.run(&["history"]).1.contains(&format!("test/shop-database: {outcome}")));
+    }
+}

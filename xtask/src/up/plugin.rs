@@ -74,7 +74,7 @@ impl Place {
                 return Err(format!("{} was not created by this command, and is not deleted", self.data.display()));
             }
             // An application that the user has started could not be found without its files.
-            let _ = self.host(&["teardown", "demo", "--yes"]).output();
+            let _ = self.host(&["teardown", "demo", "--without-destroy", "--yes"]).output();
             fs::remove_dir_all(&self.data).map_err(fault)?;
         }
         fs::create_dir_all(&self.data).map_err(fault)?;

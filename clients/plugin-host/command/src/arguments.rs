@@ -105,6 +105,9 @@ pub(crate) struct Teardown {
     /// Delete backups as well
     #[arg(long)]
     pub(crate) delete_backups: bool,
+    /// Delete a stack that has not been destroyed, with its live data
+    #[arg(long)]
+    pub(crate) without_destroy: bool,
     /// Only list what would be deleted
     #[arg(long)]
     pub(crate) dry_run: bool,

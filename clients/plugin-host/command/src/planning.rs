@@ -37,7 +37,7 @@ impl Project {
         Ok(problems)
     }
 
-    /// Plans the stack of an environment, if its settings are valid.
+    /// Plans the stack of an environment, if its settings are valid. `present` must have passed [`require_same_provider`].
     pub(crate) async fn plan(
         &self,
         session: &Session<'_>,
@@ -73,6 +73,17 @@ impl Project {
         })?;
         Ok((plan, response))
     }
+}
+
+/// Refuses to plan a stack with another provider than its own, which would receive the secrets in the state.
+pub(crate) fn require_same_provider(environment: &Environment, present: Option<&StoredPlan>) -> Result<(), Failure> {
+    let selected = &environment.target.provider;
+    let Some(plan) = present.filter(|plan| plan.provider_id != *selected) else { return Ok(()) };
+    Err(Failure::usage(format!(
+        "`{}` belongs to the provider `{}`, but the configuration selects `{selected}`; \
+         first run `destroy` and `teardown --delete-backups`",
+        environment.envelope.stack, plan.provider_id
+    )))
 }
 
 /// The runtime that the environment selects, or the only one of the provider.

@@ -55,6 +55,11 @@ impl Stack {
         self.plan.as_ref().ok_or_else(|| not_applied(&self.name))
     }
 
+    /// Whether the stack may have live resources, and the plan that `destroy` needs to delete them.
+    pub(crate) async fn needs_destroy(&mut self) -> Result<bool, Failure> {
+        Ok(self.plan.is_some() && !self.store.is_destroyed(&self.name).await?)
+    }
+
     pub(crate) fn request(&self) -> StackRequest {
         stack_request(self.context(), self.plan.clone())
     }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use counterpart_console::Failure;
 use counterpart_grpc::{Method, Outcome};
 use counterpart_journal::{Entry, EntryId, Journal, JournalError, SubjectLock};
-use plugin::method::BACKUP;
+use plugin::method::{APPLY, BACKUP, DESTROY, RESTORE, TEARDOWN};
 use plugin::types::StoredPlan;
 use prost::Message;
 use prost_types::Timestamp;
@@ -94,6 +94,15 @@ impl Store {
             Some(_) => return Ok(None),
         };
         Ok(Some(format!("note: `{action}` of {time} {text}")))
+    }
+
+    /// Whether a deletion has succeeded since the last operation that may have created something.
+    pub(crate) async fn is_destroyed(&mut self, stack: &str) -> Result<bool, Failure> {
+        let creates = |entry: &Entry| [APPLY.operation, RESTORE.operation].contains(&entry.action.as_str());
+        let deletes = |entry: &Entry| [DESTROY.operation, TEARDOWN.operation].contains(&entry.action.as_str());
+        let history = self.journal.history(stack, u32::MAX).await?;
+        let mut since = history.into_iter().filter(affects_stack).take_while(|entry| !creates(entry));
+        Ok(since.any(|entry| deletes(&entry) && entry.end.is_some_and(|end| end.outcome == "SUCCEEDED")))
     }
 
     /// The latest operations, newest first.

@@ -2,11 +2,12 @@
 
 use counterpart_console::Failure;
 use plugin::method::{APPLY, DESTROY, PLAN, REFRESH, TEARDOWN, VALIDATE_CONFIG};
-use plugin::types::{OwnedResource, StackResult, TeardownRequest};
+use plugin::types::{OwnedResource, StackResult, StoredPlan, TeardownRequest};
 use serde_json::{Value as Json, json};
 
 use crate::arguments::{Destroy, Stack, Teardown};
 use crate::host::Project;
+use crate::planning::require_same_provider;
 use crate::report::Report;
 use crate::session::Session;
 use crate::stack::Effect;
@@ -27,13 +28,7 @@ pub(super) async fn apply(project: &Project, arguments: &Stack) -> Result<(), Fa
     let environment = project.environment(&arguments.environment)?;
     let provider = &environment.target.provider;
     let mut stack = project.lock(&environment.name).await?;
-    if let Some(plan) = stack.plan.as_ref().filter(|plan| plan.provider_id != *provider) {
-        return Err(Failure::usage(format!(
-            "`{}` belongs to the provider `{}`, but the configuration selects `{provider}`; \
-             first run `destroy` and `teardown --delete-backups`",
-            stack.name, plan.provider_id
-        )));
-    }
+    require_same_provider(environment, stack.plan.as_ref())?;
     let work = async |session: &Session<'_>| {
         stack.plan = Some(project.plan(session, environment, stack.plan.as_ref()).await?.0);
         let call = session.provider.apply(stack.request());
@@ -56,14 +51,12 @@ pub(super) async fn refresh(project: &Project, arguments: &Stack) -> Result<(), 
 
 pub(super) async fn destroy(project: &Project, arguments: &Destroy) -> Result<(), Failure> {
     let name = project.stack_name(&arguments.stack.environment);
-    if !arguments.yes.confirm(&format!("Delete all resources of `{name}`?"))? {
+    if !arguments.yes.confirm(&format!("Delete all resources and data of `{name}`?"))? {
         return Err(Failure::work("nothing was deleted"));
     }
     let mut stack = project.lock(&arguments.stack.environment).await?;
     let plan = stack.applied()?;
-    if plan.envelope.as_ref().is_some_and(|envelope| envelope.protected) {
-        return Err(protected(&name));
-    }
+    require_unprotected(project, &arguments.stack, Some(plan))?;
     let provider = plan.provider_id.clone();
     let work = async |session: &Session<'_>| {
         let call = session.provider.destroy(stack.request());
@@ -78,7 +71,7 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
     let Teardown { delete_backups, dry_run, .. } = *arguments;
     let name = project.stack_name(&arguments.stack.environment);
     let backups = if delete_backups { " and its backups" } else { "" };
-    if !dry_run && !arguments.yes.confirm(&format!("Delete everything that remains of `{name}`{backups}?"))? {
+    if !dry_run && !arguments.yes.confirm(&format!("Delete all remaining resources and data of `{name}`{backups}?"))? {
         return Err(Failure::work("nothing was deleted"));
     }
     let mut stack = project.lock_unread(&arguments.stack.environment).await?;
@@ -91,8 +84,14 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
         let environment = project.environment(&arguments.stack.environment)?;
         (environment.target.provider.clone(), environment.envelope.clone())
     };
-    if envelope.protected && !dry_run {
-        return Err(protected(&name));
+    if !dry_run {
+        require_unprotected(project, &arguments.stack, stack.plan.as_ref())?;
+        if !arguments.without_destroy && stack.needs_destroy().await? {
+            return Err(Failure::work(format!(
+                "`{name}` has not been destroyed, so nothing was deleted; run `destroy` first, \
+                 or pass `--without-destroy` if that cannot succeed"
+            )));
+        }
     }
     let request = TeardownRequest {
         context: Some(stack.context()),
@@ -118,8 +117,17 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
     project.with_provider(&provider, &[&TEARDOWN], work).await
 }
 
-fn protected(stack: &str) -> Failure {
-    Failure::work(format!("`{stack}` is protected; set `protected: false` and run `apply` first"))
+/// Protection begins as soon as the file asks for it, and ends only when its removal has been applied.
+fn require_unprotected(project: &Project, stack: &Stack, stored: Option<&StoredPlan>) -> Result<(), Failure> {
+    let configured = project.environment(&stack.environment).ok().map(|environment| &environment.envelope);
+    let steps = if stored.and_then(|plan| plan.envelope.as_ref()).is_some_and(|envelope| envelope.protected) {
+        "set `protected: false` and run `apply`"
+    } else if configured.is_some_and(|envelope| envelope.protected) {
+        "set `protected: false`"
+    } else {
+        return Ok(());
+    };
+    Err(Failure::work(format!("`{}` is protected; {steps} first", project.stack_name(&stack.environment))))
 }
 
 const RESOURCE: &[&str] = &["action", "id", "type", "location", "protected"];

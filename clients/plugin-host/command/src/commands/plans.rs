@@ -13,6 +13,7 @@ use crate::arguments::Stack;
 use crate::config::Environment;
 use crate::event::{action, label};
 use crate::host::Project;
+use crate::planning::require_same_provider;
 use crate::report::Report;
 use crate::session::Session;
 use crate::stack::{call_context, stack_request};
@@ -52,6 +53,7 @@ async fn with_plan(
 ) -> Result<(), Failure> {
     let environment = project.environment(&stack.environment)?;
     let present = project.store().await?.read(&environment.envelope.stack).await?;
+    require_same_provider(environment, present.as_ref())?;
     let work = async |session: &Session<'_>| {
         let (plan, response) = project.plan(session, environment, present.as_ref()).await?;
         session.reporter.done(&show(session, plan, response).await?)

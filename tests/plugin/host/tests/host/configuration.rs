@@ -51,16 +51,3 @@ fn wrong_commands_explain_themselves() {
         assert!(finished.stderr.contains(expected), "{}", finished.stderr);
     }
 }
-
-#[test]
-fn a_protected_stack_is_not_deleted() {
-    let world = World::new();
-    world.configure("project: shop\nenvironments: {staging: {protected: true}}\ntarget: {example: {}}\n");
-    world.succeed(&["apply", "staging"]);
-    world.record();
-    for command in ["destroy", "teardown"] {
-        let finished = world.run(&[command, "staging", "--yes"]);
-        assert!(finished.stderr.contains("`shop.staging` is protected"), "{}", finished.text());
-    }
-    assert_eq!(world.record(), Vec::<String>::new());
-}

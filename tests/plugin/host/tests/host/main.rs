@@ -5,6 +5,7 @@
 mod configuration;
 mod errors;
 mod go;
+mod guards;
 mod interruptions;
 mod memory;
 mod sdk;

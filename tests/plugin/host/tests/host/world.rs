@@ -146,7 +146,7 @@ impl Drop for World {
     fn drop(&mut self) {
         if std::thread::panicking() {
             // Some providers create more than a state.
-            let _ = self.command(&["teardown", "staging", "--delete-backups", "--yes"]).output();
+            let _ = self.command(&["teardown", "staging", "--without-destroy", "--delete-backups", "--yes"]).output();
             return;
         }
         eventually("the end of all processes", || (!self.has_processes()).then_some(()));

@@ -32,7 +32,6 @@
 
 mod audit;
 mod error;
-mod open_error;
 mod outbox;
 mod queries;
 mod records;
@@ -42,7 +41,6 @@ mod store;
 
 pub use self::audit::{AuditHead, AuditLog, AuditRow, Decision, Verdict};
 pub use self::error::StoreError;
-pub use self::open_error::OpenError;
 pub use self::outbox::{Event, EventState, Lag, Outbox};
 pub use self::queries::Clock;
 pub use self::records::{
@@ -52,3 +50,4 @@ pub use self::records::{
 pub use self::relationships::Relationships;
 pub use self::sqlite::{Options, Sqlite, SqliteChange};
 pub use self::store::{Change, DeleteOutcome, InsertOutcome, Store, UpdateOutcome};
+pub use counterpart_database::OpenError;

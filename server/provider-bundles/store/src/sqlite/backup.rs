@@ -1,8 +1,8 @@
 //! Copies the database while it is in use.
 
-use super::lock::{directory, private, with_suffix};
 use super::{Sqlite, classify};
 use crate::error::StoreError;
+use counterpart_database::{directory, private_file, with_suffix};
 use std::fs::{File, remove_file, rename};
 use std::io;
 use std::path::Path;
@@ -20,7 +20,7 @@ impl Sqlite {
         let partial = with_suffix(to, ".partial");
         let Some(name) = partial.to_str() else { return Err(refused(&"the name is not valid Unicode")) };
         // SQLite accepts an empty file. Creating it here gives it permissions for its owner only.
-        private().create_new(true).write(true).open(&partial).map_err(|error| refused(&error))?;
+        private_file().create_new(true).write(true).open(&partial).map_err(|error| refused(&error))?;
         let copied = async {
             let mut reader = self.0.readers.get().await?;
             let copy = sqlx::query("VACUUM INTO $1").bind(name.to_owned()).persistent(false);

@@ -1,13 +1,13 @@
 //! Options for the connections.
 
 use super::options::Options;
-use sqlx::ConnectOptions;
-use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqliteSynchronous};
+use counterpart_database::connect_options;
+use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode};
 
 /// For the first connection, which identifies and migrates the file. It leaves the journal mode unchanged, since the
 /// file may belong to another program.
 pub(crate) fn to_migrate(options: &Options) -> SqliteConnectOptions {
-    let connect = without_logging(options).foreign_keys(true).synchronous(SqliteSynchronous::Full);
+    let connect = common(options);
     match options.max_pages {
         Some(pages) => connect.pragma("max_page_count", pages.to_string()),
         None => connect,
@@ -20,14 +20,9 @@ pub(crate) fn to_write(options: &Options) -> SqliteConnectOptions {
 }
 
 pub(crate) fn to_read(options: &Options) -> SqliteConnectOptions {
-    without_logging(options).read_only(true)
+    common(options).read_only(true)
 }
 
-/// Without the statement log of sqlx. Callers report errors themselves.
-fn without_logging(options: &Options) -> SqliteConnectOptions {
-    SqliteConnectOptions::new()
-        .filename(&options.path)
-        .busy_timeout(options.timeout)
-        .disable_statement_logging()
-        .row_buffer_size(256)
+fn common(options: &Options) -> SqliteConnectOptions {
+    connect_options(&options.path).busy_timeout(options.timeout).row_buffer_size(256)
 }

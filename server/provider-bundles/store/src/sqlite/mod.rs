@@ -6,8 +6,6 @@ mod backup;
 mod change;
 mod classify;
 mod connect;
-mod lock;
-mod migrate;
 mod open;
 mod options;
 mod outbox;

@@ -1,18 +1,19 @@
 //! Opens database files.
 
 use super::connect::{to_migrate, to_read, to_write};
-use super::lock::{FileLock, create, directory, with_suffix};
 use super::options::Options;
 use super::readers::Readers;
 use super::writer::Writer;
-use super::{Inner, Sqlite, WriteHalf, classify, migrate};
-use crate::open_error::OpenError;
+use super::{Inner, Sqlite, WriteHalf};
 use crate::queries::audit;
 use crate::queries::group_commit::GroupCommit;
+use counterpart_database::{FileLock, OpenError, Schema, directory, with_suffix};
+use sqlx::Connection;
 use sqlx::sqlite::SqliteConnectOptions;
-use sqlx::{ConnectOptions, Connection, SqliteConnection};
 use std::path::Path;
 use std::sync::Arc;
+
+const SCHEMA: Schema = Schema::new(*b"CPB1", &[include_str!("migrations/0001.sql")]);
 
 impl Sqlite {
     /// Opens a database for reading and writing. Creates the file if it is missing, and updates an older schema.
@@ -20,15 +21,13 @@ impl Sqlite {
         let options = options.into();
         let path = options.path.as_path();
         check_directory(path)?;
-        let lock = FileLock::take(path)?;
-        create(path)?;
-        let mut connection = connect(path, &to_migrate(&options)).await?;
-        migrate::run(path, &mut connection).await?;
-        close(path, connection).await?;
-        // Opens the writing connection once, so that problems are reported now instead of at the first change.
-        let to_write = to_write(&options);
-        close(path, connect(path, &to_write).await?).await?;
-        Ok(Self::from_parts(&options, to_read(&options), Some((to_write, lock))))
+        // SQLite itself would let several processes write in turn.
+        let lock = FileLock::take(path, ".lock")?;
+        let refused = |error| OpenError::from_sqlx(path, &error);
+        let mut connection = SCHEMA.open(&to_migrate(&options)).await?;
+        SCHEMA.probe_write(&mut connection).await.map_err(refused)?;
+        connection.close().await.map_err(refused)?;
+        Ok(Self::from_parts(&options, to_read(&options), Some((to_write(&options), lock))))
     }
 
     /// Opens a database only for reading, while another process may be writing to it.
@@ -40,7 +39,7 @@ impl Sqlite {
             return Err(OpenError::NoFile(path.to_owned()));
         }
         let to_read = to_read(&options);
-        let found = check_version(path, &to_read).await;
+        let found = SCHEMA.check(&to_read).await;
         // On a read-only disk SQLite cannot create its lock files, and has to be told that nothing will change.
         let still = matches!(found, Err(OpenError::Unreadable(..) | OpenError::ReadOnly(..)))
             && !with_suffix(path, "-wal").exists();
@@ -48,7 +47,7 @@ impl Sqlite {
             return found.map(|()| Self::from_parts(&options, to_read, None));
         }
         let to_read = to_read.immutable(true);
-        check_version(path, &to_read).await?;
+        SCHEMA.check(&to_read).await?;
         Ok(Self::from_parts(&options, to_read, None))
     }
 
@@ -82,21 +81,6 @@ impl WriteHalf {
         });
         Self { connection, group }
     }
-}
-
-async fn check_version(path: &Path, options: &SqliteConnectOptions) -> Result<(), OpenError> {
-    let mut connection = connect(path, options).await?;
-    let checked = migrate::check(path, &mut connection).await;
-    close(path, connection).await?;
-    checked
-}
-
-async fn connect(path: &Path, options: &SqliteConnectOptions) -> Result<SqliteConnection, OpenError> {
-    options.connect().await.map_err(|error| classify::open_error(path, &error))
-}
-
-async fn close(path: &Path, connection: SqliteConnection) -> Result<(), OpenError> {
-    connection.close().await.map_err(|error| classify::open_error(path, &error))
 }
 
 fn check_directory(path: &Path) -> Result<(), OpenError> {

@@ -1,10 +1,10 @@
 //! The single connection that writes.
 
 use super::classify;
-use super::lock::FileLock;
 use super::options::Options;
 use crate::error::StoreError;
 use crate::queries::Session;
+use counterpart_database::FileLock;
 use sqlx::sqlite::SqliteConnectOptions;
 use sqlx::{ConnectOptions, Connection, SqliteConnection};
 use std::sync::Arc;

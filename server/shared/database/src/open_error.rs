@@ -1,18 +1,25 @@
 //! Errors while a database is opened, with advice for the operator.
 
+use crate::result_code::{self, BUSY, CANNOT_OPEN, CORRUPT, FULL, LOCKED, NOT_A_DATABASE, READ_ONLY};
 use std::fmt;
-use std::path::PathBuf;
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
 
 /// Why a database was not opened. It was not changed.
 #[derive(Debug)]
+#[non_exhaustive]
 pub enum OpenError {
+    /// The directory of this file does not exist.
     NoDirectory(PathBuf),
     /// The file does not exist, and is not created for a reader.
     NoFile(PathBuf),
+    /// Another process holds a lock.
     InUse(PathBuf),
     /// The file, its directory or the disk is read-only, for this reason.
     ReadOnly(PathBuf, String),
+    /// The file cannot be read, for this reason.
     Unreadable(PathBuf, String),
+    /// The disk or a quota has no space for the file or a migration.
     DiskFull(PathBuf),
     /// The file is damaged, or not a SQLite database.
     Corrupt(PathBuf, String),
@@ -20,6 +27,7 @@ pub enum OpenError {
     Foreign(PathBuf),
     /// The schema was created by a newer version of this program.
     Newer {
+        /// The database file.
         path: PathBuf,
         /// Schema version of the file.
         found: i64,
@@ -28,16 +36,44 @@ pub enum OpenError {
     },
     /// The schema must be updated first, which a reader cannot do.
     Older {
+        /// The database file.
         path: PathBuf,
         /// Schema version of the file.
         found: i64,
         /// Schema version that this program requires.
         known: i64,
     },
+    /// Any other reason, such as an invalid migration.
     Failed(PathBuf, String),
 }
 
 impl OpenError {
+    /// Interprets an error of the file system about a database or its directory.
+    pub fn from_io(database: &Path, error: &io::Error) -> Self {
+        let path = database.to_owned();
+        match error.kind() {
+            ErrorKind::NotFound => Self::NoDirectory(path),
+            ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem => Self::ReadOnly(path, error.to_string()),
+            ErrorKind::StorageFull | ErrorKind::QuotaExceeded => Self::DiskFull(path),
+            _ => Self::Failed(path, error.to_string()),
+        }
+    }
+
+    /// Interprets an error of a connection to a database.
+    pub fn from_sqlx(database: &Path, error: &sqlx::Error) -> Self {
+        let path = database.to_owned();
+        let Some(error) = error.as_database_error() else { return Self::Failed(path, error.to_string()) };
+        let reason = error.message().to_owned();
+        match result_code::primary(error) {
+            BUSY | LOCKED => Self::InUse(path),
+            READ_ONLY => Self::ReadOnly(path, reason),
+            CORRUPT | NOT_A_DATABASE => Self::Corrupt(path, reason),
+            FULL => Self::DiskFull(path),
+            CANNOT_OPEN => Self::Unreadable(path, reason),
+            _ => Self::Failed(path, reason),
+        }
+    }
+
     /// What the operator can do about it.
     pub fn help(&self) -> &'static str {
         match self {

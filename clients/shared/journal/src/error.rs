@@ -1,21 +1,22 @@
 //! Errors, with advice for the person at the terminal.
 
 use std::fmt;
-use std::io;
-use std::path::PathBuf;
+
+use counterpart_database::OpenError;
 
 #[derive(Debug)]
 pub enum JournalError {
     /// Another process holds the lock of this subject.
     Busy(String),
-    /// The file belongs to another program.
-    Foreign(PathBuf),
-    /// The file was written by a newer version of the program.
-    Newer(PathBuf),
-    /// The file cannot be opened.
-    File(PathBuf, io::Error),
+    Open(OpenError),
     /// A statement failed. Nothing of its transaction was written.
     Statement(sqlx::Error),
+}
+
+impl From<OpenError> for JournalError {
+    fn from(error: OpenError) -> Self {
+        Self::Open(error)
+    }
 }
 
 impl From<sqlx::Error> for JournalError {
@@ -30,13 +31,7 @@ impl fmt::Display for JournalError {
             Self::Busy(subject) => {
                 write!(f, "another process is working on `{subject}`; try again when it has finished")
             }
-            Self::Foreign(path) => {
-                write!(f, "the file `{}` belongs to another program; name another file", path.display())
-            }
-            Self::Newer(path) => {
-                write!(f, "the file `{}` was written by a newer version; update this program", path.display())
-            }
-            Self::File(path, _) => write!(f, "the file `{}` cannot be opened", path.display()),
+            Self::Open(error) => error.fmt(f),
             Self::Statement(_) => f.write_str("the state cannot be read or written"),
         }
     }
@@ -45,7 +40,6 @@ impl fmt::Display for JournalError {
 impl std::error::Error for JournalError {
     fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
         match self {
-            Self::File(_, error) => Some(error),
             Self::Statement(error) => Some(error),
             _ => None,
         }

@@ -5,6 +5,7 @@
 use std::fs;
 use std::path::PathBuf;
 
+use counterpart_database::OpenError;
 use counterpart_journal::{End, Journal, JournalError};
 
 const TABLES: &[&str] = &["CREATE TABLE stack (name TEXT PRIMARY KEY, state BLOB NOT NULL) STRICT"];
@@ -101,7 +102,7 @@ async fn files_of_others_and_of_newer_versions_are_left_unchanged() {
     folder.open().await.close().await.unwrap();
     let before = fs::read(folder.file()).unwrap();
     let newer = Journal::open(&folder.file(), &[]).await.unwrap_err();
-    assert!(matches!(newer, JournalError::Newer(_)), "{newer}");
+    assert!(matches!(newer, JournalError::Open(OpenError::Newer { .. })), "{newer}");
     assert_eq!(fs::read(folder.file()).unwrap(), before);
 
     let text = folder.0.path().join("notes.txt");
@@ -112,7 +113,7 @@ async fn files_of_others_and_of_newer_versions_are_left_unchanged() {
     )
     .unwrap();
     let foreign = Journal::open(&text, TABLES).await.unwrap_err();
-    assert!(matches!(foreign, JournalError::File(..)), "{foreign}");
+    assert!(matches!(foreign, JournalError::Open(OpenError::Corrupt(..))), "{foreign}");
     assert!(fs::read_to_string(&text).unwrap().starts_with("not a database"));
 }
 

@@ -1,17 +1,15 @@
 //! The database of operations: work that continues after its response, and after a restart.
 
-use std::fs::OpenOptions;
-use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use counterpart::{Decode, Uuid, encode_to_string};
+use counterpart_database::{Schema, connect_options};
 use counterpart_process::Failure;
 use provisioner::types::{ChangeSet, OperationOutcome, ResultSchema};
-use sqlx::error::DatabaseError;
-use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqliteLockingMode, SqliteSynchronous};
-use sqlx::{ConnectOptions, Connection, Row, SqliteConnection, query, query_as, raw_sql};
+use sqlx::sqlite::SqliteLockingMode;
+use sqlx::{Connection, Row, SqliteConnection, query};
 use tokio::sync::Mutex;
 
 use crate::resource_type::Step;
@@ -19,9 +17,7 @@ use crate::resource_type::Step;
 /// How long ended operations are kept.
 const KEPT: Duration = Duration::from_hours(7 * 24);
 
-/// Identifies these databases in the file header: `CPO1` in ASCII.
-const APPLICATION: i64 = 0x4350_4f31;
-const VERSION: i64 = 1;
+const SCHEMA: Schema = Schema::new(*b"CPO1", &[include_str!("operations.sql")]);
 
 /// The database of operations. Clones share it.
 #[derive(Debug, Clone)]
@@ -45,38 +41,18 @@ pub(crate) enum OperationRecord {
 
 impl Operations {
     /// Opens a database, and creates the file if it is missing. Only one process can have it open.
+    ///
+    /// A file of another program, or of a newer version, is refused and stays unchanged.
     pub async fn open(path: &Path) -> Result<Self, Failure> {
-        // Change sets contain settings of users.
-        let created = OpenOptions::new().create(true).append(true).mode(0o600).open(path);
-        created.map_err(|error| Failure::in_file(path, &error))?;
-        let options = SqliteConnectOptions::new()
-            .filename(path)
-            .locking_mode(SqliteLockingMode::Exclusive)
-            .journal_mode(SqliteJournalMode::Wal)
-            .synchronous(SqliteSynchronous::Full);
-        Self::connect(options).await.map_err(|error| match error.as_database_error().and_then(DatabaseError::code) {
-            Some(code) if code == "5" => Failure::new(format!("`{}` is in use by another process", path.display())),
-            _ => Failure::in_file(path, &error),
-        })
+        // With a single connection, the lock of SQLite keeps other processes out, and no lock file is needed.
+        let options = connect_options(path).locking_mode(SqliteLockingMode::Exclusive);
+        let connection = SCHEMA.open(&options.busy_timeout(Duration::from_secs(2))).await?;
+        Ok(Self(Arc::new(Mutex::new(connection))))
     }
 
     /// A database that disappears with the process, for tests.
     pub async fn in_memory() -> Result<Self, Failure> {
-        Ok(Self::connect(SqliteConnectOptions::new().in_memory(true)).await?)
-    }
-
-    async fn connect(options: SqliteConnectOptions) -> Result<Self, sqlx::Error> {
-        let options = options.busy_timeout(Duration::from_secs(2)).disable_statement_logging();
-        let mut connection = options.connect().await?;
-        let mut transaction = connection.begin().await?;
-        let marks = "SELECT application_id, user_version FROM pragma_application_id, pragma_user_version";
-        match query_as(marks).fetch_one(&mut *transaction).await? {
-            (0, 0) => _ = raw_sql(include_str!("operations.sql")).execute(&mut *transaction).await?,
-            (APPLICATION, VERSION) => {}
-            _ => return Err(sqlx::Error::Configuration("it belongs to another program or version".into())),
-        }
-        transaction.commit().await?;
-        Ok(Self(Arc::new(Mutex::new(connection))))
+        Ok(Self(Arc::new(Mutex::new(SCHEMA.open_in_memory().await?))))
     }
 
     /// Saves a change set before it is accepted, with the results that it already has.

@@ -15,6 +15,7 @@ const COPIED: &[&str] = &[
     "contracts/provisioner",
     "generated/provisioner",
     "server/provisioner/starter",
+    "server/shared/database",
     "server/shared/process",
     "clients/shared",
     "clients/control-plane",

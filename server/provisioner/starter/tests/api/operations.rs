@@ -132,8 +132,21 @@ async fn only_one_process_uses_a_database() {
     let database = folder.path().join("a.db");
     let _first = Operations::open(&database).await.unwrap();
     let failure = Operations::open(&database).await.unwrap_err().to_string();
-    assert!(failure.ends_with("a.db` is in use by another process"), "{failure}");
+    assert!(failure.contains("a.db` is in use by another process"), "{failure}");
     let database = folder.path().join("b.db");
     std::fs::write(&database, "no database".repeat(100)).unwrap();
     assert!(Operations::open(&database).await.unwrap_err().to_string().contains("b.db"));
+}
+
+#[tokio::test]
+async fn the_database_of_another_program_is_left_unchanged() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = folder.path().join("other.db");
+    let mut other = SqliteConnection::connect(&format!("sqlite://{}?mode=rwc", database.display())).await.unwrap();
+    sqlx::query("CREATE TABLE song (title TEXT)").execute(&mut other).await.unwrap();
+    other.close().await.unwrap();
+    let before = std::fs::read(&database).unwrap();
+    let failure = Operations::open(&database).await.unwrap_err().to_string();
+    assert!(failure.contains("belongs to another program"), "{failure}");
+    assert_eq!(std::fs::read(&database).unwrap(), before);
 }

@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use clap::Parser;
 use counterpart::server::Service;
 use counterpart_process::command::{CommandResult, exit_code, print};
-use counterpart_process::settings::{ConfigFlag, InvalidSettings, SettingsCheck, parse_listen};
+use counterpart_process::settings::{ConfigFlag, InvalidSettings, SettingsCheck, parse, parse_listen};
 use counterpart_process::{
     ApiDocument, Application, Failure, HttpServer, Limits, LogFormat, Metrics, Probe, Signal, Signals, log,
 };
@@ -14,7 +14,6 @@ use tokio::net::TcpListener;
 
 use crate::operations::Operations;
 use crate::provisioner_service::Provisioner;
-use crate::settings_file::parse;
 
 /// The document that clients are written against.
 const DOCUMENT: &str = include_str!("../openapi.json");

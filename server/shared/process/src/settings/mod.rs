@@ -1,8 +1,8 @@
 //! Settings from flags, environment variables and a file, in this order of precedence.
 //!
 //! Each setting has one name in three spellings: the flag `--log`, the variable `COUNTERPART_LOG`, and the key `log` in the
-//! file. A system reads all of them as text into a struct, where clap handles flags and variables, and [`ConfigFlag::read`]
-//! the file. Then it parses the text with [`SettingsCheck`], which collects mistakes so that they are reported together:
+//! file. A system declares its flags with clap, and [`parse`] fills them from all three sources. Flags that are text can
+//! then be parsed with [`SettingsCheck`], which collects mistakes so that they are reported together:
 //!
 //! ```
 //! use counterpart_process::LogFormat;
@@ -15,30 +15,16 @@
 //! assert_eq!(errors.lines().count(), 2);
 //! ```
 
-use serde::de::DeserializeOwned;
+mod command_line;
+mod file;
+
+pub use self::command_line::{parse, parse_from};
+pub use self::file::ConfigFlag;
+
 use std::ffi::OsString;
 use std::fmt;
 use std::net::{SocketAddr, ToSocketAddrs};
 use std::path::PathBuf;
-
-/// The flag `--config`, for [`clap`].
-#[derive(Debug, Clone, clap::Args)]
-pub struct ConfigFlag {
-    /// Settings file (TOML). Its keys are the names of the variables in lower case, without COUNTERPART_. Flags override
-    /// variables, and variables override the file
-    #[arg(long, value_name = "FILE", global = true)]
-    pub config: Option<PathBuf>,
-}
-
-impl ConfigFlag {
-    /// Reads the settings file. Without `--config`, nothing is set.
-    pub fn read<T: Default + DeserializeOwned>(&self) -> Result<T, InvalidSettings> {
-        let Some(path) = &self.config else { return Ok(T::default()) };
-        let invalid = |reason: &str| InvalidSettings(vec![format!("settings file `{}`: {reason}", path.display())]);
-        let text = std::fs::read_to_string(path).map_err(|error| invalid(&error.to_string()))?;
-        toml::from_str(&text).map_err(|error| invalid(error.to_string().trim_end()))
-    }
-}
 
 /// All mistakes in the settings, one per line.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -33,6 +33,8 @@
 mod claims;
 #[cfg(feature = "discovery")]
 mod discovery;
+#[cfg(feature = "flags")]
+pub mod flags;
 mod json;
 mod jwks;
 mod keys;

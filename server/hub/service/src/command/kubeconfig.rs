@@ -2,13 +2,12 @@
 
 use crate::platform::connect;
 use crate::provision::provider_kubeconfig;
-use crate::settings::{ControlPlaneFlag, RawSettings};
+use crate::settings::ControlPlaneFlag;
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
-use counterpart_process::settings::ConfigFlag;
 
-pub(super) fn run(config: &ConfigFlag, flag: ControlPlaneFlag, provider: &str) -> CommandResult {
-    let kubeconfig = RawSettings::from(flag).or_file(config)?.into_kubeconfig()?;
+pub(super) fn run(flag: ControlPlaneFlag, provider: &str) -> CommandResult {
+    let kubeconfig = flag.into_kubeconfig()?;
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     runtime.block_on(async {
         let plane = connect(&kubeconfig).await?;

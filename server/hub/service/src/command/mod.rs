@@ -2,12 +2,13 @@
 
 mod kubeconfig;
 mod serve;
-mod token;
 
-use crate::settings::{ControlPlaneFlag, ServeFlags, TokenFlags};
+use crate::settings::{ControlPlaneFlag, Hub, ServeFlags};
 use clap::{Parser, Subcommand};
-use counterpart_process::command::exit_code;
-use counterpart_process::settings::ConfigFlag;
+use counterpart_identity::PrincipalType;
+use counterpart_identity::flags::{GrantFlags, TokenFlags};
+use counterpart_process::command::{CommandResult, exit_code};
+use counterpart_process::settings::{self, ConfigFlag};
 use std::process::ExitCode;
 
 /// The hub of a platform whose APIs come from independent providers
@@ -34,20 +35,23 @@ enum Command {
     /// Print a token for a user, signed with the secret for development
     Token {
         #[command(flatten)]
-        flags: TokenFlags,
+        flags: TokenFlags<Hub>,
         #[command(flatten)]
-        grant: token::GrantFlags,
+        grant: GrantFlags,
     },
 }
 
 /// Runs the command of this process. The exit status is 2 for invalid settings and 1 for other errors.
 pub fn run() -> ExitCode {
-    let CommandLine { config, command } = CommandLine::parse();
-    exit_code(match command {
-        Command::Serve(flags) => serve::run(&config, *flags),
-        Command::Kubeconfig { control_plane, provider } => kubeconfig::run(&config, control_plane, &provider),
-        Command::Token { flags, grant } => token::run(&config, flags, &grant),
-    })
+    exit_code(settings::parse().map_err(Into::into).and_then(run_command))
+}
+
+fn run_command(CommandLine { config: _, command }: CommandLine) -> CommandResult {
+    match command {
+        Command::Serve(flags) => serve::run(*flags),
+        Command::Kubeconfig { control_plane, provider } => kubeconfig::run(control_plane, &provider),
+        Command::Token { flags, grant } => flags.print_token(&grant, PrincipalType::User),
+    }
 }
 
 #[cfg(test)]

@@ -1,14 +1,14 @@
 //! `counterpart-hub serve`
 
-use crate::settings::{RawSettings, ServeFlags, Settings};
+use crate::settings::{ServeFlags, Settings};
 use crate::start;
 use counterpart_process::command::{CommandError, CommandResult, print};
-use counterpart_process::settings::{ConfigFlag, warn_about_unknown_variables};
+use counterpart_process::settings::warn_about_unknown_variables;
 use counterpart_process::{Signal, Signals, log};
 use std::process::ExitCode;
 
-pub(super) fn run(config: &ConfigFlag, flags: ServeFlags) -> CommandResult {
-    let settings = RawSettings::from(flags).or_file(config)?.into_settings()?;
+pub(super) fn run(flags: ServeFlags) -> CommandResult {
+    let settings = flags.into_settings()?;
     log::start(settings.log);
     warn_about_unknown_variables::<ServeFlags>();
     tokio::runtime::Runtime::new()?.block_on(serve(settings))?;

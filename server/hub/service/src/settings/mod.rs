@@ -1,18 +1,15 @@
 //! Settings of the hub.
 //!
-//! `flags` declares flags and variables, `RawSettings` holds their text together with that of the settings file, and
-//! `parse` turns the text into [`Settings`].
+//! `flags` declares flags and variables, and `parse` turns their text into [`Settings`].
 
 mod flags;
 mod parse;
 
-pub(crate) use self::flags::{ControlPlaneFlag, ServeFlags, TokenFlags};
+pub(crate) use self::flags::{ControlPlaneFlag, Hub, ServeFlags};
 
 use crate::catalogue::AddressPolicy;
 use counterpart_identity::{ExpectedClaims, KeySource, PrincipalTypeClaim};
-use counterpart_process::settings::{ConfigFlag, InvalidSettings};
 use counterpart_process::{Limits, LogFormat};
-use serde::Deserialize;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 
@@ -33,44 +30,4 @@ pub struct Settings {
     pub provider_hosts: AddressPolicy,
     pub log: LogFormat,
     pub limits: Limits,
-}
-
-/// Settings as text, before they are parsed. The field names are the keys of the settings file.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct RawSettings {
-    pub(crate) listen: Option<String>,
-    pub(crate) kubeconfig: Option<String>,
-    pub(crate) jwt_secret_file: Option<String>,
-    pub(crate) jwks_file: Option<String>,
-    pub(crate) jwt_issuer: Option<String>,
-    pub(crate) jwt_audience: Option<String>,
-    pub(crate) principal_type_claim: Option<String>,
-    pub(crate) provider_server_url: Option<String>,
-    pub(crate) provider_hosts: Option<String>,
-    pub(crate) request_timeout: Option<String>,
-    pub(crate) log: Option<String>,
-}
-
-impl RawSettings {
-    /// Takes settings that are not set here from the settings file.
-    pub(crate) fn or_file(self, config: &ConfigFlag) -> Result<Self, InvalidSettings> {
-        Ok(self.or(config.read()?))
-    }
-
-    fn or(self, file: Self) -> Self {
-        Self {
-            listen: self.listen.or(file.listen),
-            kubeconfig: self.kubeconfig.or(file.kubeconfig),
-            jwt_secret_file: self.jwt_secret_file.or(file.jwt_secret_file),
-            jwks_file: self.jwks_file.or(file.jwks_file),
-            jwt_issuer: self.jwt_issuer.or(file.jwt_issuer),
-            jwt_audience: self.jwt_audience.or(file.jwt_audience),
-            principal_type_claim: self.principal_type_claim.or(file.principal_type_claim),
-            provider_server_url: self.provider_server_url.or(file.provider_server_url),
-            provider_hosts: self.provider_hosts.or(file.provider_hosts),
-            request_timeout: self.request_timeout.or(file.request_timeout),
-            log: self.log.or(file.log),
-        }
-    }
 }

@@ -1,8 +1,8 @@
 //! Parses the text of settings, with defaults for what is not set.
 
-use super::{RawSettings, Settings};
+use super::{ControlPlaneFlag, ServeFlags, Settings};
 use crate::catalogue::AddressPolicy;
-use counterpart_identity::{ExpectedClaims, KeySource, PrincipalTypeClaim};
+use counterpart_identity::{KeySource, PrincipalTypeClaim};
 use counterpart_process::settings::{InvalidSettings, SettingsCheck, parse_listen, parse_path};
 use counterpart_process::{Limits, LogFormat};
 use std::path::PathBuf;
@@ -10,15 +10,14 @@ use std::time::Duration;
 
 const PROVIDER_HOSTS: &str = "*.svc,*.svc.cluster.local,localhost,127.0.0.1,::1";
 
-impl RawSettings {
-    /// The settings of `serve`.
+impl ServeFlags {
     pub(crate) fn into_settings(self) -> Result<Settings, InvalidSettings> {
         let mut check = SettingsCheck::default();
         let listen = check.take(parse_listen(self.listen.as_deref().unwrap_or("127.0.0.1:8080")));
-        let kubeconfig = check.take(parse_kubeconfig(self.kubeconfig));
-        let expected = check.take(parse_expected_claims(self.jwt_issuer, self.jwt_audience));
+        let kubeconfig = check.take(parse_kubeconfig(self.control_plane.kubeconfig));
+        let expected = check.take(self.token.expected_claims());
         let issuer = expected.as_ref().map(|expected| expected.issuer.clone()).unwrap_or_default();
-        let keys = check.take(parse_keys(self.jwt_secret_file, self.jwks_file, issuer));
+        let keys = check.take(self.token.key_file(self.jwks_file).and_then(|file| or_issuer(file, issuer)));
         let claim = self.principal_type_claim.unwrap_or_else(|| "principal_type".to_owned());
         let provider_server_url = check.take(parse_url("COUNTERPART_PROVIDER_SERVER_URL", self.provider_server_url));
         let hosts = self.provider_hosts.as_deref().unwrap_or(PROVIDER_HOSTS).split(',');
@@ -41,18 +40,9 @@ impl RawSettings {
         let settings = settings();
         check.finish(settings)
     }
+}
 
-    /// The settings of `token`: the file of the secret, and the claims that the hub expects.
-    pub(crate) fn into_token_settings(self) -> Result<(PathBuf, ExpectedClaims), InvalidSettings> {
-        let mut check = SettingsCheck::default();
-        let missing = || "COUNTERPART_JWT_SECRET_FILE (--jwt-secret-file) is required to sign tokens".to_owned();
-        let secret = parse_path("COUNTERPART_JWT_SECRET_FILE", self.jwt_secret_file);
-        let secret = check.take(secret.and_then(|path| path.ok_or_else(missing)));
-        let expected = check.take(parse_expected_claims(self.jwt_issuer, self.jwt_audience));
-        check.finish(secret.zip(expected))
-    }
-
-    /// The only setting of commands that read the control plane.
+impl ControlPlaneFlag {
     pub(crate) fn into_kubeconfig(self) -> Result<PathBuf, InvalidSettings> {
         let mut check = SettingsCheck::default();
         let kubeconfig = check.take(parse_kubeconfig(self.kubeconfig));
@@ -66,33 +56,11 @@ fn parse_kubeconfig(path: Option<String>) -> Result<PathBuf, String> {
 }
 
 /// An issuer that is a URL publishes its keys, so that nothing else needs to be set.
-fn parse_keys(secret: Option<String>, jwks: Option<String>, issuer: String) -> Result<KeySource, String> {
-    let secret = parse_path("COUNTERPART_JWT_SECRET_FILE", secret)?;
-    match (secret, parse_path("COUNTERPART_JWKS_FILE", jwks)?) {
-        (Some(secret), None) => Ok(KeySource::Secret(secret)),
-        (None, Some(jwks)) => Ok(KeySource::Jwks(jwks)),
-        (None, None) if issuer.starts_with("https://") => Ok(KeySource::Issuer(issuer)),
-        (None, None) => {
-            Err("no keys to verify tokens; set COUNTERPART_JWT_ISSUER (--jwt-issuer) to the URL of an OpenID \
-                             Connect issuer, COUNTERPART_JWKS_FILE (--jwks-file) or COUNTERPART_JWT_SECRET_FILE \
-                             (--jwt-secret-file)"
-                .to_owned())
-        }
-        (Some(_), Some(_)) => {
-            Err("COUNTERPART_JWT_SECRET_FILE and COUNTERPART_JWKS_FILE are both set; unset one of them".to_owned())
-        }
-    }
-}
-
-fn parse_expected_claims(issuer: Option<String>, audience: Option<String>) -> Result<ExpectedClaims, String> {
-    let text = |variable: &str, value: Option<String>, default: &str| match value {
-        Some(text) if text.is_empty() => Err(format!("{variable} is empty")),
-        value => Ok(value.unwrap_or_else(|| default.to_owned())),
-    };
-    Ok(ExpectedClaims {
-        issuer: text("COUNTERPART_JWT_ISSUER", issuer, "counterpart")?,
-        audience: text("COUNTERPART_JWT_AUDIENCE", audience, "hub")?,
-    })
+fn or_issuer(key_file: Option<KeySource>, issuer: String) -> Result<KeySource, String> {
+    let missing = "no keys to verify tokens; set COUNTERPART_JWT_ISSUER (--jwt-issuer) to the URL of an OpenID Connect \
+                   issuer, COUNTERPART_JWKS_FILE (--jwks-file) or COUNTERPART_JWT_SECRET_FILE (--jwt-secret-file)";
+    let published = issuer.starts_with("https://").then_some(KeySource::Issuer(issuer));
+    key_file.or(published).ok_or_else(|| missing.to_owned())
 }
 
 fn parse_timeout(text: &str) -> Result<Duration, String> {
@@ -112,10 +80,21 @@ fn parse_url(variable: &str, value: Option<String>) -> Result<Option<String>, St
 #[cfg(test)]
 mod tests {
     use super::*;
+    use counterpart_process::settings::{ConfigFlag, parse_from};
+
+    #[derive(clap::Parser)]
+    struct CommandLine {
+        #[command(flatten)]
+        _config: ConfigFlag,
+        #[command(flatten)]
+        flags: ServeFlags,
+    }
 
     fn settings(text: &str) -> Result<Settings, String> {
-        let raw: RawSettings = toml::from_str(text).map_err(|error| error.to_string())?;
-        raw.into_settings().map_err(|invalid| invalid.to_string())
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(&file, text).unwrap();
+        let line = parse_from::<CommandLine>(["serve", "--config", file.path().to_str().unwrap()]);
+        line.and_then(|line| line.flags.into_settings()).map_err(|invalid| invalid.to_string())
     }
 
     #[test]

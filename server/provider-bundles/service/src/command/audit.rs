@@ -1,10 +1,9 @@
 //! `counterpart-server audit`
 
 use super::{read_database, runtime};
-use crate::settings::{DatabaseFlag, RawSettings};
+use crate::settings::DatabaseFlag;
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
-use counterpart_process::settings::ConfigFlag;
 use counterpart_store::{AuditHead, AuditLog, AuditRow, Decision, Sqlite, Verdict};
 use serde_json::json;
 use std::path::Path;
@@ -33,17 +32,17 @@ pub(super) enum Command {
     Export(DatabaseFlag),
 }
 
-pub(super) fn run(config: &ConfigFlag, command: Command) -> CommandResult {
+pub(super) fn run(command: Command) -> CommandResult {
     match command {
         Command::Verify(flag) => {
-            let path = RawSettings::from(flag).or_file(config)?.into_database()?;
+            let path = flag.into_database()?;
             runtime()?.block_on(async { report(verify(&path).await) })
         }
-        Command::List { database, after, limit } => read_database(config, database, async |store| {
+        Command::List { database, after, limit } => read_database(database, async |store| {
             let rows = store.rows(after, limit).await?;
             print(&rows.iter().map(format_columns).collect::<String>())
         }),
-        Command::Export(database) => read_database(config, database, export),
+        Command::Export(database) => read_database(database, export),
     }
 }
 

@@ -3,7 +3,6 @@
 use super::read_database;
 use crate::settings::DatabaseFlag;
 use counterpart_process::command::{CommandResult, print};
-use counterpart_process::settings::ConfigFlag;
 use std::path::PathBuf;
 
 #[derive(Debug, clap::Args)]
@@ -14,8 +13,8 @@ pub(super) struct Flags {
     file: PathBuf,
 }
 
-pub(super) fn run(config: &ConfigFlag, Flags { database, file }: Flags) -> CommandResult {
-    read_database(config, database, async |store| {
+pub(super) fn run(Flags { database, file }: Flags) -> CommandResult {
+    read_database(database, async |store| {
         store.backup(&file).await?;
         print(&format!("backup written to `{}`\n", file.display()))
     })

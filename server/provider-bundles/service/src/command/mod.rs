@@ -5,16 +5,17 @@ mod backup;
 mod outbox;
 mod relationships;
 mod serve;
-mod token;
 
 pub(crate) use self::audit::format_head as audit_head;
 
-use crate::settings::{DatabaseFlag, RawSettings, ServeFlags, TokenFlags};
+use crate::settings::{DatabaseFlag, ProviderBundles, ServeFlags};
 use clap::{CommandFactory, Parser, Subcommand};
 use clap_complete::Shell;
+use counterpart_identity::PrincipalType;
+use counterpart_identity::flags::{GrantFlags, TokenFlags};
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, exit_code, print};
-use counterpart_process::settings::ConfigFlag;
+use counterpart_process::settings::{self, ConfigFlag};
 use counterpart_store::{OpenError, Sqlite};
 use std::process::ExitCode;
 
@@ -35,9 +36,12 @@ enum Command {
     /// Print a token for a user or a service
     Token {
         #[command(flatten)]
-        flags: TokenFlags,
+        flags: TokenFlags<ProviderBundles>,
         #[command(flatten)]
-        grant: token::GrantFlags,
+        grant: GrantFlags,
+        /// Kind of the subject: `user` or `service_identity`
+        #[arg(long, value_name = "TYPE", default_value = "user", value_parser = parse_principal_type)]
+        principal_type: PrincipalType,
     },
     /// Add, delete or print relationships
     #[command(subcommand)]
@@ -59,21 +63,28 @@ enum Command {
 /// Runs the command of this process. The exit status is 2 for invalid settings and 1 for other errors; `audit verify` has
 /// its own.
 pub fn run() -> ExitCode {
-    let CommandLine { config, command } = CommandLine::parse();
-    exit_code(match command {
-        Command::Serve(flags) => serve::run(&config, *flags),
-        Command::Token { flags, grant } => token::run(&config, flags, &grant),
-        Command::Relationships(command) => relationships::run(&config, command),
-        Command::Migrate(flag) => migrate(&config, flag),
-        Command::Audit(command) => audit::run(&config, command),
-        Command::Outbox(command) => outbox::run(&config, command),
-        Command::Backup(flags) => backup::run(&config, flags),
-        Command::Completions { shell } => completions(shell),
-    })
+    exit_code(settings::parse().map_err(Into::into).and_then(run_command))
 }
 
-fn migrate(config: &ConfigFlag, flag: DatabaseFlag) -> CommandResult {
-    let path = RawSettings::from(flag).or_file(config)?.into_database()?;
+fn run_command(CommandLine { config: _, command }: CommandLine) -> CommandResult {
+    match command {
+        Command::Serve(flags) => serve::run(*flags),
+        Command::Token { flags, grant, principal_type } => flags.print_token(&grant, principal_type),
+        Command::Relationships(command) => relationships::run(command),
+        Command::Migrate(flag) => migrate(flag),
+        Command::Audit(command) => audit::run(command),
+        Command::Outbox(command) => outbox::run(command),
+        Command::Backup(flags) => backup::run(flags),
+        Command::Completions { shell } => completions(shell),
+    }
+}
+
+fn parse_principal_type(text: &str) -> Result<PrincipalType, String> {
+    PrincipalType::from_name(text).ok_or_else(|| "use `user` or `service_identity`".to_owned())
+}
+
+fn migrate(flag: DatabaseFlag) -> CommandResult {
+    let path = flag.into_database()?;
     runtime()?.block_on(async {
         Sqlite::open(&path).await?.close().await;
         print(&format!("`{}` has the current schema version\n", path.display()))
@@ -92,24 +103,19 @@ fn runtime() -> Result<tokio::runtime::Runtime, Failure> {
 }
 
 /// Runs a command that only reads the database. A server may have it open at the same time.
-fn read_database(
-    config: &ConfigFlag,
-    flag: DatabaseFlag,
-    command: impl AsyncFnOnce(Sqlite) -> CommandResult,
-) -> CommandResult {
-    let path = RawSettings::from(flag).or_file(config)?.into_database()?;
+fn read_database(flag: DatabaseFlag, command: impl AsyncFnOnce(Sqlite) -> CommandResult) -> CommandResult {
+    let path = flag.into_database()?;
     runtime()?.block_on(async { command(Sqlite::open_to_read(&path).await?).await })
 }
 
 /// Runs a command that changes the database. If a server has it open, the command fails, and `alternative` tells the
 /// operator how to achieve the same with the running server.
 fn change_database(
-    config: &ConfigFlag,
     flag: DatabaseFlag,
     alternative: &str,
     command: impl AsyncFnOnce(&Sqlite) -> CommandResult,
 ) -> CommandResult {
-    let path = RawSettings::from(flag).or_file(config)?.into_database()?;
+    let path = flag.into_database()?;
     runtime()?.block_on(async {
         let store = Sqlite::open(&path).await.map_err(|error| match error {
             OpenError::InUse(_) => Failure::new(format!("{error}; {alternative}")),

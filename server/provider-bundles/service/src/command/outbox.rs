@@ -3,7 +3,6 @@
 use super::{change_database, read_database};
 use crate::settings::DatabaseFlag;
 use counterpart_process::command::{CommandResult, print};
-use counterpart_process::settings::ConfigFlag;
 use counterpart_store::{Event, EventState, Outbox};
 
 #[derive(Debug, clap::Subcommand)]
@@ -29,15 +28,15 @@ pub(super) enum Command {
     },
 }
 
-pub(super) fn run(config: &ConfigFlag, command: Command) -> CommandResult {
+pub(super) fn run(command: Command) -> CommandResult {
     match command {
-        Command::List { database, dead, limit } => read_database(config, database, async |store| {
+        Command::List { database, dead, limit } => read_database(database, async |store| {
             let events = store.events(dead.then_some(EventState::Dead), limit).await?;
             print(&events.iter().map(format_columns).collect::<String>())
         }),
         Command::Redrive { database, id } => {
             let alternative = "to retry all dead events on a running server, send it SIGUSR1";
-            change_database(config, database, alternative, async |store| {
+            change_database(database, alternative, async |store| {
                 print(&format!("events to retry: {}\n", store.redrive(id).await?))
             })
         }

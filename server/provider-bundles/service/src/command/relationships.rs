@@ -5,7 +5,6 @@ use crate::serve::schema;
 use crate::settings::DatabaseFlag;
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
-use counterpart_process::settings::ConfigFlag;
 use counterpart_provider_bundles::PersistentGraph;
 use counterpart_relationships::{Relationship, Writer, document};
 use std::io::Read;
@@ -29,13 +28,13 @@ pub(super) struct FileFlags {
     file: PathBuf,
 }
 
-pub(super) fn run(config: &ConfigFlag, command: Command) -> CommandResult {
+pub(super) fn run(command: Command) -> CommandResult {
     let alternative = "to add relationships to a running server, add them to its relationships file and send it SIGHUP";
     match command {
         Command::Touch(FileFlags { database, file }) => {
             let relationships = read_relationships(&file)?;
             let count = relationships.len();
-            change_database(config, database, alternative, async |store| {
+            change_database(database, alternative, async |store| {
                 PersistentGraph::load(store.clone(), schema()?).await?.touch(relationships).await?;
                 print(&format!("relationships added or already present: {count}\n"))
             })
@@ -43,12 +42,12 @@ pub(super) fn run(config: &ConfigFlag, command: Command) -> CommandResult {
         Command::Delete(FileFlags { database, file }) => {
             let relationships = read_relationships(&file)?;
             let count = relationships.len();
-            change_database(config, database, alternative, async |store| {
+            change_database(database, alternative, async |store| {
                 PersistentGraph::load(store.clone(), schema()?).await?.delete(relationships).await?;
                 print(&format!("relationships deleted or already absent: {count}\n"))
             })
         }
-        Command::Export(database) => read_database(config, database, async |store| {
+        Command::Export(database) => read_database(database, async |store| {
             let graph = PersistentGraph::load(store, schema()?).await?;
             let text = document::export(&graph.memory().read());
             print(&text)

@@ -1,12 +1,21 @@
 //! Settings files, and the settings that they result in.
 
 use super::*;
+use counterpart_process::settings::{ConfigFlag, parse_from};
 
-fn raw(text: &str) -> Result<RawSettings, String> {
-    toml::from_str(text).map_err(|error| error.to_string())
+#[derive(clap::Parser)]
+struct CommandLine {
+    #[command(flatten)]
+    _config: ConfigFlag,
+    #[command(flatten)]
+    flags: ServeFlags,
 }
+
 fn settings(text: &str) -> Result<Settings, String> {
-    raw(text)?.into_settings().map_err(|invalid| invalid.to_string())
+    let file = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(&file, text).unwrap();
+    let line = parse_from::<CommandLine>(["serve", "--config", file.path().to_str().unwrap()]);
+    line.and_then(|line| line.flags.into_settings()).map_err(|invalid| invalid.to_string())
 }
 
 #[test]
@@ -75,11 +84,8 @@ fn all_mistakes_are_reported_together() {
 }
 
 #[test]
-fn unknown_keys_are_rejected_and_flags_override_the_file() {
-    assert!(raw("listn = 'x'").unwrap_err().contains("unknown field `listn`"));
-    assert!(raw("COUNTERPART_LISTEN = 'x'").is_err());
-    assert!(raw("listen = 8080").is_err());
-    let flags = RawSettings { listen: Some("[::1]:1".to_owned()), ..RawSettings::default() };
-    let both = flags.or(raw("listen = '[::1]:2'\nlog = 'json'").unwrap());
-    assert_eq!((both.listen.as_deref(), both.log.as_deref()), (Some("[::1]:1"), Some("json")));
+fn unknown_keys_and_bare_ports_are_rejected() {
+    assert!(settings("listn = 'x'").unwrap_err().contains("unknown field `listn`"));
+    assert!(settings("COUNTERPART_LISTEN = 'x'").unwrap_err().contains("unknown field"));
+    assert!(settings("listen = 8080").unwrap_err().contains("not an address and a port"));
 }

@@ -66,7 +66,7 @@ fn invalid_files_in_settings_are_rejected() {
     let world = World::new();
     for (content, says) in [
         ("jwt_secret = 'x'\n", "unknown field `jwt_secret`"),
-        ("listen = 8080\n", "invalid type"),
+        ("listen = [8080]\n", "invalid type"),
         ("listen = '127.0.0.1:0'\nlisten = '127.0.0.1:1'\n", "duplicate key"),
         ("listen = \n", "TOML parse error"),
         ("[serve]\nlisten = '127.0.0.1:0'\n", "unknown field `serve`"),

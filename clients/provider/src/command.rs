@@ -40,7 +40,7 @@ struct InitFlags {
     #[arg(long, env = "KEDGE_SCHEMAS_DIR", value_name = "FOLDER")]
     schemas: Option<PathBuf>,
     /// Address at which the hub reaches this provider [default: the addresses in the catalogue entry]
-    #[arg(long, env = "KEDGE_PROVIDER_URL")]
+    #[arg(long, env = "KEDGE_PROVIDER_URL", hide_env_values = true)]
     url: Option<String>,
     /// Groups that may bind the API directly, without the checks of the hub, such as `system:authenticated`
     #[arg(long, env = "KEDGE_BIND_GROUPS", value_name = "GROUPS", value_delimiter = ',')]
@@ -56,7 +56,7 @@ struct ServeFlags {
     #[arg(long, env = "PORT", default_value_t = 8081)]
     port: u16,
     /// Address of the hub. Without it, no heartbeats are sent
-    #[arg(long, env = "KEDGE_HUB_URL", value_name = "URL")]
+    #[arg(long, env = "KEDGE_HUB_URL", hide_env_values = true, value_name = "URL")]
     hub_url: Option<String>,
 }
 

@@ -18,7 +18,7 @@ struct Flags {
     #[arg(long, env = "COUNTERPART_PLANE_LISTEN", default_value = "127.0.0.1:6443")]
     listen: SocketAddr,
     /// Address that clients use, if it differs, such as `http://plane:6443`
-    #[arg(long, env = "COUNTERPART_PLANE_URL")]
+    #[arg(long, env = "COUNTERPART_PLANE_URL", hide_env_values = true)]
     url: Option<String>,
     /// File that keeps all objects; without it they are lost when the program ends
     #[arg(long, env = "COUNTERPART_PLANE_DATA")]

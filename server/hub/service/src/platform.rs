@@ -18,7 +18,7 @@ use hub_crds::{CatalogEntry, Provider};
 use k8s_openapi::api::core::v1::Namespace;
 use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions::v1::CustomResourceDefinition;
 use kube::api::{Patch, PatchParams};
-use kube::config::{Config, KubeConfigOptions, Kubeconfig};
+use kube::config::{Config, KubeConfigOptions, Kubeconfig, KubeconfigError};
 use kube::core::ObjectMeta;
 use serde_json::json;
 use std::path::Path;
@@ -41,7 +41,14 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
 /// Reads a kubeconfig, whose user has to be an administrator of the control plane. This makes no request.
 pub async fn connect(kubeconfig: &Path) -> Result<ControlPlane, Failure> {
-    let file = Kubeconfig::read_from(kubeconfig)?;
+    let file = Kubeconfig::read_from(kubeconfig).map_err(|error| match error {
+        // The error of the parser quotes the file, which contains a token or a key.
+        KubeconfigError::Parse(error) => {
+            let line = error.location().map(|at| format!("; check line {}", at.line())).unwrap_or_default();
+            Failure::new(format!("`{}` is not a kubeconfig{line}", kubeconfig.display()))
+        }
+        error => error.into(),
+    })?;
     Ok(ControlPlane::new(Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await?)?)
 }
 
@@ -113,4 +120,15 @@ fn provider_type() -> WorkspaceType {
         "defaultAPIBindings": [{ "path": CONTROLLERS, "export": CATALOGUE_EXPORT }],
     });
     WorkspaceType::new(PROVIDER_TYPE, spec)
+}
+
+#[cfg(test)]
+mod tests {
+    #[tokio::test]
+    async fn an_invalid_kubeconfig_is_not_quoted() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(&file, "users:\n- name: admin\n  user: {token: hunter2]\n").unwrap();
+        let error = super::connect(file.path()).await.map(drop).unwrap_err().to_string();
+        assert!(error.contains("is not a kubeconfig; check line 3") && !error.contains("hunter2"), "{error}");
+    }
 }

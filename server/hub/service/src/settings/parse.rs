@@ -72,7 +72,8 @@ fn parse_url(variable: &str, value: Option<String>) -> Result<Option<String>, St
     let is_url =
         |value: &String| value.parse::<http::Uri>().is_ok_and(|url| matches!(url.scheme_str(), Some("http" | "https")));
     match value {
-        Some(value) if !is_url(&value) => Err(format!("{variable}: `{value}` is not an HTTP URL")),
+        // The value is not shown, since a URL can contain a password.
+        Some(value) if !is_url(&value) => Err(format!("{variable} is not an HTTP URL")),
         value => Ok(value),
     }
 }
@@ -108,12 +109,13 @@ mod tests {
     #[test]
     fn all_mistakes_are_reported_together() {
         let invalid = settings(
-            "listen = 'x'\njwt_audience = ''\nprovider_server_url = 'hub'\nlog = 'xml'\nrequest_timeout = '0s'",
+            "listen = 'x'\njwt_audience = ''\nprovider_server_url = 'a:hunter2@b'\nlog = 'xml'\nrequest_timeout = '0s'",
         )
         .unwrap_err();
         for name in ["LISTEN", "KUBECONFIG", "AUDIENCE", "JWKS_FILE", "PROVIDER_SERVER_URL", "LOG", "TIMEOUT"] {
             assert!(invalid.contains(name), "{name}: {invalid}");
         }
+        assert!(!invalid.contains("hunter2"), "{invalid}");
         assert!(settings("kubeconfg = 'x'").unwrap_err().contains("unknown field"));
     }
 }

@@ -4,11 +4,12 @@
 
 use std::sync::LazyLock;
 
+use counterpart_secret_names::SECRET_WORDS;
 use regex::{Captures, Regex};
 
 /// The text before a secret is in the group `before`.
 static SECRETS: LazyLock<Regex> = LazyLock::new(|| {
-    let names = "passw(?:or)?d|secret|token|credential|api[_-]?key|access[_-]?key|private[_-]?key|authorization";
+    let names = SECRET_WORDS.join("|").replace('_', "[_.-]?");
     let value = r#"(?:(?:bearer|basic)\s+)?(?:"[^"]*"?|'[^']*'?|[^\s,;&"']+)"#;
     let patterns = [
         format!(r#"(?P<named>[\w.-]*(?:{names})[\w.-]*["']?\s*[:=]\s*){value}"#),
@@ -46,6 +47,7 @@ mod tests {
             ("postgres://app:hunter2@db/shop", "postgres://app:[redacted]@db/shop"),
             ("key AKIAIOSFODNN7EXAMPLE", "key [redacted]"),
             ("got eyJhbGci.eyJzdWIi.c2ln", "got [redacted]"),
+            ("passphrase=a access-key=b key=c", "passphrase=[redacted] access-key=[redacted] key=c"),
             ("token='cut off", "token=[redacted]"),
         ] {
             assert_eq!(redact(text), expected);

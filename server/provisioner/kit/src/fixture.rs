@@ -4,15 +4,13 @@ use std::path::Path;
 
 use counterpart_conform::http::Document;
 use counterpart_model::{Content, Type};
+use counterpart_secret_names::is_secret_name;
 use counterpart_yaml::read;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 
 /// The settings of the reference provisioner's directories.
 const DEFAULT: &str = include_str!("../directory.yaml");
-
-/// Property names whose values are hidden in command lines.
-const SECRET: &[&str] = &["password", "secret", "token", "credential", "key"];
 
 /// Settings and hooks for the checks.
 #[derive(Debug, Deserialize)]
@@ -119,7 +117,8 @@ impl Fixture {
 
 fn secrets_in<'v>(path: &str, value: &'v Value) -> Vec<&'v str> {
     match value {
-        Value::String(text) if SECRET.iter().any(|word| path.to_lowercase().contains(word)) => vec![text],
+        // Reports are often published, and the author has the fixture, so every kind of key is hidden.
+        Value::String(text) if is_secret_name(path) || path.to_lowercase().contains("key") => vec![text],
         Value::Array(items) => items.iter().flat_map(|item| secrets_in(path, item)).collect(),
         Value::Object(properties) => {
             properties.iter().flat_map(|(name, value)| secrets_in(&format!("{path}.{name}"), value)).collect()

@@ -1,5 +1,6 @@
 //! The block of a provider, and its checks against what the provider publishes.
 
+use counterpart_secret_names::is_secret_name;
 use counterpart_yaml::{Entry, Node, Problem, Severity, Value as Yaml};
 use jsonschema::error::ValidationErrorKind;
 use plugin::types::{self, TargetBlock};
@@ -84,9 +85,7 @@ fn collect(node: &Node, schema: &Json, is_secret: bool, secrets: &mut Secrets) {
     }
 }
 
+/// Users also mark settings as private, as in `private_pem`. In logs that word is too common to be redacted.
 fn names_secret(name: &str) -> bool {
-    let name = name.to_ascii_lowercase();
-    ["password", "passphrase", "secret", "token", "credential", "private", "api_key", "apikey"]
-        .iter()
-        .any(|word| name.contains(word))
+    is_secret_name(name) || name.to_ascii_lowercase().contains("private")
 }

@@ -5,18 +5,22 @@ use axum::extract::{FromRequestParts, Request};
 use axum::http::StatusCode;
 use axum::http::header::AUTHORIZATION;
 use axum::http::request::Parts;
-use axum::routing::{MethodRouter, get, post};
+use axum::routing::{MethodRouter, post};
 use axum::{Extension, Router};
 use counterpart_hub_protocol::token::SigningKey;
+use counterpart_process::{HttpServer, Limits, Metrics};
 use rmcp::ServerHandler;
 use rmcp::transport::streamable_http_server::session::never::NeverSessionManager;
 use rmcp::transport::{StreamableHttpServerConfig, StreamableHttpService};
 use secrecy::ExposeSecret;
 use std::sync::Arc;
+use std::time::Duration;
 use tokio::net::TcpListener;
 
 impl Provider {
     /// Serves the routes and `/healthz` until `shutdown` completes, and sends heartbeats if there is a `hub_url`.
+    ///
+    /// `/metrics` counts the responses, unless the routes have that path. After `shutdown`, running requests get 30 seconds.
     ///
     /// Fails when the token in the kubeconfig is replaced, since the program has to start again to use it.
     pub async fn serve(
@@ -27,14 +31,32 @@ impl Provider {
         shutdown: impl Future<Output = ()> + Send + 'static,
     ) -> Result<(), Error> {
         let routes = routes.layer(Extension(self.clone()));
-        let routes = Router::new().route("/healthz", get("alive\n")).fallback_service(routes);
+        let server = HttpServer::start_router(listener, routes, Metrics::new(|_| {}), limits());
         tokio::select! {
-            served = axum::serve(listener, routes).with_graceful_shutdown(shutdown) => {
-                served.map_err(|error| Error::invalid("the listener", error))
+            () = shutdown => {
+                server.drain().await;
+                Ok(())
             }
             error = self.send_heartbeats(hub_url.unwrap_or_default()), if hub_url.is_some() => Err(error),
             error = self.token_replaced() => Err(error),
         }
+    }
+}
+
+/// Wider than the limits of a hub, so that a provider accepts whatever its hubs pass on.
+fn limits() -> Limits {
+    Limits {
+        // Several replicas of the hub can call one provider.
+        connections: 10_000,
+        requests: 10_000,
+        // The hub adds fields to those of the user.
+        header_bytes: 32 << 10,
+        header_fields: 200,
+        // This also ends idle connections, which the hub may reuse for 90 seconds.
+        header_timeout: Duration::from_mins(2),
+        // The largest `--request-timeout` of the hub.
+        request_timeout: Duration::from_hours(1),
+        ..Limits::default()
     }
 }
 

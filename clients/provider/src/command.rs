@@ -3,11 +3,11 @@
 use crate::{Error, Manifest, Provider};
 use axum::Router;
 use clap::{Args, Parser, Subcommand};
+use counterpart_process::{Signal, Signals};
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use tokio::net::TcpListener;
-use tokio::signal::unix::{SignalKind, signal};
 
 /// The place at which pods usually mount the Secret with the kubeconfig.
 const MOUNTED: &str = "/var/run/secrets/kedge/kedge-provider-kubeconfig";
@@ -102,13 +102,8 @@ impl CommandLine {
 
 impl ServeFlags {
     async fn serve(self, provider: &Provider, routes: Router) -> Result<(), Error> {
-        let mut terminate = signal(SignalKind::terminate()).map_err(|error| Error::invalid("SIGTERM", error))?;
-        let shutdown = async move {
-            tokio::select! {
-                _ = terminate.recv() => {}
-                _ = tokio::signal::ctrl_c() => {}
-            }
-        };
+        let mut signals = Signals::listen().map_err(|error| Error::invalid("the signal handlers", error))?;
+        let shutdown = async move { while signals.next().await != Signal::Stop {} };
         let unusable = |error| Error::invalid(format_args!("port {}", self.port), error);
         let listener = TcpListener::bind((self.address, self.port)).await.map_err(unusable)?;
         println!("listening on http://{}", listener.local_addr().map_err(unusable)?);

@@ -1,12 +1,10 @@
 //! Passes each request to an operator page or to the operations, and logs and counts the response.
 
-use super::document::ApiDocument;
 use super::limits::Limits;
-use super::pages::{Page, Probe};
 use super::request_id;
 use crate::metrics::Metrics;
 use axum::body::Body;
-use counterpart::server::{Operation, ProblemCode, REQUEST_ID, Service, ServiceError};
+use counterpart::server::{Operation, ProblemCode, REQUEST_ID, ServiceError};
 use http::header::{ALLOW, CONNECTION};
 use http::{HeaderValue, Method, Request, Response, StatusCode};
 use std::sync::Arc;
@@ -18,35 +16,18 @@ use tokio::sync::Semaphore;
 /// that takes even longer has not started to change anything.
 const GRACE: Duration = Duration::from_secs(2);
 
-/// Everything of a system that is not an operator page. Usually this is the generated [`Service`]; a system that also
-/// serves paths outside its contract has a type of its own around it.
-pub trait Operations: Send + Sync + 'static {
-    /// Handles a request.
+/// What a server serves: a contract with its operator pages, or any router.
+pub(super) trait Site: Send + Sync + 'static {
+    /// A page that is only read, and that responds even if the server is overloaded.
+    type Page: Send;
+
+    fn limits(&self) -> &Limits;
+    fn metrics(&self) -> &Metrics;
+    fn find_page(path: &str) -> Option<Self::Page>;
+    fn page(&self, page: Self::Page, is_draining: bool) -> impl Future<Output = Response<Body>> + Send;
+    /// Handles a request that is not for a page.
     fn handle(&self, request: Request<Body>) -> impl Future<Output = Response<Body>> + Send;
-
-    /// The generated service, whose contract defines the responses to requests that reach no operation.
-    fn service(&self) -> &Service;
-}
-
-impl Operations for Service {
-    async fn handle(&self, request: Request<Body>) -> Response<Body> {
-        let Ok(response) = self.handle(request).await;
-        response
-    }
-    fn service(&self) -> &Service {
-        self
-    }
-}
-
-/// One system as it is served over HTTP.
-#[derive(Debug)]
-pub struct Application<P, S = Service> {
-    /// The generated service with its handlers.
-    pub service: S,
-    pub document: ApiDocument,
-    pub probe: P,
-    pub metrics: Metrics,
-    pub limits: Limits,
+    fn error_response(&self, error: ServiceError, path: &str, detail: &str) -> Response<Body>;
 }
 
 /// Whether a connection is within the limit.
@@ -59,29 +40,29 @@ pub(super) enum Admission {
 
 /// Handles the requests of all connections. Clones share their state.
 #[derive(Debug)]
-pub(super) struct Dispatcher<P, S>(Arc<Inner<P, S>>);
+pub(super) struct Dispatcher<S>(Arc<Inner<S>>);
 
-impl<P, S> Clone for Dispatcher<P, S> {
+impl<S> Clone for Dispatcher<S> {
     fn clone(&self) -> Self {
         Self(self.0.clone())
     }
 }
 
 #[derive(Debug)]
-struct Inner<P, S> {
-    application: Application<P, S>,
+struct Inner<S> {
+    site: S,
     /// One permit per operation that may run at the same time.
     operations: Semaphore,
     is_draining: AtomicBool,
 }
 
-impl<P: Probe, S: Operations> Dispatcher<P, S> {
-    pub(super) fn new(application: Application<P, S>) -> Self {
-        let operations = Semaphore::new(application.limits.requests);
-        Self(Arc::new(Inner { application, operations, is_draining: AtomicBool::new(false) }))
+impl<S: Site> Dispatcher<S> {
+    pub(super) fn new(site: S) -> Self {
+        let operations = Semaphore::new(site.limits().requests);
+        Self(Arc::new(Inner { site, operations, is_draining: AtomicBool::new(false) }))
     }
     pub(super) fn limits(&self) -> &Limits {
-        &self.0.application.limits
+        self.0.site.limits()
     }
     /// Makes `/readyz` report that the server is shutting down.
     pub(super) fn start_draining(&self) {
@@ -106,7 +87,7 @@ impl<P: Probe, S: Operations> Dispatcher<P, S> {
             micros = u64::try_from(since.elapsed().as_micros()).unwrap_or(u64::MAX),
             "request completed"
         );
-        self.0.application.metrics.count_response(operation, status, code);
+        self.0.site.metrics().count_response(operation, status, code);
         response.headers_mut().insert(REQUEST_ID, id);
         response
     }
@@ -115,7 +96,7 @@ impl<P: Probe, S: Operations> Dispatcher<P, S> {
         if !self.limits().accept_headers(request.headers()) {
             return self.error_response(&request, ServiceError::HeadersTooLarge, "the header section is too large");
         }
-        if let Some(page) = Page::find(request.uri().path()) {
+        if let Some(page) = S::find_page(request.uri().path()) {
             return self.page(request, page).await;
         }
         let Some(_permit) = self.0.operations.try_acquire().ok().filter(|_| admission == Admission::Served) else {
@@ -129,7 +110,7 @@ impl<P: Probe, S: Operations> Dispatcher<P, S> {
         self.operation(request).await
     }
 
-    async fn page(&self, request: Request<Body>, page: Page) -> Response<Body> {
+    async fn page(&self, request: Request<Body>, page: S::Page) -> Response<Body> {
         if !matches!(*request.method(), Method::GET | Method::HEAD) {
             let mut response = self.error_response(
                 &request,
@@ -139,7 +120,7 @@ impl<P: Probe, S: Operations> Dispatcher<P, S> {
             response.headers_mut().insert(ALLOW, HeaderValue::from_static("GET, HEAD"));
             return response;
         }
-        let mut response = page.response(&self.0.application, self.0.is_draining.load(Ordering::Relaxed)).await;
+        let mut response = self.0.site.page(page, self.0.is_draining.load(Ordering::Relaxed)).await;
         if has_body(&request) {
             close_connection(&mut response);
         }
@@ -149,10 +130,10 @@ impl<P: Probe, S: Operations> Dispatcher<P, S> {
     async fn operation(&self, request: Request<Body>) -> Response<Body> {
         let timeout = self.limits().request_timeout + GRACE;
         let path = request.uri().path().to_owned();
-        let Ok(mut response) = tokio::time::timeout(timeout, self.0.application.service.handle(request)).await else {
+        let Ok(mut response) = tokio::time::timeout(timeout, self.0.site.handle(request)).await else {
             tracing::error!("an operation exceeded its deadline and was cancelled");
             let detail = "the server took too long to respond; try again later";
-            return self.0.application.service.service().error_response(ServiceError::Overloaded, &path, detail);
+            return self.0.site.error_response(ServiceError::Overloaded, &path, detail);
         };
         if response.status() == StatusCode::REQUEST_TIMEOUT {
             close_connection(&mut response);
@@ -162,7 +143,7 @@ impl<P: Probe, S: Operations> Dispatcher<P, S> {
 
     /// A problem that belongs to no operation.
     fn error_response(&self, request: &Request<Body>, error: ServiceError, detail: &str) -> Response<Body> {
-        let mut response = self.0.application.service.service().error_response(error, request.uri().path(), detail);
+        let mut response = self.0.site.error_response(error, request.uri().path(), detail);
         if has_body(request) {
             close_connection(&mut response);
         }

@@ -1,11 +1,13 @@
 //! The pages that are not operations of the contract: health, metrics and documentation.
 
-use super::dispatch::Application;
+use super::application::Application;
 use super::viewer::ViewerFile;
 use crate::metrics;
 use axum::body::Body;
 use http::header::{CACHE_CONTROL, CONTENT_TYPE, LOCATION};
 use http::{HeaderValue, Response, StatusCode};
+
+pub(super) const TEXT: &str = "text/plain; charset=utf-8";
 
 /// What the server has to ask the system for its operator pages.
 ///
@@ -49,7 +51,6 @@ impl Page {
         application: &Application<P, S>,
         is_draining: bool,
     ) -> Response<Body> {
-        const TEXT: &str = "text/plain; charset=utf-8";
         match self {
             Self::Health => response(TEXT, "alive\n"),
             Self::Readiness => {
@@ -83,7 +84,7 @@ pub(super) fn response(media_type: &'static str, body: impl Into<Body>) -> Respo
     response
 }
 
-fn with_status(status: StatusCode, mut response: Response<Body>) -> Response<Body> {
+pub(super) fn with_status(status: StatusCode, mut response: Response<Body>) -> Response<Body> {
     *response.status_mut() = status;
     response
 }

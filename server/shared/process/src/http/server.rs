@@ -1,7 +1,12 @@
 //! Accepts connections up to a limit, and closes them in order at shutdown.
 
-use super::dispatch::{Admission, Application, Dispatcher, Operations};
+use super::application::{Application, Operations};
+use super::dispatch::{Admission, Dispatcher, Site};
+use super::limits::Limits;
 use super::pages::Probe;
+use super::routes::Routes;
+use crate::metrics::Metrics;
+use axum::Router;
 use axum::body::Body;
 use http::Request;
 use hyper::body::Incoming;
@@ -25,7 +30,7 @@ const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
 /// Maximum time until the header section has arrived on a connection beyond the limit.
 const OVERLOAD_HEADER_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// Serves an [`Application`] over HTTP/1.1. If it is dropped, all connections end at once.
+/// Serves an [`Application`] or a [`Router`] over HTTP/1.1. If it is dropped, all connections end at once.
 #[derive(Debug)]
 pub struct HttpServer {
     drain: oneshot::Sender<()>,
@@ -35,13 +40,25 @@ pub struct HttpServer {
 impl HttpServer {
     /// Accepts connections from now on. Must be called within a Tokio runtime.
     pub fn start<P: Probe, S: Operations>(listener: TcpListener, application: Application<P, S>) -> Self {
+        Self::start_site(listener, application)
+    }
+
+    /// Like [`start`](Self::start), for routes that have no contract. Requests beyond the limits get plain text.
+    ///
+    /// The server responds to `/healthz` itself, and to `/metrics` if the router responds to it with 404.
+    pub fn start_router(listener: TcpListener, router: Router, metrics: Metrics, limits: Limits) -> Self {
+        // `with_state` builds the services of the routes once, instead of for each request.
+        Self::start_site(listener, Routes { router: router.with_state(()), metrics, limits })
+    }
+
+    fn start_site(listener: TcpListener, site: impl Site) -> Self {
         let (drain, drained) = oneshot::channel();
-        let acceptor = Acceptor::new(Dispatcher::new(application));
+        let acceptor = Acceptor::new(Dispatcher::new(site));
         Self { drain, acceptor: tokio::spawn(acceptor.run(listener, drained)) }
     }
 
     /// Stops accepting connections and waits for running requests, up to
-    /// [`Limits::drain_timeout`](super::limits::Limits::drain_timeout).
+    /// [`Limits::drain_timeout`].
     pub async fn drain(self) {
         // If the receiver is gone, the acceptor has ended and there is nothing to drain.
         let _ = self.drain.send(());
@@ -51,8 +68,8 @@ impl HttpServer {
     }
 }
 
-struct Acceptor<P, S> {
-    dispatcher: Dispatcher<P, S>,
+struct Acceptor<S> {
+    dispatcher: Dispatcher<S>,
     served: Arc<Semaphore>,
     overload: Arc<Semaphore>,
     /// Changes when connections have to end after their current request.
@@ -60,8 +77,8 @@ struct Acceptor<P, S> {
     connections: JoinSet<()>,
 }
 
-impl<P: Probe, S: Operations> Acceptor<P, S> {
-    fn new(dispatcher: Dispatcher<P, S>) -> Self {
+impl<S: Site> Acceptor<S> {
+    fn new(dispatcher: Dispatcher<S>) -> Self {
         let limits = dispatcher.limits();
         let served = Arc::new(Semaphore::new(limits.connections));
         let overload = Arc::new(Semaphore::new(limits.overload_connections));
@@ -136,8 +153,8 @@ struct ConnectionPermit {
     _permit: OwnedSemaphorePermit,
 }
 
-async fn serve<P: Probe, S: Operations>(
-    dispatcher: Dispatcher<P, S>,
+async fn serve<S: Site>(
+    dispatcher: Dispatcher<S>,
     stream: TcpStream,
     permit: ConnectionPermit,
     mut closing: watch::Receiver<()>,

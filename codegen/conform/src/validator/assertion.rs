@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use counterpart_model::{Assertion, JsonType, UnionRule};
 use serde_json::{Map as Members, Value};
 
-use super::scalar::{key, maximum, minimum, multiple, one_of, whole, within};
+use super::scalar::{key, maximum, minimum, multiple, one_of, within};
 use super::violation::{Checked, list, wrong_type};
 use super::{Validator, Violation, alternatives, each, unique, unique_by};
 
@@ -207,7 +207,7 @@ fn check_types(types: &[JsonType], value: &Value) -> Checked {
     let is_type = |ty: &JsonType| match ty {
         JsonType::Null => value.is_null(),
         JsonType::Boolean => value.is_boolean(),
-        JsonType::Integer => whole(value).is_some(),
+        JsonType::Integer => value.as_f64().is_some_and(|number| number.fract() == 0.0),
         JsonType::Number => value.is_number(),
         JsonType::String => value.is_string(),
         JsonType::Array => value.is_array(),

@@ -2,7 +2,7 @@
 //! JSON Schema Test Suite to run all required cases of draft 2020-12.
 
 use super::super::{Hint, Schemas};
-use super::judge::Judge;
+use counterpart_conform::{Side, Validator};
 use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Version, Workspace};
 use counterpart_document::resolve::Resolver;
@@ -36,11 +36,11 @@ fn judge(schema: &Value, values: &[&Value]) -> Judged {
     let thing = workspace.root().at("/components/schemas/Thing").expect("it is there");
     let ty = schemas.lower(thing, &Hint::new("Thing", "Schema"), Direction::default());
     let types = schemas.finish(&mut diagnostics);
-    let judge = Judge { types: &types };
+    let validator = Validator::new(&types, Side::Request);
     let unsupported = diagnostics.iter().any(|diagnostic| diagnostic.severity != Severity::Warning);
     let printed = super::print::types(&types)
         + &diagnostics.iter().map(|diagnostic| diagnostic.message.clone() + "\n").collect::<Vec<_>>().concat();
-    Judged { taken: values.iter().map(|value| judge.ty(&ty, value)).collect(), unsupported, printed }
+    Judged { taken: values.iter().map(|value| validator.check(&ty, value).is_ok()).collect(), unsupported, printed }
 }
 
 #[test]
@@ -144,6 +144,7 @@ fn combined_schemas() -> Vec<Row> {
             json!([{ "k": "b", "n": "x" }, { "k": "d" }, {}]),
         ),
         (json!({ "oneOf": [{ "type": "number" }, { "type": "integer" }] }), json!([1.5]), json!([1, "x"])),
+        (json!({ "not": { "type": "integer" } }), json!([1.5, "x"]), json!([1, 1.0, 1e20])),
         (json!({ "enum": ["a", 1, null, [1]] }), json!(["a", 1.0, null, [1]]), json!([true, "b", [2]])),
         (
             json!({ "type": "array", "prefixItems": [{ "type": "string" }], "items": { "type": "integer" }, "minItems": 2 }),

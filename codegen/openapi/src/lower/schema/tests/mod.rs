@@ -8,7 +8,6 @@ mod corpus;
 mod defaults;
 mod enums;
 mod hostile;
-mod judge;
 mod keywords;
 mod meaning;
 mod objects;

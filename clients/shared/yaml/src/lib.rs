@@ -21,4 +21,4 @@ mod reader;
 
 pub use self::node::{Entry, Node, Value};
 pub use self::problem::{Position, Problem, Severity};
-pub use self::reader::read;
+pub use self::reader::{read, read_top_level};

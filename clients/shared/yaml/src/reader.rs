@@ -9,13 +9,42 @@ const MAX_DEPTH: usize = 64;
 
 /// Reads a document. Problems are added to `problems`; what can be understood is returned nevertheless.
 pub fn read(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
+    read_scope(text, Scope::Everything, problems)
+}
+
+/// Like [`read`], for a file that has sections for other programs. Lists and mappings below the top level only need to be
+/// valid YAML, and are returned empty. Tags are ignored.
+pub fn read_top_level(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
+    read_scope(text, Scope::TopLevel { depth: 0 }, problems)
+}
+
+enum Scope {
+    Everything,
+    TopLevel { depth: usize },
+}
+
+impl Scope {
+    /// Must be called for each event, since it counts the open lists and mappings.
+    fn includes(&mut self, event: &Event<'_>) -> bool {
+        let Self::TopLevel { depth } = self else { return true };
+        let before = *depth;
+        match event {
+            Event::SequenceStart { .. } | Event::MappingStart { .. } => *depth += 1,
+            Event::SequenceEnd { .. } | Event::MappingEnd { .. } => *depth = before.saturating_sub(1),
+            _ => {}
+        }
+        before.min(*depth) <= 1
+    }
+}
+
+fn read_scope(text: &str, scope: Scope, problems: &mut Vec<Problem>) -> Option<Node> {
     let options = granit_parser::options! {
         emit_unresolved_aliases: true,
         emit_comments: false,
         flow_nesting_limit: MAX_DEPTH,
         block_nesting_limit: MAX_DEPTH,
     };
-    let mut reader = Reader { open: Vec::new(), root: None, documents: 0, problems };
+    let mut reader = Reader { scope, open: Vec::new(), root: None, documents: 0, problems };
     for next in Parser::new_from_str_with_options(text, options) {
         match next {
             Ok((event, span)) => reader.event(event, Position::new(span.start)),
@@ -29,6 +58,7 @@ pub fn read(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
 }
 
 struct Reader<'p> {
+    scope: Scope,
     open: Vec<Open>,
     root: Option<Node>,
     documents: usize,
@@ -55,7 +85,10 @@ impl Reader<'_> {
     }
 
     fn event(&mut self, event: Event<'_>, at: Position) {
-        if event.tag().is_some() {
+        if !self.scope.includes(&event) {
+            return;
+        }
+        if event.tag().is_some() && matches!(self.scope, Scope::Everything) {
             self.report(at, "tags such as `!!str` are not supported; use quotes for text");
         }
         match event {

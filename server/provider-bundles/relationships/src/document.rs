@@ -21,13 +21,13 @@ use crate::graph::Graph;
 use crate::relationship::Relationship;
 use crate::schema::Schema;
 
-mod yaml;
+mod sections;
 
-use yaml::Section;
+use sections::Section;
 
 /// Parses a document and returns its relationships in order. If anything is wrong, returns all errors instead.
 pub fn parse(text: &str, schema: &Schema) -> Result<Vec<Relationship>, DocumentError> {
-    let sections = yaml::read_sections(text).map_err(|fault| DocumentError { errors: vec![fault] })?;
+    let sections = sections::read_sections(text).map_err(|fault| DocumentError { errors: vec![fault] })?;
     let mut parser = DocumentParser { schema, relationships: Vec::new(), seen: HashSet::new(), errors: Vec::new() };
     for section in &sections {
         parser.section(section);

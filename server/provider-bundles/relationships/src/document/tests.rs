@@ -29,6 +29,19 @@ fn blank_lines_comments_and_known_keys_are_ignored() {
 }
 
 #[test]
+fn other_spellings_have_the_same_relationships() {
+    for text in [
+        "\u{feff}relationships: |\n  folder:a#own@user:ada",
+        "relationships: |+\r\r  // one\r  folder:a#own@user:ada\r\r",
+        "relationships: |2\n\n     \n    folder:a#own@user:ada\n",
+        "relationships: &all !!str |-\n  \n  folder:a#own@user:ada\n",
+        "assertions: {a: &a [b], a: *a}\nrelationships: |-\n  folder:a#own@user:ada\n",
+    ] {
+        assert_eq!(read(text), Ok(vec!["folder:a#own@user:ada".into()]), "{text:?}");
+    }
+}
+
+#[test]
 fn errors_have_the_line_of_the_file() {
     let cases = [
         ("", "line 1: `relationships` is missing"),
@@ -49,7 +62,7 @@ fn errors_have_the_line_of_the_file() {
             "relationships: |-\n  folder:a#own@user:b\n\n  folder:a#own@user:b\n",
             "line 4: `folder:a#own@user:b` is a duplicate",
         ),
-        ("relationships: |-\n  a\nrelationships: |-\n  a\n", "line 3: `relationships` is a duplicate"),
+        ("relationships: |-\n  a\nrelationships: |-\n  a\n", "line 3: `relationships` is already set in line 1"),
         (
             "relationships: folder:a#own@user:b",
             "line 1: write the lines of `relationships` as a block: `relationships: |-`",
@@ -60,9 +73,16 @@ fn errors_have_the_line_of_the_file() {
         ),
         ("relationships:\nschemaFile: other.zed\n", "line 2: unknown key `schemaFile`"),
         ("- relationships", "line 1: expected keys such as `relationships: |-`"),
-        ("relationships:\n---\nrelationships:\n", "line 2: only one YAML document is allowed"),
-        ("relationships: *other", "line 1: aliases are not supported"),
-        ("? [a]\n: b\n", "line 1: expected keys such as `relationships: |-`"),
+        (
+            "relationships:\n---\nrelationships:\n",
+            "line 2: a second YAML document begins here, but only one is allowed",
+        ),
+        ("relationships: *other", "line 1: aliases are not supported; repeat the value"),
+        ("? [a]\n: b\n", "line 1: expected a name, found a list, a mapping or an alias"),
+        (
+            "relationships: >-\n  // one\n  folder:a#own@user:b\n",
+            "line 1: write the lines of `relationships` as a block: `relationships: |-`",
+        ),
     ];
     for (text, message) in cases {
         assert_eq!(read(text), Err(message.to_owned()), "{text}");

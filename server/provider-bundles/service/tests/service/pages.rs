@@ -15,9 +15,9 @@ async fn the_document_is_served_as_json_and_yaml() {
     assert_eq!(document["info"]["title"], "Provider bundles");
     let yaml = get(running.address(), "/openapi.yaml", "ada").await;
     assert!(yaml.contains("content-type: application/yaml\r\n"), "{yaml}");
-    assert!(body(&yaml).starts_with("openapi: \"3.1.0\"\n"));
+    assert!(body(&yaml).starts_with("openapi: '3.1.0'\n"));
     for operation in ["CreateProviderBundle", "DeleteCloud"] {
-        assert!(body(&yaml).contains(&format!("operationId: \"{operation}\"\n")));
+        assert!(body(&yaml).contains(&format!("operationId: '{operation}'\n")));
     }
     running.stop().await;
 }

@@ -9,7 +9,6 @@ mod request_id;
 mod routes;
 mod server;
 mod viewer;
-mod yaml;
 
 pub use self::application::{Application, Operations};
 pub use self::document::ApiDocument;

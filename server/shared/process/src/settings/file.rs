@@ -51,7 +51,10 @@ fn parse_toml<T: DeserializeOwned>(text: &str) -> Result<T, String> {
         let before = error.span().and_then(|span| text.get(..span.start)).unwrap_or_default();
         let line = before.split('\n').count();
         let column = before.chars().rev().take_while(|character| *character != '\n').count() + 1;
-        format!("TOML parse error at line {line}, column {column}: {reason}")
+        // Text from a web page often has these, and they look like spaces.
+        let has_odd_space = text.lines().nth(line - 1).is_some_and(|line| line.contains(['\u{a0}', '\u{202f}']));
+        let hint = if has_odd_space { "; the line contains a no-break space" } else { "" };
+        format!("TOML parse error at line {line}, column {column}: {reason}{hint}")
     };
     let document = toml::Deserializer::parse(text).map_err(|error| describe(&error, error.message()))?;
     T::deserialize(document).map_err(|error| {

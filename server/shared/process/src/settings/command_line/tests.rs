@@ -85,6 +85,7 @@ fn errors_show_only_values_of_the_command_line() {
     for (text, expected) in [
         ("\nupstream = 'hunter2", "line 2, column 20"),
         ("upstream = hunter2", "line 1, column 12"),
+        ("upstream =\u{a0}'hunter2'", "no-break space"),
         ("upstream = 77777777777777777777777", "invalid type or value"),
         ("upstream = 'hunter2'\nupstream = 'hunter2'", "duplicate key"),
         ("upstream = 'hunter2'\nupstream_url = 'hunter2'", "both set `--upstream`"),

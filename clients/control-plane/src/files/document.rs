@@ -81,7 +81,8 @@ impl Document {
                 ValidationErrorKind::Enum { options } => {
                     self.report(&at, printable(&format!("expected one of {options}"), 300));
                 }
-                _ => self.report(&at, printable(&error.to_string(), 300)),
+                // Settings and URLs can contain passwords.
+                _ => self.report(&at, printable(&error.masked_with("the value").to_string(), 300)),
             }
         }
     }

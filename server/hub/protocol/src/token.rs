@@ -87,6 +87,16 @@ fn now() -> u64 {
 mod tests {
     use super::*;
 
+    /// Deployed providers compare the header byte by byte.
+    #[test]
+    fn the_encoding_is_stable() {
+        let token = "eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.\
+                     eyJhdWQiOiJxdWlja3N0YXJ0IiwiZXhwIjo0MTAyNDQ0ODAwLCJzdWIiOiJhZGEifQ.\
+                     _Ks94bzPURlQQTzis7y55_qIlv5hTYwsEKSGkitJfHI";
+        let key = SigningKey::new(b"one");
+        assert_eq!(key.sign(&key.verify(token).unwrap()), token);
+    }
+
     #[test]
     fn changed_foreign_and_expired_tokens_are_rejected() {
         let key = SigningKey::new(b"one");

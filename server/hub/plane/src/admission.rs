@@ -12,10 +12,11 @@ use crate::table;
 use serde_json::{Value, json};
 
 /// Fields that cannot change: the table, the pointer, and the field that the error names.
-const IMMUTABLE: [(&str, &str, &str); 5] = [
+const IMMUTABLE: [(&str, &str, &str); 6] = [
     (table::BINDINGS, "/spec/reference", "spec.reference"),
     (table::DEFINITIONS, "/spec/scope", "spec.scope"),
     (table::ROLE_BINDINGS, "/roleRef", "roleRef"),
+    (table::SLICES, "/spec/export", "spec.export"),
     (table::WORKSPACES, "/spec/type/name", "spec.type"),
     (table::WORKSPACES, "/spec/type/path", "spec.type"),
 ];

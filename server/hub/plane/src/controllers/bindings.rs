@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 impl State {
     pub(super) fn reconcile_binding(&mut self, key: &Key, binding: &mut Value) {
         let mut export = self.referenced(table::EXPORTS, &binding["spec"]["reference"]["export"], key);
-        // A new workspace at the same path does not inherit the tenants.
+        // The path leads nowhere after the workspace of the export was deleted.
         if let Some(cluster) = binding["status"]["apiExportClusterName"].as_str() {
             cluster.clone_into(&mut export.cluster);
         }
@@ -27,6 +27,22 @@ impl State {
         // Only the first and the last binding concern the export.
         if had_tenants != self.has_tenants(&export) {
             self.queue.push_back(export);
+        }
+    }
+
+    /// Moves the bindings of a deleted workspace to a new export at the same path, as kcp does. That export has another
+    /// identity, so the tenants no longer see their objects.
+    pub(super) fn adopt_bindings(&mut self, export: &Key) {
+        for key in self.store.keys_below(Key::new(table::BINDINGS, "", "", "")) {
+            let mut binding = self.store.get(&key);
+            if self.referenced(table::EXPORTS, &binding["spec"]["reference"]["export"], &key) == *export {
+                let former =
+                    Key::new(table::EXPORTS, binding["status"]["apiExportClusterName"].text(), "", &export.name);
+                self.index(&Key { name: key.name.clone(), ..tenants(&former, &key.cluster) }, &Value::Null);
+                binding["status"].set("apiExportClusterName", export.cluster.as_str());
+                self.commit(&key, binding);
+                self.queue.extend([key, former]);
+            }
         }
     }
 

@@ -55,7 +55,10 @@ impl State {
         report(slice, &["APIExportValid"], (!exists).then_some(EXPORT_NOT_FOUND));
         report(slice, &["PartitionValid"], None);
         let url = format!("{}/services/apiexport/{}/{}", self.url, export.cluster, export.name);
-        slice["status"].set("endpoints", (exists && self.has_tenants(&export)).then(|| json!([{"url": url}])));
+        // kcp finds the slices of a binding by the path, and reports no problem for the others.
+        let has_path = slice["spec"]["export"]["path"] == self.workspace(&export.cluster)["path"];
+        slice["status"]
+            .set("endpoints", (exists && has_path && self.has_tenants(&export)).then(|| json!([{"url": url}])));
     }
 
     /// Gives an export its identity and an endpoint slice.
@@ -64,6 +67,7 @@ impl State {
             export["spec"]["identity"]["secretRef"] = json!({"name": key.name, "namespace": "kcp-system"});
             export["status"]["identityHash"] = random_text(64).into();
             report(export, &["IdentityValid"], None);
+            self.adopt_bindings(key);
         }
         let owner =
             json!({"apiVersion": "apis.kcp.io/v1alpha1", "kind": "APIExport", "name": key.name, "uid": uid(export)});

@@ -1,10 +1,10 @@
 //! The five steps of `init`.
 
 use crate::{Error, Provider};
-use counterpart_hub_protocol::create_if_missing;
 use counterpart_hub_protocol::kinds::{
     APIExport, APIExportEndpointSlice, APIResourceSchema, EndpointSliceSpec, ExportReference,
 };
+use counterpart_hub_protocol::{create_if_missing, if_found};
 use hub_crds::CatalogEntry;
 use hub_crds::catalog_entry::CatalogEntrySpecApiExport as Export;
 use k8s_openapi::api::rbac::v1::{ClusterRole, ClusterRoleBinding};
@@ -16,6 +16,8 @@ use std::fmt::Debug;
 
 /// The owner of the fields that `init` applies. Fields and list items of other owners stay as they are.
 const MANAGER: &str = "counterpart-provider";
+/// The annotation in which kcp records the path of an export's workspace.
+const PATH: &str = "kcp.io/path";
 const RBAC: &str = "rbac.authorization.k8s.io";
 
 impl Provider {
@@ -31,9 +33,9 @@ impl Provider {
                 self.create_schema(schema).await?;
                 report("APIResourceSchema", &schema.name_any());
             }
-            self.apply_export(export, &schemas).await?;
+            let applied = self.apply_export(export, &schemas).await?;
             report("APIExport", &export.name);
-            self.create_slice(&export.name).await?;
+            self.create_slice(&applied).await?;
             report("APIExportEndpointSlice", &export.name);
             report("ClusterRoleBinding", &self.apply_bind_grant(&export.name).await?);
         }
@@ -51,7 +53,7 @@ impl Provider {
         Err(Error::invalid(format_args!("schema `{}`", schema.name_any()), reason))
     }
 
-    async fn apply_export(&self, export: &Export, schemas: &[APIResourceSchema]) -> Result<(), Error> {
+    async fn apply_export(&self, export: &Export, schemas: &[APIResourceSchema]) -> Result<APIExport, Error> {
         let resources: Vec<_> = schemas.iter().map(APIResourceSchema::exported).collect();
         let claims = export.permission_claims.iter().flatten();
         let claims: Vec<_> = claims
@@ -61,12 +63,17 @@ impl Provider {
         self.apply::<APIExport>(&export.name, json!({ "spec": spec })).await
     }
 
-    /// The export of a slice cannot change, so a slice for another one is replaced.
-    async fn create_slice(&self, name: &str) -> Result<(), Error> {
-        let export = ExportReference { path: String::new(), name: name.to_owned() };
-        let slice = APIExportEndpointSlice::new(name, EndpointSliceSpec { export });
-        if create_if_missing(&self.slices(), &slice).await?.spec.export.name != name {
-            self.slices().delete(name, &DeleteParams::default()).await?;
+    /// When a tenant binds an export, kcp updates the slices that have the same path as the binding. It accepts one
+    /// without a path, but leaves it empty. The reference of a slice cannot change, so a slice with another is replaced.
+    async fn create_slice(&self, export: &APIExport) -> Result<(), Error> {
+        let name = export.name_any();
+        let path = export.annotations().get(PATH).ok_or_else(|| {
+            Error::invalid(format_args!("export `{name}`"), format_args!("kcp has not set the annotation `{PATH}`"))
+        })?;
+        let export = ExportReference { path: path.clone(), name: name.clone() };
+        let slice = APIExportEndpointSlice::new(&name, EndpointSliceSpec { export });
+        if create_if_missing(&self.slices(), &slice).await?.spec != slice.spec {
+            if_found(self.slices().delete(&name, &DeleteParams::default()).await)?;
             create_if_missing(&self.slices(), &slice).await?;
         }
         Ok(())
@@ -90,7 +97,7 @@ impl Provider {
         Ok(name)
     }
 
-    async fn apply<K>(&self, name: &str, mut object: Value) -> Result<(), Error>
+    async fn apply<K>(&self, name: &str, mut object: Value) -> Result<K, Error>
     where
         K: Resource<DynamicType = ()> + Clone + Debug + DeserializeOwned,
     {
@@ -98,8 +105,7 @@ impl Provider {
         object["kind"] = K::kind(&()).into();
         object["metadata"]["name"] = name.into();
         let objects = Api::<K>::all(self.own_workspace());
-        objects.patch(name, &PatchParams::apply(MANAGER).force(), &Patch::Apply(object)).await?;
-        Ok(())
+        Ok(objects.patch(name, &PatchParams::apply(MANAGER).force(), &Patch::Apply(object)).await?)
     }
 }
 

@@ -95,6 +95,33 @@ async fn a_backend_only_believes_tokens_that_the_hub_made_for_it() {
     assert_eq!(world.send(request("/greetings")).await.status, 401, "the request has bypassed the hub");
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn init_replaces_a_slice_without_a_path() {
+    let world = World::start().await;
+    let access = world.provision("quickstart").await;
+    let slice = create_slice_without_path(&access, GROUP).await;
+    let path = json!({ "spec": { "export": { "path": "root:kedge:providers:quickstart" } } });
+    assert_eq!(access.account.request(Method::PATCH, &slice, Some(&path)).await.0, 422);
+    start_quickstart(&world).await;
+    assert_eq!(access.account.get(&slice).await.unwrap()["spec"]["export"]["path"], path["spec"]["export"]["path"]);
+    let cluster = world.add_tenant(SHOP, "ada").await;
+    world.enable(SHOP, "quickstart").await;
+    assert_eq!(world.greet(&cluster, GROUP, "Grace").await, "Hello, Grace!");
+}
+
+/// Creates the slice as earlier releases did, and returns its address. Once the export exists, it has a correct one.
+pub(crate) async fn create_slice_without_path(access: &ProviderAccess, export: &str) -> String {
+    let slice = json!({
+        "apiVersion": "apis.kcp.io/v1alpha1",
+        "kind": "APIExportEndpointSlice",
+        "metadata": { "name": export },
+        "spec": { "export": { "name": export } },
+    });
+    let list = format!("{KCP}/v1alpha1/apiexportendpointslices");
+    access.account.create(&list, &slice).await;
+    format!("{list}/{export}")
+}
+
 /// The objects of the five steps.
 async fn created(access: &ProviderAccess) -> Vec<Value> {
     let schemas = access.account.names(&format!("{KCP}/v1alpha1/apiresourceschemas")).await;

@@ -4,6 +4,7 @@
 
 mod browser;
 mod catalogue;
+mod deletion;
 mod mcp;
 mod portal;
 mod replicas;

@@ -8,6 +8,7 @@ mod kubeconfig;
 mod secret;
 mod status;
 mod teardown;
+mod usage;
 
 pub(crate) use self::account::TOKEN_SECRET;
 

@@ -1,0 +1,124 @@
+//! A provider is not deleted while a workspace may have objects of its API.
+
+use crate::sdk::{SHOP, create_slice_without_path};
+use counterpart_hub::{Provisioner, connect};
+use counterpart_hub_tests::{PROVIDERS, ProviderAccess, Trouble, WORKSPACES, World, eventually};
+use http::Method;
+use serde_json::{Value, json};
+
+const EXPORT: &str = "greeter.example.com";
+const PATH: &str = "root:kedge:providers:greeter";
+const TENANT: &str = "root:kedge:tenants:acme:shop";
+
+/// A tenant, and a provider whose slice does not show its tenants. Also returns the address of the slice.
+async fn stage() -> (World, ProviderAccess, String) {
+    let world = World::start().await;
+    let provider = world.provision("greeter").await;
+    let slice = create_slice_without_path(&provider, EXPORT).await;
+    provider.export_api().await;
+    world.add_tenant(SHOP, "ada").await;
+    (world, provider, slice)
+}
+
+fn greetings(workspace: &str) -> String {
+    format!("/clusters/{workspace}/apis/{EXPORT}/v1/greetings")
+}
+
+/// Binds the export at `path`, creates an object, and returns the address of the binding.
+async fn use_api(world: &World, workspace: &str, path: &str) -> String {
+    let bindings = format!("/clusters/{workspace}/apis/apis.kcp.io/v1alpha2/apibindings");
+    let binding = json!({
+        "apiVersion": "apis.kcp.io/v1alpha2",
+        "kind": "APIBinding",
+        "metadata": { "name": "any" },
+        "spec": { "reference": { "export": { "path": path, "name": EXPORT } } },
+    });
+    world.admin.create(&bindings, &binding).await;
+    let greeting = json!({ "apiVersion": format!("{EXPORT}/v1"), "kind": "Greeting", "metadata": { "name": "kept" } });
+    eventually("the API is served", async || {
+        (world.admin.request(Method::POST, &greetings(workspace), Some(&greeting)).await.0 == 201).then_some(())
+    })
+    .await;
+    format!("{bindings}/any")
+}
+
+async fn provider_object(world: &World) -> Option<Value> {
+    world.admin.get(&format!("{PROVIDERS}/greeter")).await
+}
+
+async fn check_deletion_is_held_by(world: &World, workspace: &str) {
+    world.admin.delete(&format!("{PROVIDERS}/greeter")).await;
+    let condition = eventually("the use is reported", async || {
+        let condition = provider_object(world).await.unwrap()["status"]["conditions"][0].take();
+        (condition["reason"] == "InUse").then_some(condition)
+    })
+    .await;
+    assert!(condition["message"].as_str().unwrap().contains(&format!("`{workspace}`")), "{condition}");
+}
+
+async fn wait_for_deletion(world: &World) {
+    eventually("the provider is gone", async || provider_object(world).await.is_none().then_some(())).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_binding_holds_a_provider_with_an_empty_slice_until_it_is_deleted() {
+    let (world, provider, slice) = stage().await;
+    let binding = use_api(&world, TENANT, PATH).await;
+    check_deletion_is_held_by(&world, TENANT).await;
+    assert_eq!(provider.account.get(&slice).await.unwrap()["status"]["endpoints"], Value::Null);
+    assert_eq!(world.admin.names(&greetings(TENANT)).await, ["kept"]);
+    world.admin.delete(&binding).await;
+    wait_for_deletion(&world).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_binding_by_id_outside_the_tenants_holds_a_provider_without_its_export() {
+    let (world, provider, _) = stage().await;
+    world.provision("other").await;
+    let binding = use_api(&world, "root:kedge:providers:other", &provider.cluster).await;
+    provider.account.delete(&format!("/apis/apis.kcp.io/v1alpha2/apiexports/{EXPORT}")).await;
+    check_deletion_is_held_by(&world, "root:kedge:providers:other").await;
+    provider.export_api().await;
+    world.admin.delete(&binding).await;
+    wait_for_deletion(&world).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn no_failed_request_makes_a_provider_look_unused() {
+    let (mut world, ..) = stage().await;
+    use_api(&world, TENANT, PATH).await;
+    world.end().await;
+    world.admin.delete(&format!("{PROVIDERS}/greeter")).await;
+    let provisioner = Provisioner::new(connect(&world.kubeconfig).await.unwrap(), None);
+    let mut reasons = Vec::new();
+    for number in 1.. {
+        world.relay.cause(Trouble::LostRequest(number));
+        let _ = provisioner.reconcile(&serde_json::from_value(provider_object(&world).await.unwrap()).unwrap()).await;
+        let workspace = world.admin.get(&format!("{WORKSPACES}/greeter")).await.unwrap();
+        assert_eq!(workspace["metadata"]["deletionTimestamp"], Value::Null, "request {number}");
+        reasons.push(provider_object(&world).await.unwrap()["status"]["conditions"][0]["reason"].take());
+        if number > world.relay.requests().len() {
+            break;
+        }
+    }
+    reasons.dedup();
+    assert_eq!(reasons, ["Provisioned", "WorkspaceError", "InUse"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn installing_a_provider_again_does_not_bring_objects_back() {
+    let (world, ..) = stage().await;
+    let binding = use_api(&world, TENANT, PATH).await;
+    let force = json!({ "metadata": { "annotations": { "admin.kedge.faros.sh/delete-with-tenants": "true" } } });
+    world.admin.patch(&format!("{PROVIDERS}/greeter"), &force).await;
+    world.admin.delete(&format!("{PROVIDERS}/greeter")).await;
+    wait_for_deletion(&world).await;
+    let successor = world.provision("greeter").await;
+    successor.export_api().await;
+    eventually("the binding serves the new export, without objects", async || {
+        let is_moved = world.admin.get(&binding).await?["status"]["apiExportClusterName"] == *successor.cluster;
+        let (_, list) = world.admin.request(Method::GET, &greetings(TENANT), None).await;
+        (is_moved && list["items"] == json!([])).then_some(())
+    })
+    .await;
+}

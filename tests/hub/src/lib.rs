@@ -18,4 +18,5 @@ pub use self::control_plane::Account;
 pub use self::program::Program;
 pub use self::provider::{ENTRIES, PROVIDERS, ProviderAccess, SECRETS, WORKSPACES, catalogue_entry};
 pub use self::relay::{Relay, Trouble};
-pub use self::world::{LEASE, Reply, World, eventually, token};
+pub use self::world::{LEASE, Reply, World, token};
+pub use counterpart_test_support::wait::eventually;

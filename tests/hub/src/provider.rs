@@ -1,7 +1,8 @@
 //! Providers, as they set themselves up.
 
 use crate::control_plane::{Account, Scope};
-use crate::world::{Reply, World, eventually, token};
+use crate::eventually;
+use crate::world::{Reply, World, token};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use http::Request;

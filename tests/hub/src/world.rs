@@ -6,6 +6,7 @@ use counterpart_hub::{AddressPolicy, RunningServer, Settings, start};
 use counterpart_identity::{ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, mint};
 use counterpart_plane::Plane;
 use counterpart_process::{Limits, LogFormat};
+use counterpart_test_support::wait::eventually;
 use http::{HeaderMap, Method, Request};
 use http_body_util::BodyExt;
 use hyper_util::client::legacy::Client;
@@ -250,15 +251,4 @@ pub fn token(subject: &str) -> String {
 
 fn expected() -> ExpectedClaims {
     ExpectedClaims { issuer: "tests".to_owned(), audience: "hub".to_owned() }
-}
-
-/// Polls until there is a value, for at least two minutes.
-pub async fn eventually<T>(claim: &str, ask: impl AsyncFn() -> Option<T>) -> T {
-    for _ in 0..2400 {
-        if let Some(answer) = ask().await {
-            return answer;
-        }
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
-    panic!("it never happened that {claim}");
 }

@@ -7,6 +7,7 @@
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::LazyLock;
 
 use serde_json::Value;
 
@@ -34,14 +35,37 @@ pub struct CompilerError {
 /// The cargo that runs this test.
 #[must_use]
 pub fn cargo() -> Command {
-    Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
+    let mut command = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+    remove_package_variables(&mut command);
+    command
+}
+
+/// Build scripts watch the variables that describe the running test's package, which would cause rebuilds.
+pub(crate) fn remove_package_variables(command: &mut Command) {
+    for (name, _) in std::env::vars_os() {
+        if name.to_str().is_some_and(|name| name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_")) {
+            command.env_remove(name);
+        }
+    }
+}
+
+/// The packages of this repository, as `cargo metadata` describes them.
+pub(crate) fn members() -> &'static [Value] {
+    static METADATA: LazyLock<Value> = LazyLock::new(|| {
+        let output = cargo().args(["metadata", "--no-deps", "--format-version=1"]).current_dir(root()).output();
+        serde_json::from_slice(&output.expect("cargo can be started").stdout).expect("cargo prints JSON")
+    });
+    METADATA["packages"].as_array().expect("a workspace has packages")
+}
+
+pub(crate) fn workspace_target() -> PathBuf {
+    std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), |path| root().join(path))
 }
 
 /// The target directory that all nested runs share.
 #[must_use]
 pub fn shared_target() -> PathBuf {
-    let target = std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), |path| root().join(path));
-    target.join("generated-crates")
+    workspace_target().join("generated-crates")
 }
 
 /// Cargo on generated crates: the shared target directory, and the profile of this repository's own tests.
@@ -62,7 +86,13 @@ pub fn nested_cargo(workspace: &Path) -> Command {
 pub fn check(workspace: &Path, arguments: &[&str]) -> Vec<CompilerError> {
     let mut command = nested_cargo(workspace);
     command.args(["check", "--workspace", "--keep-going"]).args(arguments);
-    let messages = messages(&mut command);
+    compiler_errors(workspace, &mut command)
+}
+
+/// All errors that a cargo command reports for a workspace, each once, in order.
+#[must_use]
+pub fn compiler_errors(workspace: &Path, command: &mut Command) -> Vec<CompilerError> {
+    let messages = messages(command);
     let mut errors: Vec<CompilerError> = messages.iter().filter_map(|message| error(workspace, message)).collect();
     errors.sort();
     errors.dedup_by(|left, right| {
@@ -70,20 +100,6 @@ pub fn check(workspace: &Path, arguments: &[&str]) -> Vec<CompilerError> {
             == (&right.file, right.line, &right.message, &right.package)
     });
     errors
-}
-
-/// Builds a program of this repository and returns its path.
-///
-/// # Panics
-///
-/// If it cannot be built.
-#[must_use]
-pub fn build_program(package: &str) -> PathBuf {
-    let mut command = cargo();
-    command.args(["build", "--quiet", "--bins", "--package", package]).current_dir(root());
-    let messages = messages(&mut command);
-    let executable = messages.iter().rev().find_map(|message| message["executable"].as_str());
-    executable.unwrap_or_else(|| panic!("`{package}` has no program")).into()
 }
 
 /// Runs a cargo command with JSON messages and returns them.

@@ -1,32 +1,52 @@
 //! Programs and documents that some tests need and that are not part of this repository.
+//!
+//! The test harness of Rust cannot skip a test at run time, so a test without its component returns early. [`skip`] tells
+//! `cargo xtask test` about it, which lists the test and does not count it as passed.
 
+use std::fs::File;
+use std::io::Write;
 use std::path::PathBuf;
 
-/// The path in an environment variable such as `COUNTERPART_CORPUS`.
+/// The path in an environment variable such as `COUNTERPART_CORPUS`. Without one, the running test is [skipped](skip).
 ///
-/// `cargo xtask test --all` sets these variables for everything that it finds. Without the variable the test returns
-/// early. `xtask/src/components.rs` lists all components and how to install them.
-///
-/// # Panics
-///
-/// If the component is missing and `COUNTERPART_REQUIRED` is set, as it is in CI.
+/// `cargo xtask test --all` sets these variables for everything that it finds. `xtask/src/components.rs` lists all
+/// components and how to install them.
 #[must_use]
 pub fn component(variable: &str) -> Option<PathBuf> {
-    let found = std::env::var_os(variable).filter(|value| !value.is_empty()).map(PathBuf::from);
-    let found = found.filter(|path| path.exists());
+    let found = std::env::var_os(variable).map(PathBuf::from).filter(|path| path.exists());
     if found.is_none() {
-        assert!(std::env::var_os("COUNTERPART_REQUIRED").is_none(), "`{variable}` is required, and names no file");
-        eprintln!("skipped: `{variable}` is not set");
+        skip(variable);
     }
     found
 }
 
-/// Returns true if tests that take minutes should run: `cargo xtask test --all` sets `COUNTERPART_SLOW_TESTS`.
+/// Returns true if tests that take minutes should run. Otherwise, the running test is [skipped](skip).
 #[must_use]
 pub fn slow_tests() -> bool {
     let enabled = std::env::var_os("COUNTERPART_SLOW_TESTS").is_some();
     if !enabled {
-        eprintln!("skipped: `COUNTERPART_SLOW_TESTS` is not set");
+        skip("`cargo xtask test --all`");
     }
     enabled
+}
+
+/// Reports that the running test lacks something. Call it on the thread of the test, which has the test's name.
+///
+/// # Panics
+///
+/// If `COUNTERPART_REQUIRED` is set, as it is in CI.
+pub fn skip(needs: &str) {
+    assert!(std::env::var_os("COUNTERPART_REQUIRED").is_none(), "no test may be skipped, and this one needs {needs}");
+    let thread = std::thread::current();
+    let test = thread.name().unwrap_or("a test");
+    let written = match std::env::var_os("COUNTERPART_SKIPPED") {
+        // A single write, so that the lines of parallel tests do not mix.
+        Some(list) => File::options()
+            .append(true)
+            .open(list)
+            .and_then(|mut list| list.write_all(format!("{test}\t{needs}\n").as_bytes())),
+        // The harness would hide the output of `eprintln!`.
+        None => writeln!(std::io::stderr(), "skipped: {test} needs {needs}"),
+    };
+    written.expect("a skipped test can be reported");
 }

@@ -6,8 +6,11 @@
 //! - [`components`]: programs and documents that are not part of this repository.
 //! - [`markdown`]: the code in Markdown files.
 //! - [`postgres`]: a PostgreSQL server for a test.
-//! - [`programs`]: the paths of the programs under test.
-//! - [`registry`]: runs commands outside the workspace, with the packaged crates in place of crates.io.
+//! - [`programs`]: finds and starts the programs under test.
+//! - [`sandbox`]: runs commands outside the workspace, with the packaged crates in place of crates.io.
+//! - [`dependencies`]: saves other workspaces from compiling third-party crates again.
+//! - [`random`]: seeded choices, and the sizes of samples.
+//! - [`wait`]: waits for a condition.
 //! - [`connection`]: an HTTP/1.1 client that costs almost no CPU time, for benchmarks.
 //!
 //! Servers and clients over TCP are in the crate next to this one, `counterpart-test-http`.
@@ -15,12 +18,16 @@
 pub mod cargo;
 pub mod components;
 pub mod connection;
+pub mod dependencies;
 pub mod drift;
 pub mod examples;
 pub mod markdown;
+mod packaged;
 pub mod postgres;
 pub mod programs;
-pub mod registry;
+pub mod random;
+pub mod sandbox;
+pub mod wait;
 
 use std::path::{Path, PathBuf};
 

@@ -1,9 +1,12 @@
-//! Finds the programs of this repository.
+//! Finds and starts the programs of this repository.
 
 #![expect(clippy::panic, reason = "test support fails the test")]
 
 use std::collections::BTreeMap;
+use std::io::{BufRead, BufReader};
+use std::ops::{Deref, DerefMut};
 use std::path::PathBuf;
+use std::process::{Child, Command};
 use std::sync::{Mutex, PoisonError};
 
 use crate::cargo::{cargo, messages};
@@ -30,6 +33,61 @@ pub fn program(name: &str) -> PathBuf {
     }
     let mut built = BUILT.lock().unwrap_or_else(PoisonError::into_inner);
     built.entry(name.to_owned()).or_insert_with(|| build(name)).clone()
+}
+
+/// A child process that is killed when this is dropped, so that a failing test leaves none behind.
+#[derive(Debug)]
+pub struct Program(Child);
+
+impl Program {
+    /// Starts a command.
+    ///
+    /// # Panics
+    ///
+    /// If it cannot be started.
+    pub fn start(command: &mut Command) -> Self {
+        Self(command.spawn().unwrap_or_else(|error| panic!("{}: {error}", command.get_program().display())))
+    }
+
+    /// Reads the line `listening on http://ADDRESS` from the piped output. The error is the line that came instead.
+    pub fn read_address(&mut self) -> Result<String, String> {
+        let output = self.0.stdout.as_mut().ok_or("the output is not piped")?;
+        let mut line = String::new();
+        BufReader::new(output).read_line(&mut line).map_err(|error| error.to_string())?;
+        line.trim().strip_prefix("listening on http://").map(str::to_owned).ok_or(line)
+    }
+
+    /// Kills the process, unless it has ended, and waits for it.
+    pub fn end(&mut self) {
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+impl From<Child> for Program {
+    fn from(child: Child) -> Self {
+        Self(child)
+    }
+}
+
+impl Deref for Program {
+    type Target = Child;
+
+    fn deref(&self) -> &Child {
+        &self.0
+    }
+}
+
+impl DerefMut for Program {
+    fn deref_mut(&mut self) -> &mut Child {
+        &mut self.0
+    }
+}
+
+impl Drop for Program {
+    fn drop(&mut self) {
+        self.end();
+    }
 }
 
 fn build(name: &str) -> PathBuf {

@@ -5,6 +5,8 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
+use counterpart_test_support::random::Random;
+
 /// Kilobytes of address space: half a gigabyte, and some for the program itself.
 const MEMORY: u32 = 640_000;
 
@@ -97,16 +99,9 @@ fn schemas_that_double_at_each_level_are_bounded() {
 #[test]
 fn random_bytes_are_rejected() {
     let folder = Folder::new("bytes");
-    let mut state = 0x2545_f491_4f6c_dd1d_u64;
+    let mut random = Random::new(1);
     for round in 0..40 {
-        let bytes: Vec<u8> = (0..2000)
-            .map(|_| {
-                state ^= state << 13;
-                state ^= state >> 7;
-                state ^= state << 17;
-                state.to_le_bytes()[0]
-            })
-            .collect();
+        let bytes = random.bytes(2000);
         let name = if round % 2 == 0 { "random.json" } else { "random.yaml" };
         folder.rejects(name, &bytes);
     }

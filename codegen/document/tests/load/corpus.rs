@@ -3,6 +3,7 @@
 use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Disk, Document, Format, Node, Version, Workspace, parse};
 use counterpart_document::resolve::{Position, Resolver};
+use counterpart_test_support::components::component;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
@@ -12,12 +13,9 @@ const BROKEN: [(&str, &str); 2] = [("chroma-sync31.json", "CP1001"), ("iceberg-s
 /// All JSON and YAML files of the corpus. Empty if `COUNTERPART_CORPUS` is not set.
 fn corpus() -> Vec<PathBuf> {
     let mut found = Vec::new();
-    match std::env::var_os("COUNTERPART_CORPUS") {
-        Some(folder) => {
-            files(Path::new(&folder), &mut found);
-            assert!(!found.is_empty(), "the folder holds no documents");
-        }
-        None => println!("COUNTERPART_CORPUS is not set: no corpus was read"),
+    if let Some(folder) = component("COUNTERPART_CORPUS") {
+        files(&folder, &mut found);
+        assert!(!found.is_empty(), "the folder holds no documents");
     }
     found
 }

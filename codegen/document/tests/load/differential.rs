@@ -2,25 +2,15 @@
 
 use crate::{Read, to_json};
 use counterpart_diagnostic::codes;
+use counterpart_test_support::random::Random;
 use serde_json::Value;
 
-/// A xorshift generator with a fixed seed, so that failures are reproducible.
-struct Random(u64);
+/// Writes random JSON.
+struct Texts(Random);
 
-impl Random {
-    fn below(&mut self, bound: usize) -> usize {
-        self.0 ^= self.0 << 13;
-        self.0 ^= self.0 >> 7;
-        self.0 ^= self.0 << 17;
-        usize::try_from(self.0 % bound as u64).expect("below a bound")
-    }
-
-    fn one_of<'a>(&mut self, choices: &[&'a str]) -> &'a str {
-        choices[self.below(choices.len())]
-    }
-
+impl Texts {
     fn space(&mut self) -> &'static str {
-        self.one_of(&["", "", "", " ", "\n", "\t", "\r\n  "])
+        self.0.one_of(&["", "", "", " ", "\n", "\t", "\r\n  "])
     }
 
     fn string(&mut self) -> String {
@@ -43,21 +33,33 @@ impl Random {
             "\u{7f}",
             "\\b\\f\\r\\t",
         ];
-        (0..self.below(12)).map(|_| self.one_of(&pieces)).collect()
+        (0..self.0.below(12)).map(|_| self.0.one_of(&pieces)).collect()
     }
 
     fn number(&mut self) -> &'static str {
-        self.one_of(&["0", "-0", "7", "-12", "3.25", "1e3", "-1.5E-7", "1e400", "0.0", "12345678901234567890", "1E+2"])
+        self.0.one_of(&[
+            "0",
+            "-0",
+            "7",
+            "-12",
+            "3.25",
+            "1e3",
+            "-1.5E-7",
+            "1e400",
+            "0.0",
+            "12345678901234567890",
+            "1E+2",
+        ])
     }
 
     fn value(&mut self, depth: usize) -> String {
         let (before, behind) = (self.space(), self.space());
-        let value = match self.below(if depth == 0 { 4 } else { 7 }) {
-            0 => self.one_of(&["true", "false", "null"]).to_owned(),
+        let value = match self.0.below(if depth == 0 { 4 } else { 7 }) {
+            0 => self.0.one_of(&["true", "false", "null"]).to_owned(),
             1 => self.number().to_owned(),
             2 | 3 => format!("\"{}\"", self.string()),
             4 | 5 => {
-                let members: Vec<String> = (0..self.below(30))
+                let members: Vec<String> = (0..self.0.below(30))
                     .map(|at| {
                         let (name, space) = (self.string(), self.space());
                         format!("{space}\"{name}{at}\"{space}:{}", self.value(depth - 1))
@@ -66,7 +68,7 @@ impl Random {
                 format!("{{{}}}", members.join(","))
             }
             _ => {
-                let items: Vec<String> = (0..self.below(8)).map(|_| self.value(depth - 1)).collect();
+                let items: Vec<String> = (0..self.0.below(8)).map(|_| self.value(depth - 1)).collect();
                 format!("[{}]", items.join(","))
             }
         };
@@ -108,7 +110,7 @@ fn compare(text: &str) {
 
 #[test]
 fn valid_documents() {
-    let mut random = Random(0x1234_5678_9ABC_DEF1);
+    let mut random = Texts(Random::new(0x1234_5678_9ABC_DEF1));
     for _ in 0..1_500 {
         compare(&random.value(3));
     }
@@ -116,7 +118,7 @@ fn valid_documents() {
 
 #[test]
 fn invalid_documents() {
-    let mut random = Random(0x0F1E_2D3C_4B5A_6978);
+    let mut random = Texts(Random::new(0x0F1E_2D3C_4B5A_6978));
     let insertions = [
         "\"", "\\", ",", ":", "{", "}", "[", "]", "0", "-", ".", "e", "t", "\u{0}", "\u{1f}", "\n", "é", "/*", "\\u12",
         "\\ud800", "'", "NaN", "+1", "01", " ",
@@ -124,15 +126,15 @@ fn invalid_documents() {
     for _ in 0..6_000 {
         let text = random.value(2);
         let mut broken: Vec<char> = text.chars().collect();
-        for _ in 0..=random.below(2) {
-            let at = random.below(broken.len() + 1);
-            match random.below(3) {
+        for _ in 0..=random.0.below(2) {
+            let at = random.0.below(broken.len() + 1);
+            match random.0.below(3) {
                 0 if at < broken.len() => {
                     broken.remove(at);
                 }
                 1 => broken.truncate(at),
                 _ => {
-                    let added = random.one_of(&insertions);
+                    let added = random.0.one_of(&insertions);
                     broken.splice(at..at, added.chars());
                 }
             }

@@ -5,6 +5,7 @@
 use crate::Read;
 use counterpart_diagnostic::Severity;
 use counterpart_document::load::MAX_DEPTH;
+use counterpart_test_support::random::Random;
 
 /// Checks that a document is rejected with this code.
 fn rejected(name: &str, content: &str, code: &str) {
@@ -100,16 +101,13 @@ fn wide_documents_are_read() {
 
 #[test]
 fn random_text_never_panics() {
-    let mut state = 0x9E37_79B9_7F4A_7C15_u64;
+    let mut random = Random::new(1);
     for _ in 0..300 {
         let mut text = String::new();
         for _ in 0..200 {
-            state ^= state << 13;
-            state ^= state >> 7;
-            state ^= state << 17;
             let signs = "{}[]:,-?&*!|>'\"%@`#\n\n  \t~<=0aé\\\u{feff}\u{85}\u{0}";
             let count = signs.chars().count();
-            text.extend(signs.chars().nth(usize::try_from(state % count as u64).expect("below the count")));
+            text.extend(signs.chars().nth(random.below(count)));
         }
         for name in ["a.json", "a.yaml"] {
             let read = Read::new(name, &text);

@@ -2,6 +2,7 @@
 
 use super::lowered_file;
 use counterpart_model::{Contract, ErrorKind};
+use counterpart_test_support::components::component;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -21,10 +22,7 @@ fn pinned(contract: &Contract) -> BTreeSet<(String, u16, String)> {
 
 #[test]
 fn all_codes_are_found() {
-    let Some(folder) = std::env::var_os("COUNTERPART_CAMARA") else {
-        println!("COUNTERPART_CAMARA is not set: no taxonomy in the wild was read");
-        return;
-    };
+    let Some(folder) = component("COUNTERPART_CAMARA") else { return };
     let folder = Path::new(&folder);
     let list = std::fs::read_to_string(folder.join("TRIPLES.tsv")).expect("the list of triples");
     let rows: Vec<Vec<&str>> = list.lines().skip(1).map(|line| line.split('\t').collect()).collect();

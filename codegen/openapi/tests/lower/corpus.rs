@@ -2,15 +2,13 @@
 
 use super::lowered_file;
 use counterpart_diagnostic::Severity;
+use counterpart_test_support::components::component;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 /// All documents with an `openapi` version.
 fn documents() -> Vec<PathBuf> {
-    let Some(folder) = std::env::var_os("COUNTERPART_CORPUS") else {
-        println!("COUNTERPART_CORPUS is not set: no corpus was lowered");
-        return Vec::new();
-    };
+    let Some(folder) = component("COUNTERPART_CORPUS") else { return Vec::new() };
     let mut all: Vec<PathBuf> = std::fs::read_dir(folder)
         .expect("a folder that can be listed")
         .map(|entry| entry.expect("an entry of the folder").path())

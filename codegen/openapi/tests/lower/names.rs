@@ -8,6 +8,8 @@ use counterpart_model::{
     Additional, Content, Contract, ErrorKind, Media, MemberSource, Shape, Type, TypeId, UnionVariant,
 };
 use counterpart_openapi::keep_names;
+use counterpart_test_support::components::component;
+use counterpart_test_support::random::Random;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -128,22 +130,6 @@ fn target(contract: &Contract, id: TypeId) -> TypeId {
     }
 }
 
-/// A source of numbers that is the same in every run.
-struct Random(u64);
-
-impl Random {
-    fn below(&mut self, end: usize) -> usize {
-        self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        usize::try_from(self.0 >> 33).unwrap_or_default() % end.max(1)
-    }
-
-    fn shuffle<T>(&mut self, items: &mut [T]) {
-        for index in (1..items.len()).rev() {
-            items.swap(index, self.below(index + 1));
-        }
-    }
-}
-
 /// Lists whose order has no meaning.
 const UNORDERED: &[&str] = &["required", "enum", "type", "oneOf", "anyOf", "allOf", "parameters", "security", "codes"];
 
@@ -202,7 +188,7 @@ fn documents() -> Vec<(String, Value)> {
     let contracts = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../contracts");
     let mut paths: Vec<PathBuf> =
         ["provider-bundles", "provisioner"].iter().map(|name| contracts.join(name).join("openapi.yaml")).collect();
-    if let Some(corpus) = std::env::var_os("COUNTERPART_CORPUS") {
+    if let Some(corpus) = component("COUNTERPART_CORPUS") {
         let files = std::fs::read_dir(corpus).expect("a folder that can be listed").flatten();
         let small = files.filter(|file| file.metadata().is_ok_and(|data| data.is_file() && data.len() < MAX_BYTES));
         paths.extend(small.map(|file| file.path()));
@@ -238,7 +224,7 @@ fn report<'n>(document: &str, names: impl Iterator<Item = &'n String>, failures:
 
 #[test]
 fn the_order_of_a_document_changes_no_name() {
-    let (mut random, mut failures) = (Random(7), String::new());
+    let (mut random, mut failures) = (Random::new(7), String::new());
     for (name, document) in documents() {
         let expected = names(&lower(&document.to_string()));
         for _ in 0..3 {

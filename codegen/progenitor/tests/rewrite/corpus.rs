@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::Severity;
 use counterpart_progenitor::{Client, GenerationSettings, adapted_client, document};
+use counterpart_test_support::components::component;
 
 fn files(folder: &Path, found: &mut Vec<PathBuf>) {
     for entry in std::fs::read_dir(folder).expect("a folder that can be listed") {
@@ -21,10 +22,7 @@ fn files(folder: &Path, found: &mut Vec<PathBuf>) {
 
 #[test]
 fn every_document_of_the_corpus() {
-    let Some(folder) = std::env::var_os("COUNTERPART_CORPUS") else {
-        println!("COUNTERPART_CORPUS is not set: no corpus was read");
-        return;
-    };
+    let Some(folder) = component("COUNTERPART_CORPUS") else { return };
     let mut all = Vec::new();
     files(Path::new(&folder), &mut all);
     all.sort();

@@ -1,24 +1,7 @@
 //! The parser agrees with `serde_json` on which texts are valid JSON, for random and damaged texts and edge cases.
 
 use counterpart::{DecodeError, Json};
-
-/// A small random number generator with a fixed seed.
-struct Random(u64);
-
-impl Random {
-    fn next(&mut self) -> u64 {
-        self.0 ^= self.0 << 13;
-        self.0 ^= self.0 >> 7;
-        self.0 ^= self.0 << 17;
-        self.0
-    }
-    fn below(&mut self, limit: usize) -> usize {
-        usize::try_from(self.next() >> 11).unwrap_or_default() % limit
-    }
-    fn pick<'p>(&mut self, parts: &[&'p str]) -> &'p str {
-        parts[self.below(parts.len())]
-    }
-}
+use counterpart_test_support::random::Random;
 
 fn value(random: &mut Random, depth: usize, text: &mut String) {
     const SCALARS: &[&str] = &[
@@ -57,12 +40,12 @@ fn value(random: &mut Random, depth: usize, text: &mut String) {
     let sound = 20;
     let scalars = if random.below(40) == 0 { SCALARS } else { &SCALARS[..sound] };
     match random.below(if depth > 5 { 1 } else { 4 }) {
-        0 | 1 => *text += random.pick(scalars),
+        0 | 1 => *text += random.one_of(scalars),
         2 => list(random, depth, text, ('[', ']'), |_, _| {}),
         _ => list(random, depth, text, ('{', '}'), |random, text| {
             // names are different: serde_json takes those that appear twice
-            let colon = random.pick(&[":", " : ", ":", ":"]);
-            text.extend(["\"k", &random.next().to_string(), "\"", colon]);
+            let colon = random.one_of(&[":", " : ", ":", ":"]);
+            text.extend(["\"k", &random.number().to_string(), "\"", colon]);
         }),
     }
 }
@@ -77,7 +60,7 @@ fn list(
     text.push(open);
     for index in 0..random.below(4) {
         if index > 0 {
-            *text += random.pick(&[",", ", ", ",\n\t", ","]);
+            *text += random.one_of(&[",", ", ", ",\n\t", ","]);
         }
         name(random, text);
         value(random, depth + 1, text);
@@ -100,7 +83,7 @@ fn damage(random: &mut Random, text: &mut Vec<u8>) {
 
 #[test]
 fn agrees_with_serde_json() {
-    let (mut random, mut sound, mut broken) = (Random(0x9E37_79B9_7F4A_7C15), 0, 0);
+    let (mut random, mut sound, mut broken) = (Random::new(0x9E37_79B9_7F4A_7C15), 0, 0);
     for _ in 0..60_000 {
         let mut text = String::new();
         value(&mut random, 0, &mut text);

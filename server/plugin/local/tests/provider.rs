@@ -6,7 +6,6 @@ use std::io::{Read, Write};
 use std::net::{TcpListener, TcpStream};
 use std::path::PathBuf;
 use std::process::Command;
-use std::time::Duration;
 
 use counterpart_plugin_local::Local;
 use counterpart_plugin_sdk::operations::{ApplyError, RestoreError};
@@ -14,6 +13,7 @@ use counterpart_plugin_sdk::testing::{Sample, TestPlugin};
 use counterpart_plugin_sdk::types::exec_input::Input;
 use counterpart_plugin_sdk::types::{self, Health, StackRequest, exec_event, logs_event};
 use counterpart_plugin_sdk::{CallError, Outcome};
+use counterpart_test_support::wait::eventually;
 use rustix::process::{Pid, Signal, kill_process};
 use serde_json::Value;
 use tempfile::TempDir;
@@ -105,7 +105,7 @@ async fn a_killed_application_is_noticed_and_started_again(machine: &Machine) {
     let request = types::StatusRequest { envelope: stack.envelope, plan: stack.plan };
     let health = async || machine.plugin.status(request.clone()).await.unwrap().overall();
     machine.kill_application();
-    eventually(async || health().await == Health::Unavailable).await;
+    eventually("the stack is unavailable", async || health().await == Health::Unavailable).await;
     machine.apply("Notes").await;
     assert_eq!(health().await, Health::Healthy);
     std::fs::remove_file(machine.file("site/notes.txt")).unwrap();
@@ -148,7 +148,7 @@ async fn a_cancelled_command_is_killed(machine: &Machine) {
     let runs = || std::fs::read_link(format!("/proc/{}/cwd", process.trim())).is_ok();
     assert!(runs());
     drop(events);
-    eventually(async || !runs()).await;
+    eventually("the process ends", async || !runs()).await;
 }
 
 async fn names_do_not_leave_the_root(machine: &Machine) {
@@ -229,13 +229,4 @@ impl Drop for Machine {
     fn drop(&mut self) {
         self.kill_application();
     }
-}
-
-async fn eventually(condition: impl AsyncFn() -> bool) {
-    let waiting = async {
-        while !condition().await {
-            tokio::time::sleep(Duration::from_millis(20)).await;
-        }
-    };
-    tokio::time::timeout(Duration::from_mins(1), waiting).await.unwrap();
 }

@@ -4,15 +4,14 @@ use crate::sdk::SHOP;
 use counterpart_hub_tests::{
     Backend, LEASE, PROVIDERS, Program, SECRETS, Trouble, WORKSPACES, World, catalogue_entry, eventually,
 };
-use counterpart_test_support::cargo::build_program;
+use counterpart_test_support::programs::program;
+use counterpart_test_support::random::seed;
 use serde_json::json;
 use std::path::PathBuf;
 use std::sync::LazyLock;
 use std::time::Duration;
 
-static HUB: LazyLock<PathBuf> = LazyLock::new(|| {
-    std::env::var_os("COUNTERPART_HUB").map_or_else(|| build_program("counterpart-hub"), PathBuf::from)
-});
+static HUB: LazyLock<PathBuf> = LazyLock::new(|| program("counterpart-hub"));
 
 fn spawn(world: &mut World) -> Program {
     world.spawn_hub(&HUB, &world.kubeconfig.clone())
@@ -70,8 +69,7 @@ async fn a_leader_that_stops_releases_the_lease() {
 /// `COUNTERPART_SEED` selects the changes and the moments.
 #[tokio::test(flavor = "multi_thread")]
 async fn kills_leave_no_orphans() {
-    let mut random =
-        fastrand::Rng::with_seed(std::env::var("COUNTERPART_SEED").map_or(0, |seed| seed.parse().unwrap()));
+    let mut random = fastrand::Rng::with_seed(seed());
     let mut world = World::without_hub().await;
     let mut hub = spawn(&mut world);
     world.wait_until_ready().await;

@@ -2,7 +2,7 @@
 
 use counterpart_hub_tests::{Program, World};
 use counterpart_test_support::components::slow_tests;
-use counterpart_test_support::registry::Sandbox;
+use counterpart_test_support::sandbox::Sandbox;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_new_provider_serves_tenants_and_breaks_when_its_definition_changes() {
@@ -12,6 +12,7 @@ async fn a_new_provider_serves_tenants_and_breaks_when_its_definition_changes() 
     let sandbox = Sandbox::with_counterpart();
     sandbox.run("counterpart new my-greetings --template provider");
     sandbox.run("cd my-greetings && cargo fmt --check && counterpart generate --check --output api");
+    sandbox.reuse_dependencies("my-greetings");
     sandbox.run("cd my-greetings && cargo test --quiet --lib && cargo build --quiet");
 
     let world = World::start().await;

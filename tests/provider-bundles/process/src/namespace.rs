@@ -2,12 +2,14 @@
 
 use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
-use std::process::{Child, ChildStdout, Command, Stdio};
+use std::process::{ChildStdout, Command, Stdio};
 
-/// A shell in a mount namespace of its own.
+use counterpart_test_support::programs::Program;
+
+/// A shell in a mount namespace of its own, which ends with the shell.
 #[derive(Debug)]
 pub struct Namespace {
-    shell: Child,
+    shell: Program,
     answers: BufReader<ChildStdout>,
     folder: PathBuf,
 }
@@ -20,7 +22,7 @@ impl Namespace {
         let mut command = Command::new("unshare");
         command.args(["--map-root-user", "--mount", "sh"]).current_dir(folder);
         let spawned = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn();
-        let mut shell = spawned.ok()?;
+        let mut shell = Program::from(spawned.ok()?);
         let answers = BufReader::new(shell.stdout.take()?);
         let mut namespace = Self { shell, answers, folder: folder.to_owned() };
         std::fs::create_dir_all(folder.join("disk")).ok()?;
@@ -45,13 +47,5 @@ impl Namespace {
         entering.env("PATH", std::env::var_os("PATH").unwrap_or_default());
         entering.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?))));
         entering
-    }
-}
-
-impl Drop for Namespace {
-    fn drop(&mut self) {
-        // The namespace ends with its last process.
-        let _ = self.shell.kill();
-        let _ = self.shell.wait();
     }
 }

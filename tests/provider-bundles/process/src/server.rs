@@ -1,32 +1,17 @@
 //! A running `counterpart-server`.
 
 use std::fs::File;
-use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
 use std::time::{Duration, Instant};
 
+use counterpart_test_support::programs::Program;
+use counterpart_test_support::wait::PATIENCE;
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 
 use crate::caller::Caller;
 use crate::known::Known;
-
-/// The longest time that any step may take.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(40);
-
-/// Waits until a condition holds.
-///
-/// # Panics
-///
-/// If that takes too long.
-pub async fn eventually(what: &str, holds: impl AsyncFn() -> bool) {
-    let since = Instant::now();
-    while !holds().await {
-        assert!(since.elapsed() < PATIENCE, "it never came to be that {what}");
-        tokio::time::sleep(Duration::from_millis(10)).await;
-    }
-}
 
 /// Waits until a process ends.
 ///
@@ -47,7 +32,7 @@ pub async fn wait(child: &mut Child) -> ExitStatus {
 /// The running program. When it ends, for whatever reason, its log is searched for secrets.
 #[derive(Debug)]
 pub struct Server {
-    child: Child,
+    child: Program,
     address: String,
     log: PathBuf,
     known: Known,
@@ -61,15 +46,12 @@ impl Server {
     /// If it does not begin to listen.
     pub(crate) fn start(mut command: Command, log: PathBuf, known: Known) -> Self {
         let file = File::create(&log).expect("a log can be written");
-        let mut child = command.stdout(Stdio::piped()).stderr(file).spawn().expect("the server starts");
-        let mut line = String::new();
-        let out = child.stdout.as_mut().expect("it is piped");
-        BufReader::new(out).read_line(&mut line).expect("the server speaks");
-        let Some(address) = line.trim().strip_prefix("listening on http://") else {
+        let mut child = Program::start(command.stdout(Stdio::piped()).stderr(file));
+        let Ok(address) = child.read_address() else {
             let status = child.wait();
             panic!("the server does not listen, {status:?}: {}", std::fs::read_to_string(&log).unwrap_or_default())
         };
-        Self { child, address: address.to_owned(), log, known }
+        Self { child, address, log, known }
     }
 
     /// The address on which it listens.
@@ -140,9 +122,7 @@ impl Server {
 
 impl Drop for Server {
     fn drop(&mut self) {
-        // The process may have ended already.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
+        self.child.end();
         if !std::thread::panicking() {
             self.known.check(&self.log);
         }

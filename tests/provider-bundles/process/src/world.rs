@@ -9,12 +9,13 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
+use counterpart_test_support::wait::PATIENCE;
 use tempfile::TempDir;
 
 use crate::binary;
 use crate::caller::Caller;
 use crate::known::Known;
-use crate::server::{PATIENCE, Server};
+use crate::server::Server;
 
 /// The format of the log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

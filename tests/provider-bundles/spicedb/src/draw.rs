@@ -1,6 +1,7 @@
 //! Generates random schemas with all constructs of the language, and sparse, deep and cyclic graphs.
 
-use crate::random::Random;
+use counterpart_test_support::random::Random;
+
 use crate::world::{Member, Term, Type, Types, World};
 
 /// Types with relations and permissions.

@@ -4,6 +4,5 @@ pub mod cost;
 pub mod draw;
 pub mod mixed;
 pub mod plain;
-pub mod random;
 pub mod server;
 pub mod world;

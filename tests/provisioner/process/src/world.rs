@@ -2,11 +2,11 @@
 
 use std::fmt::Display;
 use std::fs::File;
-use std::io::{BufRead, BufReader};
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 
+use counterpart_test_support::programs::Program;
 use serde_json::Value;
 
 use crate::programs;
@@ -100,7 +100,7 @@ impl World {
 /// A running provisioner. Dropping it kills the process.
 #[derive(Debug)]
 pub struct Provisioner {
-    child: Child,
+    _program: Program,
     address: SocketAddr,
 }
 
@@ -108,29 +108,14 @@ impl Provisioner {
     /// Starts a program that prints `listening on http://ADDRESS`.
     pub fn start(command: &mut Command, log: &Path) -> Self {
         let errors = File::create(log).expect("a log can be written");
-        let mut child = command.stdout(Stdio::piped()).stderr(errors).spawn().expect("the provisioner starts");
-        let mut line = String::new();
-        if let Some(output) = child.stdout.as_mut() {
-            // Without a line there is no address, which is reported below.
-            let _ = BufReader::new(output).read_line(&mut line);
-        }
-        let address = line.trim().strip_prefix("listening on http://").and_then(|address| address.parse().ok());
-        let Some(address) = address else {
-            let _ = child.kill();
+        let mut program = Program::start(command.stdout(Stdio::piped()).stderr(errors));
+        let address = program.read_address().unwrap_or_else(|line| {
             panic!("the provisioner does not listen: {line}{}", std::fs::read_to_string(log).unwrap_or_default())
-        };
-        Self { child, address }
+        });
+        Self { _program: program, address: address.parse().expect("an address with a port") }
     }
 
     pub fn address(&self) -> SocketAddr {
         self.address
-    }
-}
-
-impl Drop for Provisioner {
-    fn drop(&mut self) {
-        // The process may have ended already.
-        let _ = self.child.kill();
-        let _ = self.child.wait();
     }
 }

@@ -6,24 +6,15 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::path::Path;
+use std::process::Command;
 
-use counterpart_test_support::cargo::{CompilerError, cargo, check};
+use counterpart_test_support::cargo::{CompilerError, compiler_errors};
+use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
+use counterpart_test_support::programs::program;
 use counterpart_test_support::root;
 
-/// The provisioner's contract, its crates, and the libraries that they link.
-const COPIED: &[&str] = &[
-    "contracts/provisioner",
-    "generated/provisioner",
-    "server/provisioner/starter",
-    "server/shared/database",
-    "server/shared/process",
-    "clients/shared",
-    "clients/control-plane",
-    "codegen/runtime",
-    "codegen/formats",
-    "Cargo.toml",
-    "Cargo.lock",
-];
+/// The crates that use the contract. Their libraries stay in the repository, so that cargo compiles them only once.
+const CRATES: &[&str] = &["generated/provisioner", "server/provisioner/starter", "clients/control-plane"];
 
 /// Edits of the contract: old text, new text.
 const CHANGES: &[(&str, &str)] = &[
@@ -75,11 +66,11 @@ fn a_changed_contract_breaks_only_the_code_that_uses_the_change() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("provisioner-drift");
     copy_crates(&folder);
     regenerate(&folder);
-    assert_eq!(check(&folder, &[]), Vec::new(), "the copy compiles before anything changes");
+    assert_eq!(compile(&folder), Vec::new(), "the copy compiles before anything changes");
 
     change_contract(&folder);
     regenerate(&folder);
-    let errors = check(&folder, &[]);
+    let errors = compile(&folder);
     let mut found: Vec<(&str, &str, &str)> = errors
         .iter()
         .map(|error| (error.file.to_str().unwrap_or_default(), item_name(&error.item), error.code.as_str()))
@@ -96,27 +87,33 @@ fn check_mentioned(error: &CompilerError) {
     assert!(missing.is_empty(), "the compiler does not mention {missing:?}:\n{}", error.rendered);
 }
 
+fn compile(folder: &Path) -> Vec<CompilerError> {
+    compiler_errors(folder, reusing_cargo(folder).args(["build", "--workspace", "--keep-going", "--offline"]))
+}
+
 fn copy_crates(folder: &Path) {
     let _ = std::fs::remove_dir_all(folder);
-    for name in COPIED {
+    for name in CRATES.iter().chain(&["contracts/provisioner", "Cargo.lock"]) {
         copy(&root().join(name), &folder.join(name));
     }
-    // The tests of the control plane need libraries that are not copied.
+    // The tests of the control plane would bring in the original of the generated crate.
     let path = folder.join("clients/control-plane/Cargo.toml");
     let manifest = std::fs::read_to_string(&path).unwrap();
-    std::fs::write(path, manifest.split_once("[dev-dependencies]").unwrap().0).unwrap();
+    let without_tests = manifest.split_once("[dev-dependencies]").unwrap().0;
+    std::fs::write(path, without_tests.to_owned() + &manifest_table()).unwrap();
+    std::fs::write(folder.join("Cargo.toml"), workspace_manifest()).unwrap();
+}
 
-    let path = folder.join("Cargo.toml");
-    let manifest = std::fs::read_to_string(&path).unwrap();
-    // Members that were not copied are removed. So are the profiles: with the default ones, the dependencies are shared
-    // with the other tests that run cargo.
-    let (manifest, _) = manifest.split_once("\n[profile").unwrap_or((&manifest, ""));
-    let is_missing = |line: &str| {
-        let member = line.strip_prefix("    \"").and_then(|line| line.strip_suffix("\","));
-        member.is_some_and(|member| !folder.join(member).join("Cargo.toml").is_file())
-    };
-    let kept: Vec<&str> = manifest.lines().filter(|line| !is_missing(line)).collect();
-    std::fs::write(path, kept.join("\n") + "\n").unwrap();
+/// The repository's manifest with only the copies as members, and absolute paths to all other crates.
+fn workspace_manifest() -> String {
+    let original = std::fs::read_to_string(root().join("Cargo.toml")).unwrap();
+    let inherited = &original[original.find("[workspace.package]").unwrap()..original.find("\n[profile").unwrap()];
+    let absolute = format!("path = \"{}/", root().display());
+    let mut inherited = inherited.replace("path = \"", &absolute);
+    for name in CRATES {
+        inherited = inherited.replace(&format!("{absolute}{name}\""), &format!("path = \"{name}\""));
+    }
+    format!("[workspace]\nresolver = \"3\"\nmembers = {CRATES:?}\n\n{inherited}\n")
 }
 
 fn copy(from: &Path, to: &Path) {
@@ -142,8 +139,7 @@ fn change_contract(folder: &Path) {
 }
 
 fn regenerate(folder: &Path) {
-    let arguments = ["run", "--quiet", "--package", "xtask", "--", "regenerate"];
-    let output = cargo().args(arguments).current_dir(root()).env("COUNTERPART_ROOT", folder).output().unwrap();
+    let output = Command::new(program("xtask")).arg("regenerate").env("COUNTERPART_ROOT", folder).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 }
 

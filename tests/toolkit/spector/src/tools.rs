@@ -2,8 +2,10 @@
 
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
+
+use counterpart_test_support::programs::Program;
 
 use crate::score::Run;
 
@@ -17,23 +19,12 @@ const lookup = dns.lookup;
 dns.lookup = (name, ...more) => lookup(name === 'localhost' ? '127.0.0.2' : name, ...more);
 ";
 
-/// A process that is killed when this is dropped.
-#[derive(Debug)]
-pub struct Running(Child);
-
-impl Drop for Running {
-    fn drop(&mut self) {
-        let _ = self.0.kill();
-        let _ = self.0.wait();
-    }
-}
-
 /// The running mock server.
 pub struct Spector {
     tools: PathBuf,
     folder: PathBuf,
     port: u16,
-    _server: Running,
+    _server: Program,
 }
 
 impl Spector {
@@ -99,11 +90,11 @@ fn program(tools: &Path, command: &str) -> Command {
 ///
 /// If it cannot be started.
 #[must_use]
-pub fn start(command: &mut Command, log: &Path) -> Running {
+pub fn start(command: &mut Command, log: &Path) -> Program {
     let log = std::fs::File::create(log).expect("the log can be written");
     let other = log.try_clone().expect("the log can be written twice");
     command.stdin(Stdio::null()).stdout(log).stderr(other);
-    Running(command.spawn().expect("the program can be started"))
+    Program::start(command)
 }
 
 /// Waits until a server listens at the address.

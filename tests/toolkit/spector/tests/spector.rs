@@ -19,7 +19,7 @@ fn the_score_matches_the_table() {
     let own = Path::new(env!("CARGO_MANIFEST_DIR")).join("documents");
     let folders = [&documents, &own];
     let documents: Vec<_> = SETS.iter().flat_map(|set| folders.map(|folder| all(folder, *set))).flatten().collect();
-    let relay = build(&folder.join("relay"), &documents);
+    let relay = build(&folder.join("relay"), "spector-relay", &documents);
     let path = root().join("tests/toolkit/corpus/spector.tsv");
     let expected = std::fs::read_to_string(&path).unwrap_or_default();
     let names: Vec<&str> = documents.iter().map(|document| document.name.as_str()).collect();

@@ -11,10 +11,11 @@ use std::path::Path;
 use std::process::Command;
 
 use counterpart_spector_tests::documents::Document;
-use counterpart_spector_tests::tools::{Running, reached, start};
+use counterpart_spector_tests::tools::{reached, start};
 use counterpart_spector_tests::workspace::build;
 use counterpart_stripe_tests::{Body, SampleRequest, sample_requests};
 use counterpart_test_support::components::component;
+use counterpart_test_support::programs::Program;
 use reqwest::blocking::{Client, multipart};
 
 #[test]
@@ -38,13 +39,13 @@ fn every_operation_and_the_official_client_work() {
 struct Relay {
     address: SocketAddr,
     client: Client,
-    _processes: [Running; 2],
+    _processes: [Program; 2],
 }
 
 impl Relay {
     fn start(mock: &Path, document: &Path) -> Self {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("stripe");
-        let program = build(&folder.join("relay"), &[Document::generate("stripe", "stripe", document)]);
+        let program = build(&folder.join("relay"), "stripe-relay", &[Document::generate("stripe", "stripe", document)]);
         let [address, behind] = [free_address(), free_address()];
         let mut command = Command::new(mock.join("stripe-mock"));
         command.args(["-http-addr", &behind.to_string()]);

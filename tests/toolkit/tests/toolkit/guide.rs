@@ -7,10 +7,12 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::process::Command;
 
 use counterpart_build::{Layout, Membership, Package, Runtime, Settings, generate, write};
 use counterpart_diagnostic::render;
-use counterpart_test_support::cargo::nested_cargo;
+use counterpart_test_support::cargo::shared_target;
+use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::markdown::blocks;
 use counterpart_test_support::root;
@@ -27,13 +29,16 @@ fn the_code_of_all_pages_works() {
     write_if_changed(&workspace.join("Cargo.toml"), &format!("[workspace]\nresolver = \"3\"\nmembers = {members:?}\n"));
     std::fs::copy(root().join("Cargo.lock"), workspace.join("Cargo.lock")).unwrap();
 
-    let output = nested_cargo(&workspace).args(["test", "--workspace", "--quiet"]).output().unwrap();
+    let output = reusing_cargo(&workspace).args(["test", "--workspace", "--quiet"]).output().unwrap();
     let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
     assert!(output.status.success() && !text.contains("warning: "), "{text}");
+    // With all targets, the features are those of the tests, and nothing is compiled again.
+    let built = reusing_cargo(&workspace).args(["build", "--workspace", "--all-targets", "--quiet"]).status();
+    assert!(built.unwrap().success());
     for Page { name, output, .. } in &pages {
         let Some(expected) = output else { continue };
-        let mut run = nested_cargo(&workspace);
-        run.args(["run", "--quiet", "--package", &format!("guide-{name}")]).env("NO_COLOR", "1");
+        let mut run = Command::new(shared_target().join(format!("debug/guide-{name}")));
+        run.current_dir(&workspace).env("NO_COLOR", "1");
         let text = String::from_utf8(run.output().unwrap().stdout).unwrap();
         assert!(matches(&text, expected), "{name}.md prints:\n{text}");
     }
@@ -101,7 +106,7 @@ impl Page {
             "[package]\nname = \"guide-{name}\"\nversion = \"0.0.0\"\nedition = \"2024\"\n{library}\
              [dependencies]\napi = {{ package = \"guide-{name}-api\", path = \"api\" }}\n{dependencies}"
         );
-        write_if_changed(&folder.join("Cargo.toml"), &manifest);
+        write_if_changed(&folder.join("Cargo.toml"), &(manifest + &manifest_table()));
         self.generate(folder);
     }
 

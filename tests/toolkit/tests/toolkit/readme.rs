@@ -5,19 +5,20 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::markdown::blocks;
-use counterpart_test_support::registry::Sandbox;
 use counterpart_test_support::root;
+use counterpart_test_support::sandbox::Sandbox;
 
 #[test]
 fn five_minutes() {
-    let reader = Sandbox::empty();
+    let reader = Sandbox::with_counterpart();
     let pages = ["README.md", "docs/guide/versions.md"].map(|page| std::fs::read_to_string(root().join(page)).unwrap());
     let mut printed = None;
     let mut compared = 0;
     for block in blocks(&pages.concat()) {
         match block.head.split_whitespace().collect::<Vec<_>>().as_slice() {
-            ["sh"] => block.text.lines().for_each(|line| printed = Some(reader.run(line))),
+            ["sh"] => block.text.lines().for_each(|line| printed = run_line(&reader, line)),
             ["sh", "fails"] => printed = Some(reader.first_error(&block.text)),
             ["text"] => {
                 assert_eq!(printed.take().as_deref(), Some(block.text.as_str()));
@@ -30,6 +31,27 @@ fn five_minutes() {
     }
     assert_eq!(compared, 3, "the pages show the output of three commands");
     meets_another_runtime(&reader);
+}
+
+fn run_line(reader: &Sandbox, line: &str) -> Option<String> {
+    // These are for a clone. The sandbox has installed the command, and `demo.rs` runs the demonstration.
+    if line.starts_with("cargo xtask ") || line.starts_with("cargo install ") {
+        return None;
+    }
+    let printed = reader.run(line);
+    if line.starts_with("cargo init ") {
+        reader.reuse_dependencies(".");
+    }
+    Some(printed)
+}
+
+#[test]
+fn next_steps() {
+    if !slow_tests() {
+        return;
+    }
+    let reader = Sandbox::with_counterpart();
+    reader.write("openapi.yaml", &std::fs::read_to_string(root().join("examples/guestbook/openapi.yaml")).unwrap());
     creates_a_service(&reader);
     replaces_progenitor(&reader);
 }
@@ -37,12 +59,14 @@ fn five_minutes() {
 /// `counterpart new` creates a service that passes its own tests, and runs.
 fn creates_a_service(reader: &Sandbox) {
     reader.run("counterpart new my-service --from openapi.yaml");
+    reader.reuse_dependencies("my-service");
     reader.run("cd my-service && cargo fmt --check && cargo test --quiet --workspace");
     let printed = reader.run(&format!("cd my-service && set -e\n{CALL_SERVICE}"));
     assert_eq!(printed, "the contract does not document the response 500 Internal Server Error\n");
     // several services, authentication, permissions, cursors and audit records
     let document = root().join("contracts/provider-bundles/openapi.yaml");
     reader.run(&format!("counterpart new bundles --from {}", document.display()));
+    reader.reuse_dependencies("bundles");
     reader.run("cd bundles && cargo build --quiet --all-targets");
 }
 
@@ -68,7 +92,8 @@ fn replaces_progenitor(reader: &Sandbox) {
     let document = root().join("tests/toolkit/progenitor/documents/keeper.yaml");
     reader.write("keeper.yaml", &std::fs::read_to_string(document).unwrap());
     reader.run("counterpart generate keeper.yaml --client progenitor --output keeper");
-    reader.run("cargo check --quiet --manifest-path keeper/Cargo.toml");
+    reader.reuse_dependencies("keeper");
+    reader.run("cargo build --quiet --manifest-path keeper/Cargo.toml");
 }
 
 /// Starts a service, calls it with its example, and stops it. `wait` fails unless the service ends by itself.

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 
 use counterpart_model::Literal;
+use counterpart_test_support::random::Random;
 
-use super::document::{Random, Tree, object, text};
+use super::document::{Tree, object, text};
 use super::schemas::{Pointer, places, references};
 
 /// The place of a schema that can be changed, if there is one.

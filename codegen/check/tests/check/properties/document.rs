@@ -8,6 +8,7 @@ use counterpart_document::load::{Disk, Files, Kind, Node, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Contract, Literal};
 use counterpart_openapi::{Settings, lower};
+use counterpart_test_support::components::component;
 
 /// The largest document of others that is tested, in bytes: larger ones take long in a build without optimisation.
 const LARGEST: u64 = 500_000;
@@ -16,10 +17,7 @@ const LARGEST: u64 = 500_000;
 pub(crate) fn documents() -> Vec<(String, Literal, u64)> {
     let contracts = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../contracts");
     let own = ["provider-bundles", "provisioner"].map(|name| (contracts.join(name).join("openapi.yaml"), 12));
-    let others = std::env::var_os("COUNTERPART_CORPUS").filter(|folder| !folder.is_empty());
-    if others.is_none() {
-        println!("only the contracts of this repository are tested: `COUNTERPART_CORPUS` is not set");
-    }
+    let others = component("COUNTERPART_CORPUS");
     let others = others.map(|folder| std::fs::read_dir(folder).expect("a folder that can be listed"));
     let others = others
         .into_iter()
@@ -136,32 +134,4 @@ pub(crate) fn object<const N: usize>(members: [(&str, Literal); N]) -> Literal {
 
 pub(crate) fn text(text: impl Into<String>) -> Literal {
     Literal::String(text.into())
-}
-
-/// A stream of numbers that a seed decides (SplitMix64).
-pub(crate) struct Random(pub(crate) u64);
-
-impl Random {
-    pub(crate) fn number(&mut self) -> u64 {
-        self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
-        let mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
-        let mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);
-        mixed ^ (mixed >> 31)
-    }
-
-    /// An index into a list; 0 where it is empty.
-    pub(crate) fn below(&mut self, length: usize) -> usize {
-        usize::try_from(self.number() % u64::try_from(length.max(1)).unwrap_or(1)).unwrap_or_default()
-    }
-
-    pub(crate) fn pick<'a, T>(&mut self, from: &'a [T]) -> Option<&'a T> {
-        let at = self.below(from.len());
-        from.get(at)
-    }
-
-    pub(crate) fn shuffle<T>(&mut self, list: &mut [T]) {
-        for at in (1..list.len()).rev() {
-            list.swap(at, self.below(at + 1));
-        }
-    }
 }

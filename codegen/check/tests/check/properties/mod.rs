@@ -15,8 +15,9 @@ use std::collections::BTreeSet;
 
 use counterpart_check::evolution::{Change, Versioned};
 use counterpart_model::{Contract, Literal};
+use counterpart_test_support::random::Random;
 
-use document::{Random, Tree, documents, lowered};
+use document::{Tree, documents, lowered};
 use schemas::Pointer;
 use steps::{ADDED, Step};
 
@@ -35,7 +36,7 @@ fn edits_without_a_meaning_make_no_difference() {
     for (name, document, seeds) in documents() {
         let Ok(old) = lowered(&document) else { continue };
         for seed in 0..seeds {
-            let mut random = Random(seed);
+            let mut random = Random::new(seed);
             let steps: Vec<Step> = (0..6).map(|_| Step::random(&mut random)).collect();
             if differences(&old, &document, &steps) == Ok(Vec::new()) {
                 continue;
@@ -69,7 +70,7 @@ const UNSUPPORTED: &str = "ogen-http-responses.json";
 fn a_change_is_reported_for_the_operations_that_it_reaches() {
     for (name, document, seeds) in documents().into_iter().filter(|(name, ..)| !name.ends_with(UNSUPPORTED)) {
         for seed in 0..2 * seeds {
-            let Some(place) = changes::pick(&document, &mut Random(seed)) else { continue };
+            let Some(place) = changes::pick(&document, &mut Random::new(seed)) else { continue };
             let is_exact = |document: &Literal| {
                 users_and_reported(document, &place).is_none_or(|[users, reported]| users == reported)
             };

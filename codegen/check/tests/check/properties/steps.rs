@@ -1,8 +1,9 @@
 //! Edits after which a document means the same.
 
 use counterpart_model::Literal;
+use counterpart_test_support::random::Random;
 
-use super::document::{Random, Tree, object, text};
+use super::document::{Tree, object, text};
 use super::schemas::{Pointer, places, references, target};
 
 /// An edit. The same step with the same seed does the same to every document.
@@ -40,17 +41,17 @@ impl Step {
 
     pub(crate) fn apply(self, document: &mut Literal) {
         match self {
-            Self::Shuffle(seed) => shuffle(document, "", &mut Random(seed)),
-            Self::AddOperation(seed) => add_operation(document, &mut Random(seed)),
+            Self::Shuffle(seed) => shuffle(document, "", &mut Random::new(seed)),
+            Self::AddOperation(seed) => add_operation(document, &mut Random::new(seed)),
             Self::AddSchema(seed) => {
-                let mut random = Random(seed);
+                let mut random = Random::new(seed);
                 let name = format!("Unused{}", random.below(1000));
                 let schema = object([("type", text("object")), ("properties", object([("id", object([]))]))]);
                 insert(schemas(document), name, schema, &mut random);
             }
-            Self::AddCode(seed) => add_code(document, &mut Random(seed)),
-            Self::MoveToComponents(seed) => move_to_components(document, &mut Random(seed)),
-            Self::MoveInPlace(seed) => move_in_place(document, &mut Random(seed)),
+            Self::AddCode(seed) => add_code(document, &mut Random::new(seed)),
+            Self::MoveToComponents(seed) => move_to_components(document, &mut Random::new(seed)),
+            Self::MoveInPlace(seed) => move_in_place(document, &mut Random::new(seed)),
         }
     }
 }

@@ -6,6 +6,7 @@
 mod compile;
 
 use compile::Compiler;
+use counterpart_test_support::components::component;
 use serde_json::Value as Tree;
 use std::path::Path;
 
@@ -70,10 +71,7 @@ fn own_cases() {
 
 #[test]
 fn official_test_suite() {
-    let Some(suite) = std::env::var_os("COUNTERPART_JSON_SCHEMA_SUITE") else {
-        println!("COUNTERPART_JSON_SCHEMA_SUITE names no folder: the standard's cases did not run");
-        return;
-    };
+    let Some(suite) = component("COUNTERPART_JSON_SCHEMA_SUITE") else { return };
     let folder = Path::new(&suite).join("tests/draft2020-12");
     let (mut passed, mut failed) = (0, Vec::new());
     for folder in [folder.clone(), folder.join("optional/format")] {

@@ -6,8 +6,10 @@ use std::time::Duration;
 use counterpart_provider_bundles::{AuthzSync, PersistentGraph, SyncError, SyncOptions};
 use counterpart_relationships::{Object, Relationship, WriteError, Writer};
 use counterpart_store::{EventState, Outbox, Relationships, Sqlite};
+use counterpart_test_support::wait::{PATIENCE, eventually};
 use serde_json::json;
 use tokio::sync::watch;
+use tokio::time::timeout;
 
 use crate::world::{World, bundle, schema, without_bundle};
 use counterpart_service_tests::Fault;
@@ -194,12 +196,11 @@ async fn run_ends_when_it_is_told_to_stop() {
     let consumer = tokio::spawn(world.consumer(fast_options()).run(stopped));
     let created = world.post("/v1/provider-bundles", bundle("hetzner")).await;
     let path = format!("/v1/provider-bundles/{}", created.text("id"));
-    while world.get("ada", &path).await.status == 403 {
-        tokio::time::sleep(Duration::from_millis(1)).await;
-    }
+    eventually("the creator can read the bundle", async || world.get("ada", &path).await.status == 200).await;
+    assert!(!consumer.is_finished());
     stop.send(true).unwrap();
-    consumer.await.unwrap();
+    timeout(PATIENCE, consumer).await.expect("the consumer ends at the signal").unwrap();
     let (stop, stopped) = watch::channel(false);
     drop(stop);
-    world.consumer(fast_options()).run(stopped).await;
+    timeout(PATIENCE, world.consumer(fast_options()).run(stopped)).await.expect("the consumer ends without a sender");
 }

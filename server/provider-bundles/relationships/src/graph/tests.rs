@@ -65,11 +65,8 @@ fn deleting_an_object_keeps_it_as_a_subject() {
 #[test]
 fn random_writes_and_deletions_match_a_set() {
     let (mut graph, mut model) = (graph(), BTreeSet::new());
-    let mut state = 7_u64;
-    let mut random = |below: u64| {
-        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        (state >> 33) % below
-    };
+    let mut numbers = fastrand::Rng::with_seed(7);
+    let mut random = |below: u64| numbers.u64(..below);
     for step in 0..20_000 {
         let (object, subject) = (random(4), random(90));
         let text = match random(4) {

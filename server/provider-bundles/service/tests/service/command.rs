@@ -2,11 +2,12 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+use counterpart_test_support::programs::Program;
 use std::fs;
-use std::io::{BufRead, BufReader, Read, Write};
+use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::path::PathBuf;
-use std::process::{Child, Command, Output, Stdio};
+use std::process::{Command, Output, Stdio};
 use tempfile::TempDir;
 
 /// A directory with the files that the command needs.
@@ -40,17 +41,15 @@ impl World {
     fn serve(&self, log: &str) -> Serving {
         let mut command = self.command(&["serve", "--listen", "127.0.0.1:0", "--log", log]);
         command.env("COUNTERPART_RELATIONSHIPS_FILE", "relationships.yaml");
-        let mut child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
-        let mut line = String::new();
-        BufReader::new(child.stdout.take().unwrap()).read_line(&mut line).unwrap();
-        let address = line.trim().strip_prefix("listening on http://").expect("an address").to_owned();
+        let mut child = Program::start(command.stdout(Stdio::piped()).stderr(Stdio::piped()));
+        let address = child.read_address().unwrap();
         Serving { child, address }
     }
 }
 
 /// A running server, which is killed when a test fails.
 struct Serving {
-    child: Child,
+    child: Program,
     address: String,
 }
 
@@ -72,11 +71,6 @@ impl Serving {
         let mut log = String::new();
         self.child.stderr.take().unwrap().read_to_string(&mut log).unwrap();
         (self.child.wait().unwrap().code(), log)
-    }
-}
-impl Drop for Serving {
-    fn drop(&mut self) {
-        let _ = self.child.kill();
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
-use std::sync::LazyLock;
+use std::sync::OnceLock;
 
 use counterpart_plugin_sdk::testing::{Sample, TestPlugin};
 use counterpart_test_support::components::component;
@@ -13,21 +13,25 @@ use crate::stories::run_all_commands;
 use crate::world::{LOCAL, PASSWORD, World, check_no_secret, read_until, signal};
 
 /// The folder with `host` and `provider`, if Go is installed.
-static PROGRAMS: LazyLock<Option<PathBuf>> = LazyLock::new(|| {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("go-plugin/");
-    let mut build = Command::new(component("COUNTERPART_GO")?);
-    build.current_dir(root().join("tests/plugin/go")).args(["build", "-buildvcs=false", "-o"]).arg(&folder);
-    assert!(build.args(["./host", "./provider"]).status().unwrap().success());
-    Some(folder)
-});
+fn programs() -> Option<&'static PathBuf> {
+    static FOLDER: OnceLock<PathBuf> = OnceLock::new();
+    let go = component("COUNTERPART_GO")?;
+    Some(FOLDER.get_or_init(|| {
+        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("go-plugin/");
+        let mut build = Command::new(go);
+        build.current_dir(root().join("tests/plugin/go")).args(["build", "-buildvcs=false", "-o"]).arg(&folder);
+        assert!(build.args(["./host", "./provider"]).status().unwrap().success());
+        folder
+    }))
+}
 
 fn world() -> Option<World> {
     let settings = format!("go-example: {{size: 2, password: {PASSWORD}}}");
-    Some(World::with_provider(&PROGRAMS.as_ref()?.join("provider"), &settings))
+    Some(World::with_provider(&programs()?.join("provider"), &settings))
 }
 
 fn run_go_host(flags: &[&str], folder: &Path) -> Option<Output> {
-    let mut host = Command::new(PROGRAMS.as_ref()?.join("host"));
+    let mut host = Command::new(programs()?.join("host"));
     host.args(flags).arg(&*LOCAL).env("COUNTERPART_LOCAL_ROOT", folder).env("TMPDIR", folder);
     Some(host.output().unwrap())
 }
@@ -65,7 +69,7 @@ fn every_command_works_with_a_go_provider() {
 /// `counterpart-plugins` always requires TLS, so the host here is that of the SDK.
 #[tokio::test]
 async fn every_operation_works_with_a_go_provider_without_tls() {
-    let Some(programs) = PROGRAMS.as_ref() else { return };
+    let Some(programs) = programs() else { return };
     let plugin = TestPlugin::start(programs.join("provider")).await;
     plugin.check_life_cycle(Sample { settings: "{}", command: &["true"], audience: "registry" }).await;
     plugin.stop().await;

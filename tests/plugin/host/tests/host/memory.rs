@@ -3,9 +3,10 @@
 use std::io::{BufRead, BufReader};
 use std::time::Duration;
 
+use counterpart_test_support::wait::eventually_blocking;
 use nix::sys::signal::Signal;
 
-use crate::world::{World, check_no_secret, eventually, read_until, signal};
+use crate::world::{World, check_no_secret, read_until, signal};
 
 /// Peak of resident memory in MB, without the pages of the executable and its libraries.
 fn peak(process: &str) -> u64 {
@@ -30,7 +31,7 @@ fn endless_events_and_an_endless_log_with_a_reader_that_pauses() {
     assert_eq!(lines.by_ref().take(100_000).inspect(|line| check_no_secret(line)).count(), 100_000);
     let peaks = processes.map(|process| peak(&process));
     drop(lines);
-    eventually("the end of the host", || host.try_wait().unwrap());
+    eventually_blocking("the end of the host", || host.try_wait().unwrap());
     assert_eq!(world.finish(host).code, Some(0));
     println!("host and provider: {peaks:?} MB");
     assert!(peaks.iter().all(|peak| *peak < 40));

@@ -10,9 +10,10 @@ use std::time::Duration;
 use counterpart_plugin_protocol::environment;
 use counterpart_plugin_sdk::testing::TestPlugin;
 use counterpart_plugin_sdk::types::LogsRequest;
+use counterpart_test_support::wait::eventually_blocking;
 use nix::sys::signal::Signal;
 
-use crate::world::{EXAMPLE, check_no_secret, eventually, signal};
+use crate::world::{EXAMPLE, check_no_secret, signal};
 
 fn command(sockets: &Path) -> Command {
     let mut command = Command::new(EXAMPLE);
@@ -40,7 +41,7 @@ fn a_plugin_ends_when_its_host_is_gone() {
     let (mut plugin, socket) = start(sockets.path());
     assert_eq!(socket.metadata().unwrap().mode() & 0o777, 0o600);
     visit(&socket);
-    assert!(eventually("the end of the plugin", || plugin.try_wait().unwrap()).success());
+    assert!(eventually_blocking("the end of the plugin", || plugin.try_wait().unwrap()).success());
     assert!(!socket.exists());
 }
 

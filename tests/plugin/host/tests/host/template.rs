@@ -1,7 +1,7 @@
 //! `counterpart new --template plugin`, built outside the workspace from packaged crates only.
 
 use counterpart_test_support::components::slow_tests;
-use counterpart_test_support::registry::Sandbox;
+use counterpart_test_support::sandbox::Sandbox;
 
 use crate::world::World;
 
@@ -13,6 +13,7 @@ fn a_new_provider_passes_its_tests_and_runs_under_the_host() {
     let sandbox = Sandbox::with_counterpart();
     sandbox.run("counterpart new my-cloud --template plugin");
     assert!(!sandbox.run("cat my-cloud/Cargo.toml").contains("path ="));
+    sandbox.reuse_dependencies("my-cloud");
     assert!(sandbox.run("cd my-cloud && cargo test").contains("2 passed"));
 
     let world = World::with_provider(&sandbox.program("my-cloud"), "my-cloud: {text: Hello}");

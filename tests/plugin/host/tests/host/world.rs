@@ -8,10 +8,10 @@ use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
 use std::sync::LazyLock;
-use std::time::{Duration, Instant};
 
 use counterpart_test_signing::{Authority, Signer};
-use counterpart_test_support::cargo::build_program;
+use counterpart_test_support::programs::program;
+use counterpart_test_support::wait::eventually_blocking;
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 use serde_json::Value;
@@ -24,15 +24,9 @@ pub(crate) const KEY: &str = "key-in-the-state";
 
 const SIGNER: Signer<'_> = Signer { identity: "release@example.com", issuer: "https://accounts.example.com" };
 
-static PROGRAM: LazyLock<PathBuf> = LazyLock::new(|| program("COUNTERPART_PLUGINS", "counterpart-plugins"));
-pub(crate) static LOCAL: LazyLock<PathBuf> =
-    LazyLock::new(|| program("COUNTERPART_PLUGIN_LOCAL", "counterpart-plugin-local"));
+static PROGRAM: LazyLock<PathBuf> = LazyLock::new(|| program("counterpart-plugins"));
+pub(crate) static LOCAL: LazyLock<PathBuf> = LazyLock::new(|| program("counterpart-plugin-local"));
 pub(crate) const EXAMPLE: &str = env!("CARGO_BIN_EXE_counterpart-test-provider");
-
-/// `cargo xtask test` has built the program, and sets the variable.
-fn program(variable: &str, package: &str) -> PathBuf {
-    std::env::var_os(variable).map_or_else(|| build_program(package), PathBuf::from)
-}
 
 pub(crate) struct World {
     pub(crate) folder: TempDir,
@@ -127,7 +121,7 @@ impl World {
 
     /// Waits until the provider has recorded a line that begins with this text, and returns the rest of it.
     pub(crate) fn recorded(&self, begin: &str) -> String {
-        eventually(begin, || {
+        eventually_blocking(begin, || {
             let text = fs::read_to_string(self.path("record")).ok()?;
             text.lines().find_map(|line| line.strip_prefix(begin)).map(str::to_owned)
         })
@@ -149,7 +143,7 @@ impl Drop for World {
             let _ = self.command(&["teardown", "staging", "--without-destroy", "--delete-backups", "--yes"]).output();
             return;
         }
-        eventually("the end of all processes", || (!self.has_processes()).then_some(()));
+        eventually_blocking("the end of all processes", || (!self.has_processes()).then_some(()));
         assert_eq!(fs::read_dir(self.path("tmp")).unwrap().count(), 0, "a socket is left");
     }
 }
@@ -169,18 +163,6 @@ fn check_files(folder: &Path) {
         } else if name != "counterpart.yaml" && name != "provider" {
             check_no_secret(&format!("{name}: {}", String::from_utf8_lossy(&fs::read(path).unwrap_or_default())));
         }
-    }
-}
-
-/// Waits for a value. The test fails after two minutes.
-pub(crate) fn eventually<T>(what: &str, mut find: impl FnMut() -> Option<T>) -> T {
-    let since = Instant::now();
-    loop {
-        if let Some(found) = find() {
-            return found;
-        }
-        assert!(since.elapsed() < Duration::from_mins(2), "never happened: {what}");
-        std::thread::sleep(Duration::from_millis(20));
     }
 }
 

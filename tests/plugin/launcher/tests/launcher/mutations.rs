@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::Path;
 
+use counterpart_test_support::random::{Random, seed};
 use serde_json::Value;
 
 use crate::support::{AUTHORITY, Folder, SIGNER, bundle_of, entry, platform, sha256};
@@ -10,51 +11,39 @@ use crate::support::{AUTHORITY, Folder, SIGNER, bundle_of, entry, platform, sha2
 /// Changes in each test. `cargo xtask soak plugin` repeats the tests with other seeds.
 const COUNT: u64 = 250;
 
-/// Pseudo-random numbers (xorshift), so that a failure can be repeated.
-struct Random(u64);
+/// Changes, removes, repeats or exchanges a part of the text. `other` is a valid text of an attacker.
+fn damage(random: &mut Random, text: &[u8], other: &[u8]) -> Vec<u8> {
+    let (start, length) = (random.below(text.len()), 1 + random.below(40));
+    let end = text.len().min(start + length);
+    let part = &text[start..end];
+    let replacement = match random.below(6) {
+        0 => vec![part[0] ^ (1 << random.below(8))],
+        1 => Vec::new(),
+        2 => part.repeat(2),
+        3 => vec![b"0123456789abcdef\"{}[]:,/+= \\"[random.below(28)]],
+        4 => other.get(start..end).unwrap_or_default().to_vec(),
+        _ => return exchange_value(random, text, other),
+    };
+    let end = if replacement.len() == 1 { start + 1 } else { end };
+    [&text[..start], &replacement, &text[end..]].concat()
+}
 
-impl Random {
-    fn below(&mut self, limit: usize) -> usize {
-        self.0 ^= self.0 << 13;
-        self.0 ^= self.0 >> 7;
-        self.0 ^= self.0 << 17;
-        usize::try_from(self.0 % limit as u64).unwrap()
-    }
-
-    /// Changes, removes, repeats or exchanges a part of the text. `other` is a valid text of an attacker.
-    fn mutate(&mut self, text: &[u8], other: &[u8]) -> Vec<u8> {
-        let (start, length) = (self.below(text.len()), 1 + self.below(40));
-        let end = text.len().min(start + length);
-        let part = &text[start..end];
-        let replacement = match self.below(6) {
-            0 => vec![part[0] ^ (1 << self.below(8))],
-            1 => Vec::new(),
-            2 => part.repeat(2),
-            3 => vec![b"0123456789abcdef\"{}[]:,/+= \\"[self.below(28)]],
-            4 => other.get(start..end).unwrap_or_default().to_vec(),
-            _ => return self.exchange_value(text, other),
-        };
-        let end = if replacement.len() == 1 { start + 1 } else { end };
-        [&text[..start], &replacement, &text[end..]].concat()
-    }
-
-    /// Replaces one string of a JSON document by the one at the same place in the other document.
-    fn exchange_value(&mut self, text: &[u8], other: &[u8]) -> Vec<u8> {
-        let [text, other] = [text, other].map(|text| std::str::from_utf8(text).unwrap());
-        let mut parts: Vec<_> = text.split('"').collect();
-        let index = self.below(parts.len());
-        parts[index] = other.split('"').nth(index).unwrap_or_default();
-        parts.join("\"").into_bytes()
-    }
+/// Replaces one string of a JSON document by the one at the same place in the other document.
+fn exchange_value(random: &mut Random, text: &[u8], other: &[u8]) -> Vec<u8> {
+    let [text, other] = [text, other].map(|text| std::str::from_utf8(text).unwrap());
+    let mut parts: Vec<_> = text.split('"').collect();
+    let index = random.below(parts.len());
+    parts[index] = other.split('"').nth(index).unwrap_or_default();
+    parts.join("\"").into_bytes()
 }
 
 /// Verifies the installed provider after each change of a file. `check` receives the changed text if it was accepted.
 async fn mutate(folder: &Folder, file: &Path, other: &str, check: impl Fn(&str)) {
     let original = fs::read(file).unwrap();
     let mut accepted = 0;
-    let round: u64 = std::env::var("COUNTERPART_SEED").map_or(0, |seed| seed.parse().unwrap());
+    let round = seed();
     for seed in (1..=COUNT).map(|number| round * COUNT + number) {
-        let changed = Random(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15)).mutate(&original, other.as_bytes());
+        let changed = damage(&mut Random::new(seed), &original, other.as_bytes());
         fs::write(file, &changed).unwrap();
         let verified = folder.launcher.verify().await.unwrap_or_default();
         if verified.iter().any(|(_, result)| result.is_ok()) {

@@ -5,11 +5,12 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 use std::{fs, os::unix::process::ExitStatusExt};
 
+use counterpart_test_support::wait::eventually;
 use plugin::counterpart_grpc::{CallError, Outcome};
 use plugin::operations::StatusError;
 use plugin::types::{StackRequest, StatusRequest};
 
-use crate::support::{Folder, eventually, is_running, started};
+use crate::support::{Folder, is_running, started};
 
 #[tokio::test]
 async fn a_crash_during_an_operation_is_one_error() {
@@ -91,7 +92,7 @@ async fn a_provider_is_stopped_with_all_that_it_has_started() {
         let child = if fault == "children" { provider.log_line().await.unwrap().text } else { String::new() };
         assert_eq!(provider.stop().await.unwrap().signal(), signal, "{fault}");
         let child = child.trim_start_matches("child ").to_owned();
-        eventually("the end of the child", || child.is_empty() || !is_running(&child)).await;
+        eventually("the end of the child", async || child.is_empty() || !is_running(&child)).await;
     }
 }
 
@@ -113,8 +114,8 @@ async fn nothing_stays_when_the_host_is_killed() {
             drop(host.stdin.take());
         }
         host.wait().unwrap();
-        eventually("the end of the provider", || !is_running(&group)).await;
-        eventually("the end of its child", || !is_running(&child)).await;
+        eventually("the end of the provider", async || !is_running(&group)).await;
+        eventually("the end of its child", async || !is_running(&child)).await;
         assert_eq!(fs::read_dir(temporary.path()).unwrap().count(), 0, "{ending}");
     }
 }

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use counterpart_plugin_launcher::{Connection, Launcher, ProviderError, Signer, TrustRoot};
 use counterpart_test_signing::Authority;
+use counterpart_test_support::wait::eventually;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -72,7 +73,7 @@ impl Folder {
         let record = fs::read_to_string(self.path.path().join("record")).unwrap();
         let (process, sockets) = record.split_once(' ').unwrap();
         assert!(!Path::new(sockets).exists(), "{message}");
-        eventually("the end of the provider", || !is_running(process)).await;
+        eventually("the end of the provider", async || !is_running(process)).await;
         message
     }
 
@@ -133,15 +134,4 @@ pub(crate) fn sha256(content: &[u8]) -> String {
 pub(crate) fn is_running(process: &str) -> bool {
     let status = fs::read_to_string(format!("/proc/{process}/stat")).unwrap_or_default();
     status.rsplit(") ").next().is_some_and(|rest| !rest.is_empty() && !rest.starts_with(['Z', 'X']))
-}
-
-/// Waits until a condition holds. The test fails after a minute.
-pub(crate) async fn eventually(what: &str, condition: impl Fn() -> bool) {
-    for _ in 0..1200 {
-        if condition() {
-            return;
-        }
-        tokio::time::sleep(Duration::from_millis(50)).await;
-    }
-    panic!("never happened: {what}");
 }

@@ -12,6 +12,7 @@ use std::sync::mpsc;
 use std::time::Duration;
 
 use counterpart_process_tests::{Known, wait};
+use counterpart_test_support::programs::program;
 use counterpart_test_support::root;
 use nix::sys::signal::{Signal, killpg};
 use nix::unistd::Pid;
@@ -28,30 +29,17 @@ struct Up {
     lines: mpsc::Receiver<String>,
 }
 
-fn cargo() -> Command {
-    let mut command = Command::new(std::env::var("CARGO").unwrap_or_else(|_| "cargo".to_owned()));
-    command.current_dir(root());
+fn up_command() -> Command {
+    let mut command = Command::new(program("xtask"));
+    command.args(["up", "provider-bundles"]).current_dir(root());
     command
 }
 
 impl Up {
     /// Starts the command in a process group of its own, as a terminal does, and reads its output until it is complete.
     fn start(address: &str, data: &Path, more: &[&str]) -> Self {
-        let mut command = cargo();
-        command
-            .args([
-                "run",
-                "--quiet",
-                "--package",
-                "xtask",
-                "--",
-                "up",
-                "provider-bundles",
-                "--listen",
-                address,
-                "--data",
-            ])
-            .arg(data);
+        let mut command = up_command();
+        command.args(["--listen", address, "--data"]).arg(data);
         let mut child = command.args(more).process_group(0).stdout(Stdio::piped()).spawn().unwrap();
         let (sender, lines) = mpsc::channel();
         let out = child.stdout.take().unwrap();
@@ -155,10 +143,7 @@ async fn the_command_and_everything_that_it_prints_work() {
     up.interrupt().await;
 
     fs::remove_file(data.join("relationships.yaml")).unwrap();
-    let refused = cargo()
-        .args(["run", "--quiet", "--package", "xtask", "--", "up", "provider-bundles", "--fresh", "--data"])
-        .arg(&data)
-        .output();
+    let refused = up_command().args(["--fresh", "--data"]).arg(&data).output();
     let refused = refused.unwrap();
     assert!(!refused.status.success());
     assert!(data.join("bundles.db").exists(), "what is no data of an `up` is left alone");
@@ -166,11 +151,8 @@ async fn the_command_and_everything_that_it_prints_work() {
 
 /// Runs the example `promote` of the crate `portal` with a printed token.
 fn promote(up: &Up, address: &str) {
-    let cargo = std::env::var("CARGO").unwrap_or_else(|_| "cargo".to_owned());
-    let line = format!(
-        "cd '{}' && ADDRESS=http://{address} TOKEN=\"$ADA\" '{cargo}' run --quiet -p portal --example promote 2>&1; echo $?",
-        root().display()
-    );
+    let promote = program("examples/promote");
+    let line = format!("ADDRESS=http://{address} TOKEN=\"$ADA\" '{}' 2>&1; echo $?", promote.display());
     let (printed, code) = {
         let (body, last) = up.paste(&line);
         // The output of `echo` ends with a newline.

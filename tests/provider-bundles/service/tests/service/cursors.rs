@@ -5,6 +5,7 @@ use base64::engine::general_purpose::{STANDARD, URL_SAFE, URL_SAFE_NO_PAD};
 use counterpart::server::Service;
 use counterpart_service_tests::{KEY, World, attached, bundle, send};
 use counterpart_test_http::HttpMessage;
+use counterpart_test_support::random::{Random, sample_or_all};
 use serde_json::json;
 
 use crate::draft::{Draft, OPERATIONS, Operation};
@@ -15,33 +16,13 @@ const FALSE_KEY: &str = "k1:HxweHRsaGRgXFhUUExIREA8ODQwLCgkIBwYFBAMCAQA";
 const NEW_KEY: &str = "k2:AQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQEBAQE";
 
 /// Forged cursors for each of the four listings.
-const TRIES: usize = 25_000;
-
-/// Reproducible random numbers.
-struct Numbers(u64);
-
-impl Numbers {
-    fn next(&mut self) -> u64 {
-        self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
-        let mut mixed = self.0;
-        mixed = (mixed ^ (mixed >> 30)).wrapping_mul(0xBF58_476D_1CE4_E5B9);
-        mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94D0_49BB_1331_11EB);
-        mixed ^ (mixed >> 31)
-    }
-    fn below(&mut self, end: usize) -> usize {
-        usize::try_from(self.next() % end.max(1) as u64).unwrap_or_default()
-    }
-    fn of<'a, T: ?Sized>(&mut self, list: &[&'a T]) -> &'a T {
-        list[self.below(list.len())]
-    }
-    fn bytes(&mut self, length: usize) -> Vec<u8> {
-        (0..length).map(|_| u8::try_from(self.next() & 0xff).unwrap_or_default()).collect()
-    }
+fn forgeries() -> usize {
+    sample_or_all(2_000, 25_000)
 }
 
 /// Generates forged cursors from valid ones.
 struct Forge {
-    numbers: Numbers,
+    numbers: Random,
     /// Valid cursors for the caller and path under test.
     own: Vec<String>,
     /// Cursors that are valid elsewhere, with the code of the expected problem.
@@ -61,7 +42,7 @@ impl Forge {
             }
             1 => laid_out(&mut self.numbers, length),
             2 => own[..self.numbers.below(length)].to_owned(),
-            3 => format!("{own}{}", self.numbers.of(&["A", "AA", "=", "==", "AAAA", "-", &own])),
+            3 => format!("{own}{}", self.numbers.one_of(&["A", "AA", "=", "==", "AAAA", "-", &own])),
             4 => flipped(&mut self.numbers, &own),
             5 => replaced(&mut self.numbers, &own),
             6 => {
@@ -77,27 +58,27 @@ impl Forge {
 }
 
 /// Random bytes with the structure of a cursor.
-fn laid_out(numbers: &mut Numbers, length: usize) -> String {
+fn laid_out(numbers: &mut Random, length: usize) -> String {
     let mut bytes = vec![1, 2, b'k', b'1'];
     bytes.extend(numbers.bytes(length * 3 / 4 - 4));
     URL_SAFE_NO_PAD.encode(bytes)
 }
 
-fn flipped(numbers: &mut Numbers, own: &str) -> String {
+fn flipped(numbers: &mut Random, own: &str) -> String {
     let mut bytes = URL_SAFE_NO_PAD.decode(own).expect("a cursor is base64");
     let at = numbers.below(bytes.len());
     bytes[at] ^= 1 << numbers.below(8);
     URL_SAFE_NO_PAD.encode(bytes)
 }
 
-fn replaced(numbers: &mut Numbers, own: &str) -> String {
+fn replaced(numbers: &mut Random, own: &str) -> String {
     let at = numbers.below(own.len());
-    let other = numbers.of(&["A", "z", "0", "-", "_", "=", ".", "~", "%2B", "%2F", "%00", "%20", "%C3%A9", ""]);
+    let other = numbers.one_of(&["A", "z", "0", "-", "_", "=", ".", "~", "%2B", "%2F", "%00", "%20", "%C3%A9", ""]);
     format!("{}{other}{}", &own[..at], &own[at + 1..])
 }
 
 /// The same bytes in another base64 spelling.
-fn encoded_again(numbers: &mut Numbers, own: &str) -> String {
+fn encoded_again(numbers: &mut Random, own: &str) -> String {
     let bytes = URL_SAFE_NO_PAD.decode(own).expect("a cursor is base64");
     let escaped = |text: String| text.replace('+', "%2B").replace('/', "%2F").replace('=', "%3D");
     let hex = |bytes: &[u8]| bytes.iter().map(|byte| format!("{byte:02x}")).collect::<Vec<_>>().concat();
@@ -122,7 +103,7 @@ fn trailing_bits(own: &str) -> String {
     format!("{rest}{}", &ALPHABET[index ^ 1..=index ^ 1])
 }
 
-fn text_of_anything(numbers: &mut Numbers) -> String {
+fn text_of_anything(numbers: &mut Random) -> String {
     let length = numbers.below(200);
     numbers.bytes(length).iter().map(|byte| format!("%{byte:02X}")).collect::<Vec<_>>().concat()
 }
@@ -157,7 +138,7 @@ async fn forge(stage: &Stage, operation: Operation) -> Forge {
             foreign.push((stage.cursor(who, &draft), "invalid_cursor"));
         }
     }
-    Forge { numbers: Numbers(operation.name.len() as u64), own, foreign }
+    Forge { numbers: Random::new(operation.name.len() as u64), own, foreign }
 }
 
 async fn tried(name: &str) {
@@ -167,7 +148,7 @@ async fn tried(name: &str) {
     let request = stage.world.request("ada", "GET", &path);
     stage.world.forget();
     let (mut tries, mut foreign) = (0, 0);
-    while tries < TRIES {
+    while tries < forgeries() {
         let (text, code) = forge.forged();
         if forge.own.contains(&text) {
             continue;
@@ -178,7 +159,7 @@ async fn tried(name: &str) {
         tries += 1;
         foreign += usize::from(status == 403);
     }
-    assert!(foreign > TRIES / 100, "{foreign}");
+    assert!(foreign > forgeries() / 100, "{foreign}");
     assert!(stage.world.store.taken().is_empty() && stage.world.checker.taken().is_empty(), "nothing was looked for");
     for text in &forge.own {
         let answer = send(&stage.world.service, &request.clone().to(&format!("{path}?cursor={text}"))).await;

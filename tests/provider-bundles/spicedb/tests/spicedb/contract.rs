@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use counterpart_relationships::{Decision, Graph, Relationship, Schema, check};
 use counterpart_spicedb_tests::plain::Answer;
-use counterpart_spicedb_tests::random::Random;
 use counterpart_spicedb_tests::server::{Question, Server};
 use counterpart_test_support::components::component;
+use counterpart_test_support::random::Random;
 
 /// The same relationships in the embedded graph and in SpiceDB.
 struct Both {

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use counterpart_relationships::{Decision, Graph, Schema, check, check_bulk, document};
 use counterpart_spicedb_tests::draw;
 use counterpart_spicedb_tests::plain::{Answer, Plain, Rule};
-use counterpart_spicedb_tests::random::Random;
 use counterpart_spicedb_tests::world::World;
+use counterpart_test_support::random::Random;
 
 /// A random graph with a valid schema.
 fn world(random: &mut Random) -> (World, Graph) {

@@ -10,10 +10,10 @@ use counterpart_spicedb_tests::cost::Cost;
 use counterpart_spicedb_tests::draw;
 use counterpart_spicedb_tests::mixed::mixes_up;
 use counterpart_spicedb_tests::plain::{Answer, Plain, Rule};
-use counterpart_spicedb_tests::random::Random;
 use counterpart_spicedb_tests::server::{Question, Server};
 use counterpart_spicedb_tests::world::World;
 use counterpart_test_support::components::component;
+use counterpart_test_support::random::Random;
 
 /// The types of the random schemas. SpiceDB keeps their relationships when the schema changes, so they are deleted.
 const TYPES: [&str; 3] = ["group", "folder", "document"];

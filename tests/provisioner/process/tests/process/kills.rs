@@ -12,6 +12,7 @@ use std::time::Duration;
 
 use counterpart_conform::Random;
 use counterpart_provisioner_process_tests::{Provisioner, Relay, World};
+use counterpart_test_support::random::seed;
 use serde_json::Value;
 
 /// Mode and note of each directory.
@@ -133,7 +134,7 @@ impl Campaign {
 
 #[test]
 fn a_thousand_changes_survive_kills() {
-    let seed = std::env::var("COUNTERPART_SEED").map_or(1, |seed| seed.parse().unwrap());
+    let seed = seed();
     println!("COUNTERPART_SEED={seed}");
     let relay = Relay::start();
     let world = World::new(&relay.address().to_string());

@@ -1,7 +1,7 @@
 //! `counterpart new --template provisioner`, built from packaged crates outside this workspace.
 
 use counterpart_test_support::components::slow_tests;
-use counterpart_test_support::registry::Sandbox;
+use counterpart_test_support::sandbox::Sandbox;
 
 #[test]
 fn a_new_provisioner_is_small_and_its_tests_find_a_mistake() {
@@ -12,6 +12,7 @@ fn a_new_provisioner_is_small_and_its_tests_find_a_mistake() {
     sandbox.run("counterpart new my-postgres --template provisioner");
     let lines = sandbox.run("cat my-postgres/src/*.rs").lines().count();
     assert!(lines < 150, "{lines} lines");
+    sandbox.reuse_dependencies("my-postgres");
     let output = sandbox.run("cd my-postgres && cargo fmt --check && cargo test");
     assert!(output.contains("pass  P-31") && !output.contains("warn "), "{output}");
 

@@ -1,18 +1,16 @@
-//! Compares generated types with the `jsonschema` crate on 300,000 bodies with one fault each.
+//! Compares generated types with the `jsonschema` crate on bodies with one fault each: 300,000 in a soak test.
 
 use counterpart_fuzz::{Amount, Document, Report, Stricter, compare, faults};
+use counterpart_test_support::random::sample_or_all;
 
 use crate::tables::{Contract, PROVIDER_BUNDLES, PROVISIONER};
 
-/// Rejected bodies for each contract.
-const FAULTY: usize = 150_000;
-
 fn run(contract: Contract, seed: u64) -> Report {
-    let report =
-        compare((contract.types)(), &Document::of_contract(contract.name), &faults(), Amount { faulty: FAULTY, seed });
+    let faulty = sample_or_all(10_000, 150_000);
+    let report = compare((contract.types)(), &Document::of_contract(contract.name), &faults(), Amount { faulty, seed });
     println!("{}\n{report}", contract.name);
     assert!(report.differences().next().is_none(), "{}\n{report}", contract.name);
-    assert!(report.faulty() >= FAULTY);
+    assert!(report.faulty() >= faulty);
     report
 }
 

@@ -47,7 +47,7 @@ object! {
     }
 }
 
-const TYPES: fn() -> &'static [Type] = || types!(crate { Slug, DisplayName, Action, Change, Changes, Cloud });
+const TYPES: fn() -> &'static [Type] = || types!(crate::harness { Slug, DisplayName, Action, Change, Changes, Cloud });
 
 fn run(document: &Document) -> Report {
     compare(TYPES(), document, &faults(), Amount { faulty: 20_000, seed: 1 })

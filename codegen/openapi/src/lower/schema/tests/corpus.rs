@@ -5,16 +5,14 @@ use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Identity, Node, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Direction, Shape};
+use counterpart_test_support::components::component;
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
 #[test]
 fn every_document_of_a_folder_lowers() {
-    let Some(folder) = std::env::var_os("COUNTERPART_CORPUS") else {
-        println!("COUNTERPART_CORPUS names no folder of documents: nothing lowered");
-        return;
-    };
+    let Some(folder) = component("COUNTERPART_CORPUS") else { return };
     let mut files = Vec::new();
     documents(Path::new(&folder), 0, &mut files);
     files.sort();

@@ -7,6 +7,7 @@ use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::Direction;
+use counterpart_test_support::components::component;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -45,10 +46,7 @@ fn judge(schema: &Value, values: &[&Value]) -> Judged {
 
 #[test]
 fn the_public_suite() {
-    let Some(folder) = std::env::var_os("COUNTERPART_JSON_SCHEMA_SUITE") else {
-        println!("COUNTERPART_JSON_SCHEMA_SUITE names no folder: the public suite is not judged");
-        return;
-    };
+    let Some(folder) = component("COUNTERPART_JSON_SCHEMA_SUITE") else { return };
     let mut files: Vec<PathBuf> = std::fs::read_dir(Path::new(&folder).join("tests/draft2020-12"))
         .expect("the suite has this folder")
         .flatten()

@@ -3,6 +3,7 @@
 use std::process::Command;
 
 use counterpart_process_tests::{Caller, Namespace, Server, World, binary, bundle, eventually, run};
+use counterpart_test_support::components::skip;
 use serde_json::Value;
 
 /// Creates bundles until that fails. Returns the IDs of the created ones.
@@ -79,9 +80,7 @@ impl OnDisk {
         let world = World::new();
         let disk = Namespace::with_disk(world.folder(), kilobytes);
         if disk.is_none() {
-            let required = std::env::var_os("COUNTERPART_REQUIRED").is_some();
-            assert!(!required, "a disk of one's own takes `unshare` (util-linux) and namespaces of users");
-            println!("not tested: a disk of one's own takes `unshare` (util-linux) and namespaces of users");
+            skip("`unshare` from util-linux, and user namespaces");
         }
         disk.map(|disk| Self { world, disk })
     }

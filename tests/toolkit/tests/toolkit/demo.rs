@@ -1,0 +1,24 @@
+//! The first command of the README.
+
+use std::process::Command;
+
+use counterpart_test_support::markdown::blocks;
+use counterpart_test_support::programs::program;
+use counterpart_test_support::root;
+
+#[test]
+fn it_shows_the_files_and_the_output_of_the_readme() {
+    let output = Command::new(program("xtask")).arg("demo").env("CARGO_TERM_COLOR", "never").output().unwrap();
+    let printed = String::from_utf8(output.stdout).unwrap();
+    assert!(output.status.success(), "{printed}{}", String::from_utf8_lossy(&output.stderr));
+
+    let read = |file: &str| std::fs::read_to_string(root().join(file)).unwrap();
+    let blocks = blocks(&read("README.md"));
+    let texts = |head: &str| -> Vec<&str> {
+        blocks.iter().filter(|block| block.head == head).map(|block| block.text.as_str()).collect()
+    };
+    assert_eq!(texts("yaml openapi.yaml"), [read("examples/guestbook/openapi.yaml")]);
+    assert_eq!(texts("rust src/main.rs"), [read("examples/guestbook/main.rs")]);
+    let shown: Vec<bool> = texts("text").iter().map(|text| printed.contains(text)).collect();
+    assert_eq!(shown, [true, true], "{printed}");
+}

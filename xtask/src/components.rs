@@ -123,7 +123,7 @@ pub(crate) const ALL: &[Component] = &[
         name: "recordings of kcp",
         variable: "COUNTERPART_KCP",
         program: None,
-        needs: "a folder with recorded exchanges of kcp 0.32 and their player `replay.py`, and Python",
+        needs: "a folder with recorded exchanges of kcp 0.32",
     },
     Component {
         name: "kubectl",

@@ -4,7 +4,9 @@ mod bench;
 mod components;
 mod corpus;
 mod cost;
+mod demo;
 mod regenerate;
+mod release;
 mod soak;
 mod test;
 mod tidy;
@@ -25,6 +27,8 @@ struct Arguments {
 
 #[derive(Debug, Subcommand)]
 enum Command {
+    /// Generate a server and a client, run them, and show a change of the contract that does not compile.
+    Demo,
     /// Run the tests of the toolkit and of all systems.
     Test(test::Arguments),
     /// Generate `generated/` and `docs/contracts/` from `contracts/`.
@@ -37,8 +41,10 @@ enum Command {
     Bench(bench::Arguments),
     /// Generate and compile all documents of a folder, and print a table.
     Corpus(corpus::Arguments),
-    /// Repeat the tests that stop or overload a running service.
+    /// Run in full what `test` only samples, and repeat the tests that stop or overload a running service.
     Soak(soak::Arguments),
+    /// Check advisories, the public API, and installations from packaged crates and from git.
+    ReleaseCheck(release::Arguments),
     #[command(hide = true)]
     CorpusDocument(corpus::DocumentArguments),
     #[command(hide = true)]
@@ -47,6 +53,7 @@ enum Command {
 
 fn main() -> ExitCode {
     let result = match Arguments::parse().command {
+        Command::Demo => demo::run(),
         Command::Test(arguments) => test::run(&arguments),
         Command::Regenerate(arguments) => regenerate::run(&arguments),
         Command::Up(arguments) => up::run(&arguments),
@@ -54,6 +61,7 @@ fn main() -> ExitCode {
         Command::Bench(arguments) => bench::run(&arguments),
         Command::Corpus(arguments) => corpus::run(&arguments),
         Command::Soak(arguments) => soak::run(&arguments),
+        Command::ReleaseCheck(arguments) => release::run(&arguments),
         Command::CorpusDocument(arguments) => corpus::run_document(&arguments),
         Command::BenchStep(arguments) => bench::run_step(&arguments),
     };

@@ -1,60 +1,58 @@
-//! `cargo xtask soak`: repeats the tests that stop or overload a running service, each time with other timing.
+//! `cargo xtask soak`: runs in full what other runs only sample, then repeats the tests that stop or overload a service.
 
 use std::time::{Duration, Instant};
 
-use crate::workspace::{Outcome, cargo, run as run_command};
+use clap::ValueEnum;
+
+use crate::test::{self, Part};
+use crate::workspace::Outcome;
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Arguments {
-    system: System,
-    /// How long to repeat the tests at least.
+    /// Only test this part of the repository.
+    part: Option<Part>,
+    /// How long to repeat the tests of each system at least.
     #[arg(long, default_value_t = 30)]
     minutes: u64,
 }
 
-/// The systems that have such tests.
-#[derive(Debug, Clone, Copy, clap::ValueEnum)]
-enum System {
-    Hub,
-    Plugin,
-    ProviderBundles,
-    Provisioner,
+/// Tests that are repeated with other seeds.
+struct Campaign {
+    filter: &'static str,
+    least_rounds: u64,
 }
 
-impl System {
-    /// The package, and the module of its tests that is repeated.
-    fn tests(self) -> (&'static str, &'static str) {
-        match self {
-            Self::Hub => ("counterpart-hub-tests", "replicas::kills"),
-            Self::Plugin => ("counterpart-plugin-launcher-tests", "mutations::"),
-            Self::ProviderBundles => ("counterpart-process-tests", "crash::"),
-            Self::Provisioner => ("counterpart-provisioner-process-tests", "kills::"),
-        }
-    }
-
-    /// The least number of rounds.
-    fn rounds(self) -> u64 {
-        match self {
-            // Ten kills in each.
-            Self::Hub => 20,
-            // 10,000 mutations for each test.
-            Self::Plugin => 40,
-            Self::ProviderBundles => 1,
-            Self::Provisioner => 100,
+impl Campaign {
+    fn of_part(part: Part) -> Option<Self> {
+        match part {
+            Part::Toolkit => None,
+            // Ten kills in each round.
+            Part::Hub => Some(Self { filter: "replicas::kills", least_rounds: 20 }),
+            // 10,000 mutations for each test in all.
+            Part::Plugin => Some(Self { filter: "mutations::", least_rounds: 40 }),
+            Part::ProviderBundles => Some(Self { filter: "crash::", least_rounds: 1 }),
+            Part::Provisioner => Some(Self { filter: "kills::", least_rounds: 100 }),
         }
     }
 }
 
 /// `cargo xtask soak`
 pub(crate) fn run(arguments: &Arguments) -> Outcome {
-    let (package, module) = arguments.system.tests();
+    let variables = [("COUNTERPART_SOAK", "1".into())].into();
+    test::run(&test::Arguments { all: true, part: arguments.part, variables, ..test::Arguments::default() })?;
+
+    let parts = arguments.part.as_ref().map_or(Part::value_variants(), std::slice::from_ref);
+    parts.iter().try_for_each(|part| repeat(*part, Duration::from_mins(arguments.minutes)))
+}
+
+fn repeat(part: Part, least_time: Duration) -> Outcome {
+    let Some(Campaign { filter, least_rounds }) = Campaign::of_part(part) else { return Ok(()) };
+    let mut tests = test::Arguments { part: Some(part), filter: Some(filter.to_owned()), ..test::Arguments::default() };
     let begun = Instant::now();
     let mut rounds = 0;
-    while rounds < arguments.system.rounds() || begun.elapsed() < Duration::from_secs(arguments.minutes * 60) {
-        let mut test = cargo();
-        test.args(["test", "--quiet", "--package", package, module]);
-        // For tests that choose their timing by a seed.
-        run_command(test.env("COUNTERPART_SEED", rounds.to_string()))?;
+    while rounds < least_rounds || begun.elapsed() < least_time {
+        tests.variables.insert("COUNTERPART_SEED", rounds.to_string().into());
+        test::run(&tests).map_err(|error| format!("{error}\nwith COUNTERPART_SEED={rounds}"))?;
         rounds += 1;
         println!("{rounds} rounds passed in {} minutes", begun.elapsed().as_secs() / 60);
     }

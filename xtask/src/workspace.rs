@@ -8,6 +8,9 @@ use serde_json::Value;
 /// The error is a message for the user of the command.
 pub(crate) type Outcome<T = ()> = Result<T, String>;
 
+/// The variable with the folder of programs that `cargo xtask test` has built.
+pub(crate) const PROGRAMS: &str = "COUNTERPART_PROGRAMS";
+
 /// The root of the repository. Tests that change a contract work on a copy, which `COUNTERPART_ROOT` names.
 pub(crate) fn root() -> PathBuf {
     if let Some(root) = std::env::var_os("COUNTERPART_ROOT") {
@@ -48,9 +51,31 @@ pub(crate) fn cargo() -> Command {
     command
 }
 
+/// Cargo for generated crates outside the workspace, with the target folder and the profile that the tests use for them.
+pub(crate) fn nested_cargo() -> Command {
+    let mut command = cargo();
+    command.env("CARGO_TARGET_DIR", target().join("generated-crates"));
+    command.env("CARGO_INCREMENTAL", "0").env("CARGO_PROFILE_DEV_DEBUG", "0");
+    command
+}
+
+pub(crate) fn git() -> Command {
+    Command::new("git")
+}
+
+pub(crate) fn processors() -> usize {
+    std::thread::available_parallelism().map_or(1, Into::into)
+}
+
 /// The members of the workspace, as `cargo metadata` describes them.
 pub(crate) fn packages() -> Outcome<Vec<Value>> {
-    let text = output(cargo().args(["metadata", "--no-deps", "--format-version", "1"]))?;
+    packages_in(&root())
+}
+
+pub(crate) fn packages_in(workspace: &Path) -> Outcome<Vec<Value>> {
+    let manifest = workspace.join("Cargo.toml");
+    let text =
+        output(cargo().args(["metadata", "--no-deps", "--format-version", "1", "--manifest-path"]).arg(manifest))?;
     let metadata: Value = serde_json::from_str(&text).map_err(|error| format!("`cargo metadata`: {error}"))?;
     Ok(metadata["packages"].as_array().cloned().unwrap_or_default())
 }

@@ -9,7 +9,10 @@ use counterpart_build::{Enums, Layout, Membership, Package, Product, Runtime, Se
 use serde::{Deserialize, Serialize};
 
 use crate::cost::Cost;
-use crate::workspace::{Outcome, cargo, root};
+use crate::workspace::{Outcome, nested_cargo, root, target};
+
+/// A document with this many operations is large. The corpus has ten, with four fifths of its operations.
+const LARGE: usize = 134;
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct DocumentArguments {
@@ -20,9 +23,9 @@ pub(crate) struct DocumentArguments {
     /// Do not compile the generated code.
     #[arg(long)]
     no_check: bool,
-    /// The number of the worker. Each has a target directory of its own, because cargo locks it.
-    #[arg(long, default_value_t = 0)]
-    worker: usize,
+    /// Compile large documents only with both sides together, not also with each side alone.
+    #[arg(long)]
+    quick: bool,
 }
 
 /// The results of one document.
@@ -121,16 +124,19 @@ pub(crate) fn crate_name(shown: &str) -> String {
 }
 
 fn folder(shown: &str) -> PathBuf {
-    root().join("target/corpus").join(crate_name(shown))
+    target().join("corpus").join(crate_name(shown))
 }
 
 /// Compiles the client, the server, and both together, with warnings denied.
 fn compile(arguments: &DocumentArguments, product: &Product, row: &mut Row) -> Outcome {
     let folder = folder(&arguments.shown);
-    write::write(&folder, &product.files).map_err(|error| format!("{}: {error}", folder.display()))?;
+    write_crate(&folder, product).map_err(|error| format!("{}: {error}", folder.display()))?;
     let mut failed = Vec::new();
     for (name, features) in [("client", "client"), ("server", "server"), ("both", "client,server")] {
-        let (output, cost) = Cost::children(|| check(&folder, features, arguments.worker).output())?;
+        if arguments.quick && row.declared >= LARGE && name != "both" {
+            continue;
+        }
+        let (output, cost) = Cost::children(|| check(&folder, features).output())?;
         let output = output.map_err(|error| format!("cargo: {error}"))?;
         if name == "both" {
             row.check = cost;
@@ -146,15 +152,22 @@ fn compile(arguments: &DocumentArguments, product: &Product, row: &mut Row) -> O
     Ok(())
 }
 
-fn check(folder: &Path, features: &str, worker: usize) -> Command {
-    let mut command = cargo();
+/// Warnings are denied in the manifest: `RUSTFLAGS` would compile the dependencies again.
+fn write_crate(folder: &Path, product: &Product) -> std::io::Result<()> {
+    let mut files = product.files.clone();
+    for manifest in files.iter_mut().filter(|file| file.path == "Cargo.toml") {
+        manifest.text += "\n[lints.rust]\nwarnings = \"deny\"\n";
+    }
+    write::write(folder, &files)?;
+    std::fs::copy(root().join("Cargo.lock"), folder.join("Cargo.lock")).map(drop)
+}
+
+/// Each crate is checked alone: in one workspace, a crate could use features of the runtime that only another enables.
+fn check(folder: &Path, features: &str) -> Command {
+    let mut command = nested_cargo();
     command
         .args(["check", "--quiet", "--offline", "--no-default-features", "--features", features])
         .current_dir(folder);
-    // Dependencies are compiled once for all documents. Cargo does not apply `-Dwarnings` to them.
-    command
-        .env("CARGO_TARGET_DIR", root().join(format!("target/corpus-target-{worker}")))
-        .env("RUSTFLAGS", "-Dwarnings");
     command
 }
 

@@ -9,7 +9,7 @@ use std::process::Command;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use crate::workspace::{Outcome, root};
+use crate::workspace::{Outcome, processors, root};
 
 pub(crate) use document::{DocumentArguments, crate_name, lines, settings};
 
@@ -24,22 +24,18 @@ pub(crate) struct Arguments {
     /// Do not compile the generated code.
     #[arg(long)]
     no_check: bool,
+    /// Compile large documents only with both sides together, not also with each side alone.
+    #[arg(long)]
+    quick: bool,
     /// Write the table to this file, without times and memory.
     #[arg(long, value_name = "FILE")]
     write: Option<PathBuf>,
     /// Fail if the table differs from this file.
     #[arg(long, value_name = "FILE", conflicts_with = "write")]
     expect: Option<PathBuf>,
-    /// How many documents are compiled at the same time; by default one for each processor.
+    /// How many documents are generated at the same time; by default one for each processor.
     #[arg(long, value_name = "NUMBER")]
     jobs: Option<usize>,
-}
-
-impl Arguments {
-    /// Compares a folder of documents with a table.
-    pub(crate) fn compare(from: PathBuf, expected: PathBuf) -> Self {
-        Self { from, only: None, no_check: false, write: None, expect: Some(expected), jobs: None }
-    }
 }
 
 /// `cargo xtask corpus`
@@ -63,16 +59,15 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
 
 /// Processes several documents at the same time. Rows are printed as soon as they are known and returned in document order.
 fn all(arguments: &Arguments, names: &[&String]) -> Outcome<Vec<document::Row>> {
-    let processors = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
     let next = AtomicUsize::new(0);
     let rows: Mutex<BTreeMap<usize, Outcome<document::Row>>> = Mutex::default();
     std::thread::scope(|scope| {
-        for worker in 0..arguments.jobs.unwrap_or(processors).max(1) {
+        for _ in 0..arguments.jobs.unwrap_or_else(processors).max(1) {
             let (next, rows) = (&next, &rows);
             scope.spawn(move || {
                 // From last to first: an index lists the largest documents last, and those should begin early.
                 while let Some(index) = names.len().checked_sub(1 + next.fetch_add(1, Ordering::Relaxed)) {
-                    let row = one(arguments, names[index], worker);
+                    let row = one(arguments, names[index]);
                     row.iter().for_each(table::row);
                     rows.lock().expect("no worker panics").insert(index, row);
                 }
@@ -83,15 +78,11 @@ fn all(arguments: &Arguments, names: &[&String]) -> Outcome<Vec<document::Row>> 
 }
 
 /// Processes one document in a process of its own: its peak memory can be measured, and a crash becomes a row.
-fn one(arguments: &Arguments, name: &str, worker: usize) -> Outcome<document::Row> {
+fn one(arguments: &Arguments, name: &str) -> Outcome<document::Row> {
     let own = std::env::current_exe().map_err(|error| format!("this program cannot be found: {error}"))?;
     let mut command = Command::new(own);
-    command.arg("corpus-document").arg(arguments.from.join(name)).args([
-        "--shown",
-        name,
-        "--worker",
-        &worker.to_string(),
-    ]);
+    command.arg("corpus-document").arg(arguments.from.join(name)).args(["--shown", name]);
+    command.args(arguments.quick.then_some("--quick"));
     if arguments.no_check {
         command.arg("--no-check");
     }

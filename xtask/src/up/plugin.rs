@@ -46,7 +46,7 @@ pub(super) fn run_up(arguments: &Arguments) -> Outcome {
     println!("building the host and a provider");
     let packages = ["counterpart-plugins", "counterpart-plugin-local", "counterpart-test-signing"];
     let packages = packages.iter().flat_map(|package| ["--package", package]);
-    run(cargo().args(["build", "--quiet", "--bins"]).args(packages))?;
+    run(cargo().args(["build", "--bins"]).args(packages))?;
     let place = Place { data: root().join(&arguments.data), programs: target().join("debug") };
     if !arguments.keep || !place.data.exists() {
         place.prepare()?;

@@ -11,7 +11,7 @@ use nix::sys::signal::Signal;
 
 use super::process::{get, random, shown, signal, stop};
 use crate::regenerate;
-use crate::workspace::{Outcome, cargo, output, root, run, target};
+use crate::workspace::{Outcome, PROGRAMS, cargo, output, root, run, target};
 
 /// The sample users: their ID, and their role.
 const PEOPLE: &[(&str, &str)] = &[
@@ -50,12 +50,15 @@ pub(super) struct Arguments {
 pub(super) fn run_up(arguments: &Arguments) -> Outcome {
     regenerate::check()?;
     let mut build = cargo();
-    build.args(["build", "--quiet", "--package", "counterpart-server", "--package", "portal", "--bins", "--examples"]);
+    build.args(["build", "--package", "counterpart-server", "--package", "portal", "--bins", "--examples"]);
     if arguments.release {
         build.arg("--release");
     }
-    println!("building the server");
-    run(&mut build)?;
+    // Under `cargo xtask test`, a second build would replace programs that other tests are running.
+    if arguments.release || std::env::var_os(PROGRAMS).is_none() {
+        println!("building the server");
+        run(&mut build)?;
+    }
     let place = Place::prepare(arguments)?;
     let mut server = place.start(arguments.listen)?;
     let outcome = place.fill(arguments.listen, &server).and_then(|()| place.print_instructions(arguments.listen));

@@ -1,0 +1,82 @@
+//! Compares the public API of the published crates with that of the last release.
+//!
+//! By itself, cargo-semver-checks would build the dependencies of each crate separately. Here rustdoc describes all crates
+//! of a revision in one run, and the tool only compares the descriptions.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use serde_json::Value;
+
+use crate::workspace::{self, Outcome, cargo, git, root, target};
+
+/// Older releases are served by hidden aliases, which the tool does not take for API. `tests/compatibility` covers those.
+const LAST_RELEASE: &str = "f3c8d93";
+
+const RUSTDOC_FLAGS: &str =
+    "-Z unstable-options --output-format=json --document-private-items --document-hidden-items --cap-lints=allow";
+
+pub(super) fn compare_with_release() -> Outcome {
+    let folder = target().join("release-check");
+    let source = export_release(&folder)?;
+    let released = describe(&source, &folder, "released")?;
+    let current = describe(&root(), &folder, "current")?;
+
+    let libraries: Vec<String> = workspace::packages_in(&source)?.iter().filter_map(published_library).collect();
+    let mut broken = Vec::new();
+    for library in &libraries {
+        println!("{library}");
+        let file = format!("{library}.json");
+        let mut compare = cargo();
+        // Only additions are allowed, whatever the version numbers are.
+        compare.args(["semver-checks", "--release-type", "minor"]);
+        compare.arg("--baseline-rustdoc").arg(released.join(&file)).arg("--current-rustdoc").arg(current.join(&file));
+        if workspace::run(&mut compare).is_err() {
+            broken.push(library.as_str());
+        }
+    }
+    if !broken.is_empty() {
+        return Err(format!("not compatible with {LAST_RELEASE}: {}", broken.join(", ")));
+    }
+    println!("{} libraries are compatible with {LAST_RELEASE}", libraries.len());
+    Ok(())
+}
+
+fn export_release(folder: &Path) -> Outcome<PathBuf> {
+    let source = folder.join(LAST_RELEASE);
+    std::fs::create_dir_all(&source).map_err(|error| format!("{}: {error}", source.display()))?;
+    let archive = source.with_extension("tar");
+    workspace::run(git().args(["archive", LAST_RELEASE, "--output"]).arg(&archive))?;
+    workspace::run(Command::new("tar").arg("-xf").arg(&archive).arg("-C").arg(&source))?;
+    Ok(source)
+}
+
+/// Returns a folder with one description for each published library of a workspace.
+fn describe(source: &Path, folder: &Path, name: &str) -> Outcome<PathBuf> {
+    let build = folder.join("target");
+    let cargo_in_source = |subcommand: &str| {
+        let mut command = cargo();
+        command.args([subcommand, "--manifest-path"]).arg(source.join("Cargo.toml")).env("CARGO_TARGET_DIR", &build);
+        // JSON output is unstable; the tool enables it in the same way.
+        command.env("RUSTC_BOOTSTRAP", "1").env("RUSTDOCFLAGS", RUSTDOC_FLAGS);
+        command
+    };
+    // Both revisions share third-party crates. Their own crates have the same identities, and must not be mixed up.
+    workspace::run(cargo_in_source("clean").arg("--workspace"))?;
+    let mut document = cargo_in_source("doc");
+    for package in workspace::packages_in(source)?.iter().filter(|package| published_library(package).is_some()) {
+        document.arg("--package").args(package["name"].as_str());
+    }
+    workspace::run(document.args(["--lib", "--no-deps", "--all-features", "--locked"]))?;
+
+    let descriptions = folder.join(name);
+    let _ = std::fs::remove_dir_all(&descriptions);
+    std::fs::rename(build.join("doc"), &descriptions)
+        .map_err(|error| format!("{}: {error}", descriptions.display()))?;
+    Ok(descriptions)
+}
+
+fn published_library(package: &Value) -> Option<String> {
+    let library = package["targets"].as_array()?.iter().find(|target| target["kind"][0] == "lib")?;
+    library["name"].as_str().filter(|_| package["publish"].is_null()).map(str::to_owned)
+}

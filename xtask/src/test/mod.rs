@@ -1,0 +1,102 @@
+//! `cargo xtask test`: builds the whole workspace once, and runs several test programs at a time.
+//!
+//! `CONTRIBUTING.md` describes the tiers of tests.
+
+mod build;
+mod part;
+mod report;
+mod schedule;
+mod suite;
+
+use std::collections::BTreeMap;
+use std::ffi::OsString;
+use std::path::PathBuf;
+use std::time::Instant;
+
+pub(crate) use self::part::Part;
+use self::suite::{Kind, Suite};
+use crate::components;
+use crate::workspace::{Outcome, PROGRAMS, root, target};
+
+#[derive(Debug, Default, clap::Args)]
+pub(crate) struct Arguments {
+    /// Also run the tests that need external programs and documents; with `CI=true`, fail if one of those is missing.
+    #[arg(long)]
+    pub(crate) all: bool,
+    /// Only run tests whose name contains this text.
+    #[arg(long, value_name = "TEXT")]
+    pub(crate) filter: Option<String>,
+    /// How many test programs run at the same time; by default two more than there are processors.
+    #[arg(long, value_name = "NUMBER")]
+    pub(crate) jobs: Option<std::num::NonZero<usize>>,
+    /// Only test this part of the repository.
+    pub(crate) part: Option<Part>,
+    /// More variables for the tests, from other commands.
+    #[arg(skip)]
+    pub(crate) variables: Variables,
+}
+
+pub(crate) type Variables = BTreeMap<&'static str, OsString>;
+
+/// `cargo xtask test`
+pub(crate) fn run(arguments: &Arguments) -> Outcome {
+    let begun = Instant::now();
+    let variables = variables(arguments)?;
+    let mut suites = build::test_programs()?;
+    println!("built the workspace in {}", report::duration(begun.elapsed()));
+
+    suites.retain(|suite| arguments.part.is_none_or(|part| part.contains(&suite.folder)));
+    // Rustdoc compiles the examples of all crates before it applies a filter, which would take most of the time.
+    if arguments.filter.is_none() && arguments.part.is_none_or(|part| part == Part::Toolkit) {
+        suites.extend(other_suites());
+    }
+    let results = schedule::run_all(suites, arguments, &variables)?;
+    report::summarize(&results, begun.elapsed())
+}
+
+fn other_suites() -> [Suite; 3] {
+    let corpus = |name: &str, variable| {
+        let expected = PathBuf::from(format!("tests/toolkit/corpus/{name}.tsv"));
+        Suite { name: expected.display().to_string(), folder: root(), kind: Kind::Corpus { variable, expected } }
+    };
+    [
+        Suite { name: "examples in documentation".to_owned(), folder: root(), kind: Kind::Doctests },
+        corpus("corpus", "COUNTERPART_CORPUS"),
+        corpus("camara", "COUNTERPART_CAMARA"),
+    ]
+}
+
+/// The environment that tells tests what they can use.
+fn variables(arguments: &Arguments) -> Outcome<Variables> {
+    let mut variables = arguments.variables.clone();
+    variables.insert(PROGRAMS, target().join("debug").into());
+    // Saves a run of `cargo metadata` in each program.
+    variables.insert("INSTA_WORKSPACE_ROOT", root().into());
+
+    let kubeconfig = std::env::var_os("KUBECONFIG").and_then(|path| std::path::absolute(path).ok());
+    if let (Some(Part::Hub), Some(kubeconfig)) = (arguments.part, kubeconfig) {
+        println!("testing on the control plane of {}", kubeconfig.display());
+        variables.insert("COUNTERPART_TEST_KUBECONFIG", kubeconfig.into());
+    }
+    if !arguments.all {
+        return Ok(variables);
+    }
+
+    variables.insert("COUNTERPART_SLOW_TESTS", "1".into());
+    let mut missing = String::new();
+    for component in components::ALL {
+        // Each program runs in the folder of its package, where a relative path would name something else.
+        match component.find().and_then(|path| std::path::absolute(path).ok()) {
+            Some(path) => _ = variables.insert(component.variable, path.into()),
+            None => missing += &format!("\n  {} ({}): {}", component.name, component.variable, component.needs),
+        }
+    }
+    let is_ci = std::env::var("CI").is_ok_and(|value| value == "true");
+    match (is_ci, missing.is_empty()) {
+        (true, true) => _ = variables.insert("COUNTERPART_REQUIRED", "1".into()),
+        (true, false) => return Err(format!("these components are missing:{missing}")),
+        (false, true) => {}
+        (false, false) => println!("the tests that need these missing components will be skipped:{missing}"),
+    }
+    Ok(variables)
+}

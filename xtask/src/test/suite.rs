@@ -1,0 +1,153 @@
+//! Runs one test program, and counts its results.
+
+use std::collections::BTreeMap;
+use std::fs::{self, File};
+use std::io;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::time::{Duration, Instant};
+
+use super::Variables;
+use super::build::WORKSPACE;
+use crate::components;
+use crate::workspace::{cargo, processors, target};
+
+#[derive(Debug)]
+pub(super) struct Suite {
+    pub(super) name: String,
+    /// The folder of its package.
+    pub(super) folder: PathBuf,
+    pub(super) kind: Kind,
+}
+
+#[derive(Debug)]
+pub(super) enum Kind {
+    Program(PathBuf),
+    Doctests,
+    /// The public documents in the folder that a variable names, and the table of their results. Counts as one test.
+    Corpus {
+        variable: &'static str,
+        expected: PathBuf,
+    },
+}
+
+#[derive(Debug, Default)]
+pub(super) struct SuiteResult {
+    pub(super) name: String,
+    pub(super) duration: Duration,
+    pub(super) passed: usize,
+    pub(super) failed: usize,
+    /// What each skipped test needs, by the name of the test.
+    pub(super) skipped: BTreeMap<String, String>,
+    pub(super) output: String,
+}
+
+impl Suite {
+    pub(super) fn run(&self, filter: Option<&str>, variables: &Variables, logs: &Path) -> io::Result<SuiteResult> {
+        let mut result = SuiteResult { name: self.name.clone(), ..SuiteResult::default() };
+        let mut command = match self.command(filter, variables) {
+            Ok(command) => command,
+            Err(variable) => {
+                result.skipped.insert("all documents".to_owned(), variable.to_owned());
+                return Ok(result);
+            }
+        };
+        let log = logs.join(self.name.replace(" --", " ").replace(['/', ' '], "-") + ".log");
+        let skipped = log.with_extension("skipped");
+        File::create(&skipped)?;
+        // A file, not a pipe: a process that a test leaves behind would keep a pipe open.
+        let output = File::create(&log)?;
+        command.env("COUNTERPART_SKIPPED", &skipped).stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output);
+
+        let begun = Instant::now();
+        let status = command.status()?;
+        result.duration = begun.elapsed();
+        result.output = String::from_utf8_lossy(&fs::read(&log)?).into_owned();
+        result.count(&fs::read_to_string(&skipped)?);
+        if !status.success() {
+            // A program that crashes reports no counts.
+            result.failed = result.failed.max(1);
+            result.output += &format!("\n{status}");
+        } else if matches!(self.kind, Kind::Corpus { .. }) {
+            result.passed = 1;
+        }
+        Ok(result)
+    }
+
+    /// The error is the variable of a missing component.
+    fn command(&self, filter: Option<&str>, variables: &Variables) -> Result<Command, &'static str> {
+        let mut command;
+        match &self.kind {
+            Kind::Program(path) => {
+                command = Command::new(path);
+                // With a single thread, tests would run on the main thread and could not report their names.
+                command.args(filter).arg(format!("--test-threads={}", processors().max(2)));
+                command.env("CARGO_MANIFEST_DIR", &self.folder);
+            }
+            Kind::Doctests => {
+                command = cargo();
+                command.args(["test", "--doc", "--no-fail-fast"]).args(WORKSPACE);
+            }
+            Kind::Corpus { variable, expected } => {
+                command = Command::new(target().join("debug/xtask"));
+                command.args(["corpus", "--jobs", "1", "--from"]).arg(variables.get(variable).ok_or(*variable)?);
+                command.arg("--expect").arg(expected);
+                command.args((!variables.contains_key("COUNTERPART_SOAK")).then_some("--quick"));
+            }
+        }
+        for component in components::ALL {
+            command.env_remove(component.variable);
+        }
+        command.envs(variables).current_dir(&self.folder);
+        Ok(command)
+    }
+}
+
+impl SuiteResult {
+    /// Reads the output's lines `test result: ok. 3 passed; 0 failed; …`, and the list that skipped tests have written.
+    fn count(&mut self, skipped: &str) {
+        let summaries = self.output.lines().filter(|line| line.starts_with("test result: "));
+        let words: Vec<&str> = summaries.flat_map(str::split_whitespace).collect();
+        let sum = |label: &str| -> usize {
+            words.windows(2).filter(|pair| pair[1] == label).filter_map(|pair| pair[0].parse::<usize>().ok()).sum()
+        };
+        let lines = skipped.lines().filter_map(|line| line.split_once('\t'));
+        self.skipped = lines.map(|(test, needs)| (test.to_owned(), needs.to_owned())).collect();
+        // The harness takes a test that returned early for one that passed.
+        self.passed = sum("passed;").saturating_sub(self.skipped.len());
+        self.failed = sum("failed;");
+
+        let ignored = self.output.lines().filter_map(|line| line.strip_prefix("test ")?.split_once(" ... ignored"));
+        self.skipped.extend(ignored.map(|(test, _)| (test.to_owned(), "to lose its `ignore`".to_owned())));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Runs a shell script as a test program. The script takes the place of the filter, which is the first argument.
+    fn run_script(name: &str, script: &str) -> SuiteResult {
+        let folder = target().join("tmp/xtask-suite");
+        fs::create_dir_all(&folder).unwrap();
+        fs::write(folder.join(name), script).unwrap();
+        let suite = Suite { name: name.to_owned(), folder: folder.clone(), kind: Kind::Program("sh".into()) };
+        suite.run(Some(name), &Variables::new(), &folder).unwrap()
+    }
+
+    #[test]
+    fn a_test_that_lacks_two_components_is_skipped_once_and_has_not_passed() {
+        let script = r#"printf 'a\tGo\na\tPython\n' >> "$COUNTERPART_SKIPPED"
+            echo 'test result: ok. 3 passed; 0 failed; 0 ignored'"#;
+        let result = run_script("skips", script);
+        assert_eq!((result.passed, result.failed), (2, 0));
+        assert_eq!(Vec::from_iter(result.skipped.keys()), ["a"]);
+    }
+
+    #[test]
+    fn failures_and_crashes_are_counted() {
+        let result = run_script("fails", "echo 'test result: FAILED. 1 passed; 2 failed; 0 ignored'; exit 101");
+        assert_eq!((result.passed, result.failed), (1, 2));
+        assert_eq!(run_script("crashes", "kill -9 $$").failed, 1);
+    }
+}

@@ -26,6 +26,7 @@ jobs:
             ~/.cache/counterpart
             ~/.cargo/registry
           key: ${{ runner.os }}-${{ hashFiles('counterpart/.ci/run', 'counterpart/Cargo.lock') }}
+      - uses: mamba-org/setup-micromamba@v2
       - run: counterpart/.ci/run
         env:
           COUNTERPART_CHROMIUM: /usr/bin/google-chrome

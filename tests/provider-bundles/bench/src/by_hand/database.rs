@@ -4,8 +4,8 @@ use std::path::Path;
 use std::time::Duration;
 
 use chrono::{DateTime, Utc};
-use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, SqliteSynchronous};
-use sqlx::{ConnectOptions, FromRow, Sqlite, SqliteConnection, SqlitePool, Transaction};
+use sqlx::sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, SqliteRow, SqliteSynchronous};
+use sqlx::{ConnectOptions, FromRow, Row as _, Sqlite, SqliteConnection, SqlitePool, Transaction};
 use uuid::Uuid;
 
 use super::Fault;
@@ -21,7 +21,7 @@ pub(super) struct Database {
     read: SqlitePool,
 }
 
-#[derive(Debug, FromRow)]
+#[derive(Debug)]
 pub(super) struct Row {
     pub(super) id: Uuid,
     display_name: String,
@@ -33,6 +33,24 @@ pub(super) struct Row {
     created_at: i64,
     updated_at: i64,
     revision: i64,
+}
+
+// What the derive macro would write. With the macro, every build of the workspace compiles sqlx, tokio and rustls twice.
+impl FromRow<'_, SqliteRow> for Row {
+    fn from_row(row: &SqliteRow) -> sqlx::Result<Self> {
+        Ok(Self {
+            id: row.try_get("id")?,
+            display_name: row.try_get("display_name")?,
+            slug: row.try_get("slug")?,
+            provider: row.try_get("provider")?,
+            packages: row.try_get("packages")?,
+            config_api_version: row.try_get("config_api_version")?,
+            latest_version: row.try_get("latest_version")?,
+            created_at: row.try_get("created_at")?,
+            updated_at: row.try_get("updated_at")?,
+            revision: row.try_get("revision")?,
+        })
+    }
 }
 
 /// An audit entry.

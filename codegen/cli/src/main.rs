@@ -1,7 +1,6 @@
 //! The command `counterpart` generates a Rust server and a typed client from an OpenAPI document.
 //!
 //! ```console
-//! $ cargo install counterpart-cli
 //! $ counterpart generate openapi.yaml --output my-api
 //! ```
 //!

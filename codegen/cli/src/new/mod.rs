@@ -42,9 +42,28 @@ const TEMPLATES: [(&str, &str); 9] = [
 ];
 
 pub(crate) fn run(arguments: &New) -> Result<ExitStatus, String> {
-    if let Some(template) = arguments.template {
-        return template.run(arguments);
+    let status = match arguments.template {
+        Some(template) => template.run(arguments)?,
+        None => create_service(arguments)?,
+    };
+    if status == ExitStatus::Success {
+        warn_of_local_runtime(arguments);
     }
+    Ok(status)
+}
+
+/// The project is new, so a folder that it depends on is always outside it.
+fn warn_of_local_runtime(arguments: &New) {
+    if let RuntimeSource::Folder(folder) = arguments.runtime.clone().unwrap_or_else(RuntimeSource::of_this_command) {
+        anstream::eprintln!(
+            "warning: the project depends on the folder `{}`, so it does not build on other machines\n  \
+             help: create it with `--runtime URL#COMMIT`, or install this command with `cargo install --git URL`",
+            folder.display()
+        );
+    }
+}
+
+fn create_service(arguments: &New) -> Result<ExitStatus, String> {
     let service = Service::new(arguments)?;
     let document = service.document(arguments.from.as_deref())?;
     let (settings, interface) = (service.settings(&document), InterfaceName::NEWEST.into());

@@ -66,8 +66,16 @@ fn later_runs_need_no_arguments() {
 #[test]
 fn the_runtime_is_a_relative_path_in_a_checkout_and_otherwise_as_chosen() {
     let folder = folder("runtime");
+    // The real target folder can be outside the checkout.
+    let program = folder.join("checkout/target/counterpart");
+    std::fs::create_dir_all(folder.join("checkout/target")).unwrap();
+    std::fs::hard_link(env!("CARGO_BIN_EXE_counterpart"), &program).unwrap();
+    std::os::unix::fs::symlink(counterpart_test_support::root().join("codegen"), folder.join("checkout/codegen"))
+        .unwrap();
     let manifest = |runtime: &[&str]| {
-        let output = counterpart(&folder, &[&["generate", "openapi.yaml", "--output", "my-api"], runtime].concat());
+        let mut command = Command::new(&program);
+        command.args(["generate", "openapi.yaml", "--output", "my-api"]).args(runtime);
+        let output = command.current_dir(&folder).output().unwrap();
         assert_eq!(code(&output), Some(0), "{}", text(&output));
         let manifest = std::fs::read_to_string(folder.join("my-api/Cargo.toml")).unwrap();
         manifest.lines().find(|line| line.starts_with("counterpart = ")).unwrap().to_owned()
@@ -250,4 +258,18 @@ fn a_service_is_only_created_from_a_valid_document_in_a_new_folder() {
     assert_eq!(code(&output), Some(2));
     assert!(text(&output).ends_with("error: the document has no operations to serve\n"), "{}", text(&output));
     assert!(!folder.join("pets").exists());
+}
+
+#[test]
+fn a_new_project_that_builds_on_one_machine_only_gets_a_warning() {
+    let folder = folder("new-local");
+    let warns = |arguments: &[&str]| {
+        let output = counterpart(&folder, arguments);
+        assert_eq!(code(&output), Some(0), "{}", text(&output));
+        text(&output).contains("does not build on other machines")
+    };
+    let local = concat!(env!("CARGO_MANIFEST_DIR"), "/../runtime");
+    assert!(warns(&["new", "service", "--runtime", local]));
+    assert!(warns(&["new", "cloud", "--template", "plugin", "--runtime", local]));
+    assert!(!warns(&["new", "portable", "--runtime", "https://git.example/counterpart#3f2a"]));
 }

@@ -4,11 +4,11 @@
 //! its operations use, so a false difference breaks a build for nothing, and a missed one lets a server break the
 //! contract silently.
 //!
-//! 1. [`meaning`] turns both contracts into one [`graph`], in which only what has a meaning is left. `maxLength: 60` is
+//! 1. `meaning` turns both contracts into one `graph`, in which only what has a meaning is left. `maxLength: 60` is
 //!    there; where the schema is written down, its description and its name in Rust are not.
-//! 2. [`compare`] walks through both versions of an operation side by side and tells each difference in a sentence.
-//! 3. [`diff()`] collects the differences with the operations that they reach.
-//! 4. [`versions`] decides per trait, and for clients, which published versions are still accepted.
+//! 2. `compare` walks through both versions of an operation side by side and tells each difference in a sentence.
+//! 3. `diff` collects the differences with the operations that they reach.
+//! 4. `versions` decides per trait, and for clients, which published versions are still accepted.
 
 mod compare;
 mod diff;

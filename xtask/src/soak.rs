@@ -48,6 +48,7 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
 fn repeat(part: Part, least_time: Duration) -> Outcome {
     let Some(Campaign { filter, least_rounds }) = Campaign::of_part(part) else { return Ok(()) };
     let mut tests = test::Arguments { part: Some(part), filter: Some(filter.to_owned()), ..test::Arguments::default() };
+    tests.variables.insert("COUNTERPART_SOAK", "1".into());
     let begun = Instant::now();
     let mut rounds = 0;
     while rounds < least_rounds || begun.elapsed() < least_time {

@@ -7,7 +7,7 @@
 //! This hides a third-party feature that a project forgets to enable. The tests of generated manifests do not use it, and
 //! neither does `cargo xtask release-check`.
 
-#![expect(clippy::unwrap_used, clippy::missing_panics_doc, reason = "a test fails by a panic")]
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;

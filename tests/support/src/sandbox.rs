@@ -76,7 +76,7 @@ impl Sandbox {
             Installation::Built => {
                 self.patch_registry();
                 // A copy: inside a checkout, the command would make projects depend on that checkout.
-                std::fs::copy(programs::program("counterpart"), self.home.join("bin/counterpart")).unwrap();
+                self.run(&format!("cp '{}' ../bin", programs::program("counterpart").display()));
             }
             Installation::Packaged => {
                 let source = self.patch_registry();

@@ -14,7 +14,6 @@ mod documents;
 mod support;
 
 fn main() {
-    println!("cargo::rerun-if-changed=../../codegen/progenitor/tests/support");
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
     samples(&out.join("positional"), InterfaceStyle::Positional);
     samples(&out.join("builder"), InterfaceStyle::Builder);

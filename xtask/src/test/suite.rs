@@ -87,6 +87,8 @@ impl Suite {
             Kind::Doctests => {
                 command = cargo();
                 command.args(["test", "--doc", "--no-fail-fast"]).args(WORKSPACE);
+                // The code that progenitor writes to `OUT_DIR` has sketches of calls, which are no tests.
+                command.args(["--", "--skip", "::builder::Client::", "--skip", "_builder::Client::"]);
             }
             Kind::Corpus { variable, expected } => {
                 command = Command::new(target().join("debug/xtask"));
@@ -141,7 +143,7 @@ mod tests {
             echo 'test result: ok. 3 passed; 0 failed; 0 ignored'"#;
         let result = run_script("skips", script);
         assert_eq!((result.passed, result.failed), (2, 0));
-        assert_eq!(Vec::from_iter(result.skipped.keys()), ["a"]);
+        assert_eq!(result.skipped.keys().collect::<Vec<_>>(), ["a"]);
     }
 
     #[test]

@@ -53,10 +53,13 @@ async fn random_edits_remove_exactly_when_nothing_else_fails() {
     let (scene, mut random) = (Scene::new(""), fastrand::Rng::with_seed(1));
     let (mut held_back, mut made) = (0, 0);
     for step in 0..80 {
-        let declared = RESOURCES.iter().filter_map(|(id, kind)| {
-            random.bool().then(|| format!("- {{id: {id}, {kind}, settings: {{size: {}}}}}\n", random.u8(..2)))
-        });
-        scene.declare(&declared.collect::<String>());
+        let mut declared = String::new();
+        for (id, kind) in RESOURCES {
+            if random.bool() {
+                declared += &format!("- {{id: {id}, {kind}, settings: {{size: {}}}}}\n", random.u8(..2));
+            }
+        }
+        scene.declare(&declared);
         let (path, (id, _)) = (random.choice(["/plan", "/apply"]).unwrap(), random.choice(RESOURCES).unwrap());
         fail(&scene, path, id);
         scene.forget_requests();

@@ -1,12 +1,16 @@
 //! Truncated documents are accepted or rejected without a panic.
 
+use counterpart_test_support::random::{Random, sample_or_all};
+
 use crate::{Read, to_json};
 
 const CONTRACT: &str = include_str!("../../../../contracts/provisioner/openapi.yaml");
 
-/// Prefixes of a text. Reading all of them takes quadratic time.
+/// Prefixes of a text. Reading all of them takes quadratic time, so only a soak test does.
 fn beginnings(text: &str, ends: impl Iterator<Item = usize>) -> impl Iterator<Item = &str> {
-    ends.filter_map(|end| text.get(..end))
+    let mut random = Random::new(1);
+    let share = sample_or_all(10, 100);
+    ends.filter(move |_| random.percent(share)).filter_map(|end| text.get(..end))
 }
 
 /// Up to this length, each prefix is tested. Beyond, every seventh, which still ends at different positions of a line.

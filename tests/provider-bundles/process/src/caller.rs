@@ -64,7 +64,8 @@ impl Caller {
     /// If the HTTP client cannot be built.
     #[must_use]
     pub fn new(address: &str, known: Known) -> Self {
-        let http = reqwest::Client::builder().timeout(Duration::from_mins(1)).no_proxy().build();
+        // Loading the certificates of the system takes longer than most tests.
+        let http = reqwest::Client::builder().tls_certs_only([]).timeout(Duration::from_mins(1)).no_proxy().build();
         Self { base: format!("http://{address}"), token: None, known, http: http.expect("a client") }
     }
     #[must_use]

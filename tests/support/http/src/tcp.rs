@@ -33,7 +33,9 @@ pub fn serve(service: Service) -> SocketAddr {
 /// If the client cannot be built.
 #[must_use]
 pub fn transport(server: SocketAddr) -> ReqwestTransport {
-    let client = reqwest::Client::builder().pool_idle_timeout(None).build().expect("the client can be built");
+    // Loading the certificates of the system takes longer than most tests.
+    let client =
+        reqwest::Client::builder().tls_certs_only([]).pool_idle_timeout(None).build().expect("the client can be built");
     ReqwestTransport::with_client(client, format!("http://{server}"))
 }
 

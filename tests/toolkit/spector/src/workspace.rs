@@ -3,10 +3,11 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use counterpart_build::write::{File, write};
+use counterpart_build::write::File;
 use counterpart_model::Contract;
 use counterpart_test_support::cargo::shared_target;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
+use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::root;
 
 use crate::documents::Document;
@@ -19,8 +20,9 @@ use crate::relay;
 /// If a file cannot be written, or if generated code does not compile.
 #[must_use]
 pub fn build(folder: &Path, program: &str, documents: &[Document]) -> PathBuf {
-    let files = files(program, documents);
-    write(folder, &files).expect("the workspace can be written");
+    for file in files(program, documents) {
+        write_if_changed(&folder.join(&file.path), &file.text);
+    }
     std::fs::copy(root().join("Cargo.lock"), folder.join("Cargo.lock"))
         .expect("the libraries are those of the repository");
     let output = reusing_cargo(folder).args(["build", "--quiet", "--offline"]).output().expect("cargo can be started");

@@ -133,7 +133,7 @@ fn build_script(source: &str) -> String {
 fn dependency(command: &str) -> Option<String> {
     let (name, features) = match command.split_whitespace().collect::<Vec<_>>().as_slice() {
         ["cargo", "add", name] => (*name, ""),
-        ["cargo", "add", name, "--features", features] => (*name, *features),
+        ["cargo", "add", name, .., "--features", features] => (*name, *features),
         _ => return None,
     };
     let source = match name {

@@ -50,10 +50,11 @@ fn run_and_kill(path: &Path, after: Duration) -> Vec<String> {
     command.args(["crash::writer_process", "--exact", "--nocapture"]).env(FILE, path);
     let mut child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().expect("start");
     let out = BufReader::new(child.stdout.take().expect("its output"));
-    let said = std::thread::spawn(move || {
-        let lines = out.lines().map_while(Result::ok);
-        lines.filter_map(|line| line.split_once("committed ").map(|(_, slug)| slug.to_owned())).collect()
-    });
+    let lines = out.lines().map_while(Result::ok);
+    let mut slugs = lines.filter_map(|line| line.split_once("committed ").map(|(_, slug)| slug.to_owned()));
+    // The pause begins once it is writing, however long its start takes.
+    let first: Vec<String> = slugs.by_ref().take(6).collect();
+    let said = std::thread::spawn(move || first.into_iter().chain(slugs).collect());
     std::thread::sleep(after);
     child.kill().expect("kill");
     child.wait().expect("wait");

@@ -1,6 +1,6 @@
 //! The launcher with real processes: what it refuses to start, and what it survives.
 
-#![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by a panic")]
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 mod dependencies;
 mod installation;

@@ -12,6 +12,7 @@ use std::sync::mpsc;
 use std::time::Duration;
 
 use counterpart_process_tests::{Known, wait};
+use counterpart_test_support::components::component;
 use counterpart_test_support::programs::program;
 use counterpart_test_support::root;
 use nix::sys::signal::{Signal, killpg};
@@ -108,6 +109,9 @@ fn free() -> String {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_command_and_everything_that_it_prints_work() {
+    if component("COUNTERPART_CURL").is_none() {
+        return;
+    }
     let (folder, address) = (tempfile::tempdir().unwrap(), free());
     let data = folder.path().join("data");
     let up = Up::start(&address, &data, &[]);

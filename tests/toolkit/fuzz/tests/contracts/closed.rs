@@ -3,12 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_fuzz::{Bodies, Conjunction, Document, Instead, Oracle, Place, Type, places, write};
+use counterpart_test_support::random::sample_or_all;
 use serde_json::{Map, Value, json};
 
 use crate::tables::{Contract, PROVIDER_BUNDLES, PROVISIONER};
-
-/// Bodies of each schema. With this many, every optional property occurs.
-const BODIES: usize = 60;
 
 /// The schemas on which each fault was tried, such as `Change` or `Change/environment`.
 type Tried = BTreeMap<&'static str, BTreeSet<String>>;
@@ -40,7 +38,8 @@ fn try_all(contract: Contract) -> Tried {
     for one in (contract.types)() {
         let oracle = Oracle::new(&document, one.schema);
         let mut bodies = Bodies::new(7);
-        for _ in 0..BODIES {
+        // In sixty bodies, every optional property occurs.
+        for _ in 0..sample_or_all(4, 60) {
             let body = bodies.valid(&document, one.schema, &oracle);
             for place in places(&document, document.schema(one.schema), &body, &mut bodies.judge) {
                 Attempt { one, body: &body, place: &place, bodies: &mut bodies, tried: &mut tried }.all();

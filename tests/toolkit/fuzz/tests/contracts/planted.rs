@@ -4,6 +4,7 @@
 //! comparison must report every such change.
 
 use counterpart_fuzz::{Amount, Difference, Document, Fault, Kind, Regular, Report, Type, compare, faults};
+use counterpart_test_support::random::{Random, sample_or_all};
 use serde_json::{Value, json};
 
 use crate::tables::{Contract, PROVIDER_BUNDLES, PROVISIONER};
@@ -46,12 +47,16 @@ fn wrong_limits_are_found() {
             find(document.schema(schema), &format!("/components/schemas/{schema}"), &mut plants);
         }
         assert!(plants.len() > 30, "{plants:?}");
+        let mut silent: Vec<&str> = SILENT.iter().copied().filter(|place| exists(&document, place)).collect();
+        let (mut random, share) = (Random::new(1), sample_or_all(15, 100));
+        for (pointer, wrong) in plants.extract_if(.., |_| !random.percent(share)) {
+            silent.retain(|place| *place != format!("{pointer} {wrong}"));
+        }
         let missed: Vec<String> = plants
             .iter()
             .filter(|(pointer, wrong)| !is_found(contract, &document, pointer, wrong))
             .map(|(pointer, wrong)| format!("{pointer} {wrong}"))
             .collect();
-        let silent: Vec<&str> = SILENT.iter().copied().filter(|place| exists(&document, place)).collect();
         assert_eq!(missed, silent, "{} of {}", missed.len(), plants.len());
     }
 }

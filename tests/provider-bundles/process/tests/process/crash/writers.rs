@@ -1,11 +1,11 @@
 //! 64 clients patch one bundle at the same time.
 
 use counterpart_process_tests::{Caller, World, bundle, content};
+use counterpart_test_support::random::sample_or_all;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use tokio::task::JoinSet;
 
-const WRITERS: usize = 64;
 /// Successful patches of each client.
 const ACCEPTED: usize = 3;
 
@@ -15,8 +15,10 @@ async fn every_successful_patch_is_one_version_and_others_are_conflicts() {
     let server = world.serve();
     let ada = world.caller(&server, "ada");
     let id = ada.create("/v1/provider-bundles", bundle("contended", 0)).await;
+    // Conflicts grow with the square of this number.
+    let count: usize = sample_or_all(16, 64);
     let mut writers = JoinSet::new();
-    for number in 0..WRITERS {
+    for number in 0..count {
         writers.spawn(write(ada.clone(), format!("/v1/provider-bundles/{id}"), number));
     }
     let (mut accepted, mut stale) = (BTreeMap::from([(1, content(0))]), 0);
@@ -27,12 +29,12 @@ async fn every_successful_patch_is_one_version_and_others_are_conflicts() {
         }
         stale += lost;
     }
-    let last = 1 + WRITERS * ACCEPTED;
+    let last = 1 + count * ACCEPTED;
     assert_eq!(accepted.keys().copied().collect::<Vec<_>>(), (1..=last as u64).collect::<Vec<_>>());
     assert!(stale > 0, "no writer ever lost a race");
     assert_eq!(versions(&ada, &id).await, accepted);
     let updates = audited(&world, "provider_bundle.update");
-    assert_eq!(updates, WRITERS * ACCEPTED);
+    assert_eq!(updates, count * ACCEPTED);
     server.stop().await;
 }
 

@@ -1,9 +1,12 @@
 //! More connections and requests than the server accepts.
 
+use std::sync::Arc;
+
 use counterpart_process_tests::{Server, World, bundle, eventually};
 use nix::sys::resource::{Resource, getrlimit, setrlimit};
 use tokio::io::AsyncWriteExt;
 use tokio::net::TcpStream;
+use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
 
 use super::raw::{check, connect, creation, head, send, some};
@@ -79,8 +82,12 @@ async fn excess_requests_are_rejected_and_running_ones_finish() {
     assert!(answer.contains("\r\nretry-after: 1\r\n"), "{answer}");
     assert_eq!(server.caller().get("/readyz").await.status, 200);
     let mut finishing = JoinSet::new();
+    // A few at a time: on a busy machine, the last of all would wait longer for the database than the store allows.
+    let turns = Arc::new(Semaphore::new(16));
     for (mut stream, late) in waiting {
+        let turn = Arc::clone(&turns).acquire_owned().await.unwrap();
         finishing.spawn(async move {
+            let _turn = turn;
             // Connections of rejected requests are closed.
             let _ = stream.write_all(late.as_bytes()).await;
             let answer = some(&mut stream).await;

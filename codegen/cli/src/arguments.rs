@@ -147,7 +147,8 @@ pub(crate) struct Check {
 
 const PUBLISH_HELP: &str = "\
 The document is copied to `published/VERSION.yaml` next to it, with the version from `info.version`. Commit the copy. It
-never changes: later changes of the document need a new version.
+never changes: later changes of the document need a new version. A document with another name than `openapi`, such as
+`orders.yaml`, uses `published/orders/`; if you rename the document, move its versions too.
 
 From then on, trait implementations and clients name the version that they were written for. After a change that concerns
 them, the compiler rejects the old version and lists the changes.";

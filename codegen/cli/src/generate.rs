@@ -67,6 +67,9 @@ impl Target {
                 config::FILE
             ));
         }
+        if let Some(config) = &found {
+            note_unsaved_options(arguments, config);
+        }
         let is_new = found.is_none();
         let config = found.unwrap_or_default();
         let document = arguments.document.clone().or_else(|| config.document.map(|path| folder.join(path)));
@@ -183,6 +186,20 @@ impl Target {
             anstream::eprintln!("use it in your crate with `cargo add --path {folder}`");
         }
         Ok(true)
+    }
+}
+
+/// The next run without these flags would undo their effect.
+fn note_unsaved_options(arguments: &Generate, saved: &Config) {
+    let differences = [
+        ("name", arguments.name.is_some() && arguments.name != saved.name),
+        ("only", arguments.only.is_some() && arguments.only != saved.only),
+        ("client", arguments.client.is_some() && arguments.client != saved.client),
+        ("enums", arguments.enums.is_some() && arguments.enums != saved.enums),
+        ("interface", arguments.interface.is_some() && arguments.interface != saved.interface),
+    ];
+    for (key, _) in differences.iter().filter(|(_, differs)| *differs) {
+        anstream::eprintln!("note: `--{key}` applies to this run only; to keep it, set `{key}` in `{}`", config::FILE);
     }
 }
 

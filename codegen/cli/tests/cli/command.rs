@@ -273,3 +273,13 @@ fn a_new_project_that_builds_on_one_machine_only_gets_a_warning() {
     assert!(warns(&["new", "cloud", "--template", "plugin", "--runtime", local]));
     assert!(!warns(&["new", "portable", "--runtime", "https://git.example/counterpart#3f2a"]));
 }
+
+#[test]
+fn an_option_that_is_not_saved_gets_a_note() {
+    let folder = folder("unsaved");
+    let has_note = |interface: &str| {
+        let output = counterpart(&folder, &["generate", "openapi.yaml", "--output", "api", "--interface", interface]);
+        text(&output).contains("`--interface` applies to this run only")
+    };
+    assert_eq!(["v1", "v1", "legacy"].map(has_note), [false, false, true]);
+}

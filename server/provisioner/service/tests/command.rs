@@ -33,3 +33,10 @@ fn wrong_usage_has_exit_code_2_and_shows_no_password() {
         assert!(text.contains(expected) && !text.contains("hunter2"), "{arguments}: {text}");
     }
 }
+
+#[test]
+fn a_url_in_place_of_the_database_file_is_not_shown() {
+    let (code, text) = run("serve --listen 127.0.0.1:0 --database postgres://admin:hunter2@localhost/shop");
+    assert_ne!(code, Some(0));
+    assert!(text.contains("not a URL") && !text.contains("hunter2"), "{text}");
+}

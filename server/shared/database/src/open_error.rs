@@ -95,6 +95,10 @@ impl OpenError {
 impl fmt::Display for OpenError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            // The URL of a database server can contain a password.
+            Self::NoDirectory(path) | Self::NoFile(path) if path.to_string_lossy().contains("://") => {
+                return f.write_str("the database must be the path of a SQLite file, not a URL");
+            }
             Self::NoDirectory(path) => write!(f, "the directory of the database `{}` does not exist", path.display()),
             Self::NoFile(path) => write!(f, "the database `{}` does not exist", path.display()),
             Self::InUse(path) => write!(f, "the database `{}` is in use by another process", path.display()),

@@ -6,22 +6,31 @@ use counterpart_grpc::{Effect, Outcome};
 use counterpart_plugin_tests::dispatch::{Failure, call};
 use counterpart_plugin_tests::rig::Rig;
 use counterpart_plugin_tests::script::Act;
+use counterpart_test_support::wait::eventually;
 use plugin::method::METHODS;
 use tonic::codegen::http::uri::PathAndQuery;
 use tonic_prost::ProstCodec;
 
 #[tokio::test]
 async fn an_expired_deadline_returns_the_code_of_the_contract() {
-    let rig = Rig::start().await;
-    rig.script.act(Act::Wait);
-    let client = rig.client.with_timeout(Duration::from_millis(400));
     for method in METHODS {
-        let reads = method.effect != Effect::Mutate;
-        let failure = call(&client, method.name).await.expect_err("the body waits");
+        // The server responds 40 ms before the deadline. On a busy machine, the caller's own timer can still be first.
+        let failure = eventually("the server responds before the deadline", async || {
+            let rig = Rig::start().await;
+            rig.script.act(Act::Wait);
+            let client = rig.client.with_timeout(Duration::from_millis(400));
+            let failure = call(&client, method.name).await.expect_err("the body waits");
+            if matches!(failure, Failure::Transport { .. }) {
+                return None;
+            }
+            rig.script.until_cancelled().await;
+            Some(failure)
+        })
+        .await;
         let Failure::Problem { code, outcome, retryable, .. } = failure else { panic!("{}: {failure:?}", method.name) };
+        let reads = method.effect != Effect::Mutate;
         let left = if reads { Outcome::NothingChanged } else { Outcome::Unknown };
         assert_eq!((code, outcome, retryable), ("TIMEOUT", left, reads), "{}", method.name);
-        rig.script.until_cancelled().await;
     }
 }
 

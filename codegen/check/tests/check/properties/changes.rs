@@ -75,7 +75,15 @@ fn reached(document: &Literal, roots: Vec<Pointer>) -> BTreeSet<Pointer> {
             && found.insert(place)
         {
             open.extend(references(tree));
+            open.extend(subtypes(tree));
         }
     }
     found
+}
+
+/// A base schema refers to its subtypes only in the mapping of its discriminator.
+fn subtypes(schema: &Literal) -> Vec<Pointer> {
+    let mapping = schema.get("discriminator").and_then(|discriminator| discriminator.get("mapping"));
+    let Some(Literal::Object(mapping)) = mapping else { return Vec::new() };
+    mapping.iter().flat_map(|(_, target)| references(&object([("$ref", target.clone())]))).collect()
 }

@@ -39,6 +39,8 @@ struct Tally {
     same: BTreeMap<Answer, usize>,
     /// Checks without a result of SpiceDB, because an irrelevant part exceeds the depth limit.
     spoiled: usize,
+    /// Checks that SpiceDB denies with a result, and the embedded side because of the depth limit.
+    denied_early: usize,
     /// Skipped checks.
     avoided: usize,
 }
@@ -91,6 +93,7 @@ async fn compare_random_worlds(program: &Path) {
         compare(&mut server, &mut random, &world, &graph, &mut tally).await;
     }
     println!("{tally:?}");
+    assert!(tally.denied_early * 5 < tally.same[&Answer::Deep], "{tally:?}");
     let enough = |answer| tally.same.get(&answer).is_some_and(|count| *count > 100);
     assert!(enough(Answer::Yes) && enough(Answer::No) && enough(Answer::Deep), "{tally:?}");
 }
@@ -147,6 +150,12 @@ async fn compare(server: &mut Server, random: &mut Random, world: &World, graph:
             continue;
         }
         let strictly = Plain::new(world, &question.subject, Rule::Spoils).ask(&question.object, &question.name);
+        // SpiceDB can deny without following a long chain, such as one of groups that admit no folders when the subject is
+        // a folder. Access is denied on both sides.
+        if (ours, strictly, theirs) == (Answer::Deep, Answer::Deep, Answer::No) {
+            tally.denied_early += 1;
+            continue;
+        }
         let explained = theirs == Answer::Deep && strictly == Answer::Deep;
         assert!(
             explained,

@@ -1,4 +1,4 @@
-//! Files, variables and flags of a small program. Cargo sets the variable, to `counterpart-process`.
+//! Files, variables and flags of a small program. Cargo sets the variable, to the folder of this package.
 
 use super::*;
 
@@ -14,7 +14,7 @@ struct CommandLine {
 enum Subcommand {
     Serve(Flags),
     Count {
-        #[arg(long, env = "CARGO_PKG_NAME")]
+        #[arg(long, env = "CARGO_MANIFEST_DIR")]
         count: u8,
     },
 }
@@ -23,7 +23,7 @@ enum Subcommand {
 struct Flags {
     #[arg(long, env = "COUNTERPART_UPSTREAM_URL")]
     upstream: String,
-    #[arg(long, env = "CARGO_PKG_NAME")]
+    #[arg(long, env = "CARGO_MANIFEST_DIR")]
     name: Option<String>,
     #[arg(long, default_value = "3", value_parser = |text: &str| text.parse::<u8>().map_err(|_| format!("not {text}")))]
     limit: u8,
@@ -64,7 +64,7 @@ fn flags_override_variables_and_variables_override_the_file() {
     let text = "upstream = 2026-01-02\nname = 'file'\nlimit = 7\ndry_run = true\nheader = ['a', 'b']";
     let flags = run("serve --config FILE", text).unwrap();
     assert_eq!((&*flags.upstream, flags.limit, flags.dry_run, flags.mode), ("2026-01-02", 7, true, None));
-    assert_eq!((&*flags.name.unwrap(), &*flags.header.join(" ")), ("counterpart-process", "a b"));
+    assert_eq!((&*flags.name.unwrap(), &*flags.header.join(" ")), (env!("CARGO_MANIFEST_DIR"), "a b"));
     let flags = run("serve --config FILE --name flag --header c", text).unwrap();
     assert_eq!((&*flags.name.unwrap(), &*flags.header.join(" ")), ("flag", "c"));
 }
@@ -74,7 +74,7 @@ fn the_help_shows_no_values() {
     for line in ["--config FILE serve --help", "--config FILE serve -h", "--config FILE help serve"] {
         for text in ["upstream = 'hunter2'\nlimit = 7", "hunter2"] {
             let help = run(line, text).unwrap_err();
-            assert!(help.contains("[default: 3]") && help.contains("[env: CARGO_PKG_NAME]"), "{help}");
+            assert!(help.contains("[default: 3]") && help.contains("[env: CARGO_MANIFEST_DIR]"), "{help}");
             assert!(!help.contains("hunter2"), "{help}");
         }
     }
@@ -104,6 +104,6 @@ fn errors_show_only_values_of_the_command_line() {
         );
     }
     let error = run("count", "").unwrap_err();
-    assert!(error.contains("`--count") && !error.contains("counterpart-process"), "{error}");
+    assert!(error.contains("`--count") && !error.contains(env!("CARGO_MANIFEST_DIR")), "{error}");
     assert!(run("serve --limit many", "").unwrap_err().contains("not many"));
 }

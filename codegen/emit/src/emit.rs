@@ -21,7 +21,7 @@ pub fn emit_with_interface(contract: &Contract, options: &Options, interface: In
     let options = &options.for_interface(interface);
     let contract = &match interface {
         Interface::Legacy => arrange_legacy(contract),
-        Interface::V1 => arrange(contract),
+        Interface::V1 | Interface::V2 => arrange(contract),
     };
     let served = &*served(contract);
     // Operations that only clients have are not there without a client.

@@ -95,6 +95,8 @@ pub enum Interface {
     /// Handlers return `Failure`. This stays the default when newer interfaces are added.
     #[default]
     V1,
+    /// Types from CustomResourceDefinitions read every object and keep all of it. For OpenAPI and protos it equals `V1`.
+    V2,
 }
 
 /// Options of [`emit`](crate::emit).

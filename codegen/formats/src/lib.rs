@@ -23,6 +23,8 @@ pub mod email;
 pub mod hostname;
 pub mod ip_address;
 pub mod json_pointer;
+pub mod protovalidate;
+pub mod re2;
 pub mod regex;
 pub mod uri;
 pub mod uri_template;

@@ -22,10 +22,21 @@ pub fn is_iri_reference(text: &str) -> bool {
     is_reference(text, Characters::Unicode)
 }
 
+/// Like [`is_uri`], but an IPv6 address can have a zone (RFC 6874), and the escaped bytes of a host must be UTF-8.
+pub fn is_zoned_uri(text: &str) -> bool {
+    is_absolute(text, Characters::AsciiWithZones)
+}
+
+/// Like [`is_uri_reference`], with the hosts of [`is_zoned_uri`].
+pub fn is_zoned_uri_reference(text: &str) -> bool {
+    is_reference(text, Characters::AsciiWithZones)
+}
+
 /// The characters that need no escaping.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Characters {
     Ascii,
+    AsciiWithZones,
     Unicode,
 }
 
@@ -59,8 +70,8 @@ fn is_after_scheme(text: &str, characters: Characters) -> bool {
 fn is_authority(text: &str, characters: Characters) -> bool {
     let (user, host) = text.rsplit_once('@').unwrap_or(("", text));
     let (host, port) = match host.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
-        Some((address, "")) => return is_ip_literal(address) && consists_of(user, ":", characters),
-        Some((address, port)) if is_ip_literal(address) => match port.strip_prefix(':') {
+        Some((address, "")) => return is_ip_literal(address, characters) && consists_of(user, ":", characters),
+        Some((address, port)) if is_ip_literal(address, characters) => match port.strip_prefix(':') {
             Some(port) => ("", port),
             None => return false,
         },
@@ -68,11 +79,17 @@ fn is_authority(text: &str, characters: Characters) -> bool {
     };
     consists_of(user, ":", characters)
         && consists_of(host, "", characters)
+        && (characters != Characters::AsciiWithZones || escapes_are_utf8(host))
         && port.bytes().all(|digit| digit.is_ascii_digit())
 }
 
 /// An address in brackets: IPv6, or a later version such as `v7.a:b`.
-fn is_ip_literal(text: &str) -> bool {
+fn is_ip_literal(text: &str, characters: Characters) -> bool {
+    if let (Characters::AsciiWithZones, Some((address, zone))) = (characters, text.split_once("%25")) {
+        let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~%".contains(&byte);
+        let is_zone = !zone.is_empty() && zone.bytes().all(is_allowed) && consists_of(zone, "", characters);
+        return is_ipv6(address) && is_zone && escapes_are_utf8(zone);
+    }
     let is_later_version = || {
         let (version, address) = text.strip_prefix(['v', 'V'])?.split_once('.')?;
         let is_version = !version.is_empty() && version.bytes().all(|digit| digit.is_ascii_hexdigit());
@@ -95,6 +112,23 @@ fn consists_of(part: &str, others: &str, characters: Characters) -> bool {
         }
     }
     true
+}
+
+/// Whether the percent-encoded bytes of a text form whole characters.
+fn escapes_are_utf8(text: &str) -> bool {
+    let (mut pending, mut length) = ([0; 4], 0);
+    for escape in text.split('%').skip(1) {
+        let Some(byte) = escape.get(..2).and_then(|digits| u8::from_str_radix(digits, 16).ok()) else { return false };
+        let Some(slot) = pending.get_mut(length) else { return false };
+        *slot = byte;
+        length += 1;
+        if pending.get(..length).is_some_and(|bytes| str::from_utf8(bytes).is_ok()) {
+            length = 0;
+        } else if escape.len() > 2 {
+            return false;
+        }
+    }
+    length == 0
 }
 
 /// Noncharacters and specials, which `ucschar` of RFC 3987 leaves out.
@@ -147,6 +181,16 @@ mod tests {
     fn uri_reference() {
         check(super::is_uri_reference, URIS, INVALID);
         check(super::is_uri_reference, RELATIVE, &["//ü"]);
+    }
+
+    #[test]
+    fn zoned_uri() {
+        let zoned = ["a://[::1%25en%C3%A4]:1"];
+        check(super::is_zoned_uri, URIS, INVALID);
+        check(super::is_zoned_uri, &zoned, &["a://[::1%en]", "a://[::1%25]", "a://[::1%25a!]", "a://[::1%25%C3]"]);
+        check(super::is_zoned_uri, &["a://%C3%A4b/%C3"], &["a://%C3", "a://%C3b%A4", "a://%80%80%80%80%80"]);
+        check(super::is_zoned_uri_reference, RELATIVE, INVALID);
+        check(super::is_uri, &[], &zoned);
     }
 
     #[test]

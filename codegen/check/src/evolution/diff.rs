@@ -28,7 +28,31 @@ pub struct Affected {
     ways: BTreeSet<Way>,
 }
 
-/// Compares two contracts that are in one graph.
+/// Compares two contracts of gRPC, where a method belongs to its service: `Get` of `Shop` is not `Get` of `Stock`.
+///
+/// Methods whose name occurs in several services, in either version, are called by their path: `shop.v1.Stock/Get`.
+pub(super) fn diff_by_service(graph: &Graph, old: &Meaning<'_>, new: &Meaning<'_>) -> Vec<Change> {
+    let mut services: BTreeMap<&str, BTreeSet<Option<&str>>> = BTreeMap::new();
+    for method in old.operations.iter().chain(&new.operations) {
+        services.entry(method.name).or_default().insert(method.service);
+    }
+    let unique_name = |method: &Operation<'_>| match method.service {
+        Some(service) if services.get(method.name).is_some_and(|all| all.len() > 1) => {
+            format!("{service}/{}", method.name)
+        }
+        _ => method.name.to_owned(),
+    };
+    let [old_names, new_names] =
+        [old, new].map(|meaning| meaning.operations.iter().map(unique_name).collect::<Vec<_>>());
+    diff(graph, &renamed(old, &old_names), &renamed(new, &new_names))
+}
+
+fn renamed<'c>(meaning: &Meaning<'c>, names: &'c [String]) -> Meaning<'c> {
+    let operations = meaning.operations.iter().zip(names).map(|(operation, name)| Operation { name, ..*operation });
+    Meaning { operations: operations.collect(), outside: meaning.outside, components: meaning.components.clone() }
+}
+
+/// Compares two contracts that are in one graph. Operations are matched by their names.
 pub(super) fn diff(graph: &Graph, old: &Meaning<'_>, new: &Meaning<'_>) -> Vec<Change> {
     let common = old.components.intersection(&new.components).copied().collect();
     let mut comparison = Comparison::new(graph, common);

@@ -48,7 +48,7 @@ impl Versioned for rpc::Contract {
     fn changes_since(&self, earlier: &Self) -> Vec<Change> {
         let mut graph = Graph::default();
         let [old, new] = [earlier, self].map(|contract| meaning::add_grpc(contract, &mut graph));
-        diff::diff(&graph, &old, &new)
+        diff::diff_by_service(&graph, &old, &new)
     }
 }
 

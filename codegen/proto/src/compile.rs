@@ -1,19 +1,32 @@
 //! Compiles `.proto` files without `protoc`.
 
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, Sources, codes};
 use prost_reflect::{DescriptorPool, FileDescriptor};
 use protox::Compiler;
+use protox::file::{File, FileResolver};
 
-use crate::documents::{Documents, OPTIONS_NAME, Resolver, Texts};
-use crate::failure;
+use crate::documents::{Documents, ExternPackage, Files, OPTIONS_NAME};
 use crate::place::Places;
+use crate::{failure, library, readable};
 
+#[expect(dead_code, reason = "lowering does not read all of it yet")]
 pub(crate) struct Compiled {
     /// All files, including their options.
     pub(crate) pool: DescriptorPool,
     /// The encoded `FileDescriptorSet`. Kept as bytes because the types of `prost-types` drop custom options.
     pub(crate) encoded: Vec<u8>,
     pub(crate) places: Places,
+    /// Names of the entry files in `pool`. Other files contribute only the types that these use.
+    pub(crate) roots: Vec<String>,
+    pub(crate) declarations: Vec<DeclarationFile>,
+    pub(crate) extern_packages: Vec<ExternPackage>,
+}
+
+/// A TOML file next to the protos.
+#[expect(dead_code, reason = "lowering does not read it yet")]
+pub(crate) struct DeclarationFile {
+    pub(crate) source: SourceId,
+    pub(crate) text: String,
 }
 
 impl Compiled {
@@ -34,11 +47,15 @@ pub(crate) fn compile(
     sources: &mut Sources,
     diagnostics: &mut Diagnostics,
 ) -> Option<Compiled> {
-    let (resolver, read) = Resolver::new(documents);
-    let mut compiler = Compiler::with_file_resolver(resolver);
+    let files = documents.with_imports(roots);
+    let places = places(&files, sources);
+    readable::check(roots, &files, &places, diagnostics);
+    if diagnostics.has_errors() {
+        return None;
+    }
+    let mut compiler = Compiler::with_file_resolver(Resolver { files });
     compiler.include_imports(true).include_source_info(true);
     let failures: Vec<_> = roots.iter().filter_map(|root| compiler.open_file(root).err()).collect();
-    let places = places(&read, documents, sources);
     for failure in &failures {
         failure::report(failure, &places, diagnostics);
     }
@@ -50,12 +67,29 @@ pub(crate) fn compile(
         diagnostics.push(Diagnostic::error(codes::proto::SYNTAX, "the compiled documents cannot be decoded"));
         return None;
     };
-    Some(Compiled { pool, encoded, places })
+    let declarations = documents.declarations.iter().map(|file| DeclarationFile {
+        source: sources.add(file.shown.clone(), file.text.as_str()),
+        text: file.text.clone(),
+    });
+    let (declarations, extern_packages) = (declarations.collect(), documents.extern_packages.clone());
+    Some(Compiled { pool, encoded, places, roots: roots.to_vec(), declarations, extern_packages })
 }
 
-fn places(read: &Texts, documents: &Documents, sources: &mut Sources) -> Places {
-    let read = read.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
-    let added =
-        read.iter().map(|(name, text)| (name.clone(), text.clone(), sources.add(documents.shown(name), text.as_str())));
-    Places::new(added)
+fn places(files: &Files, sources: &mut Sources) -> Places {
+    Places::new(files.iter().map(|(name, document)| {
+        let text = &document.text.text;
+        (name.clone(), text.clone(), sources.add(document.shown.clone(), text.as_str()))
+    }))
+}
+
+/// Hands files to the compiler.
+struct Resolver {
+    files: Files,
+}
+
+impl FileResolver for Resolver {
+    fn open_file(&self, name: &str) -> Result<File, protox::Error> {
+        let own = self.files.get(name).and_then(|document| document.file().cloned());
+        own.or_else(|| library::built_in_file(name)).ok_or_else(|| protox::Error::file_not_found(name))
+    }
 }

@@ -1,97 +1,173 @@
-//! Finds `.proto` files in a folder or in memory, and remembers their text for diagnostics.
+//! The files of a contract, in a folder or in memory, by the names under which they are imported.
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::io;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
-use protox::Error;
-use protox::file::{File, FileResolver, GoogleFileResolver};
+use protox::file::File;
 
-/// `counterpart/v1/options.proto`, which contracts can import without a copy in their folder.
-const OPTIONS: &str = include_str!("../options/counterpart/v1/options.proto");
+use crate::library;
+use crate::text::Text;
+
 pub(crate) const OPTIONS_NAME: &str = "counterpart/v1/options.proto";
 
 /// Maximum size of a file in bytes.
-const LARGEST: u64 = 16 << 20;
+const LARGEST: u64 = 64 << 20;
 
 /// The `.proto` files of a contract.
 #[derive(Debug, Clone)]
 pub struct Documents {
     place: Place,
+    pub(crate) declarations: Vec<DeclarationText>,
+    pub(crate) extern_packages: Vec<ExternPackage>,
+}
+
+#[derive(Debug, Clone)]
+#[expect(dead_code, reason = "lowering does not read it yet")]
+pub(crate) struct ExternPackage {
+    pub(crate) name: String,
+    pub(crate) module: String,
+}
+
+/// A file with declarations, before it is added to the sources.
+#[derive(Debug, Clone)]
+pub(crate) struct DeclarationText {
+    pub(crate) shown: String,
+    pub(crate) text: String,
 }
 
 #[derive(Debug, Clone)]
 enum Place {
     Folder { path: PathBuf, shown: String },
     Texts(BTreeMap<String, String>),
+    Parsed(Files),
+}
+
+/// Files by name.
+pub(crate) type Files = BTreeMap<String, Arc<Document>>;
+
+/// One file, parsed but not yet linked with its imports.
+#[derive(Debug, Clone)]
+pub(crate) struct Document {
+    /// Its name in diagnostics.
+    pub(crate) shown: String,
+    /// Empty for a descriptor.
+    pub(crate) text: Text,
+    pub(crate) content: Content,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) enum Content {
+    Parsed(Box<File>),
+    /// The text has syntax errors.
+    Invalid,
+    /// The file exists, but cannot be read for this reason.
+    Unreadable(String),
 }
 
 impl Documents {
     /// Uses the files of a folder. `shown` is the name of the folder in diagnostics.
     pub fn folder(path: impl Into<PathBuf>, shown: impl Into<String>) -> Self {
-        Self { place: Place::Folder { path: path.into(), shown: shown.into() } }
+        Self::new(Place::Folder { path: path.into(), shown: shown.into() })
     }
 
     /// Uses files in memory: pairs of name and text.
     pub fn texts<N: Into<String>, T: Into<String>>(texts: impl IntoIterator<Item = (N, T)>) -> Self {
         let texts = texts.into_iter().map(|(name, text)| (name.into(), text.into()));
-        Self { place: Place::Texts(texts.collect()) }
+        Self::new(Place::Texts(texts.collect()))
     }
 
-    /// The name of a file in diagnostics.
-    pub(crate) fn shown(&self, name: &str) -> String {
-        match &self.place {
-            Place::Folder { shown, .. } if !shown.is_empty() => format!("{}/{name}", shown.trim_end_matches('/')),
-            _ => name.to_owned(),
-        }
+    /// Adds the text of a TOML file that declares errors, secret and required fields, and the version. `shown` is its
+    /// name in diagnostics.
+    #[must_use]
+    pub fn with_declarations(mut self, shown: impl Into<String>, text: impl Into<String>) -> Self {
+        self.declarations.push(DeclarationText { shown: shown.into(), text: text.into() });
+        self
     }
 
-    /// The text of a file, or `None` if it does not exist.
-    fn text(&self, name: &str) -> Result<Option<String>, std::io::Error> {
-        match &self.place {
-            Place::Texts(texts) => Ok(texts.get(name).cloned()),
-            Place::Folder { path, .. } => {
-                let path = path.join(name);
-                match std::fs::metadata(&path) {
-                    Ok(found) if found.len() > LARGEST => Err(std::io::Error::other("larger than 16 MiB")),
-                    Ok(found) if !found.is_file() => Ok(None),
-                    Ok(_) => std::fs::read_to_string(path).map(Some),
-                    Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(None),
-                    Err(error) => Err(error),
-                }
+    /// Takes the types of a package, and of those below it, from a module of another crate: `::google_types::r#type`.
+    #[must_use]
+    pub fn with_extern_package(mut self, package: impl Into<String>, module: impl Into<String>) -> Self {
+        self.extern_packages.push(ExternPackage { name: package.into(), module: module.into() });
+        self
+    }
+
+    pub(crate) fn parsed(files: Files) -> Self {
+        Self::new(Place::Parsed(files))
+    }
+
+    fn new(place: Place) -> Self {
+        Self { place, declarations: Vec::new(), extern_packages: Vec::new() }
+    }
+
+    /// The roots and all that they import, without missing files and without those that are built in as descriptors.
+    pub(crate) fn with_imports(&self, roots: &[String]) -> Files {
+        let mut files = Files::new();
+        let mut open = roots.to_vec();
+        while let Some(name) = open.pop() {
+            if files.contains_key(&name) || library::well_known_file(&name).is_some() {
+                continue;
+            }
+            let options = || Arc::new(Document::parse(&name, name.clone(), library::OPTIONS.as_bytes()));
+            if let Some(document) = self.open(&name).or_else(|| (name == OPTIONS_NAME).then(options)) {
+                open.extend_from_slice(document.imports());
+                files.insert(name, document);
             }
         }
+        files
     }
-}
 
-/// The files that were read, by name.
-pub(crate) type Texts = Arc<Mutex<BTreeMap<String, String>>>;
-
-/// Finds imported files for the compiler, and remembers them.
-pub(crate) struct Resolver {
-    documents: Documents,
-    google: GoogleFileResolver,
-    read: Texts,
-}
-
-impl Resolver {
-    pub(crate) fn new(documents: &Documents) -> (Self, Texts) {
-        let read = Texts::default();
-        let resolver =
-            Self { documents: documents.clone(), google: GoogleFileResolver::new(), read: Arc::clone(&read) };
-        (resolver, read)
-    }
-}
-
-impl FileResolver for Resolver {
-    fn open_file(&self, name: &str) -> Result<File, Error> {
-        let text = match self.documents.text(name).map_err(Error::from)? {
-            Some(text) => text,
-            None if name == OPTIONS_NAME => OPTIONS.to_owned(),
-            None => return self.google.open_file(name),
+    fn open(&self, name: &str) -> Option<Arc<Document>> {
+        let document = match &self.place {
+            Place::Parsed(files) => return files.get(name).cloned(),
+            Place::Texts(texts) => Document::parse(name, name.to_owned(), texts.get(name)?.as_bytes()),
+            Place::Folder { path, shown } => {
+                let path = Some(path.join(name)).filter(|path| path.is_file())?;
+                let folder = shown.trim_end_matches('/');
+                let shown = if shown.is_empty() { name.to_owned() } else { format!("{folder}/{name}") };
+                Document::of_content(name, shown, &read(&path))
+            }
         };
-        let mut read = self.read.lock().unwrap_or_else(PoisonError::into_inner);
-        let text = read.entry(name.to_owned()).or_insert(text);
-        File::from_source(name, text)
+        Some(Arc::new(document))
+    }
+}
+
+impl Document {
+    pub(crate) fn parse(name: &str, shown: String, bytes: &[u8]) -> Self {
+        let text = Text::decode(bytes);
+        let content = File::from_source(name, &text.text).map_or(Content::Invalid, |file| Content::Parsed(file.into()));
+        Self { shown, text, content }
+    }
+
+    pub(crate) fn of_content(name: &str, shown: String, content: &io::Result<Vec<u8>>) -> Self {
+        match content {
+            Ok(bytes) => Self::parse(name, shown, bytes),
+            Err(error) => Self { shown, text: Text::default(), content: Content::Unreadable(error.to_string()) },
+        }
+    }
+
+    pub(crate) fn file(&self) -> Option<&File> {
+        match &self.content {
+            Content::Parsed(file) => Some(file),
+            Content::Invalid | Content::Unreadable(_) => None,
+        }
+    }
+
+    pub(crate) fn imports(&self) -> &[String] {
+        self.file().map_or(&[], |file| &file.file_descriptor_proto().dependency)
+    }
+
+    pub(crate) fn package(&self) -> &str {
+        self.file().map_or("", |file| file.file_descriptor_proto().package())
+    }
+}
+
+/// Reads a regular file. A device or a pipe could be endless.
+pub(crate) fn read(path: &Path) -> io::Result<Vec<u8>> {
+    match std::fs::metadata(path)? {
+        found if !found.is_file() => Err(io::Error::other("not a regular file")),
+        found if found.len() > LARGEST => Err(io::Error::other("larger than 64 MiB")),
+        _ => std::fs::read(path),
     }
 }

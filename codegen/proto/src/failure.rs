@@ -1,17 +1,16 @@
 //! Converts errors of the Protocol Buffers compiler to diagnostics.
 
-use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use miette::Diagnostic as _;
 
 use crate::place::Places;
 
 /// Reports an error and all related ones.
 pub(crate) fn report(error: &protox::Error, places: &Places, diagnostics: &mut Diagnostics) {
-    let code = if error.is_io() || error.is_file_not_found() { codes::proto::IMPORT } else { codes::proto::SYNTAX };
     let file = error.file().unwrap_or_default();
-    push(diagnostic(code, error, file, places), diagnostics);
+    push(diagnostic(error, file, places), diagnostics);
     for related in error.related().into_iter().flatten() {
-        push(diagnostic(code, related, file, places), diagnostics);
+        push(diagnostic(related, file, places), diagnostics);
     }
 }
 
@@ -22,8 +21,8 @@ fn push(diagnostic: Diagnostic, diagnostics: &mut Diagnostics) {
     }
 }
 
-fn diagnostic(code: &'static Code, said: &dyn miette::Diagnostic, file: &str, places: &Places) -> Diagnostic {
-    let mut diagnostic = Diagnostic::error(code, sentence(said));
+fn diagnostic(said: &dyn miette::Diagnostic, file: &str, places: &Places) -> Diagnostic {
+    let mut diagnostic = Diagnostic::error(codes::proto::SYNTAX, sentence(said));
     for label in said.labels().into_iter().flatten() {
         if let Some(span) = places.range(file, label.offset(), label.len()) {
             diagnostic = diagnostic.at(span, backticked(label.label().unwrap_or("here")));

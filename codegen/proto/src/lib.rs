@@ -1,7 +1,7 @@
 //! Compiles Protocol Buffers files, and converts gRPC contracts to their model.
 //!
-//! [`load`] compiles the files without `protoc`, and returns a [`counterpart_model::rpc::Contract`]. Problems are
-//! reported as diagnostics with positions in the files.
+//! [`Search`] finds the files that a user means. [`load`] compiles them without `protoc`, and returns a [`counterpart_model::rpc::Contract`].
+//! Problems are reported as diagnostics with positions in the files.
 //!
 //! This crate is a part of Counterpart's code generator. To generate code, use the command `counterpart` or the library
 //! `counterpart-build`.
@@ -20,15 +20,20 @@
 mod compile;
 mod documents;
 mod failure;
+mod input;
+mod library;
 mod lower;
 mod name;
 mod options;
 mod place;
+mod readable;
+mod text;
 
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_model::rpc::Contract;
 
 pub use documents::Documents;
+pub use input::{Input, InputFile, Role, Search, has_protos, is_proto_file};
 
 /// The contract to load.
 #[derive(Debug)]

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, HashMap};
 use counterpart_diagnostic::{SourceId, Span};
 use counterpart_model::{Docs, Origin};
 use prost_reflect::FileDescriptor;
+use prost_types::FileDescriptorProto;
 use prost_types::source_code_info::Location;
 
 /// All files that were read.
@@ -38,7 +39,11 @@ impl Places {
     }
 
     pub(crate) fn of(&self, file: &FileDescriptor) -> FilePlaces<'_> {
-        let info = file.file_descriptor_proto().source_code_info.clone().unwrap_or_default();
+        self.of_descriptor(file.file_descriptor_proto())
+    }
+
+    pub(crate) fn of_descriptor(&self, file: &FileDescriptorProto) -> FilePlaces<'_> {
+        let info = file.source_code_info.clone().unwrap_or_default();
         let locations = info.location.into_iter().map(|location| (location.path.clone(), location)).collect();
         FilePlaces { places: self, document: file.name().to_owned(), locations }
     }

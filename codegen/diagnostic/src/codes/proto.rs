@@ -16,7 +16,10 @@ crate::code::codes! {
     SYNTAX = "CP5001" "invalid Protocol Buffers document";
     /// A document, or one that it imports, does not exist or cannot be read.
     ///
-    /// Imports are relative to the folder of the contract. `google/protobuf/…` and
+    /// Imports are relative to the folders that `-I` names, or `Build::include` in a build script. For
+    /// `import "shop/v1/prices.proto";` and the file `protos/shop/v1/prices.proto`, add `-I protos`.
+    ///
+    /// `google/protobuf/…`, `status.proto`, `code.proto` and `error_details.proto` of `google/rpc`, and
     /// `counterpart/v1/options.proto` are always available.
     IMPORT = "CP5002" "document cannot be read";
     /// Only `proto3` is supported. `proto2` has required fields, groups and defaults, for which no types
@@ -150,6 +153,38 @@ crate::code::codes! {
     /// rpc Apply(ApplyRequest) returns (stream ApplyEvent);
     /// ```
     EVENT_STREAM = "CP5031" "`event_stream` without a stream";
+
+    /// A file uses editions, which prost does not support. Only `proto2` and `proto3` can be generated.
+    ///
+    /// ```proto
+    /// edition = "2023";
+    /// ```
+    ///
+    /// Convert the file: remove its `features` options, and mark the fields whose presence matters as
+    /// `optional`.
+    ///
+    /// ```proto
+    /// syntax = "proto3";
+    /// ```
+    EDITION = "CP5040" "editions are not supported";
+    /// A file is neither UTF-8 nor UTF-16. Save it as UTF-8.
+    ///
+    /// In a comment this is a warning, and the documentation has `�` in place of the character. Anywhere
+    /// else it is an error, because a default value or a rule would change.
+    ENCODING = "CP5041" "file is not UTF-8";
+    /// A file of declarations is next to the entry files, but belongs to none of them, so it has no effect.
+    ///
+    /// The declarations of `shop.proto` or `shop.binpb` are in `shop.counterpart.toml`. Rename the file, or
+    /// name its proto as an entry file.
+    STRAY_DECLARATIONS = "CP5042" "declarations are not read";
+    /// A file that ends with `.binpb`, `.pb`, `.desc` or `.protoset` must be a binary
+    /// `google.protobuf.FileDescriptorSet` with at least one file, not compressed. These commands write one:
+    ///
+    /// ```sh
+    /// protoc --include_imports --include_source_info --descriptor_set_out=api.binpb api.proto
+    /// buf build --output api.binpb
+    /// ```
+    DESCRIPTOR_SET = "CP5043" "invalid descriptor set";
 
     /// A name consists only of underscores, from which no Rust name can be made. Rename it.
     ///

@@ -1,0 +1,91 @@
+//! Problems of single files, which come before linking: missing imports, encodings, editions and syntax.
+//!
+//! The compiler stops at the first of them. Checking them here reports all in one run.
+
+use std::collections::BTreeSet;
+
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
+use protox::file::File;
+
+use crate::documents::{Content, Document, Files};
+use crate::failure;
+use crate::library::{self, Library};
+use crate::place::Places;
+
+/// The number of the imports in `FileDescriptorProto`.
+const DEPENDENCY: i32 = 3;
+
+pub(crate) fn check(roots: &[String], files: &Files, places: &Places, diagnostics: &mut Diagnostics) {
+    for root in roots.iter().filter(|root| !files.contains_key(*root)) {
+        let reason = if library::built_in_file(root).is_some() { "is built in already" } else { "does not exist" };
+        diagnostics.push(Diagnostic::error(codes::proto::IMPORT, format!("`{root}` {reason}")));
+    }
+    for (name, document) in files {
+        check_file(name, document, places, diagnostics);
+    }
+    check_imports(files, places, diagnostics);
+}
+
+fn check_file(name: &str, document: &Document, places: &Places, diagnostics: &mut Diagnostics) {
+    let Document { shown, text, content } = document;
+    let place = |start: usize, length: usize| places.range(name, start, length).expect("every file has a place");
+    let character = |at: usize| place(at, char::REPLACEMENT_CHARACTER.len_utf8());
+    if let Some(at) = text.invalid_outside_comments() {
+        return diagnostics.push(not_utf8(shown, character(at)));
+    }
+    if let Some(at) = text.invalid.first() {
+        let diagnostic = Diagnostic::warning(codes::proto::ENCODING, format!("a comment in `{shown}` is not UTF-8"));
+        diagnostics.push(diagnostic.at(character(*at), "replaced in documentation").help("save the file as UTF-8"));
+    }
+    match content {
+        Content::Unreadable(reason) => diagnostics.push(unreadable(shown, reason)),
+        Content::Parsed(file) if file.file_descriptor_proto().syntax() == "editions" => {
+            diagnostics.push(edition(name, place(0, 0)));
+        }
+        Content::Parsed(_) => {}
+        Content::Invalid => {
+            if let Some(statement) = text.edition() {
+                diagnostics.push(edition(name, place(statement.start, statement.len())));
+            } else if let Err(error) = File::from_source(name, &text.text) {
+                // Errors of the compiler cannot be cloned, so the document does not keep them.
+                failure::report(&error, places, diagnostics);
+            }
+        }
+    }
+}
+
+/// Reports each missing file once, where it is imported first.
+fn check_imports(files: &Files, places: &Places, diagnostics: &mut Diagnostics) {
+    let mut seen = BTreeSet::new();
+    for file in files.values().filter_map(|document| document.file()).map(File::file_descriptor_proto) {
+        for (name, index) in file.dependency.iter().zip(0..) {
+            if files.contains_key(name) || !seen.insert(name) || library::built_in_file(name).is_some() {
+                continue;
+            }
+            let general = || format!("add `-I FOLDER`, where `FOLDER/{name}` is the file");
+            diagnostics.push(
+                Diagnostic::error(codes::proto::IMPORT, format!("import `{name}` not found"))
+                    .at(places.of_descriptor(file).span(&[DEPENDENCY, index]), "imported here")
+                    .help(Library::of(name).map_or_else(general, Library::advice)),
+            );
+        }
+    }
+}
+
+fn edition(name: &str, place: Span) -> Diagnostic {
+    Diagnostic::error(codes::proto::EDITION, format!("`{name}` uses editions, which are not supported"))
+        .at(place, "only `proto2` and `proto3` can be generated")
+        .help(
+            "write `syntax = \"proto3\";`, remove the `features` options, and mark fields with presence as `optional`",
+        )
+}
+
+pub(crate) fn not_utf8(shown: &str, place: Span) -> Diagnostic {
+    Diagnostic::error(codes::proto::ENCODING, format!("`{shown}` is not encoded as UTF-8"))
+        .at(place, "first invalid byte")
+        .help("save the file as UTF-8")
+}
+
+pub(crate) fn unreadable(shown: &str, reason: &dyn std::fmt::Display) -> Diagnostic {
+    Diagnostic::error(codes::proto::IMPORT, format!("`{shown}` cannot be read: {reason}"))
+}

@@ -5,9 +5,8 @@ use std::path::{Path, PathBuf};
 use counterpart_build::diagnostic::render::{self, Style};
 use counterpart_build::write::{self, File};
 use counterpart_build::{
-    Layout, Membership, Package, Product, Project, ProjectKind, Publication, Runtime, Settings, Severity, generate,
+    Build, Language, Layout, Membership, Package, Product, Project, Publication, Runtime, Severity,
 };
-use counterpart_crd::definitions_in;
 
 use crate::workspace::{Outcome, root};
 
@@ -48,12 +47,13 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     }
     update(&root().join("docs/contracts"), &pages, arguments.check, &mut differences)?;
     for example in examples()? {
-        let files = example_files(&example)?;
+        let files = api_files(&example, EXAMPLE_DOCUMENT, "../../../codegen/runtime")?;
         update(&example.join("api"), &files, arguments.check, &mut differences)?;
     }
     let quickstart = root().join("server/hub/quickstart");
-    if let Ok(definitions) = definitions_in(&quickstart.join("crds")) {
-        update(&quickstart.join("api"), &quickstart_files(definitions)?, arguments.check, &mut differences)?;
+    if quickstart.join("crds").is_dir() {
+        let files = api_files(&quickstart, "crds", "../../../../codegen/runtime")?;
+        update(&quickstart.join("api"), &files, arguments.check, &mut differences)?;
     }
     if differences.is_empty() {
         println!("generated code is up to date");
@@ -65,35 +65,15 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
 /// The name and the files of the crate for the CustomResourceDefinitions in the folder `crds` of a contract.
 fn objects(project: &Project) -> Outcome<Option<(String, Vec<File>)>> {
     let folder = project.folder.join("crds");
-    let Ok(definitions) = definitions_in(&folder) else { return Ok(None) };
+    if !folder.is_dir() {
+        return Ok(None);
+    }
     let name = format!("{}-crds", project.name);
     let package = project.generated_package();
-    let request = counterpart_crd::Request {
-        definitions,
-        name: name.clone(),
-        package: Package { name: format!("{}-crds", package.name), ..package },
-        shown: folder.strip_prefix(root()).unwrap_or(&folder).display().to_string(),
-        command: COMMAND.to_owned(),
-    };
-    Ok(Some((name, object_files(&request)?)))
-}
-
-/// The files that `counterpart generate crds --output api` writes in the folder of the example provider.
-fn quickstart_files(definitions: Vec<PathBuf>) -> Outcome<Vec<File>> {
-    let (name, runtime) = ("quickstart-api".to_owned(), Runtime::Path("../../../../codegen/runtime".to_owned()));
-    object_files(&counterpart_crd::Request {
-        definitions,
-        package: Package { name: name.clone(), runtime, membership: Membership::Plain },
-        name,
-        shown: "crds".to_owned(),
-        command: "counterpart generate".to_owned(),
-    })
-}
-
-fn object_files(request: &counterpart_crd::Request) -> Outcome<Vec<File>> {
-    let mut product = Product::default();
-    product.files = counterpart_crd::generate(request, &mut product.sources, &mut product.diagnostics);
-    Ok(complete(product, &request.name)?.files)
+    let layout = Layout::Crate(Package { name: format!("{}-crds", package.name), ..package });
+    let build = Build::new(&folder).name(&name).layout(layout).shown(shown(&folder)).command(COMMAND);
+    let files = complete(&build, &name)?.files;
+    Ok(Some((name, files)))
 }
 
 /// Fails if a generated file is not up to date.
@@ -104,7 +84,6 @@ pub(crate) fn check() -> Outcome {
 /// Writes a folder, or with `check` only compares it. Files that need attention are added to `differences`.
 fn update(folder: &Path, files: &[File], check: bool, differences: &mut Vec<String>) -> Outcome {
     let fault = |error: std::io::Error| format!("{}: {error}", folder.display());
-    let shown = |path: &Path| path.strip_prefix(root()).unwrap_or(path).display().to_string();
     if check {
         let mut difference = write::compare(folder, files).map_err(fault)?;
         difference.foreign.retain(|path| !is_kept(path));
@@ -119,6 +98,10 @@ fn update(folder: &Path, files: &[File], check: bool, differences: &mut Vec<Stri
     Ok(())
 }
 
+fn shown(path: &Path) -> String {
+    path.strip_prefix(root()).unwrap_or(path).display().to_string()
+}
+
 /// Files that belong into a generated crate although they are not generated. Published crates link to the licences.
 fn is_kept(path: &Path) -> bool {
     [OPTIONS, "LICENSE-APACHE", "LICENSE-MIT"].iter().any(|name| path.ends_with(name))
@@ -126,12 +109,13 @@ fn is_kept(path: &Path) -> bool {
 
 /// The files of a contract's crate, and its page of documentation.
 pub(crate) fn product(project: &Project) -> Outcome<(Vec<File>, String)> {
-    let Product { files, page, .. } = complete(generated(project), &project.name)?;
+    let Product { files, page, .. } = complete(&build(project)?, &project.name)?;
     Ok((files, page.unwrap_or_default()))
 }
 
-/// Prints the diagnostics of a contract, and fails if a part of it was not generated.
-fn complete(product: Product, name: &str) -> Outcome<Product> {
+/// Generates a contract and prints its diagnostics. Fails if a part of it was not generated.
+fn complete(build: &Build, name: &str) -> Outcome<Product> {
+    let product = build.generate(&mut |_| ())?.into_product();
     let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
     if product.has_errors() || product.count(Severity::Skipped) > 0 {
         return Err(format!("{text}the contract `{name}` cannot be generated completely"));
@@ -154,38 +138,21 @@ fn examples() -> Outcome<Vec<PathBuf>> {
     Ok(examples)
 }
 
-/// The files that `counterpart generate --output api` writes in the folder of an example.
-fn example_files(example: &Path) -> Outcome<Vec<File>> {
+/// The files that `counterpart generate INPUT --output api` writes in the folder of an example.
+fn api_files(example: &Path, input: &str, runtime: &str) -> Outcome<Vec<File>> {
     let name = format!("{}-api", example.file_name().unwrap_or_default().to_string_lossy());
-    let runtime = Runtime::Path("../../../codegen/runtime".to_owned());
-    let settings = Settings {
-        shown: "openapi.yaml".to_owned(),
-        name: name.clone(),
-        layout: Layout::Crate(Package { name: name.clone(), runtime, membership: Membership::Plain }),
-        command: "counterpart generate".to_owned(),
-        ..Settings::new(example.join(EXAMPLE_DOCUMENT))
-    };
-    Ok(complete(generate(&settings, &mut |_| ()), &name)?.files)
+    let package = Package { name: name.clone(), runtime: Runtime::Path(runtime.into()), membership: Membership::Plain };
+    let build = Build::new(example.join(input)).name(&name).layout(Layout::Crate(package));
+    let build = build.shown(input.rsplit('/').next().unwrap_or(input)).command("counterpart generate");
+    Ok(complete(&build, &name)?.files)
 }
 
-/// Settings for a contract of this repository.
-pub(crate) fn settings(project: &Project, document: &Path) -> Settings {
-    Settings {
-        shown: document.strip_prefix(root()).unwrap_or(document).display().to_string(),
-        name: project.name.clone(),
-        version: project.version.clone(),
-        published: project.published.clone(),
-        layout: Layout::Crate(project.generated_package()),
-        command: COMMAND.to_owned(),
-        ..Settings::new(document)
-    }
-}
-
-fn generated(project: &Project) -> Product {
-    match &project.kind {
-        ProjectKind::OpenApi { document } => generate(&settings(project, document), &mut |_| ()),
-        ProjectKind::Proto { .. } => counterpart_build::generate_proto(project, COMMAND),
-    }
+/// The build of a contract of this repository.
+fn build(project: &Project) -> Outcome<Build> {
+    let build = Build::from(project).command(COMMAND);
+    // Protos are many files, so headers name their folder.
+    let source = if build.language()? == Language::Proto { project.folder.clone() } else { build.inputs().remove(0) };
+    Ok(build.shown(shown(&source)))
 }
 
 fn publish(name: &str) -> Outcome {
@@ -194,11 +161,12 @@ fn publish(name: &str) -> Outcome {
         let names: Vec<&str> = projects.iter().map(|project| project.name.as_str()).collect();
         return Err(format!("there is no contract `{name}`; choose one of: {}", names.join(", ")));
     };
-    let mut product = generated(project);
-    match counterpart_build::publish(project, &mut product).map_err(|error| error.to_string())? {
+    let mut generation = build(project)?.generate(&mut |_| ())?;
+    match generation.publish().map_err(|error| error.to_string())? {
         Publication::New(path) => println!("published {}", path.display()),
         Publication::Unchanged(path) => println!("already published: {}", path.display()),
         Publication::Rejected => {
+            let product = generation.product();
             let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
             return Err(format!("{text}the contract `{name}` was not published"));
         }

@@ -1,4 +1,5 @@
-//! Generates Rust servers and typed clients from OpenAPI documents, in build scripts and tools.
+//! Generates Rust servers and typed clients from OpenAPI documents and protos, and types from Kubernetes
+//! CustomResourceDefinitions, in build scripts and tools.
 //!
 //! The command `counterpart` writes a crate that you commit. With this library, a build script generates the same code
 //! during the build instead. Depend on the runtime, with a feature for each side that you use, and on this crate:
@@ -28,43 +29,56 @@
 //! Some documents need more features of `counterpart`: `pattern` for schemas with a `pattern`, `xml` for XML content, and
 //! `cursors` for servers with paged operations.
 //!
-//! The feature `progenitor` adds `generate_progenitor_client`, which `counterpart generate --client progenitor` calls.
+//! [`Build`] has the options, such as further protos and the folders of their imports. The feature `progenitor` adds
+//! `Build::progenitor`, which `counterpart generate --client progenitor` calls.
 //!
 //! # Tools
 //!
-//! [`generate`] returns files and diagnostics, and writes nothing:
+//! [`Build::generate`] returns files and diagnostics, and writes nothing:
 //!
 //! ```
-//! use counterpart_build::{Settings, generate};
+//! use counterpart_build::Build;
 //!
 //! let document = std::env::temp_dir().join("counterpart-build-example.yaml");
 //! std::fs::write(&document, "{ openapi: 3.1.0, info: { title: Pets, version: 1.0.0 }, paths: {} }")?;
-//! let product = generate(&Settings::new(&document), &mut |_stage| ());
+//! let product = Build::new(&document).generate(&mut |_stage| ())?.into_product();
 //! assert!(!product.has_errors());
 //! assert!(product.files.iter().any(|file| file.path == "mod.rs"));
-//! # Ok::<(), std::io::Error>(())
+//! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
 #![warn(missing_docs)]
 
+mod build;
+mod dependencies;
+mod language;
 mod ownership;
 mod pipeline;
+mod product;
 #[cfg(feature = "progenitor")]
 mod progenitor;
 mod project;
-mod proto;
 mod publish;
 mod published;
 mod script;
+mod settings;
+mod snapshot;
+mod usage;
 pub mod write;
 
+pub use build::Build;
 pub use counterpart_diagnostic::{self as diagnostic, Diagnostics, Severity, Sources};
 pub use counterpart_emit::{Enums, Interface, Layout, Membership, Package, Runtime, Sides};
-pub use pipeline::{Changes, Product, Settings, Stage, generate, generate_with_interface, triples};
 #[cfg(feature = "progenitor")]
-pub use progenitor::{InterfaceStyle, generate_progenitor_client};
+pub use counterpart_progenitor::InterfaceStyle;
+pub use counterpart_proto::Role;
+pub use language::Language;
+pub use product::{Changes, ContractFile, Generation, Product, Stage, triples};
 pub use project::{Project, ProjectKind, projects};
-pub use proto::{generate_proto, generate_proto_with_interface};
 pub use publish::{Publication, publish};
 pub use published::published_versions;
-pub use script::{Build, compile};
+pub use script::compile;
+#[cfg(feature = "progenitor")]
+pub use settings::generate_progenitor_client;
+pub use settings::{Settings, generate, generate_proto, generate_proto_with_interface, generate_with_interface};
+pub use usage::UsageError;

@@ -2,9 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_emit::{Membership, Package, Runtime};
+use counterpart_diagnostic::{Sources, Span};
+use counterpart_emit::{Layout, Membership, Package, Runtime};
 use serde::Deserialize;
 
+use crate::build::Build;
 use crate::published::{entries, published_versions};
 
 pub(crate) const MANIFEST: &str = "contract.toml";
@@ -63,8 +65,34 @@ impl Project {
         Package { name: name.clone(), runtime: Runtime::Workspace, membership }
     }
 
-    pub(crate) fn manifest(&self) -> PathBuf {
-        self.folder.join(MANIFEST)
+    /// The line with the version in `contract.toml`; the start of the file if there is none.
+    pub(crate) fn version_place(&self, sources: &mut Sources) -> Span {
+        let path = self.folder.join(MANIFEST);
+        let text = std::fs::read_to_string(&path).unwrap_or_default();
+        let starts = |line: &str| line.split_once('=').is_some_and(|(key, _)| key.trim() == "version");
+        let mut start = 0;
+        let mut found = (0, 0);
+        for line in text.split_inclusive('\n') {
+            if starts(line) {
+                found = (start, start + line.trim_end().len());
+            }
+            start += line.len();
+        }
+        let byte = |at: usize| u32::try_from(at).unwrap_or(u32::MAX);
+        Span::new(sources.add(path.display().to_string(), text), byte(found.0), byte(found.1))
+    }
+}
+
+/// Generates the crate of [`Project::generated_package`].
+impl From<&Project> for Build {
+    fn from(project: &Project) -> Self {
+        let build = match &project.kind {
+            ProjectKind::OpenApi { document } => Self::new(document),
+            ProjectKind::Proto { document } => Self::new(project.folder.join(document)).include(&project.folder),
+        };
+        let build = build.name(&project.name).layout(Layout::Crate(project.generated_package()));
+        let build = build.published(project.published.clone());
+        Self { version: project.version.clone(), project: Some(project.clone()), ..build }
     }
 }
 
@@ -100,7 +128,7 @@ fn project(folder: &Path) -> Result<Project, String> {
     let fault = |message: &dyn std::fmt::Display| format!("{}: {message}", path.display());
     let text = std::fs::read_to_string(&path).map_err(|error| fault(&error))?;
     let manifest: Manifest = toml::from_str(&text).map_err(|error| fault(&error))?;
-    let is_proto = Path::new(&manifest.document).extension().is_some_and(|extension| extension == "proto");
+    let is_proto = counterpart_proto::is_proto_file(Path::new(&manifest.document));
     let kind = match &manifest.document {
         document if is_proto => ProjectKind::Proto { document: document.clone() },
         document => ProjectKind::OpenApi { document: folder.join(document) },

@@ -4,12 +4,11 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::{Diagnostic, Span, codes};
-use counterpart_emit::File;
 
-use crate::pipeline::Product;
+use crate::product::{Generation, Product};
 use crate::project::{Project, ProjectKind};
-use crate::proto::version_place;
 use crate::published::{entries, published_folder, version_of};
+use crate::snapshot::Snapshot;
 use crate::write;
 
 /// Result of [`publish`].
@@ -40,18 +39,46 @@ pub fn publish(project: &Project, product: &mut Product) -> io::Result<Publicati
     }
 }
 
+/// The way in which a contract is published.
+#[derive(Debug, Clone)]
+pub(crate) enum Publisher {
+    /// An OpenAPI document.
+    Document(PathBuf),
+    /// All protos in the folder of a `contract.toml`.
+    Project(Project),
+    /// The files that were read, into this folder of versions.
+    Snapshot {
+        folder: PathBuf,
+        /// The error for a contract that declares no version.
+        without_version: Box<Diagnostic>,
+    },
+}
+
+impl Publisher {
+    pub(crate) fn publish(self, generation: &mut Generation) -> io::Result<Publication> {
+        let product = &mut generation.product;
+        match self {
+            Self::Document(document) => publish_document(&document, product),
+            Self::Project(project) => publish_protos(&project, product),
+            Self::Snapshot { folder, without_version } => {
+                let Some((version, place)) = generation.version.as_ref().zip(generation.version_place) else {
+                    product.diagnostics.push(*without_version);
+                    return Ok(Publication::Rejected);
+                };
+                if !check_file_name(&version.text, place, product) {
+                    return Ok(Publication::Rejected);
+                }
+                let publication = Snapshot::with_manifest(&generation.copy).publish(folder.join(&version.text))?;
+                Ok(publication.conclude(place, product))
+            }
+        }
+    }
+}
+
 fn publish_document(document: &Path, product: &mut Product) -> io::Result<Publication> {
     let Some(contract) = &product.contract else { return Ok(Publication::Rejected) };
     let (place, version) = (contract.origin.span, contract.version.text.clone());
-    if !is_file_name(&version) {
-        product.diagnostics.push(
-            Diagnostic::error(
-                codes::evolution::VERSION_NAME,
-                format!("version `{version}` cannot be the name of a file"),
-            )
-            .at(place, "the version is here")
-            .help("use letters, digits, `.`, `-`, `_` and `+`"),
-        );
+    if !check_file_name(&version, place, product) {
         return Ok(Publication::Rejected);
     }
     let folder = published_folder(document);
@@ -61,29 +88,33 @@ fn publish_document(document: &Path, product: &mut Product) -> io::Result<Public
             let extension = single.extension().map_or_else(|| "yaml".into(), |extension| extension.to_string_lossy());
             publish_file(existing, folder.join(format!("{version}.{extension}")), &std::fs::read_to_string(single)?)?
         }
-        several => publish_folder(existing, folder.join(version), &write::with_relative_paths(several)?)?,
+        several => {
+            let files = write::with_relative_paths(several)?.into_iter().map(|file| (file.path, file.text.into()));
+            files.collect::<Snapshot>().publish(existing.unwrap_or_else(|| folder.join(version)))?
+        }
     };
-    if let Publication::New(_) = publication {
-        // Build scripts watch the document, but cannot watch a folder that did not exist. A document that cannot be changed
-        // is published all the same.
-        let file = std::fs::File::options().append(true).open(document);
-        let _ = file.and_then(|file| file.set_modified(std::time::SystemTime::now()));
-    }
-    Ok(publication.or_report(place, product))
+    Ok(publication.conclude(place, product))
 }
 
 fn publish_protos(project: &Project, product: &mut Product) -> io::Result<Publication> {
     let Some(version) = &project.version else { return Ok(Publication::Rejected) };
-    let target = project.folder.join("published").join(version);
-    let existing = target.exists().then(|| target.clone());
-    let publication = publish_folder(existing, target, &protos(&project.folder)?)?;
-    let place = version_place(project, &mut product.sources);
-    Ok(publication.or_report(place, product))
+    let place = project.version_place(&mut product.sources);
+    if !check_file_name(version, place, product) {
+        return Ok(Publication::Rejected);
+    }
+    let publication = protos(&project.folder)?.publish(project.folder.join("published").join(version))?;
+    Ok(publication.conclude(place, product))
 }
 
 impl Publication {
-    /// Adds the diagnostic for a version that is published with other content.
-    fn or_report(self, place: Span, product: &mut Product) -> Self {
+    /// Reports a version that is published with other content, and lets build scripts notice a new one.
+    fn conclude(self, place: Span, product: &mut Product) -> Self {
+        if let (Self::New(_), Some(document)) = (&self, product.documents.first()) {
+            // Build scripts watch the document, but cannot watch a folder that did not exist. A document that cannot be
+            // changed is published all the same.
+            let file = std::fs::File::options().append(true).open(document);
+            let _ = file.and_then(|file| file.set_modified(std::time::SystemTime::now()));
+        }
         if self == Self::Rejected {
             let message = "this version is already published with different content";
             product.diagnostics.push(
@@ -105,25 +136,27 @@ fn publish_file(existing: Option<PathBuf>, target: PathBuf, text: &str) -> io::R
     Ok(Publication::New(target))
 }
 
-fn publish_folder(existing: Option<PathBuf>, target: PathBuf, files: &[File]) -> io::Result<Publication> {
-    if let Some(existing) = existing {
-        let is_same = existing.is_dir() && write::compare(&existing, files)?.is_empty();
-        return Ok(if is_same { Publication::Unchanged(existing) } else { Publication::Rejected });
-    }
-    write::write(&target, files)?;
-    Ok(Publication::New(target))
-}
-
-/// Whether a version can be part of a path without leaving the folder.
-fn is_file_name(version: &str) -> bool {
+/// Whether a version can be part of a path without leaving the folder. Reports one that cannot.
+fn check_file_name(version: &str, place: Span, product: &mut Product) -> bool {
     let is_plain = |c: char| c.is_alphanumeric() || matches!(c, '.' | '-' | '_' | '+');
-    version.starts_with(char::is_alphanumeric) && version.chars().all(is_plain)
+    let is_file_name = version.starts_with(char::is_alphanumeric) && version.chars().all(is_plain);
+    if !is_file_name {
+        let message = format!("version `{version}` cannot be the name of a file");
+        product.diagnostics.push(
+            Diagnostic::error(codes::evolution::VERSION_NAME, message)
+                .at(place, "the version is here")
+                .help("use letters, digits, `.`, `-`, `_` and `+`"),
+        );
+    }
+    is_file_name
 }
 
-/// Every `.proto` file of a contract, without those of published versions.
-fn protos(folder: &Path) -> io::Result<Vec<File>> {
-    let files = write::files_below(folder)?.into_iter();
+/// Every proto of a contract's folder and their declarations, without those of published versions.
+fn protos(folder: &Path) -> io::Result<Snapshot> {
     let is_own = |path: &PathBuf| !path.starts_with(folder.join("published"));
-    let protos = files.filter(|path| path.extension().is_some_and(|extension| extension == "proto") && is_own(path));
-    protos.map(|path| write::file_below(&path, folder)).collect()
+    let is_source = |path: &PathBuf| {
+        counterpart_proto::is_proto_file(path) || path.to_string_lossy().ends_with(".counterpart.toml")
+    };
+    let files = write::files_below(folder)?.into_iter().filter(is_own).filter(is_source);
+    files.map(|path| Ok((write::path_below(&path, folder), std::fs::read(&path)?))).collect()
 }

@@ -4,10 +4,14 @@
 //! any other name has a folder of its own, `published/petstore/1.0.0.yaml`, so that several documents can share a
 //! folder. A version of several files is a folder that keeps their relative paths: `published/1.0.0/openapi.yaml` and
 //! `published/1.0.0/schemas/pet.yaml`.
+//!
+//! Protos and CustomResourceDefinitions follow the same rule, for a file or a folder, and each version is a
+//! [`Snapshot`](crate::snapshot::Snapshot).
 
 use std::path::{Component, Path, PathBuf};
 
-use crate::project::is_project_document;
+use crate::project::{self, is_project_document};
+use crate::snapshot;
 
 /// The published versions of a document, oldest first, each as the path of its root document.
 pub fn published_versions(document: &Path) -> Vec<PathBuf> {
@@ -22,6 +26,37 @@ pub(crate) fn published_folder(document: &Path) -> PathBuf {
         Some(stem) if stem != "openapi" && !has_legacy_layout(document, &folder.join(stem)) => folder.join(stem),
         _ => folder,
     }
+}
+
+/// The folder that holds the published versions of protos or definitions. Of several inputs, it is that of the first
+/// which has one, so that their order does not matter later.
+pub(crate) fn snapshot_folder(inputs: &[PathBuf]) -> PathBuf {
+    let candidates: Vec<PathBuf> = inputs.iter().flat_map(|input| snapshot_folders(input)).collect();
+    let used = candidates.iter().find(|folder| !snapshots(folder).is_empty());
+    used.or(candidates.first()).cloned().unwrap_or_default()
+}
+
+/// The possible places, the preferred one first.
+fn snapshot_folders(input: &Path) -> Vec<PathBuf> {
+    let next_to =
+        |input: &Path, name: Option<&std::ffi::OsStr>| name.map(|name| input.with_file_name("published").join(name));
+    if !input.is_dir() {
+        return next_to(input, input.file_stem()).into_iter().collect();
+    }
+    // `.` and `..` have no name.
+    let named = if input.file_name().is_some() { input.to_owned() } else { input.canonicalize().unwrap_or_default() };
+    // Outside is better, because buf and Helm read everything below their folders. A project's root has no outside.
+    let mut folders: Vec<PathBuf> = next_to(&named, named.file_name()).into_iter().collect();
+    let is_root = [".git", "Cargo.toml", project::MANIFEST].iter().any(|name| input.join(name).exists());
+    folders.insert(if is_root { 0 } else { folders.len() }, input.join("published"));
+    folders
+}
+
+/// The versions in such a folder, oldest first.
+pub(crate) fn snapshots(folder: &Path) -> Vec<PathBuf> {
+    let mut versions = entries(folder);
+    versions.retain(|version| version.join(snapshot::MANIFEST).is_file());
+    versions
 }
 
 /// The first release published the document of a `contract.toml` directly into `published/`, whatever its name was. Such a
@@ -39,7 +74,9 @@ pub(crate) fn entries(folder: &Path) -> Vec<PathBuf> {
     let found = std::fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.path());
     let is_document =
         |path: &Path| path.extension().is_some_and(|kind| ["yaml", "yml", "json"].map(AsRef::as_ref).contains(&kind));
-    let mut found: Vec<PathBuf> = found.filter(|path| path.is_dir() || is_document(path)).collect();
+    let is_hidden = |path: &Path| path.file_name().unwrap_or_default().as_encoded_bytes().starts_with(b".");
+    let mut found: Vec<PathBuf> =
+        found.filter(|path| !is_hidden(path) && (path.is_dir() || is_document(path))).collect();
     found.sort_by_cached_key(|path| order(&version_of(path)));
     found
 }

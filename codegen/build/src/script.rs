@@ -1,17 +1,19 @@
-//! Build scripts: from a document to modules in `OUT_DIR`.
+//! Build scripts: from a contract to modules in `OUT_DIR`.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::Severity;
 use counterpart_diagnostic::render::{self, Style};
-use counterpart_emit::{Enums, Interface, Sides};
 
-use crate::pipeline::{Settings, generate_with_interface};
-use crate::published::published_folder;
+use crate::build::Build;
+use crate::language::Language;
+use crate::product::Generation;
+use crate::published::{published_folder, snapshot_folder};
 use crate::write;
 
-/// Generates modules from an OpenAPI document into `OUT_DIR`, in a folder that is named after the document: those of
-/// `openapi.yaml` are in `openapi/`. Cargo runs the build script again when a file of the document changes.
+/// Generates modules from a contract into `OUT_DIR`, in a folder that is named after the input: those of `openapi.yaml`
+/// are in `openapi/`. Cargo runs the build script again when a file of the contract changes.
 ///
 /// ```no_run
 /// counterpart_build::compile("openapi.yaml");
@@ -19,63 +21,17 @@ use crate::write;
 ///
 /// # Panics
 ///
-/// If the document has errors, or `OUT_DIR` cannot be written to. Cargo then shows the diagnostics and fails the build.
+/// If the contract has errors, or `OUT_DIR` cannot be written to. Cargo then shows the diagnostics and fails the build.
 pub fn compile(document: impl AsRef<Path>) {
     Build::new(document).compile();
 }
 
-/// Options for [`compile`].
-///
-/// ```no_run
-/// use counterpart_build::{Build, Sides};
-///
-/// Build::new("petstore.yaml").name("pets").sides(Sides::Client).compile();
-/// ```
-#[derive(Debug, Clone)]
-pub struct Build {
-    settings: Settings,
-    interface: Interface,
-}
-
 impl Build {
-    /// Generates a client and a server, in a folder that is named after the document.
-    pub fn new(document: impl AsRef<Path>) -> Self {
-        Self { settings: Settings::new(document.as_ref()), interface: Interface::default() }
-    }
-
-    /// Sets the name of the contract, which is also the folder below `OUT_DIR`.
-    #[must_use]
-    pub fn name(mut self, name: impl Into<String>) -> Self {
-        self.settings.name = name.into();
-        self
-    }
-
-    /// Generates only the client or only the server.
-    #[must_use]
-    pub fn sides(mut self, sides: Sides) -> Self {
-        self.settings.sides = sides;
-        self
-    }
-
-    /// Decides what happens to values that enumerations do not list.
-    #[must_use]
-    pub fn enums(mut self, enums: Enums) -> Self {
-        self.settings.enums = enums;
-        self
-    }
-
-    /// Selects the shapes and names of the generated code. The default is [`Interface::V1`].
-    #[must_use]
-    pub fn interface(mut self, interface: Interface) -> Self {
-        self.interface = interface;
-        self
-    }
-
     /// Generates the modules, as [`compile`] does.
     ///
     /// # Panics
     ///
-    /// If the document has errors, or `OUT_DIR` cannot be written to.
+    /// If the contract has errors, an option has no effect on it, or `OUT_DIR` cannot be written to.
     pub fn compile(&self) {
         let out = std::env::var_os("OUT_DIR").map(PathBuf::from).expect("cargo sets `OUT_DIR` for build scripts");
         if let Err(message) = self.compile_into(&out) {
@@ -90,26 +46,51 @@ impl Build {
     ///
     /// # Errors
     ///
-    /// The diagnostics as text, or the file that cannot be written.
+    /// The diagnostics as text, a wrong option, or the file that cannot be written.
     pub fn compile_into(&self, folder: &Path) -> Result<(), String> {
-        let document = &self.settings.document;
-        let product = generate_with_interface(&self.settings, self.interface, &mut |_| ());
-        let published = Some(published_folder(document)).filter(|folder| folder.exists());
-        for path in [document].into_iter().chain(&product.documents).chain(&published) {
+        let generation = self.generate(&mut |_| ());
+        for path in self.watched(generation.as_ref().ok(), folder) {
             println!("cargo::rerun-if-changed={}", path.display());
         }
-        let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
+        let (product, input) = (generation?.into_product(), self.first_input().display());
         if product.has_errors() {
-            return Err(format!("{} has errors\n{text}", document.display()));
+            let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
+            return Err(format!("{input} has errors\n{text}"));
         }
         let skipped = product.count(Severity::Skipped);
         if skipped > 0 {
-            println!(
-                "cargo::warning={}: {skipped} unsupported parts are skipped; `counterpart check` lists them",
-                document.display()
-            );
+            println!("cargo::warning={input}: {skipped} unsupported parts are skipped; `counterpart check` lists them");
         }
-        let written = write::write(&folder.join(&self.settings.name), &product.files);
+        // Nothing else would tell that a file of the user has no effect.
+        let stray = counterpart_diagnostic::codes::proto::STRAY_DECLARATIONS;
+        for diagnostic in product.diagnostics.iter().filter(|diagnostic| diagnostic.code == stray) {
+            println!("cargo::warning={}", render::escape(&diagnostic.message));
+        }
+        let written = write::write(&folder.join(self.contract_name()), &product.files);
         written.map(drop).map_err(|error| format!("{}: {error}", folder.display()))
+    }
+
+    /// The files and folders on which the result depends. `output` is the folder that is written to.
+    fn watched(&self, generation: Option<&Generation>, output: &Path) -> BTreeSet<PathBuf> {
+        let inputs = self.inputs();
+        let mut paths = BTreeSet::from_iter(inputs.clone());
+        if let Some(generation) = generation {
+            paths.extend(generation.product.documents.iter().chain(&generation.folders).cloned());
+            let published = match generation.language {
+                Language::OpenApi => published_folder(self.first_input()),
+                Language::Proto | Language::Crd => snapshot_folder(&inputs),
+            };
+            // Cargo runs the script in every build if a path does not exist.
+            paths.extend(Some(published).filter(|folder| folder.exists()));
+            paths.extend(self.published.iter().flatten().cloned());
+        }
+        // Cargo watches everything below a folder, and build output and git's own files change all the time.
+        let output = output.canonicalize().unwrap_or_else(|_| output.to_owned());
+        let is_restless = |path: &PathBuf| {
+            path.canonicalize().is_ok_and(|path| output.starts_with(path))
+                || [".git", "target/CACHEDIR.TAG"].iter().any(|name| path.join(name).exists())
+        };
+        paths.retain(|path| !is_restless(path));
+        paths
     }
 }

@@ -190,13 +190,14 @@ pub fn with_relative_paths(paths: &[PathBuf]) -> io::Result<Vec<File>> {
     let parents = absolute.first().into_iter().flat_map(|path| path.ancestors().skip(1));
     let common = parents.into_iter().find(|folder| absolute.iter().all(|path| path.starts_with(folder)));
     let common = common.unwrap_or(Path::new(""));
-    absolute.iter().map(|path| file_below(path, common)).collect()
+    absolute.iter().map(|path| Ok(File { path: path_below(path, common), text: fs::read_to_string(path)? })).collect()
 }
 
-pub(crate) fn file_below(path: &Path, folder: &Path) -> io::Result<File> {
+/// With `/` between folders.
+pub(crate) fn path_below(path: &Path, folder: &Path) -> String {
     let below = path.strip_prefix(folder).unwrap_or(path);
     let names: Vec<_> = below.iter().map(|name| name.to_string_lossy()).collect();
-    Ok(File { path: names.join("/"), text: fs::read_to_string(path)? })
+    names.join("/")
 }
 
 #[cfg(test)]

@@ -3,9 +3,10 @@
 use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand, ValueEnum};
-use counterpart_build::{Enums, Interface, Sides};
+use counterpart_build::{Enums, Interface, Language, Sides};
 use serde::{Deserialize, Serialize};
 
+use crate::input::{Dependency, ExternPackage};
 use crate::new::template::{self, Template};
 use crate::runtime::RuntimeSource;
 
@@ -13,16 +14,18 @@ const EXAMPLES: &str = "\
 Examples:
   counterpart new my-service --from openapi.yaml
   counterpart generate openapi.yaml --output my-api
+  counterpart generate shop.proto -I protos --output my-api
+  counterpart generate crds --output my-kinds
   counterpart check openapi.yaml
   counterpart conform http://localhost:8080 openapi.yaml
   counterpart explain CP1001
 
 Exit codes:
   0  done
-  1  the document has errors, a server differs from it, or `--check` found outdated files
+  1  the contract has errors, a server differs from it, or `--check` found outdated files
   2  wrong usage, or a file that cannot be read or written";
 
-/// Generate a Rust server and a typed client from an OpenAPI document.
+/// Generate a Rust server and a typed client from an OpenAPI document or protos, or types from Kubernetes CRDs.
 #[derive(Debug, Parser)]
 #[command(name = "counterpart", version, after_help = EXAMPLES)]
 pub(crate) struct Arguments {
@@ -37,11 +40,11 @@ pub(crate) struct Arguments {
 pub(crate) enum Command {
     /// Create a service for an OpenAPI document: a workspace that compiles and runs.
     New(New),
-    /// Generate a crate from an OpenAPI document.
+    /// Generate a crate from an OpenAPI document, protos or CustomResourceDefinitions.
     Generate(Generate),
-    /// Report problems of a document and changes since its last published version.
+    /// Report problems of a contract and changes since its last published version.
     Check(Check),
-    /// Publish the present version of a document, so that later changes of the API are noticed.
+    /// Publish the present version of a contract, so that later changes of the API are noticed.
     Publish(Publish),
     /// Check whether a running server keeps to an OpenAPI document.
     Conform(Conform),
@@ -92,6 +95,7 @@ const GENERATE_EXAMPLES: &str = "\
 Examples:
   counterpart generate openapi.yaml --output my-api                 a client and a server
   counterpart generate openapi.yaml --output my-api --only client   a client
+  counterpart generate a.proto b.proto -I protos --output my-api    gRPC; also from a folder or a descriptor set
   counterpart generate crds --output my-kinds                       types for kube-rs
   counterpart generate                                              again, in the folder `my-api`
   counterpart generate --check                                      in CI: fail if the crate is outdated
@@ -101,8 +105,8 @@ The first run writes the choices to `counterpart.toml` in the crate's folder. Ed
 #[derive(Debug, Args)]
 #[command(after_help = GENERATE_EXAMPLES)]
 pub(crate) struct Generate {
-    /// OpenAPI 3.0 or 3.1 document, YAML or JSON, or a folder of CustomResourceDefinitions [default: the one in `counterpart.toml`]
-    pub(crate) document: Option<PathBuf>,
+    #[command(flatten)]
+    pub(crate) input: Input,
     /// Folder of the generated crate [default: the current folder, if it has a `counterpart.toml`]
     #[arg(short, long, value_name = "FOLDER")]
     pub(crate) output: Option<PathBuf>,
@@ -118,11 +122,17 @@ pub(crate) struct Generate {
     /// Values that an enumeration of the document does not list [default: closed]
     #[arg(long, value_enum, value_name = "KIND")]
     pub(crate) enums: Option<EnumKind>,
-    /// Shapes and names of the generated code [default: v1]
+    /// Take the types of a package of protos from another crate: `google.type=::google_types::r#type`. Can be repeated.
+    #[arg(long, value_name = "PACKAGE=PATH")]
+    pub(crate) extern_package: Vec<ExternPackage>,
+    /// The crate of an extern package, with a version, a git repository or a folder: `google-types=0.3`. Can be repeated.
+    #[arg(long, value_name = "CRATE=SOURCE")]
+    pub(crate) dependency: Vec<Dependency>,
+    /// Shapes and names of the generated code [default: v1; v2 for a new crate from CustomResourceDefinitions]
     #[arg(long, value_enum, value_name = "NAME")]
     pub(crate) interface: Option<InterfaceName>,
-    /// Source of the dependency `counterpart`: a version (`0.1`), a git repository (`https://…`, or `https://…#REVISION`),
-    /// or the folder of that crate [default: the source that this command was installed from]
+    /// Source of the dependency `counterpart`, and of `counterpart-grpc` and `counterpart-kube`: a version (`0.1`), a git
+    /// repository (`https://…`, or `https://…#REVISION`), or the folder of that crate [default: the source that this command was installed from]
     #[arg(long, value_name = "SOURCE")]
     pub(crate) runtime: Option<RuntimeSource>,
     /// Write nothing; list outdated files, and fail if there are any.
@@ -136,10 +146,23 @@ pub(crate) struct Generate {
     pub(crate) format: Format,
 }
 
+/// The contract of `generate`, `check` and `publish`.
+#[derive(Debug, Default, Args)]
+pub(crate) struct Input {
+    /// An OpenAPI 3.0 or 3.1 document; `.proto` files, a folder of them or a descriptor set; or files or folders with
+    /// CustomResourceDefinitions [default: those in `counterpart.toml`]
+    #[arg(value_name = "DOCUMENT")]
+    pub(crate) documents: Vec<PathBuf>,
+    /// Folder in which the imports of protos are looked up. Can be repeated [default: the folder of the proto, and those
+    /// above it]
+    #[arg(short = 'I', long, value_name = "FOLDER", aliases = ["proto_path", "proto-path"])]
+    pub(crate) include: Vec<PathBuf>,
+}
+
 #[derive(Debug, Args)]
 pub(crate) struct Check {
-    /// OpenAPI 3.0 or 3.1 document, YAML or JSON.
-    pub(crate) document: PathBuf,
+    #[command(flatten)]
+    pub(crate) input: Input,
     /// Format of diagnostics.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
@@ -150,14 +173,17 @@ The document is copied to `published/VERSION.yaml` next to it, with the version 
 never changes: later changes of the document need a new version. A document with another name than `openapi`, such as
 `orders.yaml`, uses `published/orders/`; if you rename the document, move its versions too.
 
+Protos are copied with their imports and declarations: `shop.proto` or the folder `shop` to `published/shop/VERSION/`. Their
+version is `version = \"1.0.0\"` in `shop.counterpart.toml`.
+
 From then on, trait implementations and clients name the version that they were written for. After a change that concerns
 them, the compiler rejects the old version and lists the changes.";
 
 #[derive(Debug, Args)]
 #[command(after_help = PUBLISH_HELP)]
 pub(crate) struct Publish {
-    /// OpenAPI 3.0 or 3.1 document, YAML or JSON.
-    pub(crate) document: PathBuf,
+    #[command(flatten)]
+    pub(crate) input: Input,
     /// Format of diagnostics.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
@@ -270,11 +296,16 @@ pub(crate) enum InterfaceName {
     Legacy,
     /// Handlers return `Failure`
     V1,
+    /// Types from CustomResourceDefinitions read every object and keep all of it; otherwise the same as `v1`
+    V2,
 }
 
 impl InterfaceName {
-    /// The interface of new crates. A `counterpart.toml` that names none keeps [`Interface::default`].
-    pub(crate) const NEWEST: Self = Self::V1;
+    /// The interface of new crates: the last one that changed the code for a language. A `counterpart.toml` that names none
+    /// keeps [`Interface::default`].
+    pub(crate) fn newest(language: Language) -> Self {
+        if language == Language::Crd { Self::V2 } else { Self::V1 }
+    }
 }
 
 impl From<InterfaceName> for Interface {
@@ -282,6 +313,7 @@ impl From<InterfaceName> for Interface {
         match name {
             InterfaceName::Legacy => Self::Legacy,
             InterfaceName::V1 => Self::V1,
+            InterfaceName::V2 => Self::V2,
         }
     }
 }

@@ -1,25 +1,74 @@
 //! `counterpart.toml`: the choices of the first `counterpart generate`, kept in the crate's folder for later runs.
 
-use std::path::Path;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 
 use crate::arguments::{ClientInterface, EnumKind, InterfaceName, Side};
+use crate::path::relative;
 use crate::runtime::RuntimeSource;
 
 pub(crate) const FILE: &str = "counterpart.toml";
 
 /// Content of the file. Paths are relative to it.
-#[derive(Debug, Default, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Default, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub(crate) struct Config {
-    pub(crate) document: Option<String>,
+    #[serde(default, skip_serializing_if = "Paths::is_empty")]
+    pub(crate) document: Paths,
+    #[serde(default, skip_serializing_if = "Paths::is_empty")]
+    pub(crate) include: Paths,
     pub(crate) name: Option<String>,
     pub(crate) only: Option<Side>,
     pub(crate) client: Option<ClientInterface>,
     pub(crate) enums: Option<EnumKind>,
     pub(crate) interface: Option<InterfaceName>,
     pub(crate) runtime: Option<RuntimeSource>,
+    /// Rust paths by package.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) extern_package: BTreeMap<String, String>,
+    /// As in `Cargo.toml`.
+    #[serde(default, skip_serializing_if = "toml::Table::is_empty")]
+    pub(crate) dependencies: toml::Table,
+}
+
+/// A path, or a list of them.
+#[derive(Debug, Default, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "toml::Value", into = "toml::Value")]
+pub(crate) struct Paths(pub(crate) Vec<String>);
+
+impl Paths {
+    /// The paths of this process, for a file in `folder`.
+    pub(crate) fn relative_to(folder: &Path, paths: &[PathBuf]) -> Result<Self, String> {
+        paths.iter().map(|path| relative(path, folder)).collect::<Result<_, _>>().map(Self)
+    }
+
+    /// The paths for this process, if a file in `folder` names them.
+    pub(crate) fn in_folder(&self, folder: &Path) -> Vec<PathBuf> {
+        self.0.iter().map(|path| folder.join(path)).collect()
+    }
+
+    fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
+impl TryFrom<toml::Value> for Paths {
+    type Error = &'static str;
+
+    fn try_from(value: toml::Value) -> Result<Self, Self::Error> {
+        match value {
+            toml::Value::String(path) => Ok(Self(vec![path])),
+            list => list.try_into().map(Self).map_err(|_| "expected a path, or a list of paths"),
+        }
+    }
+}
+
+impl From<Paths> for toml::Value {
+    fn from(paths: Paths) -> Self {
+        <[String; 1]>::try_from(paths.0).map_or_else(Self::from, |[path]| path.into())
+    }
 }
 
 impl Config {
@@ -34,7 +83,7 @@ impl Config {
     }
 
     pub(crate) fn to_text(&self) -> String {
-        let choices = toml::to_string(self).expect("optional strings are a valid table");
+        let choices = toml::to_string_pretty(self).expect("the fields are a valid table");
         format!(
             "# Options of `counterpart generate`. Run it in this folder after each change of the document.\n{choices}"
         )

@@ -1,4 +1,4 @@
-//! `counterpart generate`: writes a crate for an OpenAPI document, or for a folder of CustomResourceDefinitions.
+//! `counterpart generate`: writes a crate for a contract.
 //!
 //! The first run writes its choices to `counterpart.toml` in the crate's folder. Later runs in that folder need no
 //! arguments; an argument wins over the file for one run.
@@ -6,47 +6,34 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::write::{self, File};
-use counterpart_build::{
-    Enums, Interface, InterfaceStyle, Layout, Membership, Package, Product, Runtime, Settings, Sides, Stage,
-    generate_progenitor_client, generate_with_interface,
-};
+use counterpart_build::{Build, Language, Layout, Membership, Package};
 
-use crate::arguments::{ClientInterface, Generate, InterfaceName};
-use crate::config::{self, Config};
-use crate::path::{relative, require_file};
+use crate::arguments::{Generate, InterfaceName};
+use crate::config::{self, Config, Paths};
+use crate::input::{self, Contract};
 use crate::runtime::RuntimeSource;
 use crate::{ExitStatus, report};
 
 /// The crate to generate, decided by arguments and `counterpart.toml`.
 struct Target {
     folder: PathBuf,
-    document: PathBuf,
-    name: String,
-    sides: Sides,
-    client: ClientInterface,
-    enums: Enums,
-    interface: Interface,
-    runtime: Runtime,
+    build: Build,
+    /// The arguments that name the contract, for a command line.
+    contract: Contract,
     /// The choices to write, if the folder has no `counterpart.toml` yet.
     new_config: Option<Config>,
 }
 
 pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
     let target = Target::new(arguments)?;
-    let product = if target.document.is_dir() {
-        let product = target.generate_kinds()?;
-        report::print_diagnostics(&product, arguments.format);
-        product
-    } else {
-        let product = report::with_progress(|progress| target.generate(progress));
-        report::print(&product, arguments.format);
-        product
-    };
+    let generation = report::with_progress(&target.build)?;
+    report::print(&generation, arguments.format);
+    let mut product = generation.into_product();
     if product.has_errors() {
         anstream::eprintln!("nothing was written");
         return Ok(ExitStatus::Failure);
     }
-    let mut files = product.files.clone();
+    let mut files = std::mem::take(&mut product.files);
     write::spare_inputs(&target.folder, &mut files, &product.documents);
     files.extend(
         target.new_config.as_ref().map(|config| File { path: config::FILE.to_owned(), text: config.to_text() }),
@@ -67,97 +54,31 @@ impl Target {
                 config::FILE
             ));
         }
-        if let Some(config) = &found {
-            note_unsaved_options(arguments, config);
-        }
         let is_new = found.is_none();
-        let config = found.unwrap_or_default();
-        let document = arguments.document.clone().or_else(|| config.document.map(|path| folder.join(path)));
-        let document = document.ok_or("name a document: `counterpart generate openapi.yaml --output my-api`")?;
-        if !document.is_dir() {
-            require_file(&document)?;
-        }
-        let name = arguments.name.clone().or(config.name).unwrap_or_else(|| package_name(&folder));
-        let only = arguments.only.or(config.only);
-        let client = arguments.client.or(config.client);
-        let enums = arguments.enums.or(config.enums);
-        let is_progenitor = !matches!(client, None | Some(ClientInterface::Counterpart));
-        if enums.is_some() && is_progenitor {
-            return Err("`--enums` has no effect on clients with the interface of progenitor; remove it".to_owned());
-        }
-        let interface = arguments.interface.or(config.interface).or(is_new.then_some(InterfaceName::NEWEST));
-        if interface == Some(InterfaceName::Legacy) && (is_progenitor || document.is_dir()) {
-            let message = "`--interface legacy` has no effect on clients of progenitor and CustomResourceDefinitions";
-            return Err(format!("{message}; remove it"));
-        }
-        let kept = config.runtime.map(|runtime| runtime.in_folder(&folder));
-        let runtime = arguments.runtime.clone().or(kept).unwrap_or_else(RuntimeSource::of_this_command);
-        let new_config = Config {
-            document: Some(relative(&document, &folder)?),
-            name: Some(name.clone()),
-            only,
-            client,
-            enums,
-            interface,
-            runtime: arguments.runtime.clone().map(|runtime| runtime.relative_to(&folder)).transpose()?,
+        let saved = found.unwrap_or_default();
+        let contract = Contract::new(&arguments.input, &saved, &folder)
+            .ok_or("name a document: `counterpart generate openapi.yaml --output my-api`")?;
+        let build = contract.build();
+        let language = build.language()?;
+        let options = chosen_options(arguments, &saved, &folder)?;
+        let name = options.name.clone().unwrap_or_else(|| package_name(&folder));
+        let runtime = options.runtime.clone().map(|runtime| runtime.in_folder(&folder));
+        let runtime = arguments.runtime.clone().or(runtime).unwrap_or_else(RuntimeSource::of_this_command);
+        // In a workspace, cargo makes the crate a member as soon as another member depends on it.
+        let runtime = runtime.dependency(&folder, language)?;
+        let package = Package { name: name.clone(), runtime, membership: Membership::Plain };
+        let options = Config {
+            document: Paths::relative_to(&folder, &build.inputs())?,
+            include: Paths::relative_to(&folder, &contract.includes)?,
+            name: Some(name),
+            interface: options.interface.or(is_new.then(|| InterfaceName::newest(language))),
+            ..options
         };
-        Ok(Self {
-            runtime: runtime.dependency(&folder)?,
-            sides: only.map_or(Sides::Both, Sides::from),
-            client: client.unwrap_or(ClientInterface::Counterpart),
-            enums: enums.map_or(Enums::Closed, Enums::from),
-            interface: interface.map(Interface::from).unwrap_or_default(),
-            new_config: is_new.then_some(new_config),
-            folder,
-            document,
-            name,
-        })
-    }
-
-    fn generate(&self, progress: &mut dyn FnMut(Stage)) -> Product {
-        let style = match self.client {
-            ClientInterface::Counterpart => return generate_with_interface(&self.settings(), self.interface, progress),
-            ClientInterface::Progenitor => InterfaceStyle::Positional,
-            ClientInterface::ProgenitorBuilder => InterfaceStyle::Builder,
-        };
-        generate_progenitor_client(&self.settings(), style, progress)
-    }
-
-    /// Generates types for kube-rs from a folder of CustomResourceDefinitions.
-    fn generate_kinds(&self) -> Result<Product, String> {
-        if (self.sides, self.client, self.enums) != (Sides::Both, ClientInterface::Counterpart, Enums::Closed) {
-            return Err("`--only`, `--client` and `--enums` have no effect on CustomResourceDefinitions".to_owned());
+        if !is_new {
+            note_unsaved_options(arguments, &options, &saved);
         }
-        let folder = self.document.display();
-        let definitions =
-            counterpart_crd::definitions_in(&self.document).map_err(|error| format!("`{folder}`: {error}"))?;
-        if definitions.is_empty() {
-            return Err(format!("`{folder}` is a folder without CustomResourceDefinitions; name an OpenAPI document"));
-        }
-        let Settings { name, shown, command, .. } = self.settings();
-        let request = counterpart_crd::Request { definitions, name, package: self.package(), shown, command };
-        let mut product = Product::default();
-        product.files = counterpart_crd::generate(&request, &mut product.sources, &mut product.diagnostics);
-        product.documents = request.definitions;
-        Ok(product)
-    }
-
-    /// In a workspace, cargo makes the crate a member as soon as another member depends on it.
-    fn package(&self) -> Package {
-        Package { name: self.name.clone(), runtime: self.runtime.clone(), membership: Membership::Plain }
-    }
-
-    fn settings(&self) -> Settings {
-        Settings {
-            // Generated files name the document, and are the same wherever the command runs.
-            shown: self.document.file_name().map_or_else(String::new, |name| name.to_string_lossy().into_owned()),
-            name: self.name.clone(),
-            layout: Layout::Crate(self.package()),
-            sides: self.sides,
-            enums: self.enums,
-            command: "counterpart generate".to_owned(),
-            ..Settings::new(&self.document)
-        }
+        let build = for_crate(input::with_options(build, &options)?, package)?;
+        Ok(Self { folder, build, contract, new_config: is_new.then_some(options) })
     }
 
     /// Lists the files that a run would change. Files that the crate's owner added do not count.
@@ -170,8 +91,8 @@ impl Target {
         } else if let Err(refusal) = write::check_replaceable(&self.folder, files) {
             anstream::eprintln!("{refusal}");
         } else {
-            let (document, folder) = (self.document.display(), self.folder.display());
-            anstream::eprintln!("run `counterpart generate {document} --output {folder}` to update it");
+            let (contract, folder) = (&self.contract, self.folder.display());
+            anstream::eprintln!("run `counterpart generate {contract} --output {folder}` to update it");
         }
         Ok(difference.is_empty())
     }
@@ -189,17 +110,58 @@ impl Target {
     }
 }
 
+/// The options of this run, except the contract: the arguments, and else the saved ones.
+fn chosen_options(arguments: &Generate, saved: &Config, folder: &Path) -> Result<Config, String> {
+    let mut options = saved.clone();
+    options.name = arguments.name.clone().or(options.name);
+    options.only = arguments.only.or(options.only);
+    options.client = arguments.client.or(options.client);
+    options.enums = arguments.enums.or(options.enums);
+    options.interface = arguments.interface.or(options.interface);
+    if let Some(runtime) = &arguments.runtime {
+        options.runtime = Some(runtime.clone().relative_to(folder)?);
+    }
+    let packages = arguments.extern_package.iter();
+    options.extern_package.extend(packages.map(|one| (one.package.clone(), one.module.clone())));
+    for dependency in &arguments.dependency {
+        options.dependencies.insert(dependency.name.clone(), dependency.value(folder)?);
+    }
+    Ok(options)
+}
+
+/// Makes a build generate the crate of `counterpart generate`.
+pub(crate) fn for_crate(build: Build, package: Package) -> Result<Build, String> {
+    // Generated files name the input, and are the same wherever the command runs.
+    let name = |input: &PathBuf| input.file_name().unwrap_or_default().to_string_lossy().into_owned();
+    let shown = match (build.language()?, build.inputs().as_slice()) {
+        (Language::Proto, [input]) if input.is_file() => name(input),
+        (Language::Proto, _) => "*.proto".to_owned(),
+        (_, [input]) => name(input),
+        _ => "*.yaml".to_owned(),
+    };
+    Ok(build.name(&package.name).layout(Layout::Crate(package)).command("counterpart generate").shown(shown))
+}
+
 /// The next run without these flags would undo their effect.
-fn note_unsaved_options(arguments: &Generate, saved: &Config) {
+fn note_unsaved_options(arguments: &Generate, chosen: &Config, saved: &Config) {
     let differences = [
-        ("name", arguments.name.is_some() && arguments.name != saved.name),
-        ("only", arguments.only.is_some() && arguments.only != saved.only),
-        ("client", arguments.client.is_some() && arguments.client != saved.client),
-        ("enums", arguments.enums.is_some() && arguments.enums != saved.enums),
-        ("interface", arguments.interface.is_some() && arguments.interface != saved.interface),
+        ("name", "name", arguments.name.is_some() && chosen.name != saved.name),
+        ("only", "only", chosen.only != saved.only),
+        ("client", "client", chosen.client != saved.client),
+        ("enums", "enums", chosen.enums != saved.enums),
+        ("interface", "interface", chosen.interface != saved.interface),
+        ("include", "include", !arguments.input.include.is_empty() && chosen.include != saved.include),
+        ("extern-package", "extern-package", chosen.extern_package != saved.extern_package),
+        ("dependency", "dependencies", chosen.dependencies != saved.dependencies),
     ];
-    for (key, _) in differences.iter().filter(|(_, differs)| *differs) {
-        anstream::eprintln!("note: `--{key}` applies to this run only; to keep it, set `{key}` in `{}`", config::FILE);
+    for (flag, key, _) in differences.iter().filter(|(.., differs)| *differs) {
+        anstream::eprintln!("note: `--{flag}` applies to this run only; to keep it, set `{key}` in `{}`", config::FILE);
+    }
+    if arguments.input.documents.len() > 1 && chosen.document != saved.document {
+        anstream::eprintln!(
+            "note: these inputs apply to this run only; to keep them, set `document` in `{}`",
+            config::FILE
+        );
     }
 }
 

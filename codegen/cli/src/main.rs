@@ -1,4 +1,5 @@
-//! The command `counterpart` generates a Rust server and a typed client from an OpenAPI document.
+//! The command `counterpart` generates a Rust server and a typed client from an OpenAPI document or protos, and
+//! types from Kubernetes CustomResourceDefinitions.
 //!
 //! ```console
 //! $ counterpart generate openapi.yaml --output my-api
@@ -18,6 +19,7 @@ mod config;
 mod conform;
 mod explain;
 mod generate;
+mod input;
 mod new;
 mod path;
 mod publish;

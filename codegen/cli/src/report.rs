@@ -2,7 +2,7 @@
 
 use std::io::{IsTerminal, Write};
 
-use counterpart_build::{Changes, Product, Stage};
+use counterpart_build::{Build, Changes, Generation, Product, Stage};
 use counterpart_diagnostic::render::{self, Style};
 
 use crate::arguments::Format;
@@ -11,13 +11,12 @@ use crate::arguments::Format;
 const LISTED_CHANGES: usize = 20;
 
 /// Prints diagnostics, changes since the last published version, and a summary.
-pub(crate) fn print(product: &Product, format: Format) {
-    print_diagnostics(product, format);
-    anstream::eprintln!("{}", summary(product));
+pub(crate) fn print(generation: &Generation, format: Format) {
+    print_diagnostics(generation.product(), format);
+    anstream::eprintln!("{}", summary(generation));
 }
 
-/// Like [`print`], without the summary of operations.
-pub(crate) fn print_diagnostics(product: &Product, format: Format) {
+fn print_diagnostics(product: &Product, format: Format) {
     match format {
         Format::Text => {
             // `anstream` removes the colours if the output is no terminal.
@@ -53,18 +52,17 @@ fn changes(changes: &Changes) -> String {
 }
 
 /// `5 of 7 operations are supported; 2 skipped, 1 warning`
-fn summary(product: &Product) -> String {
-    let operations = product.contract.as_ref().map_or(0, |contract| contract.operations.len());
-    let found = render::summary(&product.diagnostics);
-    let separator = if found.is_empty() { "" } else { "; " };
-    format!("{operations} of {} operations are supported{separator}{found}", product.declared)
+fn summary(generation: &Generation) -> String {
+    let found = render::summary(&generation.product().diagnostics);
+    let parts = [generation.summary().unwrap_or_default(), &found];
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("; ")
 }
 
 /// Runs the generator, and shows its present stage if the error stream is a terminal.
-pub(crate) fn with_progress(run: impl FnOnce(&mut dyn FnMut(Stage)) -> Product) -> Product {
+pub(crate) fn with_progress(build: &Build) -> Result<Generation, String> {
     let stream = std::io::stderr();
     let mut line = Line { out: stream.is_terminal().then_some(stream) };
-    run(&mut |stage| line.show(stage))
+    Ok(build.generate(&mut |stage| line.show(stage))?)
 }
 
 /// A line with the present stage, which is removed on drop.

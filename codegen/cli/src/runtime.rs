@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
 
-use counterpart_build::Runtime;
+use counterpart_build::{Language, Runtime};
 use semver::{Version, VersionReq};
 use serde::{Deserialize, Serialize};
 
@@ -27,8 +27,7 @@ impl FromStr for RuntimeSource {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        if text.contains("://") || text.starts_with("git@") {
-            let (url, revision) = text.split_once('#').map_or((text, None), |(url, revision)| (url, Some(revision)));
+        if let Some((url, revision)) = git_repository(text) {
             return Ok(Self::Git { url: url.to_owned(), revision: revision.map(str::to_owned) });
         }
         let Ok(requirement) = VersionReq::parse(text) else { return Ok(Self::Folder(text.into())) };
@@ -39,6 +38,12 @@ impl FromStr for RuntimeSource {
             Err(format!("generated code needs the version of this command, {own}, which `{text}` does not allow"))
         }
     }
+}
+
+/// The URL and the revision of `https://…` or `https://…#REVISION`.
+pub(crate) fn git_repository(text: &str) -> Option<(&str, Option<&str>)> {
+    let parts = text.split_once('#').map_or((text, None), |(url, revision)| (url, Some(revision)));
+    (text.contains("://") || text.starts_with("git@")).then_some(parts)
 }
 
 impl TryFrom<String> for RuntimeSource {
@@ -152,25 +157,49 @@ impl RuntimeSource {
         Ok(filled)
     }
 
-    /// The dependency of a crate in `folder`.
-    pub(crate) fn dependency(self, folder: &Path) -> Result<Runtime, String> {
+    /// The dependency of a crate in `folder` that is generated from a language.
+    pub(crate) fn dependency(self, folder: &Path, language: Language) -> Result<Runtime, String> {
         match self {
             Self::Version(requirement) => {
                 Ok(Runtime::Version(requirement.to_string().trim_start_matches('^').to_owned()))
             }
             Self::Git { url, revision } => Ok(Runtime::Git { url, revision }),
-            Self::Folder(path) if is_runtime(&path) => relative(&path, folder).map(Runtime::Path),
-            Self::Folder(path) => Err(format!("`{}` is not the folder of the crate `counterpart`", path.display())),
+            Self::Folder(path) => relative(&runtime_folder(&path, language)?, folder).map(Runtime::Path),
         }
     }
 }
 
-/// Looks for the manifest of the crate `counterpart` in a folder.
+/// The folder of `counterpart`, from which the generator finds `counterpart-grpc` or `counterpart-kube` by adding their
+/// suffix. `path` can also be the folder of that crate, or a symbolic link.
+fn runtime_folder(path: &Path, language: Language) -> Result<PathBuf, String> {
+    let suffix = match language {
+        Language::Proto => "-grpc",
+        Language::Crd => "-kube",
+        _ => "",
+    };
+    let needed = format!("counterpart{suffix}");
+    let leads_to_it = |folder: &PathBuf| {
+        let sibling = || folder.with_file_name(format!("{}{suffix}", folder.file_name().unwrap_or_default().display()));
+        is_runtime(folder) && (suffix.is_empty() || is_crate(&sibling(), &needed))
+    };
+    let real = path.canonicalize().unwrap_or_default();
+    let without_suffix = real.to_str().and_then(|real| real.strip_suffix(suffix)).unwrap_or_default().into();
+    [path.to_owned(), real, without_suffix].into_iter().find(leads_to_it).ok_or_else(|| {
+        let next_to_it = if suffix.is_empty() { String::new() } else { format!(" with `{needed}` next to it") };
+        format!("`{}` is not the folder of the crate `counterpart`{next_to_it}", path.display())
+    })
+}
+
 fn is_runtime(folder: &Path) -> bool {
+    is_crate(folder, "counterpart")
+}
+
+/// Looks for the manifest of a crate in a folder.
+fn is_crate(folder: &Path, wanted: &str) -> bool {
     let manifest = std::fs::read_to_string(folder.join("Cargo.toml")).ok();
     let manifest = manifest.and_then(|text| text.parse::<toml::Table>().ok()).unwrap_or_default();
     let name = manifest.get("package").and_then(|package| package.get("name"));
-    name.and_then(toml::Value::as_str) == Some("counterpart")
+    name.and_then(toml::Value::as_str) == Some(wanted)
 }
 
 #[cfg(test)]

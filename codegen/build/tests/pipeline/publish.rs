@@ -29,7 +29,13 @@ fn found(product: &Product) -> Vec<String> {
         let span = diagnostic.labels.first()?.span;
         let source = product.sources.get(span.source);
         let at = source.position(span.start);
-        Some(format!("{} {}:{}:{}", diagnostic.code, source.name(), at.line, at.column))
+        Some(format!(
+            "{} {}:{}:{}",
+            diagnostic.code,
+            source.name().rsplit("publish/protos/").next()?,
+            at.line,
+            at.column
+        ))
     };
     product.diagnostics.iter().map(|diagnostic| place(diagnostic).unwrap_or_default()).collect()
 }
@@ -52,7 +58,7 @@ fn published_protos_never_change() {
     assert_eq!(std::fs::read_to_string(target.join("shop.proto")).unwrap(), SHOP);
     assert_eq!(publish_protos(&folder, SHOP), (vec![], Publication::Unchanged(target.clone())));
 
-    let rejected = |code: &str| (vec![format!("{code} contracts/shop/contract.toml:2:1")], Publication::Rejected);
+    let rejected = |code: &str| (vec![format!("{code} shop/contract.toml:2:1")], Publication::Rejected);
     assert_eq!(publish_protos(&folder, &format!("// A comment.\n{SHOP}")), rejected("CP3002"));
     assert!(SHOP.contains("string article = 1;"));
     let changed = SHOP.replace("string article = 1;", "uint32 article = 1;");
@@ -60,7 +66,7 @@ fn published_protos_never_change() {
     assert_eq!(std::fs::read_to_string(target.join("shop.proto")).unwrap(), SHOP);
 
     std::fs::write(target.join("shop.proto"), "syntax = \"proto3\";\n").unwrap();
-    let place = "contracts/shop/published/1.0.0/shop.proto:1:1";
+    let place = "shop/published/1.0.0/shop.proto:1:1";
     assert_eq!(publish_protos(&folder, SHOP).0, [format!("CP3003 {place}"), format!("CP5004 {place}")]);
 }
 

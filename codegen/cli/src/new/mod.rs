@@ -7,11 +7,11 @@ pub(crate) mod template;
 use std::path::{Path, PathBuf};
 
 use counterpart_build::write::{File, with_relative_paths, write};
-use counterpart_build::{Layout, Membership, Package, Product, Settings, generate_with_interface};
+use counterpart_build::{Build, Language, Membership, Package, Product};
 
 use crate::arguments::{InterfaceName, New};
-use crate::config::{self, Config};
-use crate::generate::package_name;
+use crate::config::{self, Config, Paths};
+use crate::generate::{for_crate, package_name};
 use crate::path::require_file;
 use crate::runtime::RuntimeSource;
 use crate::{ExitStatus, report};
@@ -66,9 +66,11 @@ fn warn_of_local_runtime(arguments: &New) {
 fn create_service(arguments: &New) -> Result<ExitStatus, String> {
     let service = Service::new(arguments)?;
     let document = service.document(arguments.from.as_deref())?;
-    let (settings, interface) = (service.settings(&document), InterfaceName::NEWEST.into());
-    let product = report::with_progress(|progress| generate_with_interface(&settings, interface, progress));
-    report::print(&product, arguments.format);
+    // The service has its own history. Only the present version of the document is copied.
+    let build = Build::new(document).interface(InterfaceName::newest(Language::OpenApi).into()).published(Vec::new());
+    let generation = report::with_progress(&for_crate(build, service.api.clone())?)?;
+    report::print(&generation, arguments.format);
+    let product = generation.into_product();
     if product.has_errors() {
         anstream::eprintln!("nothing was written");
         return Ok(ExitStatus::Failure);
@@ -111,7 +113,7 @@ impl Service {
             installation: runtime.installation(&folder)?,
             api: Package {
                 name: format!("{name}-api"),
-                runtime: runtime.dependency(&api)?,
+                runtime: runtime.dependency(&api, Language::OpenApi)?,
                 membership: Membership::Plain,
             },
             runtime: arguments.runtime.clone().map(|runtime| runtime.relative_to(&api)).transpose()?,
@@ -131,26 +133,14 @@ impl Service {
         Ok(folder.join("openapi.yaml"))
     }
 
-    fn settings(&self, document: &Path) -> Settings {
-        Settings {
-            shown: document.file_name().map_or_else(String::new, |name| name.to_string_lossy().into_owned()),
-            name: self.api.name.clone(),
-            layout: Layout::Crate(self.api.clone()),
-            command: "counterpart generate".to_owned(),
-            // The service has its own history. Only the present version of the document is copied.
-            published: Vec::new(),
-            ..Settings::new(document)
-        }
-    }
-
     fn files(&self, product: &Product) -> Result<Vec<File>, String> {
         let documents = with_relative_paths(&product.documents).map_err(|error| format!("the document: {error}"))?;
         let root = documents.first().map_or("", |document| &document.path);
         let config = Config {
-            document: Some(format!("../contract/{root}")),
+            document: Paths(vec![format!("../contract/{root}")]),
             name: Some(self.api.name.clone()),
             runtime: self.runtime.clone(),
-            interface: Some(InterfaceName::NEWEST),
+            interface: Some(InterfaceName::newest(Language::OpenApi)),
             ..Config::default()
         };
         let mut files = self.code(product)?;

@@ -9,7 +9,7 @@ use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use counterpart_build::write::{File, write};
 
 use super::{format, new_package};
-use crate::arguments::{Generate, New};
+use crate::arguments::{Generate, Input, InterfaceName, New};
 use crate::runtime::RuntimeSource;
 use crate::{ExitStatus, generate};
 
@@ -116,7 +116,7 @@ impl Template {
 /// `counterpart generate crds --output api`
 fn kinds(arguments: &New, name: &str) -> Generate {
     Generate {
-        document: Some(arguments.folder.join("crds")),
+        input: Input { documents: vec![arguments.folder.join("crds")], include: Vec::new() },
         output: Some(arguments.folder.join("api")),
         name: Some(format!("{name}-api")),
         runtime: arguments.runtime.clone(),
@@ -124,7 +124,10 @@ fn kinds(arguments: &New, name: &str) -> Generate {
         only: None,
         client: None,
         enums: None,
-        interface: None,
+        extern_package: Vec::new(),
+        dependency: Vec::new(),
+        // The code of the template is written for it.
+        interface: Some(InterfaceName::V1),
         check: false,
         dry_run: false,
     }

@@ -1,0 +1,239 @@
+//! The input and all options of a run.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+use counterpart_emit::{Enums, Evolution, Interface, Layout, Options, Sides};
+
+use crate::language::Language;
+use crate::product::{Generation, Stage};
+use crate::project::Project;
+use crate::usage::{self, UsageError};
+
+/// Generates code from a contract in any [`Language`]. Build scripts end with [`compile`](Self::compile), and tools with
+/// [`generate`](Self::generate).
+///
+/// ```no_run
+/// use counterpart_build::{Build, Sides};
+///
+/// Build::new("petstore.yaml").name("pets").sides(Sides::Client).compile();
+/// Build::new("protos/shop/v1/orders.proto").input("protos/shop/v1/stock.proto").include("protos").name("shop").compile();
+/// Build::new("crds").compile();
+/// ```
+#[derive(Debug, Clone)]
+pub struct Build {
+    /// Never empty.
+    pub(crate) inputs: Vec<PathBuf>,
+    pub(crate) includes: Vec<PathBuf>,
+    /// Rust paths by package.
+    pub(crate) extern_packages: BTreeMap<String, String>,
+    /// Values of `Cargo.toml` by crate.
+    pub(crate) dependencies: BTreeMap<String, String>,
+    pub(crate) name: Option<String>,
+    pub(crate) version: Option<String>,
+    pub(crate) layout: Layout,
+    pub(crate) sides: Sides,
+    pub(crate) enums: Enums,
+    pub(crate) interface: Interface,
+    pub(crate) client: Client,
+    pub(crate) command: String,
+    pub(crate) shown: Option<String>,
+    pub(crate) published: Option<Vec<PathBuf>>,
+    /// The `contract.toml` that the options come from.
+    pub(crate) project: Option<Project>,
+}
+
+/// The interface of the client for an OpenAPI document.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Client {
+    Counterpart,
+    #[cfg(feature = "progenitor")]
+    Progenitor,
+    #[cfg(feature = "progenitor")]
+    ProgenitorBuilder,
+}
+
+impl Build {
+    /// Generates modules with a client and a server, which are named after the input.
+    ///
+    /// The input is an OpenAPI document; a `.proto` file, a folder of them or a descriptor set; or a file or folder with
+    /// CustomResourceDefinitions.
+    pub fn new(document: impl AsRef<Path>) -> Self {
+        Self {
+            inputs: vec![document.as_ref().to_owned()],
+            includes: Vec::new(),
+            extern_packages: BTreeMap::new(),
+            dependencies: BTreeMap::new(),
+            name: None,
+            version: None,
+            layout: Layout::Modules,
+            sides: Sides::Both,
+            enums: Enums::Closed,
+            interface: Interface::default(),
+            client: Client::Counterpart,
+            command: "counterpart-build".to_owned(),
+            shown: None,
+            published: None,
+            project: None,
+        }
+    }
+
+    /// Adds another file or folder of protos or CustomResourceDefinitions to the contract.
+    #[must_use]
+    pub fn input(mut self, path: impl AsRef<Path>) -> Self {
+        self.inputs.push(path.as_ref().to_owned());
+        self
+    }
+
+    /// Adds a folder in which the imports of protos are looked up, like `-I` of `protoc`. A proto that is in no such
+    /// folder also finds its imports in its own folder and in those above it.
+    #[must_use]
+    pub fn include(mut self, folder: impl AsRef<Path>) -> Self {
+        self.includes.push(folder.as_ref().to_owned());
+        self
+    }
+
+    /// Takes the types of a package of protos, and of the packages below it, from another crate instead of generating
+    /// them: `extern_package("google.type", "::google_types::r#type")`.
+    #[must_use]
+    pub fn extern_package(mut self, package: impl Into<String>, module: impl Into<String>) -> Self {
+        // `extern_path` of prost has a leading dot.
+        self.extern_packages.insert(package.into().trim_start_matches('.').to_owned(), module.into());
+        self
+    }
+
+    /// Adds the crate of an [`extern_package`](Self::extern_package) to the manifest of a generated crate. `value` is
+    /// TOML, as in `Cargo.toml`: `"1.2"` with the quotes, or `{ path = "../types" }`.
+    #[must_use]
+    pub fn dependency(mut self, name: impl Into<String>, value: impl Into<String>) -> Self {
+        self.dependencies.insert(name.into(), value.into());
+        self
+    }
+
+    /// Sets the name of the contract, which is also the folder below `OUT_DIR`.
+    #[must_use]
+    pub fn name(mut self, name: impl Into<String>) -> Self {
+        self.name = Some(name.into());
+        self
+    }
+
+    /// Generates only the client or only the server.
+    #[must_use]
+    pub fn sides(mut self, sides: Sides) -> Self {
+        self.sides = sides;
+        self
+    }
+
+    /// Decides what happens to values that the enumerations of an OpenAPI document do not list.
+    #[must_use]
+    pub fn enums(mut self, enums: Enums) -> Self {
+        self.enums = enums;
+        self
+    }
+
+    /// Selects the shapes and names of the generated code. The default is [`Interface::V1`].
+    #[must_use]
+    pub fn interface(mut self, interface: Interface) -> Self {
+        self.interface = interface;
+        self
+    }
+
+    /// Generates a client with progenitor's interface instead of Counterpart's own, and no server.
+    ///
+    /// An OpenAPI document that progenitor accepts gives exactly the client that progenitor makes of it. Other documents,
+    /// such as those of OpenAPI 3.1, are adapted first; the diagnostics then list what the client lacks.
+    #[cfg(feature = "progenitor")]
+    #[must_use]
+    #[expect(clippy::needless_pass_by_value, reason = "like the other options; progenitor's enum is not `Copy`")]
+    pub fn progenitor(mut self, style: crate::InterfaceStyle) -> Self {
+        self.client = match style {
+            crate::InterfaceStyle::Positional => Client::Progenitor,
+            crate::InterfaceStyle::Builder => Client::ProgenitorBuilder,
+        };
+        self
+    }
+
+    /// Generates a whole crate instead of modules.
+    #[must_use]
+    pub fn layout(mut self, layout: Layout) -> Self {
+        self.layout = layout;
+        self
+    }
+
+    /// Sets the command to run again after a change, for the headers of generated files.
+    #[must_use]
+    pub fn command(mut self, command: impl Into<String>) -> Self {
+        self.command = command.into();
+        self
+    }
+
+    /// Sets the name of the input in the headers of generated files. The default is its path.
+    #[must_use]
+    pub fn shown(mut self, shown: impl Into<String>) -> Self {
+        self.shown = Some(shown.into());
+        self
+    }
+
+    /// Compares with these published versions, oldest first, instead of those next to the input.
+    #[must_use]
+    pub fn published(mut self, versions: Vec<PathBuf>) -> Self {
+        self.published = Some(versions);
+        self
+    }
+
+    /// The files and folders of the contract. As with `protoc`, the path of a proto can be relative to an include folder.
+    pub fn inputs(&self) -> Vec<PathBuf> {
+        let locate = |input: &PathBuf| {
+            let included = self.includes.iter().map(|include| include.join(input));
+            std::iter::once(input.clone()).chain(included).find(|path| path.exists()).unwrap_or_else(|| input.clone())
+        };
+        self.inputs.iter().map(locate).collect()
+    }
+
+    /// Detects the language of the inputs.
+    ///
+    /// # Errors
+    ///
+    /// An input is missing or has no contract, or the inputs cannot be one contract.
+    pub fn language(&self) -> Result<Language, UsageError> {
+        usage::language(&self.inputs())
+    }
+
+    /// Generates code, without writing it. `progress` is called at the start of each stage.
+    ///
+    /// # Errors
+    ///
+    /// Those of [`language`](Self::language), and options that are invalid or have no effect on the language. Errors in
+    /// the contract are diagnostics of the result.
+    pub fn generate(&self, progress: &mut dyn FnMut(Stage)) -> Result<Generation, UsageError> {
+        let language = self.language()?;
+        usage::check_options(self, language)?;
+        let mut generation = language.run(&Self { inputs: self.inputs(), ..self.clone() }, progress);
+        crate::dependencies::add(self, &mut generation.product.files)?;
+        Ok(generation)
+    }
+
+    pub(crate) fn first_input(&self) -> &Path {
+        self.inputs.first().expect("`new` sets an input")
+    }
+
+    pub(crate) fn contract_name(&self) -> String {
+        let of_input = || self.first_input().file_stem().map_or("api".into(), |stem| stem.to_string_lossy());
+        self.name.clone().unwrap_or_else(|| of_input().into_owned())
+    }
+
+    pub(crate) fn is_for_progenitor(&self) -> bool {
+        self.client != Client::Counterpart
+    }
+
+    pub(crate) fn options(&self, evolution: Option<Evolution>) -> Options {
+        Options {
+            layout: self.layout.clone(),
+            sides: self.sides,
+            enums: self.enums,
+            command: self.command.clone(),
+            source: self.shown.clone().unwrap_or_else(|| self.first_input().display().to_string()),
+            evolution,
+        }
+    }
+}

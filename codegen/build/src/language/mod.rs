@@ -1,0 +1,76 @@
+//! The languages of contracts, and how an input's language is detected.
+
+mod crd;
+mod openapi;
+mod proto;
+
+use std::fmt;
+use std::path::Path;
+
+use crate::build::Build;
+use crate::pipeline;
+use crate::product::{Generation, Stage};
+use crate::usage::UsageError;
+
+/// The language of a contract.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Language {
+    /// An OpenAPI document, in YAML or JSON.
+    OpenApi,
+    /// Protocol Buffers: `.proto` files, or a descriptor set that ends with `.binpb`, `.pb`, `.desc` or `.protoset`.
+    Proto,
+    /// Kubernetes CustomResourceDefinitions, in YAML or JSON.
+    Crd,
+}
+
+impl Language {
+    /// A file that is nothing else counts as an OpenAPI document, whose reader explains what it lacks.
+    pub(crate) fn of(input: &Path) -> Result<Self, UsageError> {
+        let shown = input.display();
+        if input.is_file() {
+            return Ok(match input {
+                _ if counterpart_proto::is_proto_file(input) => Self::Proto,
+                _ if crd::has_definitions(input) => Self::Crd,
+                _ => Self::OpenApi,
+            });
+        }
+        if !input.is_dir() {
+            return Err(UsageError(format!("`{shown}` does not exist or is not a file")));
+        }
+        std::fs::read_dir(input).map_err(|error| UsageError(format!("`{shown}`: {error}")))?;
+        match input {
+            _ if crd::has_definitions(input) => Ok(Self::Crd),
+            _ if counterpart_proto::has_protos(input) => Ok(Self::Proto),
+            _ => Err(UsageError(format!(
+                "`{shown}` is a folder without protos or CustomResourceDefinitions; for OpenAPI, name the root document"
+            ))),
+        }
+    }
+
+    pub(crate) fn run(self, build: &Build, progress: &mut dyn FnMut(Stage)) -> Generation {
+        let mut generation = Generation::new(self);
+        match self {
+            Self::OpenApi => pipeline::run::<openapi::OpenApi>(build, &mut generation, progress),
+            Self::Proto => pipeline::run::<proto::Protos>(build, &mut generation, progress),
+            Self::Crd => crd::run(build, &mut generation),
+        }
+        generation
+    }
+}
+
+/// The contracts of the language, for messages: `protos`.
+impl fmt::Display for Language {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::OpenApi => "OpenAPI documents",
+            Self::Proto => "protos",
+            Self::Crd => "CustomResourceDefinitions",
+        })
+    }
+}
+
+/// `1 service`, `2 services`
+fn count(number: usize, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+}

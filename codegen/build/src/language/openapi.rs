@@ -1,0 +1,109 @@
+//! The stages for OpenAPI documents.
+
+use std::path::{Path, PathBuf};
+
+use counterpart_check::lint;
+use counterpart_diagnostic::Diagnostics;
+use counterpart_document::load::{Disk, Node, Version, Workspace};
+use counterpart_document::resolve::Resolver;
+use counterpart_emit::{File, Layout, Options};
+use counterpart_model::Contract;
+
+use crate::build::Build;
+use crate::pipeline::Stages;
+use crate::product::{Generation, Product, Stage};
+use crate::publish::Publisher;
+use crate::published::published_versions;
+
+pub(super) struct OpenApi {
+    contract: Contract,
+    /// The document as one JSON text. It takes a while for large contracts, and is only made if it is needed.
+    expanded: Option<String>,
+}
+
+/// The version to lower.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Subject {
+    Present,
+    Published,
+}
+
+impl Stages for OpenApi {
+    type Contract = Contract;
+
+    fn load(build: &Build, generation: &mut Generation, progress: &mut dyn FnMut(Stage)) -> Option<Self> {
+        let product = &mut generation.product;
+        let loaded = lower(build, build.first_input(), Subject::Present, product, progress);
+        let operations = loaded.as_ref().map_or(0, |loaded| loaded.contract.operations.len());
+        generation.summary = Some(format!("{operations} of {} operations are supported", product.declared));
+        generation.version_place = loaded.as_ref().map(|loaded| loaded.contract.origin.span);
+        generation.publisher = Some(Publisher::Document(build.first_input().to_owned()));
+        loaded
+    }
+
+    fn published_versions(build: &Build) -> Vec<PathBuf> {
+        published_versions(build.first_input())
+    }
+
+    fn load_published(build: &Build, path: &Path, product: &mut Product) -> Option<Contract> {
+        lower(build, path, Subject::Published, product, &mut |_| ()).map(|loaded| loaded.contract)
+    }
+
+    fn contract(&mut self) -> &mut Contract {
+        &mut self.contract
+    }
+
+    fn keep_names(contract: &mut Contract, earlier: &Contract) {
+        counterpart_openapi::keep_names(contract, earlier);
+    }
+
+    fn lint(&self, build: &Build) -> Diagnostics {
+        if build.is_for_progenitor() { Diagnostics::default() } else { lint::lint(&self.contract) }
+    }
+
+    fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) {
+        #[cfg(feature = "progenitor")]
+        if build.is_for_progenitor() {
+            return crate::progenitor::emit(&self.contract, self.expanded.as_deref(), build.client, options, product);
+        }
+        product.files = counterpart_emit::emit_with_interface(&self.contract, options, build.interface);
+        product.files.extend(self.expanded.take().map(|text| File { path: "openapi.json".to_owned(), text }));
+        product.page = Some(counterpart_emit::page(&self.contract));
+    }
+
+    fn finish(self, generation: &mut Generation) {
+        generation.product.contract = Some(self.contract);
+    }
+}
+
+fn lower(
+    build: &Build,
+    path: &Path,
+    subject: Subject,
+    product: &mut Product,
+    progress: &mut dyn FnMut(Stage),
+) -> Option<OpenApi> {
+    let workspace = Workspace::load(path, &Disk, &mut product.sources, &mut product.diagnostics)?;
+    product.documents.extend(workspace.files().map(Path::to_owned));
+    product.declared = declared(workspace.root());
+    progress(Stage::Lower);
+    let version = Version::of(workspace.root(), &mut product.diagnostics)?;
+    let resolver = Resolver::new(&workspace, version);
+    let is_present = subject == Subject::Present;
+    let version = build.version.clone().filter(|_| is_present);
+    let settings = counterpart_openapi::Settings { name: build.contract_name(), version };
+    let (lowered, diagnostics) = counterpart_openapi::lower(&resolver, &settings);
+    product.diagnostics.extend(diagnostics);
+    let lowered = lowered?;
+    // A crate contains its document, and progenitor reads one.
+    let expands = is_present && (matches!(build.layout, Layout::Crate(_)) || build.is_for_progenitor());
+    let expanded = expands.then(|| counterpart_openapi::expand(&lowered));
+    Some(OpenApi { contract: lowered.contract, expanded })
+}
+
+/// The number of operations in a document, before any is skipped.
+fn declared(root: Node<'_>) -> usize {
+    const METHODS: &[&str] = &["get", "put", "post", "delete", "options", "head", "patch", "trace"];
+    let items = root.get("paths").into_iter().flat_map(Node::members);
+    items.map(|item| METHODS.iter().filter(|method| item.value.get(method).is_some()).count()).sum()
+}

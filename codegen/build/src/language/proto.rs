@@ -1,0 +1,142 @@
+//! The stages for Protocol Buffers.
+
+use std::path::{Path, PathBuf};
+
+use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_emit::{Layout, Options, Runtime, rpc};
+use counterpart_model::rpc::Contract;
+use counterpart_proto::{Input, Loaded, Request, Role, Search};
+
+use super::count;
+use crate::build::Build;
+use crate::pipeline::Stages;
+use crate::product::{ContractFile, Generation, Product, Stage};
+use crate::project::{Project, ProjectKind};
+use crate::publish::Publisher;
+use crate::published::{snapshot_folder, snapshots, version_of};
+use crate::snapshot::Manifest;
+
+/// The version of protos that declare none.
+const UNVERSIONED: &str = "0.0.0";
+
+pub(super) struct Protos(Loaded);
+
+impl Stages for Protos {
+    type Contract = Contract;
+
+    fn load(build: &Build, generation: &mut Generation, progress: &mut dyn FnMut(Stage)) -> Option<Self> {
+        let product = &mut generation.product;
+        if let Some(project) = build.project.as_ref().filter(|project| project.version.is_none()) {
+            let diagnostic = project_without_version(project, product);
+            product.diagnostics.push(diagnostic);
+            return None;
+        }
+        let mut input = search(&Search::new(build.inputs.clone(), build.includes.clone()), product);
+        generation.folders = std::mem::take(&mut input.folders);
+        generation.publisher = Some(match &build.project {
+            Some(project) => Publisher::Project(project.clone()),
+            None => Publisher::Snapshot {
+                folder: snapshot_folder(&build.inputs),
+                without_version: without_version(&input).into(),
+            },
+        });
+        let files = std::mem::take(&mut input.files).into_iter();
+        generation.copy =
+            files.map(|file| ContractFile { path: file.name, bytes: file.bytes, role: file.role }).collect();
+
+        progress(Stage::Lower);
+        let loaded = lower(build, input, build.version.as_deref().unwrap_or(UNVERSIONED), product)?;
+        generation.version_place = build.project.as_ref().map(|project| project.version_place(&mut product.sources));
+        generation.summary = Some(summary(&loaded.contract));
+        Some(Self(loaded))
+    }
+
+    fn published_versions(build: &Build) -> Vec<PathBuf> {
+        snapshots(&snapshot_folder(&build.inputs))
+    }
+
+    fn load_published(build: &Build, folder: &Path, product: &mut Product) -> Option<Contract> {
+        let root = vec![folder.to_owned()];
+        let files = if let Some(ProjectKind::Proto { document }) = build.project.as_ref().map(|project| &project.kind) {
+            Search::new(vec![folder.join(document)], root)
+        } else {
+            let unreadable = |message| product.diagnostics.push(Diagnostic::error(codes::proto::IMPORT, message));
+            let Manifest { entries, declarations } = Manifest::read(folder).map_err(unreadable).ok()?;
+            Search::new(entries, root).with_declarations(declarations)
+        };
+        let input = search(&files, product);
+        lower(build, input, &version_of(folder), product).map(|loaded| loaded.contract)
+    }
+
+    fn contract(&mut self) -> &mut Contract {
+        &mut self.0.contract
+    }
+
+    fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) {
+        let Loaded { contract, descriptors, .. } = &self.0;
+        let input = rpc::Input { contract, descriptors, options: &with_grpc_runtime(options) };
+        product.files = rpc::emit_with_interface(input, build.interface, &mut product.diagnostics);
+        product.page = Some(rpc::page(contract));
+    }
+
+    fn finish(self, generation: &mut Generation) {
+        generation.grpc = Some(self.0.contract);
+    }
+}
+
+fn search(search: &Search, product: &mut Product) -> Input {
+    let input = search.run(&mut product.sources, &mut product.diagnostics);
+    product.documents.extend(input.files.iter().filter_map(|file| file.path.clone()));
+    input
+}
+
+fn lower(build: &Build, input: Input, version: &str, product: &mut Product) -> Option<Loaded> {
+    if product.has_errors() {
+        return None;
+    }
+    let externs = build.extern_packages.iter();
+    let documents = externs.fold(input.documents, |all, (package, module)| all.with_extern_package(package, module));
+    let request = Request { name: &build.contract_name(), version, roots: &input.roots, documents };
+    counterpart_proto::load(&request, &mut product.sources, &mut product.diagnostics)
+}
+
+/// A path names the folder of `counterpart`. That of `counterpart-grpc` is next to it, in a checkout and in the output of
+/// `cargo vendor`.
+fn with_grpc_runtime(options: &Options) -> Options {
+    let mut options = options.clone();
+    if let Layout::Crate(package) = &mut options.layout
+        && let Runtime::Path(path) = &mut package.runtime
+    {
+        *path = format!("{}-grpc", path.trim_end_matches('/'));
+    }
+    options
+}
+
+/// `2 services with 14 methods, and 31 messages`
+fn summary(contract: &Contract) -> String {
+    let services = counterpart_check::evolution::Versioned::services(contract).len();
+    let messages = count(contract.messages.len(), "message");
+    if services == 0 {
+        return format!("{messages}, and no service");
+    }
+    format!(
+        "{} with {}, and {messages}",
+        count(services, "service"),
+        count(contract.services.iter().map(|service| service.methods.len()).sum(), "method")
+    )
+}
+
+fn project_without_version(project: &Project, product: &mut Product) -> Diagnostic {
+    Diagnostic::error(codes::proto::NO_VERSION, format!("the contract `{}` has no version", project.name))
+        .at(project.version_place(&mut product.sources), "`version` is missing")
+        .help("write `version = \"1.0.0\"`")
+}
+
+/// Names the file of declarations that exists, or the one to create.
+fn without_version(input: &Input) -> Diagnostic {
+    let first = |role| input.files.iter().filter(|file| file.role == role).find_map(|file| file.path.as_deref());
+    let to_create = first(Role::Entry).unwrap_or(Path::new("api")).with_extension("counterpart.toml");
+    let file = first(Role::Declarations).unwrap_or(&to_create).display();
+    Diagnostic::error(codes::proto::NO_VERSION, "the protos have no version, so they cannot be published")
+        .help(format!("write `version = \"1.0.0\"` in the first line of `{file}`"))
+}

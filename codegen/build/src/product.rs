@@ -1,0 +1,186 @@
+//! The results of a run: files to write, diagnostics, and what is needed to publish or to watch the contract.
+
+use std::io;
+use std::path::PathBuf;
+
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, Span, codes};
+use counterpart_emit::File;
+use counterpart_model::{Contract, Version};
+
+use crate::language::Language;
+use crate::publish::{Publication, Publisher};
+
+/// Result of [`Build::generate`](crate::Build::generate).
+#[derive(Debug)]
+pub struct Generation {
+    pub(crate) product: Product,
+    pub(crate) language: Language,
+    pub(crate) summary: Option<String>,
+    pub(crate) version: Option<Version>,
+    /// The place where the contract declares its version.
+    pub(crate) version_place: Option<Span>,
+    pub(crate) published_versions: Vec<PathBuf>,
+    pub(crate) publisher: Option<Publisher>,
+    /// The protos or definitions, for a copy of the contract.
+    pub(crate) copy: Vec<ContractFile>,
+    /// Folders in which a new file can change the result.
+    pub(crate) folders: Vec<PathBuf>,
+    /// The result of the front end for protos.
+    pub(crate) grpc: Option<counterpart_model::rpc::Contract>,
+}
+
+/// A file in a copy of a contract.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ContractFile {
+    /// The path below the folder of the copy, with `/` between folders.
+    pub path: String,
+    /// The content, exactly as it was read.
+    pub bytes: Vec<u8>,
+    /// The reason why the contract needs it.
+    pub role: counterpart_proto::Role,
+}
+
+impl Generation {
+    pub(crate) fn new(language: Language) -> Self {
+        Self {
+            product: Product::default(),
+            language,
+            summary: None,
+            version: None,
+            version_place: None,
+            published_versions: Vec::new(),
+            publisher: None,
+            copy: Vec::new(),
+            folders: Vec::new(),
+            grpc: None,
+        }
+    }
+
+    /// The files to write, and the diagnostics.
+    pub fn product(&self) -> &Product {
+        &self.product
+    }
+
+    /// Like [`product`](Self::product), by value.
+    pub fn into_product(self) -> Product {
+        self.product
+    }
+
+    /// The language of the contract.
+    pub fn language(&self) -> Language {
+        self.language
+    }
+
+    /// The size of the contract in the words of its language: `2 services with 14 methods`. `None` if it cannot be read.
+    pub fn summary(&self) -> Option<&str> {
+        self.summary.as_deref()
+    }
+
+    /// The present version. `None` if the contract cannot be read.
+    pub fn version(&self) -> Option<&Version> {
+        self.version.as_ref()
+    }
+
+    /// The published versions that the contract was compared with, oldest first.
+    pub fn published_versions(&self) -> &[PathBuf] {
+        &self.published_versions
+    }
+
+    /// A self-contained copy of a contract in protos or CustomResourceDefinitions. Empty for OpenAPI, where
+    /// [`with_relative_paths`](crate::write::with_relative_paths) makes one of [`Product::documents`].
+    pub fn contract_files(&self) -> &[ContractFile] {
+        &self.copy
+    }
+
+    /// The model of a contract in protos. That of an OpenAPI document is [`Product::contract`].
+    pub fn grpc_contract(&self) -> Option<&counterpart_model::rpc::Contract> {
+        self.grpc.as_ref()
+    }
+
+    /// Publishes the present version next to the contract. Other content under a published version is rejected, with a
+    /// diagnostic in the product.
+    ///
+    /// # Errors
+    ///
+    /// A file or folder cannot be read or written.
+    pub fn publish(&mut self) -> io::Result<Publication> {
+        match self.publisher.clone() {
+            Some(publisher) if !self.product.has_errors() => publisher.publish(self),
+            _ => Ok(Publication::Rejected),
+        }
+    }
+}
+
+/// A step of the pipeline, reported for a progress display.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Stage {
+    /// Reading the documents.
+    Load,
+    /// Resolving references and building the model.
+    Lower,
+    /// Comparing the contract with its published versions.
+    Check,
+    /// Generating Rust.
+    Emit,
+}
+
+/// Files to write, and diagnostics.
+#[derive(Debug, Default)]
+pub struct Product {
+    /// Text of all files that were read, to which diagnostics refer.
+    pub sources: Sources,
+    /// Problems, in the order of the document.
+    pub diagnostics: Diagnostics,
+    /// The model of an OpenAPI document; `None` if it cannot be read, and for other languages.
+    pub contract: Option<Contract>,
+    /// Files to write; empty if there is an error.
+    pub files: Vec<File>,
+    /// Documentation of the contract in Markdown.
+    pub page: Option<String>,
+    /// Files of the contract, the root document first.
+    pub documents: Vec<PathBuf>,
+    /// Files of its published versions.
+    pub published: Vec<PathBuf>,
+    /// Changes since the last published version; `None` if there is none, or the present version is published itself.
+    pub changes: Option<Changes>,
+    /// Number of operations in an OpenAPI document, including skipped ones.
+    pub declared: usize,
+}
+
+/// Changes since a published version.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Changes {
+    /// The published version: `1.0.0`.
+    pub since: String,
+    /// One sentence per change, without those of documentation.
+    pub notes: Vec<String>,
+}
+
+impl Product {
+    /// Returns true if there is an error. Nothing was generated then.
+    pub fn has_errors(&self) -> bool {
+        self.diagnostics.has_errors()
+    }
+
+    /// Returns true if the document itself is wrong: it has an error, or a part was skipped because of a broken reference. Parts that
+    /// are only unsupported do not count.
+    pub fn is_faulty(&self) -> bool {
+        let reading = || codes::load::ALL.iter().chain(codes::resolve::ALL);
+        let broken =
+            |found: &Diagnostic| found.severity == Severity::Skipped && reading().any(|code| *code == found.code);
+        self.has_errors() || self.diagnostics.iter().any(broken)
+    }
+
+    /// Number of diagnostics with a severity.
+    pub fn count(&self, severity: Severity) -> usize {
+        self.diagnostics.iter().filter(|diagnostic| diagnostic.severity == severity).count()
+    }
+}
+
+/// Number of combinations of operation, status and problem code in a contract.
+pub fn triples(contract: &Contract) -> usize {
+    let coded = |case: &&counterpart_model::ErrorCase| matches!(case.kind, counterpart_model::ErrorKind::Coded(_));
+    let served = contract.operations.iter().filter(|operation| operation.is_served());
+    served.map(|operation| operation.errors.iter().filter(coded).count()).sum()
+}

@@ -1,0 +1,93 @@
+//! Functions for one language each. They only translate their arguments to a [`Build`].
+
+use std::path::PathBuf;
+
+use counterpart_emit::{Enums, Interface, Layout, Sides};
+
+use crate::build::Build;
+use crate::language::Language;
+use crate::product::{Product, Stage};
+use crate::project::Project;
+use crate::published::published_versions;
+
+/// Input and options of [`generate`].
+#[derive(Debug, Clone)]
+pub struct Settings {
+    /// The root document.
+    pub document: PathBuf,
+    /// Name of the document in the headers of generated files.
+    pub shown: String,
+    /// Name of the contract, in kebab case.
+    pub name: String,
+    /// Replaces `info.version`.
+    pub version: Option<String>,
+    /// Root documents of the published versions, oldest first: see [`published_versions`](crate::published_versions).
+    pub published: Vec<PathBuf>,
+    /// A whole crate, or only its modules.
+    pub layout: Layout,
+    /// A client, a server, or both.
+    pub sides: Sides,
+    /// The treatment of values that enumerations do not list.
+    pub enums: Enums,
+    /// The command to run again after a change, for headers and messages: `counterpart generate`.
+    pub command: String,
+}
+
+impl Settings {
+    /// Settings that generate modules for both sides of a document, which are named after its file. Versions that are
+    /// published next to the document are found.
+    pub fn new(document: impl Into<PathBuf>) -> Self {
+        let document = document.into();
+        Self {
+            shown: document.display().to_string(),
+            name: document.file_stem().map_or_else(|| "api".into(), |stem| stem.to_string_lossy().into_owned()),
+            version: None,
+            published: published_versions(&document),
+            document,
+            layout: Layout::Modules,
+            sides: Sides::Both,
+            enums: Enums::Closed,
+            command: "counterpart-build".to_owned(),
+        }
+    }
+}
+
+impl From<&Settings> for Build {
+    fn from(settings: &Settings) -> Self {
+        let Settings { document, shown, name, version, published, layout, sides, enums, command } = settings.clone();
+        let build = Self::new(document).shown(shown).name(name).published(published).layout(layout);
+        Self { version, ..build.sides(sides).enums(enums).command(command) }
+    }
+}
+
+/// Generates code from an OpenAPI document, without writing it. `progress` is called at the start of each stage.
+pub fn generate(settings: &Settings, progress: &mut dyn FnMut(Stage)) -> Product {
+    generate_with_interface(settings, Interface::default(), progress)
+}
+
+/// Like [`generate`], with the shapes and names of an interface.
+pub fn generate_with_interface(settings: &Settings, interface: Interface, progress: &mut dyn FnMut(Stage)) -> Product {
+    Language::OpenApi.run(&Build::from(settings).interface(interface), progress).into_product()
+}
+
+/// Generates a client with progenitor's interface instead of Counterpart's own: see [`Build::progenitor`].
+#[cfg(feature = "progenitor")]
+pub fn generate_progenitor_client(
+    settings: &Settings,
+    style: crate::InterfaceStyle,
+    progress: &mut dyn FnMut(Stage),
+) -> Product {
+    Language::OpenApi.run(&Build::from(settings).progenitor(style), progress).into_product()
+}
+
+/// Generates a crate for gRPC from a contract in protocol buffers, without writing it. `command` is the one to run again
+/// after a change, for the headers of files.
+pub fn generate_proto(project: &Project, command: &str) -> Product {
+    generate_proto_with_interface(project, command, Interface::default())
+}
+
+/// Like [`generate_proto`], with the shapes and names of an interface.
+pub fn generate_proto_with_interface(project: &Project, command: &str, interface: Interface) -> Product {
+    let build = Build::from(project).shown(format!("contracts/{}", project.name)).command(command);
+    Language::Proto.run(&build.interface(interface), &mut |_| ()).into_product()
+}

@@ -1,0 +1,111 @@
+//! Inputs and options that cannot be used together. An option without effect is refused, not ignored.
+
+use std::fmt;
+use std::path::{Path, PathBuf};
+
+use counterpart_emit::{Enums, Interface, Layout, Sides};
+
+use crate::build::Build;
+use crate::language::Language;
+
+/// A [`Build`] is wrong, whatever its contract says. The message names options by the flags of the command.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct UsageError(pub(crate) String);
+
+impl fmt::Display for UsageError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+impl std::error::Error for UsageError {}
+
+impl From<UsageError> for String {
+    fn from(error: UsageError) -> Self {
+        error.0
+    }
+}
+
+/// The language that all inputs have.
+pub(crate) fn language(inputs: &[PathBuf]) -> Result<Language, UsageError> {
+    let (first, others) = inputs.split_first().expect("a build has an input");
+    let language = Language::of(first)?;
+    for other in others {
+        let found = Language::of(other)?;
+        let (first, other) = (first.display(), other.display());
+        if found != language {
+            return Err(UsageError(format!(
+                "`{first}` and `{other}` cannot be one contract; generate {language} and {found} separately"
+            )));
+        }
+        if language == Language::OpenApi {
+            return Err(UsageError(format!(
+                "`{first}` and `{other}` cannot be one contract; name only the root document, which refers to the others"
+            )));
+        }
+    }
+    Ok(language)
+}
+
+pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), UsageError> {
+    use Language::{Crd, OpenApi, Proto};
+    let options: [(&str, bool, &[Language]); 7] = [
+        ("-I", !build.includes.is_empty(), &[Proto]),
+        ("--extern-package", !build.extern_packages.is_empty(), &[Proto]),
+        ("--dependency", !build.dependencies.is_empty(), &[Proto]),
+        ("--only", build.sides != Sides::Both, &[OpenApi, Proto]),
+        ("--client", build.is_for_progenitor(), &[OpenApi]),
+        ("--enums", build.enums != Enums::Closed, &[OpenApi]),
+        ("--interface legacy", build.interface == Interface::Legacy, &[OpenApi, Proto]),
+    ];
+    if let Some((flag, ..)) = options.iter().find(|(_, is_set, fitting)| *is_set && !fitting.contains(&language)) {
+        return Err(without_effect(flag, &language));
+    }
+    match language {
+        OpenApi if build.is_for_progenitor() => check_progenitor(build),
+        Proto => check_protos(build),
+        OpenApi | Crd => Ok(()),
+    }
+}
+
+fn check_progenitor(build: &Build) -> Result<(), UsageError> {
+    let options =
+        [("--enums", build.enums != Enums::Closed), ("--interface legacy", build.interface == Interface::Legacy)];
+    match options.iter().find(|(_, is_set)| *is_set) {
+        Some((flag, _)) => Err(without_effect(flag, &"clients with the interface of progenitor")),
+        None => Ok(()),
+    }
+}
+
+fn check_protos(build: &Build) -> Result<(), UsageError> {
+    let is_missing = |folder: &&PathBuf| *folder != Path::new("") && !folder.is_dir();
+    if let Some(folder) = build.includes.iter().find(is_missing) {
+        return Err(UsageError(format!("the include folder `{}` does not exist or is not a folder", folder.display())));
+    }
+    if build.layout == Layout::Modules && !build.dependencies.is_empty() {
+        return Err(without_effect("--dependency", &"modules, which use the dependencies of your crate"));
+    }
+    for (package, module) in &build.extern_packages {
+        if !package.split('.').all(is_identifier) {
+            return Err(UsageError(format!("`{package}` is not the name of a package, such as `google.type`")));
+        }
+        // Only modules are a part of the user's crate.
+        let own = module.strip_prefix("crate::").filter(|_| build.layout == Layout::Modules);
+        let path = module.strip_prefix("::").or(own);
+        if !path.is_some_and(|path| path.split("::").all(|name| is_identifier(name.trim_start_matches("r#")))) {
+            return Err(UsageError(format!(
+                "`{module}` is not the absolute path of a module in another crate, such as `::google_types::r#type`"
+            )));
+        }
+    }
+    Ok(())
+}
+
+fn is_identifier(name: &str) -> bool {
+    name.starts_with(|first: char| !first.is_ascii_digit())
+        && name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
+}
+
+fn without_effect(flag: &str, subject: &dyn fmt::Display) -> UsageError {
+    UsageError(format!("`{flag}` has no effect on {subject}; remove it"))
+}

@@ -21,6 +21,7 @@ mod findings;
 mod json;
 mod node;
 pub(crate) mod reference;
+mod stream;
 mod version;
 mod workspace;
 mod yaml;
@@ -28,13 +29,15 @@ mod yaml;
 pub use document::{Document, Identity, NodeId};
 pub use files::{Disk, Files};
 pub use node::{Items, Kind, Member, Members, Node};
+pub use stream::yaml_documents;
 pub use version::Version;
 pub(crate) use workspace::Lookup;
-pub use workspace::{MAX_BYTES, MAX_FILES, Workspace};
+pub use workspace::{MAX_BYTES, MAX_FILES, Workspace, read_source};
 
 use builder::Builder;
 use counterpart_diagnostic::{Diagnostics, Source, SourceId};
 use findings::{Fault, Findings};
+use std::ops::Range;
 
 /// Maximum nesting of arrays and objects.
 pub const MAX_DEPTH: usize = 512;
@@ -68,11 +71,22 @@ impl Format {
 
 /// Reads a document. Returns `None` and adds an error if the syntax is invalid.
 pub fn parse(id: SourceId, source: &Source, format: Format, diagnostics: &mut Diagnostics) -> Option<Document> {
+    parse_part(id, source, format, 0..source.text().len(), diagnostics)
+}
+
+/// Like [`parse`], for one of the [`yaml_documents`] of a file. JSON is always read whole.
+pub fn parse_part(
+    id: SourceId,
+    source: &Source,
+    format: Format,
+    part: Range<usize>,
+    diagnostics: &mut Diagnostics,
+) -> Option<Document> {
     let mut builder = Builder::new(id, source.shared_text());
     let mut findings = Findings::new(id);
     let read = match format {
         Format::Json => json::scan(source.text(), &mut builder, &mut findings),
-        Format::Yaml => yaml::read(source.text(), &mut builder, &mut findings),
+        Format::Yaml => yaml::read(source.text(), part, &mut builder, &mut findings),
     };
     builder.report_duplicates(&mut findings);
     let whole = read.is_ok();

@@ -194,15 +194,7 @@ impl Loader<'_> {
 
     fn read(&mut self, path: &Path) -> Result<Loaded, Failure> {
         let name = path.display().to_string();
-        let bytes = self.files.read(path, self.bytes_left).map_err(|error| unreadable(&name, &error))?;
-        self.bytes_left = self.bytes_left.saturating_sub(bytes.len() as u64);
-        let text = String::from_utf8(bytes).map_err(|error| {
-            let valid = error.utf8_error().valid_up_to();
-            let utf16 = error.as_bytes().starts_with(&[0xFF, 0xFE]) || error.as_bytes().starts_with(&[0xFE, 0xFF]);
-            let id = self.sources.add(name.clone(), String::from_utf8_lossy(error.as_bytes()));
-            not_utf8(&name, Span::at(id, valid), utf16)
-        })?;
-        let id = self.sources.add(name.clone(), text);
+        let id = add_source(path, self.files, &mut self.bytes_left, self.sources)?;
         let source = self.sources.get(id);
         let mut diagnostics = Diagnostics::default();
         let document = parse(id, source, Format::of(&name, source.text()), &mut diagnostics);
@@ -216,6 +208,35 @@ impl Loader<'_> {
         self.workspace.by_source.insert(id, self.workspace.files.len());
         Ok(Loaded { path: path.to_owned(), source: id, document, diagnostics })
     }
+}
+
+/// Reads the text of one file, without parsing it. Returns `None` and adds an error if that fails.
+pub fn read_source(
+    path: &Path,
+    files: &dyn Files,
+    sources: &mut Sources,
+    diagnostics: &mut Diagnostics,
+) -> Option<SourceId> {
+    let mut bytes_left = MAX_BYTES;
+    add_source(path, files, &mut bytes_left, sources).map_err(|failure| diagnostics.push(failure.diagnostic(None))).ok()
+}
+
+fn add_source(
+    path: &Path,
+    files: &dyn Files,
+    bytes_left: &mut u64,
+    sources: &mut Sources,
+) -> Result<SourceId, Failure> {
+    let name = path.display().to_string();
+    let bytes = files.read(path, *bytes_left).map_err(|error| unreadable(&name, &error))?;
+    *bytes_left = bytes_left.saturating_sub(bytes.len() as u64);
+    let text = String::from_utf8(bytes).map_err(|error| {
+        let valid = error.utf8_error().valid_up_to();
+        let utf16 = error.as_bytes().starts_with(&[0xFF, 0xFE]) || error.as_bytes().starts_with(&[0xFE, 0xFF]);
+        let id = sources.add(name.clone(), String::from_utf8_lossy(error.as_bytes()));
+        not_utf8(&name, Span::at(id, valid), utf16)
+    })?;
+    Ok(sources.add(name, text))
 }
 
 /// All files that the document refers to. Text in examples that looks like a reference is included.

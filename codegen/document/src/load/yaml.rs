@@ -16,7 +16,13 @@ mod alias;
 mod core;
 mod scalar;
 
-pub(super) fn read(text: &str, builder: &mut Builder, findings: &mut Findings) -> Result<(), Fault> {
+/// Reads the document in a part of a text. Positions are those in the whole text.
+pub(super) fn read(
+    text: &str,
+    part: Range<usize>,
+    builder: &mut Builder,
+    findings: &mut Findings,
+) -> Result<(), Fault> {
     let options = granit_parser::options! {
         emit_unresolved_aliases: true,
         emit_comments: false,
@@ -25,6 +31,7 @@ pub(super) fn read(text: &str, builder: &mut Builder, findings: &mut Findings) -
     };
     let mut reader = Reader {
         text,
+        offset: part.start,
         builder,
         findings,
         open: Vec::new(),
@@ -33,16 +40,18 @@ pub(super) fn read(text: &str, builder: &mut Builder, findings: &mut Findings) -
         copied: 0,
         documents: 0,
     };
-    for next in Parser::new_from_str_with_options(text, options) {
+    for next in Parser::new_from_str_with_options(text.get(part).unwrap_or_default(), options) {
         let (event, span) = next.map_err(|error| reader.syntax(&error))?;
+        let range = span.byte_range().unwrap_or_default();
+        let range = range.start + reader.offset..range.end + reader.offset;
         if matches!(event, Event::DocumentStart { .. }) {
             reader.documents += 1;
         }
         if reader.documents > 1 {
-            reader.several_documents(span.byte_range().unwrap_or_default());
+            reader.several_documents(range);
             break;
         }
-        reader.event(event, span.byte_range().unwrap_or_default())?;
+        reader.event(event, range)?;
     }
     if reader.documents == 0 {
         return Err(Diagnostic::error(codes::load::EMPTY, "the document is empty")
@@ -88,6 +97,8 @@ struct Skip {
 
 struct Reader<'a> {
     text: &'a str,
+    /// The start of the part of `text` that the parser sees.
+    offset: usize,
     builder: &'a mut Builder,
     findings: &'a mut Findings,
     open: Vec<Open>,
@@ -259,7 +270,7 @@ impl Reader<'_> {
     }
 
     fn syntax(&self, error: &ScanError) -> Fault {
-        let start = error.marker().byte_offset().unwrap_or(self.text.len()).min(self.text.len());
+        let start = error.marker().byte_offset().map_or(self.text.len(), |at| at + self.offset).min(self.text.len());
         let width = self.text.get(start..).and_then(|rest| rest.chars().next());
         let end = start + width.filter(|found| *found != '\n').map_or(0, char::len_utf8);
         advice::syntax(error.kind(), self.findings.span(start, end))

@@ -1,0 +1,42 @@
+//! Files with several YAML documents.
+
+use std::ops::Range;
+
+/// The byte ranges of the documents in a text, without those that have only comments.
+///
+/// YAML forbids `---` and `...` at the start of a line within a value, so no parser is needed to find them. A syntax error
+/// in one document therefore does not hide the others.
+pub fn yaml_documents(text: &str) -> Vec<Range<usize>> {
+    let mut documents = Vec::new();
+    let (mut start, mut at, mut has_content) = (0, 0, false);
+    for whole in text.split_inclusive('\n') {
+        let line = whole.trim_start_matches('\u{feff}');
+        let after = |marker| {
+            line.strip_prefix(marker).filter(|rest: &&str| rest.is_empty() || rest.starts_with(char::is_whitespace))
+        };
+        let rest = after("---").or_else(|| after("..."));
+        if rest.is_some() {
+            documents.extend(has_content.then_some(start..at));
+            start = if line.starts_with('.') { at + whole.len() } else { at };
+            has_content = false;
+        }
+        let content = rest.unwrap_or(line).trim();
+        has_content |= !content.is_empty() && !content.starts_with(['#', '%']);
+        at += whole.len();
+    }
+    documents.extend(has_content.then_some(start..at));
+    documents
+}
+
+#[cfg(test)]
+mod tests {
+    use super::yaml_documents;
+
+    #[test]
+    fn markers_separate_documents() {
+        let text =
+            "\u{feff}# licence\n%YAML 1.2\n---\na: |\n  ---\n----: 1\n--- # empty\r\n--- { b: 2 }\n...\nc: 3\n---";
+        let documents: Vec<&str> = yaml_documents(text).into_iter().map(|range| &text[range]).collect();
+        assert_eq!(documents, ["---\na: |\n  ---\n----: 1\n", "--- { b: 2 }\n", "c: 3\n"]);
+    }
+}

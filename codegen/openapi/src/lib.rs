@@ -28,11 +28,13 @@
 //! `counterpart-build`.
 
 mod expand;
+pub mod identifiers;
 pub mod lower;
 
 pub use expand::expand;
 pub use lower::names::keep::keep_names;
-pub use lower::{Lowered, Settings, lower};
+pub use lower::schema::literal;
+pub use lower::{Lowered, Settings, lower, lower_with_patterns};
 
 // These modules were a part of this crate. See `docs/upgrading.md`.
 #[doc(hidden)]

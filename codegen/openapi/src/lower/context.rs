@@ -1,5 +1,6 @@
 //! The common state of lowering, and functions that read values of a document.
 
+use super::pattern::Patterns;
 use super::problem::Problems;
 use super::schema::Schemas;
 use super::security::Schemes;
@@ -35,13 +36,13 @@ pub(super) struct Lowering<'a> {
 }
 
 impl<'a> Lowering<'a> {
-    pub(super) fn new(resolver: &'a Resolver<'a>) -> Self {
+    pub(super) fn new(resolver: &'a Resolver<'a>, patterns: Patterns) -> Self {
         let root = resolver.workspace().root();
         let version = resolver.version();
         Self {
             resolver,
             root,
-            schemas: Schemas::new(resolver, root, version),
+            schemas: Schemas::with_patterns(resolver, root, version, patterns),
             diagnostics: Diagnostics::default(),
             notation: Notation::default(),
             problems: Problems::default(),

@@ -95,7 +95,7 @@ pub(super) fn name(wire: &str) -> ContractName {
 }
 
 /// Creates the name of the Rust type for a version.
-pub(super) fn version(text: &str) -> Version {
+pub(crate) fn version(text: &str) -> Version {
     let plain = match text.strip_prefix(['v', 'V']) {
         Some(rest) if rest.starts_with(|first: char| first.is_ascii_digit()) => rest,
         _ => text,

@@ -5,7 +5,7 @@
 mod body;
 mod conjuncts;
 mod context;
-mod document;
+pub(crate) mod document;
 mod faults;
 mod media_type;
 pub(crate) mod names;
@@ -26,6 +26,8 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, codes};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Contract, Operation, Shape, Type, TypeId, Types, references};
 use operation::Draft;
+pub use pattern::Dialect;
+use pattern::Patterns;
 use std::collections::HashMap;
 
 /// Properties of a contract that its documents do not contain.
@@ -51,7 +53,19 @@ pub struct Lowered<'w> {
 /// Operations that cannot be generated are skipped and reported. There is no contract at all if the root document is not
 /// an object.
 pub fn lower<'w>(resolver: &'w Resolver<'w>, settings: &Settings) -> (Option<Lowered<'w>>, Diagnostics) {
-    let mut lowering = Lowering::new(resolver);
+    lower_document(Lowering::new(resolver, Patterns::default()), settings)
+}
+
+/// Like [`lower`], for a document whose patterns have another syntax than ECMA-262.
+pub fn lower_with_patterns<'w>(
+    resolver: &'w Resolver<'w>,
+    settings: &Settings,
+    dialect: Dialect,
+) -> (Option<Lowered<'w>>, Diagnostics) {
+    lower_document(Lowering::new(resolver, Patterns::of_dialect(dialect)), settings)
+}
+
+fn lower_document<'w>(mut lowering: Lowering<'w>, settings: &Settings) -> (Option<Lowered<'w>>, Diagnostics) {
     if lowering.object(lowering.root).is_none() {
         return (None, lowering.diagnostics);
     }

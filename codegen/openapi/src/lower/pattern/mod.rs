@@ -46,11 +46,20 @@ struct Compiled {
 
 /// Translates each pattern once.
 #[derive(Default)]
-pub(super) struct Patterns {
+pub(crate) struct Patterns {
+    /// Replaces the translation from ECMA-262.
+    dialect: Option<Dialect>,
     known: HashMap<String, Result<Compiled, Failure>>,
 }
 
+/// Translates a pattern of another syntax than ECMA-262 for the crate `regex`, or tells why it is invalid.
+pub type Dialect = fn(&str) -> Result<String, String>;
+
 impl Patterns {
+    pub(super) fn of_dialect(dialect: Dialect) -> Self {
+        Self { dialect: Some(dialect), ..Self::default() }
+    }
+
     pub(super) fn translate(&mut self, ecma: &str) -> Result<Translated, Failure> {
         self.get(ecma).as_ref().map(|compiled| compiled.translated.clone()).map_err(Clone::clone)
     }
@@ -73,7 +82,10 @@ impl Patterns {
     }
 
     fn get(&mut self, ecma: &str) -> &Result<Compiled, Failure> {
-        self.known.entry(ecma.to_owned()).or_insert_with(|| compile(ecma))
+        self.known.entry(ecma.to_owned()).or_insert_with(|| match self.dialect {
+            Some(dialect) => compile_dialect(ecma, dialect),
+            None => compile(ecma),
+        })
     }
 }
 
@@ -98,8 +110,17 @@ fn compile(ecma: &str) -> Result<Compiled, Failure> {
     Ok(compiled)
 }
 
+fn compile_dialect(written: &str, dialect: Dialect) -> Result<Compiled, Failure> {
+    let (pattern, regex) = build(written, dialect(written).map_err(|reason| Failure::syntax(0, &reason))?)?;
+    let translated = Translated { matching: vec![pattern], excluded: Vec::new() };
+    Ok(Compiled { translated, matching: vec![regex], excluded: Vec::new() })
+}
+
 fn compile_one(ecma: &str) -> Result<(Pattern, Regex), Failure> {
-    let rust = translate::translate(ecma)?;
+    build(ecma, translate::translate(ecma)?)
+}
+
+fn build(ecma: &str, rust: String) -> Result<(Pattern, Regex), Failure> {
     let regex = Regex::new(&rust).map_err(|error| match error {
         regex::Error::CompiledTooBig(_) => Failure::TooLarge,
         other => Failure::syntax(0, &last_line(&other.to_string())),

@@ -3,7 +3,8 @@
 use counterpart_document::load::{Kind, Node};
 use counterpart_model::Literal;
 
-pub(crate) fn literal(node: Node<'_>) -> Literal {
+/// The value of a node.
+pub fn literal(node: Node<'_>) -> Literal {
     match node.kind() {
         Kind::Null => Literal::Null,
         Kind::Bool(value) => Literal::Boolean(value),

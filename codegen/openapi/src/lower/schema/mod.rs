@@ -66,9 +66,10 @@ mod union;
 mod values;
 
 pub(crate) use hint::Hint;
-pub(crate) use literal::literal;
+pub use literal::literal;
 pub(crate) use members::name_fields;
 
+use crate::lower::pattern::Patterns;
 use assert::Inlining;
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Identity, Node, Version};
@@ -111,13 +112,29 @@ pub(crate) struct Schemas<'a> {
 
 impl<'a> Schemas<'a> {
     /// Lowers all schemas in `components`.
-    pub(crate) fn new(resolver: &'a Resolver<'a>, root: Node<'a>, version: Version) -> Self {
+    pub(crate) fn with_patterns(
+        resolver: &'a Resolver<'a>,
+        root: Node<'a>,
+        version: Version,
+        patterns: Patterns,
+    ) -> Self {
+        Self::with_reader(SchemaReader { patterns, ..SchemaReader::new(resolver, root, version) }, MOST)
+    }
+
+    #[cfg(test)]
+    fn new(resolver: &'a Resolver<'a>, root: Node<'a>, version: Version) -> Self {
         Self::with_most(resolver, root, version, MOST)
     }
 
+    #[cfg(test)]
     fn with_most(resolver: &'a Resolver<'a>, root: Node<'a>, version: Version, most: usize) -> Self {
+        Self::with_reader(SchemaReader::new(resolver, root, version), most)
+    }
+
+    fn with_reader(reader: SchemaReader<'a>, most: usize) -> Self {
+        let root = reader.root;
         let mut schemas = Self {
-            reader: SchemaReader::new(resolver, root, version),
+            reader,
             types: Types::default(),
             names: TypeNames::new(),
             sharing: Sharing::default(),

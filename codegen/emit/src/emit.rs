@@ -4,7 +4,7 @@ use counterpart_model::Contract;
 
 use crate::arrange::{arrange, arrange_legacy};
 use crate::layout::{self, Modules};
-use crate::options::{Evolution, File, Interface, Layout, Options, Sides};
+use crate::options::{Enums, Evolution, File, Interface, Layout, Options, Sides};
 use crate::print::docs::Paragraphs;
 use crate::print::{Sheet, literal};
 use crate::served::served;
@@ -46,6 +46,12 @@ pub fn emit_with_interface(contract: &Contract, options: &Options, interface: In
     }
     files.sort_by(|one, other| one.path.cmp(&other.path));
     files
+}
+
+/// Only the types of a contract, with the traits of serde behind the feature `serde`: `types.rs`, and files in `types/`
+/// if there are very many. `header` is the sentence about their origin.
+pub fn emit_types(contract: &Contract, header: &str) -> Vec<File> {
+    types::type_files(&arrange(contract), types::Around { header, has_serde: true, enums: Enums::Closed })
 }
 
 /// The files that are only there if there are operations.

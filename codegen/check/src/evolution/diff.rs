@@ -143,6 +143,12 @@ impl Change {
     }
 }
 
+/// The differences of something that takes the place of an operation in sentences.
+pub(super) fn of_subject(name: &str, site: Site) -> impl Iterator<Item = Change> {
+    let affected = Affected { operation: name.to_owned(), service: None, ways: BTreeSet::new() };
+    site.notes.into_iter().map(move |note| Change { affected: vec![affected.clone()], note })
+}
+
 /// The number of operations that a sentence names.
 const NAMED: usize = 3;
 

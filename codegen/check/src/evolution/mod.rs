@@ -14,6 +14,7 @@ mod compare;
 mod diff;
 mod graph;
 mod meaning;
+pub mod outline;
 mod place;
 mod versions;
 mod words;

@@ -1,27 +1,60 @@
-//! Reads everything of a definition but its schema.
+//! Reads the names and versions of a definition.
 
-use std::path::{Path, PathBuf};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
+use counterpart_document::load::Node;
+use counterpart_model::Literal;
 
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, codes};
-use counterpart_document::load::{Disk, Node, Workspace};
+use crate::findings::Findings;
+use crate::input::KIND;
+use crate::schema::{self, Schema};
 
 /// The path of the schema below a version.
 pub(crate) const SCHEMA: &str = "/schema/openAPIV3Schema";
 
-/// A kind of object, and the file that defines it.
+const API_VERSION: &str = "apiextensions.k8s.io/v1";
+
+/// A kind of object.
 #[derive(Debug)]
 pub(crate) struct Definition {
-    pub path: PathBuf,
-    /// The file as it is.
-    pub text: String,
+    pub text: Text,
+    /// The position of the kind's name.
+    pub place: Span,
     pub group: String,
-    pub version: String,
     pub kind: String,
     pub plural: String,
     pub scope: Scope,
-    pub description: Option<String>,
-    /// The JSON pointer of the stored version: `/spec/versions/0`.
-    pub pointer: String,
+    /// Those that are served or stored.
+    pub versions: Vec<KindVersion>,
+    pub release: Option<Release>,
+}
+
+/// A definition as a document of its own.
+#[derive(Debug)]
+pub(crate) struct Text {
+    /// The name of the file in which it was found.
+    pub file: String,
+    pub content: String,
+    pub is_whole_file: bool,
+}
+
+/// The label `app.kubernetes.io/version`.
+#[derive(Debug)]
+pub(crate) struct Release {
+    pub text: String,
+    pub place: Span,
+}
+
+#[derive(Debug)]
+pub(crate) struct KindVersion {
+    pub name: String,
+    /// The index in `spec.versions`.
+    pub index: usize,
+    pub is_served: bool,
+    pub is_stored: bool,
+    /// The warning, if the version is deprecated.
+    pub deprecation: Option<String>,
+    pub subresources: Vec<String>,
+    pub schema: Schema,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -30,40 +63,61 @@ pub(crate) enum Scope {
     Namespaced,
 }
 
-/// Reads a file. Problems are reported; without the values that generated code needs, there is no definition.
-pub(crate) fn read(path: &Path, sources: &mut Sources, diagnostics: &mut Diagnostics) -> Option<Definition> {
-    let workspace = Workspace::load(path, &Disk, sources, diagnostics)?;
-    let root = workspace.root();
-    let mut reader = Reader { diagnostics };
-    reader.expect(root, "/apiVersion", &["apiextensions.k8s.io/v1"])?;
-    reader.expect(root, "/kind", &["CustomResourceDefinition"])?;
-    let group = reader.text(root, "/spec/group");
-    let kind = reader.text(root, "/spec/names/kind").filter(|kind| reader.is_identifier(root, kind));
-    let plural = reader.text(root, "/spec/names/plural");
-    let scope = match reader.expect(root, "/spec/scope", &["Cluster", "Namespaced"]) {
-        Some("Cluster") => Some(Scope::Cluster),
-        Some(_) => Some(Scope::Namespaced),
-        None => None,
-    };
-    let version = reader.stored_version(root);
-    reader.unsupported(root.get("spec"), &["group", "names", "scope", "versions"]);
-    let version = version?;
-    reader.check_version(version);
-    let schema = version.at(SCHEMA);
+impl Scope {
+    /// The type of k8s-openapi.
+    pub(crate) fn rust(self) -> &'static str {
+        match self {
+            Self::Cluster => "ClusterResourceScope",
+            Self::Namespaced => "NamespaceResourceScope",
+        }
+    }
+}
+
+/// Problems are reported; without the values that generated code needs, there is no definition.
+pub(crate) fn read(
+    root: Node<'_>,
+    text: Text,
+    findings: &mut Findings,
+    diagnostics: &mut Diagnostics,
+) -> Option<Definition> {
+    let mut reader = Reader { findings, diagnostics };
+    let is_bare_item = root.parent().is_some() && root.get("kind").is_none();
+    if !is_bare_item {
+        reader.expect(root, "/apiVersion", &[API_VERSION])?;
+        reader.expect(root, "/kind", &[KIND])?;
+    }
+    let group = reader.name(root, "/spec/group", ".-");
+    let kind = reader.name(root, "/spec/names/kind", "-");
+    let plural = reader.name(root, "/spec/names/plural", "-");
+    let scope = reader.expect(root, "/spec/scope", &["Cluster", "Namespaced"]);
+    let versions = reader.versions(root);
+    let label = root.at("/metadata/labels/app.kubernetes.io~1version");
     Some(Definition {
-        path: path.to_owned(),
-        text: sources.get(root.source()).text().to_owned(),
+        text,
+        place: root.at("/spec/names/kind")?.span(),
         group: group?,
-        version: reader.text(version, "/name")?,
         kind: kind?,
         plural: plural?,
-        scope: scope?,
-        description: schema.and_then(|schema| schema.get("description")).and_then(Node::as_str).map(str::to_owned),
-        pointer: version.pointer(),
+        scope: if scope? == "Cluster" { Scope::Cluster } else { Scope::Namespaced },
+        versions: versions?,
+        release: label.and_then(|label| Some(Release { text: label.scalar_text()?.to_owned(), place: label.span() })),
     })
 }
 
+/// Adds the kind and API version, which items of a `CustomResourceDefinitionList` lack.
+pub(crate) fn complete(mut item: Literal) -> Literal {
+    if let Literal::Object(properties) = &mut item {
+        for (name, value) in [("kind", KIND), ("apiVersion", API_VERSION)] {
+            if properties.iter().all(|(present, _)| present != name) {
+                properties.insert(0, (name.to_owned(), Literal::String(value.to_owned())));
+            }
+        }
+    }
+    item
+}
+
 struct Reader<'d> {
+    findings: &'d mut Findings,
     diagnostics: &'d mut Diagnostics,
 }
 
@@ -73,81 +127,72 @@ impl Reader<'_> {
         self.diagnostics.push(error.at(place.place(), "the definition is incomplete here"));
     }
 
-    fn text(&mut self, node: Node<'_>, pointer: &str) -> Option<String> {
-        let text = node.at(pointer).and_then(Node::as_str).filter(|text| !text.is_empty());
-        if text.is_none() {
-            self.invalid(node, format!("`{}` must be a string", pointer.trim_start_matches('/').replace('/', ".")));
+    /// A name that becomes a part of paths and identifiers. Kubernetes allows no other characters either.
+    fn name(&mut self, node: Node<'_>, pointer: &str, signs: &str) -> Option<String> {
+        let Some(text) = node.at(pointer).and_then(Node::as_str).filter(|text| !text.is_empty()) else {
+            self.invalid(node.at(pointer).unwrap_or(node), format!("`{}` must be a string", dotted(pointer)));
+            return None;
+        };
+        let is_allowed = |character: char| character.is_ascii_alphanumeric() || signs.contains(character);
+        if !text.starts_with(|first: char| first.is_ascii_alphanumeric()) || !text.chars().all(is_allowed) {
+            let message =
+                format!("`{}` must consist of letters and digits, with only `{signs}` between them", dotted(pointer));
+            self.invalid(node.at(pointer)?, message);
+            return None;
         }
-        text.map(str::to_owned)
+        Some(text.to_owned())
     }
 
     /// One of several texts.
     fn expect<'a>(&mut self, node: Node<'a>, pointer: &str, values: &[&str]) -> Option<&'a str> {
         let text = node.at(pointer).and_then(Node::as_str).filter(|text| values.contains(text));
         if text.is_none() {
-            let name = pointer.trim_start_matches('/').replace('/', ".");
-            self.invalid(node.at(pointer).unwrap_or(node), format!("`{name}` must be `{}`", values.join("` or `")));
+            let message = format!("`{}` must be `{}`", dotted(pointer), values.join("` or `"));
+            self.invalid(node.at(pointer).unwrap_or(node), message);
         }
         text
     }
 
-    /// The kind becomes the name of a type.
-    fn is_identifier(&mut self, root: Node<'_>, kind: &str) -> bool {
-        let fits = kind.starts_with(|first: char| first.is_ascii_uppercase())
-            && kind.bytes().all(|byte| byte.is_ascii_alphanumeric());
-        if !fits {
-            let place = root.at("/spec/names/kind").unwrap_or(root);
-            self.invalid(
-                place,
-                "`spec.names.kind` must consist of letters and digits, beginning with a capital".to_owned(),
-            );
-        }
-        fits
-    }
-
-    /// Other versions are reported.
-    fn stored_version<'a>(&mut self, root: Node<'a>) -> Option<Node<'a>> {
-        let versions = || root.at("/spec/versions").into_iter().flat_map(Node::items);
-        let is_stored = |version: &Node<'_>| version.get("storage").and_then(Node::as_bool) == Some(true);
-        for other in versions().filter(|version| !is_stored(version)) {
-            let message = "only the stored version of a kind is generated";
-            self.diagnostics
-                .push(Diagnostic::unsupported(codes::crd::UNSUPPORTED, message).at(other.place(), "another version"));
-        }
-        let stored = versions().find(is_stored);
+    fn versions(&mut self, root: Node<'_>) -> Option<Vec<KindVersion>> {
+        let nodes = || root.at("/spec/versions").into_iter().flat_map(Node::items);
+        let stored = nodes().position(|node| flag(node, "storage") == Some(true));
         if stored.is_none() {
             self.invalid(root, "`spec.versions` must have an item with `storage: true`".to_owned());
         }
-        stored
-    }
-
-    fn check_version(&mut self, version: Node<'_>) {
-        let known = ["name", "served", "storage", "schema", "subresources", "additionalPrinterColumns"];
-        self.unsupported(Some(version), &known);
-        self.unsupported(version.get("subresources"), &["status"]);
-        let schema = version.at(SCHEMA);
-        let properties = schema.and_then(|schema| schema.get("properties"));
-        self.unsupported(properties, &["apiVersion", "kind", "metadata", "spec", "status"]);
-        let is_required = |schema: Node<'_>| {
-            schema.get("required").into_iter().flat_map(Node::items).any(|name| name.as_str() == Some("spec"))
-        };
-        if !schema.is_some_and(is_required) {
-            self.invalid(schema.unwrap_or(version), "the schema must require the property `spec`".to_owned());
-        }
-        for part in ["spec", "status"] {
-            if properties.and_then(|properties| properties.get(part)).is_none() {
-                self.invalid(properties.unwrap_or(version), format!("the schema must have the property `{part}`"));
+        let mut versions: Vec<KindVersion> = Vec::new();
+        for (index, node) in nodes().enumerate() {
+            let (is_served, is_stored) = (flag(node, "served") != Some(false), stored == Some(index));
+            if !is_served && !is_stored {
+                continue;
             }
+            let name = self.name(node, "/name", "-")?;
+            if versions.iter().any(|other| other.name == name) {
+                self.invalid(node, format!("`spec.versions` has the version `{name}` twice"));
+            }
+            let Some(schema) = node.at(SCHEMA).filter(|schema| schema.is_object()) else {
+                self.invalid(node, format!("the version `{name}` must have `schema.openAPIV3Schema`"));
+                continue;
+            };
+            let warning = node.get("deprecationWarning").and_then(Node::as_str).unwrap_or_default();
+            let subresources = node.get("subresources").into_iter().flat_map(Node::members);
+            versions.push(KindVersion {
+                name,
+                index,
+                is_served,
+                is_stored,
+                deprecation: (flag(node, "deprecated") == Some(true)).then(|| warning.to_owned()),
+                subresources: subresources.map(|member| member.name.to_owned()).collect(),
+                schema: schema::read(schema, self.findings),
+            });
         }
+        Some(versions)
     }
+}
 
-    /// Reports all properties that are not supported.
-    fn unsupported(&mut self, node: Option<Node<'_>>, known: &[&str]) {
-        for member in node.into_iter().flat_map(Node::members).filter(|member| !known.contains(&member.name)) {
-            let message = format!("`{}` has no effect on generated code", member.name);
-            self.diagnostics.push(
-                Diagnostic::unsupported(codes::crd::UNSUPPORTED, message).at(member.value.place(), "not supported"),
-            );
-        }
-    }
+fn flag(node: Node<'_>, name: &str) -> Option<bool> {
+    node.get(name).and_then(Node::as_bool)
+}
+
+fn dotted(pointer: &str) -> String {
+    pointer.trim_start_matches('/').replace('/', ".")
 }

@@ -1,48 +1,57 @@
 //! Generates Rust types for kube-rs from Kubernetes CustomResourceDefinitions.
 //!
-//! [`generate`] returns the files of a crate with a struct for each kind. It implements `kube::Resource` and the traits of
-//! serde, and decoding checks everything that the schema demands. The definitions themselves are part of the crate,
-//! unchanged, so that a program can install them.
-//!
-//! A schema is lowered by the same code as those of OpenAPI documents: this crate writes a small OpenAPI document whose
-//! components refer into the definitions. Positions in diagnostics are therefore those of the definitions.
-//!
-//! Each kind has a module of its own, whose names do not depend on other kinds. Only the stored version of a kind is
-//! generated. What is not supported is reported, and never ignored silently.
+//! [`definitions_at`] finds the files, [`load`] reads them into a [`Model`], and [`emit`] returns code with a struct for
+//! each served version of each kind. The definitions are a part of the output, so that a program can install them.
 //!
 //! ```
-//! use counterpart_crd::{Request, generate};
+//! use counterpart_crd::{Settings, definitions_at, emit, load};
 //! use counterpart_diagnostic::{Diagnostics, Sources};
-//! use counterpart_emit::{Membership, Package, Runtime};
+//! use counterpart_emit::{Enums, Interface, Layout, Options, Sides};
 //!
-//! let runtime = Runtime::Path("../runtime".into());
-//! let request = Request {
-//!     definitions: vec!["tests/fixtures/greetings.yaml".into()],
-//!     name: "greetings".into(),
-//!     package: Package { name: "greetings".into(), runtime, membership: Membership::Plain },
-//!     shown: "tests/fixtures".into(),
-//!     command: "cargo xtask regenerate".into(),
+//! let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+//! let files = definitions_at("tests/fixtures/greetings.yaml".as_ref())?;
+//! let settings = Settings { name: "greetings".into(), version: None };
+//! let model = load(&files, &settings, &mut sources, &mut diagnostics).unwrap();
+//! let options = Options {
+//!     layout: Layout::Modules,
+//!     sides: Sides::Both,
+//!     enums: Enums::Closed,
+//!     command: "cargo build".into(),
+//!     source: "greetings.yaml".into(),
+//!     evolution: None,
 //! };
-//! let files = generate(&request, &mut Sources::default(), &mut Diagnostics::default());
+//! let files = emit(&model, &options, Interface::V2, &mut diagnostics);
 //! assert!(files.iter().any(|file| file.text.contains("pub struct Greeting")));
+//! # Ok::<(), std::io::Error>(())
 //! ```
 //!
-//! This crate is a part of Counterpart's code generator.
+//! This crate is a part of Counterpart's code generator. To generate code, use the command `counterpart` or the library
+//! `counterpart-build`.
 
 mod definition;
-mod emit;
-mod naming;
+mod evolution;
+mod findings;
+mod input;
+mod layout;
+mod model;
+mod pattern;
 mod schema;
+mod v1;
+mod v2;
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use counterpart_diagnostic::{Diagnostics, Sources};
-use counterpart_emit::{File, Package};
+use counterpart_emit::{Enums, File, Interface, Layout, Options, Package, Sides};
+
+pub use input::{definitions_at, definitions_in, holds_definitions};
+pub use layout::emit;
+pub use model::{Model, Settings, load};
 
 /// The definitions of a crate, and its surroundings.
 #[derive(Debug, Clone)]
 pub struct Request {
-    /// Files with one definition each. They are in the same folder.
+    /// Files with definitions. They are in the same folder.
     pub definitions: Vec<PathBuf>,
     /// The name of the contract, and of the library if the package is published.
     pub name: String,
@@ -54,24 +63,17 @@ pub struct Request {
     pub command: String,
 }
 
-/// The YAML and JSON files in a folder, sorted by name.
-pub fn definitions_in(folder: &Path) -> std::io::Result<Vec<PathBuf>> {
-    let mut paths = std::fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect::<std::io::Result<Vec<_>>>()?;
-    paths.retain(|path| path.extension().is_some_and(|end| end == "yaml" || end == "yml" || end == "json"));
-    paths.sort();
-    Ok(paths)
-}
-
-/// Generates a crate. Returns no files if there is an error.
+/// Generates a crate with [`Interface::V1`]. Returns no files if there is an error.
 pub fn generate(request: &Request, sources: &mut Sources, diagnostics: &mut Diagnostics) -> Vec<File> {
-    let definitions: Vec<_> =
-        request.definitions.iter().filter_map(|path| definition::read(path, sources, diagnostics)).collect();
-    if diagnostics.has_errors() {
-        return Vec::new();
-    }
-    let kinds: Vec<_> = definitions
-        .iter()
-        .filter_map(|definition| Some((definition, schema::lower(definition, sources, diagnostics)?)))
-        .collect();
-    if diagnostics.has_errors() { Vec::new() } else { emit::files(request, &kinds) }
+    let settings = Settings { name: request.name.clone(), version: None };
+    let options = Options {
+        layout: Layout::Crate(request.package.clone()),
+        sides: Sides::Both,
+        enums: Enums::Closed,
+        command: request.command.clone(),
+        source: request.shown.clone(),
+        evolution: None,
+    };
+    let model = load(&request.definitions, &settings, sources, diagnostics);
+    model.map(|model| emit(&model, &options, Interface::V1, diagnostics)).unwrap_or_default()
 }

@@ -1,107 +1,234 @@
-//! Lowers the schema of a definition, by way of an OpenAPI document that refers to it.
+//! Structural schemas: the part of OpenAPI 3.0 that Kubernetes allows.
+//!
+//! They have no references, and `allOf`, `anyOf`, `oneOf` and `not` only restrict values. So `type`, `properties`,
+//! `additionalProperties` and `items` alone decide the Rust type.
 
-use std::path::Path;
+use counterpart_diagnostic::Span;
+use counterpart_document::load::{Member, Node};
+use counterpart_model::{Literal, Pattern};
+use counterpart_openapi::literal;
 
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, codes};
-use counterpart_document::load::{Disk, Files, MAX_BYTES, Node, Version, Workspace};
-use counterpart_document::resolve::Resolver;
-use counterpart_model::{Contract, Direction, Origin, Shape, Type};
-use heck::ToKebabCase;
+use crate::findings::Findings;
+use crate::pattern;
 
-use crate::definition::{Definition, SCHEMA};
-use crate::naming::rename;
+/// Deeper values stay JSON. The compiler's recursion limit would not suffice for their types.
+const MAX_DEPTH: usize = 32;
 
-/// The name of the OpenAPI document, which exists only in memory.
-const ROOT: &str = "counterpart-crds.yaml";
+/// Keywords with a number, and their words in a sentence.
+pub(crate) const LIMITS: [(&str, &str); 9] = [
+    ("minimum", "minimum"),
+    ("maximum", "maximum"),
+    ("multipleOf", "`multipleOf`"),
+    ("minLength", "minimum length"),
+    ("maxLength", "maximum length"),
+    ("minItems", "minimum number of items"),
+    ("maxItems", "maximum number of items"),
+    ("minProperties", "minimum number of properties"),
+    ("maxProperties", "maximum number of properties"),
+];
 
-/// The parts of an object that get a type of their own.
-const PARTS: [(&str, &str); 2] = [("spec", "Spec"), ("status", "Status")];
+const TYPES: [&str; 6] = ["object", "array", "string", "integer", "number", "boolean"];
+const CONDITIONS: [&str; 4] = ["allOf", "anyOf", "oneOf", "not"];
 
-/// Kubernetes' extensions of JSON Schema that generated code implements, or need not know.
-const KNOWN_EXTENSIONS: [&str; 3] = ["x-kubernetes-list-type", "x-kubernetes-list-map-keys", "x-kubernetes-map-type"];
+/// Keywords that restrict no value.
+const ANNOTATIONS: [&str; 4] = ["title", "example", "externalDocs", "x-kubernetes-map-type"];
 
-/// Returns a contract that has only types: `ProviderSpec`, `ProviderStatus` and those that they consist of.
-pub(crate) fn lower(definition: &Definition, sources: &mut Sources, diagnostics: &mut Diagnostics) -> Option<Contract> {
-    let root = definition.path.with_file_name(ROOT);
-    let text = document(definition);
-    // The loader normalizes paths, so only the name is compared.
-    let files =
-        |path: &Path| if path.ends_with(ROOT) { Ok(text.clone().into_bytes()) } else { Disk.read(path, MAX_BYTES) };
-    let workspace = Workspace::load(&root, &files, sources, diagnostics)?;
-    let version = Version::of(workspace.root(), diagnostics)?;
-    let resolver = Resolver::new(&workspace, version);
-    let settings = counterpart_openapi::Settings { name: definition.kind.to_kebab_case(), version: None };
-    let (lowered, found) = counterpart_openapi::lower(&resolver, &settings);
-    // A document without operations is unusual elsewhere.
-    found
-        .iter()
-        .filter(|one| one.code != codes::operation::NO_OPERATIONS)
-        .for_each(|one| diagnostics.push(one.clone()));
-    report_extensions(&workspace, diagnostics);
-    let mut contract = lowered?.contract;
-    complete(&mut contract, &workspace);
-    rename(&mut contract, &definition.kind);
-    Some(contract)
+/// Formats that the API server checks and `counterpart-kube` does not, without hyphens. The API server ignores formats
+/// that it does not know, so these need no diagnostic.
+const UNCHECKED_FORMATS: [&str; 5] = ["isbn", "isbn10", "isbn13", "creditcard", "rgbcolor"];
+
+#[derive(Debug, Default)]
+pub(crate) struct Schema {
+    pub place: Option<Span>,
+    pub description: String,
+    /// `type`
+    pub ty: Option<&'static str>,
+    pub format: Option<String>,
+    pub flags: Vec<Flag>,
+    pub default: Option<Literal>,
+    /// `enum`
+    pub values: Vec<Literal>,
+    pub pattern: Option<Pattern>,
+    /// Keywords of [`LIMITS`].
+    pub limits: Vec<(&'static str, Literal)>,
+    pub required: Vec<String>,
+    pub properties: Vec<(String, Schema)>,
+    /// `additionalProperties`
+    pub others: Option<Box<Schema>>,
+    pub items: Option<Box<Schema>>,
+    /// The properties that identify an item.
+    pub keys: Vec<String>,
+    /// Keywords of [`CONDITIONS`].
+    pub conditions: Vec<(&'static str, Vec<Schema>)>,
+    /// Expressions in CEL.
+    pub rules: Vec<String>,
 }
 
-/// The OpenAPI document. Schemas of Kubernetes have the dialect of OpenAPI 3.0.
-fn document(definition: &Definition) -> String {
-    let Definition { path, kind, pointer, .. } = definition;
-    let file = [('%', "%25"), ('#', "%23"), ('"', "%22"), ('\\', "%5C")]
-        .iter()
-        .fold(file_name(path), |name, (character, encoded)| name.replace(*character, encoded));
-    let component = |(part, suffix): (&str, &str)| {
-        format!("    {kind}{suffix}: {{ $ref: \"./{file}#{pointer}{SCHEMA}/properties/{part}\" }}\n")
-    };
-    format!(
-        "openapi: 3.0.3\ninfo: {{ title: {kind}, version: 0.0.0 }}\npaths: {{}}\ncomponents:\n  schemas:\n{}",
-        PARTS.map(component).concat()
-    )
+/// A keyword that is `true`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Flag {
+    Nullable,
+    ExclusiveMinimum,
+    ExclusiveMaximum,
+    UniqueItems,
+    IntOrString,
+    PreservesUnknown,
+    EmbeddedResource,
 }
 
-/// Reports extensions that change the meaning of a schema, such as rules in CEL.
-fn report_extensions(workspace: &Workspace, diagnostics: &mut Diagnostics) {
-    for node in workspace.documents().flat_map(|document| document.nodes().collect::<Vec<_>>()) {
-        let Some(name) = node.key().filter(|name| name.starts_with("x-kubernetes-")) else { continue };
-        if !KNOWN_EXTENSIONS.contains(&name) {
-            let message = format!("`{name}` is not checked by generated code");
-            diagnostics
-                .push(Diagnostic::unsupported(codes::crd::UNSUPPORTED, message).at(node.place(), "not supported"));
+impl Flag {
+    const ALL: [Self; 7] = [
+        Self::Nullable,
+        Self::ExclusiveMinimum,
+        Self::ExclusiveMaximum,
+        Self::UniqueItems,
+        Self::IntOrString,
+        Self::PreservesUnknown,
+        Self::EmbeddedResource,
+    ];
+
+    pub(crate) fn keyword(self) -> &'static str {
+        match self {
+            Self::Nullable => "nullable",
+            Self::ExclusiveMinimum => "exclusiveMinimum",
+            Self::ExclusiveMaximum => "exclusiveMaximum",
+            Self::UniqueItems => "uniqueItems",
+            Self::IntOrString => "x-kubernetes-int-or-string",
+            Self::PreservesUnknown => "x-kubernetes-preserve-unknown-fields",
+            Self::EmbeddedResource => "x-kubernetes-embedded-resource",
         }
     }
 }
 
-/// Adds what OpenAPI does not have: lists whose items are identified by some of their properties. Callers only make the
-/// types below `spec`; the controller decides about each new property of a status.
-fn complete(contract: &mut Contract, workspace: &Workspace) {
-    let ids: Vec<_> = contract.types.iter().map(|(id, _)| id).collect();
-    for id in ids {
-        let definition = contract.types.get_mut(id);
-        let is_spec = definition.origin.pointer.contains(&format!("{SCHEMA}/properties/spec"));
-        definition.direction = Direction { request: is_spec, response: true };
-        let origin = definition.origin.clone();
-        match &mut definition.shape {
-            Shape::Object(object) => {
-                object.members.iter_mut().for_each(|member| identify(&mut member.ty, &member.origin, workspace));
+impl Schema {
+    pub(crate) fn is(&self, flag: Flag) -> bool {
+        self.flags.contains(&flag)
+    }
+
+    pub(crate) fn property(&self, name: &str) -> Option<&Self> {
+        self.properties.iter().find(|(own, _)| own == name).map(|(_, schema)| schema)
+    }
+
+    pub(crate) fn requires(&self, name: &str) -> bool {
+        self.required.iter().any(|required| required == name)
+    }
+
+    /// Whether objects have further properties that the API server stores.
+    pub(crate) fn is_open(&self) -> bool {
+        self.is(Flag::PreservesUnknown) || self.is(Flag::EmbeddedResource) || self.others.is_some()
+    }
+
+    /// The schemas of properties and items.
+    pub(crate) fn children(&self) -> impl Iterator<Item = &Self> {
+        self.properties.iter().map(|(_, schema)| schema).chain(self.others.as_deref()).chain(self.items.as_deref())
+    }
+}
+
+pub(crate) fn read(node: Node<'_>, findings: &mut Findings) -> Schema {
+    Reader { findings, depth: 0 }.schema(node)
+}
+
+struct Reader<'f> {
+    findings: &'f mut Findings,
+    depth: usize,
+}
+
+impl Reader<'_> {
+    fn schema(&mut self, node: Node<'_>) -> Schema {
+        let mut schema = Schema { place: Some(node.place()), ..Schema::default() };
+        if self.depth > MAX_DEPTH {
+            let message =
+                format!("values below {MAX_DEPTH} levels have no types, and are not checked by generated code");
+            self.findings.unsupported(message, node.place());
+            schema.flags.push(Flag::Nullable);
+            return schema;
+        }
+        if !node.is_object() && !node.is_null() {
+            self.findings.unsupported("a schema that is not an object allows every value", node.place());
+        }
+        self.depth += 1;
+        // As in Go, `null` is the same as a missing keyword.
+        for member in node.members().filter(|member| !member.value.is_null()) {
+            if self.keyword(member, &mut schema).is_none() {
+                let message = format!("`{}` is ignored, because Kubernetes does not allow this value", member.name);
+                self.findings.unsupported(message, member.name_span);
             }
-            Shape::Newtype(ty) | Shape::Alias(ty) => identify(ty, &origin, workspace),
-            _ => {}
         }
+        self.depth -= 1;
+        schema
+    }
+
+    /// Returns `None` if the value does not suit the keyword.
+    fn keyword(&mut self, member: Member<'_>, schema: &mut Schema) -> Option<()> {
+        let Member { name, value, name_span } = member;
+        match name {
+            "description" => value.scalar_text()?.clone_into(&mut schema.description),
+            "type" => schema.ty = Some(TYPES.into_iter().find(|ty| value.as_str() == Some(ty))?),
+            "format" => schema.format = Some(self.format(value)?),
+            "default" => schema.default = Some(literal(value)),
+            "enum" => schema.values = array(value)?.map(literal).collect(),
+            "pattern" => schema.pattern = self.pattern(value.scalar_text()?, name_span),
+            "required" => schema.required = names(value)?,
+            "properties" if value.is_object() => {
+                schema.properties = value.members().map(|one| (one.name.to_owned(), self.schema(one.value))).collect();
+            }
+            "additionalProperties" => match value.as_bool() {
+                Some(is_allowed) => schema.others = is_allowed.then(|| Box::new(anything())),
+                None => schema.others = Some(Box::new(self.schema(value))),
+            },
+            "items" if value.is_object() => schema.items = Some(Box::new(self.schema(value))),
+            "properties" | "items" => return None,
+            "x-kubernetes-list-type" => schema.flags.extend((value.as_str()? == "set").then_some(Flag::UniqueItems)),
+            "x-kubernetes-list-map-keys" => schema.keys = names(value)?,
+            "x-kubernetes-validations" => {
+                schema.rules = array(value)?.filter_map(|rule| rule.get("rule")?.as_str()).map(str::to_owned).collect();
+                self.findings.unsupported("`x-kubernetes-validations` is not checked by generated code", name_span);
+            }
+            _ => return self.listed_keyword(member, schema),
+        }
+        Some(())
+    }
+
+    fn listed_keyword(&mut self, Member { name, value, name_span }: Member<'_>, schema: &mut Schema) -> Option<()> {
+        if let Some(flag) = Flag::ALL.into_iter().find(|flag| flag.keyword() == name) {
+            schema.flags.extend(value.as_bool()?.then_some(flag));
+        } else if let Some((keyword, _)) = LIMITS.into_iter().find(|(keyword, _)| *keyword == name) {
+            value.as_f64().filter(|limit| limit.is_finite())?;
+            schema.limits.push((keyword, literal(value)));
+        } else if let Some(keyword) = CONDITIONS.into_iter().find(|keyword| *keyword == name) {
+            let nodes: Vec<Node<'_>> = if keyword == "not" { vec![value] } else { array(value)?.collect() };
+            schema.conditions.push((keyword, nodes.into_iter().map(|node| self.schema(node)).collect()));
+        } else if !ANNOTATIONS.contains(&name) {
+            self.findings.unsupported(format!("`{name}` has no effect on generated code"), name_span);
+        }
+        Some(())
+    }
+
+    fn format(&mut self, node: Node<'_>) -> Option<String> {
+        let format = node.as_str()?;
+        if UNCHECKED_FORMATS.contains(&format.replace('-', "").as_str()) {
+            self.findings.unsupported(format!("`format: {format}` is not checked by generated code"), node.place());
+        }
+        Some(format.to_owned())
+    }
+
+    fn pattern(&mut self, written: &str, place: Span) -> Option<Pattern> {
+        let report = |reason| {
+            self.findings
+                .unsupported(format!("a pattern is not checked, because it is invalid in Go: {reason}"), place);
+        };
+        Some(Pattern { ecma: written.to_owned(), rust: pattern::translate(written).map_err(report).ok()? })
     }
 }
 
-/// Sets the keys of a list from `x-kubernetes-list-map-keys`.
-fn identify(ty: &mut Type, origin: &Origin, workspace: &Workspace) {
-    let ty = if let Type::Nullable(inner) = ty { &mut **inner } else { ty };
-    let Type::Array(array) = ty else { return };
-    let schema = workspace.document(origin.span.source).and_then(|document| document.root().at(&origin.pointer));
-    let get = |name: &str| schema.and_then(|schema| schema.get(name));
-    let keys = get("x-kubernetes-list-map-keys").into_iter().flat_map(Node::items);
-    array.unique_by = keys.filter_map(Node::as_str).map(str::to_owned).collect();
-    array.unique |= get("x-kubernetes-list-type").and_then(Node::as_str) == Some("set");
+fn anything() -> Schema {
+    Schema { flags: vec![Flag::Nullable], ..Schema::default() }
 }
 
-/// The name of a definition's file.
-pub(crate) fn file_name(path: &Path) -> String {
-    path.file_name().unwrap_or_default().to_string_lossy().into_owned()
+fn array(node: Node<'_>) -> Option<impl Iterator<Item = Node<'_>>> {
+    node.is_array().then(|| node.items())
+}
+
+fn names(node: Node<'_>) -> Option<Vec<String>> {
+    array(node)?.map(|name| name.scalar_text().map(str::to_owned)).collect()
 }

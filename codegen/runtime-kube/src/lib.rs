@@ -1,152 +1,66 @@
 //! Runtime of the Kubernetes types that Counterpart generates from CustomResourceDefinitions.
 //!
-//! A generated crate calls [`custom_resource!`] for each kind, which declares a struct that [kube](https://kube.rs) can
-//! read, write and watch. The types of `spec` and `status` check the schema when they are decoded.
+//! A generated crate declares a struct for each kind, which [kube](https://kube.rs) can read, write and watch.
+//!
+//! - **Reading is tolerant.** A cluster often has another version of a definition, so no property of an object makes it
+//!   fail.
+//! - **Nothing is lost.** Each struct keeps what its fields cannot hold in an [`Unrecognized`], and writes it back.
+//! - **Writing is checked.** Serialising an object fails with its [`Violations`], unless it was read with them.
 //!
 //! ```
-//! use counterpart_kube::{Resource, custom_resource};
+//! use counterpart_kube::{k8s, kind};
+//! use serde_json::json;
 //!
-//! custom_resource! {
-//!     pub struct Greeting: "example.com" "v1" "greetings" ClusterResourceScope {
-//!         spec: String,
-//!         status: String,
+//! kind! {
+//!     pub struct Greeting {
+//!         pub metadata: k8s::ObjectMeta = required "metadata",
+//!         pub text: Option<String> = optional "text",
 //!     }
+//!     names: "example.com" "v1" "Greeting" "greetings" ClusterResourceScope,
+//!     definition: "kind: CustomResourceDefinition",
+//!     schema: r#"{"properties":{"text":{"maxLength":5}}}"#,
 //! }
-//! assert_eq!(Greeting::url_path(&(), None), "/apis/example.com/v1/greetings");
+//!
+//! let json = json!({ "apiVersion": "example.com/v1", "kind": "Greeting", "text": "Good morning", "new": 1 });
+//! let mut greeting: Greeting = serde_json::from_value(json.clone())?;
+//! assert_eq!(greeting.validate().unwrap_err().to_string(), "`text` must have at most 5 characters");
+//! assert_eq!(serde_json::to_value(&greeting)?, json);
+//!
+//! greeting.text = Some("Good evening".to_owned());
+//! assert!(serde_json::to_value(&greeting).is_err());
+//! # Ok::<(), serde_json::Error>(())
 //! ```
+//!
+//! The macros are the language of generated code, and may change with every version of the generator.
 
-use serde::de::Error as _;
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
+#![warn(missing_docs)]
 
-pub use k8s_openapi::{ClusterResourceScope, NamespaceResourceScope};
-pub use kube::Resource;
+mod formats;
+pub mod k8s;
+mod kind;
+mod macros;
+mod merge;
+mod part;
+mod schema;
+mod unrecognized;
+mod v1;
+mod violation;
+
+pub use k8s_openapi::{self, ClusterResourceScope, NamespaceResourceScope};
 pub use kube::core::ObjectMeta;
+pub use kube::{self, Resource};
+pub use serde_json::Value;
+pub use unrecognized::Unrecognized;
+#[doc(hidden)]
+pub use v1::{Incoming, Outgoing};
+pub use violation::{Violation, Violations};
 
-/// Used by the macro; not covered by semantic versioning.
+/// Used by the macros; not covered by semantic versioning.
 #[doc(hidden)]
 pub mod __private {
+    pub use crate::kind::{Kind, deserialize_kind, serialize_kind, to_json, validate};
+    pub use crate::part::{Part, Read, deserialize, or_default};
+    pub use crate::schema::Schema;
+    pub use crate::unrecognized::{Reader, Writer};
     pub use serde::{Deserialize, Deserializer, Serialize, Serializer};
-}
-
-/// An object as JSON. Lists may omit kind and version of their items.
-#[doc(hidden)]
-#[derive(Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Incoming<S, T> {
-    api_version: Option<String>,
-    kind: Option<String>,
-    #[serde(default)]
-    pub metadata: ObjectMeta,
-    pub spec: S,
-    pub status: Option<T>,
-}
-
-impl<'de, S: Deserialize<'de>, T: Deserialize<'de>> Incoming<S, T> {
-    /// Reads an object, and rejects those of another kind.
-    pub fn read<K: Resource<DynamicType = ()>, D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let read = Self::deserialize(deserializer)?;
-        let (version, kind) = (K::api_version(&()), K::kind(&()));
-        let found = (read.api_version.as_deref().unwrap_or(&version), read.kind.as_deref().unwrap_or(&kind));
-        if found == (&*version, &*kind) {
-            return Ok(read);
-        }
-        let (found_version, found_kind) = found;
-        Err(D::Error::custom(format!(
-            "expected an object of kind `{version} {kind}`, found `{found_version} {found_kind}`"
-        )))
-    }
-}
-
-/// An object that is written as JSON.
-#[doc(hidden)]
-#[derive(Serialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Outgoing<'a, S, T> {
-    api_version: String,
-    kind: String,
-    metadata: &'a ObjectMeta,
-    spec: &'a S,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    status: &'a Option<T>,
-}
-
-impl<'a, S: Serialize, T: Serialize> Outgoing<'a, S, T> {
-    pub fn write<K: Resource<DynamicType = ()>, W: Serializer>(
-        metadata: &'a ObjectMeta,
-        spec: &'a S,
-        status: &'a Option<T>,
-        serializer: W,
-    ) -> Result<W::Ok, W::Error> {
-        let (api_version, kind) = (K::api_version(&()).into_owned(), K::kind(&()).into_owned());
-        Self { api_version, kind, metadata, spec, status }.serialize(serializer)
-    }
-}
-
-/// Declares the struct of a kind. `definition` can be omitted for kinds that the API server has by itself.
-///
-/// ```
-/// counterpart_kube::custom_resource! {
-///     /// A greeting.
-///     pub struct Greeting: "example.com" "v1" "greetings" ClusterResourceScope {
-///         spec: String,
-///         status: String,
-///         definition: "kind: CustomResourceDefinition",
-///     }
-/// }
-/// let greeting = Greeting::new("morning", "Good morning".to_owned());
-/// let json = serde_json::to_value(&greeting)?;
-/// assert_eq!(json["apiVersion"], "example.com/v1");
-/// assert_eq!(serde_json::from_value::<Greeting>(json)?, greeting);
-/// let error = serde_json::from_str::<Greeting>(r#"{"kind":"Farewell","spec":""}"#).unwrap_err();
-/// assert!(error.to_string().contains("found `example.com/v1 Farewell`"));
-/// # Ok::<(), serde_json::Error>(())
-/// ```
-#[macro_export]
-macro_rules! custom_resource {
-    ($(#[$meta:meta])* pub struct $kind:ident: $group:literal $version:literal $plural:literal $scope:ident {
-        spec: $spec:ty,
-        status: $status:ty,
-        $(definition: $definition:expr,)?
-    }) => {
-        $(#[$meta])*
-        #[derive(Debug, Clone, PartialEq)]
-        pub struct $kind {
-            /// Name, labels and the like.
-            pub metadata: $crate::ObjectMeta,
-            /// The desired state.
-            pub spec: $spec,
-            /// The observed state.
-            pub status: Option<$status>,
-        }
-        impl $kind {
-            $(/// The CustomResourceDefinition, as YAML.
-            pub const DEFINITION: &'static str = $definition;)?
-            /// Creates an object without a status.
-            pub fn new(name: impl Into<String>, spec: $spec) -> Self {
-                let metadata = $crate::ObjectMeta { name: Some(name.into()), ..Default::default() };
-                Self { metadata, spec, status: None }
-            }
-        }
-        impl $crate::Resource for $kind {
-            type DynamicType = ();
-            type Scope = $crate::$scope;
-            fn kind((): &()) -> ::std::borrow::Cow<'_, str> { stringify!($kind).into() }
-            fn group((): &()) -> ::std::borrow::Cow<'_, str> { $group.into() }
-            fn version((): &()) -> ::std::borrow::Cow<'_, str> { $version.into() }
-            fn plural((): &()) -> ::std::borrow::Cow<'_, str> { $plural.into() }
-            fn meta(&self) -> &$crate::ObjectMeta { &self.metadata }
-            fn meta_mut(&mut self) -> &mut $crate::ObjectMeta { &mut self.metadata }
-        }
-        impl<'de> $crate::__private::Deserialize<'de> for $kind {
-            fn deserialize<D: $crate::__private::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-                let $crate::Incoming { metadata, spec, status, .. } = $crate::Incoming::read::<Self, D>(deserializer)?;
-                Ok(Self { metadata, spec, status })
-            }
-        }
-        impl $crate::__private::Serialize for $kind {
-            fn serialize<S: $crate::__private::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-                $crate::Outgoing::write::<Self, S>(&self.metadata, &self.spec, &self.status, serializer)
-            }
-        }
-    };
 }

@@ -1,27 +1,42 @@
 //! CP6xxx: CustomResourceDefinitions.
 
 crate::code::codes! {
-    /// A file is not a complete CustomResourceDefinition of the API version `apiextensions.k8s.io/v1`.
+    /// The input has no CustomResourceDefinition, or one that the API server would refuse.
     ///
-    /// Its stored version needs a schema that requires `spec` and has the property `status`:
+    /// A definition has the API version `apiextensions.k8s.io/v1`, and at least these properties:
     ///
     /// ```yaml
-    /// schema:
-    ///   openAPIV3Schema:
-    ///     type: object
-    ///     required: [spec]
-    ///     properties:
-    ///       spec: { type: object }
-    ///       status: { type: object }
+    /// spec:
+    ///   group: example.com
+    ///   scope: Namespaced
+    ///   names: { kind: Greeting, plural: greetings }
+    ///   versions:
+    ///     - name: v1
+    ///       storage: true
+    ///       schema: { openAPIV3Schema: { type: object } }
     /// ```
+    ///
+    /// Each kind of a group has only one definition.
     INVALID = "CP6001" "incomplete CustomResourceDefinition";
-    /// A part of a CustomResourceDefinition has no effect on generated code. The API server still respects it.
+    /// Generated code does not check a part of a CustomResourceDefinition.
     ///
     /// ```yaml
     /// x-kubernetes-validations:
     ///   - rule: self.min <= self.max
     /// ```
     ///
-    /// Only the stored version of a kind is generated, and rules in CEL are not checked.
+    /// Rules in CEL and a few formats are left to the API server. Unknown keywords and invalid patterns are ignored.
+    /// There is one diagnostic for each of these reasons, at the first place.
     UNSUPPORTED = "CP6002" "unsupported part of a CustomResourceDefinition";
+    /// The types of the interface `v1` cannot hold everything that a CustomResourceDefinition allows.
+    ///
+    /// ```yaml
+    /// type: object
+    /// properties: { name: { type: string } }
+    /// x-kubernetes-preserve-unknown-fields: true
+    /// ```
+    ///
+    /// The struct has only the field `name`, so reading an object and replacing it deletes all other properties.
+    /// Set `interface = "v2"` in `counterpart.toml`. Its types keep everything, and have other names.
+    INTERFACE_LOSES = "CP6003" "the interface cannot hold all objects of a kind";
 }

@@ -3,13 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::{Contract, Definition, Shape, Type, Types, references};
+use counterpart_openapi::identifiers;
 use heck::ToUpperCamelCase;
 
 use crate::definition::SCHEMA;
 
 /// Names all types after their place in objects of a kind. The components of the OpenAPI document only lead to them, and
 /// are removed.
-pub(crate) fn rename(contract: &mut Contract, kind: &str) {
+pub(super) fn rename(contract: &mut Contract, kind: &str) {
     let old = std::mem::take(&mut contract.types);
     let leads_elsewhere = |definition: &Definition| {
         definition.origin.pointer.starts_with("/components/")
@@ -49,7 +50,9 @@ fn type_name(kind: &str, pointer: &str) -> Option<String> {
             other => words.push(other.to_upper_camel_case()),
         }
     }
-    Some(words.concat())
+    // Not every letter or digit, such as `²`, is allowed in an identifier.
+    let is_allowed = |character: &char| character.is_ascii() || identifiers::snake(&format!("a{character}")) != "a";
+    Some(words.concat().chars().filter(is_allowed).collect())
 }
 
 #[cfg(test)]

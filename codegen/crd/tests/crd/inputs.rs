@@ -1,0 +1,94 @@
+//! The forms in which people have definitions, and invalid ones.
+
+use counterpart_crd::holds_definitions;
+use counterpart_emit::Interface;
+
+use crate::{GREETINGS, edited, of_file, of_folder};
+
+const MODULE: &str = "src/example_com/v1/greeting.rs";
+
+const KUSTOMIZATION: &str = "kind: Kustomization\npatches:\n- target:\n    kind: CustomResourceDefinition\n";
+
+fn as_item(document: &str) -> String {
+    format!("- {}\n", document.trim_end().replace('\n', "\n  "))
+}
+
+#[test]
+fn each_form_yields_the_same_types() {
+    let role = "kind: ClusterRole\nrules: [{ apiGroups: [apiextensions.k8s.io] }]\n";
+    let forms = [
+        format!("\u{feff}{}", GREETINGS.replace('\n', "\r\n")),
+        format!("# Licence\n---\n{GREETINGS}---\n"),
+        format!("{role}---\n{{{{ broken\n---\n{GREETINGS}...\n---\n{GREETINGS}"),
+        format!("apiVersion: v1\nkind: List\nitems:\n{}{}", as_item(role), as_item(GREETINGS)),
+        format!(
+            "kind: CustomResourceDefinitionList\nitems:\n{}",
+            as_item(&GREETINGS[GREETINGS.find("metadata").unwrap()..])
+        ),
+    ];
+    for (interface, module) in [(Interface::V1, "src/greeting.rs"), (Interface::V2, MODULE)] {
+        let expected = of_file(GREETINGS, interface);
+        for form in &forms {
+            let output = of_file(form, interface);
+            assert_eq!(output.diagnostics, "", "{form}");
+            assert_eq!(
+                output.file(module).replace("greetings.example.com.yaml", "greetings.yaml"),
+                expected.file(module)
+            );
+            // The copy is a definition of its own, which a program can install.
+            let copy = output.files.iter().find(|file| file.path.starts_with("definitions/")).unwrap();
+            assert!(!copy.text.contains("ClusterRole"));
+            assert_eq!(of_file(&copy.text, interface).file(module), expected.file(module));
+        }
+    }
+}
+
+#[test]
+fn other_files_in_a_folder_are_passed_over() {
+    let files: [(&str, &[u8]); 6] = [
+        ("greetings.yaml", GREETINGS.as_bytes()),
+        ("kustomization.yaml", KUSTOMIZATION.as_bytes()),
+        ("README.md", GREETINGS.as_bytes()),
+        ("empty.yml", b""),
+        ("latin.yaml", b"name: \xE4"),
+        ("package.json", b"{"),
+    ];
+    let output = of_folder(&files, Interface::V2);
+    assert_eq!((output.files, output.diagnostics), (of_file(GREETINGS, Interface::V2).files, String::new()));
+}
+
+#[test]
+fn a_mention_is_not_a_definition() {
+    let folder = tempfile::tempdir().unwrap();
+    let holds = |text: &str| {
+        std::fs::write(folder.path().join("input.yaml"), text).unwrap();
+        holds_definitions(&folder.path().join("input.yaml"))
+    };
+    assert!(holds(GREETINGS) && holds(&edited("scope: ", "scope: [")));
+    assert!(!holds(KUSTOMIZATION) && !holds("openapi: 3.1.0\ninfo: { title: CustomResourceDefinition }"));
+}
+
+#[test]
+fn invalid_input_is_an_error_with_its_place() {
+    let utf16 = [0xFEFF].into_iter().chain(GREETINGS.encode_utf16()).flat_map(u16::to_le_bytes).collect();
+    let edits = [
+        ("k8s.io/v1", "k8s.io/v1beta1"),
+        ("kind: CustomResourceDefinition", "kind: Deployment"),
+        ("group: example.com", "group: ''"),
+        ("kind: Greeting", "kind: 'Greet ing'"),
+        ("scope: Namespaced", "scope: Planet"),
+        ("storage: true", "storage: false"),
+        ("name: v1", "name: ../v1"),
+        ("openAPIV3Schema", "schema"),
+        ("scope: ", "scope: ]"),
+    ];
+    let texts = edits.iter().map(|(from, to)| format!("kind: Namespace\n---\n{}", edited(from, to)));
+    let twice = format!("{GREETINGS}---\n{}", edited("maxLength: 100", "maxLength: 99"));
+    let mut found = Vec::new();
+    for content in texts.chain([twice, KUSTOMIZATION.to_owned()]).map(String::into_bytes).chain([utf16]) {
+        let output = of_folder(&[("crd.yaml", &content)], Interface::V2);
+        assert_eq!(output.paths(), [""; 0]);
+        found.extend(output.diagnostics.lines().take(2).map(str::to_owned));
+    }
+    insta::assert_snapshot!(found.join("\n"));
+}

@@ -1,0 +1,79 @@
+//! Reads, checks and writes whole objects.
+
+use std::collections::HashSet;
+
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde_json::Value;
+
+use crate::part::Part;
+use crate::schema::Schema;
+use crate::{Resource, Unrecognized, Violation, Violations};
+
+/// The struct of a kind.
+pub trait Kind: Part + Resource<DynamicType = ()> {
+    /// The schema of its version.
+    fn schema() -> &'static Schema;
+    /// Its field `unrecognized`.
+    fn rest(&self) -> &Unrecognized;
+    /// Its field `unrecognized`.
+    fn rest_mut(&mut self) -> &mut Unrecognized;
+}
+
+/// Reads any object, unless it is of another kind or version.
+pub fn deserialize_kind<'de, K: Kind, D: Deserializer<'de>>(deserializer: D) -> Result<K, D::Error> {
+    read(Value::deserialize(deserializer)?).map_err(serde::de::Error::custom)
+}
+
+fn read<K: Kind>(mut value: Value) -> Result<K, String> {
+    let text = |name| value.get(name).and_then(Value::as_str);
+    expect_kind::<K>(text("apiVersion"), text("kind"))?;
+    let mut object = K::read(&value).ok_or("expected an object")?.part;
+    let rest = object.rest_mut();
+    rest.retain(|name, _| name != "apiVersion" && name != "kind");
+    add_kind::<K>(&mut value);
+    rest.remember_violations(K::schema().violations(value));
+    Ok(object)
+}
+
+/// Items of lists may lack kind and version.
+pub(crate) fn expect_kind<K: Resource<DynamicType = ()>>(
+    version: Option<&str>,
+    kind: Option<&str>,
+) -> Result<(), String> {
+    let (own_version, own_kind) = (K::api_version(&()), K::kind(&()));
+    let (version, kind) = (version.unwrap_or(&own_version), kind.unwrap_or(&own_kind));
+    if version == own_version && kind == own_kind {
+        return Ok(());
+    }
+    Err(format!("expected an object of kind `{own_version} {own_kind}`, found `{version} {kind}`"))
+}
+
+/// Writes an object, unless it has violations that it was not read with. The API server is as lenient with updates.
+pub fn serialize_kind<K: Kind, S: Serializer>(object: &K, serializer: S) -> Result<S::Ok, S::Error> {
+    let value = to_json(object);
+    let known: HashSet<u64> = object.rest().known_violations().iter().map(Violation::fingerprint).collect();
+    let mut violations = K::schema().violations(value.clone());
+    violations.retain(|violation| !known.contains(&violation.fingerprint()));
+    Violations::of(violations)
+        .map_err(|all| serde::ser::Error::custom(format_args!("invalid {}: {all}", K::kind(&()))))?;
+    value.serialize(serializer)
+}
+
+/// Checks an object against its schema.
+pub fn validate<K: Kind>(object: &K) -> Result<(), Violations> {
+    Violations::of(K::schema().violations(to_json(object)))
+}
+
+/// Writes an object without a check.
+pub fn to_json<K: Kind>(object: &K) -> Value {
+    let mut value = object.write();
+    add_kind::<K>(&mut value);
+    value
+}
+
+fn add_kind<K: Kind>(value: &mut Value) {
+    if let Value::Object(properties) = value {
+        properties.insert("apiVersion".to_owned(), K::api_version(&()).into());
+        properties.insert("kind".to_owned(), K::kind(&()).into());
+    }
+}

@@ -34,6 +34,24 @@ pub(crate) const ALL: &[Component] = &[
         needs: "a folder with one small document for each OpenAPI feature",
     },
     Component {
+        name: "public protos",
+        variable: "COUNTERPART_PROTOS",
+        program: None,
+        needs: "a folder of gRPC APIs with INDEX.tsv",
+    },
+    Component {
+        name: "interoperability programs of grpc-go",
+        variable: "COUNTERPART_GRPC_GO",
+        program: None,
+        needs: "a folder with `client` and `server`, from `go install google.golang.org/grpc/interop/{client,server}@v1.86.0`",
+    },
+    Component {
+        name: "etcd",
+        variable: "COUNTERPART_ETCD",
+        program: Some("etcd"),
+        needs: "Debian's package `etcd-server`",
+    },
+    Component {
         name: "JSON Schema Test Suite",
         variable: "COUNTERPART_JSON_SCHEMA_SUITE",
         program: None,

@@ -1,15 +1,15 @@
 //! Compiles `.proto` files without `protoc`.
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, Sources, codes};
+use counterpart_model::rpc::ExternPackage;
 use prost_reflect::{DescriptorPool, FileDescriptor};
 use protox::Compiler;
 use protox::file::{File, FileResolver};
 
-use crate::documents::{Documents, ExternPackage, Files, OPTIONS_NAME};
+use crate::documents::{Documents, Files, OPTIONS_NAME};
 use crate::place::Places;
 use crate::{failure, library, readable};
 
-#[expect(dead_code, reason = "lowering does not read all of it yet")]
 pub(crate) struct Compiled {
     /// All files, including their options.
     pub(crate) pool: DescriptorPool,
@@ -23,7 +23,6 @@ pub(crate) struct Compiled {
 }
 
 /// A TOML file next to the protos.
-#[expect(dead_code, reason = "lowering does not read it yet")]
 pub(crate) struct DeclarationFile {
     pub(crate) source: SourceId,
     pub(crate) text: String,

@@ -5,6 +5,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use counterpart_model::rpc::ExternPackage;
 use protox::file::File;
 
 use crate::library;
@@ -21,13 +22,6 @@ pub struct Documents {
     place: Place,
     pub(crate) declarations: Vec<DeclarationText>,
     pub(crate) extern_packages: Vec<ExternPackage>,
-}
-
-#[derive(Debug, Clone)]
-#[expect(dead_code, reason = "lowering does not read it yet")]
-pub(crate) struct ExternPackage {
-    pub(crate) name: String,
-    pub(crate) module: String,
 }
 
 /// A file with declarations, before it is added to the sources.

@@ -18,6 +18,7 @@
 //! ```
 
 mod compile;
+mod declarations;
 mod documents;
 mod failure;
 mod input;

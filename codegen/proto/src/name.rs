@@ -43,6 +43,25 @@ pub(crate) fn method(name: &str) -> String {
     }
 }
 
+/// The function of a standard client. Appends an underscore if every client has a function of this name.
+pub(crate) fn client_function(name: &str) -> String {
+    match method(name).as_str() {
+        // A function of a trait that takes `self` would be found first, and an own `clone` would hide that of `Clone`.
+        taken @ ("clone" | "into" | "try_into" | "with_metadata") => format!("{taken}_"),
+        free => free.to_owned(),
+    }
+}
+
+/// The error enum of a method.
+pub(crate) fn error_type(method: &str) -> String {
+    sanitized(format!("{}Error", method.to_upper_camel_case()))
+}
+
+/// A name in its own spelling, or as that of a type if it is a keyword.
+pub(crate) fn as_written(name: &str) -> String {
+    if sanitized(name.to_owned()) == name { name.to_owned() } else { pascal(name) }
+}
+
 /// Turns Rust keywords into raw identifiers, or appends an underscore if this is not possible.
 fn sanitized(name: String) -> String {
     match name.as_str() {

@@ -119,6 +119,6 @@ fn choice(said: &DynamicMessage, field: &str) -> i32 {
     said.get_field_by_name(field).and_then(|value| value.as_enum_number()).unwrap_or_default()
 }
 
-fn flag(said: &DynamicMessage, field: &str) -> bool {
+pub(crate) fn flag(said: &DynamicMessage, field: &str) -> bool {
     said.get_field_by_name(field).and_then(|value| value.as_bool()).unwrap_or_default()
 }

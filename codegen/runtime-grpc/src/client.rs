@@ -11,6 +11,7 @@ use crate::event_sender::EventMessage;
 use crate::problem::MethodError;
 use crate::response_stream::{EventStream, MessageStream};
 use crate::status::from_status;
+use crate::timeout::MAX_TIMEOUT;
 
 /// Messages that a client sends to a method with a request stream: any `Stream` of them.
 pub trait RequestStream<Q>: Stream<Item = Q> + Send + 'static {}
@@ -61,7 +62,7 @@ where
 }
 
 fn prepare<Q, E: MethodError>(timeout: Option<Duration>, request: Q) -> (Request<Q>, Instant) {
-    let timeout = timeout.unwrap_or(E::METHOD.timeout);
+    let timeout = timeout.unwrap_or(E::METHOD.timeout).min(MAX_TIMEOUT);
     let mut request = Request::new(request);
     request.set_timeout(timeout);
     (request, Instant::now() + timeout)

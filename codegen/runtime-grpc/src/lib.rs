@@ -1,10 +1,10 @@
 //! Runtime of the gRPC crates that [Counterpart] generates from protocol buffers.
 //!
-//! A generated crate contains the messages of a contract, one trait per service, one closed error enum per method, and a
-//! client. This crate contains what is the same for every contract: it decodes requests, runs handlers under a deadline,
-//! sends errors in the contract's format, and checks every response that a client receives.
+//! Most protos use the module [`standard`], which a generated crate exports as `grpc`.
 //!
-//! The examples below use the crate `plugin`, generated from a contract for infrastructure providers.
+//! The items at the root serve strict services: those with the option `counterpart.v1.service`, whose errors have a message
+//! of the contract. They run handlers under a deadline, send errors in the contract's format, and check every response
+//! that a client receives. The examples below use the crate `plugin`, generated from such a contract.
 //!
 //! # Implementing a service
 //!
@@ -85,7 +85,9 @@ mod response_stream;
 mod retry_policy;
 #[doc(hidden)]
 pub mod server;
+pub mod standard;
 mod status;
+mod timeout;
 
 /// Used by the macros and by generated code; not covered by semantic versioning.
 #[doc(hidden)]
@@ -111,3 +113,12 @@ pub use retry_policy::RetryPolicy;
 
 /// Limit of a received message, in bytes. tonic's default of 4 MiB is too small for messages that contain stored state.
 pub const MAX_MESSAGE_SIZE: usize = 64 << 20;
+
+/// The bytes of a stream that a peer may send before they are read. Use it together with [`CONNECTION_WINDOW`].
+pub const STREAM_WINDOW: u32 = 256 << 10;
+
+/// The largest flow-control window that HTTP/2 allows for a connection.
+///
+/// h2 counts each unread frame as at least 256 bytes, and closes the connection if they exceed half of this window. The
+/// smallest message has 5 bytes, so a full [`STREAM_WINDOW`] counts as 13 MB at most, and 80 such streams fit.
+pub const CONNECTION_WINDOW: u32 = (1 << 31) - 1;

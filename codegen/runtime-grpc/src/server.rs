@@ -106,15 +106,15 @@ where
 }
 
 fn decode<Q, E: MethodError>(request: Request<Inbound<Q>>) -> Result<(Call, Q), Status> {
-    let (metadata, _, Inbound(message)) = request.into_parts();
+    let (metadata, extensions, Inbound(message)) = request.into_parts();
     let invalid = |error: prost::DecodeError| invalid_request::<E>(&error.to_string(), Outcome::NothingChanged);
     let message = message.map_err(|error| to_status(invalid(error)))?;
-    Ok((Call::new(E::METHOD, metadata), message))
+    Ok((Call::new(E::METHOD, metadata, extensions), message))
 }
 
 fn open<Q, E: MethodError>(request: Request<Streaming<Inbound<Q>>>) -> (Call, Receiver<Q>) {
-    let (metadata, _, messages) = request.into_parts();
-    (Call::new(E::METHOD, metadata), Receiver::new(messages))
+    let (metadata, extensions, messages) = request.into_parts();
+    (Call::new(E::METHOD, metadata, extensions), Receiver::new(messages))
 }
 
 fn send_messages<R, E, F>(call: Call, handler: impl FnOnce(Call, Sender<R>) -> F) -> Response<ResponseBody<R>>

@@ -83,7 +83,7 @@ pub(crate) fn from_status<E: MethodError>(status: Status) -> CallError<E> {
 }
 
 /// Whether tonic created the status on this side because the connection failed. tonic offers no better way to tell.
-fn is_local(status: &Status) -> bool {
+pub(crate) fn is_local(status: &Status) -> bool {
     if !status.details().is_empty() {
         return false;
     }

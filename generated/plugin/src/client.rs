@@ -10,10 +10,12 @@ use tonic::transport::Channel;
 use super::{operations, types, version};
 use super::transport::provider_client;
 
+type Tonic<T> = provider_client::ProviderClient<T>;
+
 /// Calls the methods of `provider.v1.Provider`.
 #[derive(Debug, Clone)]
-pub struct Client {
-    transport: provider_client::ProviderClient<Channel>,
+pub struct Client<T = Channel> {
+    transport: Tonic<T>,
     timeout: Option<Duration>,
 }
 
@@ -23,17 +25,27 @@ impl Client {
     /// `version` is the one that the calling code was written for: `version::V1_0_0`.
     pub fn new(channel: Channel, version: impl version::Current) -> Self {
         drop(version);
-        let transport = provider_client::ProviderClient::new(channel);
         Self {
-            transport: transport.max_decoding_message_size(counterpart_grpc::MAX_MESSAGE_SIZE),
+            transport: Tonic::new(channel).max_decoding_message_size(counterpart_grpc::MAX_MESSAGE_SIZE),
             timeout: None,
         }
+    }
+}
+
+impl<T: counterpart_grpc::standard::Transport> Client<T> {
+    /// Uses the client of tonic in the module `transport`, with its interceptors, layers,
+    /// compression and limits.
+    ///
+    /// `version` is the one that the calling code was written for: `version::V1_0_0`.
+    pub fn from_tonic_client(transport: Tonic<T>, version: impl version::Current) -> Self {
+        drop(version);
+        Self { transport, timeout: None }
     }
 
     /// Replaces the deadlines that the contract sets.
     #[must_use]
     pub fn with_timeout(&self, timeout: Duration) -> Self {
-        Self { transport: self.transport.clone(), timeout: Some(timeout) }
+        Self { transport: Clone::clone(&self.transport), timeout: Some(timeout) }
     }
 
     /// Returns the version of the provider, its protocol and its operations.
@@ -43,7 +55,7 @@ impl Client {
         &self,
         request: types::DescribeRequest,
     ) -> Result<types::DescribeResponse, CallError<operations::DescribeError>> {
-        counterpart_grpc::call!(unary self.describe, request)
+        counterpart_grpc::call!(unary self, Tonic::<T>::describe, request)
     }
 
     /// Validates the provider's block of the configuration.
@@ -53,7 +65,7 @@ impl Client {
         &self,
         request: types::ValidateConfigRequest,
     ) -> Result<types::ValidateConfigResponse, CallError<operations::ValidateConfigError>> {
-        counterpart_grpc::call!(unary self.validate_config, request)
+        counterpart_grpc::call!(unary self, Tonic::<T>::validate_config, request)
     }
 
     /// Plans a stack for an envelope. All later operations need the plan.
@@ -63,7 +75,7 @@ impl Client {
         &self,
         request: types::PlanRequest,
     ) -> Result<types::PlanResponse, CallError<operations::PlanError>> {
-        counterpart_grpc::call!(unary self.plan, request)
+        counterpart_grpc::call!(unary self, Tonic::<T>::plan, request)
     }
 
     /// Reports the changes that `Apply` would make, without making them.
@@ -76,7 +88,7 @@ impl Client {
         EventStream<types::PreviewEvent, operations::PreviewError>,
         CallError<operations::PreviewError>,
     > {
-        counterpart_grpc::call!(events self.preview, request)
+        counterpart_grpc::call!(events self, Tonic::<T>::preview, request)
     }
 
     /// Changes the stack to match its plan.
@@ -89,7 +101,7 @@ impl Client {
         EventStream<types::ApplyEvent, operations::ApplyError>,
         CallError<operations::ApplyError>,
     > {
-        counterpart_grpc::call!(events self.apply, request)
+        counterpart_grpc::call!(events self, Tonic::<T>::apply, request)
     }
 
     /// Deletes all resources of the stack.
@@ -102,7 +114,7 @@ impl Client {
         EventStream<types::DestroyEvent, operations::DestroyError>,
         CallError<operations::DestroyError>,
     > {
-        counterpart_grpc::call!(events self.destroy, request)
+        counterpart_grpc::call!(events self, Tonic::<T>::destroy, request)
     }
 
     /// Updates the stored state to match the resources in the cloud.
@@ -115,7 +127,7 @@ impl Client {
         EventStream<types::RefreshEvent, operations::RefreshError>,
         CallError<operations::RefreshError>,
     > {
-        counterpart_grpc::call!(events self.refresh, request)
+        counterpart_grpc::call!(events self, Tonic::<T>::refresh, request)
     }
 
     /// Returns the outputs of the stack, including secret values.
@@ -127,7 +139,7 @@ impl Client {
         &self,
         request: types::OutputsRequest,
     ) -> Result<types::OutputsResponse, CallError<operations::OutputsError>> {
-        counterpart_grpc::call!(unary self.outputs, request)
+        counterpart_grpc::call!(unary self, Tonic::<T>::outputs, request)
     }
 
     /// Returns the outputs of the stack for display. The type of the response cannot contain secret
@@ -138,7 +150,7 @@ impl Client {
         &self,
         request: types::OutputsRequest,
     ) -> Result<types::RedactedOutputsResponse, CallError<operations::RedactedOutputsError>> {
-        counterpart_grpc::call!(unary self.redacted_outputs, request)
+        counterpart_grpc::call!(unary self, Tonic::<T>::redacted_outputs, request)
     }
 
     /// Returns the health of the stack.
@@ -148,7 +160,7 @@ impl Client {
         &self,
         request: types::StatusRequest,
     ) -> Result<types::StatusResponse, CallError<operations::StatusError>> {
-        counterpart_grpc::call!(unary self.status, request)
+        counterpart_grpc::call!(unary self, Tonic::<T>::status, request)
     }
 
     /// Returns the logs of a workload.
@@ -163,7 +175,7 @@ impl Client {
         EventStream<types::LogsEvent, operations::LogsError>,
         CallError<operations::LogsError>,
     > {
-        counterpart_grpc::call!(events self.logs, request)
+        counterpart_grpc::call!(events self, Tonic::<T>::logs, request)
     }
 
     /// Runs a command in a workload, and streams its input and output.
@@ -176,7 +188,7 @@ impl Client {
         EventStream<types::ExecEvent, operations::ExecError>,
         CallError<operations::ExecError>,
     > {
-        counterpart_grpc::call!(events self.exec, messages)
+        counterpart_grpc::call!(events self, Tonic::<T>::exec, messages)
     }
 
     /// Backs up the requested classes of data.
@@ -189,7 +201,7 @@ impl Client {
         EventStream<types::BackupEvent, operations::BackupError>,
         CallError<operations::BackupError>,
     > {
-        counterpart_grpc::call!(events self.backup, request)
+        counterpart_grpc::call!(events self, Tonic::<T>::backup, request)
     }
 
     /// Restores backups, or only verifies that they can be restored.
@@ -202,7 +214,7 @@ impl Client {
         EventStream<types::RestoreEvent, operations::RestoreError>,
         CallError<operations::RestoreError>,
     > {
-        counterpart_grpc::call!(events self.restore, request)
+        counterpart_grpc::call!(events self, Tonic::<T>::restore, request)
     }
 
     /// Deletes resources that remain after a stack was destroyed because its engine does not manage
@@ -218,7 +230,7 @@ impl Client {
         EventStream<types::TeardownEvent, operations::TeardownError>,
         CallError<operations::TeardownError>,
     > {
-        counterpart_grpc::call!(events self.teardown, request)
+        counterpart_grpc::call!(events self, Tonic::<T>::teardown, request)
     }
 
     /// Creates short-lived credentials for the requested audiences.
@@ -228,6 +240,6 @@ impl Client {
         &self,
         request: types::RefreshCredentialsRequest,
     ) -> Result<types::RefreshCredentialsResponse, CallError<operations::RefreshCredentialsError>> {
-        counterpart_grpc::call!(unary self.refresh_credentials, request)
+        counterpart_grpc::call!(unary self, Tonic::<T>::refresh_credentials, request)
     }
 }

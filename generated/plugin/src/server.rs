@@ -4,9 +4,10 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart_grpc::{Call, Inbound, Receiver, ResponseBody};
+use counterpart_grpc::{Call, Inbound};
+use std::future::Future;
 use std::sync::Arc;
-use tonic::{Request, Response, Status, Streaming};
+use tonic::{Request, Response, Status};
 use super::{events, operations, types, version};
 use super::transport::provider_server;
 
@@ -134,7 +135,7 @@ pub trait Provider: Send + Sync + 'static {
     fn exec(
         &self,
         call: Call,
-        messages: Receiver<types::ExecInput>,
+        messages: counterpart_grpc::Receiver<types::ExecInput>,
         events: events::ExecEventSender,
     ) -> impl Future<Output = Result<types::ExecDone, operations::ExecError>> + Send;
 
@@ -201,129 +202,129 @@ impl<S: Provider> provider_server::Provider for ProviderAdapter<S> {
         &self,
         request: Request<Inbound<types::DescribeRequest>>,
     ) -> Result<Response<types::DescribeResponse>, Status> {
-        counterpart_grpc::serve!(unary self.describe, request)
+        counterpart_grpc::serve!(unary self, Provider::describe, request)
     }
 
     async fn validate_config(
         &self,
         request: Request<Inbound<types::ValidateConfigRequest>>,
     ) -> Result<Response<types::ValidateConfigResponse>, Status> {
-        counterpart_grpc::serve!(unary self.validate_config, request)
+        counterpart_grpc::serve!(unary self, Provider::validate_config, request)
     }
 
     async fn plan(
         &self,
         request: Request<Inbound<types::PlanRequest>>,
     ) -> Result<Response<types::PlanResponse>, Status> {
-        counterpart_grpc::serve!(unary self.plan, request)
+        counterpart_grpc::serve!(unary self, Provider::plan, request)
     }
 
-    type PreviewStream = ResponseBody<types::PreviewEvent>;
+    type PreviewStream = counterpart_grpc::ResponseBody<types::PreviewEvent>;
 
     async fn preview(
         &self,
         request: Request<Inbound<types::StackRequest>>,
     ) -> Result<Response<Self::PreviewStream>, Status> {
-        counterpart_grpc::serve!(events self.preview, request)
+        counterpart_grpc::serve!(events self, Provider::preview, request, sender)
     }
 
-    type ApplyStream = ResponseBody<types::ApplyEvent>;
+    type ApplyStream = counterpart_grpc::ResponseBody<types::ApplyEvent>;
 
     async fn apply(
         &self,
         request: Request<Inbound<types::StackRequest>>,
     ) -> Result<Response<Self::ApplyStream>, Status> {
-        counterpart_grpc::serve!(events self.apply, request)
+        counterpart_grpc::serve!(events self, Provider::apply, request, sender)
     }
 
-    type DestroyStream = ResponseBody<types::DestroyEvent>;
+    type DestroyStream = counterpart_grpc::ResponseBody<types::DestroyEvent>;
 
     async fn destroy(
         &self,
         request: Request<Inbound<types::StackRequest>>,
     ) -> Result<Response<Self::DestroyStream>, Status> {
-        counterpart_grpc::serve!(events self.destroy, request)
+        counterpart_grpc::serve!(events self, Provider::destroy, request, sender)
     }
 
-    type RefreshStream = ResponseBody<types::RefreshEvent>;
+    type RefreshStream = counterpart_grpc::ResponseBody<types::RefreshEvent>;
 
     async fn refresh(
         &self,
         request: Request<Inbound<types::StackRequest>>,
     ) -> Result<Response<Self::RefreshStream>, Status> {
-        counterpart_grpc::serve!(events self.refresh, request)
+        counterpart_grpc::serve!(events self, Provider::refresh, request, sender)
     }
 
     async fn outputs(
         &self,
         request: Request<Inbound<types::OutputsRequest>>,
     ) -> Result<Response<types::OutputsResponse>, Status> {
-        counterpart_grpc::serve!(unary self.outputs, request)
+        counterpart_grpc::serve!(unary self, Provider::outputs, request)
     }
 
     async fn redacted_outputs(
         &self,
         request: Request<Inbound<types::OutputsRequest>>,
     ) -> Result<Response<types::RedactedOutputsResponse>, Status> {
-        counterpart_grpc::serve!(unary self.redacted_outputs, request)
+        counterpart_grpc::serve!(unary self, Provider::redacted_outputs, request)
     }
 
     async fn status(
         &self,
         request: Request<Inbound<types::StatusRequest>>,
     ) -> Result<Response<types::StatusResponse>, Status> {
-        counterpart_grpc::serve!(unary self.status, request)
+        counterpart_grpc::serve!(unary self, Provider::status, request)
     }
 
-    type LogsStream = ResponseBody<types::LogsEvent>;
+    type LogsStream = counterpart_grpc::ResponseBody<types::LogsEvent>;
 
     async fn logs(
         &self,
         request: Request<Inbound<types::LogsRequest>>,
     ) -> Result<Response<Self::LogsStream>, Status> {
-        counterpart_grpc::serve!(events self.logs, request)
+        counterpart_grpc::serve!(events self, Provider::logs, request, sender)
     }
 
-    type ExecStream = ResponseBody<types::ExecEvent>;
+    type ExecStream = counterpart_grpc::ResponseBody<types::ExecEvent>;
 
     async fn exec(
         &self,
-        request: Request<Streaming<Inbound<types::ExecInput>>>,
+        request: Request<tonic::Streaming<Inbound<types::ExecInput>>>,
     ) -> Result<Response<Self::ExecStream>, Status> {
-        counterpart_grpc::serve!(duplex_events self.exec, request)
+        counterpart_grpc::serve!(duplex_events self, Provider::exec, request, sender)
     }
 
-    type BackupStream = ResponseBody<types::BackupEvent>;
+    type BackupStream = counterpart_grpc::ResponseBody<types::BackupEvent>;
 
     async fn backup(
         &self,
         request: Request<Inbound<types::BackupRequest>>,
     ) -> Result<Response<Self::BackupStream>, Status> {
-        counterpart_grpc::serve!(events self.backup, request)
+        counterpart_grpc::serve!(events self, Provider::backup, request, sender)
     }
 
-    type RestoreStream = ResponseBody<types::RestoreEvent>;
+    type RestoreStream = counterpart_grpc::ResponseBody<types::RestoreEvent>;
 
     async fn restore(
         &self,
         request: Request<Inbound<types::RestoreRequest>>,
     ) -> Result<Response<Self::RestoreStream>, Status> {
-        counterpart_grpc::serve!(events self.restore, request)
+        counterpart_grpc::serve!(events self, Provider::restore, request, sender)
     }
 
-    type TeardownStream = ResponseBody<types::TeardownEvent>;
+    type TeardownStream = counterpart_grpc::ResponseBody<types::TeardownEvent>;
 
     async fn teardown(
         &self,
         request: Request<Inbound<types::TeardownRequest>>,
     ) -> Result<Response<Self::TeardownStream>, Status> {
-        counterpart_grpc::serve!(events self.teardown, request)
+        counterpart_grpc::serve!(events self, Provider::teardown, request, sender)
     }
 
     async fn refresh_credentials(
         &self,
         request: Request<Inbound<types::RefreshCredentialsRequest>>,
     ) -> Result<Response<types::RefreshCredentialsResponse>, Status> {
-        counterpart_grpc::serve!(unary self.refresh_credentials, request)
+        counterpart_grpc::serve!(unary self, Provider::refresh_credentials, request)
     }
 }

@@ -164,7 +164,8 @@ pub struct CallContext {
         ::prost::alloc::string::String,
     >,
 }
-/// The purpose and settings of a stack. A stored plan is only valid for the envelope that it was made for.
+/// The purpose and settings of a stack. A stored plan is only valid for the envelope that it was
+/// made for.
 #[derive(Clone, PartialEq, Eq, Hash, ::prost::Message)]
 pub struct Envelope {
     /// Name of the project.
@@ -1160,7 +1161,8 @@ pub enum Outcome {
     NothingChanged = 1,
     /// Some changes were made.
     PartlyChanged = 2,
-    /// It is unknown whether anything was changed. Read the present state before doing anything else.
+    /// It is unknown whether anything was changed. Read the present state before doing anything
+    /// else.
     Unknown = 3,
 }
 impl Outcome {

@@ -42,7 +42,8 @@ impl Versioned for rpc::Contract {
     }
 
     fn services(&self) -> Vec<&str> {
-        self.services.iter().map(|service| service.name.wire.as_str()).collect()
+        let standard = self.standard_services.iter().map(|service| &service.name);
+        self.services.iter().map(|service| &service.name).chain(standard).map(|name| name.wire.as_str()).collect()
     }
 
     fn changes_since(&self, earlier: &Self) -> Vec<Change> {

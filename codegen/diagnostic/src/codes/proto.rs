@@ -22,25 +22,10 @@ crate::code::codes! {
     /// `google/protobuf/…`, `status.proto`, `code.proto` and `error_details.proto` of `google/rpc`, and
     /// `counterpart/v1/options.proto` are always available.
     IMPORT = "CP5002" "document cannot be read";
-    /// Only `proto3` is supported. `proto2` has required fields, groups and defaults, for which no types
-    /// can be generated.
+    /// The input files define no service, message or enum, so there is nothing to generate.
     ///
-    /// ```proto
-    /// syntax = "proto2";
-    /// ```
-    ///
-    /// Convert the document:
-    ///
-    /// ```proto
-    /// syntax = "proto3";
-    /// ```
-    VERSION = "CP5003" "unsupported syntax version";
-    /// None of the documents defines a service, so there is nothing to generate.
-    ///
-    /// ```proto
-    /// service Plugin { rpc Apply(ApplyRequest) returns (ApplyResponse); }
-    /// ```
-    NO_SERVICE = "CP5004" "contract without a service";
+    /// Imported files contribute only the types that the input files use. Name the files that you need.
+    NO_SERVICE = "CP5004" "nothing to generate";
     /// Two types, methods or fields have the same name in Rust.
     ///
     /// ```proto
@@ -50,19 +35,15 @@ crate::code::codes! {
     ///
     /// Rename one of them.
     NAME_CLASH = "CP5005" "names are identical in Rust";
-    /// Protocol Buffers have no version, and publishing needs one. For `shop.proto`, write it at the top of
-    /// `shop.counterpart.toml`. If the contract has a `contract.toml`, write it there:
+    /// Protocol Buffers documents have no version, so `contract.toml` specifies it:
     ///
     /// ```toml
     /// version = "1.0.0"
     /// ```
-    ///
-    /// CustomResourceDefinitions take it from the label `app.kubernetes.io/version`, or from
-    /// `counterpart publish --version 1.0.0`.
     NO_VERSION = "CP5006" "contract without a version";
 
-    /// Each service must specify its error codes, the message that describes an error, and the protocol
-    /// version:
+    /// If methods have `error` or `event_stream` in their option, their service must specify its error codes,
+    /// the message that describes an error, and the protocol version:
     ///
     /// ```proto
     /// option (counterpart.v1.service) = {
@@ -158,6 +139,58 @@ crate::code::codes! {
     /// ```
     EVENT_STREAM = "CP5031" "`event_stream` without a stream";
 
+    /// A file with declarations, such as `shop.counterpart.toml`, is not valid TOML, has an unknown key, or
+    /// contradicts itself. These are all of its keys:
+    ///
+    /// ```toml
+    /// version = "1.0.0"
+    ///
+    /// [errors]
+    /// SoldOut = { status = "FAILED_PRECONDITION", reason = "SOLD_OUT", domain = "shop.example" }
+    /// Declined = { status = "FAILED_PRECONDITION", detail = "shop.v1.Decline", description = "The bank refused." }
+    /// Closed = { status = "UNAVAILABLE", message = "the shop is closed" }
+    ///
+    /// [services."shop.v1.Shop"]
+    /// errors = ["Closed"]
+    ///
+    /// [methods."shop.v1.Shop/Buy"]
+    /// errors = ["SoldOut", "Declined", "NotFound"]
+    ///
+    /// [fields]
+    /// "shop.v1.BuyRequest.card" = { secret = true, required = true }
+    /// ```
+    DECLARATIONS = "CP5032" "invalid declarations";
+    /// A file with declarations names a service, method, field, message, status or error that does not exist.
+    ///
+    /// Write names with their package, and methods behind a slash:
+    ///
+    /// ```toml
+    /// [methods."shop.v1.Shop/Buy"]
+    /// errors = ["NotFound"]
+    /// ```
+    UNDEFINED_NAME = "CP5033" "undefined name in declarations";
+    /// Two errors of a method are sent in the same way, so that a client could not tell which one it received.
+    ///
+    /// ```toml
+    /// NoOrder = { status = "NOT_FOUND" }
+    /// NoCustomer = { status = "NOT_FOUND" }
+    /// ```
+    ///
+    /// Give at least one of them a `reason`, a `detail` or a `message`:
+    ///
+    /// ```toml
+    /// NoCustomer = { status = "NOT_FOUND", reason = "NO_CUSTOMER" }
+    /// ```
+    ALIKE_ERRORS = "CP5034" "errors that cannot be told apart";
+    /// A standard option or a construct of proto2 has no effect on generated code. Everything else is generated.
+    ///
+    /// ```proto
+    /// rpc GetOrder(GetOrderRequest) returns (Order) { option (google.api.http) = { get: "/orders/{id}" }; }
+    /// ```
+    ///
+    /// The note of the diagnostic names the consequence. The proto can stay as it is.
+    IGNORED = "CP5035" "option without effect";
+
     /// A file uses editions, which prost does not support. Only `proto2` and `proto3` can be generated.
     ///
     /// ```proto
@@ -190,7 +223,9 @@ crate::code::codes! {
     /// ```
     DESCRIPTOR_SET = "CP5043" "invalid descriptor set";
 
-    /// A name consists only of underscores, from which no Rust name can be made. Rename it.
+    /// A name consists only of underscores, from which no Rust name can be made, or the code of prost would not
+    /// compile with it: a map of enums that is named like a keyword of Rust, or an enum `Inner` next to a
+    /// message that uses it. Rename it.
     ///
     /// ```proto
     /// message Plan { string __ = 1; }
@@ -200,3 +235,6 @@ crate::code::codes! {
     /// report this as a bug of Counterpart, with the message.
     MESSAGES = "CP5090" "messages cannot be generated";
 }
+
+/// The name of [`EDITION`] in earlier releases, which refused proto2 as well.
+pub const VERSION: &crate::Code = EDITION;

@@ -43,38 +43,52 @@ fn print_uses(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
 
 fn print_client(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
     let service = folder.service;
-    let tonic = format!("{}::{}Client", transport::module(service, "client"), service.short);
+    sheet.line(format!("type Tonic<T> = {}::{}Client<T>;", transport::module(service, "client"), service.transport));
+    sheet.blank();
     sheet.docs(&Paragraphs::sentence(format!("Calls the methods of `{}`.", service.name.wire)));
     sheet.line("#[derive(Debug, Clone)]");
-    sheet.open("pub struct Client {");
-    sheet.line(format!("transport: {tonic}<Channel>,"));
+    sheet.open("pub struct Client<T = Channel> {");
+    sheet.line("transport: Tonic<T>,");
     sheet.line("timeout: Option<Duration>,");
     sheet.close("}");
     sheet.blank();
     sheet.open("impl Client {");
-    sheet.docs(&Paragraphs::sentence("Creates a client that sends its requests over `channel`."));
-    if input.options.evolution.is_some() {
-        let current = &input.contract.version.rust;
-        let docs = format!("`version` is the one that the calling code was written for: `version::{current}`.");
-        sheet.line("///");
-        sheet.docs(&Paragraphs::sentence(docs));
-        sheet.open("pub fn new(channel: Channel, version: impl version::Current) -> Self {");
-        sheet.line("drop(version);");
-    } else {
-        sheet.open("pub fn new(channel: Channel) -> Self {");
-    }
-    sheet.line(format!("let transport = {tonic}::new(channel);"));
+    open_constructor(input, "Creates a client that sends its requests over `channel`.", "new(channel: Channel", sheet);
     let limit = "counterpart_grpc::MAX_MESSAGE_SIZE";
-    sheet.code(format!("Self {{ transport: transport.max_decoding_message_size({limit}), timeout: None }}"));
+    sheet.code(format!("Self {{ transport: Tonic::new(channel).max_decoding_message_size({limit}), timeout: None }}"));
+    sheet.close("}");
+    sheet.close("}");
+    sheet.blank();
+    sheet.open("impl<T: counterpart_grpc::standard::Transport> Client<T> {");
+    let docs =
+        "Uses the client of tonic in the module `transport`, with its interceptors, layers, compression and limits.";
+    open_constructor(input, docs, "from_tonic_client(transport: Tonic<T>", sheet);
+    sheet.line("Self { transport, timeout: None }");
     sheet.close("}");
     sheet.blank();
     sheet.docs(&Paragraphs::sentence("Replaces the deadlines that the contract sets."));
     sheet.line("#[must_use]");
     sheet.open("pub fn with_timeout(&self, timeout: Duration) -> Self {");
-    sheet.line("Self { transport: self.transport.clone(), timeout: Some(timeout) }");
+    sheet.line("Self { transport: Clone::clone(&self.transport), timeout: Some(timeout) }");
     sheet.close("}");
     service.methods.iter().for_each(|method| print_method(folder, method, sheet));
     sheet.close("}");
+}
+
+/// `head` is the name with the first parameter. With published versions, a second one follows.
+fn open_constructor(input: Input<'_>, docs: &str, head: &str, sheet: &mut Sheet) {
+    let docs = Paragraphs::sentence(docs);
+    if input.options.evolution.is_some() {
+        let current = &input.contract.version.rust;
+        sheet.docs(
+            &docs.and(format!("`version` is the one that the calling code was written for: `version::{current}`.")),
+        );
+        sheet.open(format!("pub fn {head}, version: impl version::Current) -> Self {{"));
+        sheet.line("drop(version);");
+    } else {
+        sheet.docs(&docs);
+        sheet.open(format!("pub fn {head}) -> Self {{"));
+    }
 }
 
 fn print_method(folder: &ServiceFolder<'_>, method: &Method, sheet: &mut Sheet) {
@@ -94,6 +108,6 @@ fn print_method(folder: &ServiceFolder<'_>, method: &Method, sheet: &mut Sheet) 
     sheet.blank();
     sheet.docs(&folder.method_docs(method));
     sheet.open(format!("pub async fn {name}(&self, {argument}: {ty}) -> Result<{success}, CallError<{error}>> {{"));
-    sheet.line(format!("counterpart_grpc::call!({kind} self.{name}, {argument})"));
+    sheet.line(format!("counterpart_grpc::call!({kind} self, Tonic::<T>::{name}, {argument})"));
     sheet.close("}");
 }

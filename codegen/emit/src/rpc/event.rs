@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use counterpart_model::rpc::{Events, Output, Service};
 
 use super::Input;
-use super::folder::{ServiceFolder, sheet};
+use super::folder::{ServiceFolder, feature_gate, sheet};
 use super::rust_type;
 use crate::options::File;
 use crate::print::Sheet;
@@ -62,7 +62,7 @@ fn print_shape(input: Input<'_>, events: &Events, sheet: &mut Sheet) {
 
 fn print_sender(input: Input<'_>, events: &Events, sheet: &mut Sheet) {
     sheet.blank();
-    sheet.line("#[cfg(feature = \"server\")]");
+    feature_gate(input, "server", sheet);
     sheet.open("counterpart_grpc::event_sender! {");
     let (sender, message) = (&events.sender, rust_type::message(&events.message));
     let docs = format!("Sends events of `{}`. The last one is sent when the handler returns.", short(events));

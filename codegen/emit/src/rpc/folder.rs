@@ -17,8 +17,8 @@ pub(super) struct ServiceFolder<'a> {
 
 impl<'a> ServiceFolder<'a> {
     pub(super) fn new(contract: &Contract, service: &'a Service) -> Self {
-        let alone = contract.services.len() == 1;
-        let prefix = if alone { String::new() } else { format!("{}/", service.snake) };
+        let alone = is_compact(contract) && contract.services.len() == 1;
+        let prefix = if alone { String::new() } else { format!("{}/", file_stem(&service.snake)) };
         Self { service, prefix }
     }
 
@@ -26,9 +26,14 @@ impl<'a> ServiceFolder<'a> {
         file(input, &format!("{}{name}", self.prefix), sheet)
     }
 
+    /// Whether the modules of the service are next to those that all services share.
+    pub(super) fn is_root(&self) -> bool {
+        self.prefix.is_empty()
+    }
+
     /// The path from a module of this service to those that all services share.
     pub(super) fn shared(&self) -> &'static str {
-        if self.prefix.is_empty() { "super" } else { "super::super" }
+        if self.is_root() { "super" } else { "super::super" }
     }
 
     /// Imports modules of the service, and modules that all services share.
@@ -67,6 +72,26 @@ impl<'a> ServiceFolder<'a> {
     /// Returns true if a method responds with events.
     pub(super) fn has_events(&self) -> bool {
         self.service.methods.iter().any(|method| matches!(method.output, Output::Events(_)))
+    }
+}
+
+/// Whether the contract has only strict services. A single one then needs no folder.
+pub(super) fn is_compact(contract: &Contract) -> bool {
+    contract.standard_services.is_empty() && !contract.services.is_empty()
+}
+
+/// The name of the file or folder of a module. `mod.rs` is the file of its parent.
+pub(super) fn file_stem(module: &str) -> String {
+    match module.trim_start_matches("r#") {
+        "mod" => "mod_".to_owned(),
+        other => other.to_owned(),
+    }
+}
+
+/// Makes the next item depend on a feature of the generated crate. The modules of a build script have no features.
+pub(super) fn feature_gate(input: Input<'_>, feature: &str, sheet: &mut Sheet) {
+    if let Layout::Crate(_) = input.options.layout {
+        sheet.line(format!("#[cfg(feature = \"{feature}\")]"));
     }
 }
 

@@ -3,7 +3,7 @@
 use super::Input;
 use crate::manifest::{Manifest, source};
 use crate::options::{File, Layout, Package, Runtime};
-use crate::print::literal::toml;
+use crate::print::literal::{joined, toml};
 
 /// The file, if a crate is generated.
 pub(super) fn manifest_file(input: Input<'_>) -> Option<File> {
@@ -20,11 +20,12 @@ pub(super) fn manifest_file(input: Input<'_>) -> Option<File> {
 
 fn features(input: Input<'_>) -> Vec<String> {
     let sides = input.options.sides;
-    let all = [("client", "client = [\"tonic/channel\"]", sides.client()), ("server", "server = []", sides.server())];
-    let there: Vec<_> = all.into_iter().filter(|(_, _, there)| *there).collect();
-    let names: Vec<String> = there.iter().map(|(name, ..)| toml(name)).collect();
-    let default = format!("default = [{}]", names.join(", "));
-    std::iter::once(default).chain(there.iter().map(|(_, line, _)| (*line).to_owned())).collect()
+    let sides = [("client", sides.client()), ("server", sides.server())];
+    let sides: Vec<&str> = sides.into_iter().filter(|(_, is_generated)| *is_generated).map(|(side, _)| side).collect();
+    let default = format!("default = [{}]", joined(sides.iter().map(|side| toml(side))));
+    let forwarded =
+        sides.into_iter().chain(["gzip", "tls"]).map(|name| format!("{name} = [\"counterpart-grpc/{name}\"]"));
+    std::iter::once(default).chain(forwarded).collect()
 }
 
 fn dependencies(package: &Package) -> Vec<String> {

@@ -1,10 +1,15 @@
 //! Generates Rust from gRPC contracts.
 //!
-//! prost generates the messages, and tonic the transport. The rest is generated here: a trait for each service, an error
-//! type for each method, events, and a client. They declare what the contract specifies, in macros of `counterpart-grpc`.
+//! prost generates the messages. The rest is generated here: a trait for each service, an error type for each method, and a
+//! client. They declare what the contract specifies, in macros of `counterpart-grpc`.
+//!
+//! The module `standard` generates ordinary services. The others generate strict ones, which have our options, on the
+//! transport of tonic's generator.
 
 mod client;
 mod code;
+mod comments;
+mod descriptors;
 mod error;
 mod event;
 mod folder;
@@ -17,10 +22,13 @@ mod redacted;
 mod root;
 mod rust_type;
 mod server;
+mod standard;
 mod transport;
 
-use counterpart_diagnostic::Diagnostics;
+use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::rpc::Contract;
+use prost::Message;
+use prost_types::FileDescriptorSet;
 
 use self::folder::ServiceFolder;
 use crate::options::{Evolution, File, Interface, Options};
@@ -45,9 +53,19 @@ pub fn emit(input: Input<'_>, diagnostics: &mut Diagnostics) -> Vec<File> {
 /// Like [`emit`], with the shapes and names of an interface.
 pub fn emit_with_interface(input: Input<'_>, interface: Interface, diagnostics: &mut Diagnostics) -> Vec<File> {
     let input = Input { options: &input.options.for_interface(interface), ..input };
-    let mut files = messages::message_files(input, diagnostics);
+    let Ok(set) = FileDescriptorSet::decode(input.descriptors) else {
+        diagnostics.push(Diagnostic::error(codes::proto::MESSAGES, "the compiled documents cannot be decoded"));
+        return Vec::new();
+    };
+    let mut files = Vec::new();
+    files.extend((!folder::is_compact(input.contract)).then(|| descriptors::descriptors_file(input, set.clone())));
+    files.extend(messages::message_files(input, set, diagnostics));
     files.extend(redacted::redacted_file(input));
-    files.push(transport::transport_file(input));
+    files.extend((!input.contract.services.is_empty()).then(|| transport::transport_file(input)));
+    files.extend(standard::problem_file(input));
+    for service in &input.contract.standard_services {
+        files.extend(standard::service_files(input, service));
+    }
     files.extend(input.options.evolution.as_ref().map(|evolution| versions(input, evolution)));
     for service in &input.contract.services {
         files.extend(service_files(input, &ServiceFolder::new(input.contract, service)));
@@ -61,7 +79,8 @@ pub fn emit_with_interface(input: Input<'_>, interface: Interface, diagnostics: 
 fn versions(input: Input<'_>, evolution: &Evolution) -> File {
     let contract = input.contract;
     let mut sheet = folder::sheet(input, "Versions of the contract.");
-    let services = contract.services.iter().map(|service| service.name.rust.as_str()).collect();
+    let standard = contract.standard_services.iter().map(|service| service.version_trait.as_str());
+    let services = contract.services.iter().map(|service| service.name.rust.as_str()).chain(standard).collect();
     let versioned = Versioned { name: &contract.name.wire, version: &contract.version, services };
     version::print_versions(&versioned, evolution, &mut sheet);
     folder::file(input, "version.rs", sheet)

@@ -1,6 +1,6 @@
 //! A Markdown page about a gRPC contract.
 
-use counterpart_model::rpc::{Contract, Input, Method, Output, Service};
+use counterpart_model::rpc::{Contract, Input, Output, Service, StandardService};
 
 use crate::page::{meaning, table};
 
@@ -18,7 +18,29 @@ pub fn page(contract: &Contract) -> String {
         lines.extend([String::new(), "### Operations".to_owned(), String::new(), operations(service)]);
         lines.extend(["### Errors".to_owned(), String::new(), errors(service)]);
     }
+    for service in &contract.standard_services {
+        lines.extend([String::new(), format!("## Service `{}`", service.name.wire), String::new()]);
+        lines.extend(service.docs.description.iter().flat_map(|text| [text.clone(), String::new()]));
+        lines.push(standard_methods(contract, service));
+    }
     lines.join("\n")
+}
+
+fn standard_methods(contract: &Contract, service: &StandardService) -> String {
+    let names = |errors: &Vec<usize>| {
+        let errors = errors.iter().filter_map(|at| contract.errors.get(*at));
+        errors.map(|error| format!("`{}` ({})", error.name, error.status.wire)).collect::<Vec<_>>().join(", ")
+    };
+    let rows = service.methods.iter().map(|method| {
+        vec![
+            format!("`{}`", method.name.wire),
+            kind(&method.input, &method.output).to_owned(),
+            short(&method.input.message().wire),
+            short(&method.output.message().wire),
+            method.errors.as_ref().map_or_else(|| "any status".to_owned(), names),
+        ]
+    });
+    table(&["Method", "Kind", "Request", "Response", "Errors"], &rows.collect::<Vec<_>>())
 }
 
 fn operations(service: &Service) -> String {
@@ -32,7 +54,7 @@ fn operations(service: &Service) -> String {
             format!("`{}`", method.name.wire),
             format!("`{}`", method.operation),
             format!("{major}.{minor}"),
-            kind(method).to_owned(),
+            kind(&method.input, &method.output).to_owned(),
             method.effect.word().to_owned(),
             format!("{} s", method.timeout.as_secs()),
             short(&method.input.message().wire),
@@ -43,8 +65,8 @@ fn operations(service: &Service) -> String {
     table(&columns, &rows.collect::<Vec<_>>())
 }
 
-fn kind(method: &Method) -> &'static str {
-    match (&method.input, &method.output) {
+fn kind(input: &Input, output: &Output) -> &'static str {
+    match (input, output) {
         (Input::One(_), Output::One(_)) => "unary",
         (Input::One(_), Output::Stream(_)) => "stream out",
         (Input::One(_), Output::Events(_)) => "events",

@@ -75,7 +75,7 @@ fn print_message(message: &Message, sheet: &mut Sheet) {
 fn visibility(field: &Field) -> &'static str {
     match (&field.kind, &field.cardinality) {
         _ if field.secret => "secret",
-        (FieldKind::Enum(_), Cardinality::Implicit) => "enumeration",
+        (FieldKind::Enum(_), Cardinality::Implicit | Cardinality::Required) => "enumeration",
         _ => "shown",
     }
 }

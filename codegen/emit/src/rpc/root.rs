@@ -1,6 +1,8 @@
 //! The root module, which declares the others.
 
-use super::folder::{ServiceFolder, file, path, sheet};
+use counterpart_model::rpc::Service;
+
+use super::folder::{ServiceFolder, feature_gate, is_compact, path, sheet};
 use super::{Input, redacted};
 use crate::options::{File, Interface, Layout};
 use crate::print::Sheet;
@@ -10,80 +12,130 @@ use crate::version::runtime_check;
 /// The name of a module, and the feature that it needs.
 type Module<'a> = (&'a str, Option<&'a str>);
 
-/// `lib.rs` or `mod.rs`, and a `mod.rs` for each service if there are several.
+/// `lib.rs` or `mod.rs`, and a `mod.rs` for each strict service that has a folder.
 pub(super) fn root_files(input: Input<'_>, interface: Interface) -> Vec<File> {
     let contract = input.contract;
-    let mut sheet = sheet(input, &format!("Contract `{}`, version {}.", contract.name.wire, contract.version.text));
-    let homes: Vec<ServiceFolder<'_>> =
-        contract.services.iter().map(|service| ServiceFolder::new(contract, service)).collect();
     let mut modules = shared_modules(input);
     let mut files = Vec::new();
-    match homes.as_slice() {
-        [folder] => modules.extend(folder.modules(input)),
-        homes => {
-            modules.extend(homes.iter().map(|folder| (folder.service.snake.as_str(), None)));
-            files.extend(homes.iter().map(|folder| service_root(input, folder)));
+    for service in &contract.services {
+        let folder = ServiceFolder::new(contract, service);
+        if folder.is_root() {
+            modules.extend(folder.modules(input));
+        } else {
+            modules.push((&service.snake, None));
+            files.push(service_root(input, &folder));
         }
     }
+    modules.extend(contract.standard_services.iter().map(|service| (service.name.rust.as_str(), None)));
     modules.sort_unstable();
-    print_modules(&modules, &mut sheet);
-    sheet.blank();
-    sheet.docs(&Paragraphs::sentence("The runtime, whose types handlers and callers need too."));
-    sheet.line("pub use counterpart_grpc;");
-    if interface == Interface::Legacy {
-        sheet.line("#[doc(hidden)]");
-        sheet.line("pub mod counterpart { pub use counterpart_grpc::legacy as rpc; }");
-    }
+    let mut sheet = root_sheet(input);
+    print_modules(input, &modules, &mut sheet);
+    print_exports(input, interface, &mut sheet);
     sheet.blank();
     sheet.line(runtime_check("counterpart-grpc", input.options));
-    let name = if matches!(input.options.layout, Layout::Crate(_)) { "lib.rs" } else { "mod.rs" };
+    let name = if is_crate(input) { "lib.rs" } else { "mod.rs" };
     files.push(File { path: path(input, name), text: sheet.finish() });
     files
 }
 
+fn is_crate(input: Input<'_>) -> bool {
+    matches!(input.options.layout, Layout::Crate(_))
+}
+
+fn root_sheet(input: Input<'_>) -> Sheet {
+    let contract = input.contract;
+    if !is_crate(input) {
+        // An included file can have neither documentation nor attributes of its own.
+        let mut sheet = Sheet::default();
+        sheet.line(format!("// {}", input.options.header()));
+        sheet.blank();
+        return sheet;
+    }
+    let has_version = is_compact(contract) || contract.version_span.is_some();
+    let version = if has_version { format!(", version {}", contract.version.text) } else { String::new() };
+    sheet(input, &format!("Contract `{}`{version}.", contract.name.wire))
+}
+
+fn print_exports(input: Input<'_>, interface: Interface, sheet: &mut Sheet) {
+    let mut export = |docs: &str, path: &str| {
+        sheet.blank();
+        sheet.docs(&Paragraphs::sentence(docs));
+        if !is_crate(input) {
+            sheet.line("#[allow(unused_imports, reason = \"a program need not use all of a contract\")]");
+        }
+        sheet.line(format!("pub use {path};"));
+    };
+    if !is_compact(input.contract) {
+        export("The compiled protos, for server reflection.", "self::descriptors::FILE_DESCRIPTOR_SET");
+        export("The types that handlers and callers need.", "counterpart_grpc::standard as grpc");
+    }
+    export("The runtime, whose types handlers and callers need too.", "counterpart_grpc");
+    if interface == Interface::Legacy {
+        sheet.line("#[doc(hidden)]");
+        sheet.line("pub mod counterpart { pub use counterpart_grpc::legacy as rpc; }");
+    }
+}
+
 fn service_root(input: Input<'_>, folder: &ServiceFolder<'_>) -> File {
     let mut sheet = sheet(input, &format!("The service `{}`.", folder.service.name.wire));
-    print_modules(&folder.modules(input), &mut sheet);
-    file(input, &format!("{}/mod.rs", folder.service.snake), sheet)
+    print_modules(input, &folder.modules(input), &mut sheet);
+    folder.file(input, "mod.rs", sheet)
 }
 
 fn shared_modules(input: Input<'_>) -> Vec<Module<'_>> {
+    let contract = input.contract;
     let modules = [
-        ("redacted", !redacted::messages_with_secrets(input.contract).is_empty()),
-        ("transport", true),
+        ("descriptors", !is_compact(contract)),
+        ("problem", !contract.errors.is_empty()),
+        ("redacted", !redacted::messages_with_secrets(contract).is_empty()),
+        ("transport", !contract.services.is_empty()),
         ("types", true),
         ("version", input.options.evolution.is_some()),
     ];
     modules.into_iter().filter(|(_, is_there)| *is_there).map(|(name, _)| (name, None)).collect()
 }
 
-fn print_modules(modules: &[Module<'_>], sheet: &mut Sheet) {
+fn print_modules(input: Input<'_>, modules: &[Module<'_>], sheet: &mut Sheet) {
     for (name, feature) in modules {
-        match *name {
-            "types" | "transport" => print_foreign(name, sheet),
-            "redacted" => sheet.line("mod redacted;"),
-            _ => {
-                if let Some(feature) = feature {
-                    sheet.line(format!("#[cfg(feature = \"{feature}\")]"));
-                }
-                sheet.line(format!("pub mod {name};"));
-            }
+        if let Some(feature) = feature {
+            feature_gate(input, feature, sheet);
         }
+        print_allowed_lints(input, name, sheet);
+        let is_private = matches!(*name, "descriptors" | "redacted");
+        sheet.line(format!("{}mod {name};", if is_private { "" } else { "pub " }));
     }
 }
 
-/// Declares a module that prost or tonic generates, without the lints that it does not pass.
-fn print_foreign(name: &str, sheet: &mut Sheet) {
-    let (generator, lints) = match name {
-        "types" => ("prost", ""),
-        _ => ("tonic", "dead_code, non_camel_case_types, unused, unused_qualifications,"),
+/// Allows the lints that depend on names in the contract, or that the code of prost and tonic does not pass.
+fn print_allowed_lints(input: Input<'_>, module: &str, sheet: &mut Sheet) {
+    let contract = input.contract;
+    let standard = contract.standard_services.iter().find(|service| service.name.rust == module);
+    let owns_module = |service: &&Service| service.snake == module || ServiceFolder::new(contract, service).is_root();
+    let strict = contract.services.iter().find(owns_module);
+    let has_no_methods =
+        standard.is_some_and(|one| one.methods.is_empty()) || strict.is_some_and(|one| one.methods.is_empty());
+    let (lints, reason) = match module {
+        "types" => {
+            ("clippy::all, clippy::pedantic, deprecated, missing_docs, non_camel_case_types", "generated by prost")
+        }
+        "transport" => (
+            "clippy::all, clippy::pedantic, missing_docs, non_camel_case_types, unused, unused_qualifications",
+            "generated by tonic",
+        ),
+        "redacted" => ("deprecated", "deprecated fields are printed too"),
+        _ if has_no_methods => ("clippy::all, unused", "the service has no methods"),
+        _ if standard.is_some() => ("clippy::all, clippy::pedantic", "the contract decides the names"),
+        _ => ("", ""),
     };
-    sheet.open("#[allow(");
-    sheet.line("clippy::all, clippy::pedantic, missing_docs,");
     if !lints.is_empty() {
-        sheet.line(lints);
+        sheet.open("#[allow(");
+        sheet.line(format!("{lints},"));
+        sheet.line(format!("reason = \"{reason}\""));
+        sheet.close(")]");
     }
-    sheet.line(format!("reason = \"generated by {generator}\""));
-    sheet.close(")]");
-    sheet.line(format!("pub mod {name};"));
+    if !is_crate(input) {
+        sheet.line(
+            "#[allow(dead_code, missing_docs, unused_imports, reason = \"a program need not use all of a contract\")]",
+        );
+    }
 }

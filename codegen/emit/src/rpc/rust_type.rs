@@ -11,7 +11,12 @@ pub(super) fn message(name: &TypeName) -> String {
 
 /// The type in a module with this path.
 pub(super) fn message_in(types: &str, name: &TypeName) -> String {
-    if name.wire.starts_with("google.protobuf.") { name.rust.clone() } else { format!("{types}::{}", name.rust) }
+    if is_generated(name) { format!("{types}::{}", name.rust) } else { name.rust.clone() }
+}
+
+/// Whether a type is in the module `types`, and not in another crate.
+pub(super) fn is_generated(name: &TypeName) -> bool {
+    !name.wire.starts_with("google.protobuf.") && !name.rust.starts_with("::") && !name.rust.starts_with("crate::")
 }
 
 /// The type of a field. `holder` is the message that has it.
@@ -24,6 +29,7 @@ pub(super) fn field(contract: &Contract, holder: &str, field: &Field) -> String 
         Cardinality::Implicit if matches!(field.kind, FieldKind::Message(_)) => {
             format!("Option<{}>", boxed(contract, holder, &field.kind))
         }
+        Cardinality::Required => boxed(contract, holder, &field.kind),
         Cardinality::Implicit => one,
     }
 }
@@ -68,7 +74,8 @@ fn leads_to(contract: &Contract, from: &str, to: &str) -> bool {
         }
         let Some(message) = contract.message(&next).filter(|_| seen.insert(next.clone())) else { continue };
         for field in &message.fields {
-            let single = matches!(field.cardinality, Cardinality::Implicit | Cardinality::Optional);
+            let single =
+                matches!(field.cardinality, Cardinality::Implicit | Cardinality::Optional | Cardinality::Required);
             if let (true, FieldKind::Message(name)) = (single, &field.kind) {
                 open.push(name.wire.clone());
             }

@@ -18,24 +18,17 @@ pub(super) fn server_file(input: Input<'_>, folder: &ServiceFolder<'_>) -> File 
 }
 
 fn print_uses(input: Input<'_>, folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
-    let methods = &folder.service.methods;
-    let streams_in = methods.iter().any(|method| matches!(method.input, Sent::Stream(_)));
-    let streams_out = methods.iter().any(|method| !matches!(method.output, Output::One(_)));
-    let plain_out = methods.iter().any(|method| matches!(method.output, Output::Stream(_)));
     let shared = folder.shared();
     let transport = format!("{shared}::transport");
     let module = transport::module(folder.service, "server");
     let names = [
+        ("std::future", "Future", true),
         ("std::sync", "Arc", true),
         ("counterpart_grpc", "Call", true),
         ("counterpart_grpc", "Inbound", true),
-        ("counterpart_grpc", "Receiver", streams_in),
-        ("counterpart_grpc", "ResponseBody", streams_out),
-        ("counterpart_grpc", "Sender", plain_out),
         ("tonic", "Request", true),
         ("tonic", "Response", true),
         ("tonic", "Status", true),
-        ("tonic", "Streaming", streams_in),
         ("super", "events", folder.has_events()),
         ("super", "operations", true),
         (shared, "types", true),
@@ -71,11 +64,13 @@ fn handler(contract: &Contract, method: &Method) -> String {
     let message = rust_type::message(method.input.message());
     let request = match &method.input {
         Sent::One(_) => format!("request: {message}"),
-        Sent::Stream(_) => format!("messages: Receiver<{message}>"),
+        Sent::Stream(_) => format!("messages: counterpart_grpc::Receiver<{message}>"),
     };
     let (sender, success) = match &method.output {
         Output::One(message) => (String::new(), rust_type::message(message)),
-        Output::Stream(message) => (format!(", sender: Sender<{}>", rust_type::message(message)), "()".to_owned()),
+        Output::Stream(message) => {
+            (format!(", sender: counterpart_grpc::Sender<{}>", rust_type::message(message)), "()".to_owned())
+        }
         Output::Events(events) => (
             format!(", events: events::{}", events.sender),
             rust_type::boxed(contract, &events.message.wire, &events.done.kind),
@@ -89,7 +84,7 @@ fn handler(contract: &Contract, method: &Method) -> String {
 fn print_adapter(folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
     let service = folder.service;
     let (name, module) = (&service.name.rust, transport::module(service, "server"));
-    let tonic = format!("{module}::{}Server", service.short);
+    let tonic = format!("{module}::{}Server", service.transport);
     sheet.blank();
     sheet.docs(&Paragraphs::sentence(format!("Serves an implementation of `{name}` over gRPC.")));
     sheet.line("#[derive(Debug)]");
@@ -105,14 +100,14 @@ fn print_adapter(folder: &ServiceFolder<'_>, sheet: &mut Sheet) {
     sheet.close("}");
     sheet.blank();
     sheet.line("#[tonic::async_trait]");
-    sheet.open(format!("impl<S: {name}> {module}::{} for {name}Adapter<S> {{", service.short));
-    service.methods.iter().for_each(|method| print_adapter_method(method, sheet));
+    sheet.open(format!("impl<S: {name}> {module}::{} for {name}Adapter<S> {{", service.transport));
+    service.methods.iter().for_each(|method| print_adapter_method(name, method, sheet));
     sheet.close("}");
 }
 
-fn print_adapter_method(method: &Method, sheet: &mut Sheet) {
+fn print_adapter_method(handlers: &str, method: &Method, sheet: &mut Sheet) {
     let message = format!("Inbound<{}>", rust_type::message(method.input.message()));
-    let streamed = format!("Streaming<{message}>");
+    let streamed = format!("tonic::Streaming<{message}>");
     let response = rust_type::message(method.output.message());
     let (kind, request) = match (&method.input, &method.output) {
         (Sent::One(_), Output::One(_)) => ("unary", message),
@@ -127,14 +122,15 @@ fn print_adapter_method(method: &Method, sheet: &mut Sheet) {
     let returned = match &method.output {
         Output::One(_) => response,
         Output::Stream(_) | Output::Events(_) => {
-            sheet.line(format!("type {}Stream = ResponseBody<{response}>;", method.pascal));
+            sheet.line(format!("type {}Stream = counterpart_grpc::ResponseBody<{response}>;", method.name.wire));
             sheet.blank();
-            format!("Self::{}Stream", method.pascal)
+            format!("Self::{}Stream", method.name.wire)
         }
     };
     sheet.open(format!(
         "async fn {name}(&self, request: Request<{request}>) -> Result<Response<{returned}>, Status> {{"
     ));
-    sheet.line(format!("counterpart_grpc::serve!({kind} self.{name}, request)"));
+    let sender = if let Output::One(_) = method.output { "" } else { ", sender" };
+    sheet.line(format!("counterpart_grpc::serve!({kind} self, {handlers}::{name}, request{sender})"));
     sheet.close("}");
 }

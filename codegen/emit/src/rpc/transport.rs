@@ -7,7 +7,7 @@ use tonic_build::{Attributes, CodeGenBuilder};
 use super::Input;
 use super::folder::{file, sheet};
 use super::rust_type;
-use crate::options::File;
+use crate::options::{File, Layout};
 
 /// The side that code is generated for. Only servers wrap requests, which may be invalid.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -37,14 +37,14 @@ pub(super) fn transport_file(input: Input<'_>) -> File {
             };
             if wanted {
                 sheet.blank();
-                formatted(generate(service, side)).lines().for_each(|line| sheet.line(line));
+                formatted(generate(input, service, side)).lines().for_each(|line| sheet.line(line));
             }
         }
     }
     file(input, "transport.rs", sheet)
 }
 
-fn generate(service: &Service, side: Side) -> TokenStream {
+fn generate(input: Input<'_>, service: &Service, side: Side) -> TokenStream {
     let methods = service.methods.iter().map(|method| DescribedMethod { method, side }).collect();
     let described = Described { service, methods };
     let mut attributes = Attributes::default();
@@ -52,7 +52,9 @@ fn generate(service: &Service, side: Side) -> TokenStream {
         Side::Client => "client",
         Side::Server => "server",
     };
-    attributes.push_mod(&service.package, format!("#[cfg(feature = \"{feature}\")]"));
+    if let Layout::Crate(_) = input.options.layout {
+        attributes.push_mod(&service.package, format!("#[cfg(feature = \"{feature}\")]"));
+    }
     let mut builder = CodeGenBuilder::new();
     builder.attributes(attributes).build_transport(false);
     match side {
@@ -95,7 +97,7 @@ fn is_allowance(group: &Group) -> bool {
 /// The name of tonic's module for a side. tonic separates words at every capital letter.
 pub(super) fn module(service: &Service, side: &str) -> String {
     let mut module = String::new();
-    for (at, letter) in service.short.char_indices() {
+    for (at, letter) in service.transport.char_indices() {
         if letter.is_uppercase() && at > 0 {
             module.push('_');
         }
@@ -109,7 +111,7 @@ impl<'a> tonic_build::Service for Described<'a> {
     type Method = DescribedMethod<'a>;
 
     fn name(&self) -> &str {
-        &self.service.short
+        &self.service.transport
     }
 
     fn package(&self) -> &str {

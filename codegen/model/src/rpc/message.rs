@@ -29,6 +29,7 @@ pub struct Oneof {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "options that do not depend on each other")]
 pub struct Field {
     pub name: Name,
     /// The variant of the enum, if the field is in a `oneof`.
@@ -42,6 +43,10 @@ pub struct Field {
     pub secret: bool,
     /// The receiver sends the value back without reading it.
     pub opaque: bool,
+    /// The declarations next to the proto demand a value in requests.
+    pub required: bool,
+    /// prost puts the value into a `Box`, because it can contain the message that has the field.
+    pub boxed: bool,
     pub docs: Docs,
     pub origin: Origin,
 }
@@ -52,6 +57,8 @@ pub enum Cardinality {
     Implicit,
     /// `optional`
     Optional,
+    /// `required`, in proto2. prost generates no `Option` for it, not even for a message.
+    Required,
     /// `repeated`
     Repeated,
     /// `map`, with the type of its keys.
@@ -140,6 +147,7 @@ impl Field {
         match &self.cardinality {
             Cardinality::Implicit => self.kind.to_string(),
             Cardinality::Optional => format!("optional {}", self.kind),
+            Cardinality::Required => format!("required {}", self.kind),
             Cardinality::Repeated => format!("repeated {}", self.kind),
             Cardinality::Map(key) => format!("map<{}, {}>", key.word(), self.kind),
         }

@@ -13,7 +13,9 @@ pub struct Service {
     pub package: String,
     /// The name without the package.
     pub short: String,
-    /// Names the modules that prost and tonic generate: `provider`.
+    /// Begins the names of the types that tonic generates.
+    pub transport: String,
+    /// Its module, and the function that serves it: `provider`.
     pub snake: String,
     /// Major and minor version of the protocol.
     pub protocol: (u32, u32),

@@ -3,10 +3,14 @@
 mod error;
 mod message;
 mod method;
+mod standard;
 
 pub use error::{Code, Detail, OutcomeNumbers, Problems, RetryRule};
 pub use message::{Cardinality, Enum, EnumValue, Field, FieldKind, Message, Oneof, Scalar, TypeName};
 pub use method::{Effect, EventVariant, Events, Head, Input, Method, Output, Service};
+pub use standard::{DeclaredError, StandardMethod, StandardService, StatusCode};
+
+use counterpart_diagnostic::Span;
 
 use crate::{ContractName, Version};
 
@@ -15,10 +19,18 @@ use crate::{ContractName, Version};
 pub struct Contract {
     pub name: ContractName,
     pub version: Version,
+    /// The place where the files next to the protos declare the version, if they do.
+    pub version_span: Option<Span>,
     /// Paths of the `.proto` files, imported ones first.
     pub documents: Vec<String>,
     pub packages: Vec<Package>,
+    pub extern_packages: Vec<ExternPackage>,
+    /// Services with the option `counterpart.v1.service`, whose errors have a message of the contract.
     pub services: Vec<Service>,
+    /// All other services. Their errors are standard statuses.
+    pub standard_services: Vec<StandardService>,
+    /// The errors that methods of standard services can list, sorted by name.
+    pub errors: Vec<DeclaredError>,
     /// The contract's own messages, outer ones before nested ones.
     pub messages: Vec<Message>,
     /// The contract's own enumerations.
@@ -33,7 +45,27 @@ pub struct Package {
     pub modules: Vec<String>,
 }
 
+/// A package whose types, and those of the packages below it, are in another crate.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ExternPackage {
+    /// `google.type`
+    pub name: String,
+    /// An absolute path: `::google_types::r#type`.
+    pub module: String,
+}
+
 impl Contract {
+    /// Number of methods in all services.
+    pub fn method_count(&self) -> usize {
+        let standard = self.standard_services.iter().map(|service| service.methods.len());
+        self.services.iter().map(|service| service.methods.len()).chain(standard).sum()
+    }
+
+    /// Whether a message is validated.
+    pub fn has_rules(&self, _full_name: &str) -> bool {
+        false
+    }
+
     /// Finds one of the contract's own messages by its full name.
     pub fn message(&self, full_name: &str) -> Option<&Message> {
         self.messages.iter().find(|message| message.name.wire == full_name)

@@ -1,23 +1,33 @@
 //! Converts descriptors to the model.
 
+mod clashes;
 mod detail;
 mod events;
+mod ignored;
 mod method;
+mod paths;
+mod scope;
+mod selection;
 mod service;
+mod service_names;
 mod spelling;
+mod standard;
 mod types;
 
 use std::collections::BTreeMap;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
-use counterpart_model::rpc::{Contract, Package, TypeName};
+use counterpart_model::rpc::{Contract, TypeName};
 use counterpart_model::{ContractName, Version};
 use heck::{ToSnakeCase, ToUpperCamelCase};
-use prost_reflect::{EnumDescriptor, FileDescriptor, MessageDescriptor};
+use prost_reflect::{EnumDescriptor, FileDescriptor, MessageDescriptor, ServiceDescriptor};
 
+use self::paths::Paths;
+use self::selection::{Entries, Selected};
+use self::service_names::{ServiceName, service_names};
 use crate::Request;
-use crate::compile::{Compiled, is_own};
-use crate::name;
+use crate::compile::Compiled;
+use crate::declarations::Declarations;
 use crate::options::Options;
 use crate::place::FilePlaces;
 
@@ -25,55 +35,59 @@ use crate::place::FilePlaces;
 struct Lowering<'a> {
     compiled: &'a Compiled,
     options: Options,
+    declarations: Declarations,
     files: BTreeMap<String, FilePlaces<'a>>,
-    packages: Vec<Package>,
+    paths: Paths<'a>,
+    service_names: BTreeMap<String, ServiceName>,
 }
 
 /// Lowers a contract. Invalid parts are reported and skipped.
 pub(crate) fn lower(request: &Request<'_>, compiled: &Compiled, diagnostics: &mut Diagnostics) -> Contract {
-    let files: Vec<FileDescriptor> = compiled.own().collect();
+    let options = Options::new(&compiled.pool);
+    let entries = Entries::new(compiled, &options);
+    let declarations = Declarations::read(compiled, &entries.standard, diagnostics);
+    let selected = Selected::new(compiled, &entries, declarations.detail_messages());
     let lowering = Lowering {
         compiled,
-        options: Options::new(&compiled.pool),
+        options,
+        declarations,
         files: compiled.pool.files().map(|file| (file.name().to_owned(), compiled.places.of(&file))).collect(),
-        packages: packages(&files),
+        paths: Paths::new(&selected, entries.is_compact(), &compiled.extern_packages),
+        service_names: service_names(&entries),
     };
-    for file in &files {
-        lowering.check_syntax(file, diagnostics);
-        spelling::check(&lowering, file, diagnostics);
+    spelling::check(&lowering, &entries, &selected, diagnostics);
+    let (messages, enums) = types::lower(&lowering, &selected);
+    clashes::check(&messages, &enums, &lowering.paths.packages, diagnostics);
+    ignored::report(&lowering, &entries, &messages, diagnostics);
+    let services = entries.strict.iter().filter_map(|one| service::lower(&lowering, one, diagnostics)).collect();
+    let standard = entries.standard.iter().map(|one| standard::lower_service(&lowering, one, diagnostics)).collect();
+    if lowering.service_names.is_empty() && messages.is_empty() && enums.is_empty() {
+        diagnostics.push(nothing_to_generate(&lowering));
     }
-    let (messages, enums) = types::lower(&lowering, &files, diagnostics);
-    let services = files.iter().flat_map(FileDescriptor::services);
-    let services: Vec<_> = services.filter_map(|service| service::lower(&lowering, &service, diagnostics)).collect();
-    if files.iter().all(|file| file.services().len() == 0) {
-        diagnostics.push(no_service(&lowering, request));
+    let declared_version = lowering.declarations.version.as_ref();
+    Contract {
+        name: contract_name(request.name),
+        version: version(declared_version.map_or(request.version, |declared| &declared.text)),
+        version_span: declared_version.map(|declared| declared.span),
+        documents: compiled.own().map(|file| file.name().to_owned()).collect(),
+        extern_packages: compiled.extern_packages.clone(),
+        services,
+        standard_services: standard,
+        errors: standard::lower_errors(&lowering),
+        packages: lowering.paths.packages,
+        messages,
+        enums,
     }
-    let documents = files.iter().map(|file| file.name().to_owned()).collect();
-    let (name, version) = (contract_name(request.name), version(request.version));
-    Contract { name, version, documents, packages: lowering.packages, services, messages, enums }
 }
 
-fn no_service(lowering: &Lowering<'_>, request: &Request<'_>) -> Diagnostic {
-    let diagnostic = Diagnostic::error(codes::proto::NO_SERVICE, "the contract has no service");
-    let document = request.roots.first().and_then(|root| lowering.files.get(root));
+fn nothing_to_generate(lowering: &Lowering<'_>) -> Diagnostic {
+    let diagnostic = Diagnostic::error(codes::proto::NO_SERVICE, "the contract has no service, message or enum");
+    let document = lowering.compiled.roots.first().and_then(|root| lowering.files.get(root));
     let diagnostic = match document {
-        Some(places) => diagnostic.at(places.span(&[]), "no `service` here or in its imports"),
+        Some(places) => diagnostic.at(places.span(&[]), "nothing is generated from this file"),
         None => diagnostic,
     };
-    diagnostic.help("add a `service`")
-}
-
-/// The packages with types. prost generates a module per package if there are several.
-fn packages(files: &[FileDescriptor]) -> Vec<Package> {
-    let with_types = files.iter().filter(|file| file.messages().len() > 0 || file.enums().len() > 0);
-    let mut names: Vec<&str> = with_types.map(FileDescriptor::package_name).collect();
-    names.sort_unstable();
-    names.dedup();
-    let alone = names.len() == 1;
-    let modules = |package: &str| {
-        if alone { Vec::new() } else { package.split('.').filter(|part| !part.is_empty()).map(name::snake).collect() }
-    };
-    names.iter().map(|package| Package { name: (*package).to_owned(), modules: modules(package) }).collect()
+    diagnostic.help("name the files that define them: imported files contribute only the types that are used")
 }
 
 fn contract_name(wire: &str) -> ContractName {
@@ -91,66 +105,15 @@ impl<'a> Lowering<'a> {
         self.files.get(file.name()).expect("the places of every document are known")
     }
 
-    fn check_syntax(&self, file: &FileDescriptor, diagnostics: &mut Diagnostics) {
-        if file.file_descriptor_proto().syntax() == "proto3" {
-            return;
-        }
-        let span = self.places(file).span(&[12]);
-        let message = format!("`{}` does not use proto3", file.name());
-        diagnostics.push(
-            Diagnostic::error(codes::proto::VERSION, message)
-                .at(span, "this document")
-                .help("write `syntax = \"proto3\";` in the first line"),
-        );
+    fn service_name(&self, service: &ServiceDescriptor) -> &ServiceName {
+        self.service_names.get(service.full_name()).expect("every selected service has a name")
     }
 
     fn message_name(&self, message: &MessageDescriptor) -> TypeName {
-        let rust = match well_known(message.full_name()) {
-            Some(rust) => rust,
-            None => self.path(&message.parent_file(), message.package_name(), message.full_name()),
-        };
-        TypeName { wire: message.full_name().to_owned(), rust }
+        self.paths.type_name(message.package_name(), message.full_name())
     }
 
     fn enum_name(&self, enumeration: &EnumDescriptor) -> TypeName {
-        let rust = self.path(&enumeration.parent_file(), enumeration.package_name(), enumeration.full_name());
-        TypeName { wire: enumeration.full_name().to_owned(), rust }
+        self.paths.type_name(enumeration.package_name(), enumeration.full_name())
     }
-
-    /// The path of a type in the code that prost generates. It has a module for the package, and one for each outer
-    /// message.
-    fn path(&self, file: &FileDescriptor, package: &str, full_name: &str) -> String {
-        let inside = full_name.strip_prefix(package).unwrap_or(full_name).trim_start_matches('.');
-        let mut parts: Vec<&str> = inside.split('.').collect();
-        let own = parts.pop().map(name::pascal).unwrap_or_default();
-        if !is_own(file.name()) {
-            return format!("::prost_types::{}", path_of(&[], &parts, own));
-        }
-        let modules = self.packages.iter().find(|known| known.name == package).map(|known| known.modules.as_slice());
-        path_of(modules.unwrap_or_default(), &parts, own)
-    }
-}
-
-fn path_of(modules: &[String], outer: &[&str], own: String) -> String {
-    let modules = modules.iter().cloned();
-    let outer = outer.iter().map(|message| name::snake(message));
-    modules.chain(outer).chain([own]).collect::<Vec<_>>().join("::")
-}
-
-/// The Rust type that prost uses for some well-known messages.
-fn well_known(full_name: &str) -> Option<String> {
-    let rust = match full_name {
-        "google.protobuf.Empty" => "()",
-        "google.protobuf.BoolValue" => "bool",
-        "google.protobuf.BytesValue" => "::prost::alloc::vec::Vec<u8>",
-        "google.protobuf.DoubleValue" => "f64",
-        "google.protobuf.FloatValue" => "f32",
-        "google.protobuf.Int32Value" => "i32",
-        "google.protobuf.Int64Value" => "i64",
-        "google.protobuf.StringValue" => "::prost::alloc::string::String",
-        "google.protobuf.UInt32Value" => "u32",
-        "google.protobuf.UInt64Value" => "u64",
-        _ => return None,
-    };
-    Some(rust.to_owned())
 }

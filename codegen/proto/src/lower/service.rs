@@ -19,15 +19,7 @@ pub(super) fn lower(
     diagnostics: &mut Diagnostics,
 ) -> Option<Service> {
     let places = lowering.places(&service.parent_file());
-    let Some(option) = lowering.options.service(&service.options()) else {
-        let message = format!("service `{}` has no option `counterpart.v1.service`", service.name());
-        diagnostics.push(
-            Diagnostic::error(codes::proto::SERVICE_OPTION, message)
-                .at(places.span_of(service.path(), service.name()), "this service")
-                .help("add `option (counterpart.v1.service) = { errors_from: … error_detail: … };`"),
-        );
-        return None;
-    };
+    let option = lowering.options.service(&service.options())?;
     let known = lower_codes(lowering, service, &option, diagnostics);
     let span = places.span_of(&option_path(service), &option.error_detail);
     let detail = detail::lower(lowering, &option, span, diagnostics);
@@ -39,11 +31,18 @@ pub(super) fn lower(
     let Known { code_enum, codes } = known?;
     let domain = if option.error_domain.is_empty() { service.package_name() } else { &option.error_domain };
     let problems = Problems { code_enum, domain: domain.to_owned(), detail: detail?, codes };
+    let names = lowering.service_name(service);
     Some(Service {
-        name: Name::new(service.full_name(), name::pascal(service.name())),
+        name: Name::new(service.full_name(), &names.r#trait),
         package: service.package_name().to_owned(),
         short: service.name().to_owned(),
-        snake: name::snake(service.name()),
+        // tonic takes the name as it is written.
+        transport: if names.r#trait == name::pascal(service.name()) {
+            name::as_written(service.name())
+        } else {
+            names.r#trait.clone()
+        },
+        snake: names.module.clone(),
         protocol: option.protocol,
         docs: places.docs(service.path()),
         origin: places.origin(service.path(), service.full_name()),

@@ -4,19 +4,28 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use prost_reflect::{EnumDescriptor, FileDescriptor, MessageDescriptor};
 
 use super::Lowering;
+use super::selection::{Entries, Selected};
 use crate::place::FilePlaces;
 
-pub(super) fn check(lowering: &Lowering<'_>, file: &FileDescriptor, diagnostics: &mut Diagnostics) {
-    let mut check = Check { places: lowering.places(file), diagnostics };
-    for part in file.package_name().split('.').filter(|part| !part.is_empty()) {
-        check.name(part, &[2]);
+pub(super) fn check(lowering: &Lowering<'_>, entries: &Entries, selected: &Selected, diagnostics: &mut Diagnostics) {
+    let mut files: Vec<FileDescriptor> = selected.files().collect();
+    files.sort_by(|one, other| one.name().cmp(other.name()));
+    files.dedup();
+    for file in &files {
+        let mut check = Check { places: lowering.places(file), diagnostics };
+        file.package_name().split('.').filter(|part| !part.is_empty()).for_each(|part| check.name(part, &[2]));
     }
-    for service in file.services() {
+    for service in entries.strict.iter().chain(&entries.standard) {
+        let mut check = Check { places: lowering.places(&service.parent_file()), diagnostics };
         check.name(service.name(), service.path());
         service.methods().for_each(|method| check.name(method.name(), method.path()));
     }
-    file.messages().for_each(|message| check.message(&message));
-    file.enums().for_each(|enumeration| check.enumeration(&enumeration));
+    for message in &selected.messages {
+        Check { places: lowering.places(&message.parent_file()), diagnostics }.message(message);
+    }
+    for enumeration in &selected.enums {
+        Check { places: lowering.places(&enumeration.parent_file()), diagnostics }.enumeration(enumeration);
+    }
 }
 
 struct Check<'a, 'b> {

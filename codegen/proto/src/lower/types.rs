@@ -1,105 +1,59 @@
 //! Messages and enums.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::Name;
-use counterpart_model::rpc::{Cardinality, Enum, EnumValue, Field, FieldKind, Message, Oneof, Scalar};
-use prost_reflect::{EnumDescriptor, FieldDescriptor, FileDescriptor, Kind, MessageDescriptor, OneofDescriptor};
+use counterpart_model::rpc::{Cardinality, Enum, EnumValue, Field, FieldKind, Message, Oneof, Scalar, TypeName};
+use prost_reflect::{EnumDescriptor, FieldDescriptor, Kind, MessageDescriptor, OneofDescriptor, Syntax};
 
 use super::Lowering;
+use super::selection::Selected;
 use crate::name;
+use crate::options::flag;
 
-/// The names in a Rust scope, to detect duplicates.
-#[derive(Default)]
-struct Scope {
-    taken: BTreeMap<String, (String, Span)>,
-}
-
-impl Scope {
-    /// Adds a name, and reports it if it is already used.
-    fn take(&mut self, rust: &str, wire: &str, span: Span, diagnostics: &mut Diagnostics) {
-        let Some((other, there)) = self.taken.insert(rust.to_owned(), (wire.to_owned(), span)) else { return };
-        let message = format!("`{wire}` and `{other}` are both named `{rust}` in Rust");
-        diagnostics.push(
-            Diagnostic::error(codes::proto::NAME_CLASH, message)
-                .at(span, "this one")
-                .at(there, "and this one")
-                .help("rename one of them"),
-        );
-    }
-}
-
-/// Lowers all messages and enums of the contract's own files.
-pub(super) fn lower(
-    lowering: &Lowering<'_>,
-    files: &[FileDescriptor],
-    diagnostics: &mut Diagnostics,
-) -> (Vec<Message>, Vec<Enum>) {
-    let mut all = Types { lowering, scope: Scope::default(), messages: Vec::new(), enums: Vec::new() };
-    for file in files {
-        for message in file.messages() {
-            all.message(&message, diagnostics);
-        }
-        for enumeration in file.enums() {
-            all.enumeration(&enumeration, diagnostics);
-        }
-    }
+/// Lowers the selected messages and enums, and those that are nested in them.
+pub(super) fn lower(lowering: &Lowering<'_>, selected: &Selected) -> (Vec<Message>, Vec<Enum>) {
+    let mut all = Types { lowering, messages: Vec::new(), enums: Vec::new() };
+    selected.messages.iter().for_each(|message| all.add_message(message));
+    all.enums.extend(selected.enums.iter().map(|enumeration| lower_enum(lowering, enumeration)));
     (all.messages, all.enums)
 }
 
 struct Types<'a, 'b> {
     lowering: &'a Lowering<'b>,
-    scope: Scope,
     messages: Vec<Message>,
     enums: Vec<Enum>,
 }
 
 impl Types<'_, '_> {
-    fn message(&mut self, message: &MessageDescriptor, diagnostics: &mut Diagnostics) {
+    fn add_message(&mut self, message: &MessageDescriptor) {
         if message.is_map_entry() {
             return;
         }
-        let lowered = lower_message(self.lowering, message, diagnostics);
-        self.scope.take(&lowered.name.rust, &lowered.name.wire, lowered.origin.span, diagnostics);
-        self.messages.push(lowered);
-        for inner in message.child_messages() {
-            self.message(&inner, diagnostics);
-        }
-        for inner in message.child_enums() {
-            self.enumeration(&inner, diagnostics);
-        }
-    }
-
-    fn enumeration(&mut self, enumeration: &EnumDescriptor, diagnostics: &mut Diagnostics) {
-        let lowered = lower_enum(self.lowering, enumeration, diagnostics);
-        self.scope.take(&lowered.name.rust, &lowered.name.wire, lowered.origin.span, diagnostics);
-        self.enums.push(lowered);
+        self.messages.push(lower_message(self.lowering, message));
+        message.child_messages().for_each(|inner| self.add_message(&inner));
+        self.enums.extend(message.child_enums().map(|inner| lower_enum(self.lowering, &inner)));
     }
 }
 
-fn lower_message(lowering: &Lowering<'_>, message: &MessageDescriptor, diagnostics: &mut Diagnostics) -> Message {
+fn lower_message(lowering: &Lowering<'_>, message: &MessageDescriptor) -> Message {
     let places = lowering.places(&message.parent_file());
-    let oneofs: Vec<_> = message.oneofs().filter(|oneof| !is_synthetic(oneof)).collect();
-    let fields = message.fields();
-    let mut fields: Vec<_> = fields.map(|field| lower_field(lowering, &oneofs, &field)).collect();
-    fields.sort_by_key(|field| field.origin.span);
-    let (mut members, mut variants) = (Scope::default(), Scope::default());
-    for field in &fields {
-        let scope = if field.oneof.is_some() { &mut variants } else { &mut members };
-        let rust = if field.oneof.is_some() { &field.variant } else { &field.name.rust };
-        scope.take(rust, &field.name.wire, field.origin.span, diagnostics);
-    }
-    for oneof in &oneofs {
-        let span = places.span(oneof.path());
-        members.take(&name::snake(oneof.name()), oneof.name(), span, diagnostics);
-    }
+    let oneofs = message.oneofs().filter(|oneof| !is_synthetic(oneof));
     Message {
         name: lowering.message_name(message),
         docs: places.docs(message.path()),
         origin: places.origin(message.path(), message.full_name()),
-        fields,
-        oneofs: oneofs.iter().map(|oneof| lower_oneof(lowering, message, oneof)).collect(),
+        fields: others(lowering, message, &[]),
+        oneofs: oneofs.map(|oneof| lower_oneof(lowering, message, &oneof)).collect(),
+    }
+}
+
+/// The path of the module with the nested types of a message.
+pub(super) fn module_of(message: &TypeName) -> String {
+    let own = name::snake(message.wire.rsplit('.').next().unwrap_or_default());
+    match message.rust.rsplit_once("::") {
+        Some((outer, _)) => format!("{outer}::{own}"),
+        None => own,
     }
 }
 
@@ -109,16 +63,13 @@ pub(super) fn is_synthetic(oneof: &OneofDescriptor) -> bool {
 }
 
 pub(super) fn lower_oneof(lowering: &Lowering<'_>, message: &MessageDescriptor, oneof: &OneofDescriptor) -> Oneof {
-    let holder = lowering.message_name(message).rust;
-    let (module, own) = holder.rsplit_once("::").unwrap_or(("", &holder));
     let inner: Vec<String> = message.child_messages().map(|inner| name::pascal(inner.name())).collect();
     let inner_enums = message.child_enums().map(|inner| name::pascal(inner.name()));
     let mut rust = name::pascal(oneof.name());
     if inner.contains(&rust) || inner_enums.into_iter().any(|inner| inner == rust) {
         rust.push_str("OneOf");
     }
-    let separator = if module.is_empty() { "" } else { "::" };
-    let path = format!("{module}{separator}{}::{rust}", name::snake(own));
+    let path = format!("{}::{rust}", module_of(&lowering.message_name(message)));
     Oneof { name: Name::new(oneof.name(), name::snake(oneof.name())), rust: path }
 }
 
@@ -126,6 +77,7 @@ fn lower_field(lowering: &Lowering<'_>, oneofs: &[OneofDescriptor], field: &Fiel
     let places = lowering.places(&field.parent_file());
     let oneof = field.containing_oneof().and_then(|own| oneofs.iter().position(|oneof| *oneof == own));
     let option = lowering.options.field(&field.options());
+    let declared = lowering.declarations.field(field.full_name());
     let (cardinality, kind) = lower_type(lowering, field);
     Field {
         name: Name::new(field.name(), name::snake(field.name())),
@@ -134,11 +86,32 @@ fn lower_field(lowering: &Lowering<'_>, oneofs: &[OneofDescriptor], field: &Fiel
         kind,
         cardinality,
         oneof,
-        secret: option.secret,
+        secret: option.secret || declared.secret || flag(&field.options(), "debug_redact"),
         opaque: option.opaque,
+        required: declared.required,
+        boxed: is_recursive(field),
         docs: places.docs(field.path()),
         origin: places.origin(field.path(), field.full_name()),
     }
+}
+
+/// Whether the value of a field can contain the message that has the field, lists and maps not counted.
+fn is_recursive(field: &FieldDescriptor) -> bool {
+    let single_message =
+        |field: &FieldDescriptor| field.kind().as_message().filter(|_| !field.is_list() && !field.is_map()).cloned();
+    let mut waiting: Vec<MessageDescriptor> = single_message(field).into_iter().collect();
+    let mut seen = BTreeSet::new();
+    while let Some(message) = waiting.pop() {
+        if &message == field.parent_message() {
+            return true;
+        }
+        if seen.insert(message.full_name().to_owned()) {
+            // prost does not look into groups.
+            waiting
+                .extend(message.fields().filter(|inner| !inner.is_group()).filter_map(|inner| single_message(&inner)));
+        }
+    }
+    false
 }
 
 fn lower_type(lowering: &Lowering<'_>, field: &FieldDescriptor) -> (Cardinality, FieldKind) {
@@ -151,6 +124,10 @@ fn lower_type(lowering: &Lowering<'_>, field: &FieldDescriptor) -> (Cardinality,
     let cardinality = match () {
         () if field.is_list() => Cardinality::Repeated,
         () if field.field_descriptor_proto().proto3_optional() => Cardinality::Optional,
+        () if field.cardinality() == prost_reflect::Cardinality::Required => Cardinality::Required,
+        () if field.parent_file().syntax() == Syntax::Proto2 && field.containing_oneof().is_none() => {
+            Cardinality::Optional
+        }
         () => Cardinality::Implicit,
     };
     (cardinality, lower_kind(lowering, &field.kind()))
@@ -179,7 +156,7 @@ pub(super) fn lower_kind(lowering: &Lowering<'_>, kind: &Kind) -> FieldKind {
     FieldKind::Scalar(scalar)
 }
 
-fn lower_enum(lowering: &Lowering<'_>, enumeration: &EnumDescriptor, diagnostics: &mut Diagnostics) -> Enum {
+fn lower_enum(lowering: &Lowering<'_>, enumeration: &EnumDescriptor) -> Enum {
     let places = lowering.places(&enumeration.parent_file());
     let values = enumeration.values().map(|value| EnumValue {
         name: Name::new(
@@ -192,10 +169,6 @@ fn lower_enum(lowering: &Lowering<'_>, enumeration: &EnumDescriptor, diagnostics
     });
     let mut values: Vec<_> = values.collect();
     values.sort_by_key(|value| value.origin.span);
-    let mut scope = Scope::default();
-    for value in &values {
-        scope.take(&value.name.rust, &value.name.wire, value.origin.span, diagnostics);
-    }
     Enum {
         name: lowering.enum_name(enumeration),
         docs: places.docs(enumeration.path()),

@@ -24,7 +24,7 @@ macro_rules! codes {
 macro_rules! methods {
     (
         $service:literal in $domain:literal
-        $($(#[$docs:meta])* $name:ident $method:literal ($operation:literal, $major:literal, $minor:literal) $effect:ident
+        $($(#[$docs:meta])* $name:ident $method:literal ($operation:literal, $major:literal, $minor:literal $(,)?) $effect:ident
             within $seconds:literal [$($code:ident),* $(,)?];)*
     ) => {
         $($(#[$docs])*

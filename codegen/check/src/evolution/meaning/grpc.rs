@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use counterpart_model::rpc::{
-    Cardinality, Code, Contract, Detail, Enum, EnumValue, Field, FieldKind, Input, Message, Method, Output, Problems,
-    Service,
+    Cardinality, Code, Contract, DeclaredError, Detail, Enum, EnumValue, Field, FieldKind, Input, Message, Method,
+    Output, Problems, Service, StandardMethod,
 };
 
 use super::super::graph::{Component, Graph, Node, NodeId, Part};
@@ -13,13 +13,31 @@ use super::{Meaning, Operation, TYPE};
 /// Adds a contract to the graph.
 pub(in super::super) fn add<'c>(contract: &'c Contract, graph: &mut Graph) -> Meaning<'c> {
     // Imports and modules decide where types are in Rust.
-    let Contract { services, messages, enums, documents: _, packages: _, name: _, version: _ } = contract;
+    let Contract {
+        services,
+        standard_services,
+        messages,
+        enums,
+        errors: _,
+        documents: _,
+        packages: _,
+        extern_packages: _,
+        name: _,
+        version: _,
+        version_span: _,
+    } = contract;
     let outside = graph.add(Node::default());
     let mut builder = Builder { contract, graph, types: BTreeMap::new(), waiting: Vec::new() };
     let mut operations = Vec::new();
     for service in services {
         for method in &service.methods {
             let node = builder.method(service, method);
+            operations.push(Operation { name: &method.name.wire, service: Some(&service.name.wire), node });
+        }
+    }
+    for service in standard_services {
+        for method in &service.methods {
+            let node = builder.standard_method(method);
             operations.push(Operation { name: &method.name.wire, service: Some(&service.name.wire), node });
         }
     }
@@ -61,24 +79,68 @@ impl<'c> Builder<'c, '_> {
         node.value("version", Some(format!("{}.{}", version.0, version.1)));
         node.value("effect", Some(effect.word()));
         node.value("deadline", Some(format!("{} s", timeout.as_secs_f64())));
-        let (request, message) = match input {
-            Input::One(message) => ("one message", message),
-            Input::Stream(message) => ("a stream", message),
-        };
-        node.value("request", Some(request));
-        node.part(Part::Request("request".to_owned()), self.holding(&message.wire));
-        // Events are described by their message.
-        let (response, message) = match output {
-            Output::One(message) => ("one message", message),
-            Output::Stream(message) => ("a stream", message),
-            Output::Events(events) => ("a stream of events", &events.message),
-        };
-        node.value("response", Some(response));
-        node.part(Part::Response("response".to_owned()), self.holding(&message.wire));
+        self.messages(&mut node, input, output);
         self.service(&mut node, service);
         for code in service.codes(method) {
             let problem = self.code(code);
             node.part(Part::Response(format!("problem code `{}`", code.name.wire)), problem);
+        }
+        self.graph.add(node)
+    }
+
+    fn standard_method(&mut self, method: &'c StandardMethod) -> NodeId {
+        let StandardMethod {
+            errors,
+            timeout,
+            input,
+            output,
+            deprecated: _,
+            name: _,
+            client_function: _,
+            error_type: _,
+            docs: _,
+            origin: _,
+        } = method;
+        let mut node = Node::default();
+        node.value("deadline", timeout.map(|timeout| format!("{} s", timeout.as_secs_f64())));
+        node.value("errors", Some(if errors.is_some() { "the declared ones" } else { "any status" }));
+        self.messages(&mut node, input, output);
+        for error in errors.iter().flatten().filter_map(|at| self.contract.errors.get(*at)) {
+            let part = self.declared_error(error);
+            node.part(Part::Response(format!("error `{}`", error.name)), part);
+        }
+        self.graph.add(node)
+    }
+
+    fn messages(&mut self, node: &mut Node, input: &'c Input, output: &'c Output) {
+        let request = match input {
+            Input::One(_) => "one message",
+            Input::Stream(_) => "a stream",
+        };
+        node.value("request", Some(request));
+        node.part(Part::Request("request".to_owned()), self.holding(&input.message().wire));
+        // Events are described by their message.
+        let response = match output {
+            Output::One(_) => "one message",
+            Output::Stream(_) => "a stream",
+            Output::Events(_) => "a stream of events",
+        };
+        node.value("response", Some(response));
+        node.part(Part::Response("response".to_owned()), self.holding(&output.message().wire));
+    }
+
+    fn declared_error(&mut self, error: &'c DeclaredError) -> NodeId {
+        let DeclaredError { name, status, reason, domain, detail, message, docs: _ } = error;
+        let mut node = Node { name: Some(Component::Problem(name.clone())), ..Node::default() };
+        let quoted = |text: &Option<String>| text.as_ref().map(|text| format!("`{text}`"));
+        node.value("gRPC status", Some(status.wire));
+        node.value("reason", quoted(reason));
+        node.value("domain", quoted(domain));
+        node.value("message", quoted(message));
+        if let Some(detail) = detail {
+            // The name is sent, in the URL of the type.
+            node.value("detail", Some(format!("`{}`", detail.wire)));
+            node.part(Part::Schema, self.reference(&detail.wire));
         }
         self.graph.add(node)
     }
@@ -92,6 +154,7 @@ impl<'c> Builder<'c, '_> {
             name: _,
             package: _,
             short: _,
+            transport: _,
             snake: _,
             docs: _,
             origin: _,
@@ -154,7 +217,20 @@ impl<'c> Builder<'c, '_> {
     }
 
     fn field(&mut self, message: &Message, field: &'c Field) -> NodeId {
-        let Field { number, kind, cardinality, oneof, secret, opaque, name: _, variant: _, docs: _, origin: _ } = field;
+        let Field {
+            number,
+            kind,
+            cardinality,
+            oneof,
+            secret,
+            opaque,
+            required,
+            boxed: _,
+            name: _,
+            variant: _,
+            docs: _,
+            origin: _,
+        } = field;
         let mut node = Node::default();
         node.value("number", Some(number));
         node.value("occurrence", Some(occurrence(cardinality)));
@@ -162,6 +238,7 @@ impl<'c> Builder<'c, '_> {
         node.value("group", group.map(|group| format!("`{}`", group.name.wire)));
         node.state("secret", *secret);
         node.state("opaque", *opaque);
+        node.state("required", *required);
         let schema = match kind {
             FieldKind::Scalar(scalar) => {
                 let mut schema = Node::default();
@@ -179,6 +256,7 @@ fn occurrence(cardinality: &Cardinality) -> String {
     match cardinality {
         Cardinality::Implicit => "once".to_owned(),
         Cardinality::Optional => "optional".to_owned(),
+        Cardinality::Required => "required".to_owned(),
         Cardinality::Repeated => "repeated".to_owned(),
         Cardinality::Map(key) => format!("map by {}", key.word()),
     }

@@ -1,0 +1,52 @@
+//! The client of a service.
+
+use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
+
+use super::{Input, call_kind, method_docs, rust_type, shared_uses, sheet};
+use crate::print::Sheet;
+use crate::print::docs::Paragraphs;
+use crate::print::literal::string;
+
+pub(super) fn client_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
+    let mut sheet = sheet(input, &format!("Client of the service `{}`.", service.name.wire));
+    shared_uses(input, service).print(&mut sheet);
+    sheet.open("counterpart_grpc::standard_client! {");
+    sheet.docs(&Paragraphs::sentence(format!("Calls the methods of `{}`.", service.name.wire)).and_docs(&service.docs));
+    sheet.line(if input.options.evolution.is_some() { "Client for version::Current" } else { "Client" });
+    sheet.close("}");
+    sheet.blank();
+    sheet.open("impl<T: grpc::Transport> Client<T> {");
+    service.methods.iter().for_each(|method| print_method(service, method, &mut sheet));
+    sheet.close("}");
+    sheet
+}
+
+fn print_method(service: &StandardService, method: &StandardMethod, sheet: &mut Sheet) {
+    let message = rust_type::message(method.input.message());
+    let (parameter, argument) = match &method.input {
+        Sent::One(_) => {
+            (format!("request: impl grpc::IntoRequest<{message}>"), "grpc::IntoRequest::into_request(request)")
+        }
+        Sent::Stream(_) => (
+            format!("requests: impl grpc::IntoStreamingRequest<Message = {message}>"),
+            "grpc::IntoStreamingRequest::into_streaming_request(requests)",
+        ),
+    };
+    let (response, error) = (rust_type::message(method.output.message()), &method.error_type);
+    let response = match &method.output {
+        Output::One(_) => response,
+        Output::Stream(_) | Output::Events(_) => format!("grpc::Messages<{response}, {error}>"),
+    };
+    let path = string(&format!("/{}/{}", service.name.wire, method.name.wire));
+    let timeout = method.timeout.map(|timeout| format!(" within {}", timeout.as_secs())).unwrap_or_default();
+    sheet.blank();
+    sheet.docs(&method_docs(service, method));
+    if method.deprecated {
+        sheet.line("#[deprecated]");
+    }
+    let result = format!("Result<grpc::Response<{response}>, grpc::CallError<{error}>>");
+    sheet.open(format!("pub async fn {}(&self, {parameter}) -> {result} {{", method.client_function));
+    sheet.line(format!("let method = counterpart_grpc::method!({path}{timeout});"));
+    sheet.line(format!("self.0.{}(method, {argument}).await", call_kind(method)));
+    sheet.close("}");
+}

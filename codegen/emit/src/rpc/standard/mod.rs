@@ -1,0 +1,94 @@
+//! Services whose errors are standard statuses. Each is a module with its errors, a client and a server.
+//!
+//! Nothing in it is named after the service, and the runtime's types are qualified with `grpc::`. So no name in a proto can
+//! clash with one of ours.
+
+mod client;
+mod problem;
+mod server;
+
+use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
+
+pub(super) use self::problem::problem_file;
+use super::folder::{feature_gate, file, file_stem, sheet};
+use super::{Input, rust_type};
+use crate::options::File;
+use crate::print::Sheet;
+use crate::print::docs::Paragraphs;
+use crate::print::uses::Uses;
+
+pub(super) fn service_files(input: Input<'_>, service: &StandardService) -> Vec<File> {
+    let sides = input.options.sides;
+    let sheets = [
+        ("mod.rs", Some(root_sheet(input, service))),
+        ("client.rs", sides.client().then(|| client::client_sheet(input, service))),
+        ("server.rs", sides.server().then(|| server::server_sheet(input, service))),
+    ];
+    let folder = file_stem(&service.name.rust);
+    sheets.into_iter().filter_map(|(name, sheet)| Some(file(input, &format!("{folder}/{name}"), sheet?))).collect()
+}
+
+fn root_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
+    let mut sheet = sheet(input, &format!("The service `{}`.", service.name.wire));
+    let sides = [
+        ("client", "Client", input.options.sides.client()),
+        ("server", "{Handlers, PartialHandlers, Routes, service}", input.options.sides.server()),
+    ];
+    for (side, items, _) in sides.into_iter().filter(|(.., is_generated)| *is_generated) {
+        feature_gate(input, side, &mut sheet);
+        sheet.line(format!("mod {side};"));
+        feature_gate(input, side, &mut sheet);
+        sheet.line(format!("pub use self::{side}::{items};"));
+    }
+    service.methods.iter().for_each(|method| print_error(input, method, &mut sheet));
+    sheet
+}
+
+fn print_error(input: Input<'_>, method: &StandardMethod, sheet: &mut Sheet) {
+    let (name, wire) = (&method.error_type, &method.name.wire);
+    sheet.blank();
+    let Some(errors) = &method.errors else {
+        sheet
+            .docs(&Paragraphs::sentence(format!("Errors of `{wire}`. None are declared, so every status is allowed.")));
+        sheet.line(format!("pub type {name} = super::grpc::StatusError;"));
+        return;
+    };
+    sheet.open("counterpart_grpc::method_error! {");
+    sheet.docs(&Paragraphs::sentence(format!("Errors of `{wire}`.")));
+    sheet.open(format!("{name} {{"));
+    for error in errors.iter().filter_map(|at| input.contract.errors.get(*at)) {
+        sheet.docs(&problem::error_docs(error));
+        sheet.line(format!("{0}(super::problem::{0}),", error.name));
+    }
+    sheet.close("}");
+    sheet.close("}");
+}
+
+/// The imports of a client or a server.
+fn shared_uses(input: Input<'_>, service: &StandardService) -> Uses {
+    let mut messages = service.methods.iter().flat_map(|method| [method.input.message(), method.output.message()]);
+    let mut uses = Uses::default();
+    uses.add("super::super", "grpc");
+    if messages.any(rust_type::is_generated) {
+        uses.add("super::super", "types");
+    }
+    if input.options.evolution.is_some() {
+        uses.add("super::super", "version");
+    }
+    service.methods.iter().for_each(|method| uses.add("super", &method.error_type));
+    uses
+}
+
+/// The function of the runtime for this kind of call.
+fn call_kind(method: &StandardMethod) -> &'static str {
+    match (&method.input, &method.output) {
+        (Sent::One(_), Output::One(_)) => "unary",
+        (Sent::Stream(_), Output::One(_)) => "client_stream",
+        (Sent::One(_), Output::Stream(_) | Output::Events(_)) => "server_stream",
+        (Sent::Stream(_), Output::Stream(_) | Output::Events(_)) => "duplex",
+    }
+}
+
+fn method_docs(service: &StandardService, method: &StandardMethod) -> Paragraphs {
+    Paragraphs::of(&method.docs).and_line(format!("`{}/{}`", service.name.wire, method.name.wire))
+}

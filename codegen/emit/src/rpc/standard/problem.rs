@@ -1,0 +1,41 @@
+//! The module `problem`: a struct for each declared error.
+
+use counterpart_model::rpc::DeclaredError;
+
+use super::{Input, file, rust_type, sheet};
+use crate::options::File;
+use crate::print::Sheet;
+use crate::print::docs::Paragraphs;
+use crate::print::literal::string;
+
+/// The file, if errors are declared.
+pub(in crate::rpc) fn problem_file(input: Input<'_>) -> Option<File> {
+    if input.contract.errors.is_empty() {
+        return None;
+    }
+    let mut sheet = sheet(input, "The declared errors. `?` converts one into the error of each method that lists it.");
+    input.contract.errors.iter().for_each(|error| print_error(error, &mut sheet));
+    Some(file(input, "problem.rs", sheet))
+}
+
+pub(super) fn error_docs(error: &DeclaredError) -> Paragraphs {
+    Paragraphs::labelled(&format!("`{}`", error.status.wire), &error.docs)
+}
+
+fn print_error(error: &DeclaredError, sheet: &mut Sheet) {
+    let detail_name = error.detail.as_ref().map(|detail| detail.wire.clone());
+    let keys =
+        [("reason", &error.reason), ("domain", &error.domain), ("detail", &detail_name), ("message", &error.message)];
+    sheet.blank();
+    sheet.open("counterpart_grpc::declared_error! {");
+    sheet.docs(&error_docs(error));
+    sheet.open(format!("{} = {} {{", error.name, error.status.rust));
+    for (key, value) in keys.into_iter().filter_map(|(key, value)| Some((key, value.as_ref()?))) {
+        sheet.line(format!("{key}: {},", string(value)));
+    }
+    sheet.close("}");
+    let message = error.message.as_deref().map_or_else(|| "message".to_owned(), string);
+    let detail = error.detail.as_ref().map(|detail| format!(" with {}", rust_type::message_in("super::types", detail)));
+    sheet.line(format!("new({message}){}", detail.unwrap_or_default()));
+    sheet.close("}");
+}

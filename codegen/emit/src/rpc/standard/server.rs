@@ -1,0 +1,127 @@
+//! The traits of a service, and the routes that call them.
+
+use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
+
+use super::{Input, call_kind, method_docs, rust_type, shared_uses, sheet};
+use crate::print::Sheet;
+use crate::print::docs::Paragraphs;
+use crate::print::literal::string;
+
+pub(super) fn server_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
+    let mut sheet = sheet(input, &format!("Server of the service `{}`.", service.name.wire));
+    let mut uses = shared_uses(input, service);
+    if !service.methods.is_empty() {
+        // The crate that includes the code of a build script can have an edition without it in the prelude.
+        uses.add("std::future", "Future");
+    }
+    uses.print(&mut sheet);
+    let handlers: Vec<Handler<'_>> = service.methods.iter().map(Handler::new).collect();
+    print_handlers(input, service, &handlers, &mut sheet);
+    print_partial_handlers(input, service, &handlers, &mut sheet);
+    print_routes(input, service, &mut sheet);
+    sheet
+}
+
+/// A function of the traits.
+struct Handler<'a> {
+    method: &'a StandardMethod,
+    signature: String,
+    /// The names of the parameters after `self`.
+    arguments: String,
+}
+
+impl<'a> Handler<'a> {
+    fn new(method: &'a StandardMethod) -> Self {
+        let (request, response) =
+            (rust_type::message(method.input.message()), rust_type::message(method.output.message()));
+        let mut parameters = vec![("call", "grpc::Call".to_owned())];
+        parameters.push(match method.input {
+            Sent::One(_) => ("request", request),
+            Sent::Stream(_) => ("requests", format!("grpc::Receiver<{request}>")),
+        });
+        let success = if let Output::One(_) = method.output {
+            response
+        } else {
+            parameters.push(("responses", format!("grpc::Sender<{response}>")));
+            "()".to_owned()
+        };
+        let declared: Vec<String> = parameters.iter().map(|(name, ty)| format!("{name}: {ty}")).collect();
+        let names: Vec<&str> = parameters.iter().map(|(name, _)| *name).collect();
+        let future = format!("impl Future<Output = Result<{success}, grpc::Failure<{}>>> + Send", method.error_type);
+        let signature = format!("fn {}(&self, {}) -> {future}", method.name.rust, declared.join(", "));
+        Self { method, signature, arguments: names.join(", ") }
+    }
+}
+
+fn print_handlers(input: Input<'_>, service: &StandardService, handlers: &[Handler<'_>], sheet: &mut Sheet) {
+    let lead = Paragraphs::sentence(format!("Handlers of all methods of `{}`.", service.name.wire));
+    sheet.docs(&lead.and_docs(&service.docs));
+    sheet.open("pub trait Handlers: Send + Sync + 'static {");
+    print_version(input, service, sheet);
+    for handler in handlers {
+        sheet.blank();
+        sheet.docs(&method_docs(service, handler.method));
+        sheet.code(format!("{};", handler.signature));
+    }
+    sheet.close("}");
+}
+
+fn print_partial_handlers(input: Input<'_>, service: &StandardService, handlers: &[Handler<'_>], sheet: &mut Sheet) {
+    sheet.blank();
+    sheet.docs(&Paragraphs::sentence(
+        "Implement this in place of [`Handlers`] to serve only some methods. The others respond with `UNIMPLEMENTED`, so \
+         the compiler does not report a method that is added to the contract.",
+    ));
+    sheet.open("pub trait PartialHandlers: Send + Sync + 'static {");
+    print_version(input, service, sheet);
+    for handler in handlers {
+        sheet.blank();
+        sheet.line(format!("/// See [`Handlers::{}`].", handler.method.name.rust.trim_start_matches("r#")));
+        sheet.open(format!("{} {{", handler.signature));
+        sheet.line(format!("grpc::__private::unimplemented(({}))", handler.arguments));
+        sheet.close("}");
+    }
+    sheet.close("}");
+    sheet.blank();
+    sheet.line("#[diagnostic::do_not_recommend]");
+    sheet.open("impl<H: PartialHandlers> Handlers for H {");
+    if input.options.evolution.is_some() {
+        sheet.line("type Implements = <H as PartialHandlers>::Implements;");
+    }
+    for handler in handlers {
+        sheet.blank();
+        sheet.open(format!("{} {{", handler.signature));
+        sheet.line(format!("PartialHandlers::{}(self, {})", handler.method.name.rust, handler.arguments));
+        sheet.close("}");
+    }
+    sheet.close("}");
+}
+
+fn print_version(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
+    if input.options.evolution.is_some() {
+        let current = &input.contract.version.rust;
+        sheet.docs(&Paragraphs::sentence(format!(
+            "The version that the handlers are written for: `version::{current}`."
+        )));
+        sheet.line(format!("type Implements: version::{};", service.version_trait));
+    }
+}
+
+fn print_routes(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) {
+    sheet.blank();
+    sheet.docs(&Paragraphs::sentence(
+        "Creates a service for `grpc::server().add_service(…)`, or for a client in a test.",
+    ));
+    sheet.open("pub fn service<H: Handlers>(handlers: H) -> grpc::Server<Routes<H>> {");
+    sheet.line("grpc::Server::new(Routes(handlers))");
+    sheet.close("}");
+    sheet.blank();
+    sheet.open("counterpart_grpc::routes! {");
+    sheet.open(format!("{} {{", string(&service.name.wire)));
+    for method in &service.methods {
+        let check = if input.contract.has_rules(&method.input.message().wire) { "validated" } else { "unchecked" };
+        sheet.line(format!("{} => {} {} {check},", string(&method.name.wire), call_kind(method), method.name.rust));
+    }
+    sheet.close("}");
+    sheet.close("}");
+}

@@ -1,0 +1,87 @@
+//! Services whose errors are the standard statuses of gRPC, as those of protos without our options are.
+
+use std::time::Duration;
+
+use crate::rpc::{Input, Output, TypeName};
+use crate::{Docs, Name, Origin};
+
+/// A service. It becomes a module with a trait, a client, and an error type for each method.
+#[derive(Debug, Clone, PartialEq)]
+pub struct StandardService {
+    /// Its full name, and that of its module: `etcdserverpb.KV`, `kv`.
+    pub name: Name,
+    /// The trait in the module `version` that accepts the versions for its handlers.
+    pub version_trait: String,
+    pub docs: Docs,
+    pub origin: Origin,
+    pub methods: Vec<StandardMethod>,
+}
+
+#[derive(Debug, Clone, PartialEq)]
+pub struct StandardMethod {
+    /// The method, and its handler: `LeaseGrant`, `lease_grant`.
+    pub name: Name,
+    /// The function of the client. It differs from the handler if every client has a function of that name.
+    pub client_function: String,
+    /// `LeaseGrantError`
+    pub error_type: String,
+    /// Indices into [`Contract::errors`](super::Contract::errors), ascending. `None` allows every status.
+    pub errors: Option<Vec<usize>>,
+    /// The deadline of a call, unless the caller sets another one.
+    pub timeout: Option<Duration>,
+    pub input: Input,
+    /// Never [`Output::Events`].
+    pub output: Output,
+    /// The method or its service is deprecated.
+    pub deprecated: bool,
+    pub docs: Docs,
+    pub origin: Origin,
+}
+
+/// An error that the declarations next to the proto define: a status, and what else identifies it on the wire.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DeclaredError {
+    /// The name of its struct, and of its variant in error enums.
+    pub name: String,
+    pub status: StatusCode,
+    /// The `reason` of a `google.rpc.ErrorInfo` among the details.
+    pub reason: Option<String>,
+    /// The `domain` of that `ErrorInfo`.
+    pub domain: Option<String>,
+    /// A message among the details.
+    pub detail: Option<TypeName>,
+    /// The exact message of the status.
+    pub message: Option<String>,
+    pub docs: Docs,
+}
+
+/// A status code other than `OK`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct StatusCode {
+    /// `NOT_FOUND`
+    pub wire: &'static str,
+    /// The variant of `tonic::Code`: `NotFound`.
+    pub rust: &'static str,
+}
+
+impl StatusCode {
+    /// All codes, in the order of their numbers.
+    pub const ALL: [Self; 16] = [
+        Self { wire: "CANCELLED", rust: "Cancelled" },
+        Self { wire: "UNKNOWN", rust: "Unknown" },
+        Self { wire: "INVALID_ARGUMENT", rust: "InvalidArgument" },
+        Self { wire: "DEADLINE_EXCEEDED", rust: "DeadlineExceeded" },
+        Self { wire: "NOT_FOUND", rust: "NotFound" },
+        Self { wire: "ALREADY_EXISTS", rust: "AlreadyExists" },
+        Self { wire: "PERMISSION_DENIED", rust: "PermissionDenied" },
+        Self { wire: "RESOURCE_EXHAUSTED", rust: "ResourceExhausted" },
+        Self { wire: "FAILED_PRECONDITION", rust: "FailedPrecondition" },
+        Self { wire: "ABORTED", rust: "Aborted" },
+        Self { wire: "OUT_OF_RANGE", rust: "OutOfRange" },
+        Self { wire: "UNIMPLEMENTED", rust: "Unimplemented" },
+        Self { wire: "INTERNAL", rust: "Internal" },
+        Self { wire: "UNAVAILABLE", rust: "Unavailable" },
+        Self { wire: "DATA_LOSS", rust: "DataLoss" },
+        Self { wire: "UNAUTHENTICATED", rust: "Unauthenticated" },
+    ];
+}

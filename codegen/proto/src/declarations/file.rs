@@ -1,0 +1,88 @@
+//! The format of a file with declarations.
+
+use std::collections::BTreeMap;
+
+use counterpart_diagnostic::{Diagnostic, SourceId, Span, codes};
+use serde::Deserialize;
+use toml::Spanned;
+
+use crate::compile::DeclarationFile;
+
+/// A string with its position.
+pub(super) type Text = Spanned<String>;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Content {
+    pub(super) version: Option<Text>,
+    #[serde(default)]
+    pub(super) errors: BTreeMap<Text, ErrorEntry>,
+    #[serde(default)]
+    pub(super) services: BTreeMap<Text, ErrorList>,
+    #[serde(default)]
+    pub(super) methods: BTreeMap<Text, ErrorList>,
+    #[serde(default)]
+    pub(super) fields: BTreeMap<Text, FieldEntry>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, expecting = "a table such as `{ status = \"NOT_FOUND\" }`")]
+pub(super) struct ErrorEntry {
+    pub(super) status: Text,
+    pub(super) reason: Option<Text>,
+    pub(super) domain: Option<Text>,
+    pub(super) detail: Option<Text>,
+    pub(super) message: Option<Text>,
+    pub(super) description: Option<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, expecting = "a table such as `{ errors = [\"NotFound\"] }`")]
+pub(super) struct ErrorList {
+    pub(super) errors: Vec<Text>,
+}
+
+#[derive(Debug, Clone, Copy, Default, Deserialize)]
+#[serde(deny_unknown_fields, default, expecting = "a table such as `{ secret = true }`")]
+pub(crate) struct FieldEntry {
+    pub(crate) secret: bool,
+    pub(crate) required: bool,
+}
+
+/// A file that has the format.
+pub(super) struct Parsed {
+    pub(super) source: SourceId,
+    pub(super) content: Content,
+}
+
+impl Parsed {
+    pub(super) fn new(file: &DeclarationFile) -> Result<Self, Box<Diagnostic>> {
+        let content = toml::from_str(&file.text).map_err(|error| malformed(file, &error))?;
+        Ok(Self { source: file.source, content })
+    }
+
+    pub(super) fn span(&self, text: &Text) -> Span {
+        span(self.source, text.span())
+    }
+}
+
+fn malformed(file: &DeclarationFile, error: &toml::de::Error) -> Diagnostic {
+    let range = error.span().unwrap_or_default();
+    let diagnostic = Diagnostic::error(codes::proto::DECLARATIONS, error.message().trim());
+    let diagnostic = diagnostic.at(span(file.source, range.clone()), "here");
+    let line_start = file.text.get(..range.start).and_then(|before| before.rfind('\n')).map_or(0, |at| at + 1);
+    let line = file.text.get(line_start..).and_then(|rest| rest.lines().next()).unwrap_or_default();
+    let key = line.split('=').next().unwrap_or_default();
+    if line.contains(['\u{a0}', '“', '”']) {
+        diagnostic.help("this line has a no-break space or typographic quotes; replace them with plain ones")
+    } else if !key.contains(['"', '\'']) && (key.contains('/') || key.contains('.')) {
+        diagnostic.help("put full names in quotes: `[methods.\"shop.v1.Shop/GetOrder\"]`")
+    } else {
+        diagnostic
+    }
+}
+
+fn span(source: SourceId, range: std::ops::Range<usize>) -> Span {
+    let byte = |at: usize| u32::try_from(at).unwrap_or(u32::MAX);
+    Span::new(source, byte(range.start), byte(range.end))
+}

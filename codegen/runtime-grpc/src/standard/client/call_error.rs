@@ -1,0 +1,80 @@
+//! Errors of a client call.
+
+use std::error::Error;
+use std::fmt;
+
+use tonic::{Code, Status, TimeoutExpired};
+
+use crate::standard::{MethodError, Problem};
+use crate::status::is_local;
+
+/// The reason why a call returned no response. `E` is the error type of the method.
+#[derive(Debug)]
+pub enum CallError<E> {
+    /// The server reported one of the method's errors.
+    Problem(E),
+    /// Any other status, unchanged: of a proxy, of the validation of the request, or of a newer server.
+    Status(Status),
+    /// The connection failed, or the deadline passed while the client was waiting.
+    Transport(Status),
+}
+
+impl<E: MethodError> CallError<E> {
+    /// The status code, whatever the variant is.
+    pub fn code(&self) -> Code {
+        match self {
+            Self::Problem(error) => error.code(),
+            Self::Status(status) | Self::Transport(status) => status.code(),
+        }
+    }
+
+    /// The message of the status, whatever the variant is.
+    pub fn message(&self) -> &str {
+        match self {
+            Self::Problem(error) => error.problem().message(),
+            Self::Status(status) | Self::Transport(status) => status.message(),
+        }
+    }
+
+    /// The first detail of this type, whatever the variant is.
+    pub fn find_detail<D: crate::standard::details::Detail>(&self) -> Option<D> {
+        match self {
+            Self::Problem(error) => error.problem().find_detail(),
+            Self::Status(status) | Self::Transport(status) => Problem::from_status(status)?.find_detail(),
+        }
+    }
+
+    pub(super) fn from_status(status: Status) -> Self {
+        // The channel of tonic has a timer of its own, which it reports as `CANCELLED`.
+        if std::iter::successors(status.source(), |error| (*error).source()).any(<dyn Error>::is::<TimeoutExpired>) {
+            Self::timeout()
+        } else if is_local(&status) {
+            Self::Transport(status)
+        } else {
+            E::from_status(&status).map_or(Self::Status(status), Self::Problem)
+        }
+    }
+
+    pub(super) fn timeout() -> Self {
+        Self::Transport(Status::deadline_exceeded("no response before the deadline"))
+    }
+}
+
+impl<E: MethodError> fmt::Display for CallError<E> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Problem(error) => write!(f, "the call failed with {error}"),
+            Self::Status(status) => write!(f, "the call failed with {:?}: {}", status.code(), status.message()),
+            Self::Transport(status) => write!(f, "the call got no response: {}", status.message()),
+        }
+    }
+}
+
+impl<E: MethodError> Error for CallError<E> {
+    fn source(&self) -> Option<&(dyn Error + 'static)> {
+        match self {
+            Self::Problem(_) | Self::Status(_) => None,
+            Self::Transport(status) => status.source(),
+        }
+    }
+}

@@ -1,0 +1,71 @@
+//! Receiving a response stream.
+
+use std::marker::PhantomData;
+use std::pin::Pin;
+use std::task::{Context, Poll, ready};
+
+use futures_core::Stream;
+use tokio::time::{Instant, Sleep};
+use tonic::Streaming;
+use tonic::metadata::MetadataMap;
+
+use super::{CallError, CancelOnDrop};
+use crate::standard::MethodError;
+
+/// The messages of a response stream. Dropping it cancels the call.
+#[derive(Debug)]
+pub struct Messages<R, E> {
+    /// `None` after an error.
+    open: Option<Open<R>>,
+    error: PhantomData<fn() -> E>,
+}
+
+#[derive(Debug)]
+struct Open<R> {
+    messages: Streaming<R>,
+    /// Removed at the end of the stream, which is complete then however late it is polled again.
+    timer: Option<Pin<Box<Sleep>>>,
+    _requests: Option<CancelOnDrop>,
+}
+
+impl<R, E: MethodError> Messages<R, E> {
+    pub(super) fn new(messages: Streaming<R>, deadline: Option<Instant>, requests: Option<CancelOnDrop>) -> Self {
+        let timer = deadline.map(|deadline| Box::pin(tokio::time::sleep_until(deadline)));
+        Self { open: Some(Open { messages, timer, _requests: requests }), error: PhantomData }
+    }
+
+    /// Waits for the next message. Returns `None` after the last one, and after an error. It is safe to cancel.
+    pub async fn message(&mut self) -> Result<Option<R>, CallError<E>> {
+        std::future::poll_fn(|context| Pin::new(&mut *self).poll_next(context)).await.transpose()
+    }
+
+    /// Skips the remaining messages, and returns the metadata that follows them.
+    pub async fn trailers(&mut self) -> Result<Option<MetadataMap>, CallError<E>> {
+        while self.message().await?.is_some() {}
+        let Some(open) = &mut self.open else { return Ok(None) };
+        open.messages.trailers().await.map_err(CallError::from_status)
+    }
+}
+
+impl<R, E: MethodError> Stream for Messages<R, E> {
+    type Item = Result<R, CallError<E>>;
+
+    fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+        let Some(open) = &mut self.open else { return Poll::Ready(None) };
+        // The timer comes first, since messages can keep arriving.
+        let error = if open.timer.as_mut().is_some_and(|timer| timer.as_mut().poll(context).is_ready()) {
+            CallError::timeout()
+        } else {
+            match ready!(Pin::new(&mut open.messages).poll_next(context)) {
+                Some(Ok(message)) => return Poll::Ready(Some(Ok(message))),
+                Some(Err(status)) => CallError::from_status(status),
+                None => {
+                    open.timer = None;
+                    return Poll::Ready(None);
+                }
+            }
+        };
+        self.open = None;
+        Poll::Ready(Some(Err(error)))
+    }
+}

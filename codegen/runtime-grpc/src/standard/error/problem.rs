@@ -1,0 +1,144 @@
+//! The content of a status other than its code.
+
+use prost::Message;
+use prost_types::Any;
+use tonic::metadata::MetadataMap;
+use tonic::{Code, Status};
+
+use super::details::Detail;
+
+// A status travels in headers, of which peers accept 16 KiB or less. The message is sent twice: percent-encoded, which
+// can triple its size, and with the details, which base64 enlarges by a third.
+const MAX_MESSAGE_SIZE: usize = 1024;
+const MAX_DETAILS_SIZE: usize = 6 << 10;
+
+/// The message, details and metadata of an error.
+///
+/// ```
+/// use counterpart_grpc::standard::details::{Duration, RetryInfo};
+/// use counterpart_grpc::standard::{Problem, StatusError};
+///
+/// let retry = RetryInfo { retry_delay: Some(Duration { seconds: 30, nanos: 0 }) };
+/// let error = StatusError::Unavailable(Problem::new("the index is being rebuilt").with_detail(&retry));
+/// assert_eq!(error.find_detail::<RetryInfo>(), Some(retry));
+/// ```
+///
+/// A server sends the first 1 KiB of the message. If the details exceed 6 KiB, it drops the last ones and logs that.
+#[derive(Debug, Clone, Default)]
+pub struct Problem(Box<Content>);
+
+#[derive(Debug, Clone, Default)]
+struct Content {
+    message: String,
+    details: Vec<Any>,
+    metadata: MetadataMap,
+}
+
+impl Problem {
+    /// Creates a problem with a message for the caller.
+    pub fn new(message: impl Into<String>) -> Self {
+        Self(Box::new(Content { message: message.into(), ..Content::default() }))
+    }
+
+    /// Reads a status. `None` if its details are not a `google.rpc.Status`.
+    pub fn from_status(status: &Status) -> Option<Self> {
+        let details = tonic_types::pb::Status::decode(status.details()).ok()?.details;
+        Some(Self(Box::new(Content {
+            message: status.message().to_owned(),
+            details,
+            metadata: status.metadata().clone(),
+        })))
+    }
+
+    /// Adds a detail.
+    #[must_use]
+    pub fn with_detail<D: Detail>(mut self, detail: &D) -> Self {
+        self.0.details.push(packed(D::NAME, detail));
+        self
+    }
+
+    /// Sets the metadata that is sent with the status.
+    #[must_use]
+    pub fn with_metadata(mut self, metadata: MetadataMap) -> Self {
+        self.0.metadata = metadata;
+        self
+    }
+
+    /// The message for the caller.
+    pub fn message(&self) -> &str {
+        &self.0.message
+    }
+
+    /// The first detail of this type.
+    pub fn find_detail<D: Detail>(&self) -> Option<D> {
+        self.decode_detail(D::NAME)
+    }
+
+    /// All details, still encoded.
+    pub fn details(&self) -> &[Any] {
+        &self.0.details
+    }
+
+    /// The metadata. In a client, these are the headers and trailers of the response.
+    pub fn metadata(&self) -> &MetadataMap {
+        &self.0.metadata
+    }
+
+    #[doc(hidden)]
+    pub fn decode_detail<M: Message + Default>(&self, name: &str) -> Option<M> {
+        self.details_named(name).find_map(|detail| M::decode(detail.value.as_slice()).ok())
+    }
+
+    /// Puts a detail that identifies the error first, so that it is the last to be dropped. It replaces others of its type.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn led_by<M: Message>(mut self, name: &str, detail: &M) -> Self {
+        self.0.details.retain(|other| !has_name(other, name));
+        self.0.details.insert(0, packed(name, detail));
+        self
+    }
+
+    pub(super) fn details_named(&self, name: &str) -> impl Iterator<Item = &Any> {
+        self.0.details.iter().filter(move |detail| has_name(detail, name))
+    }
+
+    pub(super) fn into_status(self, code: Code) -> Status {
+        let Content { mut message, mut details, metadata } = *self.0;
+        message.truncate(message.floor_char_boundary(MAX_MESSAGE_SIZE));
+        while details.iter().map(Message::encoded_len).sum::<usize>() > MAX_DETAILS_SIZE
+            && let Some(dropped) = details.pop()
+        {
+            tracing::warn!(
+                detail = dropped.type_url,
+                "a detail of an error is not sent, because the status is too large"
+            );
+        }
+        if details.is_empty() {
+            return Status::with_metadata(code, message, metadata);
+        }
+        let wire = tonic_types::pb::Status { code: code.into(), message, details };
+        let encoded = wire.encode_to_vec();
+        Status::with_details_and_metadata(code, wire.message, encoded.into(), metadata)
+    }
+}
+
+impl From<&str> for Problem {
+    fn from(message: &str) -> Self {
+        Self::new(message)
+    }
+}
+
+impl From<String> for Problem {
+    fn from(message: String) -> Self {
+        Self::new(message)
+    }
+}
+
+fn packed(name: &str, detail: &impl Message) -> Any {
+    Any { type_url: format!("type.googleapis.com/{name}"), value: detail.encode_to_vec() }
+}
+
+/// Only the last segment of the URL identifies a type.
+fn has_name(detail: &Any, name: &str) -> bool {
+    detail.type_url.rsplit('/').next() == Some(name)
+}

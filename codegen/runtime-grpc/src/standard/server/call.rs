@@ -1,0 +1,160 @@
+//! The context of a call.
+
+use std::any::Any;
+use std::fmt;
+use std::ops::Deref;
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::time::Duration;
+
+use tokio::time::Instant;
+use tonic::codegen::http::Uri;
+use tonic::metadata::{KeyAndValueRef, MetadataMap};
+use tonic::{Request, Status};
+
+use crate::timeout::requested_timeout;
+
+/// tonic's server has a timer for the deadline too, and reports `CANCELLED` when it fires. Ours has to be earlier.
+const HEAD_START: Duration = Duration::from_millis(2);
+
+/// The call that a handler serves.
+///
+/// It dereferences to tonic's request without the message, which has `metadata()`, `extensions()`, `remote_addr()`
+/// and, with TLS, `peer_certs()`. Cloning is cheap, and every clone refers to the same call.
+#[derive(Clone)]
+pub struct Call(Arc<Shared>);
+
+struct Shared {
+    request: Request<()>,
+    uri: Uri,
+    deadline: Option<Instant>,
+    caller: OnceLock<Box<dyn Any + Send + Sync>>,
+    reply: Mutex<Reply>,
+}
+
+/// The parts of the response that are not returned by the handler.
+#[derive(Default)]
+struct Reply {
+    headers: MetadataMap,
+    trailers: MetadataMap,
+    delays_headers: bool,
+    /// Set if a message of a request stream was refused. It ends the call, whatever the handler returns.
+    rejection: Option<Status>,
+}
+
+impl Call {
+    pub(super) fn new(uri: Uri, request: Request<()>) -> Self {
+        let deadline = requested_timeout(request.metadata()).map(|timeout| Instant::now() + timeout);
+        Self(Arc::new(Shared { request, uri, deadline, caller: OnceLock::new(), reply: Mutex::default() }))
+    }
+
+    /// The full name of the service: `etcdserverpb.KV`.
+    pub fn service(&self) -> &str {
+        split_path(self.0.uri.path()).0
+    }
+
+    /// The name of the method: `Put`.
+    pub fn method(&self) -> &str {
+        split_path(self.0.uri.path()).1
+    }
+
+    /// The instant at which the caller stops waiting, if it has set one. The handler is dropped then.
+    pub fn deadline(&self) -> Option<Instant> {
+        self.0.deadline
+    }
+
+    /// The value that the [authenticator](super::Server::authenticate) returned. `None` if it has another type.
+    pub fn caller<C: Any>(&self) -> Option<&C> {
+        self.0.caller.get()?.downcast_ref()
+    }
+
+    /// Changes the metadata that is sent before the response.
+    ///
+    /// A response stream begins as soon as its handler waits for the first time, unless [`Self::delay_headers`] was
+    /// called. Headers that are set later are sent with the trailers.
+    pub fn edit_headers<T>(&self, edit: impl FnOnce(&mut MetadataMap) -> T) -> T {
+        edit(&mut self.reply().headers)
+    }
+
+    /// Changes the metadata that is sent after the response, with the status.
+    pub fn edit_trailers<T>(&self, edit: impl FnOnce(&mut MetadataMap) -> T) -> T {
+        edit(&mut self.reply().trailers)
+    }
+
+    /// Sends the headers of a response stream only with its first message. Call it before the first `.await`.
+    ///
+    /// The caller's function returns when the headers arrive, so the caller must not wait for it before it sends a
+    /// message that the handler needs.
+    pub fn delay_headers(&self) {
+        self.reply().delays_headers = true;
+    }
+
+    pub(super) fn respond_by(&self) -> Option<Instant> {
+        self.0.deadline.map(|deadline| deadline.checked_sub(HEAD_START).unwrap_or(deadline))
+    }
+
+    pub(super) fn set_caller(&self, caller: Box<dyn Any + Send + Sync>) {
+        // The authenticator runs once.
+        let _ = self.0.caller.set(caller);
+    }
+
+    pub(super) fn delays_headers(&self) -> bool {
+        self.reply().delays_headers
+    }
+
+    pub(super) fn reject(&self, status: Status) {
+        self.reply().rejection.get_or_insert(status);
+    }
+
+    pub(super) fn take_rejection(&self) -> Option<Status> {
+        self.reply().rejection.take()
+    }
+
+    pub(super) fn take_headers(&self) -> MetadataMap {
+        std::mem::take(&mut self.reply().headers)
+    }
+
+    /// The status that ends the response, with all metadata that has not been sent. `None` stands for a plain `OK`.
+    pub(super) fn final_status(&self, error: Option<Status>) -> Option<Status> {
+        let Reply { headers, trailers, .. } = std::mem::take(&mut *self.reply());
+        if headers.is_empty() && trailers.is_empty() {
+            return error;
+        }
+        let mut status = error.unwrap_or_else(|| Status::ok(""));
+        append_metadata(status.metadata_mut(), &headers);
+        append_metadata(status.metadata_mut(), &trailers);
+        Some(status)
+    }
+
+    fn reply(&self) -> MutexGuard<'_, Reply> {
+        self.0.reply.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl Deref for Call {
+    type Target = Request<()>;
+
+    fn deref(&self) -> &Request<()> {
+        &self.0.request
+    }
+}
+
+/// The metadata is not printed, because it contains credentials.
+impl fmt::Debug for Call {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Call").field("path", &self.0.uri.path()).finish_non_exhaustive()
+    }
+}
+
+/// `/service/method`
+pub(super) fn split_path(path: &str) -> (&str, &str) {
+    path.strip_prefix('/').and_then(|path| path.split_once('/')).unwrap_or_default()
+}
+
+fn append_metadata(target: &mut MetadataMap, source: &MetadataMap) {
+    for entry in source.iter() {
+        match entry {
+            KeyAndValueRef::Ascii(key, value) => target.append(key.clone(), value.clone()),
+            KeyAndValueRef::Binary(key, value) => target.append_bin(key.clone(), value.clone()),
+        };
+    }
+}

@@ -1,0 +1,215 @@
+//! One request on its way: authentication, decoding, validation, the handler, and the response.
+
+use std::any::Any;
+use std::convert::Infallible;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::pin::{Pin, pin};
+use std::sync::Arc;
+use std::task::Poll;
+
+use futures_core::Stream;
+use http_body_util::BodyExt;
+use prost::Message;
+use tokio::sync::mpsc;
+use tonic::body::Body;
+use tonic::codegen::http;
+use tonic::server::{Grpc, StreamingService};
+use tonic::{Request, Response, Status, Streaming};
+use tonic_prost::ProstCodec;
+
+use super::call::split_path;
+use super::failure::{internal_error, not_implemented};
+use super::response::{Single, Streamed, refusal};
+use super::{Call, Failure, Receiver, Sender, Settings};
+use crate::standard::MethodError;
+
+/// Messages that are buffered for a slow caller before [`Sender::send`] waits.
+const BUFFERED_MESSAGES: usize = 16;
+
+/// The response of a [`Server`](super::Server).
+pub type ResponseFuture = Pin<Box<dyn Future<Output = Result<http::Response<Body>, Infallible>> + Send>>;
+
+/// Validates a message of a request.
+pub(super) type Check<Q> = fn(&Q) -> Result<(), Status>;
+
+/// A message that can be sent and received.
+pub trait Wire: Message + Default + Unpin + 'static {}
+
+impl<M: Message + Default + Unpin + 'static> Wire for M {}
+
+/// A request whose method generated code has yet to choose.
+#[derive(Debug)]
+pub struct Exchange {
+    pub(super) request: http::Request<Body>,
+    pub(super) settings: Arc<Settings>,
+}
+
+impl Exchange {
+    /// The name of the called method.
+    pub fn method(&self) -> &str {
+        split_path(self.request.uri().path()).1
+    }
+
+    /// Responds to a method that the contract does not have.
+    pub fn unknown(self) -> ResponseFuture {
+        Box::pin(std::future::ready(Ok(not_implemented().into_http())))
+    }
+
+    /// One request message, one response message.
+    pub fn unary<Q: Wire, R: Wire, E: MethodError, F>(
+        self,
+        check: Check<Q>,
+        handler: impl FnOnce(Call, Q) -> F + Send + 'static,
+    ) -> ResponseFuture
+    where
+        F: Future<Output = Result<R, Failure<E>>> + Send,
+    {
+        self.respond(move |call, messages| async move {
+            let handling = async {
+                let request = Receiver::only_message(messages, check).await?;
+                conclude(&call, handler(call.clone(), request).await)
+            };
+            Single::respond(&call, guarded(&call, pin!(handling)).await)
+        })
+    }
+
+    /// A request stream, one response message.
+    pub fn client_stream<Q: Wire, R: Wire, E: MethodError, F>(
+        self,
+        check: Check<Q>,
+        handler: impl FnOnce(Call, Receiver<Q>) -> F + Send + 'static,
+    ) -> ResponseFuture
+    where
+        F: Future<Output = Result<R, Failure<E>>> + Send,
+    {
+        self.noticing_cancellation().respond(move |call, messages| async move {
+            let requests = Receiver::new(messages, check, call.clone());
+            let handling = async { conclude(&call, handler(call.clone(), requests).await) };
+            Single::respond(&call, guarded(&call, pin!(handling)).await)
+        })
+    }
+
+    /// One request message, a response stream.
+    pub fn server_stream<Q: Wire, R: Wire, E: MethodError, F>(
+        self,
+        check: Check<Q>,
+        handler: impl FnOnce(Call, Q, Sender<R>) -> F + Send + 'static,
+    ) -> ResponseFuture
+    where
+        F: Future<Output = Result<(), Failure<E>>> + Send,
+    {
+        self.respond(move |call, messages| async move {
+            let request = guarded(&call, pin!(Receiver::only_message(messages, check))).await;
+            let request = request.map_err(|status| refusal(&call, status))?;
+            stream(call, |call, responses| handler(call, request, responses)).await
+        })
+    }
+
+    /// A request stream, a response stream.
+    pub fn duplex<Q: Wire, R: Wire, E: MethodError, F>(
+        self,
+        check: Check<Q>,
+        handler: impl FnOnce(Call, Receiver<Q>, Sender<R>) -> F + Send + 'static,
+    ) -> ResponseFuture
+    where
+        F: Future<Output = Result<(), Failure<E>>> + Send,
+    {
+        self.noticing_cancellation().respond(move |call, messages| {
+            let requests = Receiver::new(messages, check, call.clone());
+            stream(call, |call, responses| handler(call, requests, responses))
+        })
+    }
+
+    /// tonic reports a cancelled request stream as complete, so a handler would store half of an upload. Other errors of
+    /// the body reach the handler.
+    fn noticing_cancellation(self) -> Self {
+        let interrupted = |_| Status::aborted("the request stream was cut off");
+        Self { request: self.request.map(|body| Body::new(body.map_err(interrupted))), ..self }
+    }
+
+    /// Every kind of call is a stream in both directions for tonic, which reads nothing of the request then. So no message
+    /// of an unknown caller is decoded.
+    fn respond<Q: Wire, R: Wire, S, F>(
+        self,
+        serve: impl FnOnce(Call, Streaming<Q>) -> F + Send + 'static,
+    ) -> ResponseFuture
+    where
+        S: Stream<Item = Result<R, Status>> + Send + 'static,
+        F: Future<Output = Result<Response<S>, Status>> + Send,
+    {
+        let Self { request, settings } = self;
+        let mut grpc = settings.apply(Grpc::new(ProstCodec::<R, Q>::default()));
+        let uri = request.uri().clone();
+        let admit = move |request: Request<Streaming<Q>>| async move {
+            let (metadata, extensions, messages) = request.into_parts();
+            let call = Call::new(uri, Request::from_parts(metadata, extensions, ()));
+            if let Some(authenticator) = &settings.authenticator {
+                let caller = guarded(&call, pin!(async { authenticator(call.clone()).await })).await;
+                call.set_caller(caller.map_err(|status| refusal(&call, status))?);
+            }
+            serve(call, messages).await
+        };
+        Box::pin(async move { Ok(grpc.streaming(Once(Some(admit)), request).await) })
+    }
+}
+
+async fn stream<R: Wire, E: MethodError, F>(
+    call: Call,
+    handler: impl FnOnce(Call, Sender<R>) -> F + Send + 'static,
+) -> Result<Response<Streamed<R>>, Status>
+where
+    F: Future<Output = Result<(), Failure<E>>> + Send,
+{
+    let (sender, messages) = mpsc::channel(BUFFERED_MESSAGES);
+    let of_task = call.clone();
+    let task = async move {
+        let handling = async { conclude(&of_task, handler(of_task.clone(), Sender(sender)).await) };
+        guarded(&of_task, pin!(handling)).await
+    };
+    Streamed::respond(call, messages, task).await
+}
+
+fn conclude<R, E: MethodError>(call: &Call, result: Result<R, Failure<E>>) -> Result<R, Status> {
+    match call.take_rejection() {
+        Some(rejection) => Err(rejection),
+        None => result.map_err(|failure| failure.into_status(call)),
+    }
+}
+
+/// Ends `work` at the deadline, and turns a panic into `INTERNAL`.
+async fn guarded<T>(call: &Call, mut work: Pin<&mut impl Future<Output = Result<T, Status>>>) -> Result<T, Status> {
+    let mut timer = pin!(call.respond_by().map(tokio::time::sleep_until));
+    std::future::poll_fn(|context| match catch_unwind(AssertUnwindSafe(|| work.as_mut().poll(context))) {
+        Ok(Poll::Pending) => match timer.as_mut().as_pin_mut() {
+            Some(timer) => timer.poll(context).map(|()| Err(Status::deadline_exceeded("the deadline has passed"))),
+            None => Poll::Pending,
+        },
+        Ok(done) => done,
+        Err(payload) => Poll::Ready(Err(log_panic(call, &*payload))),
+    })
+    .await
+}
+
+fn log_panic(call: &Call, payload: &(dyn Any + Send)) -> Status {
+    let text = payload.downcast_ref::<&str>().copied().or_else(|| payload.downcast_ref::<String>().map(String::as_str));
+    tracing::error!(service = call.service(), method = call.method(), panic = text, "the handler panicked");
+    internal_error()
+}
+
+/// A function as the service that tonic calls for one request.
+struct Once<C>(Option<C>);
+
+impl<Q, R, S, F, C> StreamingService<Q> for Once<C>
+where
+    C: FnOnce(Request<Streaming<Q>>) -> F,
+    F: Future<Output = Result<Response<S>, Status>>,
+    S: Stream<Item = Result<R, Status>>,
+{
+    type Response = R;
+    type ResponseStream = S;
+    type Future = F;
+
+    fn call(&mut self, request: Request<Streaming<Q>>) -> F {
+        self.0.take().expect("tonic calls a service once for each request")(request)
+    }
+}

@@ -1,0 +1,105 @@
+//! Errors of handlers.
+
+use std::error::Error;
+use std::fmt;
+use std::panic::Location;
+
+use tonic::Status;
+
+use super::{Call, Interrupted};
+use crate::standard::{MethodError, StatusError};
+
+type Cause = Box<dyn Error + Send + Sync>;
+
+/// The reason why a handler did not succeed. `E` is the error type of the method.
+///
+/// `?` and `.into()` create it from an error of the method, and from any other error, such as one of a database.
+/// The latter is logged with its location, and the caller receives `INTERNAL` without the cause.
+/// A `tonic::Status` is sent if it is one of the method's errors, and is an internal failure otherwise.
+///
+/// ```
+/// use counterpart_grpc::standard::{Failure, StatusError};
+///
+/// fn read(path: &str) -> Result<String, Failure<StatusError>> {
+///     if !std::fs::exists(path)? {
+///         return Err(StatusError::NotFound("no such file".into()).into());
+///     }
+///     Ok(std::fs::read_to_string(path)?)
+/// }
+/// ```
+#[derive(Debug)]
+#[non_exhaustive]
+pub enum Failure<E> {
+    /// An error of the method.
+    Problem(E),
+    /// The server does not implement the method.
+    Unimplemented,
+    /// Any other failure.
+    Internal(Internal),
+}
+
+impl<E, C: Into<Cause>> From<C> for Failure<E> {
+    #[track_caller]
+    fn from(cause: C) -> Self {
+        Self::Internal(Internal { cause: cause.into(), place: Location::caller() })
+    }
+}
+
+impl<E: From<StatusError>> From<StatusError> for Failure<E> {
+    fn from(error: StatusError) -> Self {
+        Self::Problem(error.into())
+    }
+}
+
+impl<E: MethodError> Failure<E> {
+    pub(super) fn into_status(self, call: &Call) -> Status {
+        match self {
+            Self::Problem(error) => error.into_status(call.service()),
+            Self::Unimplemented => not_implemented(),
+            Self::Internal(failure) if failure.cause.is::<Interrupted>() => Status::cancelled(failure.to_string()),
+            Self::Internal(failure) => match failure.cause.downcast_ref::<Status>().and_then(E::from_status) {
+                Some(error) => error.into_status(call.service()),
+                None => failure.log(call),
+            },
+        }
+    }
+}
+
+/// An internal failure: its cause, and the line that returned it.
+#[derive(Debug)]
+pub struct Internal {
+    cause: Cause,
+    place: &'static Location<'static>,
+}
+
+impl Internal {
+    /// The cause.
+    pub fn cause(&self) -> &(dyn Error + Send + Sync + 'static) {
+        &*self.cause
+    }
+
+    fn log(&self, call: &Call) -> Status {
+        let (service, method, cause) = (call.service(), call.method(), self.cause() as &dyn Error);
+        tracing::error!(service, method, cause, place = %self.place, "the handler failed");
+        internal_error()
+    }
+}
+
+impl fmt::Display for Internal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.cause.fmt(f)
+    }
+}
+
+/// The default of a function of `PartialHandlers`.
+pub fn unimplemented<A, R, E>(_arguments: A) -> std::future::Ready<Result<R, Failure<E>>> {
+    std::future::ready(Err(Failure::Unimplemented))
+}
+
+pub(super) fn not_implemented() -> Status {
+    Status::unimplemented("the server does not implement this method")
+}
+
+pub(super) fn internal_error() -> Status {
+    Status::internal("internal error")
+}

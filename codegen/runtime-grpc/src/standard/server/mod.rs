@@ -1,0 +1,160 @@
+//! Serves the handlers of a service.
+
+mod call;
+mod exchange;
+mod failure;
+mod response;
+mod streams;
+
+use std::any::Any;
+use std::convert::Infallible;
+use std::fmt;
+use std::pin::Pin;
+use std::sync::Arc;
+use std::task::{Context, Poll};
+
+use bytes::Bytes;
+use tonic::Status;
+use tonic::body::Body;
+use tonic::codec::{Codec, CompressionEncoding};
+use tonic::codegen::{Body as HttpBody, Service, StdError, http};
+use tonic::server::{Grpc, NamedService};
+
+pub use self::call::Call;
+pub use self::exchange::{Exchange, ResponseFuture};
+pub use self::failure::{Failure, Internal, unimplemented};
+pub use self::streams::{Interrupted, Receiver, Sender};
+use super::StatusError;
+
+/// The generated choice of a handler for each method of a service.
+pub trait Routes: Send + Sync + 'static {
+    /// The full name of the service.
+    const SERVICE: &'static str;
+
+    /// Calls the handler.
+    fn route(self: Arc<Self>, exchange: Exchange) -> ResponseFuture;
+}
+
+/// A service with its handlers. It is a service of tower, so layers and tonic's interceptors can wrap it.
+///
+/// A handler is dropped when its caller leaves or the deadline passes. Spawn a task for work that has to be completed.
+pub struct Server<R> {
+    routes: Arc<R>,
+    settings: Arc<Settings>,
+}
+
+type Authentication = Pin<Box<dyn Future<Output = Result<Box<dyn Any + Send + Sync>, Status>> + Send>>;
+
+#[derive(Clone, Default)]
+struct Settings {
+    authenticator: Option<Arc<dyn Fn(Call) -> Authentication + Send + Sync>>,
+    accepted_encodings: Vec<CompressionEncoding>,
+    sent_encodings: Vec<CompressionEncoding>,
+    max_request_size: Option<usize>,
+    max_response_size: Option<usize>,
+}
+
+impl<R: Routes> Server<R> {
+    #[doc(hidden)]
+    pub fn new(routes: R) -> Self {
+        Self { routes: Arc::new(routes), settings: Arc::default() }
+    }
+
+    /// Runs a function before the request is decoded. Handlers get its value from [`Call::caller`], and its error ends the
+    /// call, also for methods that do not declare that error.
+    #[must_use]
+    pub fn authenticate<C, F>(self, authenticator: impl Fn(Call) -> F + Send + Sync + 'static) -> Self
+    where
+        C: Any + Send + Sync,
+        F: Future<Output = Result<C, Failure<StatusError>>> + Send + 'static,
+    {
+        let erased = move |call: Call| -> Authentication {
+            let authenticating = authenticator(call.clone());
+            Box::pin(async move {
+                let caller = authenticating.await.map_err(|failure| failure.into_status(&call))?;
+                Ok(Box::new(caller) as Box<dyn Any + Send + Sync>)
+            })
+        };
+        self.with(|settings| settings.authenticator = Some(Arc::new(erased)))
+    }
+
+    /// Accepts requests that are compressed in this way.
+    #[must_use]
+    pub fn accept_compressed(self, encoding: CompressionEncoding) -> Self {
+        self.with(|settings| settings.accepted_encodings.push(encoding))
+    }
+
+    /// Compresses responses in this way for callers that accept it.
+    #[must_use]
+    pub fn send_compressed(self, encoding: CompressionEncoding) -> Self {
+        self.with(|settings| settings.sent_encodings.push(encoding))
+    }
+
+    /// Limits the size of a received message, in bytes. The default is 4 MiB.
+    #[must_use]
+    pub fn max_decoding_message_size(self, limit: usize) -> Self {
+        self.with(|settings| settings.max_request_size = Some(limit))
+    }
+
+    /// Limits the size of a sent message, in bytes. By default there is no limit.
+    #[must_use]
+    pub fn max_encoding_message_size(self, limit: usize) -> Self {
+        self.with(|settings| settings.max_response_size = Some(limit))
+    }
+
+    fn with(mut self, change: impl FnOnce(&mut Settings)) -> Self {
+        change(Arc::make_mut(&mut self.settings));
+        self
+    }
+}
+
+impl Settings {
+    fn apply<C: Codec>(&self, mut grpc: Grpc<C>) -> Grpc<C> {
+        grpc = self.accepted_encodings.iter().copied().fold(grpc, Grpc::accept_compressed);
+        grpc = self.sent_encodings.iter().copied().fold(grpc, Grpc::send_compressed);
+        grpc = self.max_request_size.into_iter().fold(grpc, Grpc::max_decoding_message_size);
+        self.max_response_size.into_iter().fold(grpc, Grpc::max_encoding_message_size)
+    }
+}
+
+impl<R: Routes, B> Service<http::Request<B>> for Server<R>
+where
+    B: HttpBody<Data = Bytes> + Send + 'static,
+    B::Error: Into<StdError>,
+{
+    type Response = http::Response<Body>;
+    type Error = Infallible;
+    type Future = ResponseFuture;
+
+    fn poll_ready(&mut self, _: &mut Context<'_>) -> Poll<Result<(), Infallible>> {
+        Poll::Ready(Ok(()))
+    }
+
+    fn call(&mut self, request: http::Request<B>) -> ResponseFuture {
+        let is_ours = call::split_path(request.uri().path()).0 == R::SERVICE;
+        let exchange = Exchange { request: request.map(Body::new), settings: Arc::clone(&self.settings) };
+        if is_ours { Arc::clone(&self.routes).route(exchange) } else { exchange.unknown() }
+    }
+}
+
+impl<R: Routes> NamedService for Server<R> {
+    const NAME: &'static str = R::SERVICE;
+}
+
+impl<R> Clone for Server<R> {
+    fn clone(&self) -> Self {
+        Self { routes: Arc::clone(&self.routes), settings: Arc::clone(&self.settings) }
+    }
+}
+
+impl<R: Routes> fmt::Debug for Server<R> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Server").field("service", &R::SERVICE).field("settings", &self.settings).finish_non_exhaustive()
+    }
+}
+
+impl fmt::Debug for Settings {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Settings").field("authenticates", &self.authenticator.is_some()).finish_non_exhaustive()
+    }
+}

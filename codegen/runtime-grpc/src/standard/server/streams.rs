@@ -1,0 +1,104 @@
+//! The streams of a handler.
+
+use std::fmt;
+use std::pin::Pin;
+use std::task::{Context, Poll, ready};
+
+use futures_core::Stream;
+use tokio::sync::mpsc;
+use tonic::{Status, Streaming};
+
+use super::Call;
+use super::exchange::Check;
+
+/// The reason why a handler cannot send or receive any more messages. Pass it on with `?`.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Interrupted {
+    /// The caller has left, or the call has ended.
+    Cancelled,
+    /// A message of the caller is invalid, or the stream broke. The call ends with the reason, whatever the handler returns.
+    Rejected(String),
+}
+
+impl fmt::Display for Interrupted {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Cancelled => f.write_str("the call was cancelled"),
+            Self::Rejected(reason) => f.write_str(reason),
+        }
+    }
+}
+
+impl std::error::Error for Interrupted {}
+
+/// The messages of a request stream. Each is validated before the handler receives it.
+///
+/// `None` means that the caller has sent everything. A stream that is cut off ends with an error.
+#[derive(Debug)]
+pub struct Receiver<Q> {
+    messages: Streaming<Q>,
+    check: Check<Q>,
+    call: Call,
+    interrupted: Option<Interrupted>,
+}
+
+impl<Q> Receiver<Q> {
+    pub(super) fn new(messages: Streaming<Q>, check: Check<Q>, call: Call) -> Self {
+        Self { messages, check, call, interrupted: None }
+    }
+
+    /// Waits for the next message. After an error, it returns that error again. It is safe to cancel.
+    pub async fn message(&mut self) -> Result<Option<Q>, Interrupted> {
+        let next = std::future::poll_fn(|context| Pin::new(&mut *self).poll_next(context)).await;
+        next.or_else(|| self.interrupted.clone().map(Err)).transpose()
+    }
+
+    /// The only message of a method without a request stream.
+    pub(super) async fn only_message(mut messages: Streaming<Q>, check: Check<Q>) -> Result<Q, Status> {
+        let message = messages.message().await?.ok_or_else(|| Status::internal("the request has no message"))?;
+        if messages.message().await?.is_some() {
+            return Err(Status::internal("the request has more than one message"));
+        }
+        check(&message).map(|()| message)
+    }
+}
+
+impl<Q> Stream for Receiver<Q> {
+    type Item = Result<Q, Interrupted>;
+
+    fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+        if self.interrupted.is_some() {
+            return Poll::Ready(None);
+        }
+        let Some(received) = ready!(Pin::new(&mut self.messages).poll_next(context)) else { return Poll::Ready(None) };
+        let checked = received.and_then(|message| (self.check)(&message).map(|()| message));
+        Poll::Ready(Some(checked.map_err(|status| {
+            let interrupted = Interrupted::Rejected(status.message().to_owned());
+            self.call.reject(status);
+            self.interrupted.insert(interrupted).clone()
+        })))
+    }
+}
+
+/// Sends the messages of a response stream, which ends when the handler returns.
+#[derive(Debug)]
+pub struct Sender<R>(pub(super) mpsc::Sender<R>);
+
+impl<R> Clone for Sender<R> {
+    fn clone(&self) -> Self {
+        Self(self.0.clone())
+    }
+}
+
+impl<R> Sender<R> {
+    /// Sends a message. Waits while the caller is slow to receive.
+    pub async fn send(&self, message: R) -> Result<(), Interrupted> {
+        self.0.send(message).await.map_err(|_| Interrupted::Cancelled)
+    }
+
+    /// Waits until the call has ended. Only other tasks need this: the handler itself is dropped when the caller leaves.
+    pub async fn closed(&self) {
+        self.0.closed().await;
+    }
+}

@@ -1,0 +1,114 @@
+//! Flow control, TLS and failures of connections.
+
+use std::future::poll_fn;
+
+use base64::prelude::{BASE64_STANDARD, Engine};
+use bytes::Bytes;
+use counterpart_grpc::STREAM_WINDOW;
+use counterpart_grpc_tests::grpc::{self, CallError, Code};
+use counterpart_grpc_tests::shop;
+use counterpart_test_support::wait::eventually;
+use tokio::net::{TcpListener, TcpStream};
+use tokio_stream::StreamExt;
+use tonic::service::Routes;
+use tonic::transport::{Certificate, ClientTlsConfig, Identity, ServerTlsConfig};
+
+use crate::shop::{Shop, connect, item, serve, serve_with};
+
+/// An empty message in a frame of its own, as grpc-go sends it. tonic would put many into one frame.
+const SMALLEST_FRAME: Bytes = Bytes::from_static(&[0; 5]);
+
+/// More of them than the window of a stream admits.
+const FRAMES: usize = 60_000;
+
+/// Sends frames until the window of the stream is used up. Returns their number.
+async fn fill_window(stream: &mut h2::SendStream<Bytes>) -> usize {
+    let fitting = STREAM_WINDOW as usize / SMALLEST_FRAME.len() - 10;
+    send_frames(stream, fitting).await;
+    fitting
+}
+
+async fn send_frames(stream: &mut h2::SendStream<Bytes>, count: usize) {
+    for _ in 0..count {
+        stream.reserve_capacity(SMALLEST_FRAME.len());
+        while stream.capacity() < SMALLEST_FRAME.len() {
+            poll_fn(|context| stream.poll_capacity(context)).await.unwrap().unwrap();
+        }
+        stream.send_data(SMALLEST_FRAME, false).unwrap();
+    }
+}
+
+#[tokio::test]
+async fn a_slow_handler_makes_the_caller_wait() {
+    let shop = Shop::default();
+    let socket = TcpStream::connect(serve(Routes::new(shop::service(shop.clone())))).await.unwrap();
+    let (mut client, mut connection) = h2::client::handshake(socket).await.unwrap();
+    let mut ping = connection.ping_pong().unwrap();
+    tokio::spawn(connection);
+    let request = http::Request::post("http://shop/shop.v1.Shop/Stock").body(()).unwrap();
+    let (response, mut requests) = client.send_request(request, false).unwrap();
+    requests.send_data(Bytes::from_static(b"\0\0\0\0\x06\x0a\x04wait"), false).unwrap();
+    eventually("the handler stops reading", async || shop.messages() == 1).await;
+
+    let sent = fill_window(&mut requests).await;
+    ping.ping(h2::Ping::opaque()).await.expect("the server keeps the connection");
+    shop.0.resume.notify_one();
+    send_frames(&mut requests, FRAMES - sent).await;
+    requests.send_data(Bytes::new(), true).unwrap();
+    response.await.unwrap();
+    assert_eq!((shop.complete(), shop.messages()), (1, FRAMES + 1));
+}
+
+#[tokio::test]
+async fn a_slow_caller_makes_the_server_wait() {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let address = listener.local_addr().unwrap();
+    let calling = tokio::spawn(async move { connect(address).await.list(item("", 0)).await.unwrap().into_inner() });
+    let mut connection = h2::server::handshake(listener.accept().await.unwrap().0).await.unwrap();
+    let (_request, mut respond) = connection.accept().await.unwrap().unwrap();
+    let mut ping = connection.ping_pong().unwrap();
+    tokio::spawn(async move { connection.accept().await });
+    let mut responses = respond.send_response(http::Response::new(()), false).unwrap();
+    let messages = calling.await.unwrap();
+
+    let sent = fill_window(&mut responses).await;
+    ping.ping(h2::Ping::opaque()).await.expect("the client keeps the connection");
+    let reading = tokio::spawn(messages.map(Result::unwrap).fold(0, |count, _| count + 1));
+    send_frames(&mut responses, FRAMES - sent).await;
+    let ok = [(http::HeaderName::from_static("grpc-status"), http::HeaderValue::from_static("0"))];
+    responses.send_trailers(ok.into_iter().collect()).unwrap();
+    assert_eq!(reading.await.unwrap(), FRAMES);
+}
+
+#[tokio::test]
+async fn handlers_see_the_address_and_the_certificate_of_the_peer() {
+    let certified = rcgen::generate_simple_self_signed(["localhost".to_owned()]).unwrap();
+    let pem = |label: &str, der: &[u8]| {
+        format!("-----BEGIN {label}-----\n{}\n-----END {label}-----\n", BASE64_STANDARD.encode(der))
+    };
+    let certificate = pem("CERTIFICATE", certified.cert.der());
+    let authority = Certificate::from_pem(&certificate);
+    let identity = Identity::from_pem(certificate, pem("PRIVATE KEY", &certified.signing_key.serialize_der()));
+    let tls = ServerTlsConfig::new().identity(identity.clone()).client_ca_root(authority.clone());
+    let address = serve_with(grpc::server().tls_config(tls).unwrap(), Routes::new(shop::service(Shop::default())));
+
+    let url = format!("https://{address}");
+    assert!(grpc::connect(&url).await.is_err(), "the certificate is not trusted");
+    let tls = ClientTlsConfig::new().domain_name("localhost").ca_certificate(authority).identity(identity);
+    let channel = grpc::endpoint(url).unwrap().tls_config(tls).unwrap().connect().await.unwrap();
+    let response = shop::Client::new(channel).get(item("peer", 0)).await.unwrap();
+    assert_eq!(response.into_inner().name, "127.0.0.1 Some(1)");
+}
+
+#[tokio::test]
+async fn a_failed_connection_is_no_error_of_the_method() {
+    let socket = tokio::net::TcpSocket::new_v4().unwrap();
+    // Bound, so that no other test gets the port, and not listening.
+    socket.bind(([127, 0, 0, 1], 0).into()).unwrap();
+    let channel = grpc::endpoint(format!("http://{}", socket.local_addr().unwrap())).unwrap().connect_lazy();
+    let error = shop::Client::new(channel).get(item("a", 0)).await.unwrap_err();
+    assert!(matches!(&error, CallError::Transport(status) if status.code() == Code::Unavailable), "{error:?}");
+
+    let without_scheme = grpc::endpoint("localhost:50051").unwrap_err();
+    assert_eq!(without_scheme.to_string(), "the URL must begin with `http://`, `https://` or `unix:`");
+}

@@ -1,0 +1,16 @@
+//! Tests of generated code for protos without our options.
+
+#![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
+
+mod calls;
+mod connections;
+mod declarations;
+mod drift;
+mod errors;
+mod etcd;
+mod interop;
+mod names;
+mod projects;
+mod public;
+mod shop;
+mod streams;

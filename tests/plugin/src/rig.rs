@@ -7,7 +7,7 @@ use plugin::{server, version};
 use tokio::net::TcpListener;
 use tokio_stream::wrappers::TcpListenerStream;
 use tonic::service::Routes;
-use tonic::transport::{Channel, Endpoint, Server};
+use tonic::transport::Channel;
 
 use crate::handler::Scripted;
 use crate::script::Script;
@@ -45,7 +45,7 @@ pub async fn serve(routes: Routes) -> u16 {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let port = listener.local_addr().expect("a bound listener has an address").port();
     let incoming = TcpListenerStream::new(listener);
-    drop(tokio::spawn(Server::builder().add_routes(routes).serve_with_incoming(incoming)));
+    drop(tokio::spawn(counterpart_grpc::standard::server().add_routes(routes).serve_with_incoming(incoming)));
     port
 }
 
@@ -55,6 +55,5 @@ pub async fn serve(routes: Routes) -> u16 {
 ///
 /// If no server listens on it.
 pub async fn connect(port: u16) -> Channel {
-    let endpoint = Endpoint::from_shared(format!("http://127.0.0.1:{port}")).expect("an address");
-    endpoint.connect().await.expect("somebody listens")
+    counterpart_grpc::standard::connect(format!("http://127.0.0.1:{port}")).await.expect("somebody listens")
 }

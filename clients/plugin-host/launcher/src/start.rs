@@ -27,7 +27,7 @@ use tokio::time::{Instant, timeout_at};
 use tokio_rustls::TlsConnector;
 use tokio_rustls::rustls::ClientConfig;
 use tonic::Code;
-use tonic::transport::{Channel, Endpoint, Uri};
+use tonic::transport::{Channel, Uri};
 
 use crate::connection::Connection;
 use crate::error::{ProviderError, Reason};
@@ -162,7 +162,9 @@ where
         let stream = stream.take().ok_or_else(|| io::Error::other("the provider has closed the connection"));
         async move { stream }
     });
-    Ok(Endpoint::from_static("http://localhost").connect_with_connector(connector).await?)
+    // These windows make the provider wait while the host is slow to read its events.
+    let endpoint = plugin::counterpart_grpc::standard::endpoint("http://localhost")?;
+    Ok(endpoint.connect_with_connector(connector).await?)
 }
 
 async fn check_health(channel: Channel) -> Result<(), Reason> {

@@ -9,7 +9,6 @@ use counterpart_plugin_protocol::{Certificate, Handshake, PROTOCOL_VERSION, envi
 use plugin::server::Provider;
 use tokio::signal::unix::{SignalKind, signal};
 use tonic::service::Routes;
-use tonic::transport::Server;
 
 use crate::listener::Listener;
 use crate::shutdown::Shutdown;
@@ -120,7 +119,7 @@ impl Plugin {
                 () = shutdown.started() => tokio::time::sleep(LAST_RESPONSES).await,
             }
         };
-        let router = Server::builder().add_routes(self.services);
+        let router = counterpart_grpc::standard::server().add_routes(self.services);
         let connections = self.listener.accept();
         let serving = async {
             let served = router.serve_with_incoming_shutdown(connections, self.shutdown.clone().started()).await;

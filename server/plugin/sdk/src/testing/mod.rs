@@ -38,7 +38,7 @@ use plugin::version::V1_0_0;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, BufReader};
 use tokio::process::{Child, Command};
 use tokio::task::JoinHandle;
-use tonic::transport::{Channel, Endpoint};
+use tonic::transport::Channel;
 
 pub use self::life_cycle::Sample;
 use crate::serve::{Host, Plugin};
@@ -99,7 +99,7 @@ impl TestPlugin {
             Address::Unix(path) => format!("unix://{}", path.display()),
             Address::Tcp(address) => format!("http://{address}"),
         };
-        let channel = Endpoint::from_shared(address).expect("the address is valid").connect().await;
+        let channel = counterpart_grpc::standard::connect(address).await;
         let channel = channel.expect("the plugin accepts connections");
         Self { client: Client::new(channel.clone(), V1_0_0), channel, process }
     }

@@ -117,6 +117,14 @@ impl Build {
         self
     }
 
+    /// Sets the version of CustomResourceDefinitions, which have none unless one has the label
+    /// `app.kubernetes.io/version`. Other contracts state their own.
+    #[must_use]
+    pub fn version(mut self, version: impl Into<String>) -> Self {
+        self.version = Some(version.into());
+        self
+    }
+
     /// Generates only the client or only the server.
     #[must_use]
     pub fn sides(mut self, sides: Sides) -> Self {

@@ -52,14 +52,6 @@ impl Settings {
     }
 }
 
-impl From<&Settings> for Build {
-    fn from(settings: &Settings) -> Self {
-        let Settings { document, shown, name, version, published, layout, sides, enums, command } = settings.clone();
-        let build = Self::new(document).shown(shown).name(name).published(published).layout(layout);
-        Self { version, ..build.sides(sides).enums(enums).command(command) }
-    }
-}
-
 /// Generates code from an OpenAPI document, without writing it. `progress` is called at the start of each stage.
 pub fn generate(settings: &Settings, progress: &mut dyn FnMut(Stage)) -> Product {
     generate_with_interface(settings, Interface::default(), progress)
@@ -67,7 +59,7 @@ pub fn generate(settings: &Settings, progress: &mut dyn FnMut(Stage)) -> Product
 
 /// Like [`generate`], with the shapes and names of an interface.
 pub fn generate_with_interface(settings: &Settings, interface: Interface, progress: &mut dyn FnMut(Stage)) -> Product {
-    Language::OpenApi.run(&Build::from(settings).interface(interface), progress).into_product()
+    Language::OpenApi.run(&build(settings).interface(interface), progress).into_product()
 }
 
 /// Generates a client with progenitor's interface instead of Counterpart's own: see [`Build::progenitor`].
@@ -77,7 +69,7 @@ pub fn generate_progenitor_client(
     style: crate::InterfaceStyle,
     progress: &mut dyn FnMut(Stage),
 ) -> Product {
-    Language::OpenApi.run(&Build::from(settings).progenitor(style), progress).into_product()
+    Language::OpenApi.run(&build(settings).progenitor(style), progress).into_product()
 }
 
 /// Generates a crate for gRPC from a contract in protocol buffers, without writing it. `command` is the one to run again
@@ -90,4 +82,10 @@ pub fn generate_proto(project: &Project, command: &str) -> Product {
 pub fn generate_proto_with_interface(project: &Project, command: &str, interface: Interface) -> Product {
     let build = Build::from(project).shown(format!("contracts/{}", project.name)).command(command);
     Language::Proto.run(&build.interface(interface), &mut |_| ()).into_product()
+}
+
+fn build(settings: &Settings) -> Build {
+    let Settings { document, shown, name, version, published, layout, sides, enums, command } = settings.clone();
+    let build = Build::new(document).shown(shown).name(name).published(published).layout(layout);
+    Build { version, ..build.sides(sides).enums(enums).command(command) }
 }

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
+use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_proto::Role;
 use serde::{Deserialize, Serialize};
 
@@ -27,7 +28,11 @@ pub(crate) struct Manifest {
 
 impl Manifest {
     /// The manifest of a version, with paths that this process can open.
-    pub(crate) fn read(version: &Path) -> Result<Self, String> {
+    pub(crate) fn read(version: &Path, diagnostics: &mut Diagnostics) -> Option<Self> {
+        Self::parse(version).map_err(|message| diagnostics.push(Diagnostic::error(codes::load::FILE, message))).ok()
+    }
+
+    fn parse(version: &Path) -> Result<Self, String> {
         let path = version.join(MANIFEST);
         let fault = |error: &dyn std::fmt::Display| format!("`{}` cannot be read: {error}", path.display());
         let text = fs::read_to_string(&path).map_err(|error| fault(&error))?;

@@ -61,6 +61,10 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
     if let Some((flag, ..)) = options.iter().find(|(_, is_set, fitting)| *is_set && !fitting.contains(&language)) {
         return Err(without_effect(flag, &language));
     }
+    if build.version.is_some() && build.project.is_none() && language != Crd {
+        let place = if language == Proto { "`version` in their declarations" } else { "`info.version`" };
+        return Err(UsageError(format!("`--version` has no effect on {language}, which have {place}; remove it")));
+    }
     match language {
         OpenApi if build.is_for_progenitor() => check_progenitor(build),
         Proto => check_protos(build),

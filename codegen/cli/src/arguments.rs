@@ -174,7 +174,7 @@ never changes: later changes of the document need a new version. A document with
 `orders.yaml`, uses `published/orders/`; if you rename the document, move its versions too.
 
 Protos are copied with their imports and declarations: `shop.proto` or the folder `shop` to `published/shop/VERSION/`. Their
-version is `version = \"1.0.0\"` in `shop.counterpart.toml`.
+version is `version = \"1.0.0\"` in `shop.counterpart.toml`. CustomResourceDefinitions are copied in the same way.
 
 From then on, trait implementations and clients name the version that they were written for. After a change that concerns
 them, the compiler rejects the old version and lists the changes.";
@@ -184,6 +184,9 @@ them, the compiler rejects the old version and lists the changes.";
 pub(crate) struct Publish {
     #[command(flatten)]
     pub(crate) input: Input,
+    /// Version of CustomResourceDefinitions [default: their label `app.kubernetes.io/version`]
+    #[arg(long)]
+    pub(crate) version: Option<String>,
     /// Format of diagnostics.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,

@@ -1,12 +1,13 @@
 //! `counterpart publish`: freezes the present version of a contract next to it.
 
-use counterpart_build::{Generation, Language, Publication};
+use counterpart_build::{Build, Generation, Language, Publication};
 
 use crate::arguments::Publish;
 use crate::{ExitStatus, input, report};
 
 pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
-    let mut generation = report::with_progress(&input::for_inspection(&arguments.input)?)?;
+    let build = arguments.version.iter().fold(input::for_inspection(&arguments.input)?, Build::version);
+    let mut generation = report::with_progress(&build)?;
     let publication = generation.publish().map_err(|error| format!("the contract cannot be published: {error}"))?;
     report::print(&generation, arguments.format);
     match publication {

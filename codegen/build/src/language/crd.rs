@@ -1,26 +1,99 @@
 //! The stages for CustomResourceDefinitions.
 
-use std::path::Path;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
 
-use counterpart_emit::Layout;
+use counterpart_check::evolution::Versioned as _;
+use counterpart_crd::{Model, Settings, definitions_at, definitions_in, holds_definitions};
+use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_emit::Options;
+use counterpart_proto::Role;
 
+use super::{UNVERSIONED, count};
 use crate::build::Build;
-use crate::product::Generation;
+use crate::pipeline::Stages;
+use crate::product::{ContractFile, Generation, Product, Stage};
+use crate::publish::Publisher;
+use crate::published::{snapshot_folder, snapshots, version_of};
+use crate::snapshot::Manifest;
 
+pub(super) struct Definitions(Model);
+
+/// Whether a file has a definition, or a file directly in a folder does.
 pub(super) fn has_definitions(input: &Path) -> bool {
-    let is_definition = |path: &std::path::PathBuf| {
-        std::fs::read_to_string(path).is_ok_and(|text| text.contains("CustomResourceDefinition"))
-    };
-    counterpart_crd::definitions_in(input).is_ok_and(|files| files.iter().any(is_definition))
+    definitions_in(input).unwrap_or_else(|_| vec![input.to_owned()]).iter().any(|file| holds_definitions(file))
 }
 
-pub(super) fn run(build: &Build, generation: &mut Generation) {
-    let options = build.options(None);
-    let Layout::Crate(package) = options.layout else { return };
-    let definitions = build.inputs.iter().flat_map(|input| counterpart_crd::definitions_in(input)).flatten().collect();
-    let (name, shown, command) = (build.contract_name(), options.source, options.command);
-    let request = counterpart_crd::Request { definitions, name, package, shown, command };
-    let product = &mut generation.product;
-    product.files = counterpart_crd::generate(&request, &mut product.sources, &mut product.diagnostics);
-    product.documents = request.definitions;
+impl Stages for Definitions {
+    type Contract = Model;
+
+    fn load(build: &Build, generation: &mut Generation, progress: &mut dyn FnMut(Stage)) -> Option<Self> {
+        let product = &mut generation.product;
+        let mut files = Vec::new();
+        for input in &build.inputs {
+            match definitions_at(input) {
+                Ok(found) => files.extend(found),
+                Err(error) => product.diagnostics.push(unreadable(input, &error)),
+            }
+        }
+        generation.folders = build.inputs.iter().filter(|input| input.is_dir()).cloned().collect();
+
+        progress(Stage::Lower);
+        let model = lower(build, &files, build.version.clone(), product)?;
+        generation.copy = copy(&files).map_err(|diagnostic| product.diagnostics.push(*diagnostic)).ok()?;
+        generation.version_place = (model.version().text != UNVERSIONED).then(|| model.place());
+        generation.summary = Some(count(model.kinds(), "kind"));
+        generation.publisher = Some(Publisher::Snapshot {
+            folder: snapshot_folder(&build.inputs),
+            without_version: without_version(&model).into(),
+        });
+        Some(Self(model))
+    }
+
+    fn published_versions(build: &Build) -> Vec<PathBuf> {
+        snapshots(&snapshot_folder(&build.inputs))
+    }
+
+    fn load_published(build: &Build, folder: &Path, product: &mut Product) -> Option<Model> {
+        let manifest = Manifest::read(folder, &mut product.diagnostics)?;
+        lower(build, &manifest.entries, Some(version_of(folder)), product)
+    }
+
+    fn contract(&mut self) -> &mut Model {
+        &mut self.0
+    }
+
+    fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) {
+        product.files = counterpart_crd::emit(&self.0, options, build.interface, &mut product.diagnostics);
+    }
+}
+
+fn lower(build: &Build, files: &[PathBuf], version: Option<String>, product: &mut Product) -> Option<Model> {
+    product.documents.extend_from_slice(files);
+    let settings = Settings { name: build.contract_name(), version };
+    counterpart_crd::load(files, &settings, &mut product.sources, &mut product.diagnostics)
+}
+
+/// The files under their own names. Those of different folders can have the same one.
+fn copy(files: &[PathBuf]) -> Result<Vec<ContractFile>, Box<Diagnostic>> {
+    let mut taken = BTreeSet::new();
+    let copy_file = |file: &PathBuf| {
+        let mut path = file.file_name().unwrap_or_default().to_string_lossy().into_owned();
+        while !taken.insert(path.to_lowercase()) {
+            path.insert(0, '_');
+        }
+        let bytes = std::fs::read(file).map_err(|error| unreadable(file, &error))?;
+        Ok(ContractFile { path, bytes, role: Role::Entry })
+    };
+    files.iter().map(copy_file).collect()
+}
+
+fn unreadable(path: &Path, error: &std::io::Error) -> Diagnostic {
+    Diagnostic::error(codes::load::FILE, format!("`{}` cannot be read: {error}", path.display()))
+}
+
+fn without_version(model: &Model) -> Diagnostic {
+    Diagnostic::error(codes::proto::NO_VERSION, "the definitions have no version, so they cannot be published")
+        .at(model.place(), "no label `app.kubernetes.io/version`")
+        .help("add `app.kubernetes.io/version: 1.0.0` to `metadata.labels`, or publish with `--version 1.0.0`")
 }

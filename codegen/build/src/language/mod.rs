@@ -12,6 +12,9 @@ use crate::pipeline;
 use crate::product::{Generation, Stage};
 use crate::usage::UsageError;
 
+/// The version of protos and definitions that declare none.
+const UNVERSIONED: &str = "0.0.0";
+
 /// The language of a contract.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
@@ -25,7 +28,8 @@ pub enum Language {
 }
 
 impl Language {
-    /// A file that is nothing else counts as an OpenAPI document, whose reader explains what it lacks.
+    /// A file that is nothing else counts as an OpenAPI document, whose reader explains what it lacks. In a folder,
+    /// definitions win: they have to be directly in it, while protos can be anywhere below.
     pub(crate) fn of(input: &Path) -> Result<Self, UsageError> {
         let shown = input.display();
         if input.is_file() {
@@ -53,7 +57,7 @@ impl Language {
         match self {
             Self::OpenApi => pipeline::run::<openapi::OpenApi>(build, &mut generation, progress),
             Self::Proto => pipeline::run::<proto::Protos>(build, &mut generation, progress),
-            Self::Crd => crd::run(build, &mut generation),
+            Self::Crd => pipeline::run::<crd::Definitions>(build, &mut generation, progress),
         }
         generation
     }

@@ -7,7 +7,7 @@ use counterpart_emit::{Layout, Options, Runtime, rpc};
 use counterpart_model::rpc::Contract;
 use counterpart_proto::{Input, Loaded, Request, Role, Search};
 
-use super::count;
+use super::{UNVERSIONED, count};
 use crate::build::Build;
 use crate::pipeline::Stages;
 use crate::product::{ContractFile, Generation, Product, Stage};
@@ -15,9 +15,6 @@ use crate::project::{Project, ProjectKind};
 use crate::publish::Publisher;
 use crate::published::{snapshot_folder, snapshots, version_of};
 use crate::snapshot::Manifest;
-
-/// The version of protos that declare none.
-const UNVERSIONED: &str = "0.0.0";
 
 pub(super) struct Protos(Loaded);
 
@@ -60,8 +57,7 @@ impl Stages for Protos {
         let files = if let Some(ProjectKind::Proto { document }) = build.project.as_ref().map(|project| &project.kind) {
             Search::new(vec![folder.join(document)], root)
         } else {
-            let unreadable = |message| product.diagnostics.push(Diagnostic::error(codes::proto::IMPORT, message));
-            let Manifest { entries, declarations } = Manifest::read(folder).map_err(unreadable).ok()?;
+            let Manifest { entries, declarations } = Manifest::read(folder, &mut product.diagnostics)?;
             Search::new(entries, root).with_declarations(declarations)
         };
         let input = search(&files, product);

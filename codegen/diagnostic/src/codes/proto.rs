@@ -35,11 +35,15 @@ crate::code::codes! {
     ///
     /// Rename one of them.
     NAME_CLASH = "CP5005" "names are identical in Rust";
-    /// Protocol Buffers documents have no version, so `contract.toml` specifies it:
+    /// Protocol Buffers have no version, and publishing needs one. For `shop.proto`, write it at the top of
+    /// `shop.counterpart.toml`. If the contract has a `contract.toml`, write it there:
     ///
     /// ```toml
     /// version = "1.0.0"
     /// ```
+    ///
+    /// CustomResourceDefinitions take it from the label `app.kubernetes.io/version`, or from
+    /// `counterpart publish --version 1.0.0`.
     NO_VERSION = "CP5006" "contract without a version";
 
     /// If methods have `error` or `event_stream` in their option, their service must specify its error codes,

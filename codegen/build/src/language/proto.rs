@@ -43,7 +43,8 @@ impl Stages for Protos {
 
         progress(Stage::Lower);
         let loaded = lower(build, input, build.version.as_deref().unwrap_or(UNVERSIONED), product)?;
-        generation.version_place = build.project.as_ref().map(|project| project.version_place(&mut product.sources));
+        let of_project = || build.project.as_ref().map(|project| project.version_place(&mut product.sources));
+        generation.version_place = loaded.contract.version_span.or_else(of_project);
         generation.summary = Some(summary(&loaded.contract));
         Some(Self(loaded))
     }
@@ -110,16 +111,12 @@ fn with_grpc_runtime(options: &Options) -> Options {
 
 /// `2 services with 14 methods, and 31 messages`
 fn summary(contract: &Contract) -> String {
-    let services = counterpart_check::evolution::Versioned::services(contract).len();
+    let services = contract.services.len() + contract.standard_services.len();
     let messages = count(contract.messages.len(), "message");
     if services == 0 {
         return format!("{messages}, and no service");
     }
-    format!(
-        "{} with {}, and {messages}",
-        count(services, "service"),
-        count(contract.services.iter().map(|service| service.methods.len()).sum(), "method")
-    )
+    format!("{} with {}, and {messages}", count(services, "service"), count(contract.method_count(), "method"))
 }
 
 fn project_without_version(project: &Project, product: &mut Product) -> Diagnostic {

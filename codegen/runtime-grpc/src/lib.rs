@@ -88,6 +88,7 @@ pub mod server;
 pub mod standard;
 mod status;
 mod timeout;
+pub mod validation;
 
 /// Used by the macros and by generated code; not covered by semantic versioning.
 #[doc(hidden)]

@@ -227,6 +227,66 @@ crate::code::codes! {
     /// ```
     DESCRIPTOR_SET = "CP5043" "invalid descriptor set";
 
+    /// The rules of `(buf.validate.field)` must be those for the type of the field. Lists and maps have rules
+    /// of their own, and `unique` does not apply to messages.
+    ///
+    /// ```proto
+    /// repeated string tags = 1 [(buf.validate.field).string.min_len = 1];
+    /// ```
+    ///
+    /// Write the rules for the type:
+    ///
+    /// ```proto
+    /// repeated string tags = 1 [(buf.validate.field).repeated.items.string.min_len = 1];
+    /// ```
+    RULE_TYPE = "CP5060" "rule for another type";
+    /// A `pattern` must have the syntax of RE2, which has no look-around and no backreferences.
+    ///
+    /// ```proto
+    /// string name = 1 [(buf.validate.field).string.pattern = "^(?!admin$)[a-z]+$"];
+    /// ```
+    ///
+    /// Use other rules for what RE2 cannot express:
+    ///
+    /// ```proto
+    /// string name = 1 [(buf.validate.field).string = { pattern: "^[a-z]+$", not_in: ["admin"] }];
+    /// ```
+    RULE_PATTERN = "CP5061" "invalid pattern in a rule";
+    /// `(buf.validate.message).oneof` must list at least one field of its message, and each only once.
+    ///
+    /// ```proto
+    /// message Owner {
+    ///   option (buf.validate.message).oneof = { fields: ["user", "team"] };
+    ///   string user = 1;
+    ///   string team = 2;
+    /// }
+    /// ```
+    ONEOF_RULE = "CP5062" "invalid `oneof` rule";
+    /// Generated servers enforce the standard rules of protovalidate. They do not enforce CEL expressions,
+    /// predefined rules, the options of protoc-gen-validate, rules that are newer than Counterpart, or rules
+    /// inside a message of another crate. Services with the option `counterpart.v1.service` enforce no rules.
+    ///
+    /// ```proto
+    /// int32 size = 1 [(buf.validate.field).cel_expression = "this % 2 == 0"];
+    /// ```
+    ///
+    /// Check such a condition in the handler.
+    RULE_NOT_ENFORCED = "CP5063" "rule is not enforced";
+    /// `google.api.field_behavior = REQUIRED` is not enforced where that could reject a legitimate request: on
+    /// a number, boolean or enum whose zero is a value, on some of the fields of a `oneof`, and on a field
+    /// whose comment limits it to the first message of a stream.
+    ///
+    /// ```proto
+    /// int32 count = 1 [(google.api.field_behavior) = REQUIRED];
+    /// ```
+    ///
+    /// With presence, zero differs from no value:
+    ///
+    /// ```proto
+    /// optional int32 count = 1 [(google.api.field_behavior) = REQUIRED];
+    /// ```
+    REQUIRED_NOT_ENFORCED = "CP5064" "`REQUIRED` is not enforced";
+
     /// A name consists only of underscores, from which no Rust name can be made, or the code of prost would not
     /// compile with it: a map of enums that is named like a keyword of Rust, or an enum `Inner` next to a
     /// message that uses it. Rename it.

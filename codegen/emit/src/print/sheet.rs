@@ -32,6 +32,12 @@ impl Sheet {
         self.indent();
     }
 
+    /// Like [`Self::open`], for a head that cannot be broken because a bracket stays open: `call(|value| {`.
+    pub(crate) fn open_unbroken(&mut self, head: impl AsRef<str>) {
+        self.line(head);
+        self.indent();
+    }
+
     /// Ends a block.
     pub(crate) fn close(&mut self, end: impl AsRef<str>) {
         self.dedent();

@@ -24,6 +24,7 @@ mod rust_type;
 mod server;
 mod standard;
 mod transport;
+mod validation;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::rpc::Contract;
@@ -61,6 +62,7 @@ pub fn emit_with_interface(input: Input<'_>, interface: Interface, diagnostics: 
     files.extend((!folder::is_compact(input.contract)).then(|| descriptors::descriptors_file(input, set.clone())));
     files.extend(messages::message_files(input, set, diagnostics));
     files.extend(redacted::redacted_file(input));
+    files.extend(validation::validation_file(input));
     files.extend((!input.contract.services.is_empty()).then(|| transport::transport_file(input)));
     files.extend(standard::problem_file(input));
     for service in &input.contract.standard_services {

@@ -3,11 +3,15 @@
 mod error;
 mod message;
 mod method;
+mod rules;
 mod standard;
 
 pub use error::{Code, Detail, OutcomeNumbers, Problems, RetryRule};
 pub use message::{Cardinality, Enum, EnumValue, Field, FieldKind, Message, Oneof, Scalar, TypeName};
 pub use method::{Effect, EventVariant, Events, Head, Input, Method, Output, Service};
+pub use rules::{
+    ExclusiveFields, FieldRules, Literal, MessageRules, Nested, Requirement, Rule, RuleGroup, Rules, ValueRules,
+};
 pub use standard::{DeclaredError, StandardMethod, StandardService, StatusCode};
 
 use counterpart_diagnostic::Span;
@@ -35,6 +39,7 @@ pub struct Contract {
     pub messages: Vec<Message>,
     /// The contract's own enumerations.
     pub enums: Vec<Enum>,
+    pub rules: Rules,
 }
 
 /// A package with types.
@@ -62,8 +67,8 @@ impl Contract {
     }
 
     /// Whether a message is validated.
-    pub fn has_rules(&self, _full_name: &str) -> bool {
-        false
+    pub fn has_rules(&self, full_name: &str) -> bool {
+        self.rules.messages.contains_key(full_name)
     }
 
     /// Finds one of the contract's own messages by its full name.

@@ -6,6 +6,7 @@ mod events;
 mod ignored;
 mod method;
 mod paths;
+mod rules;
 mod scope;
 mod selection;
 mod service;
@@ -74,6 +75,7 @@ pub(crate) fn lower(request: &Request<'_>, compiled: &Compiled, diagnostics: &mu
         services,
         standard_services: standard,
         errors: standard::lower_errors(&lowering),
+        rules: rules::lower(&lowering, &messages, diagnostics),
         packages: lowering.paths.packages,
         messages,
         enums,

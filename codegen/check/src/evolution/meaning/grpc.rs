@@ -8,7 +8,7 @@ use counterpart_model::rpc::{
 };
 
 use super::super::graph::{Component, Graph, Node, NodeId, Part};
-use super::{Meaning, Operation, TYPE};
+use super::{Meaning, Operation, TYPE, grpc_rules};
 
 /// Adds a contract to the graph.
 pub(in super::super) fn add<'c>(contract: &'c Contract, graph: &mut Graph) -> Meaning<'c> {
@@ -19,6 +19,7 @@ pub(in super::super) fn add<'c>(contract: &'c Contract, graph: &mut Graph) -> Me
         messages,
         enums,
         errors: _,
+        rules: _,
         documents: _,
         packages: _,
         extern_packages: _,
@@ -198,6 +199,7 @@ impl<'c> Builder<'c, '_> {
             node.name = Some(Component::Message(short(name).to_owned()));
             node.value(TYPE, Some("message"));
             let Message { fields, oneofs: _, name: _, docs: _, origin: _ } = message;
+            grpc_rules::add_to_message(self.contract, message, &mut node);
             for field in fields {
                 let part = self.field(message, field);
                 node.part(Part::Field(field.name.wire.clone()), part);
@@ -239,6 +241,7 @@ impl<'c> Builder<'c, '_> {
         node.state("secret", *secret);
         node.state("opaque", *opaque);
         node.state("required", *required);
+        grpc_rules::add_to_field(self.contract, message, field, &mut node);
         let schema = match kind {
             FieldKind::Scalar(scalar) => {
                 let mut schema = Node::default();

@@ -6,6 +6,7 @@
 
 mod content;
 mod grpc;
+mod grpc_rules;
 mod operation;
 mod policy;
 mod problem;

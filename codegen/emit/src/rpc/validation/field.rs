@@ -1,0 +1,114 @@
+//! The checks of one field.
+
+use counterpart_model::rpc::{Cardinality, Field, FieldKind, FieldRules, Message, Nested, Scalar, ValueRules};
+
+use super::is_missing;
+use super::rule::{self, Patterns, pascal};
+use crate::print::{Sheet, literal};
+
+pub(super) struct FieldPrinter<'a> {
+    pub(super) message: &'a Message,
+    pub(super) field: &'a Field,
+    pub(super) patterns: &'a mut Patterns,
+    pub(super) sheet: &'a mut Sheet,
+}
+
+impl FieldPrinter<'_> {
+    pub(super) fn print(mut self, rules: &FieldRules) {
+        self.sheet.open_unbroken(format!("at.field({}, |at| {{", self.description(rules)));
+        if let Some(requirement) = rules.required {
+            let condition = is_missing(&is_absent(self.message, self.field), requirement);
+            self.sheet.line(format!("if {condition} {{ return at.missing(); }}"));
+        }
+        if rules.checks_value() {
+            self.sheet.line(self.binding());
+            self.value(&rules.value);
+            self.elements("at.keys(value.keys()", &rules.keys);
+            let is_map = matches!(self.field.cardinality, Cardinality::Map(_));
+            self.elements(if is_map { "at.values(value" } else { "at.items(value" }, &rules.elements);
+        }
+        self.sheet.close("});");
+    }
+
+    fn description(&self, rules: &FieldRules) -> String {
+        let kind = match &self.field.kind {
+            FieldKind::Scalar(scalar) => pascal(scalar.word()),
+            FieldKind::Enum(_) => "Enum".to_owned(),
+            FieldKind::Message(_) => if rules.is_group { "Group" } else { "Message" }.to_owned(),
+        };
+        let name = literal::string(&self.field.name.wire);
+        let mut description = format!("Field::new({}, {name}, Type::{kind})", self.field.number);
+        if let Cardinality::Map(key) = self.field.cardinality {
+            description.push_str(&format!(".by_key(Type::{})", pascal(key.word())));
+        }
+        if self.field.secret {
+            description.push_str(".secret()");
+        }
+        description
+    }
+
+    /// Defines `value`, or returns if the field is unset.
+    fn binding(&self) -> String {
+        match Storage::of(self.message, self.field) {
+            Storage::Plain(place) => format!("let value = &{place};"),
+            Storage::Optional(place) => format!("let Some(value) = &{place} else {{ return }};"),
+            Storage::Variant { place, variant } => format!("let Some({variant}(value)) = &{place} else {{ return }};"),
+        }
+    }
+
+    fn value(&mut self, rules: &ValueRules) {
+        if rules.skip_zero {
+            self.sheet.line("if is_zero(value) { return; }");
+        }
+        for rule in &rules.rules {
+            self.sheet.code(rule::call(rule, self.patterns));
+        }
+        match rules.nested {
+            Some(Nested::Whole) => self.sheet.line("at.message(value);"),
+            Some(Nested::Partial) => self.sheet.line("at.partial_message(value);"),
+            None => {}
+        }
+    }
+
+    fn elements(&mut self, call: &str, rules: &ValueRules) {
+        if !rules.is_empty() {
+            self.sheet.open_unbroken(format!("{call}, |at, value| {{"));
+            self.value(rules);
+            self.sheet.close("});");
+        }
+    }
+}
+
+/// A condition that is true if a field is unset.
+pub(super) fn is_absent(message: &Message, field: &Field) -> String {
+    let has_length = matches!(field.kind, FieldKind::Scalar(Scalar::String | Scalar::Bytes))
+        || matches!(field.cardinality, Cardinality::Repeated | Cardinality::Map(_));
+    match Storage::of(message, field) {
+        Storage::Plain(_) if field.cardinality == Cardinality::Required => "false".to_owned(),
+        Storage::Plain(place) if has_length => format!("{place}.is_empty()"),
+        Storage::Plain(place) => format!("is_zero(&{place})"),
+        Storage::Optional(place) => format!("{place}.is_none()"),
+        Storage::Variant { place, variant } => format!("!matches!({place}, Some({variant}(_)))"),
+    }
+}
+
+/// Where prost keeps the value of a field.
+enum Storage {
+    Plain(String),
+    Optional(String),
+    Variant { place: String, variant: String },
+}
+
+impl Storage {
+    fn of(message: &Message, field: &Field) -> Self {
+        if let Some(oneof) = field.oneof.and_then(|index| message.oneofs.get(index)) {
+            let variant = format!("types::{}::{}", oneof.rust, field.variant);
+            return Self::Variant { place: format!("self.{}", oneof.name.rust), variant };
+        }
+        let place = format!("self.{}", field.name.rust);
+        match (&field.cardinality, &field.kind) {
+            (Cardinality::Optional, _) | (Cardinality::Implicit, FieldKind::Message(_)) => Self::Optional(place),
+            _ => Self::Plain(place),
+        }
+    }
+}

@@ -1,0 +1,80 @@
+//! The module `validation`: an implementation of `Validate` for each message with rules.
+//!
+//! ```text
+//! impl Validate for types::User {
+//!     fn check(&self, at: &mut Checker) {
+//!         at.field(Field::new(1, "name", Type::String), |at| {
+//!             let value = &self.name;
+//!             at.string(value, Text::MinLen(3));
+//!         });
+//!     }
+//! }
+//! ```
+
+mod field;
+mod rule;
+
+use counterpart_model::rpc::{ExclusiveFields, Message, MessageRules, Requirement};
+
+use self::field::FieldPrinter;
+use self::rule::Patterns;
+use super::folder::{file, sheet};
+use super::{Input, rust_type};
+use crate::options::File;
+use crate::print::{Sheet, literal};
+
+/// The file, if a message has rules.
+pub(super) fn validation_file(input: Input<'_>) -> Option<File> {
+    let all = &input.contract.rules.messages;
+    if all.is_empty() {
+        return None;
+    }
+    let mut sheet = sheet(input, "Checks of the rules that the contract specifies for its messages.");
+    sheet.line("pub use counterpart_grpc::validation::{Validate, Violation, Violations};");
+    sheet.line("use counterpart_grpc::validation::prelude::*;");
+    sheet.blank();
+    sheet.line("use super::types;");
+    let mut patterns = Patterns::default();
+    for message in &input.contract.messages {
+        if let Some(rules) = all.get(&message.name.wire) {
+            print_message(message, rules, &mut patterns, &mut sheet);
+        }
+    }
+    sheet.blank();
+    patterns.print(&mut sheet);
+    Some(file(input, "validation.rs", sheet))
+}
+
+fn print_message(message: &Message, rules: &MessageRules, patterns: &mut Patterns, sheet: &mut Sheet) {
+    sheet.blank();
+    sheet.open(format!("impl Validate for {} {{", rust_type::message(&message.name)));
+    sheet.open("fn check(&self, at: &mut Checker) {");
+    rules.exclusive.iter().for_each(|rule| print_exclusive(message, rule, sheet));
+    for (index, requirement) in &rules.required_oneofs {
+        let Some(oneof) = message.oneofs.get(*index) else { continue };
+        let condition = is_missing(&format!("self.{}.is_none()", oneof.name.rust), *requirement);
+        sheet.line(format!("if {condition} {{ at.missing_oneof({}); }}", literal::string(&oneof.name.wire)));
+    }
+    for (index, rules) in &rules.fields {
+        let Some(field) = message.fields.get(*index) else { continue };
+        FieldPrinter { message, field, patterns, sheet }.print(rules);
+    }
+    sheet.close("}");
+    sheet.close("}");
+}
+
+fn print_exclusive(message: &Message, rule: &ExclusiveFields, sheet: &mut Sheet) {
+    let fields = || rule.fields.iter().filter_map(|index| message.fields.get(*index));
+    let names = literal::string(&literal::joined(fields().map(|field| field.name.wire.clone())));
+    let absent = literal::list(fields().map(|field| field::is_absent(message, field)));
+    let function = if rule.required { "exactly_one" } else { "at_most_one" };
+    sheet.code(format!("at.{function}({names}, {absent});"));
+}
+
+/// The condition under which a required field or `oneof` is reported.
+fn is_missing(is_absent: &str, requirement: Requirement) -> String {
+    match requirement {
+        Requirement::Always => is_absent.to_owned(),
+        Requirement::UnlessPartial => format!("{is_absent} && !at.is_partial()"),
+    }
+}

@@ -1,0 +1,107 @@
+//! Collects errors in rules, and counts the rules that are not enforced, so that each kind is reported once.
+
+use std::collections::BTreeMap;
+
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
+use prost_reflect::{DynamicMessage, Value};
+
+/// Why a rule is not enforced.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Gap {
+    Cel,
+    Predefined,
+    /// An option of protoc-gen-validate.
+    Legacy,
+    /// With the name of the rule.
+    Unknown(String),
+    /// The rules of a message whose type is in another crate.
+    Extern,
+    /// The rules of a request to a service with the option `counterpart.v1.service`.
+    StrictService,
+    /// `REQUIRED` on a field without presence whose zero can be meant.
+    Zero,
+    /// `REQUIRED` on some of the fields of a `oneof`.
+    Alternative,
+    /// `REQUIRED` for the first message of a stream.
+    FirstMessage,
+}
+
+#[derive(Default)]
+pub(super) struct Findings {
+    errors: Diagnostics,
+    gaps: BTreeMap<Gap, Vec<Span>>,
+    expressions: BTreeMap<String, Vec<String>>,
+}
+
+impl Findings {
+    pub(super) fn error(&mut self, diagnostic: Diagnostic) {
+        self.errors.push(diagnostic);
+    }
+
+    pub(super) fn gap(&mut self, gap: Gap, span: Span) {
+        self.gaps.entry(gap).or_default().push(span);
+    }
+
+    /// Records the value of `cel` or `cel_expression`. `owner` is the full name of the message or field.
+    pub(super) fn expressions(&mut self, owner: &str, rules: &Value, span: Span) {
+        for rule in rules.as_list().unwrap_or_default() {
+            let inner = rule.as_message().and_then(|rule| rule.get_field_by_name("expression"));
+            let expression = inner.as_deref().unwrap_or(rule).as_str().unwrap_or_default();
+            self.expressions.entry(owner.to_owned()).or_default().push(expression.to_owned());
+            self.gap(Gap::Cel, span);
+        }
+    }
+
+    /// Records options of protoc-gen-validate on a field or `oneof`.
+    pub(super) fn legacy(&mut self, options: &DynamicMessage, span: Span) {
+        if options.extensions().any(|(option, _)| matches!(option.full_name(), "validate.rules" | "validate.required"))
+        {
+            self.gap(Gap::Legacy, span);
+        }
+    }
+
+    /// Reports everything, and returns the CEL expressions.
+    pub(super) fn report(self, diagnostics: &mut Diagnostics) -> BTreeMap<String, Vec<String>> {
+        diagnostics.extend(self.errors);
+        for (gap, spans) in self.gaps {
+            let Some(first) = spans.iter().min() else { continue };
+            let label = if spans.len() == 1 { "here".to_owned() } else { format!("the first of {} uses", spans.len()) };
+            diagnostics.push(gap.diagnostic().at(*first, label));
+        }
+        self.expressions
+    }
+}
+
+impl Gap {
+    fn diagnostic(&self) -> Diagnostic {
+        let rule =
+            |what: &str| Diagnostic::unsupported(codes::proto::RULE_NOT_ENFORCED, format!("{what} not enforced"));
+        let required = |place: &str| {
+            Diagnostic::unsupported(
+                codes::proto::REQUIRED_NOT_ENFORCED,
+                format!("`REQUIRED` is not enforced on {place}"),
+            )
+        };
+        let in_handler = "check the condition in the handler";
+        match self {
+            Self::Cel => rule("rules in CEL are").help(in_handler),
+            Self::Predefined => rule("predefined rules are").note("they are written in CEL").help(in_handler),
+            Self::Legacy => rule("rules of protoc-gen-validate are")
+                .note("`buf.validate` rules on the same fields are enforced")
+                .help("convert them to protovalidate: https://protovalidate.com/migration-guides/"),
+            Self::Unknown(name) => rule(&format!("the unknown rule `{name}` is")).help(in_handler),
+            Self::Extern => rule("rules inside messages of another crate are")
+                .help("call `validate` on these messages in the handler, or generate their package into this crate"),
+            Self::StrictService => rule("rules of requests to a service with `counterpart.v1.service` are")
+                .note("such a service can send only the errors that its methods list")
+                .help("call `validate` on the request in the handler, and return one of these errors"),
+            Self::Zero => required("numbers, booleans and enums whose zero is a value")
+                .note("a field without presence is not sent if it is zero, and zero can be what the caller means")
+                .help("make the field `optional`, or reject zero with `(buf.validate.field).required`"),
+            Self::Alternative => required("fields of a `oneof` that also has other fields")
+                .help("to demand one of its fields, mark them all, or use `(buf.validate.oneof).required`"),
+            Self::FirstMessage => required("fields whose comment limits them to the first message of a stream")
+                .help("check the first message in the handler"),
+        }
+    }
+}

@@ -1,0 +1,157 @@
+//! Validation rules: the options of `buf/validate/validate.proto` and `google/api/field_behavior.proto`.
+//!
+//! Both files come from the user, in any version. Options are therefore read by name, and one that is set but not known here
+//! is reported.
+
+mod behavior;
+mod field;
+mod findings;
+mod nesting;
+mod standard;
+
+use std::collections::BTreeSet;
+
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
+use counterpart_model::rpc::{ExclusiveFields, FieldRules, Message, MessageRules, Requirement, Rules};
+use prost_reflect::{DynamicMessage, MessageDescriptor, Value};
+
+use self::behavior::Behavior;
+use self::field::{FieldReader, Ignore};
+use self::findings::{Findings, Gap};
+use super::Lowering;
+
+/// Lowers the rules of the contract's own messages.
+pub(super) fn lower(lowering: &Lowering<'_>, messages: &[Message], diagnostics: &mut Diagnostics) -> Rules {
+    let pool = &lowering.compiled.pool;
+    let methods = pool.services().flat_map(|service| service.methods().collect::<Vec<_>>());
+    let streamed = methods.filter(prost_reflect::MethodDescriptor::is_client_streaming);
+    let streamed: BTreeSet<String> = streamed.map(|method| method.input().full_name().to_owned()).collect();
+
+    let (mut rules, mut findings) = (Rules::default(), Findings::default());
+    for message in messages {
+        let Some(descriptor) = pool.get_message_by_name(&message.name.wire) else { continue };
+        let mut reader = MessageReader { lowering, message, descriptor: &descriptor, findings: &mut findings };
+        let mut lowered = reader.protovalidate();
+        let is_streamed = streamed.contains(&message.name.wire);
+        Behavior { message, descriptor: &descriptor, is_streamed }.add_to(&mut lowered, &mut findings);
+        rules.messages.insert(message.name.wire.clone(), lowered);
+    }
+    nesting::report_extern(pool, messages, &rules, &mut findings);
+    nesting::prune(messages, &mut rules);
+    report_strict_services(lowering, &rules, &mut findings);
+    rules.expressions = findings.report(diagnostics);
+    rules
+}
+
+/// A plain `INVALID_ARGUMENT` would violate the contract of a service whose errors have a message of their own.
+fn report_strict_services(lowering: &Lowering<'_>, rules: &Rules, findings: &mut Findings) {
+    let services = lowering.compiled.pool.services();
+    let generated = services.filter(|service| lowering.service_names.contains_key(service.full_name()));
+    for service in generated.filter(|service| lowering.options.service(&service.options()).is_some()) {
+        for method in service.methods().filter(|method| rules.messages.contains_key(method.input().full_name())) {
+            findings.gap(Gap::StrictService, lowering.places(&method.parent_file()).span(method.path()));
+        }
+    }
+}
+
+struct MessageReader<'a> {
+    lowering: &'a Lowering<'a>,
+    message: &'a Message,
+    descriptor: &'a MessageDescriptor,
+    findings: &'a mut Findings,
+}
+
+impl MessageReader<'_> {
+    fn protovalidate(&mut self) -> MessageRules {
+        let mut rules = MessageRules::default();
+        let options = option(&self.descriptor.options(), "buf.validate.message");
+        let span = self.span(self.descriptor.path(), "buf.validate.message");
+        for (field, value) in options.iter().flat_map(DynamicMessage::fields) {
+            match (field.name(), value) {
+                // Removed in protovalidate 1.0.
+                ("disabled", Value::Bool(true)) => return MessageRules::default(),
+                ("disabled", _) => {}
+                ("oneof", Value::List(all)) => {
+                    let all = all.iter().filter_map(Value::as_message);
+                    rules.exclusive = all.filter_map(|rule| self.exclusive(rule, span)).collect();
+                }
+                ("cel" | "cel_expression", _) => self.findings.expressions(&self.message.name.wire, value, span),
+                (name, _) => self.findings.gap(Gap::Unknown(name.to_owned()), span),
+            }
+        }
+        self.oneofs(&mut rules);
+        for (index, field) in self.message.fields.iter().enumerate() {
+            let Some(descriptor) = self.descriptor.get_field(field.number) else { continue };
+            let is_exclusive = rules.exclusive.iter().any(|rule| rule.fields.contains(&index));
+            // Only one of these fields is set, so the others could not satisfy their rules.
+            let ignore = if is_exclusive { Ignore::IfUnset } else { Ignore::Never };
+            let reader = FieldReader { field, descriptor: &descriptor, findings: self.findings };
+            let lowered = FieldRules { is_group: descriptor.is_group(), ..reader.read(ignore) };
+            rules.fields.insert(index, lowered);
+        }
+        rules
+    }
+
+    fn oneofs(&mut self, rules: &mut MessageRules) {
+        for oneof in self.descriptor.oneofs() {
+            let Some(index) = self.message.oneofs.iter().position(|own| own.name.wire == oneof.name()) else {
+                continue;
+            };
+            let (options, span) = (oneof.options(), self.span(oneof.path(), oneof.name()));
+            self.findings.legacy(&options, span);
+            for (field, value) in option(&options, "buf.validate.oneof").iter().flat_map(DynamicMessage::fields) {
+                match (field.name(), value) {
+                    ("required", Value::Bool(true)) => _ = rules.required_oneofs.insert(index, Requirement::Always),
+                    ("required", Value::Bool(false)) => {}
+                    (name, _) => self.findings.gap(Gap::Unknown(name.to_owned()), span),
+                }
+            }
+        }
+    }
+
+    fn exclusive(&mut self, rule: &DynamicMessage, span: Span) -> Option<ExclusiveFields> {
+        let required = rule.get_field_by_name("required").is_some_and(|value| value.as_bool() == Some(true));
+        let names = rule.get_field_by_name("fields");
+        let names = names.as_deref().and_then(Value::as_list).unwrap_or_default();
+        self.positions(names.iter().filter_map(Value::as_str))
+            .map(|fields| ExclusiveFields { fields, required })
+            .map_err(|fault| {
+                let message = format!("the `oneof` rule of `{}` {fault}", self.message.name.wire);
+                let diagnostic = Diagnostic::error(codes::proto::ONEOF_RULE, message).at(span, "this rule");
+                self.findings.error(diagnostic.help("list fields of this message in `fields`, each once"));
+            })
+            .ok()
+    }
+
+    fn positions<'n>(&self, names: impl Iterator<Item = &'n str>) -> Result<Vec<usize>, String> {
+        let mut positions = Vec::new();
+        for name in names {
+            let position = self.message.fields.iter().position(|field| field.name.wire == name);
+            let position = position.ok_or_else(|| format!("lists the unknown field `{name}`"))?;
+            if positions.contains(&position) {
+                return Err(format!("lists `{name}` twice"));
+            }
+            positions.push(position);
+        }
+        if positions.is_empty() { Err("lists no field".to_owned()) } else { Ok(positions) }
+    }
+
+    fn span(&self, path: &[i32], text: &str) -> Span {
+        self.lowering.places(&self.descriptor.parent_file()).span_of(path, text)
+    }
+}
+
+/// The value of a custom option, if it is set.
+fn option_value<'o>(options: &'o DynamicMessage, full_name: &str) -> Option<&'o Value> {
+    options.extensions().find(|(extension, _)| extension.full_name() == full_name).map(|(_, value)| value)
+}
+
+/// The value of a custom option that is a message.
+fn option(options: &DynamicMessage, full_name: &str) -> Option<DynamicMessage> {
+    option_value(options, full_name)?.as_message().cloned()
+}
+
+/// The name of an enum value in an option. Names have changed less between versions than numbers.
+fn choice(kind: &prost_reflect::Kind, value: &Value) -> Option<String> {
+    Some(kind.as_enum()?.get_value(value.as_enum_number()?)?.name().to_owned())
+}

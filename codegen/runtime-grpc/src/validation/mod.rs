@@ -1,0 +1,76 @@
+//! Checks messages against the rules of their contract: those of [protovalidate], and `google.api.field_behavior`.
+//!
+//! The generated module `validation` implements [`Validate`] for each message that has rules, directly or in the messages
+//! that it contains. Generated servers check each request before its handler runs. A client can do so before it calls:
+//!
+//! ```
+//! use counterpart_grpc::validation::Validate;
+//!
+//! fn print_violations(request: &impl Validate) {
+//!     for violation in request.validate().err().iter().flatten() {
+//!         // For example: `users[0].name`, `string.min_len`, `must be at least 3 characters`
+//!         println!("{}, {}, {}", violation.field(), violation.rule_id(), violation.message());
+//!     }
+//! }
+//! ```
+//!
+//! [protovalidate]: https://protovalidate.com
+
+#[doc(hidden)]
+mod bytes;
+#[doc(hidden)]
+mod checker;
+#[doc(hidden)]
+mod collection;
+#[doc(hidden)]
+mod compare;
+#[doc(hidden)]
+mod path;
+#[doc(hidden)]
+mod pattern;
+#[doc(hidden)]
+mod rule;
+mod status;
+#[doc(hidden)]
+mod text;
+mod violations;
+#[doc(hidden)]
+mod well_known;
+
+pub use violations::{Violation, Violations};
+
+/// Used by generated code; not covered by semantic versioning.
+#[doc(hidden)]
+pub mod prelude {
+    pub use prost_types::field_descriptor_proto::Type;
+
+    pub use super::bytes::Bytes;
+    pub use super::checker::{Checker, is_zero};
+    pub use super::compare::Compare;
+    pub use super::path::Field;
+    pub use super::pattern::Pattern;
+    pub use super::rule::Group;
+    pub use super::text::Text;
+    pub use super::well_known::{Span, Time};
+}
+
+/// A message with rules. Implemented by generated code.
+pub trait Validate {
+    /// Checks all rules, and returns the violations.
+    ///
+    /// A valid message causes no allocation, except for the first uses of a pattern, and for `unique` on more than 32 items.
+    fn validate(&self) -> Result<(), Violations> {
+        let mut checker = checker::Checker::default();
+        self.check(&mut checker);
+        checker.finish()
+    }
+
+    #[doc(hidden)]
+    fn check(&self, at: &mut checker::Checker);
+}
+
+impl<T: Validate + ?Sized> Validate for Box<T> {
+    fn check(&self, at: &mut checker::Checker) {
+        T::check(self, at);
+    }
+}

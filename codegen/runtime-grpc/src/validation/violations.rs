@@ -1,0 +1,123 @@
+//! The result of a failed validation.
+
+use std::fmt;
+
+use super::path::{Keys, Path, shortened};
+use super::rule::{Part, RuleField};
+
+/// A rule such as `in` can list thousands of values.
+const LONGEST_MESSAGE: usize = 256;
+
+/// The rules that a message violates; at least one.
+///
+/// The text contains nothing from the message, so it can be logged:
+/// `name: must be at least 3 characters; labels[...]: value is required`.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Violations {
+    pub(super) found: Vec<Violation>,
+    pub(super) omitted: usize,
+}
+
+impl Violations {
+    /// The first 100 violations.
+    pub fn iter(&self) -> std::slice::Iter<'_, Violation> {
+        self.found.iter()
+    }
+
+    /// The number of further violations.
+    pub fn omitted(&self) -> usize {
+        self.omitted
+    }
+
+    /// Lists violations as long as they fit into `most` bytes, and counts the others.
+    pub(super) fn summary(&self, most: usize) -> String {
+        let mut texts = self.iter().map(ToString::to_string);
+        let mut summary = shortened(&texts.next().unwrap_or_default(), most);
+        let mut others = self.found.len().saturating_sub(1) + self.omitted;
+        for text in texts {
+            if summary.len() + "; ".len() + text.len() > most {
+                break;
+            }
+            summary.push_str(&format!("; {text}"));
+            others -= 1;
+        }
+        if others == 0 { summary } else { format!("{summary}; and {others} more") }
+    }
+}
+
+impl<'v> IntoIterator for &'v Violations {
+    type Item = &'v Violation;
+    type IntoIter = std::slice::Iter<'v, Violation>;
+
+    fn into_iter(self) -> Self::IntoIter {
+        self.iter()
+    }
+}
+
+impl fmt::Display for Violations {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.summary(usize::MAX))
+    }
+}
+
+impl std::error::Error for Violations {}
+
+/// One rule that a value violates.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Violation {
+    pub(super) path: Path,
+    /// Rules of messages and of `oneof`s have none.
+    pub(super) rule: Option<RuleField>,
+    pub(super) part: Option<Part>,
+    id: String,
+    message: String,
+}
+
+impl Violation {
+    /// The path of the field, such as `users[0].labels["team"]`. It is empty for a rule of the outermost message.
+    ///
+    /// Keys of maps are cut at 64 bytes, and omitted within secret fields.
+    pub fn field(&self) -> String {
+        self.path.text(Keys::Shown)
+    }
+
+    /// Whether the key of a map entry violates the rule, and not its value.
+    pub fn is_for_key(&self) -> bool {
+        self.part == Some(Part::Keys)
+    }
+
+    /// protovalidate's id of the rule, such as `string.min_len` or `required`.
+    pub fn rule_id(&self) -> &str {
+        &self.id
+    }
+
+    /// What the rule demands, such as `must be at least 3 characters`. It never contains the value.
+    pub fn message(&self) -> &str {
+        &self.message
+    }
+
+    pub(super) fn new(id: impl Into<String>, message: impl AsRef<str>) -> Self {
+        let message = shortened(message.as_ref(), LONGEST_MESSAGE);
+        Self { path: Path::default(), rule: None, part: None, id: id.into(), message }
+    }
+
+    pub(super) fn of_rule(self, rule: RuleField) -> Self {
+        Self { rule: Some(rule), ..self }
+    }
+}
+
+impl fmt::Display for Violation {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if !self.path.is_empty() {
+            let part = if self.is_for_key() { " (key)" } else { "" };
+            write!(f, "{}{part}: ", self.path.text(Keys::Hidden))?;
+        }
+        f.write_str(&self.message)
+    }
+}
+
+impl fmt::Debug for Violation {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{self} [{}]", self.id)
+    }
+}

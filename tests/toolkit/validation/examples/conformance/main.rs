@@ -1,0 +1,131 @@
+//! Runs protovalidate's conformance suite against generated code, and prints the score.
+//!
+//! `cargo run -p counterpart-validation-tests --example conformance`
+//!
+//! Needs Go, which downloads the suite and builds its program. That takes minutes, so this is not a test. Fails if a case
+//! with only standard rules fails, except for the [known difference](KNOWN).
+
+#![expect(clippy::unwrap_used, reason = "a measurement fails by a panic")]
+
+mod cases;
+mod library;
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::process::{Command, ExitCode};
+
+use counterpart_build::Build;
+use counterpart_test_support::cargo::shared_target;
+use counterpart_validation_tests::program;
+use prost::Message;
+
+use self::cases::{Cases, Kind};
+
+const MODULE: &str = "github.com/bufbuild/protovalidate";
+const VERSION: &str = "v1.2.2";
+
+/// Bytes that are not UTF-8 violate a pattern here. The suite expects an internal error.
+const KNOWN: &str = "standard_rules/bytes pattern/invalid/not_utf8";
+
+/// The parts of `buf.validate.conformance.harness.ResultSet` that are needed.
+#[derive(Message)]
+struct ResultSet {
+    #[prost(message, repeated, tag = "3")]
+    suites: Vec<Suite>,
+}
+
+#[derive(Message)]
+struct Suite {
+    #[prost(string, tag = "1")]
+    name: String,
+    #[prost(message, repeated, tag = "4")]
+    cases: Vec<CaseResult>,
+}
+
+#[derive(Message)]
+struct CaseResult {
+    #[prost(string, tag = "1")]
+    name: String,
+    #[prost(bool, tag = "2")]
+    passed: bool,
+    #[prost(message, required, tag = "3")]
+    wanted: Verdict,
+    #[prost(message, required, tag = "5")]
+    input: prost_types::Any,
+}
+
+#[derive(Message)]
+struct Verdict {
+    #[prost(bool, tag = "1")]
+    is_valid: bool,
+}
+
+#[derive(Default)]
+struct Score {
+    passed: usize,
+    all: usize,
+}
+
+impl Score {
+    fn add(&mut self, passed: bool) {
+        self.passed += usize::from(passed);
+        self.all += 1;
+    }
+}
+
+fn main() -> ExitCode {
+    let folder = shared_target().with_file_name("protovalidate");
+    let suite = install(&folder);
+    let source = download(MODULE).join("proto");
+    let cases = Cases::prepare(&source, &folder.join("cases"));
+    let build = Build::new(folder.join("cases")).include(folder.join("cases")).include(source.join("protovalidate"));
+    let executor = program::build("conformance-executor", &cases.executor(), &[("cases", build)]);
+
+    let mut command = Command::new(&suite);
+    let output =
+        command.args(["--strict_message", "--strict_error", "--verbose", "--proto"]).arg(&executor).output().unwrap();
+    let results = ResultSet::decode(output.stdout.as_slice()).unwrap();
+    assert!(!results.suites.is_empty(), "{}", String::from_utf8_lossy(&output.stderr));
+    let failures = print_score(&results, &cases);
+    if failures.iter().all(|name| name == KNOWN) {
+        return ExitCode::SUCCESS;
+    }
+    println!("details: {} --strict_message --suite NAME {}", suite.display(), executor.display());
+    ExitCode::FAILURE
+}
+
+/// Returns the failures that are not due to CEL or editions.
+fn print_score(results: &ResultSet, cases: &Cases) -> Vec<String> {
+    let (mut total, mut formats, mut kinds) = (Score::default(), Score::default(), BTreeMap::<Kind, Score>::new());
+    let mut failures = Vec::new();
+    for (suite, case) in results.suites.iter().flat_map(|suite| suite.cases.iter().map(move |case| (suite, case))) {
+        let kind = cases.kind(&case.input.type_url);
+        total.add(case.passed);
+        kinds.entry(kind).or_default().add(case.passed);
+        let format_agrees = library::is_valid(&case.input).map(|is_valid| is_valid == case.wanted.is_valid);
+        format_agrees.inspect(|agrees| formats.add(*agrees));
+        if kind == Kind::Standard && !case.passed || format_agrees == Some(false) {
+            failures.push(format!("{} {}", suite.name, case.name));
+        }
+    }
+    println!("protovalidate {VERSION}: {} of {} cases pass", total.passed, total.all);
+    kinds.iter().for_each(|(kind, score)| println!("  {kind:?}: {} of {}", score.passed, score.all));
+    println!("formats, on the inputs of their CEL functions: {} of {}", formats.passed, formats.all);
+    failures.iter().for_each(|name| println!("failed: {name}"));
+    failures
+}
+
+/// Builds the suite's program. `go install PACKAGE@VERSION` also needs the list of versions, which not every proxy has.
+fn install(folder: &Path) -> PathBuf {
+    let mut command = Command::new("go");
+    command.current_dir(download(&format!("{MODULE}/tools"))).env("GOBIN", folder);
+    assert!(command.args(["install", "./protovalidate-conformance"]).status().unwrap().success());
+    folder.join("protovalidate-conformance")
+}
+
+/// Returns the folder of a Go module.
+fn download(module: &str) -> PathBuf {
+    let output = Command::new("go").args(["mod", "download", "-json", &format!("{module}@{VERSION}")]).output();
+    let answer: serde_json::Value = serde_json::from_slice(&output.expect("Go is installed").stdout).unwrap();
+    answer["Dir"].as_str().ok_or(&answer).unwrap().into()
+}

@@ -74,7 +74,8 @@ impl Paragraphs {
     /// Appends a paragraph.
     #[must_use]
     pub(crate) fn and(mut self, text: impl Into<String>) -> Self {
-        self.blocks.push(Block::prose(text.into()));
+        // Sentences of the generator quote names from the contract.
+        self.blocks.push(Block::prose(inline::clean(&text.into())));
         self
     }
 
@@ -132,6 +133,7 @@ mod tests {
     #[test]
     fn control_characters_are_removed() {
         assert_eq!(check("a\r\nb\u{202e}c\u{0}\td"), "a\nbc d");
+        assert_eq!(Paragraphs::sentence("`a\u{202e}`").lines(0), ["`a`"]);
     }
 
     #[test]

@@ -23,7 +23,7 @@ pub(crate) struct Definition {
     pub kind: String,
     pub plural: String,
     pub scope: Scope,
-    /// Those that are served or stored.
+    /// Those that are served or stored, or else all. Never empty.
     pub versions: Vec<KindVersion>,
     pub release: Option<Release>,
 }
@@ -156,13 +156,15 @@ impl Reader<'_> {
     fn versions(&mut self, root: Node<'_>) -> Option<Vec<KindVersion>> {
         let nodes = || root.at("/spec/versions").into_iter().flat_map(Node::items);
         let stored = nodes().position(|node| flag(node, "storage") == Some(true));
-        if stored.is_none() {
-            self.invalid(root, "`spec.versions` must have an item with `storage: true`".to_owned());
+        if nodes().next().is_none() {
+            self.invalid(root.get("spec").unwrap_or(root), "`spec.versions` must have an item".to_owned());
         }
+        // Catalogues have a file for each version, so a definition may lack both a stored and a served one.
+        let has_any_in_use = stored.is_some() || nodes().any(|node| flag(node, "served") != Some(false));
         let mut versions: Vec<KindVersion> = Vec::new();
         for (index, node) in nodes().enumerate() {
             let (is_served, is_stored) = (flag(node, "served") != Some(false), stored == Some(index));
-            if !is_served && !is_stored {
+            if has_any_in_use && !is_served && !is_stored {
                 continue;
             }
             let name = self.name(node, "/name", "-")?;

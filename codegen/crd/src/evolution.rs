@@ -30,16 +30,16 @@ pub(crate) fn differ(one: &Definition, other: &Definition) -> bool {
 }
 
 fn groups<'d>(definitions: impl IntoIterator<Item = &'d Definition>) -> BTreeMap<&'d str, Outline> {
-    let mut groups: BTreeMap<&str, Outline> = BTreeMap::new();
+    let mut kinds: BTreeMap<(&str, &str), Outline> = BTreeMap::new();
     for Definition { group, kind, plural, scope, versions, text: _, place: _, release: _ } in definitions {
-        let outline = Outline {
-            facts: vec![("plural", format!("`{plural}`")), ("scope", format!("`{scope:?}`"))],
-            parts: versions
-                .iter()
-                .map(|one| (Step::Section(format!("version `{}`", one.name)), version(one)))
-                .collect(),
-            ..Outline::default()
-        };
+        let outline = kinds.entry((group, kind)).or_default();
+        outline.facts.extend([("plural", format!("`{plural}`")), ("scope", format!("`{scope:?}`"))]);
+        outline
+            .parts
+            .extend(versions.iter().map(|one| (Step::Section(format!("version `{}`", one.name)), version(one))));
+    }
+    let mut groups: BTreeMap<&str, Outline> = BTreeMap::new();
+    for ((group, kind), outline) in kinds {
         groups.entry(group).or_default().parts.push((Step::Section(format!("kind `{kind}`")), outline));
     }
     groups

@@ -1,5 +1,6 @@
 //! All definitions of a contract.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, Span, codes};
@@ -39,7 +40,7 @@ impl Model {
 
     /// The number of kinds.
     pub fn kinds(&self) -> usize {
-        self.definitions.len()
+        self.definitions.iter().map(|one| (&one.group, &one.kind)).collect::<BTreeSet<_>>().len()
     }
 }
 
@@ -96,12 +97,14 @@ fn own_text(node: Node<'_>, part: &Part, path: &Path, sources: &Sources) -> Text
     Text { file, content, is_whole_file: part.is_alone && !is_item }
 }
 
-/// Releases often have each definition twice: in a file of its own, and in a bundle.
+/// Releases often have each definition twice: in a file of its own, and in a bundle. Catalogues have one for each version.
 fn add(definition: Definition, all: &mut Vec<Definition>, diagnostics: &mut Diagnostics) {
-    let Some(earlier) = all.iter().find(|other| other.group == definition.group && other.kind == definition.kind)
-    else {
-        return all.push(definition);
+    let is_own = |name: &str| definition.versions.iter().any(|version| version.name == name);
+    let overlaps = |other: &&Definition| {
+        (&other.group, &other.kind) == (&definition.group, &definition.kind)
+            && other.versions.iter().any(|version| is_own(&version.name))
     };
+    let Some(earlier) = all.iter().find(overlaps) else { return all.push(definition) };
     if crate::evolution::differ(earlier, &definition) {
         let message = format!("the kind `{}` of `{}` has two different definitions", definition.kind, definition.group);
         let error = Diagnostic::error(codes::crd::INVALID, message).help("remove one of them");

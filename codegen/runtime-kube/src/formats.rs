@@ -25,7 +25,7 @@ pub(crate) fn allows(format: &str, text: &str) -> bool {
         "uri" => is_match!(r"^(\*$|/|[A-Za-z][A-Za-z0-9+.-]*:)", text),
         // It can have a name and comments around the address.
         "email" => is_match!("[^@]@[^@]", text),
-        "hostname" => text.len() <= 255 && text.split('.').all(is_label),
+        "hostname" => text.len() <= 255 && text.split('.').all(is_label) && address_bits(text).is_none(),
         "ipv4" => text.contains('.') && address_bits(text).is_some(),
         "ipv6" => text.parse::<Ipv6Addr>().is_ok(),
         "cidr" => is_cidr(text),
@@ -98,7 +98,7 @@ mod tests {
             ("byte", "YQ==|YWJj", "YQ|a b"),
             ("uri", "/healthz|https://example.com/ä|mailto:a", "example.com|"),
             ("email", "a@example.com|Ada <a@example.com>", "a|@"),
-            ("hostname", "example.com|bücher.example|1a", "a_b|a..b|-a"),
+            ("hostname", "example.com|bücher.example|1a", "a_b|a..b|-a|10.0.0.1"),
             ("ipv4", "10.0.0.1|010.0.0.1|::ffff:10.0.0.1", "10.0.0|256.0.0.1|::1"),
             ("ipv6", "::1", "10.0.0.1"),
             ("cidr", "10.0.0.0/8|fd00::/64", "10.0.0.0|10.0.0.0/33"),

@@ -15,6 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use counterpart_emit::File;
 use counterpart_openapi::identifiers::{self, Candidates};
 
+use crate::definition::Definition;
 use crate::layout::{Copied, Resource};
 
 /// Modules that would replace the root file, or a name that generated code uses.
@@ -59,10 +60,8 @@ impl<'m> Tree<'m> {
         }
         let mut taken: BTreeSet<String> = taken.iter().map(ToString::to_string).chain(groups.into_values()).collect();
         taken.insert("DEFINITIONS".to_owned());
-        for leaf in leaves.iter_mut().filter(|leaf| leaf.resource.version.is_stored) {
-            let kind = &leaf.resource.copied.definition.kind;
-            let is_unique = copies.iter().filter(|other| other.definition.kind.eq_ignore_ascii_case(kind)).count() == 1;
-            leaf.is_at_root = is_unique && taken.insert(leaf.module.clone()) && taken.insert(leaf.name.clone());
+        for leaf in leaves.iter_mut().filter(|leaf| is_main(leaf.resource, copies)) {
+            leaf.is_at_root = taken.insert(leaf.module.clone()) && taken.insert(leaf.name.clone());
         }
         Self { leaves }
     }
@@ -102,6 +101,15 @@ impl<'m> Tree<'m> {
         }));
         files
     }
+}
+
+/// Whether the name of a kind suffices to mean this resource: it is the stored or the only version, in the only group.
+fn is_main(Resource { copied, version }: Resource<'_>, copies: &[Copied<'_>]) -> bool {
+    let Definition { group, kind, .. } = copied.definition;
+    let namesakes =
+        || copies.iter().map(|other| other.definition).filter(|other| other.kind.eq_ignore_ascii_case(kind));
+    let is_only_version = namesakes().flat_map(|other| &other.versions).count() == 1;
+    (version.is_stored || is_only_version) && namesakes().all(|other| other.group == *group && other.kind == *kind)
 }
 
 /// A module for each name. Keywords get an underscore, since a file for `r#mod` could not exist.

@@ -58,6 +58,17 @@ fn other_files_in_a_folder_are_passed_over() {
 }
 
 #[test]
+fn each_version_can_have_a_file_of_its_own() {
+    let old = edited("name: v1", "name: v0")
+        .replace("storage: true", "storage: false")
+        .replace("served: true", "served: false");
+    assert!(of_file(&old, Interface::V2).file("src/lib.rs").contains("pub use self::example_com::v0::"));
+    let both = of_folder(&[("v0.yaml", old.as_bytes()), ("v1.yaml", GREETINGS.as_bytes())], Interface::V2);
+    assert!(both.file("src/example_com.rs").ends_with("pub mod v0;\npub mod v1;\n"));
+    assert!(both.file("src/lib.rs").contains("pub use self::example_com::v1::"));
+}
+
+#[test]
 fn a_mention_is_not_a_definition() {
     let folder = tempfile::tempdir().unwrap();
     let holds = |text: &str| {
@@ -77,7 +88,7 @@ fn invalid_input_is_an_error_with_its_place() {
         ("group: example.com", "group: ''"),
         ("kind: Greeting", "kind: 'Greet ing'"),
         ("scope: Namespaced", "scope: Planet"),
-        ("storage: true", "storage: false"),
+        ("  versions:", "  version:"),
         ("name: v1", "name: ../v1"),
         ("openAPIV3Schema", "schema"),
         ("scope: ", "scope: ]"),

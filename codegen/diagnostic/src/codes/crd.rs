@@ -12,11 +12,10 @@ crate::code::codes! {
     ///   names: { kind: Greeting, plural: greetings }
     ///   versions:
     ///     - name: v1
-    ///       storage: true
     ///       schema: { openAPIV3Schema: { type: object } }
     /// ```
     ///
-    /// Each kind of a group has only one definition.
+    /// Each version of a kind has only one definition.
     INVALID = "CP6001" "incomplete CustomResourceDefinition";
     /// Generated code does not check a part of a CustomResourceDefinition.
     ///

@@ -28,6 +28,12 @@ pub(crate) const ALL: &[Component] = &[
         needs: "a folder of documents with TRIPLES.tsv",
     },
     Component {
+        name: "public CustomResourceDefinitions",
+        variable: "COUNTERPART_CRDS",
+        program: None,
+        needs: "a folder with a folder of definitions for each project",
+    },
+    Component {
         name: "feature documents",
         variable: "COUNTERPART_FEATURES",
         program: None,

@@ -3,6 +3,8 @@
 mod build_script;
 mod codes;
 #[cfg(feature = "compile-tests")]
+mod crds;
+#[cfg(feature = "compile-tests")]
 mod demo;
 #[cfg(feature = "compile-tests")]
 mod drift;

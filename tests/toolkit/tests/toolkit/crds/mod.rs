@@ -1,0 +1,63 @@
+//! Code from CustomResourceDefinitions compiles without warnings, and reading an object and writing it back loses nothing.
+//!
+//! Each test makes a workspace with generated crates and the program `crds/fixtures/round_trip.rs`, which tries random
+//! objects of every kind in them.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+mod known;
+mod names;
+mod project;
+
+use std::path::PathBuf;
+
+use counterpart_build::{Interface, Layout};
+use counterpart_test_support::components::component;
+use counterpart_test_support::random::{Random, sample_or_all, seed};
+use counterpart_test_support::root;
+
+use project::Project;
+
+/// One project for all definitions of our own, since linking takes longer than compiling them.
+#[test]
+fn own_definitions_compile_and_lose_nothing() {
+    let mut project = Project::new("own");
+    let fixtures = root().join("tests/toolkit/crds/fixtures");
+    project.add_modules(&fixtures.join("things.yaml"));
+    project.add_checks(&std::fs::read_to_string(fixtures.join("behavior.rs")).unwrap());
+
+    let known = project.input("known", &known::definition());
+    project.add_crate("known", &known, Interface::V2);
+    project.add_checks(&known::checks());
+
+    for round in 0..sample_or_all(1, 8) {
+        let input = project.input(&format!("names{round}"), &names::definitions(&mut Random::new(seed() * 8 + round)));
+        project.add_crate(&format!("names{round}_v1"), &input, Interface::V1);
+        project.add_crate(&format!("names{round}_v2"), &input, Interface::V2);
+    }
+    project.run();
+}
+
+#[test]
+fn public_definitions_compile_and_lose_nothing() {
+    let Some(material) = component("COUNTERPART_CRDS") else { return };
+    let mut sets: Vec<PathBuf> = std::fs::read_dir(material).unwrap().map(|entry| entry.unwrap().path()).collect();
+    sets.retain(|set| set.is_dir());
+    sets.sort();
+    assert!(sets.len() >= 12, "{sets:?}");
+    Random::new(seed()).shuffle(&mut sets);
+
+    let mut project = Project::new("public");
+    for (index, set) in sets.iter().enumerate() {
+        let name = set.file_name().unwrap().to_str().unwrap().replace(['-', '.'], "_");
+        if index < sample_or_all(2, usize::MAX) {
+            project.add_crate(&format!("{name}_v2"), set, Interface::V2);
+        } else {
+            assert_ne!(project::generate(set, Layout::Modules, Interface::V2), []);
+        }
+        if index < sample_or_all(1, usize::MAX) {
+            project.add_crate(&format!("{name}_v1"), set, Interface::V1);
+        }
+    }
+    project.run();
+}

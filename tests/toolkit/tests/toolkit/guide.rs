@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::process::Command;
 
-use counterpart_build::{Layout, Membership, Package, Runtime, Settings, generate, write};
+use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, write};
 use counterpart_diagnostic::render;
 use counterpart_test_support::cargo::shared_target;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
@@ -22,7 +22,7 @@ fn the_code_of_all_pages_works() {
     let workspace = Path::new(env!("CARGO_TARGET_TMPDIR")).join("guide");
     let files = std::fs::read_dir(root().join("docs/guide")).unwrap().map(|entry| entry.unwrap().path());
     let mut pages: Vec<Page> = files.map(|file| Page::read(&file)).collect();
-    pages.retain(|page| page.files.contains_key("openapi.yaml"));
+    pages.retain(|page| page.document().is_some());
     pages.sort_by(|one, other| one.name.cmp(&other.name));
     pages.iter().for_each(|page| page.write(&workspace.join(&page.name)));
     let members: Vec<&str> = pages.iter().map(|page| page.name.as_str()).collect();
@@ -88,6 +88,10 @@ impl Page {
         page
     }
 
+    fn document(&self) -> Option<&str> {
+        ["openapi.yaml", "crds.yaml"].into_iter().find(|name| self.files.contains_key(*name))
+    }
+
     fn write(&self, folder: &Path) {
         // Files of earlier versions of the page.
         for file in ["src", "tests"].iter().flat_map(|part| std::fs::read_dir(folder.join(part))).flatten() {
@@ -113,9 +117,8 @@ impl Page {
     fn generate(&self, folder: &Path) {
         let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
         let package = Package { name: format!("guide-{}-api", self.name), runtime, membership: Membership::Plain };
-        let document = folder.join("openapi.yaml");
-        let settings = Settings { name: "api".to_owned(), layout: Layout::Crate(package), ..Settings::new(document) };
-        let product = generate(&settings, &mut |_| ());
+        let build = Build::new(folder.join(self.document().unwrap())).name("api").interface(Interface::V2);
+        let product = build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().product;
         let text = render::text(&product.diagnostics, &product.sources, render::Style::Plain);
         assert_eq!(text, "", "{}.md", self.name);
         write::write(&folder.join("api"), &product.files).unwrap();
@@ -141,7 +144,8 @@ fn dependency(command: &str) -> Option<String> {
         _ => "version = \"*\"".to_owned(),
     };
     let features: Vec<&str> = features.split(',').filter(|feature| !feature.is_empty()).collect();
-    Some(format!("{name} = {{ {source}, features = {features:?} }}\n"))
+    let defaults = !command.contains("--no-default-features");
+    Some(format!("{name} = {{ {source}, default-features = {defaults}, features = {features:?} }}\n"))
 }
 
 /// Whether a text is the expected one, in which each `…` stands for any text.

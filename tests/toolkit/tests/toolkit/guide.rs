@@ -118,7 +118,7 @@ impl Page {
         let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
         let package = Package { name: format!("guide-{}-api", self.name), runtime, membership: Membership::Plain };
         let build = Build::new(folder.join(self.document().unwrap())).name("api").interface(Interface::V2);
-        let product = build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().product;
+        let product = build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product();
         let text = render::text(&product.diagnostics, &product.sources, render::Style::Plain);
         assert_eq!(text, "", "{}.md", self.name);
         write::write(&folder.join("api"), &product.files).unwrap();

@@ -96,7 +96,7 @@ impl Project {
 }
 
 pub(super) fn generate(input: &Path, layout: Layout, interface: Interface) -> Vec<File> {
-    let product = Build::new(input).layout(layout).interface(interface).generate(&mut |_| ()).unwrap().product;
+    let product = Build::new(input).layout(layout).interface(interface).generate(&mut |_| ()).unwrap().into_product();
     assert!(!product.has_errors(), "{}", render::text(&product.diagnostics, &product.sources, render::Style::Plain));
     product.files
 }

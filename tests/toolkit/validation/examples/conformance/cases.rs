@@ -44,7 +44,8 @@ impl Cases {
         let name = type_url.rsplit('/').next().unwrap();
         if name.contains("Predefined") && !name.contains("Edition") || self.uses_cel(name, &mut BTreeSet::new()) {
             Kind::Cel
-        } else if self.contract.message(name).is_some() || self.rejected.contains(name) {
+        } else if self.contract.message(name).is_some() || self.rejected.contains(name) || name == "google.protobuf.Any"
+        {
             Kind::Standard
         } else {
             assert!(name.contains("Edition") || name.contains("Delimited"), "{name} is missing");

@@ -36,7 +36,6 @@ fn main() {
 
     use pubsub::google::pubsub::v1::*;
     show(ModifyAckDeadlineRequest { subscription: "s".into(), ack_ids: vec!["1".into()], ack_deadline_seconds: 0 });
-    show(StreamingPullRequest { ack_ids: vec!["1".into()], ..Default::default() });
     show(UpdateSubscriptionRequest { subscription: Some(Default::default()), update_mask: Some(Default::default()) });
     show(Subscription::default());
 }
@@ -61,13 +60,21 @@ fn every_standard_rule_of_public_apis_is_in_the_model() {
 }
 
 #[test]
+fn later_messages_of_a_streaming_pull_need_no_subscription() {
+    let Some(protos) = component("COUNTERPART_PROTOS") else { return };
+    let contract = load(&protos, &protos.join("pubsub")).0.contract;
+    assert!(contract.has_rules("google.pubsub.v1.PullRequest"));
+    assert!(!contract.has_rules("google.pubsub.v1.StreamingPullRequest"));
+}
+
+#[test]
 fn checks_of_public_apis_and_of_every_rule_compile_and_run() {
     let Some(protos) = component("COUNTERPART_PROTOS") else { return };
     let every = Path::new(env!("CARGO_TARGET_TMPDIR")).join("every-rule");
     let validate = load(&protos, &protos.join("imports/protovalidate")).0.descriptors;
     write_if_changed(&every.join("every.proto"), &every_rule(&DescriptorPool::decode(validate.as_slice()).unwrap()));
     let (loaded, gaps) = load(&protos, &every);
-    assert_eq!((count_model(&loaded.contract), gaps.as_str()), (0, ""));
+    assert_eq!((count_model(&loaded.contract), gaps.as_str()), (165, ""));
 
     let build = |folder: &Path| {
         IMPORTS
@@ -81,7 +88,15 @@ fn checks_of_public_apis_and_of_every_rule_compile_and_run() {
         ("every", build(&every)),
     ];
     let output = Command::new(program::build("public-rules", MAIN, &modules)).output().unwrap();
-    insta::assert_snapshot!(String::from_utf8_lossy(&output.stdout), @"");
+    insta::assert_snapshot!(String::from_utf8_lossy(&output.stdout), @r"
+    valid
+    resource.object_id: does not match regex pattern `^(([a-zA-Z0-9/_|\-=+]{1,})|\*)$`; permission: must be at most 64 bytes; permission: does not match regex pattern `^([a-z][a-z0-9_]{1,62}[a-z0-9])?$`; subject: value is required
+    user_refs[1].id: must be a valid trimmed UUID; user_refs[2].value: exactly one field is required in oneof
+    user_refs: must contain at least 1 item(s)
+    valid
+    valid
+    name: value is required; topic: value is required
+    ");
 }
 
 /// Loads all files of a folder. Also returns a line for each kind of rule that is not enforced.

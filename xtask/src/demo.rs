@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-use counterpart_build::{Layout, Membership, Package, Runtime, Settings, generate, write};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime, write};
 
 use crate::workspace::{self, Outcome, nested_cargo, root, target};
 
@@ -71,8 +71,8 @@ impl Project {
         let name = "guestbook".to_owned();
         let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
         let layout = Layout::Crate(Package { name: name.clone(), runtime, membership: Membership::Plain });
-        let settings = Settings { name, layout, ..Settings::new(self.folder.join("openapi.yaml")) };
-        let product = generate(&settings, &mut |_| ());
+        let build = Build::new(self.folder.join("openapi.yaml")).name(name).layout(layout);
+        let product = build.generate(&mut |_| ())?.into_product();
         if product.has_errors() {
             return Err("the contract has errors; `counterpart check` lists them".to_owned());
         }

@@ -6,7 +6,7 @@ use std::process::Command;
 use counterpart_build::write::{self, File};
 use serde::{Deserialize, Serialize};
 
-use crate::corpus::{crate_name, lines, settings};
+use crate::corpus::{build, crate_name, lines};
 use crate::cost::Cost;
 use crate::workspace::{Outcome, cargo, output, root};
 
@@ -58,8 +58,8 @@ fn contract(name: &str) -> Outcome<Found> {
 
 fn document(path: &Path) -> Outcome<Found> {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let settings = settings(path, &name);
-    let (product, cost) = Cost::own(|| counterpart_build::generate(&settings, &mut |_| ()))?;
+    let (generation, cost) = Cost::own(|| build(path, &name).generate(&mut |_| ()))?;
+    let product = generation?.into_product();
     let folder = folder(&name);
     write::write(&folder, &product.files).map_err(|error| format!("{}: {error}", folder.display()))?;
     Ok(found(&product.files, cost))

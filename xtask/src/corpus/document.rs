@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use counterpart_build::write;
-use counterpart_build::{Enums, Layout, Membership, Package, Product, Runtime, Settings, Severity, Sides, generate};
+use counterpart_build::{Build, Layout, Membership, Package, Product, Runtime, Severity};
 use serde::{Deserialize, Serialize};
 
 use crate::cost::Cost;
@@ -61,8 +61,9 @@ impl Row {
 
 /// `cargo xtask corpus-document`: prints the row as JSON.
 pub(crate) fn run(arguments: &DocumentArguments) -> Outcome {
-    let settings = settings(&arguments.path, &arguments.shown);
-    let (product, cost) = Cost::own(|| generate(&settings, &mut |_| ()))?;
+    let build = build(&arguments.path, &arguments.shown);
+    let (generation, cost) = Cost::own(|| build.generate(&mut |_| ()))?;
+    let product = generation?.into_product();
     let mut row = row(arguments, &product);
     row.generate = cost;
     if !arguments.no_check && !product.files.is_empty() {
@@ -97,21 +98,12 @@ pub(crate) fn lines(files: &[write::File]) -> usize {
     files.iter().filter(is_rust).map(|file| file.text.lines().count()).sum()
 }
 
-/// Settings for a crate of its own that depends on the runtime of this repository.
-pub(crate) fn settings(document: &Path, shown: &str) -> Settings {
+/// The build of a crate of its own that depends on the runtime of this repository.
+pub(crate) fn build(document: &Path, shown: &str) -> Build {
     let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
     let name = crate_name(shown);
-    Settings {
-        document: document.to_owned(),
-        shown: shown.to_owned(),
-        name: name.clone(),
-        version: None,
-        published: Vec::new(),
-        layout: Layout::Crate(Package { name, runtime, membership: Membership::Alone }),
-        sides: Sides::Both,
-        enums: Enums::Closed,
-        command: "cargo xtask corpus".to_owned(),
-    }
+    let layout = Layout::Crate(Package { name: name.clone(), runtime, membership: Membership::Alone });
+    Build::new(document).shown(shown).name(name).published(Vec::new()).layout(layout).command("cargo xtask corpus")
 }
 
 /// `oai30-petstore.yaml` → `oai30-petstore`

@@ -11,7 +11,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use crate::workspace::{Outcome, processors, root};
 
-pub(crate) use document::{DocumentArguments, crate_name, lines, settings};
+pub(crate) use document::{DocumentArguments, build, crate_name, lines};
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Arguments {

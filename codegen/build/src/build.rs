@@ -217,6 +217,7 @@ impl Build {
         let language = self.language()?;
         usage::check_options(self, language)?;
         let mut generation = language.run(&Self { inputs: self.inputs(), ..self.clone() }, progress);
+        usage::check_extern_packages(self, &generation)?;
         crate::dependencies::add(self, &mut generation.product.files)?;
         Ok(generation)
     }

@@ -1,5 +1,6 @@
 //! The results of a run: files to write, diagnostics, and what is needed to publish or to watch the contract.
 
+use std::collections::BTreeSet;
 use std::io;
 use std::path::PathBuf;
 
@@ -25,7 +26,8 @@ pub struct Generation {
     pub(crate) copy: Vec<ContractFile>,
     /// Folders in which a new file can change the result.
     pub(crate) folders: Vec<PathBuf>,
-    /// The result of the front end for protos.
+    /// The packages of the protos and their imports.
+    pub(crate) packages: BTreeSet<String>,
     pub(crate) grpc: Option<counterpart_model::rpc::Contract>,
 }
 
@@ -53,6 +55,7 @@ impl Generation {
             publisher: None,
             copy: Vec::new(),
             folders: Vec::new(),
+            packages: BTreeSet::new(),
             grpc: None,
         }
     }

@@ -7,8 +7,11 @@ use counterpart_emit::{Enums, Interface, Layout, Sides};
 
 use crate::build::Build;
 use crate::language::Language;
+use crate::product::Generation;
 
-/// A [`Build`] is wrong, whatever its contract says. The message names options by the flags of the command.
+const WELL_KNOWN: &str = "google.protobuf";
+
+/// The inputs or options of a [`Build`] are wrong. The message names options by the flags of the command.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct UsageError(pub(crate) String);
 
@@ -93,6 +96,11 @@ fn check_protos(build: &Build) -> Result<(), UsageError> {
         if !package.split('.').all(is_identifier) {
             return Err(UsageError(format!("`{package}` is not the name of a package, such as `google.type`")));
         }
+        if is_within(WELL_KNOWN, package) {
+            return Err(UsageError(format!(
+                "`{package}` cannot be an extern package, because `{WELL_KNOWN}` always comes from `prost-types`"
+            )));
+        }
         // Only modules are a part of the user's crate.
         let own = module.strip_prefix("crate::").filter(|_| build.layout == Layout::Modules);
         let path = module.strip_prefix("::").or(own);
@@ -103,6 +111,22 @@ fn check_protos(build: &Build) -> Result<(), UsageError> {
         }
     }
     Ok(())
+}
+
+/// A misspelled package would be generated after all, and its types would differ from those of the other crate.
+pub(crate) fn check_extern_packages(build: &Build, generation: &Generation) -> Result<(), UsageError> {
+    let is_unknown = |outer: &&String| !generation.packages.iter().any(|package| is_within(package, outer));
+    match build.extern_packages.keys().find(is_unknown) {
+        Some(package) if !generation.product.has_errors() => {
+            Err(without_effect(&format!("--extern-package {package}"), &"protos that do not import this package"))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Whether a package is another one, or is below it.
+fn is_within(package: &str, outer: &str) -> bool {
+    package.strip_prefix(outer).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
 }
 
 fn is_identifier(name: &str) -> bool {

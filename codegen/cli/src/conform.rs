@@ -2,13 +2,17 @@
 
 use std::time::Duration;
 
+use counterpart_build::{Build, Language};
 use counterpart_conform::http::{Calls, Client, Document, Options, Outcome, Report, check_server};
 
+use crate::ExitStatus;
 use crate::arguments::Conform;
-use crate::{ExitStatus, path};
 
 pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
-    path::require_file(&arguments.document)?;
+    let language = Build::new(&arguments.document).language()?;
+    if language != Language::OpenApi {
+        return Err(format!("`conform` needs an OpenAPI document, and does not support {language}"));
+    }
     let document =
         Document::read(&arguments.document).map_err(|errors| format!("the document is invalid\n{errors}"))?;
     let client = Client::new(&arguments.url, arguments.header.clone(), Duration::from_secs(arguments.timeout))?;

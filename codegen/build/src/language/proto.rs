@@ -29,6 +29,7 @@ impl Stages for Protos {
             return None;
         }
         let mut input = search(&Search::new(build.inputs.clone(), build.includes.clone()), product);
+        generation.packages = input.packages();
         generation.folders = std::mem::take(&mut input.folders);
         generation.publisher = Some(match &build.project {
             Some(project) => Publisher::Project(project.clone()),

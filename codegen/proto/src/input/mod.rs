@@ -9,6 +9,7 @@ mod folder;
 mod graph;
 mod naming;
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::{Diagnostics, Sources};
@@ -36,6 +37,16 @@ pub struct Input {
     pub files: Vec<InputFile>,
     /// The folders in which a new file can change the result.
     pub folders: Vec<PathBuf>,
+}
+
+impl Input {
+    /// The packages of all files that the entry files need, except `google.protobuf`.
+    pub fn packages(&self) -> BTreeSet<String> {
+        let files = self.documents.with_imports(&self.roots);
+        let imports = files.values().flat_map(|document| document.imports());
+        let built_in = imports.filter(|name| name.starts_with("google/rpc/")).map(|_| "google.rpc");
+        files.values().map(|document| document.package()).chain(built_in).map(str::to_owned).collect()
+    }
 }
 
 /// A file that was read.

@@ -38,7 +38,7 @@ pub(crate) struct Arguments {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Create a service for an OpenAPI document: a workspace that compiles and runs.
+    /// Create a service for an OpenAPI document or protos: a workspace that compiles and runs.
     New(New),
     /// Generate a crate from an OpenAPI document, protos or CustomResourceDefinitions.
     Generate(Generate),
@@ -60,15 +60,16 @@ pub(crate) enum Command {
 const NEW_HELP: &str = "\
 Examples:
   counterpart new my-service --from openapi.yaml   a service for this document
+  counterpart new my-service --from api.proto      a gRPC service, with health checks and reflection
   counterpart new my-service                       a service for a small example
   counterpart new my-postgres --template provisioner
 
 The new folder is a cargo workspace:
-  contract/         a copy of the document, with the files that it refers to
+  contract/         a copy of the contract, with the files that it refers to
   api/              the crate that `counterpart generate` made from it
-  src/handlers.rs   a handler for each operation, to fill in
-  src/              the server, with a health route and graceful shutdown
-  examples/, tests/ a client, and tests without a network
+  src/handlers*     a handler for each operation or method, to fill in
+  src/              the server, with health checks and graceful shutdown
+  examples/, tests/ a client for HTTP, and tests without a network
   .github/          checks for each change";
 
 /// Arguments of `counterpart new`.
@@ -77,9 +78,13 @@ The new folder is a cargo workspace:
 pub(crate) struct New {
     /// Folder to create. The package gets its name.
     pub(crate) folder: PathBuf,
-    /// OpenAPI 3.0 or 3.1 document, YAML or JSON [default: a small example]
+    /// An OpenAPI 3.0 or 3.1 document, or a `.proto` file, a folder of them or a descriptor set. Can be repeated for protos
+    /// [default: a small OpenAPI example]
     #[arg(long, value_name = "DOCUMENT")]
-    pub(crate) from: Option<PathBuf>,
+    pub(crate) from: Vec<PathBuf>,
+    /// Folder in which the imports of protos are looked up. Can be repeated.
+    #[arg(short = 'I', long, value_name = "FOLDER", requires = "from")]
+    pub(crate) include: Vec<PathBuf>,
     /// Create another kind of project instead, which needs no document.
     #[arg(long, value_name = "KIND", value_parser = template::parser(), conflicts_with = "from")]
     pub(crate) template: Option<&'static Template>,

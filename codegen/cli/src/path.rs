@@ -3,11 +3,6 @@
 use std::io;
 use std::path::{Component, Path, PathBuf};
 
-/// Fails unless the document exists.
-pub(crate) fn require_file(document: &Path) -> Result<(), String> {
-    if document.is_file() { Ok(()) } else { Err(format!("`{}` does not exist or is not a file", document.display())) }
-}
-
 /// The path of a file or folder relative to `folder`, with `/` between names. Neither has to exist.
 ///
 /// Generated files contain only relative paths, so that they mean the same on every machine.

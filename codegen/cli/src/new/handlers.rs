@@ -5,6 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_build::write::File;
+use counterpart_model::rpc::StandardService;
 use syn::visit::Visit;
 use syn::{
     AngleBracketedGenericArguments, Field, FnArg, GenericArgument, Item, ItemImpl, ItemTrait, Meta, Pat, Path,
@@ -25,6 +26,43 @@ pub(super) fn handler_files(generated: &[File], api: &str) -> Vec<File> {
         }),
     }
     files
+}
+
+/// `src/handlers.rs`, and a file for each service of gRPC.
+pub(super) fn grpc_handler_files(services: &[&StandardService], generated: &[File], api: &str) -> Vec<File> {
+    let modules = services.iter().fold(String::new(), |list, service| list + &format!("mod {};\n", service.name.rust));
+    let root = File { path: "src/handlers.rs".to_owned(), text: format!("//! Handlers of the methods.\n\n{modules}") };
+    services.iter().map(|service| grpc_handler_file(service, generated, api)).chain([root]).collect()
+}
+
+fn grpc_handler_file(service: &StandardService, generated: &[File], api: &str) -> File {
+    let module = &service.name.rust;
+    let stem = module.trim_start_matches("r#");
+    let server = generated.iter().find(|file| file.path == format!("src/{stem}/server.rs"));
+    let items = syn::parse_file(&server.expect("each service has a server").text).expect("it is valid Rust").items;
+    let declared = items.iter().filter_map(|item| match item {
+        Item::Trait(item) if item.ident == "Handlers" => Some(&item.items),
+        _ => None,
+    });
+    let methods = declared.flatten().filter_map(|item| match item {
+        TraitItem::Fn(method) => Some(handler(method, &parse_quote!(Err(grpc::Failure::Unimplemented)))),
+        _ => None,
+    });
+    let handlers = [parse_quote!(impl Handlers for App { #(#methods)* })];
+    let used = FirstNames::of(&handlers).0;
+    let errors = service.methods.iter().map(|method| method.error_type.clone());
+    let shared: BTreeSet<String> =
+        ["grpc", "types"].map(str::to_owned).into_iter().filter(|name| used.contains(name)).collect();
+    let mut imports = import(&format!("{api}::{module}"), &errors.chain(["Handlers".to_owned()]).collect());
+    if !shared.is_empty() {
+        imports += &import(api, &shared);
+    }
+    let text = format!(
+        "//! Handlers of the service `{}`.\n\n{imports}\nuse crate::App;\n\n{}",
+        service.name.wire,
+        code(&handlers)
+    );
+    File { path: format!("src/handlers/{stem}.rs"), text }
 }
 
 /// An expression for the router of the generated crate, in which `self` handles everything.
@@ -88,15 +126,21 @@ fn handler_file(generated: &File, api: &str) -> Option<File> {
     imports.entry(api.to_owned()).or_default().insert(root.to_owned());
     imports.entry("crate".to_owned()).or_default().insert("App".to_owned());
     let imports: String = imports.iter().map(|(path, names)| import(path, names)).collect();
-    let code = prettyplease::unparse(&parse_quote!(#(#handlers)*));
-    let code = code.replace("\n    }\n    ", "\n    }\n\n    ").replace("\n}\nimpl", "\n}\n\nimpl");
-    Some(File { path, text: format!("//! {subject}\n\n{imports}\n{code}") })
+    Some(File { path, text: format!("//! {subject}\n\n{imports}\n{}", code(&handlers)) })
+}
+
+/// The items as text, with a blank line between functions.
+fn code(items: &[Item]) -> String {
+    let code = prettyplease::unparse(&parse_quote!(#(#items)*));
+    code.replace("\n    }\n    ", "\n    }\n\n    ").replace("\n}\nimpl", "\n}\n\nimpl")
 }
 
 fn implementation(module: &str, item: &ItemTrait) -> ItemImpl {
     let path: Path = syn::parse_str(&format!("{module}::{}", item.ident)).expect("both are names");
     let methods = item.items.iter().filter_map(|item| match item {
-        TraitItem::Fn(method) if method.default.is_none() && !is_hidden(method) => Some(handler(method)),
+        TraitItem::Fn(method) if method.default.is_none() && !is_hidden(method) => {
+            Some(handler(method, &parse_quote!(todo!())))
+        }
         _ => None,
     });
     parse_quote!(impl #path for App { #(#methods)* })
@@ -133,7 +177,7 @@ fn is_hidden(method: &TraitItemFn) -> bool {
 }
 
 /// The method of an implementation. It is an `async fn` where the trait returns a future.
-fn handler(method: &TraitItemFn) -> syn::ImplItem {
+fn handler(method: &TraitItemFn, body: &syn::Expr) -> syn::ImplItem {
     let mut signature = method.sig.clone();
     if let Some(output) = future_output(&signature.output) {
         signature.asyncness = Some(syn::token::Async::default());
@@ -147,7 +191,7 @@ fn handler(method: &TraitItemFn) -> syn::ImplItem {
         }
     }
     let docs = &method.attrs;
-    parse_quote! { #(#docs)* #signature { todo!() } }
+    parse_quote! { #(#docs)* #signature { #body } }
 }
 
 /// `T` in `impl Future<Output = T> + Send`.

@@ -1,45 +1,30 @@
-//! `counterpart new`: creates a service for an OpenAPI document, as a workspace that compiles and runs.
+//! `counterpart new`: creates a service for an OpenAPI document or for protos, as a workspace that compiles and runs.
 
 mod call;
+mod contract;
+mod grpc;
 mod handlers;
+mod http;
 pub(crate) mod template;
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use counterpart_build::write::{File, with_relative_paths, write};
-use counterpart_build::{Build, Language, Membership, Package, Product};
+use counterpart_build::write::{File, write};
+use counterpart_build::{Build, Language, Membership, Package};
 
-use crate::arguments::{InterfaceName, New};
-use crate::config::{self, Config, Paths};
+use self::contract::ContractCopy;
+use crate::arguments::{Input, InterfaceName, New};
+use crate::config::{self, Config};
 use crate::generate::{for_crate, package_name};
-use crate::path::require_file;
+use crate::input::Contract;
 use crate::runtime::RuntimeSource;
 use crate::{ExitStatus, report};
 
 /// The document of a service that is created without one.
 const EXAMPLE: &str = include_str!("../../templates/service/openapi.yaml");
 
-/// The call in templates. Documents without an operation that is as simple get no such files.
-const CALL: &str = "list_entries(&ListEntriesRequest::default())";
-
 /// The installation of this command in templates.
 const INSTALLATION: &str = "cargo install counterpart-cli";
-
-/// The router in templates.
-const ROUTER: &str = "my_service_api::server::Router { my_service_api: self }";
-
-/// Files that differ only in names. They are those of a service `my-service` for the document above.
-const TEMPLATES: [(&str, &str); 9] = [
-    (".gitignore", "/target\n"),
-    (".github/workflows/ci.yml", include_str!("../../templates/service/ci.yml")),
-    ("Cargo.toml", include_str!("../../templates/service/manifest.txt")),
-    ("README.md", include_str!("../../templates/service/README.md")),
-    ("examples/client.rs", include_str!("../../templates/service/examples/client.rs")),
-    ("src/lib.rs", include_str!("../../templates/service/src/lib.rs")),
-    ("src/main.rs", include_str!("../../templates/service/src/main.rs")),
-    ("tests/calls.rs", include_str!("../../templates/service/tests/calls.rs")),
-    ("tests/health.rs", include_str!("../../templates/service/tests/health.rs")),
-];
 
 pub(crate) fn run(arguments: &New) -> Result<ExitStatus, String> {
     let status = match arguments.template {
@@ -64,35 +49,51 @@ fn warn_of_local_runtime(arguments: &New) {
 }
 
 fn create_service(arguments: &New) -> Result<ExitStatus, String> {
-    let service = Service::new(arguments)?;
-    let document = service.document(arguments.from.as_deref())?;
-    // The service has its own history. Only the present version of the document is copied.
-    let build = Build::new(document).interface(InterfaceName::newest(Language::OpenApi).into()).published(Vec::new());
-    let generation = report::with_progress(&for_crate(build, service.api.clone())?)?;
+    let folder = &arguments.folder;
+    let fault = |error: std::io::Error| format!("`{}`: {error}", folder.display());
+    let name = new_package(folder)?;
+    let input = Input { documents: arguments.from.clone(), include: arguments.include.clone() };
+    let given = Contract::new(&input, &Config::default(), folder).map(|contract| contract.build());
+    let language = given.as_ref().map_or(Ok(Language::OpenApi), Build::language)?;
+    if language == Language::Crd {
+        return Err(
+            "CustomResourceDefinitions describe no service; use `counterpart generate` for their types".to_owned()
+        );
+    }
+    let service = Service::new(arguments, name, language)?;
+    let build = given.map_or_else(|| example(folder).map_err(fault), Ok)?;
+    // The service has its own history. Only the present version of the contract is copied.
+    let build = build.interface(InterfaceName::newest(language).into()).published(Vec::new());
+    let build = for_crate(build, service.api.clone())?;
+    let generation = report::with_progress(&build)?;
     report::print(&generation, arguments.format);
-    let product = generation.into_product();
+    let product = generation.product();
     if product.has_errors() {
         anstream::eprintln!("nothing was written");
         return Ok(ExitStatus::Failure);
     }
-    let files = service.files(&product)?;
-    let folder = service.folder.display();
-    write(&service.folder, &files).map_err(|error| format!("`{folder}`: {error}"))?;
-    format(&service.folder);
-    anstream::eprintln!(
-        "created the service `{name}`; next:\n  \
-         cd {folder}\n  \
-         cargo run                     serves http://127.0.0.1:8080\n  \
-         cargo run --example client    calls it\n\
-         Fill in the handlers in `src/handlers.rs`.",
-        name = service.name
-    );
+    let (mut files, next) = match generation.grpc_contract() {
+        Some(contract) => (grpc::code(&service, contract, &product.files)?, grpc::NEXT),
+        None => (http::code(&service, product)?, http::NEXT),
+    };
+    let contract = ContractCopy::new(&generation, &build.inputs()).map_err(|error| format!("the document: {error}"))?;
+    files.push(service.config_file(&contract.config, language));
+    files.extend(below("api", &product.files));
+    write(folder, &files).and_then(|_| contract.write(folder)).map_err(fault)?;
+    format(folder);
+    anstream::eprintln!("created the service `{}`; next:\n  cd {}\n  {next}", service.name, folder.display());
     Ok(ExitStatus::Success)
+}
+
+/// Writes the example document to the place where it stays.
+fn example(project: &Path) -> std::io::Result<Build> {
+    let folder = project.join("contract");
+    write(&folder, &[File { path: "openapi.yaml".to_owned(), text: EXAMPLE.to_owned() }])?;
+    Ok(Build::new(folder.join("openapi.yaml")))
 }
 
 /// The service to create.
 struct Service {
-    folder: PathBuf,
     /// The name of its package.
     name: String,
     /// The generated crate.
@@ -104,65 +105,44 @@ struct Service {
 }
 
 impl Service {
-    fn new(arguments: &New) -> Result<Self, String> {
-        let folder = arguments.folder.clone();
-        let name = new_package(&folder)?;
-        let api = folder.join("api");
+    fn new(arguments: &New, name: String, language: Language) -> Result<Self, String> {
+        let api = arguments.folder.join("api");
         let runtime = arguments.runtime.clone().unwrap_or_else(RuntimeSource::of_this_command);
         Ok(Self {
-            installation: runtime.installation(&folder)?,
+            installation: runtime.installation(&arguments.folder)?,
             api: Package {
                 name: format!("{name}-api"),
-                runtime: runtime.dependency(&api, Language::OpenApi)?,
+                runtime: runtime.dependency(&api, language)?,
                 membership: Membership::Plain,
             },
             runtime: arguments.runtime.clone().map(|runtime| runtime.relative_to(&api)).transpose()?,
-            folder,
             name,
         })
     }
 
-    /// The document to generate from. Without one, the example is written to the place where it stays.
-    fn document(&self, from: Option<&Path>) -> Result<PathBuf, String> {
-        if let Some(document) = from {
-            return require_file(document).map(|()| document.to_owned());
-        }
-        let file = File { path: "openapi.yaml".to_owned(), text: EXAMPLE.to_owned() };
-        let folder = self.folder.join("contract");
-        write(&folder, &[file]).map_err(|error| format!("`{}`: {error}", folder.display()))?;
-        Ok(folder.join("openapi.yaml"))
+    /// The name of the generated crate in Rust code.
+    fn library(&self) -> String {
+        self.api.name.replace('-', "_")
     }
 
-    fn files(&self, product: &Product) -> Result<Vec<File>, String> {
-        let documents = with_relative_paths(&product.documents).map_err(|error| format!("the document: {error}"))?;
-        let root = documents.first().map_or("", |document| &document.path);
+    /// Gives a template the names of this service, and replaces the `parts` of it that depend on the contract.
+    fn fill_in(&self, template: &str, parts: &[(&str, String)]) -> String {
+        // Names first, because the replacements can contain `my_service` too.
+        let named =
+            |text: &str| text.replace("my_service", &self.name.replace('-', "_")).replace("my-service", &self.name);
+        let text =
+            parts.iter().fold(named(template), |text, (part, replacement)| text.replace(&named(part), replacement));
+        text.replace(INSTALLATION, &self.installation)
+    }
+
+    fn config_file(&self, contract: &Config, language: Language) -> File {
         let config = Config {
-            document: Paths(vec![format!("../contract/{root}")]),
             name: Some(self.api.name.clone()),
             runtime: self.runtime.clone(),
-            interface: Some(InterfaceName::newest(Language::OpenApi)),
-            ..Config::default()
+            interface: Some(InterfaceName::newest(language)),
+            ..contract.clone()
         };
-        let mut files = self.code(product)?;
-        files.push(File { path: format!("api/{}", config::FILE), text: config.to_text() });
-        files.extend(below("api", &product.files));
-        files.extend(below("contract", &documents));
-        Ok(files)
-    }
-
-    /// The files that belong to the service's author from now on.
-    fn code(&self, product: &Product) -> Result<Vec<File>, String> {
-        let api = self.api.name.replace('-', "_");
-        let call = product.contract.as_ref().and_then(call::example_call);
-        let router = handlers::router(&product.files, &api).ok_or("the document has no operations to serve")?;
-        let text = |text: &str| {
-            let text = text.replace(ROUTER, &router).replace(CALL, call.as_deref().unwrap_or_default());
-            let text = text.replace(INSTALLATION, &self.installation);
-            text.replace("my-service", &self.name).replace("my_service", &self.name.replace('-', "_"))
-        };
-        let fitting = TEMPLATES.iter().filter(|(_, template)| call.is_some() || !template.contains(CALL));
-        let templates = fitting.map(|(path, template)| File { path: (*path).to_owned(), text: text(template) });
-        Ok(templates.chain(handlers::handler_files(&product.files, &api)).collect())
+        File { path: format!("api/{}", config::FILE), text: config.to_text() }
     }
 }
 

@@ -1,0 +1,63 @@
+//! The copy of the contract in a new service.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::{fs, io};
+
+use counterpart_build::write::with_relative_paths;
+use counterpart_build::{ContractFile, Generation, Language, Role};
+
+use crate::config::{Config, Paths};
+
+pub(super) struct ContractCopy {
+    /// Paths in the project, and contents.
+    files: Vec<(String, Vec<u8>)>,
+    /// The options with which `counterpart generate` finds the files from the folder `api`.
+    pub(super) config: Config,
+}
+
+impl ContractCopy {
+    pub(super) fn new(generation: &Generation, inputs: &[PathBuf]) -> io::Result<Self> {
+        let protos = generation.contract_files();
+        if generation.language() == Language::OpenApi {
+            Self::of_document(&generation.product().documents)
+        } else if inputs.iter().all(|input| input.is_dir()) {
+            // Every proto in the folder is an entry file, so the others need a folder of their own.
+            let folder = |file: &ContractFile| if file.role == Role::Import { "imports" } else { "contract" };
+            Ok(Self::of_protos(protos, folder, vec!["../contract".to_owned()]))
+        } else {
+            let entries = protos.iter().filter(|file| file.role == Role::Entry);
+            Ok(Self::of_protos(
+                protos,
+                |_| "contract",
+                entries.map(|file| format!("../contract/{}", file.path)).collect(),
+            ))
+        }
+    }
+
+    fn of_document(documents: &[PathBuf]) -> io::Result<Self> {
+        let documents = with_relative_paths(documents)?;
+        let root = documents.first().map_or("", |document| &document.path);
+        Ok(Self {
+            config: Config { document: Paths(vec![format!("../contract/{root}")]), ..Config::default() },
+            files: documents.into_iter().map(|file| (format!("contract/{}", file.path), file.text.into())).collect(),
+        })
+    }
+
+    fn of_protos(protos: &[ContractFile], folder: fn(&ContractFile) -> &'static str, inputs: Vec<String>) -> Self {
+        let folders: BTreeSet<&str> = protos.iter().map(folder).collect();
+        let include = Paths(folders.iter().map(|folder| format!("../{folder}")).collect());
+        Self {
+            files: protos.iter().map(|file| (format!("{}/{}", folder(file), file.path), file.bytes.clone())).collect(),
+            config: Config { document: Paths(inputs), include, ..Config::default() },
+        }
+    }
+
+    pub(super) fn write(&self, project: &Path) -> io::Result<()> {
+        self.files.iter().try_for_each(|(path, bytes)| {
+            let path = project.join(path);
+            fs::create_dir_all(path.parent().unwrap_or(project))?;
+            fs::write(path, bytes)
+        })
+    }
+}

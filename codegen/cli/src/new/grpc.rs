@@ -1,0 +1,77 @@
+//! The code of a new gRPC service.
+
+use counterpart_build::write::File;
+use counterpart_model::rpc::{Contract, Input, Output, StandardMethod, StandardService};
+
+use super::{Service, handlers};
+
+/// Files that differ only in names. They are those of a service `my-service` for a contract with the service `Shop`.
+const TEMPLATES: [(&str, &str); 8] = [
+    (".gitignore", "/target\n"),
+    (".github/workflows/ci.yml", include_str!("../../templates/service/ci.yml")),
+    ("Cargo.toml", include_str!("../../templates/grpc/manifest.txt")),
+    ("README.md", include_str!("../../templates/grpc/README.md")),
+    ("src/lib.rs", include_str!("../../templates/grpc/src/lib.rs")),
+    ("src/main.rs", include_str!("../../templates/grpc/src/main.rs")),
+    ("tests/calls.rs", include_str!("../../templates/grpc/tests/calls.rs")),
+    ("tests/health.rs", include_str!("../../templates/grpc/tests/health.rs")),
+];
+
+/// The parts of the templates that depend on the contract.
+const NAMES: &str = "\"shop.v1.Shop\"";
+const ROUTE: &str = ".add_service(my_service_api::shop::service(app.clone()))";
+const CLIENT: &str = "my_service_api::shop::Client";
+const CALL: &str = "get_order(my_service_api::types::GetOrderRequest::default())";
+
+/// Every new server has these services, so they need no handlers even if the contract includes them.
+const PROVIDED: [&str; 3] =
+    ["grpc.health.v1.Health", "grpc.reflection.v1.ServerReflection", "grpc.reflection.v1alpha.ServerReflection"];
+
+pub(super) const NEXT: &str = "cargo run     serves http://127.0.0.1:50051\n  \
+    cargo test    calls it without a socket\n\
+    Fill in the handlers in `src/handlers/`.";
+
+/// The files that belong to the service's author from now on.
+pub(super) fn code(project: &Service, contract: &Contract, generated: &[File]) -> Result<Vec<File>, String> {
+    let services = served(contract)?;
+    let api = project.library();
+    let names: Vec<String> = services.iter().map(|service| format!("{:?}", service.name.wire)).collect();
+    let route =
+        |service: &&StandardService| format!(".add_service({api}::{}::service(app.clone()))", service.name.rust);
+    let routes: Vec<String> = services.iter().map(route).collect();
+    let call = services
+        .iter()
+        .find_map(|service| Some((service, service.methods.iter().find_map(|method| call(method, &api))?)));
+    let mut parts = vec![(NAMES, names.join(", ")), (ROUTE, routes.join("\n            "))];
+    if let Some((service, call)) = &call {
+        parts.extend([(CLIENT, format!("{api}::{}::Client", service.name.rust)), (CALL, call.clone())]);
+    }
+    let fitting = TEMPLATES.iter().filter(|(_, template)| call.is_some() || !template.contains(CALL));
+    let templates = fitting.map(|(path, text)| File { path: (*path).to_owned(), text: project.fill_in(text, &parts) });
+    Ok(templates.chain(handlers::grpc_handler_files(&services, generated, &api)).collect())
+}
+
+fn served(contract: &Contract) -> Result<Vec<&StandardService>, String> {
+    if let Some(service) = contract.services.first() {
+        return Err(format!(
+            "`{}` has the option `counterpart.v1.service`, for which there is no template; use `counterpart generate`",
+            service.name.wire
+        ));
+    }
+    let is_own = |service: &&StandardService| !PROVIDED.contains(&service.name.wire.as_str());
+    let services: Vec<&StandardService> = contract.standard_services.iter().filter(is_own).collect();
+    if services.is_empty() { Err("the entry files have no service to implement".to_owned()) } else { Ok(services) }
+}
+
+/// A call with an empty request, if the method is simple enough for a first test.
+fn call(method: &StandardMethod, api: &str) -> Option<String> {
+    let (Input::One(message), Output::One(_), false) = (&method.input, &method.output, method.deprecated) else {
+        return None;
+    };
+    let request = match message.wire.strip_prefix("google.protobuf.") {
+        Some("Empty") => "()".to_owned(),
+        Some(_) => return None,
+        None => format!("{api}::types::{}::default()", message.rust),
+    };
+    Some(format!("{}({request})", method.client_function))
+}

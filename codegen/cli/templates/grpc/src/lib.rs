@@ -1,0 +1,92 @@
+//! The service `my-service`.
+
+mod handlers;
+
+use std::error::Error;
+use std::time::Duration;
+
+use my_service_api::grpc;
+use my_service_api::grpc::tonic::service::Routes;
+use my_service_api::grpc::tonic::transport::server::TcpIncoming;
+use tokio::net::TcpListener;
+use tonic_health::ServingStatus;
+use tonic_health::server::HealthReporter;
+use tonic_reflection::server::Builder;
+
+/// The services of the contract, for health checks and reflection.
+const SERVICES: &[&str] = &["shop.v1.Shop"];
+
+/// Everything that handlers share, such as a pool of database connections. Each service gets a clone.
+///
+/// It implements the traits of `my_service_api`, in the module `handlers`.
+#[derive(Debug, Clone, Default)]
+pub struct App {}
+
+/// The services of the contract, with health checks and reflection.
+#[derive(Debug)]
+pub struct Server {
+    routes: Routes,
+    health: HealthReporter,
+}
+
+impl Server {
+    pub async fn new(app: App) -> Result<Self, Box<dyn Error>> {
+        let (health, health_service) = tonic_health::server::health_reporter();
+        report(&health, ServingStatus::Serving).await;
+        let routes = Routes::new(health_service)
+            .add_service(my_service_api::shop::service(app.clone()))
+            .add_service(reflection().build_v1()?)
+            .add_service(reflection().build_v1alpha()?);
+        Ok(Self { routes, health })
+    }
+
+    /// A transport for clients in tests, which needs no socket.
+    pub fn routes(&self) -> Routes {
+        self.routes.clone()
+    }
+
+    /// Serves until `stop` completes. Running calls then get the time `grace`, because a stream may never end.
+    pub async fn serve(
+        self,
+        listener: TcpListener,
+        stop: impl Future<Output = ()>,
+        grace: Duration,
+    ) -> Result<(), Box<dyn Error>> {
+        let stopping = tokio::sync::Notify::new();
+        let connections = TcpIncoming::from(listener).with_nodelay(Some(true));
+        let router = grpc::server().add_routes(self.routes);
+        let deadline = async {
+            stop.await;
+            report(&self.health, ServingStatus::NotServing).await;
+            stopping.notify_one();
+            tokio::time::sleep(grace).await;
+        };
+        tokio::select! {
+            result = router.serve_with_incoming_shutdown(connections, stopping.notified()) => result?,
+            () = deadline => tracing::warn!("stopping although calls are still running"),
+        }
+        Ok(())
+    }
+}
+
+/// Sets the health of each service, and of the whole server, whose name is empty.
+async fn report(health: &HealthReporter, status: ServingStatus) {
+    for service in SERVICES.iter().chain(&[""]) {
+        health.set_service_status(service, status).await;
+    }
+}
+
+/// Lets tools such as `grpcurl` call the services without the protos.
+fn reflection() -> Builder<'static> {
+    let builder = Builder::configure()
+        // With these, the tools can print the details of errors.
+        .register_encoded_file_descriptor_set(tonic_types::pb::FILE_DESCRIPTOR_SET)
+        .register_encoded_file_descriptor_set(tonic_health::pb::FILE_DESCRIPTOR_SET)
+        .register_encoded_file_descriptor_set(tonic_reflection::pb::v1::FILE_DESCRIPTOR_SET)
+        .register_encoded_file_descriptor_set(tonic_reflection::pb::v1alpha::FILE_DESCRIPTOR_SET)
+        .register_encoded_file_descriptor_set(my_service_api::FILE_DESCRIPTOR_SET)
+        .with_service_name("grpc.health.v1.Health")
+        .with_service_name("grpc.reflection.v1.ServerReflection")
+        .with_service_name("grpc.reflection.v1alpha.ServerReflection");
+    SERVICES.iter().copied().fold(builder, Builder::with_service_name)
+}

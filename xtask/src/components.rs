@@ -96,6 +96,12 @@ pub(crate) const ALL: &[Component] = &[
     },
     Component { name: "curl", variable: "COUNTERPART_CURL", program: Some("curl"), needs: "Debian's package `curl`" },
     Component {
+        name: "grpcurl",
+        variable: "COUNTERPART_GRPCURL",
+        program: Some("grpcurl"),
+        needs: "conda-forge's package `grpcurl`, version 1.9.3",
+    },
+    Component {
         name: "FastAPI",
         variable: "COUNTERPART_FASTAPI",
         program: None,

@@ -3,5 +3,6 @@
 mod command;
 mod conform;
 mod hostile;
+mod protos;
 mod terminal;
 mod user_files;

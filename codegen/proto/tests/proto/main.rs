@@ -1,4 +1,5 @@
 //! Tests of reading protos.
 
 mod fixtures;
+mod inputs;
 mod load;

@@ -12,7 +12,11 @@ mod features;
 #[cfg(feature = "compile-tests")]
 mod generated_crates;
 #[cfg(feature = "compile-tests")]
+mod grpc_service;
+#[cfg(feature = "compile-tests")]
 mod guide;
+#[cfg(feature = "compile-tests")]
+mod languages;
 #[cfg(feature = "compile-tests")]
 mod readme;
 mod rustfmt;

@@ -71,3 +71,17 @@ fn versions_without_a_difference_are_accepted() {
         assert_eq!(one.changes.len(), 1);
     }
 }
+
+#[test]
+fn methods_of_the_same_name_belong_to_their_services() {
+    let both = "syntax = \"proto3\"; package a; message M {} message N {}
+        service Other { rpc Get(M) returns (M); } service Shop { rpc Get(N) returns (N); rpc Put(N) returns (N); }";
+    let changes = |text: &str| -> Vec<String> {
+        contract("1.1.0", text).changes_since(&contract("1.0.0", both)).iter().map(ToString::to_string).collect()
+    };
+    assert_eq!(changes(both), [""; 0]);
+    assert_eq!(changes(&both.replace("rpc Get(M) returns (M);", "")), ["a.Other/Get: operation was removed"]);
+    assert_eq!(changes(&both.replace("rpc Put(N) returns (N);", "")), ["Put: operation was removed"]);
+    let moved = both.replace("rpc Put(N) returns (N);", "").replace("Other {", "Other { rpc Put(N) returns (N);");
+    assert_eq!(changes(&moved), ["a.Other/Put: operation was added", "a.Shop/Put: operation was removed"]);
+}

@@ -130,7 +130,7 @@ impl WirePath {
             match step {
                 Step::Field(field) => elements.push(WireElement::new(field, subscript)),
                 Step::Oneof(name) => {
-                    elements.push(WireElement { field_name: (*name).to_owned(), ..Default::default() })
+                    elements.push(WireElement { field_name: (*name).to_owned(), ..Default::default() });
                 }
                 Step::Subscript(_) => {}
             }

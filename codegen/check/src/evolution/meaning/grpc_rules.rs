@@ -68,7 +68,7 @@ fn add_value(ValueRules { skip_zero, rules, nested }: &ValueRules, kind: &'stati
             // The values of an enum are compared as a part of the enum.
             _ if arguments.is_empty() || *name == "defined_only" => node.value(kind, Some(rule(name))),
             [Literal::List(items)] if *name != "const" => {
-                node.values(format!("{kind} {}", rule(name)), items.iter().map(text))
+                node.values(format!("{kind} {}", rule(name)), items.iter().map(text));
             }
             [argument] => node.value(format!("{kind} {}", rule(name)), Some(text(argument))),
             bounds => {

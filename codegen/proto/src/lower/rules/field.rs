@@ -118,7 +118,7 @@ impl FieldReader<'_> {
                 // The predecessors of `ignore`.
                 ("skipped", Value::Bool(true)) => options.ignore = Ignore::Always,
                 ("ignore_empty", Value::Bool(true)) if options.ignore != Ignore::Always => {
-                    options.ignore = Ignore::IfUnset
+                    options.ignore = Ignore::IfUnset;
                 }
                 ("skipped" | "ignore_empty", _) => {}
                 ("cel" | "cel_expression", _) => self.findings.expressions(&self.field.origin.pointer, value, span),

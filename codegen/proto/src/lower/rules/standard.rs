@@ -83,7 +83,7 @@ impl GroupReader<'_> {
                 Outcome::Rule(name, arguments) => rules.push(Rule { group: self.group, name, arguments }),
                 Outcome::Nothing => {}
                 Outcome::Unknown => {
-                    self.findings.gap(Gap::Unknown(format!("{}.{}", self.group.word(), option.name())), span)
+                    self.findings.gap(Gap::Unknown(format!("{}.{}", self.group.word(), option.name())), span);
                 }
             }
         }

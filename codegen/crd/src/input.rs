@@ -74,7 +74,7 @@ pub(crate) fn parts(id: SourceId, sources: &Sources, diagnostics: &mut Diagnosti
         let mut found = Diagnostics::default();
         match parse_part(id, source, format, range.clone(), &mut found) {
             Some(document) if !definitions(document.root()).is_empty() => {
-                parts.push(Part { document, range, is_alone })
+                parts.push(Part { document, range, is_alone });
             }
             None if resembles_definition(text, format) => {}
             _ => continue,

@@ -41,12 +41,15 @@ fn lists(original: &[Value], understood: &[Value], now: Vec<Value>) -> Value {
     merged.collect()
 }
 
+/// An item of a list, with its index.
+type Item<'v> = (usize, &'v Value);
+
 /// For each item, the index of the earlier one that it comes from: an equal one, or else one with the same key, or else
 /// the one in its place if no item was added or removed.
 fn sources(earlier: &[Value], now: &[Value]) -> Vec<Option<usize>> {
     let mut sources = vec![None; now.len()];
-    let mut free: Vec<(usize, &Value)> = earlier.iter().enumerate().collect();
-    let mut pair = |belong_together: &dyn Fn((usize, &Value), (usize, &Value)) -> bool| {
+    let mut free: Vec<Item<'_>> = earlier.iter().enumerate().collect();
+    let mut pair = |belong_together: &dyn Fn(Item<'_>, Item<'_>) -> bool| {
         for (item, source) in now.iter().enumerate().zip(&mut sources).filter(|(_, source)| source.is_none()) {
             *source = free.iter().position(|old| belong_together(*old, item)).map(|at| free.remove(at).0);
         }

@@ -201,14 +201,14 @@ impl<'v> Check<'v> {
     fn number(&mut self, schema: &Schema, value: &Value, number: f64) {
         match schema.minimum {
             Some(limit) if schema.exclusive_minimum && number <= limit => {
-                self.report(value, format!("must be greater than {limit}"))
+                self.report(value, format!("must be greater than {limit}"));
             }
             Some(limit) if number < limit => self.report(value, format!("must be at least {limit}")),
             _ => {}
         }
         match schema.maximum {
             Some(limit) if schema.exclusive_maximum && number >= limit => {
-                self.report(value, format!("must be less than {limit}"))
+                self.report(value, format!("must be less than {limit}"));
             }
             Some(limit) if number > limit => self.report(value, format!("must be at most {limit}")),
             _ => {}

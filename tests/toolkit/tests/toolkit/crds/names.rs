@@ -41,6 +41,8 @@ fn word(random: &mut Random, words: &'static str, separator: char) -> &'static s
 
 fn root(random: &mut Random) -> Value {
     let mut root = object(random, 2);
+    // Kubernetes allows no other schema for it.
+    root["properties"]["metadata"] = json!({ "type": "object" });
     // Most have the form that the interface `V1` has its own shapes for.
     if random.percent(70) {
         root["required"] = json!(["spec"]);

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use counterpart_diagnostic::{Diagnostic, Sources, Span, codes};
 use prost::Message;
+use prost_types::FileDescriptorProto;
 use protox::file::File;
 
 use super::{InputFile, Role};
@@ -78,7 +79,7 @@ fn likely_entries(files: &[File]) -> Vec<String> {
     let descriptors = || files.iter().map(File::file_descriptor_proto);
     let imported: BTreeSet<&str> = descriptors().flat_map(|file| &file.dependency).map(String::as_str).collect();
     let packages: BTreeSet<&str> =
-        descriptors().filter(|file| !imported.contains(file.name())).map(|file| file.package()).collect();
+        descriptors().filter(|file| !imported.contains(file.name())).map(FileDescriptorProto::package).collect();
     let is_entry = |file: &&File| {
         let file = file.file_descriptor_proto();
         // Without a file at the top, the imports form a cycle, which the compiler reports.

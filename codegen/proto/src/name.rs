@@ -52,14 +52,27 @@ pub(crate) fn client_function(name: &str) -> String {
     }
 }
 
-/// The error enum of a method.
-pub(crate) fn error_type(method: &str) -> String {
-    sanitized(format!("{}Error", method.to_upper_camel_case()))
+/// The beginning of the names of a method's types, such as its error enum.
+pub(crate) fn type_prefix(method: &str) -> String {
+    without_leading_digit(method.to_upper_camel_case())
 }
 
-/// A name in its own spelling, or as that of a type if it is a keyword.
-pub(crate) fn as_written(name: &str) -> String {
-    if sanitized(name.to_owned()) == name { name.to_owned() } else { pascal(name) }
+/// The constant of a strict method or error code. Appends an underscore if it is named like one of its module's `tables`.
+pub(crate) fn constant(name: &str, tables: &[&str]) -> String {
+    match name.to_snake_case().to_uppercase() {
+        taken if tables.contains(&taken.as_str()) => taken + "_",
+        free => without_leading_digit(free),
+    }
+}
+
+fn without_leading_digit(name: String) -> String {
+    if name.starts_with(char::is_numeric) { format!("_{name}") } else { name }
+}
+
+/// The trait that tonic generates for a service: its name as written, unless that is a keyword or tonic's code uses it.
+pub(crate) fn tonic_trait(name: &str) -> String {
+    let is_used = ["core", "counterpart_grpc", "http", "i32", "std", "str", "tonic", "usize"].contains(&name);
+    if is_used || sanitized(name.to_owned()) != name { pascal(name) } else { name.to_owned() }
 }
 
 /// Turns Rust keywords into raw identifiers, or appends an underscore if this is not possible.
@@ -71,8 +84,7 @@ fn sanitized(name: String) -> String {
         | "do" | "final" | "macro" | "override" | "priv" | "typeof" | "unsized" | "virtual" | "yield" | "async"
         | "await" | "try" | "gen" => format!("r#{name}"),
         "" | "_" | "super" | "self" | "Self" | "extern" | "crate" => format!("{name}_"),
-        _ if name.starts_with(char::is_numeric) => format!("_{name}"),
-        _ => name,
+        _ => without_leading_digit(name),
     }
 }
 

@@ -11,13 +11,15 @@ use tonic::Status;
 use tonic::codec::{Codec, DecodeBuf, Decoder};
 use tonic_prost::{ProstCodec, ProstEncoder};
 
-/// A received request message, or the reason why it does not decode. Appears in generated server code only.
+use crate::validation::{Validate, Violations};
+
+/// A received request message, or the reason why it is invalid. Appears in generated server code only.
 #[derive(Debug)]
-pub struct Inbound<Q>(pub(crate) Result<Q, prost::DecodeError>);
+pub struct Inbound<Q>(pub(crate) Result<Q, String>);
 
 impl<Q> From<Result<Q, prost::DecodeError>> for Inbound<Q> {
     fn from(decoded: Result<Q, prost::DecodeError>) -> Self {
-        Self(decoded)
+        Self(decoded.map_err(|error| error.to_string()))
     }
 }
 
@@ -27,12 +29,25 @@ pub type ClientCodec<T, U> = ProstCodec<T, U>;
 #[doc(hidden)]
 #[derive(Debug, Clone)]
 pub struct ServerCodec<R, Q> {
-    messages: PhantomData<(R, Q)>,
+    decoder: InboundDecoder<Q>,
+    response: PhantomData<R>,
 }
 
 impl<R, Q> Default for ServerCodec<R, Q> {
     fn default() -> Self {
-        Self { messages: PhantomData }
+        Self { decoder: InboundDecoder { check: |_| Ok(()) }, response: PhantomData }
+    }
+}
+
+/// For requests with rules. tonic's code creates its codec by calling a function named `default`.
+#[doc(hidden)]
+#[derive(Debug)]
+pub struct ValidatingCodec;
+
+impl ValidatingCodec {
+    #[expect(clippy::should_implement_trait, reason = "it returns another type")]
+    pub fn default<R, Q: Validate>() -> ServerCodec<R, Q> {
+        ServerCodec { decoder: InboundDecoder { check: Q::validate }, response: PhantomData }
     }
 }
 
@@ -51,13 +66,13 @@ where
     }
 
     fn decoder(&mut self) -> Self::Decoder {
-        InboundDecoder { message: PhantomData }
+        InboundDecoder { check: self.decoder.check }
     }
 }
 
 #[derive(Debug, Clone)]
 pub struct InboundDecoder<Q> {
-    message: PhantomData<Q>,
+    check: fn(&Q) -> Result<(), Violations>,
 }
 
 impl<Q: Message + Default> Decoder for InboundDecoder<Q> {
@@ -65,9 +80,10 @@ impl<Q: Message + Default> Decoder for InboundDecoder<Q> {
     type Error = Status;
 
     fn decode(&mut self, buffer: &mut DecodeBuf<'_>) -> Result<Option<Self::Item>, Self::Error> {
-        let decoded = Q::decode(&mut *buffer);
+        let Inbound(decoded) = Q::decode(&mut *buffer).into();
         // Decoding can stop early. The next message starts after this one in any case.
         buffer.advance(buffer.remaining());
-        Ok(Some(Inbound(decoded)))
+        let check = |message: Q| (self.check)(&message).map(|()| message).map_err(|violations| violations.to_string());
+        Ok(Some(Inbound(decoded.and_then(check))))
     }
 }

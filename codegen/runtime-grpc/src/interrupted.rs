@@ -9,7 +9,7 @@ use crate::problem::{MethodError, invalid_request, runtime_error};
 pub enum Interrupted {
     /// The caller has disconnected, or the call has already ended.
     Cancelled,
-    /// A message of the caller does not decode.
+    /// A message of the caller does not decode, or violates its rules.
     InvalidMessage(String),
 }
 

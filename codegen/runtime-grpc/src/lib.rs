@@ -93,7 +93,7 @@ pub mod validation;
 /// Used by the macros and by generated code; not covered by semantic versioning.
 #[doc(hidden)]
 pub mod __private {
-    pub use crate::codec::{ClientCodec, ServerCodec};
+    pub use crate::codec::{ClientCodec, ServerCodec, ValidatingCodec};
     pub use crate::problem::{ErrorFields, duration};
     pub use crate::redacted::{Redacted, last_segment};
 }

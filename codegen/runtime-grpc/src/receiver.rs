@@ -19,9 +19,7 @@ impl<Q> Receiver<Q> {
     /// Waits for the next message. Returns `None` after the last one.
     pub async fn message(&mut self) -> Result<Option<Q>, Interrupted> {
         match self.messages.message().await {
-            Ok(Some(Inbound(decoded))) => {
-                decoded.map(Some).map_err(|error| Interrupted::InvalidMessage(error.to_string()))
-            }
+            Ok(Some(Inbound(decoded))) => decoded.map(Some).map_err(Interrupted::InvalidMessage),
             Ok(None) => Ok(None),
             Err(_) => Err(Interrupted::Cancelled),
         }

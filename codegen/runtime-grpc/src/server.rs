@@ -107,8 +107,7 @@ where
 
 fn decode<Q, E: MethodError>(request: Request<Inbound<Q>>) -> Result<(Call, Q), Status> {
     let (metadata, extensions, Inbound(message)) = request.into_parts();
-    let invalid = |error: prost::DecodeError| invalid_request::<E>(&error.to_string(), Outcome::NothingChanged);
-    let message = message.map_err(|error| to_status(invalid(error)))?;
+    let message = message.map_err(|reason| to_status(invalid_request::<E>(&reason, Outcome::NothingChanged)))?;
     Ok((Call::new(E::METHOD, metadata, extensions), message))
 }
 

@@ -1,5 +1,10 @@
-//! Generates the service that the tests call.
+//! Generates the services that the tests call.
 
 fn main() {
-    counterpart_build::Build::new("protos/shop.proto").include("protos").include("../protos").compile();
+    counterpart_build::Build::new("protos/shop.proto")
+        .input("protos/ledger.proto")
+        .include("protos")
+        .include("../protos")
+        .name("shop")
+        .compile();
 }

@@ -264,7 +264,7 @@ crate::code::codes! {
     ONEOF_RULE = "CP5062" "invalid `oneof` rule";
     /// Generated servers enforce the standard rules of protovalidate. They do not enforce CEL expressions,
     /// predefined rules, the options of protoc-gen-validate, rules that are newer than Counterpart, or rules
-    /// inside a message of another crate. Services with the option `counterpart.v1.service` enforce no rules.
+    /// inside a message of another crate.
     ///
     /// ```proto
     /// int32 size = 1 [(buf.validate.field).cel_expression = "this % 2 == 0"];

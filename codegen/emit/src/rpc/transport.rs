@@ -25,6 +25,7 @@ struct Described<'a> {
 struct DescribedMethod<'a> {
     method: &'a Method,
     side: Side,
+    has_rules: bool,
 }
 
 pub(super) fn transport_file(input: Input<'_>) -> File {
@@ -45,7 +46,9 @@ pub(super) fn transport_file(input: Input<'_>) -> File {
 }
 
 fn generate(input: Input<'_>, service: &Service, side: Side) -> TokenStream {
-    let methods = service.methods.iter().map(|method| DescribedMethod { method, side }).collect();
+    let has_rules = |method: &Method| input.contract.has_rules(&method.input.message().wire);
+    let methods =
+        service.methods.iter().map(|method| DescribedMethod { method, side, has_rules: has_rules(method) }).collect();
     let described = Described { service, methods };
     let mut attributes = Attributes::default();
     let feature = match side {
@@ -145,6 +148,7 @@ impl tonic_build::Method for DescribedMethod<'_> {
     fn codec_path(&self) -> &'static str {
         match self.side {
             Side::Client => "counterpart_grpc::__private::ClientCodec",
+            Side::Server if self.has_rules => "counterpart_grpc::__private::ValidatingCodec",
             Side::Server => "counterpart_grpc::__private::ServerCodec",
         }
     }

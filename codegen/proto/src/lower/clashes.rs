@@ -28,7 +28,7 @@ pub(super) fn check(messages: &[Message], enums: &[Enum], packages: &[Package], 
         }
     }
     if !diagnostics.has_errors() {
-        check_modules(messages, enums, packages, diagnostics);
+        check_modules(messages, enums, packages, &mut types, diagnostics);
     }
 }
 
@@ -87,23 +87,30 @@ fn check_values(enumeration: &Enum, diagnostics: &mut Diagnostics) {
     }
 }
 
-/// A message with nested types has a module, which must be neither that of a package nor that of another message.
-fn check_modules(messages: &[Message], enums: &[Enum], packages: &[Package], diagnostics: &mut Diagnostics) {
+/// A message with nested types has a module. Modules and types share their scope, and `_1` can be the name of either.
+fn check_modules(
+    messages: &[Message],
+    enums: &[Enum],
+    packages: &[Package],
+    types: &mut Scope,
+    diagnostics: &mut Diagnostics,
+) {
     let nested = messages.iter().map(|message| &message.name).chain(enums.iter().map(|one| &one.name));
     let outer: BTreeSet<&str> = nested.filter_map(|name| Some(name.wire.rsplit_once('.')?.0)).collect();
-    let mut modules = Scope::default();
     for message in messages.iter().filter(|one| !one.oneofs.is_empty() || outer.contains(one.name.wire.as_str())) {
-        let module = super::types::module_of(&message.name);
-        modules.take(&module, &message.name.wire, message.origin.span, diagnostics);
-        let inside = format!("{module}::");
-        if let Some(package) = packages.iter().find(|package| (package.modules.join("::") + "::").starts_with(&inside))
-        {
-            let text =
-                format!("`{}` and the package `{}` both need the module `{module}`", message.name.wire, package.name);
+        let wire = format!("{}.*", message.name.wire);
+        types.take(&super::types::module_of(&message.name), &wire, message.origin.span, diagnostics);
+    }
+    for package in packages {
+        let mut modules = (1..=package.modules.len()).map(|depth| package.modules[..depth].join("::"));
+        if let Some((span, module)) = modules.find_map(|module| Some((types.span_of(&module)?, module))) {
             diagnostics.push(
-                Diagnostic::error(codes::proto::NAME_CLASH, text)
-                    .at(message.origin.span, "this message has nested types")
-                    .help("generate the package into another crate, and name it with `--extern-package`"),
+                Diagnostic::error(
+                    codes::proto::NAME_CLASH,
+                    format!("the package `{}` needs the module `{module}`", package.name),
+                )
+                .at(span, "this type has a module of that name, for its nested types")
+                .help("rename the type; the binary format does not depend on names"),
             );
         }
     }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::Name;
 use counterpart_model::rpc::{Effect, Input, Method, Output};
-use heck::{ToSnakeCase, ToUpperCamelCase};
+use heck::ToSnakeCase;
 use prost_reflect::MethodDescriptor;
 
 use super::service::Known;
@@ -49,8 +49,8 @@ pub(super) fn lower(
     let places = lowering.places(&method.parent_service().parent_file());
     Some(Method {
         name: Name::new(method.name(), name::method(method.name())),
-        pascal: method.name().to_upper_camel_case(),
-        upper: method.name().to_snake_case().to_uppercase(),
+        pascal: name::type_prefix(method.name()),
+        upper: name::constant(method.name(), &["METHODS", "TAXONOMY", "TIMEOUTS"]),
         operation: option.operation,
         version: option.version,
         effect: effect?,

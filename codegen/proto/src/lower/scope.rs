@@ -16,6 +16,11 @@ struct Owner {
 }
 
 impl Scope {
+    /// The place of the item that has a name.
+    pub(super) fn span_of(&self, rust: &str) -> Option<Span> {
+        self.taken.get(rust).map(|owner| owner.span)
+    }
+
     /// Adds a name. If it is already used, reports it and returns false.
     pub(super) fn take(&mut self, rust: &str, wire: &str, span: Span, diagnostics: &mut Diagnostics) -> bool {
         let Some(other) = self.taken.insert(rust.to_owned(), Owner { wire: wire.to_owned(), span }) else {

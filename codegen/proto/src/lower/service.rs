@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::Name;
 use counterpart_model::rpc::{Code, Method, Problems, RetryRule, Service, TypeName};
-use heck::ToSnakeCase;
 use prost_reflect::{EnumDescriptor, EnumValueDescriptor, ServiceDescriptor};
 
 use super::{Lowering, detail, method};
@@ -36,9 +35,8 @@ pub(super) fn lower(
         name: Name::new(service.full_name(), &names.r#trait),
         package: service.package_name().to_owned(),
         short: service.name().to_owned(),
-        // tonic takes the name as it is written.
         transport: if names.r#trait == name::pascal(service.name()) {
-            name::as_written(service.name())
+            name::tonic_trait(service.name())
         } else {
             names.r#trait.clone()
         },
@@ -105,7 +103,7 @@ fn lower_code(
     }
     let (status, retry) = said.unwrap_or((2, RetryRule::Never));
     Code {
-        upper: short.to_snake_case().to_uppercase(),
+        upper: name::constant(&short, &["ALL"]),
         name: Name::new(short, name::variant(enumeration.name(), value.name())),
         number: value.number(),
         status,

@@ -58,6 +58,7 @@ const TAKEN_TRAITS: &[&str] = &[
     "Response",
     "Result",
     "S",
+    "Self",
     "Send",
     "Service",
     "Status",

@@ -61,7 +61,7 @@ fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> StandardM
     StandardMethod {
         name: Name::new(method.name(), name::snake(method.name())),
         client_function: name::client_function(method.name()),
-        error_type: name::error_type(method.name()),
+        error_type: format!("{}Error", name::type_prefix(method.name())),
         errors: declarations.errors_of(method).map(|names| names.into_iter().filter_map(index).collect()),
         timeout: seconds.filter(|seconds| *seconds > 0).map(|seconds| Duration::from_secs(seconds.into())),
         input: if method.is_client_streaming() { Input::Stream(input) } else { Input::One(input) },

@@ -1,3 +1,3 @@
-//! The code of `protos/shop.proto`, as a build script generates it.
+//! The code of `protos`, as a build script generates it.
 
 include!(concat!(env!("OUT_DIR"), "/shop/mod.rs"));

@@ -16,8 +16,6 @@ pub(super) enum Gap {
     Unknown(String),
     /// The rules of a message whose type is in another crate.
     Extern,
-    /// The rules of a request to a service with the option `counterpart.v1.service`.
-    StrictService,
     /// `REQUIRED` on a field without presence whose zero can be meant.
     Zero,
     /// `REQUIRED` on some of the fields of a `oneof`.
@@ -92,9 +90,6 @@ impl Gap {
             Self::Unknown(name) => rule(&format!("the unknown rule `{name}` is")).help(in_handler),
             Self::Extern => rule("rules inside messages of another crate are")
                 .help("call `validate` on these messages in the handler, or generate their package into this crate"),
-            Self::StrictService => rule("rules of requests to a service with `counterpart.v1.service` are")
-                .note("such a service can send only the errors that its methods list")
-                .help("call `validate` on the request in the handler, and return one of these errors"),
             Self::Zero => required("numbers, booleans and enums whose zero is a value")
                 .note("a field without presence is not sent if it is zero, and zero can be what the caller means")
                 .help("make the field `optional`, or reject zero with `(buf.validate.field).required`"),

@@ -38,22 +38,11 @@ pub(super) fn lower(lowering: &Lowering<'_>, messages: &[Message], diagnostics: 
     }
     nesting::report_extern(pool, messages, &rules, &mut findings);
     nesting::prune(messages, &mut rules);
-    report_strict_services(lowering, &rules, &mut findings);
     rules.expressions = findings.report(diagnostics);
     rules
 }
 
 /// A plain `INVALID_ARGUMENT` would violate the contract of a service whose errors have a message of their own.
-fn report_strict_services(lowering: &Lowering<'_>, rules: &Rules, findings: &mut Findings) {
-    let services = lowering.compiled.pool.services();
-    let generated = services.filter(|service| lowering.service_names.contains_key(service.full_name()));
-    for service in generated.filter(|service| lowering.options.service(&service.options()).is_some()) {
-        for method in service.methods().filter(|method| rules.messages.contains_key(method.input().full_name())) {
-            findings.gap(Gap::StrictService, lowering.places(&method.parent_file()).span(method.path()));
-        }
-    }
-}
-
 struct MessageReader<'a> {
     lowering: &'a Lowering<'a>,
     message: &'a Message,

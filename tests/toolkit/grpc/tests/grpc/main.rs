@@ -14,3 +14,4 @@ mod projects;
 mod public;
 mod shop;
 mod streams;
+mod strict;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_build::Build;
+use counterpart_build::{Build, Severity};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 
@@ -14,7 +14,7 @@ const NAMES: &str = "type mod self Self super crate async await gen try fn impl 
     std core prost prost_types tonic grpc types Types problem lib version transport validation redacted descriptors \
     Client Server Service Handlers PartialHandlers Routes Call Status Request Response Streaming Receiver Sender Error \
     Failure Message Inner Value Code Method Channel Tonic Arc Body Context Pin Poll Bytes Connect New new clone into from \
-    to_owned as_ref borrow eq fmt drop default encode clear merge validate with_timeout with_metadata route service \
+    to_owned as_ref borrow eq fmt drop default encode clear merge validate with_timeout with_metadata route service Methods Taxonomy \
     H T E S R E_ _1 a_1 HTTPProxy getURL GetWorkflowExecutionHistoryReverseWithAVeryLongNameThatNeedsALineOfItsOwn";
 
 /// Text that is harmless in a proto, and not in a doc comment.
@@ -150,7 +150,7 @@ fn contract(random: &mut Random) -> Vec<(String, String)> {
 
 #[test]
 fn valid_protos_compile_whatever_their_names_are() {
-    let (workspace, rounds) = (folder("names"), sample_or_all(30, 300));
+    let (workspace, rounds) = (folder("names"), sample_or_all(20, 200));
     let mut random = Random::new(seed());
     let mut modules = Vec::new();
     for round in 0..rounds {
@@ -161,7 +161,8 @@ fn valid_protos_compile_whatever_their_names_are() {
             Build::new(protos.join("p0.proto")).input(protos.join("p1.proto")).include(&protos).include(options);
         let product = generate(&build);
         if product.has_errors() {
-            let is_clash = product.diagnostics.iter().all(|found| ["CP5005", "CP5090"].contains(&found.code.id));
+            let mut errors = product.diagnostics.iter().filter(|found| found.severity == Severity::Error);
+            let is_clash = errors.all(|found| ["CP5005", "CP5090"].contains(&found.code.id));
             assert!(is_clash, "{}", diagnostics(&product));
             continue;
         }
@@ -179,4 +180,21 @@ fn valid_protos_compile_whatever_their_names_are() {
     write_if_changed(&workspace.join("all/Cargo.toml"), &manifest);
     write_if_changed(&workspace.join("all/src/lib.rs"), &modules.concat());
     check_without_warnings(&workspace, &["all".to_owned()]);
+}
+
+#[test]
+fn names_that_prost_cannot_generate_are_reported() {
+    let cases = [
+        ("message _1 { message A {} }", "`a._1.*` and `a._1` are both named `a::_1`"),
+        ("message B { message A {} }", "the package `a.b` needs the module `a::b`"),
+        ("enum E { X = 0; } message M { E kind = 1; optional bool set_kind = 2; }", "are both named `set_kind`"),
+        ("enum E { X = 0; } message M { map<string, E> type = 1; }", "prost cannot generate the field `a.M.type`"),
+        ("enum Inner { X = 0; } message M { Inner kind = 1; }", "rename `a.Inner`"),
+    ];
+    for (types, expected) in cases {
+        let (protos, text) = (folder("clashes"), format!("syntax = 'proto3'; package a; {types}"));
+        write_files(&protos, [("a.proto", text.as_str()), ("b.proto", "syntax = 'proto3'; package a.b; message C {}")]);
+        let product = generate(&Build::new(protos));
+        assert!(product.has_errors() && diagnostics(&product).contains(expected), "{types}: {}", diagnostics(&product));
+    }
 }

@@ -46,8 +46,10 @@ pub(crate) fn write_generated(build: &Build, folder: &Path) {
 pub(crate) fn check_without_warnings(workspace: &Path, members: &[String]) {
     write_if_changed(&workspace.join("Cargo.toml"), &format!("[workspace]\nresolver = \"3\"\nmembers = {members:?}\n"));
     std::fs::copy(root().join("Cargo.lock"), workspace.join("Cargo.lock")).unwrap();
-    let output =
-        cargo::nested_cargo(workspace).args(["check", "--workspace", "--quiet", "--keep-going"]).output().unwrap();
+    let output = cargo::nested_cargo(workspace)
+        .args(["check", "--workspace", "--quiet", "--keep-going", "--message-format=short"])
+        .output()
+        .unwrap();
     let text = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success() && !text.contains("warning"), "in {}:\n{text}", workspace.display());
 }

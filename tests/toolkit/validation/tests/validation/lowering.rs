@@ -77,16 +77,6 @@ fn rules_that_are_not_enforced_are_reported_once_for_each_kind() {
 }
 
 #[test]
-fn a_service_with_errors_of_its_own_reports_that_it_enforces_no_rules() {
-    let text = include_str!("../../../../../codegen/proto/tests/fixtures/whole.proto");
-    let declared = "[fields.\"shop.v1.BuyRequest.article\"]\nrequired = true\n";
-    let documents = Documents::texts([("shop.proto", text)]).with_declarations("shop.toml", declared);
-    assert_snapshot!(load(documents).1.join("\n"), @r"
-    unsupported CP5063: rules of requests to a service with `counterpart.v1.service` are not enforced (here)
-    ");
-}
-
-#[test]
 fn rules_of_later_versions_are_reported() {
     let validate = VALIDATE
         .replace("optional bool email = 12;", "optional bool iban = 99;")

@@ -1,0 +1,40 @@
+//! Our options take nothing away: a strict service has validation, interceptors and the peer too.
+
+use std::time::Duration;
+
+use counterpart_grpc::{Call, CallError};
+use counterpart_grpc_tests::grpc::{self, Request};
+use counterpart_grpc_tests::ledger::client::Client;
+use counterpart_grpc_tests::ledger::operations::BookError;
+use counterpart_grpc_tests::ledger::server::{Ledger, ledger};
+use counterpart_grpc_tests::transport::ledger_client::LedgerClient;
+use counterpart_grpc_tests::types::ledger::v1::Entry;
+use tonic::service::Routes;
+use tonic::transport::server::TcpConnectInfo;
+
+use crate::shop::serve;
+
+struct Books;
+
+impl Ledger for Books {
+    async fn book(&self, call: Call, entry: Entry) -> Result<Entry, BookError> {
+        let peer = call.extensions().get::<TcpConnectInfo>().unwrap().remote_addr().unwrap().ip();
+        Ok(Entry { text: format!("{} by {:?} at {peer}", entry.text, call.metadata().get("user").unwrap()) })
+    }
+}
+
+#[tokio::test]
+async fn a_strict_service_validates_requests_and_has_what_tonic_offers() {
+    let channel = grpc::connect(format!("http://{}", serve(Routes::new(ledger(Books))))).await.unwrap();
+    let log_in = |mut request: Request<()>| {
+        request.metadata_mut().insert("user", "ada".parse().unwrap());
+        Ok(request)
+    };
+    let client = Client::from_tonic_client(LedgerClient::with_interceptor(channel, log_in)).with_timeout(Duration::MAX);
+    assert_eq!(client.book(Entry { text: "tea".to_owned() }).await.unwrap().text, "tea by \"ada\" at 127.0.0.1");
+
+    let Err(CallError::Problem(BookError::Invalid(invalid))) = client.book(Entry::default()).await else {
+        panic!("an empty text is booked")
+    };
+    assert!(invalid.to_string().contains("text"), "{invalid}");
+}

@@ -31,7 +31,7 @@ pub(crate) struct Arguments {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 enum Part {
-    /// Requests, calls, encoding and decoding.
+    /// Requests, calls, encoding and decoding, and gRPC; with COUNTERPART_PROTOS, also generating gRPC code.
     RunTime,
     /// Generating and compiling.
     Generation,

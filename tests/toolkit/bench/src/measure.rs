@@ -66,8 +66,13 @@ pub(crate) fn compare(budget: Budget, ours: Side<'_>, theirs: Side<'_>) -> Outco
     let times = calibrate(budget, theirs)?;
     // `calibrate` has warmed up the other side.
     ours(times / 4 + 1)?;
+    compare_rounds(budget.rounds, times, ours, theirs)
+}
+
+/// Like [`compare`], with a given number of repetitions in each round.
+pub(crate) fn compare_rounds(count: usize, times: u32, ours: Side<'_>, theirs: Side<'_>) -> Outcome<Comparison> {
     let mut rounds = Vec::new();
-    for _ in 0..budget.rounds {
+    for _ in 0..count {
         rounds.push((ours(times)?.as_secs_f64(), theirs(times)?.as_secs_f64()));
     }
     let each = |seconds: f64| Duration::from_secs_f64(seconds / f64::from(times));

@@ -8,6 +8,7 @@ mod declarations;
 mod drift;
 mod errors;
 mod etcd;
+mod guide;
 mod interop;
 mod names;
 mod projects;

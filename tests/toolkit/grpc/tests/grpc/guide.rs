@@ -1,0 +1,47 @@
+//! The page of the guide: its command generates a crate, its build script runs, and its tests pass without warnings.
+
+use std::process::Command;
+
+use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
+use counterpart_test_support::drift::write_if_changed;
+use counterpart_test_support::markdown::blocks;
+use counterpart_test_support::programs::program;
+use counterpart_test_support::root;
+
+use crate::projects::folder;
+
+#[test]
+fn the_code_of_the_page_works() {
+    let (project, codegen) = (folder("guide"), root().join("codegen"));
+    let page = std::fs::read_to_string(root().join("docs/guide/grpc.md")).unwrap();
+    for block in blocks(&page) {
+        match block.head.split_once(' ') {
+            Some((_, file)) => write_if_changed(&project.join(file), &block.text),
+            None => assert_eq!(block.head, "sh", "this block is not tested: {}", block.text),
+        }
+    }
+    let rules = include_str!("../../../protos/buf/validate/validate.proto");
+    write_if_changed(&project.join("imports/buf/validate/validate.proto"), rules);
+
+    let arguments = page.lines().find_map(|line| line.strip_prefix("counterpart generate ")).unwrap();
+    let mut generate = Command::new(program("counterpart"));
+    // Other tests have packages named `api` in the same build folder.
+    generate.arg("generate").args(arguments.split(' ')).args(["--name", "grpc-guide-api", "--runtime"]);
+    let output = generate.arg(codegen.join("runtime")).current_dir(&project).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+
+    let manifest = format!(
+        "[package]\nname = \"grpc-guide\"\nedition = \"2024\"\n[workspace]\n[lib]\nname = \"my_service\"\n\
+         [build-dependencies]\ncounterpart-build.path = '{0}/build'\n\
+         [dependencies]\napi = {{ package = \"grpc-guide-api\", path = \"api\" }}\nprost = \"0.14\"\n\
+         counterpart-grpc = {{ path = '{0}/runtime-grpc', features = [\"client\", \"server\"] }}\n\
+         tokio = {{ version = \"1\", features = [\"macros\", \"rt-multi-thread\"] }}\n",
+        codegen.display()
+    );
+    write_if_changed(&project.join("Cargo.toml"), &(manifest + &manifest_table()));
+    std::fs::copy(root().join("Cargo.lock"), project.join("Cargo.lock")).unwrap();
+    let output = reusing_cargo(&project).args(["test", "--quiet", "--tests"]).output().unwrap();
+    let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
+    assert!(output.status.success() && !text.contains("warning: "), "{text}");
+    assert_eq!(text.matches("1 passed").count(), 2, "{text}");
+}

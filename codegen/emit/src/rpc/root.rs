@@ -61,7 +61,9 @@ fn print_exports(input: Input<'_>, interface: Interface, sheet: &mut Sheet) {
         sheet.blank();
         sheet.docs(&Paragraphs::sentence(docs));
         if !is_crate(input) {
-            sheet.line("#[allow(unused_imports, reason = \"a program need not use all of a contract\")]");
+            sheet.line(
+                "#[allow(unreachable_pub, unused_imports, reason = \"a program need not use all of a contract\")]",
+            );
         }
         sheet.line(format!("pub use {path};"));
     };
@@ -137,7 +139,7 @@ fn print_allowed_lints(input: Input<'_>, module: &str, sheet: &mut Sheet) {
     }
     if !is_crate(input) {
         sheet.line(
-            "#[allow(dead_code, missing_docs, unused_imports, reason = \"a program need not use all of a contract\")]",
+            "#[allow(dead_code, missing_docs, unreachable_pub, unused_imports, reason = \"a program need not use all of a contract\")]",
         );
     }
 }

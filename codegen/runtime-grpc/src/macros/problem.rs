@@ -14,6 +14,7 @@ macro_rules! detail {
         impl $crate::ErrorDetail for $detail {
             const TYPE_URL: &'static str = $url;
 
+            #[allow(clippy::needless_update, reason = "the message can have further fields")]
             fn new(code: &$crate::Code, fields: $crate::__private::ErrorFields) -> Self {
                 Self {
                     $code: code.number,

@@ -1,3 +1,5 @@
+//! Calls that are written for the base contract.
+
 use ::vault::grpc::CallError;
 use ::vault::types::vault::Key;
 use ::vault::vault::{Client, OpenError};

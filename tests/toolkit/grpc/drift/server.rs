@@ -1,3 +1,5 @@
+//! Handlers that are written for the base contract.
+
 use ::vault::grpc::{Call, Failure};
 use ::vault::types::vault::{Chest, Key};
 use ::vault::{problem, vault};

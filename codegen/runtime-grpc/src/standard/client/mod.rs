@@ -72,6 +72,10 @@ impl<T: Transport> Client<T> {
     }
 
     /// Sends a value with every request that has none for this key.
+    ///
+    /// # Panics
+    ///
+    /// If `key` is not a valid name for text metadata.
     pub fn set_metadata(&mut self, key: &'static str, value: &str) -> Result<(), InvalidMetadataValue> {
         let mut value = AsciiMetadataValue::try_from(value)?;
         // Most such values are credentials.

@@ -31,7 +31,7 @@ async fn a_response_stream_has_headers_messages_and_trailers() {
             let (headers, mut messages, _) = client.list(item(name, count)).await.unwrap().into_parts();
             assert_eq!(headers.get("header").unwrap(), "first", "{name} {count}");
             let counts: Vec<i32> = (&mut messages).map(|message| message.unwrap().count).collect().await;
-            assert_eq!(counts, Vec::from_iter(0..count));
+            assert_eq!(counts, (0..count).collect::<Vec<_>>());
             assert_eq!(messages.trailers().await.unwrap().unwrap().get("trailer").unwrap(), "last");
         }
     }

@@ -1,7 +1,6 @@
 //! Options that are wrong, not enforced, or from another version of `validate.proto`.
 
 use counterpart_model::rpc::{Contract, Requirement};
-use counterpart_proto::Documents;
 use insta::assert_snapshot;
 
 use crate::{VALIDATE, documents, load};

@@ -57,6 +57,9 @@ func (e *events) start(call *contract.CallContext) error {
 // progress sends the events of an operation that takes a while.
 func (e *events) progress(resource string, action contract.Progress_Action) error {
 	total := uint32(2)
+	if fault("flood", e.operation) {
+		total = 100_000
+	}
 	for done := uint32(1); done <= total; done++ {
 		progress := &contract.Progress{
 			Phase: contract.Progress_PHASE_RUNNING, Resource: resource, Action: action, Done: done, Total: &total,

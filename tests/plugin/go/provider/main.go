@@ -9,6 +9,7 @@
 //	no-schema                                              no schema for the settings, which is allowed
 //	crash, deaf, error, no-details, unknown-code           the end of an operation; "deaf" ignores that it is cancelled
 //	gap, no-done, two-dones                                the events of an operation
+//	flood                                                  100,000 small events without a pause
 //	long-log, big, leak                                    long log lines, replies of 5 MB, secrets in the log
 package main
 

@@ -100,6 +100,16 @@ fn harmless_faults_of_a_go_provider_are_tolerated() {
     }
 }
 
+/// grpc-go sends each event in a frame of its own, and faster than the host prints them.
+#[test]
+fn a_flood_of_small_events_arrives_completely() {
+    let Some(mut world) = world() else { return };
+    world.set("PROVIDER_FAULT", "flood:apply");
+    let output = world.run(&["--json", "apply", "staging"]);
+    assert_eq!(output.code, Some(0), "{:?}", output.stdout.lines().last());
+    assert_eq!(output.stdout.matches("\"step ").count(), 100_000);
+}
+
 #[test]
 fn a_go_provider_that_ignores_the_cancellation_is_stopped() {
     let Some(mut world) = world() else { return };

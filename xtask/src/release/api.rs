@@ -4,7 +4,7 @@
 //! of a revision in one run, and the tool only compares the descriptions.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Stdio};
 
 use serde_json::Value;
 
@@ -12,6 +12,11 @@ use crate::workspace::{self, Outcome, cargo, git, root, target};
 
 /// Older releases are served by hidden aliases, which the tool does not take for API. `tests/compatibility` covers those.
 const LAST_RELEASE: &str = "f3c8d93";
+
+/// The model passes between the stages of the generator, and may gain fields and variants.
+const MODEL: &str = "counterpart_model";
+const GROWTH: [&str; 3] =
+    ["constructible_struct_adds_field", "enum_variant_added", "enum_no_repr_variant_discriminant_changed"];
 
 const RUSTDOC_FLAGS: &str =
     "-Z unstable-options --output-format=json --document-private-items --document-hidden-items --cap-lints=allow";
@@ -31,7 +36,7 @@ pub(super) fn compare_with_release() -> Outcome {
         // Only additions are allowed, whatever the version numbers are.
         compare.args(["semver-checks", "--release-type", "minor"]);
         compare.arg("--baseline-rustdoc").arg(released.join(&file)).arg("--current-rustdoc").arg(current.join(&file));
-        if workspace::run(&mut compare).is_err() {
+        if !is_compatible(library, &mut compare)? {
             broken.push(library.as_str());
         }
     }
@@ -40,6 +45,17 @@ pub(super) fn compare_with_release() -> Outcome {
     }
     println!("{} libraries are compatible with {LAST_RELEASE}", libraries.len());
     Ok(())
+}
+
+fn is_compatible(library: &str, compare: &mut Command) -> Outcome<bool> {
+    let output = compare.stderr(Stdio::inherit()).output().map_err(|error| format!("cargo: {error}"))?;
+    let report = String::from_utf8_lossy(&output.stdout);
+    print!("{report}");
+    // `--- failure enum_variant_added: enum variant added on exhaustive enum ---`
+    let lints: Vec<&str> =
+        report.lines().filter_map(|line| line.strip_prefix("--- failure ")?.split(':').next()).collect();
+    let has_only_grown = !lints.is_empty() && lints.iter().all(|lint| GROWTH.contains(lint));
+    Ok(output.status.success() || (library == MODEL && has_only_grown))
 }
 
 fn export_release(folder: &Path) -> Outcome<PathBuf> {

@@ -45,7 +45,7 @@ fn lists(original: &[Value], understood: &[Value], now: Vec<Value>) -> Value {
 type Item<'v> = (usize, &'v Value);
 
 /// For each item, the index of the earlier one that it comes from: an equal one, or else one with the same key, or else
-/// the one in its place if no item was added or removed.
+/// the one in its place if no item was added or removed, and it was not replaced.
 fn sources(earlier: &[Value], now: &[Value]) -> Vec<Option<usize>> {
     let mut sources = vec![None; now.len()];
     let mut free: Vec<Item<'_>> = earlier.iter().enumerate().collect();
@@ -56,8 +56,14 @@ fn sources(earlier: &[Value], now: &[Value]) -> Vec<Option<usize>> {
     };
     pair(&|(_, old), (_, new)| old == new);
     pair(&|(_, old), (_, new)| key(old).is_some() && key(old) == key(new));
-    pair(&|(old, _), (new, _)| old == new && earlier.len() == now.len());
+    pair(&|(was_at, old), (is_at, new)| was_at == is_at && earlier.len() == now.len() && !is_replaced(old, new));
     sources
+}
+
+/// An item with another key is a new one, and not a renamed one, if it has kept none of its other properties.
+fn is_replaced(old: &Value, new: &Value) -> bool {
+    let properties = old.as_object().filter(|properties| key(old).is_some() && properties.len() > 1);
+    properties.is_some_and(|properties| properties.iter().all(|(name, value)| new.get(name) != Some(value)))
 }
 
 fn key(item: &Value) -> Option<&Value> {
@@ -79,6 +85,14 @@ mod tests {
             merge(&original, &understood, now),
             json!({ "a": 1, "inner": { "b": 2, "unknown": true }, "new": 3 })
         );
+    }
+
+    #[test]
+    fn a_renamed_item_keeps_its_unknown_properties_and_a_replaced_one_does_not() {
+        let original = json!([{ "name": "a", "image": "i", "x": 1 }]);
+        let understood = json!([{ "name": "a", "image": "i" }]);
+        assert_eq!(merge(&original, &understood, json!([{ "name": "b", "image": "i" }]))[0]["x"], 1);
+        assert_eq!(merge(&original, &understood, json!([{ "name": "b" }])), json!([{ "name": "b" }]));
     }
 
     #[test]

@@ -3,7 +3,7 @@
 //! `cargo run -p counterpart-validation-tests --example conformance`
 //!
 //! Needs Go, which downloads the suite and builds its program. That takes minutes, so this is not a test. Fails if a case
-//! with only standard rules fails, except for the [known difference](KNOWN).
+//! with only standard rules fails, except for the difference in `KNOWN`.
 
 #![expect(clippy::unwrap_used, reason = "a measurement fails by a panic")]
 

@@ -50,7 +50,7 @@ pub fn compare(folder: &Path, files: &[File]) -> io::Result<Difference> {
     for file in files {
         let path = folder.join(&file.path);
         match fs::read(&path) {
-            Ok(bytes) if bytes == file.text.as_bytes() => {}
+            Ok(bytes) if is_same_text(&bytes, &file.text) => {}
             Ok(_) => difference.stale.push(path),
             Err(error) if error.kind() == io::ErrorKind::NotFound => difference.missing.push(path),
             Err(error) => return Err(error),
@@ -61,6 +61,11 @@ pub fn compare(folder: &Path, files: &[File]) -> io::Result<Difference> {
     let root = folder.join(if files.iter().any(|file| file.path == "mod.rs") { "mod.rs" } else { "src/lib.rs" });
     (difference.obsolete, difference.foreign) = others.partition(|path| is_generated_module(&root, path));
     Ok(difference)
+}
+
+/// Git can change the line ends of a checkout.
+fn is_same_text(found: &[u8], text: &str) -> bool {
+    found == text.as_bytes() || str::from_utf8(found).is_ok_and(|found| found.replace("\r\n", "\n") == text)
 }
 
 /// Checks that writing the files would replace only those of an earlier run.

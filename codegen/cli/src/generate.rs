@@ -18,8 +18,8 @@ use crate::{ExitStatus, report};
 struct Target {
     folder: PathBuf,
     build: Build,
-    /// The arguments that name the contract, for a command line.
-    contract: Contract,
+    /// The contract, unless `counterpart.toml` alone names it.
+    contract: Option<Contract>,
     /// The choices to write, if the folder has no `counterpart.toml` yet.
     new_config: Option<Config>,
 }
@@ -78,7 +78,8 @@ impl Target {
             note_unsaved_options(arguments, &options, &saved);
         }
         let build = for_crate(input::with_options(build, &options)?, package)?;
-        Ok(Self { folder, build, contract, new_config: is_new.then_some(options) })
+        let is_named = !arguments.input.documents.is_empty() || !arguments.input.include.is_empty();
+        Ok(Self { folder, build, contract: is_named.then_some(contract), new_config: is_new.then_some(options) })
     }
 
     /// Lists the files that a run would change. Files that the crate's owner added do not count.
@@ -91,8 +92,8 @@ impl Target {
         } else if let Err(refusal) = write::check_replaceable(&self.folder, files) {
             anstream::eprintln!("{refusal}");
         } else {
-            let (contract, folder) = (&self.contract, self.folder.display());
-            anstream::eprintln!("run `counterpart generate {contract} --output {folder}` to update it");
+            let contract = self.contract.as_ref().map(|contract| format!(" {contract}")).unwrap_or_default();
+            anstream::eprintln!("run `counterpart generate{contract} --output {}` to update it", self.folder.display());
         }
         Ok(difference.is_empty())
     }
@@ -157,7 +158,7 @@ fn note_unsaved_options(arguments: &Generate, chosen: &Config, saved: &Config) {
     for (flag, key, _) in differences.iter().filter(|(.., differs)| *differs) {
         anstream::eprintln!("note: `--{flag}` applies to this run only; to keep it, set `{key}` in `{}`", config::FILE);
     }
-    if arguments.input.documents.len() > 1 && chosen.document != saved.document {
+    if !arguments.input.documents.is_empty() && chosen.document != saved.document {
         anstream::eprintln!(
             "note: these inputs apply to this run only; to keep them, set `document` in `{}`",
             config::FILE

@@ -32,6 +32,11 @@ impl Language {
     /// definitions win: they have to be directly in it, while protos can be anywhere below.
     pub(crate) fn of(input: &Path) -> Result<Self, UsageError> {
         let shown = input.display();
+        if input.to_string_lossy().ends_with(".counterpart.toml") {
+            return Err(UsageError(format!(
+                "`{shown}` has declarations, which are found by themselves; name only their proto"
+            )));
+        }
         if input.is_file() {
             return Ok(match input {
                 _ if counterpart_proto::is_proto_file(input) => Self::Proto,
@@ -47,7 +52,8 @@ impl Language {
             _ if crd::has_definitions(input) => Ok(Self::Crd),
             _ if counterpart_proto::has_protos(input) => Ok(Self::Proto),
             _ => Err(UsageError(format!(
-                "`{shown}` is a folder without protos or CustomResourceDefinitions; for OpenAPI, name the root document"
+                "`{shown}` is a folder without protos or CustomResourceDefinitions; the latter must be directly in it, \
+                 and for OpenAPI, name the root document"
             ))),
         }
     }

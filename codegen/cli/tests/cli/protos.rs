@@ -53,6 +53,17 @@ impl Project {
 }
 
 #[test]
+fn later_runs_tolerate_line_ends_and_point_out_other_inputs() {
+    let project = Project::new("protos-later");
+    project.run(&format!("generate {BOTH} -o api"), 0, "files written");
+    project.write("api/src/lib.rs", &project.read("api/src/lib.rs").replace('\n', "\r\n"));
+    project.run("generate --check -o api", 0, "is up to date");
+    project.run("generate protos/shop/v1/stock.proto -o api", 0, "these inputs apply to this run only");
+    project.run("generate --check -o api", 1, "run `counterpart generate --output api`");
+    project.run("check protos/shop/v1/stock.proto protos/shop/v1/stock.counterpart.toml", 2, "name only their proto");
+}
+
+#[test]
 fn inputs_and_their_options_are_saved() {
     let project = Project::new("protos-saved");
     project.write("money/Cargo.toml", "");

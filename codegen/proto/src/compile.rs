@@ -26,6 +26,7 @@ pub(crate) struct Compiled {
 pub(crate) struct DeclarationFile {
     pub(crate) source: SourceId,
     pub(crate) text: String,
+    pub(crate) is_imported: bool,
 }
 
 impl Compiled {
@@ -69,6 +70,7 @@ pub(crate) fn compile(
     let declarations = documents.declarations.iter().map(|file| DeclarationFile {
         source: sources.add(file.shown.clone(), file.text.as_str()),
         text: file.text.clone(),
+        is_imported: file.is_imported,
     });
     let (declarations, extern_packages) = (declarations.collect(), documents.extern_packages.clone());
     Some(Compiled { pool, encoded, places, roots: roots.to_vec(), declarations, extern_packages })

@@ -29,6 +29,8 @@ pub struct Documents {
 pub(crate) struct DeclarationText {
     pub(crate) shown: String,
     pub(crate) text: String,
+    /// It belongs to a proto that is only imported.
+    pub(crate) is_imported: bool,
 }
 
 #[derive(Debug, Clone)]
@@ -76,7 +78,7 @@ impl Documents {
     /// name in diagnostics.
     #[must_use]
     pub fn with_declarations(mut self, shown: impl Into<String>, text: impl Into<String>) -> Self {
-        self.declarations.push(DeclarationText { shown: shown.into(), text: text.into() });
+        self.declarations.push(DeclarationText { shown: shown.into(), text: text.into(), is_imported: false });
         self
     }
 

@@ -3,6 +3,7 @@
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use miette::Diagnostic as _;
 
+use crate::library;
 use crate::place::Places;
 
 /// Reports an error and all related ones.
@@ -33,10 +34,16 @@ fn diagnostic(said: &dyn miette::Diagnostic, file: &str, places: &Places) -> Dia
     {
         diagnostic = diagnostic.at(span, "in this document");
     }
-    match said.help() {
-        Some(help) => diagnostic.help(backticked(&help.to_string())),
+    match said.help().map(|help| backticked(&help.to_string())).or_else(|| forgotten_import(&diagnostic.message)) {
+        Some(help) => diagnostic.help(help),
         None => diagnostic,
     }
+}
+
+/// The remedy for an undefined name of a well-known file.
+fn forgotten_import(message: &str) -> Option<String> {
+    let name = message.split('`').nth(1).filter(|_| message.contains("is not defined"))?;
+    library::file_of(name.trim_start_matches('.')).map(|file| format!("add `import \"{file}\";`"))
 }
 
 /// Whether the error is at the end of the file, for which the compiler reports no position.

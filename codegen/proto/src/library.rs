@@ -1,5 +1,6 @@
 //! Files that many contracts import: those that are built in, and the origin of the others.
 
+use heck::ToSnakeCase;
 use prost::Message as _;
 use prost_types::{EnumDescriptorProto, EnumValueDescriptorProto, FileDescriptorProto, FileDescriptorSet};
 use protox::file::{File, FileResolver as _, GoogleFileResolver};
@@ -45,6 +46,24 @@ impl Library {
 /// Whether a file belongs to another project even if it is among the user's files, like a vendored `google/api/http.proto`.
 pub(crate) fn is_shared(name: &str) -> bool {
     name == crate::documents::OPTIONS_NAME || Library::of(name).is_some()
+}
+
+/// The file that defines a well-known message or option.
+pub(crate) fn file_of(full_name: &str) -> Option<String> {
+    let file = match full_name.rsplit_once('.')? {
+        ("buf.validate", _) => "buf/validate/validate",
+        ("google.api", "http") => "google/api/annotations",
+        ("google.api", "field_behavior") => "google/api/field_behavior",
+        ("google.rpc", "Status") => "google/rpc/status",
+        ("google.protobuf", "Struct" | "Value" | "ListValue" | "NullValue") => "google/protobuf/struct",
+        ("google.protobuf", name) if name.ends_with("Value") => "google/protobuf/wrappers",
+        ("google.protobuf", name) => {
+            let file = format!("google/protobuf/{}.proto", name.to_snake_case());
+            return well_known_file(&file).map(|_| file);
+        }
+        _ => return None,
+    };
+    Some(format!("{file}.proto"))
 }
 
 pub(crate) fn built_in_file(name: &str) -> Option<File> {

@@ -62,11 +62,12 @@ fn check_imports(files: &Files, places: &Places, diagnostics: &mut Diagnostics) 
             if files.contains_key(name) || !seen.insert(name) || library::built_in_file(name).is_some() {
                 continue;
             }
-            let general = || format!("add `-I FOLDER`, where `FOLDER/{name}` is the file");
+            let general = format!("add `-I FOLDER`, where `FOLDER/{name}` is the file");
+            let origin = Library::of(name).map(|library| format!("; if you do not have it, {}", library.advice()));
             diagnostics.push(
                 Diagnostic::error(codes::proto::IMPORT, format!("import `{name}` not found"))
                     .at(places.of_descriptor(file).span(&[DEPENDENCY, index]), "imported here")
-                    .help(Library::of(name).map_or_else(general, Library::advice)),
+                    .help(general + &origin.unwrap_or_default()),
             );
         }
     }

@@ -213,10 +213,9 @@ crate::code::codes! {
     /// In a comment this is a warning, and the documentation has `�` in place of the character. Anywhere
     /// else it is an error, because a default value or a rule would change.
     ENCODING = "CP5041" "file is not UTF-8";
-    /// A file of declarations is next to the entry files, but belongs to none of them, so it has no effect.
+    /// A file with declarations is next to the entry files, but is not named after a proto, so it has no effect.
     ///
-    /// The declarations of `shop.proto` or `shop.binpb` are in `shop.counterpart.toml`. Rename the file, or
-    /// name its proto as an entry file.
+    /// The declarations of `shop.proto` or `shop.binpb` are in `shop.counterpart.toml`. Rename the file.
     STRAY_DECLARATIONS = "CP5042" "declarations are not read";
     /// A file that ends with `.binpb`, `.pb`, `.desc` or `.protoset` must be a binary
     /// `google.protobuf.FileDescriptorSet` with at least one file, not compressed. These commands write one:

@@ -11,7 +11,7 @@ use crate::compile::DeclarationFile;
 /// A string with its position.
 pub(super) type Text = Spanned<String>;
 
-#[derive(Deserialize)]
+#[derive(Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(super) struct Content {
     pub(super) version: Option<Text>,
@@ -53,12 +53,16 @@ pub(crate) struct FieldEntry {
 pub(super) struct Parsed {
     pub(super) source: SourceId,
     pub(super) content: Content,
+    /// It belongs to another contract, of which this one imports a file.
+    pub(super) is_imported: bool,
 }
 
 impl Parsed {
     pub(super) fn new(file: &DeclarationFile) -> Result<Self, Box<Diagnostic>> {
-        let content = toml::from_str(&file.text).map_err(|error| malformed(file, &error))?;
-        Ok(Self { source: file.source, content })
+        let content: Content = toml::from_str(&file.text).map_err(|error| malformed(file, &error))?;
+        // The version and the errors are those of the other contract.
+        let content = if file.is_imported { Content { fields: content.fields, ..Content::default() } } else { content };
+        Ok(Self { source: file.source, content, is_imported: file.is_imported })
     }
 
     pub(super) fn span(&self, text: &Text) -> Span {

@@ -20,7 +20,7 @@ mod file;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes, nearest_name};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Span, codes, nearest_name};
 use prost_reflect::{DescriptorPool, FieldDescriptor, MessageDescriptor, MethodDescriptor, ServiceDescriptor};
 
 pub(crate) use self::errors::{Detail, ErrorDefinition};
@@ -130,7 +130,12 @@ impl Declarations {
             let (message, field) = name.get_ref().rsplit_once('.').unwrap_or_default();
             if pool.get_message_by_name(message).and_then(|message| message.get_field_by_name(field)).is_none() {
                 let fields: Vec<_> = pool.all_messages().flat_map(|one| one.fields().collect::<Vec<_>>()).collect();
-                diagnostics.push(undefined("field", file, name, fields.iter().map(FieldDescriptor::full_name)));
+                let mut diagnostic = undefined("field", file, name, fields.iter().map(FieldDescriptor::full_name));
+                if file.is_imported {
+                    // The field can be in a file of the other contract that this one does not import.
+                    diagnostic.severity = Severity::Warning;
+                }
+                diagnostics.push(diagnostic);
             }
             let merged = self.fields.entry(name.get_ref().clone()).or_default();
             merged.secret |= entry.secret;

@@ -7,7 +7,7 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, Span, codes};
 
 use super::folder::visible_entries;
 use super::naming::location;
-use super::{Input, InputFile, Role, is_proto_file};
+use super::{Input, InputFile, Role, has_extension, is_proto_file};
 use crate::documents::{DeclarationText, read};
 use crate::readable::{not_utf8, unreadable};
 use crate::text::Text;
@@ -21,6 +21,12 @@ pub(super) fn path_for(entry: &Path) -> PathBuf {
 /// `shop` for `protos/shop.counterpart.toml`. `None` for other files.
 pub(super) fn stem(path: &Path) -> Option<&str> {
     path.file_name()?.to_str()?.strip_suffix(EXTENSION)?.strip_suffix('.')
+}
+
+/// The files next to imported protos. Their fields count, since a secret stays one wherever its message is used.
+pub(super) fn of_imports(input: &Input) -> Vec<PathBuf> {
+    let imports = input.files.iter().filter(|file| file.role == Role::Import);
+    imports.filter_map(|file| file.path.as_deref()).map(path_for).filter(|path| path.exists()).collect()
 }
 
 pub(super) fn add(paths: &[PathBuf], input: &mut Input, sources: &mut Sources, diagnostics: &mut Diagnostics) {
@@ -42,18 +48,19 @@ pub(super) fn add(paths: &[PathBuf], input: &mut Input, sources: &mut Sources, d
             }
         };
         let Text { text, invalid } = Text::decode(&bytes);
+        let is_imported = proto_of(path, input).is_some_and(|proto| proto.role == Role::Import);
         match invalid.first() {
             Some(at) => diagnostics.push(not_utf8(&shown, Span::at(sources.add(shown.clone(), text), *at))),
-            None => input.documents.declarations.push(DeclarationText { shown, text }),
+            None => input.documents.declarations.push(DeclarationText { shown, text, is_imported }),
         }
         input.files.push(InputFile { name, path: Some(path.clone()), bytes, role: Role::Declarations });
     }
 }
 
-/// In a copy of the contract, the file is next to its entry file again. Without one it is at the top.
+/// In a copy of the contract, the file is next to its proto again. Without one it is at the top.
 fn name_in_copy(path: &Path, input: &Input, taken: &[(String, &PathBuf)]) -> String {
-    if let Some(entry) = proto_of(path, input).filter(|file| file.role == Role::Entry) {
-        return path_for(Path::new(&entry.name)).to_string_lossy().into_owned();
+    if let Some(proto) = proto_of(path, input) {
+        return path_for(Path::new(&proto.name)).to_string_lossy().into_owned();
     }
     let is_taken = |name: &String| {
         taken.iter().any(|(other, _)| other == name)
@@ -79,20 +86,29 @@ pub(super) fn report_strays(input: &Input, sources: &mut Sources, diagnostics: &
     let declarations = input.files.iter().filter(|file| file.role == Role::Declarations);
     let used: BTreeSet<PathBuf> = declarations.filter_map(|file| file.path.as_deref()).map(location).collect();
     for siblings in input.folders.iter().flat_map(|folder| visible_entries(folder)) {
-        for path in siblings.iter().filter(|path| stem(path).is_some() && !used.contains(&location(path))) {
-            let (reason, help) = if let Some(proto) = proto_of(path, input) {
-                (format!("`{}` is only imported", proto.name), "name that proto as an entry file too")
-            } else if siblings.iter().any(|proto| is_proto_file(proto) && path_for(proto) == *path) {
-                continue;
-            } else {
-                let reason = format!("there is no `{}.proto` next to it", stem(path).unwrap_or_default());
-                (reason, "name the file after an entry file: `shop.counterpart.toml` for `shop.proto`")
+        let has_proto = |path: &Path| siblings.iter().any(|proto| is_proto_file(proto) && path_for(proto) == path);
+        for path in siblings.iter().filter(|path| !has_proto(path) && !used.contains(&location(path))) {
+            let text = || Text::decode(&read(path).unwrap_or_default()).text;
+            let reason = match stem(path) {
+                Some(stem) => format!("there is no `{stem}.proto` next to it"),
+                None if has_extension(path, &["toml", "txt", "yaml", "yml"]) && has_declarations(&text()) => {
+                    format!("its name does not end with `.{EXTENSION}`")
+                }
+                None => continue,
             };
             let shown = path.strip_prefix(".").unwrap_or(path).display().to_string();
             let message = format!("`{shown}` is not read, because {reason}");
-            let source = sources.add(shown, Text::decode(&read(path).unwrap_or_default()).text);
-            let diagnostic = Diagnostic::warning(codes::proto::STRAY_DECLARATIONS, message);
-            diagnostics.push(diagnostic.at(Span::at(source, 0), "has no effect").help(help));
+            diagnostics.push(
+                Diagnostic::warning(codes::proto::STRAY_DECLARATIONS, message)
+                    .at(Span::at(sources.add(shown, text()), 0), "has no effect")
+                    .help("name the file after an entry file: `shop.counterpart.toml` for `shop.proto`"),
+            );
         }
     }
+}
+
+/// Whether a text has one of the tables of declarations. `[services]` alone is common in the files of other tools.
+fn has_declarations(text: &str) -> bool {
+    let tables = ["[errors]", "[errors.", "[methods]", "[methods.", "[fields]", "[fields.\"", "[services.\""];
+    text.lines().any(|line| tables.iter().any(|table| line.trim_start().starts_with(table)))
 }

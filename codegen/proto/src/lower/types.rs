@@ -89,6 +89,7 @@ fn lower_field(lowering: &Lowering<'_>, oneofs: &[OneofDescriptor], field: &Fiel
         secret: option.secret || declared.secret || flag(&field.options(), "debug_redact"),
         opaque: option.opaque,
         required: declared.required,
+        default: field.field_descriptor_proto().default_value.clone(),
         boxed: is_recursive(field),
         docs: places.docs(field.path()),
         origin: places.origin(field.path(), field.full_name()),

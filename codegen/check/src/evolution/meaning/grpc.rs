@@ -227,6 +227,7 @@ impl<'c> Builder<'c, '_> {
             secret,
             opaque,
             required,
+            default,
             boxed: _,
             name: _,
             variant: _,
@@ -238,6 +239,7 @@ impl<'c> Builder<'c, '_> {
         node.value("occurrence", Some(occurrence(cardinality)));
         let group = oneof.and_then(|at| message.oneofs.get(at));
         node.value("group", group.map(|group| format!("`{}`", group.name.wire)));
+        node.value("default", default.as_ref().map(|default| format!("`{default}`")));
         node.state("secret", *secret);
         node.state("opaque", *opaque);
         node.state("required", *required);

@@ -82,3 +82,57 @@ fn imported_files_contribute_no_services_and_can_come_from_another_crate() {
     assert!(product.files.iter().all(|file| file.path != "types/b.rs"));
     assert!(text_of(&product, "a/client.rs").contains("IntoRequest<::other::b::used::Inner>"));
 }
+
+#[test]
+fn the_fields_of_an_imported_proto_stay_secret_also_in_a_published_version() {
+    let folder = folder("declarations").join("imported");
+    let common =
+        "version = \"9\"\n[services.\"c.Other\"]\nerrors = []\n[fields]\n\"c.Login.password\" = { secret = true }";
+    let service = "syntax = 'proto3'; import 'common/c.proto'; service S { rpc In(c.Login) returns (c.Login); }";
+    let login = |default: u8| {
+        format!("syntax = 'proto2'; package c; message Login {{ optional int32 password = 1 [default = {default}]; }}")
+    };
+    let files =
+        [("common/c.counterpart.toml", common), ("s/s.proto", service), ("s/s.counterpart.toml", "version = \"1\"")];
+    write_files(&folder, files.into_iter().chain([("common/c.proto", login(1).as_str())]));
+    let build = Build::new(folder.join("s/s.proto")).include(&folder);
+    build.generate(&mut |_| ()).unwrap().publish().unwrap();
+
+    let product = generate(&build);
+    assert_eq!(diagnostics(&product), "");
+    assert!(text_of(&product, "redacted.rs").contains("password: secret"));
+    assert!(text_of(&product, "version.rs").contains("pub struct V1;"));
+
+    std::fs::write(folder.join("common/c.proto"), login(2)).unwrap();
+    let shown = diagnostics(&generate(&build));
+    assert!(shown.contains("default changed from `1` to `2`"), "{shown}");
+}
+
+#[test]
+fn declarations_under_another_name_are_reported() {
+    for name in ["shop.counterpart.toml.txt", "counterpart.toml", "shop.toml", "shop.conterpart.toml"] {
+        let folder = folder("declarations").join("misnamed");
+        let other_tool = ("compose.toml", "[services.web]\nport = 80");
+        write_files(&folder, [("shop.proto", SHOP), (name, "[fields]\n'shop.v1.Item.name'.secret = true"), other_tool]);
+        for input in [folder.join("shop.proto"), folder] {
+            let product = generate(&Build::new(input));
+            let shown = diagnostics(&product);
+            assert!(product.diagnostics.len() == 1 && shown.contains(&format!("{name}` is not read")), "{shown}");
+        }
+    }
+}
+
+#[test]
+fn a_forgotten_import_is_named() {
+    let cases = [
+        ("google.protobuf.FieldMask a = 1;", "google/protobuf/field_mask.proto"),
+        ("google.protobuf.BoolValue a = 1;", "google/protobuf/wrappers.proto"),
+        ("int32 a = 1 [(buf.validate.field).required = true];", "buf/validate/validate.proto"),
+    ];
+    for (field, file) in cases {
+        let folder = folder("declarations").join("forgotten");
+        write_files(&folder, [("a.proto", format!("syntax = 'proto3'; message A {{ {field} }}").as_str())]);
+        let shown = diagnostics(&generate(&Build::new(folder)));
+        assert!(shown.contains(&format!("add `import \"{file}\";`")), "{shown}");
+    }
+}

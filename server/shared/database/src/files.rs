@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 /// The file is never deleted: a process could otherwise lock the deleted file while another one locks its successor.
 #[derive(Debug)]
 pub struct FileLock {
-    _file: File,
+    file: File,
 }
 
 impl FileLock {
@@ -19,7 +19,7 @@ impl FileLock {
     pub fn take(database: &Path, suffix: &str) -> Result<Self, OpenError> {
         let file = open_or_create(database, suffix)?;
         match file.try_lock() {
-            Ok(()) => Ok(Self { _file: file }),
+            Ok(()) => Ok(Self { file }),
             Err(TryLockError::WouldBlock) => Err(OpenError::InUse(database.to_owned())),
             Err(TryLockError::Error(error)) => Err(OpenError::from_io(database, &error)),
         }
@@ -29,7 +29,15 @@ impl FileLock {
     pub fn wait(database: &Path, suffix: &str) -> Result<Self, OpenError> {
         let file = open_or_create(database, suffix)?;
         file.lock().map_err(|error| OpenError::from_io(database, &error))?;
-        Ok(Self { _file: file })
+        Ok(Self { file })
+    }
+}
+
+impl Drop for FileLock {
+    fn drop(&mut self) {
+        // Closing is not enough: a child process that another thread is starting shares the lock until it has loaded its
+        // program. If this fails, closing still releases the lock.
+        let _ = self.file.unlock();
     }
 }
 

@@ -32,6 +32,7 @@ pub(crate) fn short_value(enumeration: &str, value: &str) -> String {
 pub(crate) fn method(name: &str) -> String {
     match snake(name).as_str() {
         taken @ ("new"
+        | "from_tonic_client"
         | "with_timeout"
         | "with_origin"
         | "with_interceptor"

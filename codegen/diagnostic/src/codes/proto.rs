@@ -14,7 +14,7 @@ crate::code::codes! {
     /// message Plan { StoredPlan plan = 1; }
     /// ```
     SYNTAX = "CP5001" "invalid Protocol Buffers document";
-    /// A document, or one that it imports, does not exist or cannot be read.
+    /// A document, or one that it imports, does not exist or cannot be read, or an import can mean two different files.
     ///
     /// Imports are relative to the folders that `-I` names, or `Build::include` in a build script. For
     /// `import "shop/v1/prices.proto";` and the file `protos/shop/v1/prices.proto`, add `-I protos`.

@@ -9,7 +9,7 @@ use prost_types::{DescriptorProto, EnumDescriptorProto, FileDescriptorProto, Fil
 
 use super::comments::Comments;
 use super::folder::{file_stem, path, sheet};
-use super::{Input, redacted};
+use super::{Input, aliases, redacted};
 use crate::options::File;
 
 /// The module of a package.
@@ -23,6 +23,7 @@ struct Node {
 pub(super) fn message_files(input: Input<'_>, mut set: FileDescriptorSet, diagnostics: &mut Diagnostics) -> Vec<File> {
     let mut comments = Comments::default();
     set.file.iter_mut().for_each(|file| comments.take_from(file));
+    aliases::resolve_defaults(&mut set);
     let mut texts = match generate(input.contract, set) {
         Ok(texts) => texts,
         Err(message) => {

@@ -6,6 +6,7 @@
 //! The module `standard` generates ordinary services. The others generate strict ones, which have our options, on the
 //! transport of tonic's generator.
 
+mod aliases;
 mod client;
 mod code;
 mod comments;

@@ -43,6 +43,16 @@ pub(crate) struct Identity {
     pub(crate) message: Option<String>,
 }
 
+impl Identity {
+    /// A server sends a reason without a domain under the name of its service.
+    pub(super) fn is_sent_like(&self, other: &Self, service: &str) -> bool {
+        let has_same_domain = self.domain.as_deref().unwrap_or(service) == other.domain.as_deref().unwrap_or(service);
+        has_same_domain
+            && (self.status, &self.reason) == (other.status, &other.reason)
+            && (&self.detail, &self.message) == (&other.detail, &other.message)
+    }
+}
+
 #[derive(PartialEq)]
 pub(crate) enum Detail {
     /// One of [`STANDARD_DETAILS`].

@@ -176,10 +176,12 @@ impl Declarations {
     fn check_distinct(&self, methods: &[MethodDescriptor], diagnostics: &mut Diagnostics) {
         let mut reported = BTreeSet::new();
         for method in methods {
+            let service = method.parent_service();
             let names = self.errors_of(method).unwrap_or_default();
             let errors: Vec<_> = names.into_iter().filter_map(|name| self.errors.get_key_value(name)).collect();
             for (index, (name, error)) in errors.iter().enumerate() {
-                let twin = errors.iter().take(index).find(|(_, earlier)| earlier.identity == error.identity);
+                let mut earlier = errors.iter().take(index);
+                let twin = earlier.find(|(_, other)| other.identity.is_sent_like(&error.identity, service.full_name()));
                 let Some((twin_name, twin)) = twin.filter(|(twin, _)| reported.insert([*twin, *name])) else {
                     continue;
                 };

@@ -8,6 +8,8 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
+
 use super::descriptor_set::DescriptorSet;
 use super::naming::{self, identity, name_below};
 use super::{Input, InputFile, Role};
@@ -116,7 +118,7 @@ impl<'a> Graph<'a> {
     }
 
     /// Follows all imports.
-    fn link(&mut self) {
+    fn link(&mut self, diagnostics: &mut Diagnostics) {
         let of_sets = self.sets.iter().flat_map(|set| set.files.values()).flat_map(|document| document.imports());
         let mut open: Vec<(Option<usize>, String)> = of_sets.map(|name| (None, name.clone())).collect();
         for (index, node) in self.nodes.iter().enumerate().filter(|(_, node)| node.origin == Origin::Entry) {
@@ -124,6 +126,9 @@ impl<'a> Graph<'a> {
         }
         while let Some((importer, name)) = open.pop() {
             let Some(index) = self.resolve(&name, importer) else { continue };
+            if let Some(diagnostic) = self.ambiguity(&name, importer, index) {
+                diagnostics.push(diagnostic);
+            }
             let node = &mut self.nodes[index];
             if !node.is_used() {
                 open.extend(node.document.imports().iter().map(|name| (Some(index), name.clone())));
@@ -157,8 +162,31 @@ impl<'a> Graph<'a> {
         Some(index)
     }
 
-    pub(super) fn into_input(mut self, folders: Vec<PathBuf>) -> Input {
-        self.link();
+    /// Reports an import whose name another file has taken, since its importer would silently get the wrong types.
+    fn ambiguity(&self, name: &str, importer: Option<usize>, chosen: usize) -> Option<Diagnostic> {
+        let (importer, chosen) = (&self.nodes[importer?], &self.nodes[chosen]);
+        let included = self.includes.iter().map(|include| include.join(name)).find(|path| path.is_file());
+        let meant = included.or_else(|| {
+            // Any folder above the importer can be the root, so a file in one of them is no mistake.
+            let location = naming::location(&importer.path);
+            let is_above = location.ancestors().any(|root| identity(&root.join(name)) == identity(&chosen.path));
+            let root = naming::root_above(&importer.path, name).filter(|_| importer.has_implied_root && !is_above)?;
+            Some(naming::shortened(&root.join(name)))
+        })?;
+        if identity(&meant) == identity(&chosen.path)
+            || library::is_shared(name)
+            || read(&meant).ok().as_ref() == chosen.content.as_ref().ok()
+        {
+            return None;
+        }
+        let (importer, meant, chosen) = (importer.path.display(), meant.display(), chosen.path.display());
+        let message = format!("`{importer}` imports `{name}`, which is the name of both `{meant}` and `{chosen}`");
+        let help = "import the files by paths below one include folder, or generate a crate for each folder";
+        Some(Diagnostic::error(codes::proto::IMPORT, message).help(help))
+    }
+
+    pub(super) fn into_input(mut self, folders: Vec<PathBuf>, diagnostics: &mut Diagnostics) -> Input {
+        self.link(diagnostics);
         let (mut roots, mut documents, mut files) = (Vec::new(), Files::new(), Vec::new());
         for set in self.sets {
             roots.extend(set.roots);

@@ -130,7 +130,7 @@ impl Search {
         }
         folders.sort();
         folders.dedup();
-        let mut input = graph.into_input(folders);
+        let mut input = graph.into_input(folders, diagnostics);
         declared.extend(declarations::of_imports(&input));
         declarations::add(self.declarations.as_ref().unwrap_or(&declared), &mut input, sources, diagnostics);
         if self.declarations.is_none() {

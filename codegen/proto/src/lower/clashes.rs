@@ -10,12 +10,30 @@ use super::scope::Scope;
 /// Types that prost declares inside `Debug::fmt`, where they hide an enum of the same module.
 const DEBUG_WRAPPERS: [&str; 5] = ["Inner", "KeyWrapper", "MapWrapper", "ScalarWrapper", "ValueWrapper"];
 
+/// The parts of `descriptor.proto` that `prost-types` lacks, with the types inside them.
+const NOT_IN_PROST: [&str; 11] = [
+    "Edition",
+    "ExtensionRangeOptions.Declaration",
+    "ExtensionRangeOptions.VerificationState",
+    "FeatureSet",
+    "FeatureSetDefaults",
+    "FieldOptions.EditionDefault",
+    "FieldOptions.FeatureSupport",
+    "FieldOptions.OptionRetention",
+    "FieldOptions.OptionTargetType",
+    "GeneratedCodeInfo.Annotation.Semantic",
+    "SymbolVisibility",
+];
+
 pub(super) fn check(messages: &[Message], enums: &[Enum], packages: &[Package], diagnostics: &mut Diagnostics) {
     let mut types = Scope::default();
     for message in messages {
         types.take(&message.name.rust, &message.name.wire, message.origin.span, diagnostics);
         check_members(message, diagnostics);
-        message.fields.iter().for_each(|field| check_enum_field(message, field, diagnostics));
+        for field in &message.fields {
+            check_enum_field(message, field, diagnostics);
+            check_well_known(field, diagnostics);
+        }
     }
     for enumeration in enums {
         types.take(&enumeration.name.rust, &enumeration.name.wire, enumeration.origin.span, diagnostics);
@@ -76,6 +94,17 @@ fn check_enum_field(message: &Message, field: &Field, diagnostics: &mut Diagnost
     let (module, name) = split_path(&enumeration.rust);
     if module == split_path(holder).0 && DEBUG_WRAPPERS.contains(&name) {
         refuse(&enumeration.wire, field.origin.span);
+    }
+}
+
+fn check_well_known(field: &Field, diagnostics: &mut Diagnostics) {
+    let (FieldKind::Enum(name) | FieldKind::Message(name)) = &field.kind else { return };
+    let Some(inside) = name.wire.strip_prefix("google.protobuf.") else { return };
+    if NOT_IN_PROST.iter().any(|lacking| format!("{inside}.").starts_with(&format!("{lacking}."))) {
+        let text = format!("the crate `prost-types` has no type for `{}`", name.wire);
+        let help = "use `bytes` in place of a message and `int32` in place of an enum; the binary format is the same";
+        diagnostics
+            .push(Diagnostic::error(codes::proto::MESSAGES, text).at(field.origin.span, "this field").help(help));
     }
 }
 

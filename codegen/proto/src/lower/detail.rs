@@ -60,11 +60,11 @@ pub(super) fn lower(
     })
 }
 
-/// The names of required fields that are missing or have the wrong type.
+/// The names of required fields that are missing, or have the wrong type or a label.
 fn missing(message: &MessageDescriptor, codes: Option<&EnumDescriptor>) -> Vec<String> {
     let holds = |name: &str, fits: &dyn Fn(&Kind) -> bool| {
         let field = message.get_field_by_name(name);
-        field.is_some_and(|field: FieldDescriptor| !field.is_list() && fits(&field.kind()))
+        field.is_some_and(|field: FieldDescriptor| types::is_plain(&field) && fits(&field.kind()))
     };
     // If `errors_from` is missing, this is reported elsewhere. Any enum is accepted here.
     let is_codes = |kind: &Kind| matches!(kind, Kind::Enum(found) if codes.is_none_or(|codes| found == codes));

@@ -85,9 +85,7 @@ fn happened(
 }
 
 fn head(lowering: &Lowering<'_>, message: &MessageDescriptor) -> Option<Head> {
-    let singular = |message: &MessageDescriptor, name: &str| {
-        message.get_field_by_name(name).filter(|field: &FieldDescriptor| !field.is_list())
-    };
+    let singular = |message: &MessageDescriptor, name: &str| message.get_field_by_name(name).filter(types::is_plain);
     let field = singular(message, "head")?;
     let Kind::Message(head) = field.kind() else { return None };
     let sequence = singular(&head, "sequence").filter(|field| field.kind() == Kind::Uint64)?;

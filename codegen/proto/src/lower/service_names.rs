@@ -8,8 +8,9 @@ use prost_reflect::ServiceDescriptor;
 use super::selection::Entries;
 use crate::name;
 
-/// Modules and crates that the root of generated code names, and the names of its files.
+/// Modules and crates that the root of generated code names, and the names of its files. Cargo builds `src/bin` as programs.
 const SHARED_MODULES: &[&str] = &[
+    "bin",
     "core",
     "counterpart",
     "counterpart_grpc",
@@ -31,7 +32,7 @@ const SHARED_MODULES: &[&str] = &[
 
 /// Those of [`SHARED_MODULES`] that a contract with only strict services can have.
 const COMPACT_MODULES: &[&str] =
-    &["descriptors", "lib", "mod", "redacted", "transport", "types", "validation", "version"];
+    &["bin", "descriptors", "lib", "mod", "redacted", "transport", "types", "validation", "version"];
 
 /// Names that the modules with a service's trait use for other items: ours, and those that tonic generates.
 const TAKEN_TRAITS: &[&str] = &[
@@ -90,10 +91,18 @@ pub(super) fn service_names(entries: &Entries) -> BTreeMap<String, ServiceName> 
         let is_shared = services.iter().filter(is_namesake).count() > 1;
         let base = if is_shared { service.full_name() } else { service.name() };
         let module = name::snake(&take_free(&mut modules, base.to_snake_case(), "_service"));
+        if entries.standard.contains(service) && is_version(&base.to_upper_camel_case()) {
+            traits.insert(base.to_upper_camel_case());
+        }
         let r#trait = name::pascal(&take_free(&mut traits, base.to_upper_camel_case(), "Service"));
         names.insert(service.full_name().to_owned(), ServiceName { module, r#trait });
     }
     names
+}
+
+/// The module `version` has the trait of a standard service, and a type such as `V1` for each published version.
+fn is_version(name: &str) -> bool {
+    name.strip_prefix('V').is_some_and(|rest| rest.starts_with(|first: char| first.is_ascii_digit()))
 }
 
 fn take_free(taken: &mut BTreeSet<String>, mut name: String, suffix: &str) -> String {

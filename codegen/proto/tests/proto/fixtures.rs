@@ -90,6 +90,15 @@ fn the_whole_document_loads() {
 }
 
 #[test]
+fn labels_in_the_messages_of_a_strict_service_are_refused() {
+    let whole = include_str!("../fixtures/whole.proto");
+    for field in ["bool retryable", "uint64 sequence"] {
+        let (loaded, _, printed) = load_text(&whole.replace(field, &format!("optional {field}")));
+        assert!(loaded.is_none() && printed.contains(field), "{field}: {printed}");
+    }
+}
+
+#[test]
 fn all_errors_are_reported_at_once() {
     let (_, codes, _) = load("several");
     assert_eq!(codes, ["CP5012", "CP5021", "CP5024", "CP5025"]);

@@ -246,3 +246,16 @@ fn declarations_belong_to_an_entry_file_or_a_folder() {
     let all = "api.counterpart.toml apj.counterpart.toml other.counterpart.toml t.counterpart.toml";
     tree.check("p p/api.proto", &format!("api.proto other.proto t.proto | {all}"));
 }
+
+#[test]
+fn an_import_that_can_mean_two_files_is_refused() {
+    let protos = ["a/a.proto: a types.proto", "a/types.proto: t", "b/b.proto: b types.proto", "b/types.proto: t"];
+    let tree = Tree::new("ambiguous", &protos);
+    for line in ["a/a.proto b/b.proto", "a/a.proto b/types.proto -Ia -Ib"] {
+        let Outcome { loaded, diagnostics, .. } = tree.load(line);
+        assert!(loaded.is_none() && diagnostics.contains("which is the name of both"), "{line}: {diagnostics}");
+    }
+    // Two copies of one file are no conflict.
+    tree.write("b/types.proto", fs::read(tree.0.join("a/types.proto")).unwrap());
+    tree.check("a/a.proto b/b.proto", "a.proto b.proto | types.proto");
+}

@@ -42,7 +42,6 @@ pub(super) fn lower(lowering: &Lowering<'_>, messages: &[Message], diagnostics: 
     rules
 }
 
-/// A plain `INVALID_ARGUMENT` would violate the contract of a service whose errors have a message of their own.
 struct MessageReader<'a> {
     lowering: &'a Lowering<'a>,
     message: &'a Message,

@@ -15,7 +15,7 @@ const NAMES: &str = "type mod self Self super crate async await gen try fn impl 
     Client Server Service Handlers PartialHandlers Routes Call Status Request Response Streaming Receiver Sender Error \
     Failure Message Inner Value Code Method Channel Tonic Arc Body Context Pin Poll Bytes Connect New new clone into from \
     to_owned as_ref borrow eq fmt drop default encode clear merge validate with_timeout with_metadata route service Methods Taxonomy \
-    H T E S R E_ _1 a_1 HTTPProxy getURL GetWorkflowExecutionHistoryReverseWithAVeryLongNameThatNeedsALineOfItsOwn";
+    Bin V1 FromTonicClient H T E S R E_ _1 a_1 HTTPProxy getURL GetWorkflowExecutionHistoryReverseWithAVeryLongNameThatNeedsALineOfItsOwn";
 
 /// Text that is harmless in a proto, and not in a doc comment.
 const COMMENT: &str = "// [a] <b> `c \u{202e} https://example.com\n//\n//     indented\n/// ```\n/* block */\n";

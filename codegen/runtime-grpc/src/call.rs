@@ -14,12 +14,18 @@ use crate::timeout::{MAX_TIMEOUT, requested_timeout};
 /// The call that a handler serves: its method, metadata, deadline and cancellation.
 ///
 /// Cloning is cheap, and every clone refers to the same call.
-#[derive(Debug, Clone)]
+#[derive(Clone)]
 pub struct Call {
     shared: Arc<Shared>,
 }
 
-#[derive(Debug)]
+/// Without the metadata, which has the caller's credentials.
+impl std::fmt::Debug for Call {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Call").field("method", self.shared.method).finish_non_exhaustive()
+    }
+}
+
 struct Shared {
     method: &'static Method,
     metadata: MetadataMap,

@@ -95,6 +95,7 @@ pub mod validation;
 pub mod __private {
     pub use crate::codec::{ClientCodec, ServerCodec, ValidatingCodec};
     pub use crate::problem::{ErrorFields, duration};
+    pub use crate::receiver::noticing_cancellation;
     pub use crate::redacted::{Redacted, last_segment};
 }
 

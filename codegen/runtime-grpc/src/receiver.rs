@@ -1,6 +1,9 @@
 //! Receiving a request stream.
 
-use tonic::Streaming;
+use http_body_util::BodyExt;
+use http_body_util::combinators::MapErr;
+use tonic::codegen::{Body, http};
+use tonic::{Status, Streaming};
 
 use crate::codec::Inbound;
 use crate::interrupted::Interrupted;
@@ -16,12 +19,41 @@ impl<Q> Receiver<Q> {
         Self { messages }
     }
 
-    /// Waits for the next message. Returns `None` after the last one.
+    /// Waits for the next message. Returns `None` after the last one, and an error if the stream is cut off.
     pub async fn message(&mut self) -> Result<Option<Q>, Interrupted> {
         match self.messages.message().await {
             Ok(Some(Inbound(decoded))) => decoded.map(Some).map_err(Interrupted::InvalidMessage),
             Ok(None) => Ok(None),
             Err(_) => Err(Interrupted::Cancelled),
         }
+    }
+}
+
+type NoticingBody<B> = MapErr<B, fn(<B as Body>::Error) -> Status>;
+
+/// tonic reports a cancelled request stream as complete, so a handler would store half of an upload. Other errors of the
+/// body reach the handler.
+#[doc(hidden)]
+pub fn noticing_cancellation<B: Body>(request: http::Request<B>) -> http::Request<NoticingBody<B>> {
+    let cut_off: fn(B::Error) -> Status = |_| Status::aborted("the request stream was cut off");
+    request.map(|body| body.map_err(cut_off))
+}
+
+#[cfg(test)]
+mod tests {
+    use bytes::Bytes;
+    use http_body_util::Empty;
+    use tonic::codec::Codec;
+
+    use super::*;
+    use crate::codec::ServerCodec;
+
+    #[tokio::test]
+    async fn a_cancelled_stream_does_not_end_like_a_complete_one() {
+        let cancelled = Empty::<Bytes>::new().map_err(|never| -> Status { match never {} });
+        let cancelled = cancelled.with_trailers(async { Some(Err(Status::cancelled(""))) });
+        let body = noticing_cancellation(http::Request::new(cancelled)).into_body();
+        let messages = Streaming::new_request(ServerCodec::<(), ()>::default().decoder(), body, None, None);
+        assert!(matches!(Receiver::new(messages).message().await, Err(Interrupted::Cancelled)));
     }
 }

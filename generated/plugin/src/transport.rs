@@ -1323,7 +1323,12 @@ pub mod provider_server {
                                 max_decoding_message_size,
                                 max_encoding_message_size,
                             );
-                        let res = grpc.streaming(method, req).await;
+                        let res = grpc
+                            .streaming(
+                                method,
+                                counterpart_grpc::__private::noticing_cancellation(req),
+                            )
+                            .await;
                         Ok(res)
                     };
                     Box::pin(fut)

@@ -2,6 +2,7 @@
 
 use counterpart_model::rpc::{Input as Sent, Method, Output, Service, TypeName};
 use proc_macro2::{Delimiter, Group, TokenStream, TokenTree};
+use quote::quote;
 use tonic_build::{Attributes, CodeGenBuilder};
 
 use super::Input;
@@ -68,7 +69,7 @@ fn generate(input: Input<'_>, service: &Service, side: Side) -> TokenStream {
 
 /// Formats tonic's code, without its `allow` attributes: the root module has them, with a reason.
 fn formatted(tokens: TokenStream) -> String {
-    let file = syn::parse2(without_allowances(tokens)).expect("tonic writes items of Rust");
+    let file = syn::parse2(noticing_cancellation(without_allowances(tokens))).expect("tonic writes items of Rust");
     prettyplease::unparse(&file)
 }
 
@@ -90,6 +91,24 @@ fn without_allowances(tokens: TokenStream) -> TokenStream {
         }
     }
     kept.into_iter().collect()
+}
+
+/// Wraps the request in each `grpc.streaming(method, req)` and `grpc.client_streaming(method, req)` of a server. tonic has no
+/// other place between the body and its decoder.
+fn noticing_cancellation(tokens: TokenStream) -> TokenStream {
+    let mut follows_name = false;
+    let rewrite = |token: TokenTree| {
+        let is_name = matches!(&token, TokenTree::Ident(name) if name == "streaming" || name == "client_streaming");
+        let is_call = std::mem::replace(&mut follows_name, is_name);
+        let TokenTree::Group(group) = token else { return token };
+        let inside = if is_call && group.stream().to_string() == quote!(method, req).to_string() {
+            quote!(method, counterpart_grpc::__private::noticing_cancellation(req))
+        } else {
+            noticing_cancellation(group.stream())
+        };
+        TokenTree::Group(Group::new(group.delimiter(), inside))
+    };
+    tokens.into_iter().map(rewrite).collect()
 }
 
 fn is_allowance(group: &Group) -> bool {

@@ -8,7 +8,6 @@ use std::sync::Arc;
 use std::task::Poll;
 
 use futures_core::Stream;
-use http_body_util::BodyExt;
 use prost::Message;
 use tokio::sync::mpsc;
 use tonic::body::Body;
@@ -21,6 +20,7 @@ use super::call::split_path;
 use super::failure::{internal_error, not_implemented};
 use super::response::{Single, Streamed, refusal};
 use super::{Call, Failure, Receiver, Sender, Settings};
+use crate::receiver::noticing_cancellation;
 use crate::standard::MethodError;
 
 /// Messages that are buffered for a slow caller before [`Sender::send`] waits.
@@ -120,11 +120,8 @@ impl Exchange {
         })
     }
 
-    /// tonic reports a cancelled request stream as complete, so a handler would store half of an upload. Other errors of
-    /// the body reach the handler.
     fn noticing_cancellation(self) -> Self {
-        let interrupted = |_| Status::aborted("the request stream was cut off");
-        Self { request: self.request.map(|body| Body::new(body.map_err(interrupted))), ..self }
+        Self { request: noticing_cancellation(self.request).map(Body::new), ..self }
     }
 
     /// Every kind of call is a stream in both directions for tonic, which reads nothing of the request then. So no message

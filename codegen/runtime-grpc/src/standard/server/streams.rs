@@ -50,8 +50,30 @@ impl<Q> Receiver<Q> {
 
     /// Waits for the next message. After an error, it returns that error again. It is safe to cancel.
     pub async fn message(&mut self) -> Result<Option<Q>, Interrupted> {
-        let next = std::future::poll_fn(|context| Pin::new(&mut *self).poll_next(context)).await;
-        next.or_else(|| self.interrupted.clone().map(Err)).transpose()
+        if let Some(interrupted) = &self.interrupted {
+            return Err(interrupted.clone());
+        }
+        std::future::poll_fn(|context| self.poll_message(context)).await
+    }
+
+    /// Plain matches, because each adapter of `Result` or `Option` copies the message.
+    fn poll_message(&mut self, context: &mut Context<'_>) -> Poll<Result<Option<Q>, Interrupted>> {
+        let status = match ready!(Pin::new(&mut self.messages).poll_next(context)) {
+            None => return Poll::Ready(Ok(None)),
+            Some(Ok(message)) => match (self.check)(&message) {
+                Ok(()) => return Poll::Ready(Ok(Some(message))),
+                Err(status) => status,
+            },
+            Some(Err(status)) => status,
+        };
+        Poll::Ready(Err(self.reject(status)))
+    }
+
+    #[cold]
+    fn reject(&mut self, status: Status) -> Interrupted {
+        let interrupted = Interrupted::Rejected(status.message().to_owned());
+        self.call.reject(status);
+        self.interrupted.insert(interrupted).clone()
     }
 
     /// The only message of a method without a request stream.
@@ -71,13 +93,7 @@ impl<Q> Stream for Receiver<Q> {
         if self.interrupted.is_some() {
             return Poll::Ready(None);
         }
-        let Some(received) = ready!(Pin::new(&mut self.messages).poll_next(context)) else { return Poll::Ready(None) };
-        let checked = received.and_then(|message| (self.check)(&message).map(|()| message));
-        Poll::Ready(Some(checked.map_err(|status| {
-            let interrupted = Interrupted::Rejected(status.message().to_owned());
-            self.call.reject(status);
-            self.interrupted.insert(interrupted).clone()
-        })))
+        self.poll_message(context).map(Result::transpose)
     }
 }
 

@@ -6,6 +6,7 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use crate::part::{Part, Read};
+use crate::salvage::Salvage;
 
 pub use k8s_openapi::ByteString;
 pub use k8s_openapi::api::core::v1::{
@@ -50,7 +51,6 @@ parts! {
     PodAffinity, PodAntiAffinity, PodDNSConfig, PodSecurityContext, PodSpec, PodTemplateSpec, Probe,
     ResourceRequirements, SeccompProfile, SecretKeySelector, SecretReference, SecurityContext, Toleration,
     TopologySpreadConstraint, TypedLocalObjectReference, Volume, VolumeMount,
-    Time = Self(Timestamp::UNIX_EPOCH),
     Condition = Self {
         last_transition_time: Time::zero(),
         message: String::new(),
@@ -61,25 +61,56 @@ parts! {
     },
 }
 
-fn read<T: Part + DeserializeOwned>(value: &Value) -> Option<Read<T>> {
-    let part = T::deserialize(value).ok().or_else(|| salvage(value))?;
-    Some(Read { is_exact: part.write() == *value, part })
+impl Part for Time {
+    fn read(value: &Value) -> Option<Read<Self>> {
+        read(value)
+    }
+
+    /// k8s-openapi drops fractions of a second. Six digits are what both `Time` and `MicroTime` of Go read.
+    fn write(&self) -> Value {
+        if self.0.subsec_microsecond() == 0 { write(self) } else { format!("{:.6}", self.0).into() }
+    }
+
+    fn zero() -> Self {
+        Self(Timestamp::UNIX_EPOCH)
+    }
 }
 
-/// Reads those properties of an object that the type can hold, so that one odd value does not hide the others.
-fn salvage<T: Part + DeserializeOwned>(value: &Value) -> Option<T> {
-    let mut usable = T::zero().write();
-    for (name, property) in value.as_object()? {
-        let mut attempt = usable.clone();
-        attempt.as_object_mut()?.insert(name.clone(), property.clone());
-        if T::deserialize(&attempt).is_ok() {
-            usable = attempt;
-        }
-    }
-    T::deserialize(&usable).ok()
+fn read<T: Part + DeserializeOwned>(value: &Value) -> Option<Read<T>> {
+    let part = T::deserialize(value).ok().or_else(|| {
+        let mut salvage = Salvage { usable: T::zero().write(), fits: |value| T::deserialize(value).is_ok() };
+        salvage.take_properties("", value.as_object()?);
+        T::deserialize(&salvage.usable).ok()
+    })?;
+    Some(Read { is_exact: part.write() == *value, part })
 }
 
 fn write(part: &impl Serialize) -> Value {
     // Only maps with other keys than strings have no JSON form, and these types have none.
     serde_json::to_value(part).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::merge::merge;
+
+    #[test]
+    fn an_edit_keeps_the_neighbours_of_an_unreadable_value() {
+        let original = json!({ "name": "a", "env": [{ "name": "A", "value": 1 }, { "name": "B", "value": "x" }] });
+        let mut container = <Container as Part>::read(&original).unwrap().part;
+        let understood = container.write();
+        container.env.get_or_insert_default().push(EnvVar { name: "C".to_owned(), ..EnvVar::default() });
+        let expected = json!([{ "name": "A", "value": 1 }, { "name": "B", "value": "x" }, { "name": "C" }]);
+        assert_eq!(merge(&original, &understood, container.write())["env"], expected);
+    }
+
+    #[test]
+    fn times_keep_their_microseconds() {
+        for text in ["2026-01-02T03:04:05Z", "2026-01-02T03:04:05.120000Z"] {
+            assert_eq!(Time(text.parse().unwrap()).write(), text);
+        }
+    }
 }

@@ -41,6 +41,7 @@ mod kind;
 mod macros;
 mod merge;
 mod part;
+mod salvage;
 mod schema;
 mod unrecognized;
 mod v1;

@@ -82,7 +82,10 @@ fn publish_document(document: &Path, product: &mut Product) -> io::Result<Public
         return Ok(Publication::Rejected);
     }
     let folder = published_folder(document);
-    let existing = entries(&folder).into_iter().find(|entry| version_of(entry) == version);
+    // `api.proto` has the same folder as `api.yaml`.
+    let of_protos = crate::published::snapshots(&folder);
+    let existing =
+        entries(&folder).into_iter().find(|entry| version_of(entry) == version && !of_protos.contains(entry));
     let publication = match product.documents.as_slice() {
         [single] => {
             let extension = single.extension().map_or_else(|| "yaml".into(), |extension| extension.to_string_lossy());

@@ -106,6 +106,8 @@ enum Part {
 
 /// Versions compare part by part, and numbers as numbers: `1.10.0` comes after `1.9.0`.
 fn order(version: &str) -> Vec<Part> {
+    let bare = version.strip_prefix(['v', 'V']).filter(|rest| rest.starts_with(|first: char| first.is_ascii_digit()));
+    let version = bare.unwrap_or(version);
     let parts = version.split(|c: char| !c.is_alphanumeric()).filter(|part| !part.is_empty());
     let parts = parts.map(|part| part.parse().map_or_else(|_| Part::Text(part.to_owned()), Part::Number));
     parts.chain([Part::End]).collect()
@@ -122,6 +124,7 @@ mod tests {
         versions.reverse();
         versions.sort_by_cached_key(|version| order(version));
         assert_eq!(versions, expected);
+        assert!(order("v9.0.0") < order("v10.0.0") && order("v1beta1") < order("v2"));
     }
 
     #[test]

@@ -133,7 +133,11 @@ fn chosen_options(arguments: &Generate, saved: &Config, folder: &Path) -> Result
 /// Makes a build generate the crate of `counterpart generate`.
 pub(crate) fn for_crate(build: Build, package: Package) -> Result<Build, String> {
     // Generated files name the input, and are the same wherever the command runs.
-    let name = |input: &PathBuf| input.file_name().unwrap_or_default().to_string_lossy().into_owned();
+    let name = |input: &PathBuf| {
+        // `.` and `..` have no name.
+        let named = if input.file_name().is_some() { input.clone() } else { input.canonicalize().unwrap_or_default() };
+        named.file_name().unwrap_or_default().to_string_lossy().into_owned()
+    };
     let shown = match (build.language()?, build.inputs().as_slice()) {
         (Language::Proto, [input]) if input.is_file() => name(input),
         (Language::Proto, _) => "*.proto".to_owned(),

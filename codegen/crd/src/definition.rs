@@ -104,9 +104,14 @@ pub(crate) fn read(
     })
 }
 
-/// Adds the kind and API version, which items of a `CustomResourceDefinitionList` lack.
-pub(crate) fn complete(mut item: Literal) -> Literal {
+/// Adds the kind and API version, which items of a `CustomResourceDefinitionList` lack, and removes what a cluster has added.
+pub(crate) fn installable(mut item: Literal) -> Literal {
+    const OF_CLUSTER: [&str; 5] = ["creationTimestamp", "generation", "managedFields", "resourceVersion", "uid"];
     if let Literal::Object(properties) = &mut item {
+        properties.retain(|(name, _)| name != "status");
+        if let Some((_, Literal::Object(metadata))) = properties.iter_mut().find(|(name, _)| name == "metadata") {
+            metadata.retain(|(name, _)| !OF_CLUSTER.contains(&name.as_str()));
+        }
         for (name, value) in [("kind", KIND), ("apiVersion", API_VERSION)] {
             if properties.iter().all(|(present, _)| present != name) {
                 properties.insert(0, (name.to_owned(), Literal::String(value.to_owned())));

@@ -82,19 +82,20 @@ pub fn load(
     })
 }
 
-/// The text that a program installs: as it is written, unless the definition is an item of a list.
+/// The text that a program installs: as it is written, unless the definition is an item of a list or comes from a cluster.
 fn own_text(node: Node<'_>, part: &Part, path: &Path, sources: &Sources) -> Text {
     let file = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     let whole = sources.get(node.source()).text();
-    let is_item = node.parent().is_some();
-    let content = if is_item {
-        definition::complete(literal(node)).to_json() + "\n"
+    // The API server refuses to create an object that has a `resourceVersion`.
+    let is_rewritten = node.parent().is_some() || node.at("/metadata/resourceVersion").is_some();
+    let content = if is_rewritten {
+        definition::installable(literal(node)).to_json() + "\n"
     } else if part.is_alone {
         whole.to_owned()
     } else {
         whole.get(part.range.clone()).unwrap_or_default().to_owned()
     };
-    Text { file, content, is_whole_file: part.is_alone && !is_item }
+    Text { file, content, is_whole_file: part.is_alone && !is_rewritten }
 }
 
 /// Releases often have each definition twice: in a file of its own, and in a bundle. Catalogues have one for each version.

@@ -36,6 +36,8 @@ impl Stages for Definitions {
                 Err(error) => product.diagnostics.push(unreadable(input, &error)),
             }
         }
+        // The order of the arguments has no effect on generated code and published versions.
+        files.sort_by_cached_key(|file| (file.file_name().map(ToOwned::to_owned), file.canonicalize().ok()));
         generation.folders = build.inputs.iter().filter(|input| input.is_dir()).cloned().collect();
 
         progress(Stage::Lower);

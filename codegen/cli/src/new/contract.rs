@@ -23,7 +23,7 @@ impl ContractCopy {
             Self::of_document(&generation.product().documents)
         } else if inputs.iter().all(|input| input.is_dir()) {
             // Every proto in the folder is an entry file, so the others need a folder of their own.
-            let folder = |file: &ContractFile| if file.role == Role::Import { "imports" } else { "contract" };
+            let folder = |file: &ContractFile| if belongs_to_import(file, protos) { "imports" } else { "contract" };
             Ok(Self::of_protos(protos, folder, vec!["../contract".to_owned()]))
         } else {
             let entries = protos.iter().filter(|file| file.role == Role::Entry);
@@ -44,8 +44,8 @@ impl ContractCopy {
         })
     }
 
-    fn of_protos(protos: &[ContractFile], folder: fn(&ContractFile) -> &'static str, inputs: Vec<String>) -> Self {
-        let folders: BTreeSet<&str> = protos.iter().map(folder).collect();
+    fn of_protos(protos: &[ContractFile], folder: impl Fn(&ContractFile) -> &'static str, inputs: Vec<String>) -> Self {
+        let folders: BTreeSet<&str> = protos.iter().map(&folder).collect();
         let include = Paths(folders.iter().map(|folder| format!("../{folder}")).collect());
         Self {
             files: protos.iter().map(|file| (format!("{}/{}", folder(file), file.path), file.bytes.clone())).collect(),
@@ -60,4 +60,11 @@ impl ContractCopy {
             fs::write(path, bytes)
         })
     }
+}
+
+/// Whether a file is an imported proto, or has the declarations of one.
+fn belongs_to_import(file: &ContractFile, all: &[ContractFile]) -> bool {
+    let proto = file.path.strip_suffix(".counterpart.toml").map(|stem| format!("{stem}.proto"));
+    let path = proto.as_ref().unwrap_or(&file.path);
+    all.iter().any(|other| other.role == Role::Import && other.path == *path)
 }

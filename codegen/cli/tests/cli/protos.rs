@@ -161,6 +161,55 @@ fn definitions_without_a_version_get_one_when_they_are_published() {
 }
 
 #[test]
+fn the_spelling_and_the_order_of_definitions_have_no_effect() {
+    let project = Project::new("crds-order");
+    let other = project.read("crds/greetings.yaml").replace("reeting", "oodbye");
+    project.write("crds/other.yaml", &other);
+    project.run_in("crds", "generate . -o ../api", 0, "files written");
+    project.run_in("api", "generate --check", 0, "is up to date");
+    project.run("publish crds/other.yaml crds/greetings.yaml --version 1.0.0", 0, "published as");
+    project.run("publish crds/greetings.yaml crds/other.yaml --version 1.0.0", 0, "already published");
+}
+
+#[test]
+fn a_document_and_a_proto_of_one_name_are_published_side_by_side() {
+    let project = Project::new("protos-namesake");
+    project.write("api.proto", STOCK);
+    project.write("api.counterpart.toml", "version = \"1.0.0\"\n");
+    project.write("api.yaml", "openapi: 3.1.0\ninfo: { title: Api, version: 1.0.0 }\npaths: {}\n");
+    for expected in ["published as", "already published"] {
+        project.run("publish api.proto", 0, expected);
+        project.run("publish api.yaml", 0, expected);
+    }
+}
+
+#[test]
+fn names_that_cargo_or_prost_cannot_have_are_replaced_or_refused() {
+    let project = Project::new("protos-names");
+    let proto = "syntax = 'proto2'; package p; service Bin {} service V1 { rpc Get(M) returns (M); }
+        enum E { option allow_alias = true; STARTED = 1; RUNNING = 1; }
+        message M { optional E e = 1 [default = RUNNING]; }";
+    project.write("p.proto", proto);
+    project.write("p.counterpart.toml", "version = \"1\"\n");
+    project.run("publish p.proto", 0, "published as");
+    project.run("generate p.proto -o api", 0, "files written");
+    assert!(project.0.join("api/src/bin_service").is_dir());
+    assert!(project.read("api/src/version.rs").contains("trait V1Service"));
+    assert!(project.read("api/src/types/p.rs").contains("default = \"Started\""));
+
+    let errors =
+        "[errors]\nA = { status = 'ABORTED', reason = 'X' }\nB = { status = 'ABORTED', reason = 'X', domain = 'p.V1' }
+        [methods.'p.V1/Get']\nerrors = ['A', 'B']";
+    project.write("twins.proto", proto);
+    project.write("twins.counterpart.toml", errors);
+    project.run("check twins.proto", 1, "cannot tell `B` from `A`");
+
+    let field = "message M { google.protobuf.FeatureSet features = 1; }";
+    project.write("new.proto", &format!("syntax = 'proto3'; import 'google/protobuf/descriptor.proto'; {field}"));
+    project.run("check new.proto", 1, "has no type for `google.protobuf.FeatureSet`");
+}
+
+#[test]
 fn every_source_of_the_runtime_leads_to_the_crate_of_the_language() {
     let project = Project::new("protos-runtime");
     let codegen = counterpart_test_support::root().join("codegen");
@@ -189,6 +238,7 @@ fn every_source_of_the_runtime_leads_to_the_crate_of_the_language() {
 fn a_new_service_has_all_its_protos() {
     let project = Project::new("protos-new");
     project.write("protos/shop/v1/orders.counterpart.toml", "version = \"1.0.0\"\n");
+    project.write("vendor/money/money.counterpart.toml", "version = \"7.0.0\"\n");
     project.run("new of-files --from protos/shop/v1/orders.proto --from protos/shop/v1/stock.proto -I vendor", 0, "");
     project.run("new of-folder --from protos -I vendor", 0, "");
     for folder in ["protos", "vendor"] {

@@ -18,6 +18,7 @@ fn each_form_yields_the_same_types() {
     let role = "kind: ClusterRole\nrules: [{ apiGroups: [apiextensions.k8s.io] }]\n";
     let forms = [
         format!("\u{feff}{}", GREETINGS.replace('\n', "\r\n")),
+        edited("metadata: { name", "metadata: { resourceVersion: '7', name"),
         format!("# Licence\n---\n{GREETINGS}---\n"),
         format!("{role}---\n{{{{ broken\n---\n{GREETINGS}...\n---\n{GREETINGS}"),
         format!("apiVersion: v1\nkind: List\nitems:\n{}{}", as_item(role), as_item(GREETINGS)),
@@ -37,7 +38,7 @@ fn each_form_yields_the_same_types() {
             );
             // The copy is a definition of its own, which a program can install.
             let copy = output.files.iter().find(|file| file.path.starts_with("definitions/")).unwrap();
-            assert!(!copy.text.contains("ClusterRole"));
+            assert!(!copy.text.contains("ClusterRole") && !copy.text.contains("resourceVersion"));
             assert_eq!(of_file(&copy.text, interface).file(module), expected.file(module));
         }
     }

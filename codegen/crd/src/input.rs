@@ -37,18 +37,21 @@ pub fn holds_definitions(file: &Path) -> bool {
 fn inspect(file: &Path) -> io::Result<bool> {
     let mut bytes = Disk.read(file, MAX_BYTES)?;
     // Makes UTF-16 legible enough to recognise it. `load` then names the encoding as the fault.
-    bytes.retain(|byte| !matches!(byte, 0 | 0xFE | 0xFF));
-    let text = String::from_utf8_lossy(&bytes);
-    if !mentions_definitions(&text) {
+    if bytes.contains(&0) {
+        bytes.retain(|byte| !matches!(byte, 0 | 0xFE | 0xFF));
+    }
+    if !mentions_definitions(&bytes) {
         return Ok(false);
     }
+    let text = String::from_utf8_lossy(&bytes);
     let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
     let source = sources.add(file.display().to_string(), text);
     Ok(!parts(source, &sources, &mut diagnostics).is_empty() || diagnostics.has_errors())
 }
 
-fn mentions_definitions(text: &str) -> bool {
-    text.contains(KIND) || text.contains(GROUP)
+/// Every OpenAPI document is searched too, and the largest have many megabytes.
+fn mentions_definitions(bytes: &[u8]) -> bool {
+    [KIND, GROUP].iter().any(|word| memchr::memmem::find(bytes, word.as_bytes()).is_some())
 }
 
 /// A document that is a definition, or a list with some.
@@ -70,7 +73,9 @@ pub(crate) fn parts(id: SourceId, sources: &Sources, diagnostics: &mut Diagnosti
     let is_alone = ranges.len() == 1;
     let mut parts = Vec::new();
     for range in ranges {
-        let Some(text) = source.text().get(range.clone()).filter(|text| mentions_definitions(text)) else { continue };
+        let Some(text) = source.text().get(range.clone()).filter(|text| mentions_definitions(text.as_bytes())) else {
+            continue;
+        };
         let mut found = Diagnostics::default();
         match parse_part(id, source, format, range.clone(), &mut found) {
             Some(document) if !definitions(document.root()).is_empty() => {

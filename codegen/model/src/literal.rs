@@ -24,7 +24,7 @@ impl Literal {
 
     pub fn to_json(&self) -> String {
         let mut out = String::new();
-        self.write(&mut out);
+        self.write_json(&mut out);
         out
     }
 
@@ -43,7 +43,8 @@ impl Literal {
         }
     }
 
-    fn write(&self, out: &mut String) {
+    /// Appends the text of [`to_json`](Self::to_json).
+    pub fn write_json(&self, out: &mut String) {
         match self {
             Self::Null => out.push_str("null"),
             Self::Boolean(value) => out.push_str(if *value { "true" } else { "false" }),
@@ -52,7 +53,7 @@ impl Literal {
             Self::String(text) => write_string(text, out),
             Self::Array(items) => {
                 out.push('[');
-                separated(items, out, Self::write);
+                separated(items, out, Self::write_json);
                 out.push(']');
             }
             Self::Object(members) => {
@@ -60,7 +61,7 @@ impl Literal {
                 separated(members, out, |(name, value), out| {
                     write_string(name, out);
                     out.push(':');
-                    value.write(out);
+                    value.write_json(out);
                 });
                 out.push('}');
             }
@@ -79,20 +80,23 @@ fn separated<T>(items: &[T], out: &mut String, write: impl Fn(&T, &mut String)) 
 
 fn write_string(text: &str, out: &mut String) {
     out.push('"');
-    for character in text.chars() {
-        match character {
-            '"' => out.push_str("\\\""),
-            '\\' => out.push_str("\\\\"),
-            '\n' => out.push_str("\\n"),
-            '\r' => out.push_str("\\r"),
-            '\t' => out.push_str("\\t"),
-            control if control < ' ' => {
+    let mut rest = text;
+    while let Some(at) = rest.bytes().position(|byte| matches!(byte, b'"' | b'\\' | ..b' ')) {
+        out.push_str(&rest[..at]);
+        match rest.as_bytes()[at] {
+            b'"' => out.push_str("\\\""),
+            b'\\' => out.push_str("\\\\"),
+            b'\n' => out.push_str("\\n"),
+            b'\r' => out.push_str("\\r"),
+            b'\t' => out.push_str("\\t"),
+            control => {
                 // Writing into a `String` does not fail.
-                let _ = write!(out, "\\u{:04x}", u32::from(control));
+                let _ = write!(out, "\\u{control:04x}");
             }
-            other => out.push(other),
         }
+        rest = &rest[at + 1..];
     }
+    out.push_str(rest);
     out.push('"');
 }
 

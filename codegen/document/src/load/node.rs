@@ -200,14 +200,17 @@ impl<'a> Node<'a> {
 
     /// The JSON pointer of this value from the root of the document.
     pub fn pointer(self) -> String {
-        let mut path = vec![self];
+        // Every schema records its pointer, so neither list should have to grow.
+        let mut path = Vec::with_capacity(16);
+        path.push(self);
         while let Some(parent) = path.last().and_then(|node| node.parent()) {
             path.push(parent);
         }
-        let mut pointer = String::new();
+        let mut pointer = String::with_capacity(128);
         for node in path.into_iter().rev().skip(1) {
             pointer.push('/');
             match node.key() {
+                Some(key) if !key.bytes().any(|byte| matches!(byte, b'~' | b'/')) => pointer.push_str(key),
                 Some(key) => pointer.push_str(&key.replace('~', "~0").replace('/', "~1")),
                 None => write!(pointer, "{}", node.index()).expect("a string takes everything"),
             }

@@ -24,14 +24,14 @@ fn write(value: &Literal, depth: usize, out: &mut String) {
             out.push('{');
             for (at, (name, member)) in members.iter().enumerate() {
                 separate(at, depth, out);
-                out.push_str(&Literal::String(name.clone()).to_json());
+                Literal::String(name.clone()).write_json(out);
                 out.push_str(": ");
                 write(member, depth + 1, out);
             }
             line(depth, out);
             out.push('}');
         }
-        other => out.push_str(&other.to_json()),
+        other => other.write_json(out),
     }
 }
 

@@ -34,7 +34,9 @@ impl Claim {
         let plain = identifier(name);
         let is_exact = plain.strip_prefix("r#").unwrap_or(&plain) == name;
         let claim = Self { is_exact, spellings: vec![plain], order: lower_case_first(name) };
-        claim.or(identifier(&spell_signs(name))).or(identifier(&spell_symbols(name)))
+        // Most names have nothing to spell out, and making an identifier is the expensive part.
+        let spelled_out = [spell_signs(name), spell_symbols(name)].into_iter().filter(|spelled| spelled != name);
+        spelled_out.fold(claim, |claim, spelled| claim.or(identifier(&spelled)))
     }
 
     /// Adds an identifier that is used if the ones before it are taken.

@@ -4,6 +4,7 @@
 //! - [`cargo`]: runs cargo on generated crates and reads the compiler's errors.
 //! - [`drift`]: checks a table of contract changes against the compiler errors that each one must cause.
 //! - [`components`]: programs and documents that are not part of this repository.
+//! - [`corpus`]: a sample of the public OpenAPI documents.
 //! - [`markdown`]: the code in Markdown files.
 //! - [`postgres`]: a PostgreSQL server for a test.
 //! - [`programs`]: finds and starts the programs under test.
@@ -18,6 +19,7 @@
 pub mod cargo;
 pub mod components;
 pub mod connection;
+pub mod corpus;
 pub mod dependencies;
 pub mod drift;
 pub mod examples;

@@ -15,6 +15,34 @@ pub fn sample_or_all<T>(sample: T, all: T) -> T {
     if std::env::var_os("COUNTERPART_SOAK").is_some() { all } else { sample }
 }
 
+/// A seeded sample of items whose sizes add up to at most `budget`, in their order; all items under `cargo xtask soak`.
+///
+/// For inputs of very different sizes, where a fixed number of them would take a second with one seed and minutes with
+/// another.
+pub fn sample_within<T>(items: Vec<T>, budget: u64, size: impl Fn(&T) -> u64) -> Vec<T> {
+    let mut left = sample_or_all(budget, u64::MAX);
+    let mut numbered: Vec<(usize, T)> = items.into_iter().enumerate().collect();
+    Random::new(seed()).shuffle(&mut numbered);
+    numbered.retain(|(_, item)| left.checked_sub(size(item)).inspect(|rest| left = *rest).is_some());
+    numbered.sort_by_key(|(number, _)| *number);
+    numbered.into_iter().map(|(_, item)| item).collect()
+}
+
+/// The bytes of all files below a folder.
+///
+/// # Panics
+///
+/// If the folder cannot be read.
+#[must_use]
+pub fn folder_size(folder: &std::path::Path) -> u64 {
+    let entries = std::fs::read_dir(folder).expect("the folder can be listed").flatten();
+    let size = |entry: std::fs::DirEntry| match entry.metadata() {
+        Ok(metadata) if metadata.is_file() => metadata.len(),
+        _ => folder_size(&entry.path()),
+    };
+    entries.map(size).sum()
+}
+
 /// Choices that are the same in each run with the same seed.
 #[derive(Debug, Clone)]
 pub struct Random(fastrand::Rng);

@@ -1,6 +1,7 @@
 //! Generates and compiles one document, and measures both.
 
 use std::collections::BTreeMap;
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -11,8 +12,12 @@ use serde::{Deserialize, Serialize};
 use crate::cost::Cost;
 use crate::workspace::{Outcome, nested_cargo, root, target};
 
-/// A document with this many operations is large. The corpus has ten, with four fifths of its operations.
-const LARGE: usize = 134;
+/// With `--quick`, each compilation costs about this many lines on average: a crate of ten times the size is compiled
+/// with a probability of one in ten.
+const SAMPLED_LINES: u64 = 800;
+
+/// The cell `compiles` of a crate that was not compiled.
+pub(super) const NOT_TRIED: &str = "not tried";
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct DocumentArguments {
@@ -23,7 +28,7 @@ pub(crate) struct DocumentArguments {
     /// Do not compile the generated code.
     #[arg(long)]
     no_check: bool,
-    /// Compile large documents only with both sides together, not also with each side alone.
+    /// Compile only a seeded sample, in which small documents are more likely than large ones.
     #[arg(long)]
     quick: bool,
 }
@@ -75,7 +80,7 @@ pub(crate) fn run(arguments: &DocumentArguments) -> Outcome {
 }
 
 fn row(arguments: &DocumentArguments, product: &Product) -> Row {
-    let mut row = Row { name: arguments.shown.clone(), compiles: "not tried".to_owned(), ..Row::default() };
+    let mut row = Row { name: arguments.shown.clone(), compiles: NOT_TRIED.to_owned(), ..Row::default() };
     for diagnostic in &product.diagnostics {
         let counts = match diagnostic.severity {
             Severity::Error | Severity::Skipped => &mut row.skipped,
@@ -121,13 +126,15 @@ fn folder(shown: &str) -> PathBuf {
 
 /// Compiles the client, the server, and both together, with warnings denied.
 fn compile(arguments: &DocumentArguments, product: &Product, row: &mut Row) -> Outcome {
+    let mut sides = vec![("client", "client"), ("server", "server"), ("both", "client,server")];
+    sides.retain(|(name, _)| !arguments.quick || is_sampled(row, name));
+    if sides.is_empty() {
+        return Ok(());
+    }
     let folder = folder(&arguments.shown);
     write_crate(&folder, product).map_err(|error| format!("{}: {error}", folder.display()))?;
     let mut failed = Vec::new();
-    for (name, features) in [("client", "client"), ("server", "server"), ("both", "client,server")] {
-        if arguments.quick && row.declared >= LARGE && name != "both" {
-            continue;
-        }
+    for (name, features) in sides {
         let (output, cost) = Cost::children(|| check(&folder, features).output())?;
         let output = output.map_err(|error| format!("cargo: {error}"))?;
         if name == "both" {
@@ -142,6 +149,14 @@ fn compile(arguments: &DocumentArguments, product: &Product, row: &mut Row) -> O
     }
     row.compiles = if failed.is_empty() { "yes".to_owned() } else { format!("not {}", failed.join(", ")) };
     Ok(())
+}
+
+/// The names are the seed, so that a document keeps its place in the sample when others are added.
+fn is_sampled(row: &Row, side: &str) -> bool {
+    let random = BuildHasherDefault::<DefaultHasher>::default().hash_one((&row.name, side));
+    // Cargo's own start takes as long as a small crate, so even those are compiled only half of the time.
+    let lines = (row.lines as u64).max(2 * SAMPLED_LINES);
+    random / (u64::MAX / lines) < SAMPLED_LINES
 }
 
 /// Warnings are denied in the manifest: `RUSTFLAGS` would compile the dependencies again.

@@ -24,7 +24,7 @@ pub(crate) struct Arguments {
     /// Do not compile the generated code.
     #[arg(long)]
     no_check: bool,
-    /// Compile large documents only with both sides together, not also with each side alone.
+    /// Compile only a seeded sample, in which small documents are more likely than large ones.
     #[arg(long)]
     quick: bool,
     /// Write the table to this file, without times and memory.

@@ -3,19 +3,21 @@
 use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Disk, Document, Format, Node, Version, Workspace, parse};
 use counterpart_document::resolve::{Position, Resolver};
-use counterpart_test_support::components::component;
+use counterpart_test_support::corpus::documents;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 /// Known broken references in public documents.
 const BROKEN: [(&str, &str); 2] = [("chroma-sync31.json", "CP1001"), ("iceberg-s3-signer.yaml", "CP0010")];
 
-/// All JSON and YAML files of the corpus. Empty if `COUNTERPART_CORPUS` is not set.
+/// The documents with all their files. One of several files has a folder to itself, without the index.
 fn corpus() -> Vec<PathBuf> {
     let mut found = Vec::new();
-    if let Some(folder) = component("COUNTERPART_CORPUS") {
-        files(&folder, &mut found);
-        assert!(!found.is_empty(), "the folder holds no documents");
+    for document in documents() {
+        match document.parent().filter(|folder| !folder.join("INDEX.tsv").exists()) {
+            Some(folder) => files(folder, &mut found),
+            None => found.push(document),
+        }
     }
     found
 }
@@ -57,14 +59,11 @@ fn is_data(node: Node<'_>) -> bool {
 #[test]
 fn references_of_the_corpus_have_targets() {
     let mut broken = BTreeSet::new();
-    let corpus = corpus();
+    let corpus = documents();
     for path in &corpus {
         let mut sources = Sources::default();
         let mut diagnostics = Diagnostics::default();
         let workspace = Workspace::load(path, &Disk, &mut sources, &mut diagnostics).expect("it is read");
-        if workspace.root().get("openapi").is_none() {
-            continue;
-        }
         let version = Version::of(workspace.root(), &mut diagnostics).expect("3.0 or 3.1");
         let resolver = Resolver::new(&workspace, version);
         let nodes = workspace.documents().flat_map(Document::nodes);

@@ -2,38 +2,8 @@
 
 use super::lowered_file;
 use counterpart_diagnostic::Severity;
-use counterpart_test_support::components::component;
+use counterpart_test_support::corpus::documents;
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
-
-/// All documents with an `openapi` version.
-fn documents() -> Vec<PathBuf> {
-    let Some(folder) = component("COUNTERPART_CORPUS") else { return Vec::new() };
-    let mut all: Vec<PathBuf> = std::fs::read_dir(folder)
-        .expect("a folder that can be listed")
-        .map(|entry| entry.expect("an entry of the folder").path())
-        .filter_map(|path| if path.is_dir() { root_of(&path) } else { Some(path) })
-        .filter(|path| matches!(path.extension().and_then(|name| name.to_str()), Some("json" | "yaml" | "yml")))
-        .collect();
-    all.sort();
-    all
-}
-
-/// The root document of a folder with several files.
-fn root_of(folder: &Path) -> Option<PathBuf> {
-    let mut candidates = vec![folder.to_owned()];
-    while let Some(next) = candidates.pop() {
-        for entry in std::fs::read_dir(next).ok()?.flatten() {
-            let path = entry.path();
-            if path.is_dir() {
-                candidates.push(path);
-            } else if std::fs::read_to_string(&path).is_ok_and(|text| text.starts_with("openapi:")) {
-                return Some(path);
-            }
-        }
-    }
-    None
-}
 
 #[test]
 fn every_document_is_lowered() {

@@ -8,7 +8,7 @@ use counterpart_model::{
     Additional, Content, Contract, ErrorKind, Media, MemberSource, Shape, Type, TypeId, UnionVariant,
 };
 use counterpart_openapi::keep_names;
-use counterpart_test_support::components::component;
+use counterpart_test_support::corpus::documents_up_to;
 use counterpart_test_support::random::Random;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -188,12 +188,7 @@ fn documents() -> Vec<(String, Value)> {
     let contracts = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../contracts");
     let mut paths: Vec<PathBuf> =
         ["provider-bundles", "provisioner"].iter().map(|name| contracts.join(name).join("openapi.yaml")).collect();
-    if let Some(corpus) = component("COUNTERPART_CORPUS") {
-        let files = std::fs::read_dir(corpus).expect("a folder that can be listed").flatten();
-        let small = files.filter(|file| file.metadata().is_ok_and(|data| data.is_file() && data.len() < MAX_BYTES));
-        paths.extend(small.map(|file| file.path()));
-        paths.sort();
-    }
+    paths.extend(documents_up_to(MAX_BYTES));
     let read = |path: &PathBuf| Some((path.display().to_string(), read(path)?));
     let clashes = serde_json::from_str(CLASHES).expect("valid JSON");
     paths.iter().filter_map(read).chain([("clashes".to_owned(), clashes)]).collect()

@@ -8,7 +8,7 @@ use counterpart_document::load::{Disk, Files, Kind, Node, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Contract, Literal};
 use counterpart_openapi::{Settings, lower};
-use counterpart_test_support::components::component;
+use counterpart_test_support::corpus::documents_up_to;
 
 /// The largest document of others that is tested, in bytes: larger ones take long in a build without optimisation.
 const LARGEST: u64 = 500_000;
@@ -17,15 +17,7 @@ const LARGEST: u64 = 500_000;
 pub(crate) fn documents() -> Vec<(String, Literal, u64)> {
     let contracts = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../contracts");
     let own = ["provider-bundles", "provisioner"].map(|name| (contracts.join(name).join("openapi.yaml"), 12));
-    let others = component("COUNTERPART_CORPUS");
-    let others = others.map(|folder| std::fs::read_dir(folder).expect("a folder that can be listed"));
-    let others = others
-        .into_iter()
-        .flatten()
-        .flatten()
-        .filter(|entry| entry.metadata().is_ok_and(|data| data.is_file() && data.len() <= LARGEST));
-    let mut others: Vec<(PathBuf, u64)> = others.map(|entry| (entry.path(), 1)).collect();
-    others.sort();
+    let others = documents_up_to(LARGEST).into_iter().map(|path| (path, 1));
     let all = own.into_iter().chain(others);
     all.filter_map(|(path, edits)| Some((path.display().to_string(), read(&path)?, edits))).collect()
 }

@@ -4,8 +4,12 @@ use std::path::Path;
 
 use counterpart_build::Build;
 use counterpart_test_support::components::component;
+use counterpart_test_support::random::{folder_size, sample_within};
 
 use crate::projects::{as_crate, check_without_warnings, diagnostics, folder, generate, write_generated};
+
+/// The size of the protos that are compiled in each run. All are generated.
+const COMPILED_BYTES: u64 = 400_000;
 
 /// A row of `INDEX.tsv`.
 pub(crate) struct Api {
@@ -42,7 +46,8 @@ fn all_apis_without_editions_compile_without_warnings() {
         members.push(name);
     }
     assert_eq!(members.len(), 10);
-    check_without_warnings(&workspace, &members);
+    let compiled = sample_within(members, COMPILED_BYTES, |name| folder_size(&protos.join(name)));
+    check_without_warnings(&workspace, &compiled);
 }
 
 #[test]

@@ -13,10 +13,13 @@ use std::path::PathBuf;
 
 use counterpart_build::{Interface, Layout};
 use counterpart_test_support::components::component;
-use counterpart_test_support::random::{Random, sample_or_all, seed};
+use counterpart_test_support::random::{Random, folder_size, sample_or_all, sample_within, seed};
 use counterpart_test_support::root;
 
 use project::Project;
+
+/// The size of the public definitions that are compiled in each run. All are generated.
+const COMPILED_BYTES: u64 = 120_000;
 
 /// One project for all definitions of our own, since linking takes longer than compiling them.
 #[test]
@@ -45,18 +48,16 @@ fn public_definitions_compile_and_lose_nothing() {
     sets.retain(|set| set.is_dir());
     sets.sort();
     assert!(sets.len() >= 12, "{sets:?}");
-    Random::new(seed()).shuffle(&mut sets);
+    let compiled = sample_within(sets.clone(), COMPILED_BYTES, |set| folder_size(set));
 
     let mut project = Project::new("public");
-    for (index, set) in sets.iter().enumerate() {
+    for set in &sets {
         let name = set.file_name().unwrap().to_str().unwrap().replace(['-', '.'], "_");
-        if index < sample_or_all(2, usize::MAX) {
+        if compiled.contains(set) {
             project.add_crate(&format!("{name}_v2"), set, Interface::V2);
+            project.add_crate(&format!("{name}_v1"), set, Interface::V1);
         } else {
             assert_ne!(project::generate(set, Layout::Modules, Interface::V2), []);
-        }
-        if index < sample_or_all(1, usize::MAX) {
-            project.add_crate(&format!("{name}_v1"), set, Interface::V1);
         }
     }
     project.run();

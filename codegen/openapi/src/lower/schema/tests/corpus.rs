@@ -5,31 +5,15 @@ use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Identity, Node, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Direction, Shape};
-use counterpart_test_support::components::component;
+use counterpart_test_support::corpus::documents;
 use std::collections::HashSet;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::Instant;
 
 #[test]
 fn every_document_of_a_folder_lowers() {
-    let Some(folder) = component("COUNTERPART_CORPUS") else { return };
-    let mut files = Vec::new();
-    documents(Path::new(&folder), 0, &mut files);
-    files.sort();
-    for file in files {
+    for file in documents() {
         lower(&file);
-    }
-}
-
-fn documents(folder: &Path, depth: usize, found: &mut Vec<PathBuf>) {
-    for entry in std::fs::read_dir(folder).into_iter().flatten().flatten() {
-        let path = entry.path();
-        let extension = path.extension().and_then(|extension| extension.to_str()).unwrap_or_default();
-        if path.is_dir() && depth < 4 {
-            documents(&path, depth + 1, found);
-        } else if ["json", "yaml", "yml"].contains(&extension) {
-            found.push(path);
-        }
     }
 }
 

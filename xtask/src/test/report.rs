@@ -11,7 +11,8 @@ pub(super) fn progress(result: &SuiteResult, number: usize, total: usize) {
     let counts: Vec<String> =
         counts.iter().filter(|(count, _)| *count > 0).map(|(count, label)| format!("{count} {label}")).collect();
     if !counts.is_empty() {
-        println!("[{number:>3}/{total}] {:>11}  {name}: {}", duration(result.duration), counts.join(", "));
+        let (elapsed, cpu) = (duration(result.duration), duration(result.cpu));
+        println!("[{number:>3}/{total}] {elapsed:>11}, CPU {cpu:>11}  {name}: {}", counts.join(", "));
     }
 }
 

@@ -7,6 +7,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
+use wait4::Wait4;
+
 use super::Variables;
 use super::build::WORKSPACE;
 use crate::components;
@@ -35,6 +37,8 @@ pub(super) enum Kind {
 pub(super) struct SuiteResult {
     pub(super) name: String,
     pub(super) duration: Duration,
+    /// With all processes that the suite has waited for. Unlike the duration, it does not depend on other suites.
+    pub(super) cpu: Duration,
     pub(super) passed: usize,
     pub(super) failed: usize,
     /// What each skipped test needs, by the name of the test.
@@ -60,8 +64,9 @@ impl Suite {
         command.env("COUNTERPART_SKIPPED", &skipped).stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output);
 
         let begun = Instant::now();
-        let status = command.status()?;
+        let wait4::ResUse { status, rusage } = command.spawn()?.wait4()?;
         result.duration = begun.elapsed();
+        result.cpu = rusage.utime + rusage.stime;
         result.output = String::from_utf8_lossy(&fs::read(&log)?).into_owned();
         result.count(&fs::read_to_string(&skipped)?);
         if !status.success() {

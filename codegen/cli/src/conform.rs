@@ -15,6 +15,10 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     }
     let document =
         Document::read(&arguments.document).map_err(|errors| format!("the document is invalid\n{errors}"))?;
+    #[expect(deprecated, reason = "ring has no post-quantum key exchange, which test requests can do without")]
+    let provider = rustls::crypto::ring::default_provider();
+    // Fails only if there is a provider already.
+    let _ = provider.install_default();
     let client = Client::new(&arguments.url, arguments.header.clone(), Duration::from_secs(arguments.timeout))?;
     let contract = &document.contract;
     let title = format!("{} {}", contract.title, contract.version.text);

@@ -32,6 +32,10 @@ use clap::{CommandFactory, Parser};
 
 use arguments::{Arguments, Command};
 
+/// With the allocator of glibc, a quarter of the time of generating is spent in it.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// Status that the process exits with.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum ExitStatus {

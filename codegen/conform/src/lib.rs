@@ -27,7 +27,7 @@
 #![warn(missing_docs)]
 
 mod cases;
-#[cfg(feature = "http")]
+#[cfg(feature = "http-no-provider")]
 pub mod http;
 mod random;
 mod regular;

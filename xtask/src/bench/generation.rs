@@ -52,7 +52,7 @@ fn subjects(arguments: &Arguments) -> Outcome<Vec<Subject>> {
     let contracts = counterpart_build::projects(&root().join("contracts"))?.into_iter();
     let own = contracts.map(|project| Subject { name: project.name, document: None, seconds: OWN, megabytes: None });
     let mut subjects: Vec<Subject> = own.collect();
-    let corpus = arguments.corpus.clone().or_else(|| std::env::var_os("COUNTERPART_CORPUS").map(PathBuf::from));
+    let corpus = arguments.corpus();
     for (name, seconds, megabytes) in LARGE {
         let document = corpus.as_ref().map(|folder| folder.join(name)).filter(|path| path.is_file());
         if document.is_some() {

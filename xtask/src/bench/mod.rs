@@ -2,6 +2,7 @@
 
 mod compile;
 mod generation;
+mod install;
 mod plugin;
 mod service;
 mod step;
@@ -24,9 +25,15 @@ pub(crate) struct Arguments {
     /// Only measurements whose name contains this text.
     #[arg(long, value_name = "TEXT")]
     only: Option<String>,
-    /// The folder with `box.json` and `github-full.json`; by default COUNTERPART_CORPUS.
+    /// The folder with public documents such as `github-full.json`; by default COUNTERPART_CORPUS.
     #[arg(long, value_name = "FOLDER")]
     corpus: Option<PathBuf>,
+}
+
+impl Arguments {
+    fn corpus(&self) -> Option<PathBuf> {
+        self.corpus.clone().or_else(|| std::env::var_os("COUNTERPART_CORPUS").map(PathBuf::from))
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
@@ -41,6 +48,8 @@ enum Part {
     Plugin,
     /// The hub with up to 1,000 providers and 10,000 bindings.
     Hub,
+    /// Installing the command and generating with it, compared with the last release. Runs only if it is named.
+    Install,
 }
 
 /// `cargo xtask bench`
@@ -61,6 +70,10 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     if wanted(Part::Hub) {
         hub(arguments)?;
     }
+    // Two builds from nothing take half an hour of CPU time.
+    if arguments.part == Some(Part::Install) {
+        install::run(arguments)?;
+    }
     Ok(())
 }
 
@@ -74,7 +87,7 @@ fn hub(arguments: &Arguments) -> Outcome {
 /// Runs `tests/toolkit/bench`, built with optimisations.
 fn run_time(arguments: &Arguments) -> Outcome {
     let mut command = cargo();
-    command.args(["run", "--release", "--quiet", "--package", "counterpart-bench", "--"]);
+    command.args(["run", "--profile", "comparison", "--quiet", "--package", "counterpart-bench", "--"]);
     command.args(arguments.quick.then_some("--quick"));
     if let Some(only) = &arguments.only {
         command.args(["--only", only]);

@@ -2,16 +2,16 @@
 //!
 //! By itself, cargo-semver-checks would build the dependencies of each crate separately. Here rustdoc describes all crates
 //! of a revision in one run, and the tool only compares the descriptions.
+//!
+//! Older releases are served by hidden aliases, which the tool does not take for API. `tests/compatibility` covers those.
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use serde_json::Value;
 
-use crate::workspace::{self, Outcome, cargo, git, root, target};
-
-/// Older releases are served by hidden aliases, which the tool does not take for API. `tests/compatibility` covers those.
-const LAST_RELEASE: &str = "f3c8d93";
+use super::{LAST_RELEASE, export_release};
+use crate::workspace::{self, Outcome, cargo, root, target};
 
 /// The model passes between the stages of the generator, and may gain fields and variants.
 const MODEL: &str = "counterpart_model";
@@ -56,15 +56,6 @@ fn is_compatible(library: &str, compare: &mut Command) -> Outcome<bool> {
         report.lines().filter_map(|line| line.strip_prefix("--- failure ")?.split(':').next()).collect();
     let has_only_grown = !lints.is_empty() && lints.iter().all(|lint| GROWTH.contains(lint));
     Ok(output.status.success() || (library == MODEL && has_only_grown))
-}
-
-fn export_release(folder: &Path) -> Outcome<PathBuf> {
-    let source = folder.join(LAST_RELEASE);
-    std::fs::create_dir_all(&source).map_err(|error| format!("{}: {error}", source.display()))?;
-    let archive = source.with_extension("tar");
-    workspace::run(git().args(["archive", LAST_RELEASE, "--output"]).arg(&archive))?;
-    workspace::run(Command::new("tar").arg("-xf").arg(&archive).arg("-C").arg(&source))?;
-    Ok(source)
 }
 
 /// Returns a folder with one description for each published library of a workspace.

@@ -1,9 +1,11 @@
 //! `cargo xtask release-check`: the checks that a release needs and that are too slow for each change.
 
 mod api;
+mod source;
 
 use clap::ValueEnum;
 
+pub(crate) use self::source::{LAST_RELEASE, export_release};
 use crate::test;
 use crate::workspace::{self, Outcome, cargo, git, root};
 

@@ -1,0 +1,93 @@
+//! Installs the command of the last release and that of this checkout, and compares what they cost.
+
+use std::ffi::OsString;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use super::Arguments;
+use crate::cost::Cost;
+use crate::release::{LAST_RELEASE, export_release};
+use crate::workspace::{self, Outcome, cargo, root, target};
+
+const INSTALLATION_AIM: f64 = 0.5;
+const GENERATION_AIM: f64 = 1.2;
+
+/// A document of the corpus, and the options with which it is generated.
+struct Job {
+    document: &'static str,
+    options: &'static [&'static str],
+}
+
+const JOBS: [Job; 4] = [
+    Job { document: "github-full.json", options: &[] },
+    Job { document: "mistral31.yaml", options: &[] },
+    Job { document: "svix-server.json", options: &[] },
+    Job { document: "box.json", options: &["--client", "progenitor"] },
+];
+
+pub(super) fn run(arguments: &Arguments) -> Outcome {
+    let corpus = arguments.corpus().ok_or("pass the folder of the corpus with --corpus or COUNTERPART_CORPUS")?;
+    let folder = target().join("bench/install");
+    let _ = std::fs::remove_dir_all(&folder);
+    let released = Installation::create(&export_release(&folder)?, &folder.join("released"))?;
+    let current = Installation::create(&root(), &folder.join("current"))?;
+
+    println!("\n{:<48} {:>9} {LAST_RELEASE:>9} {:>6}  aim", "CPU seconds", "now", "ratio");
+    print_row("cargo install", Times { current: current.seconds, released: released.seconds }, INSTALLATION_AIM);
+    let rounds = if arguments.quick { 3 } else { 7 };
+    for job in &JOBS {
+        let mut all = Vec::new();
+        for _ in 0..rounds {
+            all.push(Times { current: current.generate(&corpus, job)?, released: released.generate(&corpus, job)? });
+        }
+        all.sort_by(|one, other| one.ratio().total_cmp(&other.ratio()));
+        print_row(&format!("generate {} {}", job.document, job.options.join(" ")), all[rounds / 2], GENERATION_AIM);
+    }
+    Ok(())
+}
+
+/// CPU seconds of the same work.
+#[derive(Clone, Copy)]
+struct Times {
+    current: f64,
+    released: f64,
+}
+
+impl Times {
+    fn ratio(self) -> f64 {
+        self.current / self.released
+    }
+}
+
+fn print_row(work: &str, times: Times, aim: f64) {
+    let verdict = if times.ratio() <= aim { "met" } else { "not met" };
+    println!("{work:<48} {:>9.2} {:>9.2} {:>6.2}  {aim}: {verdict}", times.current, times.released, times.ratio());
+}
+
+struct Installation {
+    folder: PathBuf,
+    /// The CPU time of `cargo install`.
+    seconds: f64,
+}
+
+impl Installation {
+    /// Builds in an empty folder. Downloading is not measured.
+    fn create(source: &Path, folder: &Path) -> Outcome<Self> {
+        workspace::run(cargo().args(["fetch", "--locked", "--manifest-path"]).arg(source.join("Cargo.toml")))?;
+        let mut install = cargo();
+        install.args(["install", "--locked", "--path"]).arg(source.join("codegen/cli"));
+        install.arg("--root").arg(folder).arg("--target-dir").arg(folder.join("target"));
+        let (outcome, cost) = Cost::children(|| workspace::run(&mut install))?;
+        outcome.map(|()| Self { folder: folder.to_owned(), seconds: cost.seconds })
+    }
+
+    fn generate(&self, corpus: &Path, job: &Job) -> Outcome<f64> {
+        let output = self.folder.join("generated");
+        let _ = std::fs::remove_dir_all(&output);
+        let arguments: [OsString; 4] =
+            ["generate".into(), corpus.join(job.document).into(), "--output".into(), output.into()];
+        let mut command = Command::new(self.folder.join("bin/counterpart"));
+        let (outcome, cost) = Cost::children(|| workspace::output(command.args(arguments).args(job.options)))?;
+        outcome.map(|_| cost.seconds)
+    }
+}

@@ -9,7 +9,7 @@ const CONTRACT: &str = include_str!("../../../../contracts/provisioner/openapi.y
 /// Prefixes of a text. Reading all of them takes quadratic time, so only a soak test does.
 fn beginnings(text: &str, ends: impl Iterator<Item = usize>) -> impl Iterator<Item = &str> {
     let mut random = Random::new(1);
-    let share = sample_or_all(10, 100);
+    let share = sample_or_all(2, 100);
     ends.filter(move |_| random.percent(share)).filter_map(|end| text.get(..end))
 }
 

@@ -105,6 +105,8 @@ fn operation_fields(contract: &Contract, operation: &Operation, scope: &mut Scop
     fields.extend(faults(operation));
     if !operation.security.alternatives.is_empty() {
         fields.push(("security", security(operation)));
+    } else if operation.security.ignores_credentials && !contract.schemes.is_empty() {
+        fields.push(("security", "&[&[]]".to_owned()));
     }
     fields.extend(policies(operation, scope));
     let problems: Vec<String> =

@@ -48,4 +48,12 @@ pub struct Alternative {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Security {
     pub alternatives: Vec<Alternative>,
+    /// Whether the document says so with `security: []`. If it says nothing, callers may still send credentials.
+    pub ignores_credentials: bool,
+}
+
+impl Security {
+    pub fn has_scopes(&self) -> bool {
+        self.alternatives.iter().flat_map(|alternative| &alternative.schemes).any(|(_, scopes)| !scopes.is_empty())
+    }
 }

@@ -6,6 +6,8 @@
 use std::fmt::{Display, from_fn};
 
 pub(crate) const REQUIRED: &str = "is required";
+#[cfg(any(feature = "client", feature = "server"))]
+pub(crate) const NOT_FINITE: &str = "contains NaN or an infinite number";
 pub(crate) const REPEATED: &str = "appears more than once";
 pub(crate) const NOT_ALLOWED: &str = "is not allowed";
 pub(crate) const UNDECLARED: &str = "is not a property of this object";

@@ -6,6 +6,7 @@ use crate::tape::Tape;
 use crate::value::Value;
 use crate::violation::{Invalid, ViolationKind};
 use crate::writer::{Encode, encode};
+use std::fmt;
 
 pub use crate::writer::{debug, same};
 
@@ -55,5 +56,21 @@ impl<T: Clone> OrDefault<'_, T> for Option<T> {
 impl<'a> OrDefault<'a, &'a str> for Option<String> {
     fn or_default(&'a self, default: fn() -> &'a str) -> &'a str {
         self.as_deref().unwrap_or_else(default)
+    }
+}
+
+/// The field of a problem that explains it to people.
+pub trait Explanation {
+    /// Writes a colon and the text, if there is one.
+    fn append_to(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result;
+}
+impl Explanation for String {
+    fn append_to(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, ": {self}")
+    }
+}
+impl<T: Explanation> Explanation for Option<T> {
+    fn append_to(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.as_ref().map_or(Ok(()), |text| text.append_to(f))
     }
 }

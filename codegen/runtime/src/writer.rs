@@ -51,6 +51,7 @@ pub fn same(left: &dyn Encode, right: &dyn Encode) -> bool {
 
 /// A JSON text that is being written.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about the text")]
 pub struct Writer {
     out: String,
     /// Whether secrets are omitted, for `Debug` output.
@@ -60,6 +61,8 @@ pub struct Writer {
     /// Whether it contains a cursor that this server has not sealed.
     #[cfg_attr(not(any(feature = "client", feature = "server")), expect(dead_code, reason = "messages alone ask"))]
     pub(crate) unsealed: bool,
+    /// Whether null stands for a number that JSON does not have.
+    pub(crate) has_non_finite: bool,
     /// The discriminator to write at the start of the next object.
     first: Option<(&'static str, Pin)>,
 }
@@ -71,6 +74,12 @@ impl Writer {
     pub(crate) fn free_form(&mut self, text: &str) {
         self.free_form = true;
         self.raw(text);
+    }
+    /// Writes NaN or an infinity.
+    #[cold]
+    fn not_finite(&mut self) {
+        self.has_non_finite = true;
+        self.raw("null");
     }
     /// The JSON text.
     pub fn into_text(self) -> String {
@@ -248,8 +257,8 @@ encode! {
     i64, [], (v, w) => w.raw(itoa::Buffer::new().format(*v));
     u32, [], (v, w) => w.raw(itoa::Buffer::new().format(*v));
     u64, [], (v, w) => w.raw(itoa::Buffer::new().format(*v));
-    f64, [], (v, w) => if v.is_finite() { w.raw(zmij::Buffer::new().format_finite(*v)) } else { w.raw("null") };
-    f32, [], (v, w) => if v.is_finite() { w.raw(zmij::Buffer::new().format_finite(*v)) } else { w.raw("null") };
+    f64, [], (v, w) => if v.is_finite() { w.raw(zmij::Buffer::new().format_finite(*v)) } else { w.not_finite() };
+    f32, [], (v, w) => if v.is_finite() { w.raw(zmij::Buffer::new().format_finite(*v)) } else { w.not_finite() };
     bool, [], (v, w) => w.raw(if *v { "true" } else { "false" });
     (), [], (v, w) => { let () = v; w.raw("null") };
     Box<T>, [T], (v, w) => (**v).encode(w);

@@ -183,7 +183,7 @@ problem! {
 problem! {
     /// `409 dependencies_missing`: The provider requires others that are not enabled in the
     /// workspace.
-    pub struct DependenciesMissing: 409 "dependencies_missing" "application/problem+json", effect None {
+    pub struct DependenciesMissing: 409 "dependencies_missing" "application/problem+json" shows detail, effect None {
         pin "type" = "https://errors.example.com/dependencies-missing",
         pin "title" = "Dependencies missing",
         pin "status" = 409,
@@ -241,7 +241,7 @@ problem! {
 
 problem! {
     /// `409 required_by_others`: Other enabled providers require this one.
-    pub struct RequiredByOthers: 409 "required_by_others" "application/problem+json", effect None {
+    pub struct RequiredByOthers: 409 "required_by_others" "application/problem+json" shows detail, effect None {
         pin "type" = "https://errors.example.com/required-by-others",
         pin "title" = "Required by others",
         pin "status" = 409,
@@ -365,7 +365,7 @@ problem! {
 problem! {
     /// `405 method_not_allowed`: The path exists, but not with this method. `Allow` lists its
     /// methods.
-    pub struct MethodNotAllowed: 405 "method_not_allowed" "application/problem+json", effect None {
+    pub struct MethodNotAllowed: 405 "method_not_allowed" "application/problem+json" shows detail, effect None {
         pin "type" = "https://errors.example.com/method-not-allowed",
         pin "title" = "Method not allowed",
         pin "status" = 405,

@@ -23,7 +23,7 @@ problem! {
 
 problem! {
     /// `403 permission_denied`: The caller lacks the permission that the operation requires.
-    pub struct PermissionDenied: 403 "permission_denied" "application/problem+json", effect None {
+    pub struct PermissionDenied: 403 "permission_denied" "application/problem+json" shows detail, effect None {
         pin "type" = "https://errors.example.com/permission-denied",
         pin "title" = "Permission denied",
         pin "status" = 403,
@@ -429,7 +429,7 @@ problem! {
 problem! {
     /// `405 method_not_allowed`: The path exists, but not with this method. `Allow` lists its
     /// methods.
-    pub struct MethodNotAllowed: 405 "method_not_allowed" "application/problem+json", effect None {
+    pub struct MethodNotAllowed: 405 "method_not_allowed" "application/problem+json" shows detail, effect None {
         pin "type" = "https://errors.example.com/method-not-allowed",
         pin "title" = "Method not allowed",
         pin "status" = 405,
@@ -482,7 +482,7 @@ problem! {
 
 problem! {
     /// `503 overloaded`: The server is overloaded and has not processed the request.
-    pub struct Overloaded: 503 "overloaded" "application/problem+json", retry same_request().after(1000).at_most(3), effect None {
+    pub struct Overloaded: 503 "overloaded" "application/problem+json" shows detail, retry same_request().after(1000).at_most(3), effect None {
         pin "type" = "https://errors.example.com/overloaded",
         pin "title" = "Overloaded",
         pin "status" = 503,

@@ -43,7 +43,10 @@ fn declare_problem(problem: &Problem, scope: &mut Scope<'_>) -> Declaration {
         string(&problem.code),
         string(&problem.media_type)
     );
-    head.push_str(&detail_member(problem).map(|member| format!(" says {}", member.name.rust)).unwrap_or_default());
+    let says = detail_member(problem).or_else(|| only_required_text(problem, "title"));
+    let shows = explanation(problem).filter(|member| says.is_none_or(|says| says.name.wire != member.name.wire));
+    head.push_str(&says.map(|member| format!(" says {}", member.name.rust)).unwrap_or_default());
+    head.push_str(&shows.map(|member| format!(" shows {}", member.name.rust)).unwrap_or_default());
     head.push_str(&problem.retry.as_ref().map(|retry| format!(", retry {}", self::retry(retry))).unwrap_or_default());
     head.push_str(&problem.effect.map(|effect| format!(", effect {}", self::effect(effect))).unwrap_or_default());
     let mut entries = Vec::new();
@@ -115,12 +118,24 @@ pub(crate) fn fields_of(problem: &Problem) -> impl Iterator<Item = &Member> {
     })
 }
 
-/// The field for a sentence about the error, if it is the only one that is required.
-pub(crate) fn detail_member(problem: &Problem) -> Option<&Member> {
+/// The field for a sentence about the error, if it is a `String` that may be missing or null.
+fn explanation(problem: &Problem) -> Option<&Member> {
     let detail = problem.detail.as_ref()?;
     let member = fields_of(problem).find(|member| member.name.wire == *detail)?;
-    let plain = matches!(&member.ty, Type::Text(text) if text.is_string()) && member.presence == Presence::Required;
-    let others = fields_of(problem).filter(|member| member.name.wire != *detail);
+    let ty = if let Type::Nullable(inner) = &member.ty { inner } else { &member.ty };
+    matches!(ty, Type::Text(text) if text.is_string()).then_some(member)
+}
+
+/// The field for a sentence about the error, if no other one is required.
+pub(crate) fn detail_member(problem: &Problem) -> Option<&Member> {
+    only_required_text(problem, problem.detail.as_ref()?)
+}
+
+/// The field with this name, if it is a `String` and no other one is required.
+fn only_required_text<'p>(problem: &'p Problem, wire: &str) -> Option<&'p Member> {
+    let member = fields_of(problem).find(|member| member.name.wire == wire)?;
+    let plain = matches!(&member.ty, Type::Text(text) if text.is_string());
+    let others = fields_of(problem).filter(|other| other.name.wire != wire);
     let optional = others.into_iter().all(|member| member.presence != Presence::Required);
     let headers = problem.headers.iter().filter(|header| !matches!(header.ty, Type::Literal(_)));
     let free = headers.into_iter().all(|header| header.presence != Presence::Required);

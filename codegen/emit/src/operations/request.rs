@@ -50,6 +50,9 @@ fn rivals(operation: &Operation, scope: &Scope<'_>) -> String {
 
 /// ` [["bearer"], ["key", "basic"]]`
 fn security(operation: &Operation, schemes: &[Scheme]) -> String {
+    if operation.security.ignores_credentials && !schemes.is_empty() {
+        return " [[]]".to_owned();
+    }
     let alternatives = operation.security.alternatives.iter().map(|alternative| {
         let schemes = alternative.schemes.iter().filter_map(|(id, _)| schemes.get(id.0 as usize));
         format!("[{}]", joined(schemes.map(|scheme| string(&scheme.name.wire))))

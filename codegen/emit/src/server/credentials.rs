@@ -39,7 +39,10 @@ fn print_authenticator(contract: &Contract, credentials: &str, scope: &mut Scope
     sheet.blank();
     sheet.docs(&Paragraphs::sentence("Authenticates callers."));
     sheet.open(format!("pub trait {}: Send + Sync + 'static {{", own_name("Authenticator", contract)));
-    sheet.docs(&Paragraphs::sentence("Returns the caller that the credentials belong to."));
+    let docs = Paragraphs::sentence("Returns the caller that the credentials belong to.");
+    let has_scopes = contract.operations.iter().any(|operation| operation.security.has_scopes());
+    let scopes = "State the scopes that they grant with `Caller::with_scopes`. If one is missing, the response is 403.";
+    sheet.docs(&if has_scopes { docs.and(scopes) } else { docs });
     let failure = legacy::handler_error(&unauthenticated, scope);
     let outcome = format!("impl Future<Output = Result<{caller}, {failure}>> + Send");
     sheet.code(format!("fn authenticate(&self, credentials: {credentials}, requirement: {requirement}) -> {outcome};"));

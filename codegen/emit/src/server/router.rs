@@ -5,6 +5,7 @@ use counterpart_model::{Contract, Service};
 use super::dispatch::{self, Targets, has_audit_context};
 use super::{Needs, credentials, own_name, service};
 use crate::layout::Modules;
+use crate::options::Interface;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
@@ -47,7 +48,10 @@ pub(super) fn print_router(contract: &Contract, modules: &Modules<'_>, scope: &m
     print_impl("", &router, &fields, sheet);
     sheet.docs(&Paragraphs::sentence("Returns a tower service, which also converts into an `axum::Router`."));
     sheet.open(format!("pub fn into_service(self) -> {service} {{"));
-    sheet.line(format!("{service}::new(&SURFACE, self)"));
+    // Authenticators that were written for earlier interfaces check scopes themselves, if at all.
+    let has_scopes = contract.operations.iter().any(|operation| operation.security.has_scopes());
+    let scopes = if has_scopes && modules.interface == Interface::V2 { ".require_scopes()" } else { "" };
+    sheet.line(format!("{service}::new(&SURFACE, self){scopes}"));
     sheet.close("}");
     sheet.close("}");
     print_shared(&router, &fields, sheet);

@@ -89,8 +89,9 @@ pub(super) fn requirements<'a>(lowering: &mut Lowering<'a>, operation: Node<'a>)
             Err(Reported) => failed = true,
         }
     }
+    let ignores_credentials = alternatives.is_empty() && holder.get("security").is_some();
     // Skipping only one alternative would change who can call the operation.
-    if failed { Err(Reported) } else { Ok(Security { alternatives }) }
+    if failed { Err(Reported) } else { Ok(Security { alternatives, ignores_credentials }) }
 }
 
 fn alternative<'a>(lowering: &mut Lowering<'a>, operation: Node<'a>, node: Node<'a>) -> Result<Alternative, Reported> {

@@ -4,7 +4,7 @@ use super::incoming::Failure;
 use super::token_source::{Renewable, Source, TokenSource};
 use crate::message::Draft;
 use crate::message::draft::add;
-use crate::message::percent::{Keep, push};
+use crate::message::percent::{Keep, is_cookie_octet, push};
 use base64::Engine;
 use http::header::AUTHORIZATION;
 use http::{HeaderMap, HeaderName, HeaderValue};
@@ -49,11 +49,14 @@ impl Credential {
     }
     /// An API key in the query.
     pub fn query(name: &str, value: impl Into<String>) -> Self {
-        Self(Kind::Query(name.to_owned(), encoded(&value.into())))
+        Self(Kind::Query(name.to_owned(), encoded(&value.into(), Keep::Unreserved)))
     }
-    /// An API key in a cookie.
+    /// An API key in a cookie. It is sent as it is, unless it has characters that cookies do not allow, such as `;`. Then
+    /// it is percent-encoded.
     pub fn cookie(name: &str, value: impl Into<String>) -> Self {
-        Self(Kind::Cookie(name.to_owned(), encoded(&value.into())))
+        let value = value.into();
+        let value = if value.bytes().all(is_cookie_octet) { value } else { encoded(&value, Keep::Cookie) };
+        Self(Kind::Cookie(name.to_owned(), value))
     }
     /// A client certificate, which the transport presents.
     pub fn mutual_tls() -> Self {
@@ -85,9 +88,9 @@ impl Credential {
     }
 }
 
-fn encoded(value: &str) -> String {
+fn encoded(value: &str, keep: Keep) -> String {
     let mut out = String::new();
-    push(&mut out, value, Keep::Unreserved);
+    push(&mut out, value, keep);
     out
 }
 

@@ -1,8 +1,13 @@
 //! Errors of client calls.
 
 use crate::body::BodyError;
+use crate::message::media::essence;
+use crate::message::plain_text;
+use crate::tape::Tape;
+use crate::value::Value;
 use crate::violation::DecodeError;
 use bytes::Bytes;
+use http::header::CONTENT_TYPE;
 use http::{HeaderMap, StatusCode};
 use std::error::Error;
 use std::fmt;
@@ -22,7 +27,7 @@ pub enum CallError<E> {
     Problem(E),
     /// A response that the contract does not document, for example from a newer server or a proxy.
     Undocumented(Box<UndocumentedResponse>),
-    /// The server could not be reached, or the connection broke.
+    /// The server could not be reached, or the connection broke. [`is_not_sent`](Self::is_not_sent) tells these apart.
     Transport(TransportError),
     /// A documented response whose content violates the contract.
     Decode(Box<DecodeFailure>),
@@ -74,6 +79,60 @@ impl TransportError {
     pub fn new(error: impl Into<Box<dyn Error + Send + Sync>>) -> Self {
         Self::Failed(error.into())
     }
+    /// Wraps an error that occurred before any part of the request left this process.
+    pub fn not_sent(error: impl Into<Box<dyn Error + Send + Sync>>) -> Self {
+        Self::new(NotSent(error.into()))
+    }
+    /// Whether it is certain that the server has not received the request, so that it is safe to send it again.
+    /// Otherwise the outcome is unknown.
+    pub fn is_not_sent(&self) -> bool {
+        match self {
+            Self::Token(_) => true,
+            Self::Failed(error) => error.is::<NotSent>() || is_connect(&**error),
+            Self::TimedOut | Self::Body(_) => false,
+        }
+    }
+}
+
+/// Marks the error of a request that was not sent.
+#[derive(Debug)]
+struct NotSent(Box<dyn Error + Send + Sync>);
+
+impl fmt::Display for NotSent {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.fmt(f)
+    }
+}
+impl Error for NotSent {
+    fn source(&self) -> Option<&(dyn Error + 'static)> {
+        self.0.source()
+    }
+}
+
+/// Errors of reqwest are not marked, so that programs can downcast them.
+#[cfg(feature = "reqwest-no-tls")]
+fn is_connect(error: &(dyn Error + 'static)) -> bool {
+    error.downcast_ref::<reqwest::Error>().is_some_and(reqwest::Error::is_connect)
+}
+#[cfg(not(feature = "reqwest-no-tls"))]
+fn is_connect(_: &(dyn Error + 'static)) -> bool {
+    false
+}
+
+impl<E> CallError<E> {
+    /// Whether it is certain that the server has not received the request, so that it is safe to send it again.
+    pub fn is_not_sent(&self) -> bool {
+        match self {
+            Self::InvalidRequest(_) => true,
+            Self::Transport(error) => error.is_not_sent(),
+            Self::Problem(_) | Self::Undocumented(_) | Self::Decode(_) => false,
+        }
+    }
+    /// Whether the server may or may not have done what was requested: there is no complete response, or none that
+    /// the contract explains.
+    pub fn is_outcome_unknown(&self) -> bool {
+        !self.is_not_sent() && !matches!(self, Self::Problem(_))
+    }
 }
 
 impl fmt::Display for TransportError {
@@ -82,7 +141,9 @@ impl fmt::Display for TransportError {
             Self::TimedOut => "the response did not arrive in time",
             Self::Body(_) => "the response is incomplete",
             Self::Token(_) => "no token for the request could be obtained",
-            Self::Failed(_) => "the server cannot be reached",
+            Self::Failed(error) if error.is::<NotSent>() => "the request was not sent",
+            Self::Failed(error) if is_connect(&**error) => "the server cannot be reached, so the request was not sent",
+            Self::Failed(_) => "no response arrived, but the server may have received the request",
         })
     }
 }
@@ -98,10 +159,32 @@ impl Error for TransportError {
 
 impl fmt::Display for UndocumentedResponse {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "the contract does not document the response {}", self.status)
+        write!(f, "the contract does not document the response {}", self.status)?;
+        // The status alone may well be documented.
+        let media_type = self.headers.get(CONTENT_TYPE).and_then(|value| value.to_str().ok());
+        match (problem_code(&self.body), media_type) {
+            (Some(code), _) if !self.status.is_success() => write!(f, " with the code `{}`", printable(&code)),
+            (_, Some(media_type)) if essence(media_type) != "application/problem+json" => {
+                write!(f, " with the media type `{}`", printable(media_type))
+            }
+            _ => Ok(()),
+        }
     }
 }
 impl Error for UndocumentedResponse {}
+
+/// The code in a body, under one of the names that contracts give it.
+fn problem_code(body: &[u8]) -> Option<String> {
+    let tape = Tape::new(body).ok()?;
+    let root = Value::root(&tape);
+    let names = ["code", "errorCode", "error_code", "type", "error", "kind", "reason"];
+    names.into_iter().filter_map(|name| root.get(name).and_then(plain_text)).find(|code| code != "about:blank")
+}
+
+/// The start of a server's text, without control characters.
+fn printable(text: &str) -> String {
+    text.chars().take(100).flat_map(char::escape_debug).collect()
+}
 
 impl fmt::Display for DecodeFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -4,6 +4,8 @@ mod call_future;
 mod credential;
 mod error;
 mod exchange;
+#[cfg(feature = "reqwest-no-tls")]
+mod gzip;
 #[cfg(feature = "server")]
 mod in_process;
 mod incoming;
@@ -17,6 +19,7 @@ mod send;
 mod test_double;
 mod token_source;
 mod transport;
+mod validation;
 mod wait;
 
 #[cfg(feature = "reqwest-no-tls")]
@@ -87,6 +90,9 @@ impl Client {
     {
         let mut draft = Draft::request(Q::SPEC.fields);
         request.write(&mut draft);
+        if self.0.options.validates_requests && draft.faults.is_empty() {
+            draft.faults = validation::violations(Q::SPEC, &draft, Q::check);
+        }
         CallFuture::new(self.prepare(Q::SPEC, draft, ExpectedResponses { responses: R::SPECS, problems: E::SPECS }))
     }
 

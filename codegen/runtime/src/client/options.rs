@@ -10,7 +10,11 @@ pub struct ClientOptions {
     pub timeout: Option<Duration>,
     /// The maximum size of response bodies in bytes. Streams are not limited.
     pub body_limit: u64,
-    /// Whether to retry calls whose problem allows it.
+    /// Whether to check requests against limits of the contract such as `maximum`, and fail with
+    /// [`CallError::InvalidRequest`](super::CallError::InvalidRequest) instead of sending them. Streamed bodies are not
+    /// checked. Default: `false`.
+    pub validates_requests: bool,
+    /// Whether to retry calls whose problem allows it, and those that `retry_policy` covers.
     pub retries: bool,
     /// Retries of idempotent calls after temporary failures; none if `None`, which is the default.
     pub retry_policy: Option<RetryPolicy>,
@@ -25,6 +29,7 @@ impl Default for ClientOptions {
         Self {
             timeout: Some(Duration::from_secs(30)),
             body_limit: 64 << 20,
+            validates_requests: false,
             retries: true,
             retry_policy: None,
             longest_delay: Duration::from_mins(1),

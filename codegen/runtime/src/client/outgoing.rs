@@ -8,7 +8,7 @@ use crate::message::draft::{Draft, Payload, correct_length, header_value};
 use crate::message::template::{fits, misread};
 use crate::message::{Place, RequestSpec, ResponseSpec};
 use bytes::Bytes;
-use http::header::{ACCEPT, CONTENT_LENGTH};
+use http::header::{ACCEPT, ACCEPT_ENCODING, CONTENT_LENGTH};
 use http::{HeaderName, HeaderValue, Method, Uri};
 use std::borrow::Cow;
 
@@ -52,6 +52,9 @@ impl Outgoing {
         }
         if let Some(accept) = accept(expected) {
             headers.entry(ACCEPT).or_insert(accept);
+        }
+        if describes_encoded_bytes(expected) {
+            headers.entry(ACCEPT_ENCODING).or_insert(HeaderValue::from_static("identity"));
         }
         let payload = std::mem::take(&mut draft.payload);
         if matches!(payload, Payload::None) && matches!(method, Method::POST | Method::PUT | Method::PATCH) {
@@ -112,7 +115,7 @@ impl Client {
     /// Adds the credentials of the first alternative for which all of them are set. Returns those with renewable tokens.
     ///
     /// Operations without `security` get all credentials, because many contracts describe optional authentication only in
-    /// prose.
+    /// prose. Public operations have a single empty alternative, and get none.
     fn authenticate(&self, spec: &RequestSpec, draft: &mut Draft) -> Vec<RenewableHeader> {
         let all = &self.0.credentials;
         if spec.security.is_empty() {
@@ -161,6 +164,12 @@ fn target(spec: &RequestSpec, draft: &mut Draft) -> Cow<'static, str> {
         target.push_str(&query);
     }
     Cow::Owned(target)
+}
+
+/// Whether a response declares a header field that decompression would remove.
+fn describes_encoded_bytes(expected: ExpectedResponses) -> bool {
+    let mut fields = expected.responses.iter().flat_map(|response| response.fields);
+    fields.any(|field| ["content-length", "content-encoding"].iter().any(|name| field.name.eq_ignore_ascii_case(name)))
 }
 
 /// The `Accept` header with all media types of the documented responses.

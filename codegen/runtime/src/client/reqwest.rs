@@ -1,10 +1,17 @@
 //! The transport over reqwest.
 
 use super::error::TransportError;
+use super::gzip;
 use super::transport::{Transport, TransportFuture};
 use crate::body::Body;
+use crate::message::percent::{Plus, decode};
 use ::reqwest::Url;
+use base64::Engine;
+use http::HeaderValue;
+use http::header::{ACCEPT_ENCODING, AUTHORIZATION, RANGE};
 use std::error::Error;
+use std::fmt;
+use std::time::Duration;
 
 /// Sends requests to a server with [reqwest](::reqwest).
 #[derive(Debug, Clone)]
@@ -13,17 +20,33 @@ pub struct ReqwestTransport {
     server: Result<Server, String>,
 }
 
-#[derive(Debug, Clone)]
+/// After this time it is certain that nothing was sent, which the timeout of a call cannot tell.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
+
+#[derive(Clone)]
 struct Server {
     client: ::reqwest::Client,
-    /// The base URL without its query. It is parsed once, because parsing a host is expensive.
+    /// The base URL without credentials and query. It is parsed once, because parsing a host is expensive.
     base: Url,
     /// The path of the base URL without its trailing `/`, which precedes the path of every operation.
     prefix: String,
+    /// The query of the base URL.
+    query: String,
+    /// `Authorization` for the user and password of the base URL.
+    login: Option<HeaderValue>,
+}
+
+impl fmt::Debug for Server {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Server").field("base", &self.base.as_str()).finish_non_exhaustive()
+    }
 }
 
 impl ReqwestTransport {
     /// Creates a transport for the server at this base URL. A path in the URL precedes the path of every operation.
+    /// Its query, and its user and password, are added to every request that has no values of its own for them.
+    ///
+    /// Unless a request has `Accept-Encoding` or `Range`, the transport asks for gzip and decompresses the response.
     ///
     /// `https` works with rustls, and trusts the certificates that the operating system trusts. To use another TLS
     /// library, replace the feature `reqwest` by `reqwest-no-tls`, and enable a TLS feature of the crate `reqwest`.
@@ -51,12 +74,32 @@ impl ReqwestTransport {
 }
 
 fn base_url(base: &str) -> Result<Url, String> {
-    Url::parse(base).map_err(|error| format!("`{base}` is not a valid base URL: {error}"))
+    // A URL can contain a password or a key.
+    let shown = if base.contains(['@', '?']) { "the text".to_owned() } else { format!("`{base}`") };
+    let url = Url::parse(base).map_err(|error| format!("{shown} is not a valid base URL: {error}"))?;
+    match url.scheme() {
+        "http" | "https" => Ok(url),
+        _ => Err(format!("{shown} is not a valid base URL: it must begin with `http://` or `https://`")),
+    }
+}
+
+fn login(base: &Url) -> Option<HeaderValue> {
+    if base.username().is_empty() && base.password().is_none() {
+        return None;
+    }
+    let plain = |text| decode(text, Plus::Itself).unwrap_or(text.into());
+    let pair = format!("{}:{}", plain(base.username()), plain(base.password().unwrap_or_default()));
+    let mut value =
+        HeaderValue::try_from(format!("Basic {}", base64::engine::general_purpose::STANDARD.encode(pair))).ok()?;
+    value.set_sensitive(true);
+    Some(value)
 }
 
 fn client_for(base: &Url) -> Result<::reqwest::Client, String> {
     let once = ::reqwest::retry::never().max_retries_per_request(0);
     let builder = ::reqwest::Client::builder().redirect(::reqwest::redirect::Policy::none()).retry(once);
+    let builder =
+        builder.user_agent(concat!("counterpart/", env!("CARGO_PKG_VERSION"))).connect_timeout(CONNECT_TIMEOUT);
     // Only `https` needs certificates. Reading those of the operating system takes time, and many containers have none.
     #[cfg(feature = "reqwest")]
     let builder = if base.scheme() == "https" { builder } else { builder.tls_certs_only([]) };
@@ -70,9 +113,12 @@ fn client_for(base: &Url) -> Result<::reqwest::Client, String> {
 
 impl Server {
     fn new(client: ::reqwest::Client, mut base: Url) -> Self {
+        let (login, query) = (login(&base), base.query().unwrap_or_default().to_owned());
+        // These fail only for URLs without a host.
+        let _ = (base.set_username(""), base.set_password(None));
         base.set_query(None);
         let prefix = base.path().trim_end_matches('/').to_owned();
-        Self { client, base, prefix }
+        Self { client, base, prefix, query, login }
     }
     fn url(&self, target: &http::Uri) -> Url {
         let mut url = self.base.clone();
@@ -80,15 +126,20 @@ impl Server {
             "" => url.set_path(target.path()),
             prefix => url.set_path(&format!("{prefix}{}", target.path())),
         }
-        if target.query().is_some() {
-            url.set_query(target.query());
-        }
+        let own = target.query().unwrap_or_default();
+        let is_replaced = |pair: &str| own.split('&').any(|own| own.split('=').next() == pair.split('=').next());
+        let pairs = self.query.split('&').filter(|pair| !is_replaced(pair)).chain([own]);
+        let query = pairs.filter(|pair| !pair.is_empty()).collect::<Vec<_>>().join("&");
+        url.set_query(Some(query.as_str()).filter(|query| !query.is_empty()));
         url
     }
     fn request(&self, request: http::Request<Body>) -> ::reqwest::Request {
         let (parts, body) = request.into_parts();
         let mut request = ::reqwest::Request::new(parts.method, self.url(&parts.uri));
         *request.headers_mut() = parts.headers;
+        if let Some(login) = &self.login {
+            request.headers_mut().entry(AUTHORIZATION).or_insert_with(|| login.clone());
+        }
         *request.body_mut() = match body.whole() {
             Some(bytes) if bytes.is_empty() => None,
             Some(bytes) => Some(bytes.into()),
@@ -105,15 +156,31 @@ fn answer(mut response: ::reqwest::Response) -> http::Response<Body> {
     answer
 }
 
+/// The URL is left out, because its query can contain an API key.
+fn failure(error: ::reqwest::Error) -> TransportError {
+    if error.is_builder() {
+        TransportError::not_sent(error.without_url())
+    } else {
+        TransportError::new(error.without_url())
+    }
+}
+
 impl Transport for ReqwestTransport {
-    fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
-        match &self.server {
-            Ok(server) => {
-                let sending = server.client.execute(server.request(request));
-                Box::pin(async { sending.await.map(answer).map_err(TransportError::new) })
-            }
-            Err(sentence) => Box::pin(std::future::ready(Err(TransportError::new(sentence.clone())))),
+    fn send(&self, mut request: http::Request<Body>) -> TransportFuture<'_> {
+        let server = match &self.server {
+            Ok(server) => server,
+            Err(sentence) => return Box::pin(std::future::ready(Err(TransportError::not_sent(sentence.clone())))),
+        };
+        // A range would refer to the compressed bytes.
+        let asks_for_gzip = !request.headers().contains_key(ACCEPT_ENCODING) && !request.headers().contains_key(RANGE);
+        if asks_for_gzip {
+            request.headers_mut().insert(ACCEPT_ENCODING, HeaderValue::from_static("gzip"));
         }
+        let sending = server.client.execute(server.request(request));
+        Box::pin(async move {
+            let response = sending.await.map(answer).map_err(failure)?;
+            Ok(if asks_for_gzip { gzip::decompressed(response) } else { response })
+        })
     }
 }
 
@@ -131,13 +198,16 @@ mod tests {
         check("http://localhost:80", "/plan", "http://localhost/plan");
         check("http://localhost:8080/", "/a/%2Fb%20c?d=%26&e='", "http://localhost:8080/a/%2Fb%20c?d=%26&e=%27");
         check("https://api.example/v1//", "/a:b", "https://api.example/v1/a:b");
-        check("https://api.example/v1?old=1", "/a", "https://api.example/v1/a");
+        check("https://api.example/v1?old=1", "/a", "https://api.example/v1/a?old=1");
+        check("https://ada:pw@api.example?v=1&k=2", "/a?k=3&b", "https://api.example/a?v=1&k=3&b");
     }
 
     #[test]
     fn invalid_base_urls_are_reported_when_sending() {
         let sentence = ReqwestTransport::new("localhost").server.expect_err("there is no scheme");
         assert_eq!(sentence, "`localhost` is not a valid base URL: relative URL without a base");
+        let sentence = ReqwestTransport::new("ada:secret@localhost:8080").server.expect_err("there is no scheme");
+        assert_eq!(sentence, "the text is not a valid base URL: it must begin with `http://` or `https://`");
     }
 
     /// Starts a server that redirects every request to itself and counts them.

@@ -24,11 +24,14 @@ pub(super) fn delay(
     request: &Outgoing,
     options: &ClientOptions,
 ) -> Option<Duration> {
+    if !options.retries {
+        return None;
+    }
     let documented = outcome.as_ref().ok().and_then(Incoming::retry);
     let own = match documented {
-        Some(rule) if options.retries => documented_delay(rule, attempts)?,
+        Some(rule) => documented_delay(rule, attempts)?,
         None if request.is_idempotent() && is_temporary(outcome) => options.retry_policy?.delay(attempts)?,
-        _ => return None,
+        None => return None,
     };
     allowed(own, head(outcome).map(|(_, headers)| headers), options)
 }

@@ -62,10 +62,13 @@ impl<'c> UnsentCall<'c> {
     async fn repeatedly(self, mut outgoing: Outgoing) -> Result<Incoming, Failure> {
         let mut attempts = 0;
         let mut previous = PreviousToken::Accepted;
+        let mut may_have_effect = false;
         loop {
-            self.limited(outgoing.set_tokens(previous)).await?;
+            let tokens = self.limited(outgoing.set_tokens(previous)).await;
+            tokens.map_err(|failure| if may_have_effect { after_sending(failure) } else { failure })?;
             attempts += 1;
             let outcome = self.once(outgoing.request()).await;
+            let outcome = if may_have_effect { outcome.map_err(after_sending) } else { outcome };
             if !outgoing.is_repeatable() {
                 return outcome;
             }
@@ -79,6 +82,7 @@ impl<'c> UnsentCall<'c> {
             let Some(delay) = retry::delay(&outcome, attempts, &outgoing, &self.client.0.options) else {
                 return outcome;
             };
+            may_have_effect |= !matches!(&outcome, Err(Failure::Transport(error)) if error.is_not_sent());
             tracing::debug!(attempts, ?delay, status = head(&outcome).map(|(status, _)| status.as_u16()), "retrying");
             tokio::time::sleep(delay).await;
         }
@@ -98,6 +102,14 @@ impl<'c> UnsentCall<'c> {
     fn once(&self, request: http::Request<Body>) -> Timed<'c> {
         let Client(inner) = self.client;
         Timed::new(Exchange::new(&*inner.transport, request, self.expected, inner.options.body_limit), self.timeout)
+    }
+}
+
+/// The failure of an attempt after an earlier one was sent. The call as a whole then has an unknown outcome.
+fn after_sending(failure: Failure) -> Failure {
+    match failure {
+        Failure::Transport(error) if error.is_not_sent() => Failure::Transport(TransportError::new(error)),
+        other => other,
     }
 }
 

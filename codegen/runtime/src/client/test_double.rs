@@ -86,7 +86,7 @@ impl TestDouble {
         // `/pets/mine` also fits `/pets/{id}`
         let Some(calls) = own.min_by_key(|calls| calls.spec.path.matches('{').count()) else {
             let sentence = format!("the test has no response for `{} {}`", request.method(), request.uri());
-            return Err(TransportError::new(sentence));
+            return Err(TransportError::not_sent(sentence));
         };
         calls.requests.push(request);
         let next =

@@ -1,9 +1,11 @@
 //! The macro for coded problems.
 
 /// Declares the struct of a coded problem, and how it is read and written.
+///
+/// `shows` names the field that `Display` includes. `says` does so too, and adds a constructor that takes only this field.
 #[macro_export]
 macro_rules! problem {
-    ($(#[$meta:meta])* pub struct $name:ident : $status:literal $wire_code:literal $media:literal $(says $says:ident)?
+    ($(#[$meta:meta])* pub struct $name:ident : $status:literal $wire_code:literal $media:literal $(says $says:ident)? $(shows $shows:ident)?
         $(, retry $when:ident() $(.$delay:ident($amount:expr))*)? $(, effect $effect:ident)? {
         $(
             $(pin $pin:literal = $pinned:tt)?
@@ -92,7 +94,8 @@ macro_rules! problem {
         impl ::std::fmt::Display for $name {
             fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
                 f.write_str(concat!($wire_code, " (", $status, ")"))?;
-                $(::std::fmt::Display::fmt(": ", f)?; ::std::fmt::Display::fmt(&self.$says, f)?;)?
+                $($crate::__private::Explanation::append_to(&self.$says, f)?;)?
+                $($crate::__private::Explanation::append_to(&self.$shows, f)?;)?
                 Ok(())
             }
         }
@@ -109,7 +112,7 @@ macro_rules! __says {
         /// Creates the problem with an explanation for the caller.
         pub fn new($says: impl Into<String>) -> Self {
             let mut problem = Self { $($field: ::std::default::Default::default(),)* };
-            problem.$says = $says.into();
+            problem.$says = ::std::convert::From::<String>::from($says.into());
             problem
         }
     };

@@ -37,14 +37,13 @@ macro_rules! request {
                 security: &[$($(&[$($scheme),*]),*)?],
                 fields: &[$($crate::__rule!($presence $type; $place $(($($at)*))? $(.$how($($arg)*))*)),*],
             };
+            fn check(r: &mut $crate::message::Reader<'_>) { let _ = <Self as $crate::message::Read>::read(r); }
         }
-        $crate::__on_server! {
         impl $crate::message::Read for $name {
             fn read(_r: &mut $crate::message::Reader<'_>) -> Option<Self> {
                 $(let $field = $crate::__read!(_r $presence; $place $(($($at)*))? $(.$how($($arg)*))*; $($read $(($($given)*))?)?);)*
                 Some(Self { $($field: $crate::__taken!($presence $field),)* })
             }
-        }
         }
         $crate::__on_client! {
         impl $crate::message::Write for $name {

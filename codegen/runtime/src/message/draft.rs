@@ -1,8 +1,9 @@
 //! Writing a message field by field, then its content.
 
+use super::media::{essence, parameter};
 use super::restyle::{exploded, members, pairs, scalar, text};
 use super::unsaid::objection;
-use super::{Format, Media, Parameter, Place, Statuses};
+use super::{Format, Media, Parameter, Place, Statuses, charset};
 use crate::body::Body;
 use crate::error_text;
 use crate::streams::{Events, Lines};
@@ -35,9 +36,17 @@ impl Payload {
     }
 }
 
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Direction {
+    Request,
+    #[default]
+    Response,
+}
+
 /// A message that is being written. Generated code adds one field after the other.
 #[derive(Debug, Default)]
 pub struct Draft {
+    direction: Direction,
     pub(crate) status: u16,
     /// Path parameters, percent-encoded.
     pub(crate) path: Vec<(&'static str, String)>,
@@ -66,7 +75,11 @@ impl Draft {
     /// Starts a request with these fields.
     #[cfg(feature = "client")]
     pub(crate) fn request(unwritten: &'static [Parameter]) -> Self {
-        Self { unwritten, ..Self::default() }
+        Self { direction: Direction::Request, unwritten, ..Self::default() }
+    }
+    /// Starts a part of a multipart body.
+    pub(super) fn part(direction: Direction) -> Self {
+        Self { direction, ..Self::default() }
     }
     /// Sets the status.
     pub fn status(&mut self, status: u16) {
@@ -85,6 +98,9 @@ impl Draft {
         self.unwritten = unwritten.as_slice();
         let Some(parameter) = next else { return };
         let w = written(value);
+        if w.has_non_finite {
+            return self.fault(parameter, error_text::NOT_FINITE);
+        }
         let (unsealed, json) = (w.unsealed, w.into_text());
         // without the parameter, the request would ask for the first page
         if unsealed && json == "null" {
@@ -155,13 +171,21 @@ impl Draft {
         }
     }
 
+    /// Encodes content. A server would take the null that stands for NaN as the caller's intention.
+    fn written(&mut self, value: &(impl Encode + ?Sized)) -> Writer {
+        let w = written(value);
+        if w.has_non_finite && self.direction == Direction::Request {
+            self.faults.push(format!("the body {}", error_text::NOT_FINITE));
+        }
+        w
+    }
     fn set(&mut self, media_type: impl Into<Cow<'static, str>>, payload: Payload) {
         self.media_type = Some(media_type.into());
         self.payload = payload;
     }
     /// Writes JSON content. Cursors in responses are sealed.
     pub fn json(&mut self, media_type: &'static str, value: &(impl Encode + ?Sized)) {
-        let w = written(value);
+        let w = self.written(value);
         if w.unsealed {
             self.faults.push("the body contains a cursor that was not sealed".to_owned());
         }
@@ -180,9 +204,20 @@ impl Draft {
     }
     /// Writes text content.
     pub fn text(&mut self, media_type: &'static str, value: &(impl Encode + ?Sized)) {
-        let json = encode(value);
-        let text = Tape::new(&json).ok().and_then(|tape| scalar(Value::root(&tape)).map(Cow::into_owned));
-        self.whole(media_type, Format::Text(super::Kind::Text), text.unwrap_or_default().into_bytes());
+        let json = self.written(value).into_text();
+        let text = Tape::new(json.as_bytes()).ok().and_then(|tape| scalar(Value::root(&tape)).map(Cow::into_owned));
+        let text = text.unwrap_or_default();
+        let media_type = Media::new(media_type, Format::text()).written();
+        // Without the parameter, many recipients assume ISO-8859-1. ASCII is the same in both, and some servers accept
+        // only the media type of their contract, to the letter.
+        let needs_charset = !text.is_ascii() && parameter(media_type, "charset").is_none();
+        let bytes = charset::encode(text, media_type).unwrap_or_else(|| {
+            self.faults.push(format!("the body contains a character that `{media_type}` cannot represent"));
+            Vec::new()
+        });
+        let media_type =
+            if needs_charset { Cow::Owned(format!("{media_type}; charset=utf-8")) } else { Cow::Borrowed(media_type) };
+        self.set(media_type, Payload::Whole(bytes.into()));
     }
     /// Writes XML content.
     #[cfg(feature = "xml")]
@@ -192,7 +227,7 @@ impl Draft {
         document: &'static super::xml::Document,
         value: &(impl Encode + ?Sized),
     ) {
-        let w = written(value);
+        let w = self.written(value);
         if w.unsealed {
             self.faults.push("the body contains a cursor that was not sealed".to_owned());
         }
@@ -205,7 +240,8 @@ impl Draft {
     }
     /// Writes `application/x-www-form-urlencoded` content.
     pub fn form(&mut self, media_type: &'static str, fields: &'static [Parameter], value: &(impl Encode + ?Sized)) {
-        let form = self.pairs(fields, &encode(value));
+        let json = self.written(value).into_text();
+        let form = self.pairs(fields, json.as_bytes());
         self.whole(media_type, Format::Form(fields), form.into_bytes());
     }
     /// The properties of an object as form pairs. Properties without a field description are written as text.
@@ -232,7 +268,6 @@ impl Draft {
     }
     /// Sends a stream of bytes.
     pub fn bytes(&mut self, media_type: &'static str, body: &Body) {
-        use super::media::{essence, parameter};
         let wild = essence(media_type).contains('*');
         // a multipart body that is passed on already has a boundary
         let parts = essence(media_type).starts_with("multipart/");
@@ -250,12 +285,13 @@ impl Draft {
     /// Sends server-sent events.
     pub fn events<T: Encode + 'static>(&mut self, media_type: &'static str, plain: bool, events: &Events<T>) {
         let media_type = Media::new(media_type, Format::Events { plain }).written();
-        self.set(media_type, Payload::Stream(events.to_body(plain)));
+        self.set(media_type, Payload::Stream(events.to_body(plain, self.direction)));
     }
     /// Sends JSON lines.
     pub fn lines<T: Encode + 'static>(&mut self, media_type: &'static str, lines: &Lines<T>) {
         let media_type = Media::new(media_type, Format::Lines).written();
-        self.set(media_type, Payload::Stream(lines.to_body(media_type.starts_with("application/json-seq"))));
+        let body = lines.to_body(media_type.starts_with("application/json-seq"), self.direction);
+        self.set(media_type, Payload::Stream(body));
     }
     /// Sends an empty body with a media type.
     pub fn nothing(&mut self, media_type: &'static str) {
@@ -264,8 +300,9 @@ impl Draft {
     /// Sends a multipart body.
     pub fn multipart(&mut self, media_type: &'static str, write: impl FnOnce(&mut super::parts_draft::PartsDraft)) {
         let mut parts = super::parts_draft::PartsDraft::default();
+        parts.direction = self.direction;
         write(&mut parts);
-        let essence = super::media::essence(Media::new(media_type, Format::Multipart(&[])).written());
+        let essence = essence(Media::new(media_type, Format::Multipart(&[])).written());
         let media_type = format!("{essence}; boundary={}", parts.boundary());
         self.faults.append(&mut parts.faults);
         self.set(media_type, parts.payload());

@@ -12,6 +12,40 @@ use std::borrow::Cow;
 use std::ops::Range;
 use std::sync::Mutex;
 
+/// Header fields that HTTP defines as lists, although contracts describe them as strings. Several lines of one equal a
+/// single line with commas (RFC 9110, 5.3).
+const LISTS: &[&str] = &[
+    "accept",
+    "accept-charset",
+    "accept-encoding",
+    "accept-language",
+    "accept-patch",
+    "accept-ranges",
+    "access-control-allow-headers",
+    "access-control-allow-methods",
+    "access-control-expose-headers",
+    "allow",
+    "baggage",
+    "cache-control",
+    "content-digest",
+    "content-encoding",
+    "content-language",
+    "forwarded",
+    "if-match",
+    "if-none-match",
+    "link",
+    "pragma",
+    "prefer",
+    "preference-applied",
+    "server-timing",
+    "tracestate",
+    "vary",
+    "via",
+    "warning",
+    "www-authenticate",
+    "x-forwarded-for",
+];
+
 /// The state of a parameter after its text was read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum State {
@@ -180,7 +214,7 @@ fn header(out: &mut String, parameter: &Parameter, headers: &HeaderMap) -> Found
     }
     let first = std::str::from_utf8(first.as_bytes()).map_err(|_| error_text::parameter::UTF_8)?;
     let Some(second) = values.next() else { return push_text(out, parameter, first) };
-    if parameter.kind.is_scalar() {
+    if parameter.kind.is_scalar() && !LISTS.iter().any(|name| name.eq_ignore_ascii_case(parameter.name)) {
         return Err(error_text::REPEATED);
     }
     // a list may be spread over several lines
@@ -214,11 +248,10 @@ fn cookies(headers: &HeaderMap) -> String {
     lines.join("; ")
 }
 
-/// The value of a cookie.
+/// The value of a cookie that occurs once, as it was sent.
 #[cfg(feature = "server")]
 pub(crate) fn cookie(headers: &HeaderMap, name: &str) -> Option<String> {
     let cookies = cookies(headers);
     let mut found = of_cookies(&cookies).into_iter().filter(|pair| pair.name == name);
-    let value = found.next().filter(|_| found.next().is_none())?.value;
-    super::percent::decode(value, super::percent::Plus::Itself).map(Cow::into_owned)
+    Some(found.next().filter(|_| found.next().is_none())?.value.to_owned())
 }

@@ -2,6 +2,7 @@
 
 use super::Parameter;
 use super::parts::PartRule;
+use std::cmp::Reverse;
 
 /// How the content of a media type is read and written.
 #[derive(Debug, Clone, Copy)]
@@ -104,12 +105,44 @@ pub(crate) fn essence(media_type: &str) -> &str {
     media_type.split(';').next().unwrap_or_default().trim()
 }
 
+/// The names and values of the parameters, without quotes around values.
+fn parameters(media_type: &str) -> impl Iterator<Item = (&str, &str)> {
+    let (mut is_quoted, mut is_escaped) = (false, false);
+    let pieces = media_type.split(move |character| {
+        is_quoted ^= character == '"' && !is_escaped;
+        is_escaped = is_quoted && !is_escaped && character == '\\';
+        character == ';' && !is_quoted
+    });
+    let pairs = pieces.skip(1).filter_map(|parameter| parameter.split_once('='));
+    pairs.map(|(name, value)| (name.trim(), value.trim().trim_matches('"')))
+}
+
 /// The value of a parameter, such as `charset`.
 pub(crate) fn parameter<'m>(media_type: &'m str, name: &str) -> Option<&'m str> {
-    media_type.split(';').skip(1).find_map(|parameter| {
-        let (key, value) = parameter.split_once('=')?;
-        key.trim().eq_ignore_ascii_case(name).then(|| value.trim().trim_matches('"'))
-    })
+    parameters(media_type).find(|(own, _)| own.eq_ignore_ascii_case(name)).map(|(_, value)| value)
+}
+
+/// How the parameters of a media type of the contract compare with those that were sent. Greater is better.
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Agreement {
+    /// Whether no parameter has another value. `charset` does not count, because it does not change the meaning.
+    is_compatible: bool,
+    equal: usize,
+    others: Reverse<usize>,
+}
+
+impl Agreement {
+    fn of(sent: &str, declared: &str) -> Self {
+        let mut agreement = Self { is_compatible: true, ..Self::default() };
+        for (name, value) in parameters(declared) {
+            match parameter(sent, name) {
+                Some(own) if own.eq_ignore_ascii_case(value) => agreement.equal += 1,
+                Some(_) if !name.eq_ignore_ascii_case("charset") => agreement.is_compatible = false,
+                _ => agreement.others.0 += 1,
+            }
+        }
+        agreement
+    }
 }
 
 const fn same(left: u8, right: u8) -> bool {
@@ -165,11 +198,15 @@ pub(crate) fn choose(offered: &str, media: &[Media]) -> Option<usize> {
     {
         return Some(0);
     }
-    // media types may only differ in their parameters
-    let exact = |media: &Media| u8::from(media.media_type.eq_ignore_ascii_case(offered));
-    let fits = media.iter().enumerate().map(|(index, media)| (fit(offered, media), exact(media), index));
-    let best = fits.filter(|(fit, ..)| *fit > 0).max_by_key(|(fit, exact, index)| (*fit, *exact, usize::MAX - index));
-    best.map(|(.., index)| index)
+    // Where only parameters tell media types apart, an unknown value such as a new version is none of them.
+    let has_twin = |own: &Media| {
+        media.iter().filter(|other| essence(other.media_type).eq_ignore_ascii_case(essence(own.media_type))).count() > 1
+    };
+    let ranks = media.iter().enumerate().filter_map(|(index, own)| {
+        let (fit, agreement) = (fit(offered, own), Agreement::of(offered, own.media_type));
+        (fit > 0 && (agreement.is_compatible || !has_twin(own))).then_some((fit, agreement, Reverse(index)))
+    });
+    ranks.max().map(|(.., Reverse(index))| index)
 }
 
 /// Like [`choose`], but also accepts JSON with a different JSON media type, because servers vary in how they label
@@ -178,14 +215,15 @@ pub(crate) fn choose(offered: &str, media: &[Media]) -> Option<usize> {
 pub(crate) fn choose_lenient(offered: Option<&str>, media: &[Media]) -> Option<usize> {
     let Some(offered) = offered else { return (!media.is_empty()).then_some(0) };
     let json = |media: &Media| matches!(media.format, Format::Json);
-    choose(offered, media).or_else(|| if is_json(offered) { media.iter().position(json) } else { None })
+    let is_other_label = || is_json(offered) && media.iter().all(|media| fit(offered, media) == 0);
+    choose(offered, media).or_else(|| if is_other_label() { media.iter().position(json) } else { None })
 }
 
 /// The quality of a media type according to an `Accept` header, in thousandths.
 #[cfg(feature = "server")]
 pub(crate) fn quality(accept: &str, media_type: &str) -> u16 {
     let (main, sub) = essence(media_type).split_once('/').unwrap_or_default();
-    let mut best = (0_u8, 0_u16);
+    let (mut best, mut quality) = ((0_u8, 0), 0);
     for range in accept.split(',') {
         let (range_main, range_sub) = essence(range).split_once('/').unwrap_or_default();
         let main_fits = range_main.eq_ignore_ascii_case(main) || main == "*";
@@ -195,11 +233,13 @@ pub(crate) fn quality(accept: &str, media_type: &str) -> u16 {
             (_, range_sub) if main_fits && (range_sub.eq_ignore_ascii_case(sub) || sub == "*") => 3,
             _ => 0,
         };
-        if fit > best.0 {
-            best = (fit, parameter(range, "q").map_or(1000, thousandths));
+        let agreement = Agreement::of(range, media_type);
+        if fit > 0 && agreement.is_compatible && (fit, agreement.equal) > best {
+            best = (fit, agreement.equal);
+            quality = parameter(range, "q").map_or(1000, thousandths);
         }
     }
-    if best.0 == 0 { 0 } else { best.1 }
+    quality
 }
 
 #[cfg(feature = "server")]
@@ -233,6 +273,29 @@ mod tests {
     }
 
     #[test]
+    fn parameters_are_compared_by_name_and_value() {
+        let types = ["a/b;v=1", "a/b; v=2", "a/b;v=2;mode=\"x;v=1\""];
+        for offered in
+            ["a/b;v=2", "a/b ; v=2 ", "A/B; V=\"2\"", "a/b; charset=utf-8; v=2", "a/b;v=2;", "a/b;n=\"\\\";v=1\";v=2"]
+        {
+            assert_eq!(chosen(offered, &types), Some(1), "{offered}");
+        }
+        assert_eq!(chosen("a/b; mode=\"x;v=1\"; v=2", &types), Some(2));
+        assert_eq!(chosen("a/b;v=3", &types), None);
+        assert_eq!(chosen("a/b;v=3", &["a/b;v=2", "a/b"]), Some(1));
+        assert_eq!(chosen("a/b; charset=utf-8", &["a/b;v=2", "a/b"]), Some(1));
+        assert_eq!(chosen("a/b;v=3", &["a/b;v=2"]), Some(0));
+    }
+
+    #[cfg(feature = "client")]
+    #[test]
+    fn an_unknown_version_is_not_read_as_other_json() {
+        let media = ["application/json;v=1", "application/json;v=2"].map(|name| Media::new(name, Format::Json));
+        assert_eq!(choose_lenient(Some("application/json; v=2"), &media), Some(1));
+        assert_eq!(choose_lenient(Some("application/json; v=3"), &media), None);
+    }
+
+    #[test]
     fn json_types() {
         for media_type in ["application/json", "application/vnd.x+JSON; a=b", "text/json"] {
             assert!(is_json(media_type), "{media_type}");
@@ -251,5 +314,7 @@ mod tests {
         assert_eq!(quality("text/html", "image/png"), 0);
         assert_eq!(quality("image/png;q=0", "image/png"), 0);
         assert_eq!(quality("image/png", "image/*"), 1000);
+        assert_eq!(quality("a/b; v=2", "a/b;v=1"), 0);
+        assert_eq!(quality("a/b;q=0.1, a/b; v=2", "a/b;v=2"), 1000);
     }
 }

@@ -1,5 +1,6 @@
 //! Messages between client and server, described as data. Both sides read and write them with the same code.
 
+mod charset;
 mod deep;
 pub(crate) mod draft;
 pub(crate) mod fields;

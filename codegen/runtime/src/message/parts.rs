@@ -116,7 +116,8 @@ fn push(out: &mut String, rule: &PartRule, own: &[Raw]) -> Result<bool, &'static
 }
 
 fn push_one(out: &mut String, rule: &PartRule, raw: &Raw) -> Result<(), &'static str> {
-    let text = std::str::from_utf8(&raw.bytes).map_err(|_| parameter_text::UTF_8)?;
+    let media_type = raw.media_type.as_deref().unwrap_or_default();
+    let text = &*super::charset::decode(&raw.bytes, media_type).map_err(|_| parameter_text::UTF_8)?;
     if let Format::Text(kind) = rule.format {
         kind.push(out, text);
         return Ok(());

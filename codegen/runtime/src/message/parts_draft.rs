@@ -1,6 +1,6 @@
 //! Writing multipart bodies.
 
-use super::draft::{Draft, Payload};
+use super::draft::{Direction, Draft, Payload};
 use crate::body::ByteStream;
 use crate::body::{Body, BodyError};
 use bytes::Bytes;
@@ -14,6 +14,7 @@ use std::task::{Context, Poll};
 /// A multipart body that is being written.
 #[derive(Debug)]
 pub struct PartsDraft {
+    pub(super) direction: Direction,
     boundary: String,
     pieces: VecDeque<Payload>,
     pub(crate) faults: Vec<String>,
@@ -24,7 +25,7 @@ impl Default for PartsDraft {
         // unpredictable, so that no part can contain it
         let random = || RandomState::new().hash_one(0_u8);
         let boundary = format!("{:016x}{:016x}", random(), random());
-        Self { boundary, pieces: VecDeque::new(), faults: Vec::new() }
+        Self { direction: Direction::default(), boundary, pieces: VecDeque::new(), faults: Vec::new() }
     }
 }
 
@@ -35,7 +36,7 @@ impl PartsDraft {
 
     /// Adds a part with text or JSON.
     pub fn part(&mut self, name: &'static str, write: impl FnOnce(&mut Draft)) {
-        let mut draft = Draft::default();
+        let mut draft = Draft::part(self.direction);
         write(&mut draft);
         self.push(name, draft, None);
     }

@@ -40,6 +40,23 @@ pub(crate) enum Keep {
     Unreserved,
     /// Also the reserved characters that have no special meaning at this place.
     Reserved,
+    /// All characters that cookies allow, except `%`.
+    Cookie,
+}
+
+/// Whether the value of a cookie may contain a byte (RFC 6265, 4.1.1).
+pub(crate) fn is_cookie_octet(byte: u8) -> bool {
+    byte.is_ascii_graphic() && !b"\",;\\".contains(&byte)
+}
+
+/// Appends the value of a cookie. Many servers do not decode cookies, so it is only encoded if it has characters that
+/// are not allowed, or if the other servers would decode it to something else.
+pub(crate) fn push_cookie(out: &mut String, text: &str) {
+    if text.bytes().all(is_cookie_octet) && decode(text, Plus::Itself).is_none_or(|decoded| decoded == text) {
+        out.push_str(text);
+    } else {
+        push(out, text, Keep::Cookie);
+    }
 }
 
 /// Encodes a text and appends it.
@@ -47,7 +64,12 @@ pub(crate) fn push(out: &mut String, text: &str, keep: Keep) {
     const HEX: &[u8; 16] = b"0123456789ABCDEF";
     for byte in text.bytes() {
         let unreserved = byte.is_ascii_alphanumeric() || b"-._~".contains(&byte);
-        if unreserved || (keep == Keep::Reserved && b":/?@!$'()*,;".contains(&byte)) {
+        let is_kept = match keep {
+            Keep::Unreserved => unreserved,
+            Keep::Reserved => unreserved || b":/?@!$'()*,;".contains(&byte),
+            Keep::Cookie => is_cookie_octet(byte) && byte != b'%',
+        };
+        if is_kept {
             out.push(char::from(byte));
         } else {
             out.push('%');

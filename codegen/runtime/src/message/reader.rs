@@ -38,11 +38,14 @@ impl Faults {
     pub(crate) fn is_empty(&self) -> bool {
         self.fields.is_empty() && self.content.is_none()
     }
-    /// A sentence for each fault of a response with these header fields.
+    /// A sentence for each fault of a message with these fields.
     pub(crate) fn sentences(&self, fields: &[Parameter]) -> Vec<String> {
-        let name = |fault: &FieldFault| fields.get(fault.index).map_or("", |field| field.name);
-        let mut sentences: Vec<_> =
-            self.fields.iter().map(|fault| format!("header `{}` {}", name(fault), fault.message)).collect();
+        let sentence = |fault: &FieldFault| {
+            let (noun, name) = fields.get(fault.index).map_or(("field", ""), |field| (field.place.noun(), field.name));
+            let within = if fault.pointer.is_empty() { "" } else { " at " };
+            format!("{noun} `{name}`{within}{} {}", fault.pointer, fault.message)
+        };
+        let mut sentences: Vec<_> = self.fields.iter().map(sentence).collect();
         match &self.content {
             Some(DecodeError::Invalid(invalid)) => sentences.extend(invalid.sentences()),
             Some(error) => sentences.push(format!("the body {error}")),

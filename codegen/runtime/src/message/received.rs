@@ -4,12 +4,13 @@ use super::fields::Fields;
 use super::kind::push_quoted;
 use super::pairs::{Pair, of_query};
 use super::unstyle::{push_exploded_object, push_pairs};
-use super::{Format, Kind, Media, Parameter, Style, parts};
+use super::{Format, Kind, Media, Parameter, Style, charset, parts};
 use crate::body::Body;
 use crate::decode::Mode;
 use crate::error_text::parameter as parameter_text;
 use crate::violation::{DecodeError, Invalid, Violation, ViolationKind, step};
 use bytes::Bytes;
+use std::borrow::Cow;
 use std::sync::{Mutex, PoisonError};
 
 /// The content of a message.
@@ -82,8 +83,8 @@ impl Received {
             return Ok(Self::Absent);
         }
         match media.format {
-            Format::Json => Ok(Self::Json(bytes)),
-            Format::Text(kind) => text(&bytes, kind).map(Self::Text),
+            Format::Json => Ok(Self::Json(json(bytes, media_type))),
+            Format::Text(kind) => Ok(Self::Text(text(&charset::decode(&bytes, media_type)?, kind))),
             Format::Form(fields) => Form::read(&bytes, fields).map(Self::Form),
             #[cfg(feature = "xml")]
             Format::Xml(document) => super::xml::read(utf8(&bytes)?, document).map(Self::Text),
@@ -98,10 +99,21 @@ fn utf8(bytes: &[u8]) -> Result<&str, String> {
     std::str::from_utf8(bytes).map_err(|error| format!("{} at byte {}", parameter_text::UTF_8, error.valid_up_to()))
 }
 
-fn text(bytes: &[u8], kind: Kind) -> Result<String, String> {
+/// JSON is UTF-8 whatever its label says. Only if it is not does the label help: older Java servers send ISO-8859-1.
+fn json(bytes: Bytes, media_type: &str) -> Bytes {
+    if !media_type.contains(';') {
+        return bytes;
+    }
+    match charset::decode(&bytes, media_type) {
+        Ok(Cow::Owned(text)) if std::str::from_utf8(&bytes).is_err() => text.into(),
+        _ => bytes,
+    }
+}
+
+fn text(text: &str, kind: Kind) -> String {
     let mut out = String::new();
-    kind.push(&mut out, utf8(bytes)?);
-    Ok(out)
+    kind.push(&mut out, text);
+    out
 }
 
 impl Form {

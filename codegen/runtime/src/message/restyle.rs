@@ -1,6 +1,6 @@
 //! Serialising a value as a parameter, according to its style.
 
-use super::percent::{Keep, push};
+use super::percent::{Keep, push, push_cookie};
 use super::{Parameter, Place, Style};
 use crate::value::{Kind as JsonKind, Value};
 use std::borrow::Cow;
@@ -43,6 +43,7 @@ pub(crate) fn members(value: Value<'_>) -> Vec<(Cow<'_, str>, Value<'_>)> {
 fn encoded(out: &mut String, parameter: &Parameter, text: &str) {
     match parameter.place {
         Place::Header | Place::Part => out.push_str(text),
+        Place::Cookie => push_cookie(out, text),
         _ => push(out, text, if parameter.reserved { Keep::Reserved } else { Keep::Unreserved }),
     }
 }

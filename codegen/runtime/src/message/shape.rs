@@ -63,7 +63,6 @@ pub struct RequestSpec {
 
 impl RequestSpec {
     /// The body, if there is one.
-    #[cfg(feature = "server")]
     pub(crate) fn body(&self) -> Option<&'static Parameter> {
         body(self.fields)
     }
@@ -155,6 +154,8 @@ pub enum Effect {
 pub trait Request {
     /// The description of the request.
     const SPEC: &'static RequestSpec;
+    /// Decodes a request only to record its violations.
+    fn check(_: &mut Reader<'_>) {}
 }
 
 /// A response or error type.

@@ -145,7 +145,9 @@ fn text_of<'r>(parameter: &Parameter, raw: &'r str) -> Result<Cow<'r, str>, &'st
     match parameter.place {
         Place::Header | Place::Part | Place::Body | Place::Status => Ok(Cow::Borrowed(raw.trim_matches([' ', '\t']))),
         Place::Query | Place::Field => decode(raw, Plus::Space).ok_or(parameter_text::PERCENT_ENCODING),
-        Place::Path | Place::Cookie => decode(raw, Plus::Itself).ok_or(parameter_text::PERCENT_ENCODING),
+        Place::Path => decode(raw, Plus::Itself).ok_or(parameter_text::PERCENT_ENCODING),
+        // cookies may contain `%`, and need not be encoded
+        Place::Cookie => Ok(decode(raw, Plus::Itself).unwrap_or(Cow::Borrowed(raw))),
     }
 }
 

@@ -1,6 +1,7 @@
 //! The authenticated caller of a request.
 
 use http::Extensions;
+use std::collections::BTreeSet;
 use std::fmt;
 use std::sync::Arc;
 
@@ -8,6 +9,8 @@ use std::sync::Arc;
 struct Inner {
     kind: String,
     subject: String,
+    /// `None` if the authenticator has not stated them.
+    scopes: Option<BTreeSet<String>>,
     more: Extensions,
 }
 
@@ -29,7 +32,7 @@ pub struct Caller(Option<Arc<Inner>>);
 impl Caller {
     /// A caller with a kind (`user`, `service_identity`) and an id.
     pub fn new(kind: impl Into<String>, subject: impl Into<String>) -> Self {
-        Self(Some(Arc::new(Inner { kind: kind.into(), subject: subject.into(), more: Extensions::new() })))
+        Self(Some(Arc::new(Inner { kind: kind.into(), subject: subject.into(), ..Inner::default() })))
     }
     /// A caller that presented no valid credentials.
     pub fn anonymous() -> Self {
@@ -41,6 +44,26 @@ impl Caller {
         let mut inner = self.0.map(Arc::unwrap_or_clone).unwrap_or_default();
         inner.more.insert(value);
         Self(Some(Arc::new(inner)))
+    }
+    /// States the scopes that the credentials grant. If the operation requires another one, the response is 403.
+    ///
+    /// ```
+    /// # use counterpart::server::Caller;
+    /// let caller = Caller::new("user", "ada").with_scopes("orders.read orders.write".split(' '));
+    /// assert!(caller.has_scope("orders.read") && !caller.has_scope("orders"));
+    /// ```
+    #[must_use]
+    pub fn with_scopes(self, scopes: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+        let mut inner = self.0.map(Arc::unwrap_or_clone).unwrap_or_default();
+        inner.scopes.get_or_insert_default().extend(scopes.into_iter().map(|scope| scope.as_ref().to_owned()));
+        Self(Some(Arc::new(inner)))
+    }
+    /// Whether the authenticator has granted this scope with [`with_scopes`](Self::with_scopes).
+    pub fn has_scope(&self, scope: &str) -> bool {
+        self.scopes().is_some_and(|scopes| scopes.contains(scope))
+    }
+    pub(super) fn scopes(&self) -> Option<&BTreeSet<String>> {
+        self.0.as_ref()?.scopes.as_ref()
     }
     /// Whether the caller presented no valid credentials.
     pub fn is_anonymous(&self) -> bool {

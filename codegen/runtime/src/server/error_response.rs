@@ -1,10 +1,10 @@
 //! The HTTP response for a rejected request, in the form that the contract defines.
 
+use super::challenge::add_challenges;
 use super::error_value::ErrorValue;
 use super::refusal::{Refusal, RefusalHook};
 use super::rejection::{Rejection, RejectionKind};
 use super::response::{header, set_problem_code};
-use super::security::SchemeKind;
 use super::surface::{Operation, PreparedResponse, Surface};
 use crate::Writer;
 use axum::body::Body;
@@ -25,7 +25,9 @@ impl ErrorContext<'_> {
     pub(super) fn response(&self, rejection: Rejection) -> Response<Body> {
         let (prepared, status) = rejection.response(self.surface, self.operation);
         if let RejectionKind::Denied(response) = rejection.kind {
-            return response.into_http();
+            let mut response = response.into_http();
+            add_challenges(&mut response, self.surface, self.operation);
+            return response;
         }
         let status = to_status(status);
         let refusal = Refusal { context: self, rejection: &rejection, status };
@@ -34,14 +36,10 @@ impl ErrorContext<'_> {
             Some(prepared) => self.prepared(prepared, &rejection),
             None => self.undocumented(status, &rejection),
         });
-        let headers = response.headers_mut();
-        if !rejection.allow.is_empty() {
-            headers.insert(http::header::ALLOW, header(&rejection.allow.join(", ")));
+        if let Some(advice) = rejection.advice {
+            response.headers_mut().insert(advice.name, header(&advice.value));
         }
-        if response.status() == StatusCode::UNAUTHORIZED {
-            let headers = response.headers_mut();
-            headers.entry(http::header::WWW_AUTHENTICATE).or_insert_with(|| header(self.challenge()));
-        }
+        add_challenges(&mut response, self.surface, self.operation);
         response
     }
 
@@ -76,19 +74,6 @@ impl ErrorContext<'_> {
         let mut response = response(status, Body::from(w.into_text()));
         response.headers_mut().insert(http::header::CONTENT_TYPE, header("application/problem+json"));
         response
-    }
-
-    /// The value of `WWW-Authenticate`, from the first security scheme of the operation.
-    fn challenge(&self) -> &'static str {
-        let schemes = self.operation.into_iter().flat_map(|own| own.security).flat_map(|alternative| *alternative);
-        let kind = schemes.filter_map(|(index, _)| self.surface.schemes.get(*index)).map(|scheme| scheme.kind).next();
-        match kind {
-            Some(SchemeKind::Basic) => "Basic",
-            Some(SchemeKind::Http(name)) => name,
-            Some(SchemeKind::ApiKey(..)) => "ApiKey",
-            Some(SchemeKind::MutualTls) => "Mutual",
-            Some(SchemeKind::Bearer) | None => "Bearer",
-        }
     }
 }
 

@@ -28,7 +28,8 @@ pub(super) fn add(
     layers.resize(operations.len(), None);
     for (_, own) in operations.iter().zip(layers).filter(|(operation, _)| selects(operation)) {
         let inner = own.take().unwrap_or_else(|| Router::new().fallback(enter));
-        *own = Some(wrap(inner));
+        // Until it has its state, axum builds the layers anew for each request, and limits would never be reached.
+        *own = Some(wrap(inner).with_state(()));
     }
 }
 

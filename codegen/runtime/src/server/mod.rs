@@ -9,6 +9,7 @@ mod audit;
 mod authorization;
 mod call;
 mod caller;
+mod challenge;
 mod completion;
 mod content_check;
 mod context;

@@ -18,7 +18,8 @@ pub struct Options {
     pub body_limit: u64,
     /// The time in which a request body must arrive. For streamed bodies it is the longest pause between two chunks.
     pub body_timeout: Duration,
-    /// The time that a handler may take; unlimited if `None`.
+    /// The time from the arrival of a request until its handler has returned, including the authenticator and the
+    /// authorization check; unlimited if `None`.
     pub deadline: Option<Duration>,
     /// Whether to keep the `X-Request-Id` that a caller sends, instead of generating one.
     pub accepts_request_ids: bool,

@@ -110,24 +110,44 @@ impl<'a> Pipeline<'a> {
         }
     }
 
+    /// Finds the first alternative whose credentials are valid and grant its scopes.
     async fn authenticate(&mut self, presented: Vec<PresentedCredentials<'_>>) -> Result<(), Rejection> {
+        let mut lacking = None;
         for credentials in presented {
-            let outcome = guarded(|| self.inner.handler.authenticate(credentials)).await;
+            let required = credentials.requirement().scopes;
+            let outcome = self.in_time(guarded(|| self.inner.handler.authenticate(credentials))).await?;
             match outcome.map_err(|_| Rejection::internal())? {
-                Ok(caller) => {
+                Ok(caller) if self.has_scopes(&caller, required) => {
                     self.caller = caller;
                     return Ok(());
                 }
+                Ok(_) => lacking = lacking.or(Some(required)),
                 Err(failure) => {
                     let reason = failure.into_problem()?;
                     tracing::debug!(%reason, "authentication failed");
                 }
             }
         }
-        if self.context.plan.access.need == Need::None {
-            return Ok(());
+        match lacking {
+            _ if self.context.plan.access.need == Need::None => Ok(()),
+            Some(required) => Err(Rejection::insufficient_scope(required)),
+            None => Err(Rejection::fault(Fault::Unauthenticated, response_text::UNAUTHENTICATED)),
         }
-        Err(Rejection::fault(Fault::Unauthenticated, response_text::UNAUTHENTICATED))
+    }
+
+    fn has_scopes(&self, caller: &Caller, required: &[&str]) -> bool {
+        let is_trusted = caller.scopes().is_none() && !self.inner.requires_scopes;
+        is_trusted || required.iter().all(|scope| caller.has_scope(scope))
+    }
+
+    /// Limits code of the application to the deadline of the request.
+    fn in_time<F: Future>(&self, work: F) -> impl Future<Output = Result<F::Output, Rejection>> + use<F> {
+        let deadline = self.context.deadline;
+        async move {
+            let Some(deadline) = deadline else { return Ok(work.await) };
+            let outcome = tokio::time::timeout_at(deadline.into(), work).await;
+            outcome.map_err(|_| Rejection::fault(Fault::Timeout, response_text::HANDLER_TIMEOUT))
+        }
     }
 
     fn not_provisioned(&self) -> Rejection {
@@ -171,7 +191,7 @@ impl<'a> Pipeline<'a> {
         let id =
             self.context.object_id().ok_or_else(|| Rejection::fault(Fault::Parameter, response_text::NO_OBJECT_ID))?;
         let check = Check { object: rule.object, id: &id, permission: rule.permission, operation: operation.id };
-        let denial = match guarded(|| self.inner.handler.check(&self.caller, check)).await {
+        let denial = match self.in_time(guarded(|| self.inner.handler.check(&self.caller, check))).await? {
             Ok(Ok(())) => {
                 self.object = Some(id);
                 return Ok(());
@@ -304,15 +324,8 @@ impl<'a> Pipeline<'a> {
         let (context, caller, object) = (self.context.clone(), self.caller.clone(), self.object.clone());
         let (handler, message) = (&*self.inner.handler, self.take_message());
         let response = guarded(|| handler.call(Exchange { handler, context, caller, object, message, phases }));
-        let outcome = match self.context.deadline {
-            None => Ok(response.await),
-            Some(deadline) => tokio::time::timeout_at(deadline.into(), response).await,
-        };
-        match outcome {
-            Ok(Ok(response)) => response,
-            Ok(Err(_)) => Err(Rejection::internal().after_call()),
-            Err(_) => Err(Rejection::fault(Fault::Timeout, response_text::HANDLER_TIMEOUT).after_call()),
-        }
+        let outcome = self.in_time(response).await.map_err(Rejection::after_call)?;
+        outcome.unwrap_or_else(|_| Err(Rejection::internal().after_call()))
     }
 
     /// Writes the audit entry for a handler that did not succeed, if the contract asks for it.

@@ -11,7 +11,8 @@ use crate::message::media::choose;
 use crate::message::received::Received;
 use bytes::Bytes;
 use futures_core::Stream;
-use http::header::{CONTENT_ENCODING, CONTENT_TYPE};
+use http::header::{ACCEPT, ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE};
+use http::{HeaderName, Method};
 use std::pin::Pin;
 use std::task::{Context as TaskContext, Poll};
 use std::time::Duration;
@@ -35,11 +36,15 @@ pub(super) fn is_absent(context: &Context, body: &axum::body::Body) -> bool {
 pub(super) fn choose_media(context: &Context, media: &[Media]) -> Result<usize, Rejection> {
     let reject = || {
         let expected: Vec<_> = media.iter().map(|media| media.media_type).collect();
-        Rejection::fault(Fault::MediaType, response_text::media_type(&expected))
+        let name = if context.parts.method == Method::PATCH { HeaderName::from_static("accept-patch") } else { ACCEPT };
+        Rejection::fault(Fault::MediaType, response_text::media_type(&expected)).advising(name, expected.join(", "))
     };
     let headers = &context.parts.headers;
-    if headers.contains_key(CONTENT_ENCODING) {
-        return Err(Rejection::fault(Fault::MediaType, response_text::CONTENT_ENCODING));
+    let mut codings =
+        headers.get_all(CONTENT_ENCODING).iter().flat_map(|line| line.as_bytes().split(|byte| *byte == b','));
+    if codings.any(|coding| !coding.trim_ascii().is_empty() && !coding.trim_ascii().eq_ignore_ascii_case(b"identity")) {
+        let rejection = Rejection::fault(Fault::MediaType, response_text::CONTENT_ENCODING);
+        return Err(rejection.advising(ACCEPT_ENCODING, "identity"));
     }
     let mut types = headers.get_all(CONTENT_TYPE).iter();
     let media_type = match (types.next(), types.next()) {

@@ -6,6 +6,8 @@ use crate::error_text;
 use crate::message::fields::FieldFault;
 use crate::message::{Parameter, Place};
 use crate::violation::{Invalid, ViolationKind, step};
+use http::HeaderName;
+use http::header::{ALLOW, WWW_AUTHENTICATE};
 use std::fmt;
 
 /// The reason why the handler is not called, or its response is not sent.
@@ -17,9 +19,15 @@ pub struct Rejection {
     pub(super) violations: Vec<RequestViolation>,
     /// The number of violations that are not listed.
     pub(super) more: usize,
-    /// The methods that the path supports, for the header `Allow`.
-    pub(super) allow: Vec<&'static str>,
+    /// A header field that tells the caller what would be accepted, such as `Allow`.
+    pub(super) advice: Option<Box<Advice>>,
     pub(super) stage: Stage,
+}
+
+#[derive(Debug)]
+pub(super) struct Advice {
+    pub(super) name: HeaderName,
+    pub(super) value: String,
 }
 
 /// The progress of a request before it was rejected.
@@ -46,7 +54,7 @@ pub(super) enum RejectionKind {
 
 impl Rejection {
     pub(super) fn new(kind: RejectionKind, detail: impl Into<String>) -> Self {
-        Self { kind, detail: detail.into(), violations: Vec::new(), more: 0, allow: Vec::new(), stage: Stage::Checks }
+        Self { kind, detail: detail.into(), violations: Vec::new(), more: 0, advice: None, stage: Stage::Checks }
     }
     pub(super) fn fault(fault: Fault, detail: impl Into<String>) -> Self {
         Self::new(RejectionKind::Fault(fault), detail)
@@ -58,9 +66,18 @@ impl Rejection {
     pub(super) fn service(error: ServiceError, detail: impl Into<String>) -> Self {
         Self::new(RejectionKind::Service(error), detail)
     }
-    pub(super) fn method_not_allowed(allow: Vec<&'static str>) -> Self {
-        let detail = super::response_text::method_not_allowed(&allow);
-        Self { allow, ..Self::service(ServiceError::MethodNotAllowed, detail) }
+    pub(super) fn method_not_allowed(allow: &[&str]) -> Self {
+        let detail = super::response_text::method_not_allowed(allow);
+        Self::service(ServiceError::MethodNotAllowed, detail).advising(ALLOW, allow.join(", "))
+    }
+    /// Valid credentials without all of these scopes (RFC 6750, 3.1).
+    pub(super) fn insufficient_scope(required: &[&str]) -> Self {
+        let scopes = super::challenge::quoted(&required.join(" "));
+        let challenge = format!("Bearer error=\"insufficient_scope\", scope={scopes}");
+        Self::fault(Fault::Denied, super::response_text::scopes(required)).advising(WWW_AUTHENTICATE, challenge)
+    }
+    pub(super) fn advising(self, name: HeaderName, value: impl Into<String>) -> Self {
+        Self { advice: Some(Box::new(Advice { name, value: value.into() })), ..self }
     }
     /// An invalid request, with its violations and the number of those that are not listed.
     pub(super) fn invalid(kind: RejectionKind, (violations, more): (Vec<RequestViolation>, usize)) -> Self {

@@ -38,3 +38,6 @@ pub(super) fn body_too_large(limit: u64) -> String {
 pub(super) fn rejected_property(name: &str) -> String {
     format!("the request body must not contain `{name}`")
 }
+pub(super) fn scopes(required: &[&str]) -> String {
+    format!("the credentials lack a scope; required scopes: {}", required.join(", "))
+}

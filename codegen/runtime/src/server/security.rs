@@ -5,6 +5,7 @@ use super::failure::Failure;
 use super::phase_groups::Plan;
 use super::surface::{Fault, Operation, Surface};
 use crate::message::fields::cookie;
+use crate::message::percent::{Plus, decode};
 use base64::Engine;
 use http::HeaderMap;
 use http::header::AUTHORIZATION;
@@ -82,7 +83,8 @@ pub struct Basic {
 pub struct SecurityRequirement {
     /// The id of the operation.
     pub operation: &'static str,
-    /// The scopes that the contract requires, of all schemes whose credentials are presented together.
+    /// The scopes that the contract requires, of all schemes whose credentials are presented together. The service
+    /// compares them with [`Caller::with_scopes`].
     pub scopes: &'static [&'static str],
 }
 
@@ -167,10 +169,11 @@ pub(super) enum Need {
 }
 
 /// The credentials that an operation evaluates. Without `security`, they are those of all other operations, because many
-/// contracts describe optional authentication only in prose.
+/// contracts describe optional authentication only in prose. A public operation has a single empty alternative, and
+/// evaluates none.
 pub(super) fn access(surface: &Surface, operation: &Operation) -> Access {
     let own: Vec<Alternative> = operation.security.iter().copied().filter(|schemes| !schemes.is_empty()).collect();
-    if own.is_empty() {
+    if operation.security.is_empty() {
         // an operation requires no scopes of the alternatives of others
         let others = all_alternatives(surface).into_iter().map(|schemes| ScopedAlternative { schemes, scopes: &[] });
         return Access { alternatives: others.collect(), need: Need::None };
@@ -218,32 +221,49 @@ fn index((index, _): &(usize, &'static [&'static str])) -> usize {
     *index
 }
 
+/// The two readings of an API key in a cookie. No standard says whether clients percent-encode it.
+#[derive(Clone, Copy)]
+enum Cookies {
+    Decoded,
+    AsSent,
+}
+
 /// The credentials for each alternative that the request has all credentials for.
 pub(super) fn presented_credentials<'a>(
     surface: &Surface,
     plan: &Plan,
     parts: &'a http::request::Parts,
 ) -> Vec<PresentedCredentials<'a>> {
-    let operation = plan.operation;
-    let alternative = |&ScopedAlternative { schemes, scopes }: &ScopedAlternative| {
-        let mut tokens = Vec::new();
-        for (index, _) in schemes {
-            let scheme = surface.schemes.get(*index)?;
-            tokens.push((scheme.name, token(scheme, parts)?));
-        }
-        let requirement = SecurityRequirement { operation: operation.id, scopes };
-        Some(PresentedCredentials { tokens, requirement, headers: &parts.headers })
-    };
-    plan.access.alternatives.iter().filter_map(alternative).collect()
+    let mut presented = Vec::new();
+    for &ScopedAlternative { schemes, scopes } in &plan.access.alternatives {
+        let schemes = schemes.iter().map(|(index, _)| surface.schemes.get(*index));
+        let tokens = |cookies| -> Option<Vec<_>> {
+            schemes.clone().map(|scheme| Some((scheme?.name, token(scheme?, parts, cookies)?))).collect()
+        };
+        let is_cookie = |scheme: &Scheme| matches!(scheme.kind, SchemeKind::ApiKey(ApiKeyPlace::Cookie, _));
+        let decoded = tokens(Cookies::Decoded);
+        let as_sent = if schemes.clone().flatten().any(is_cookie) { tokens(Cookies::AsSent) } else { None };
+        let as_sent = as_sent.filter(|as_sent| Some(as_sent) != decoded.as_ref());
+        let requirement = SecurityRequirement { operation: plan.operation.id, scopes };
+        let credentials = |tokens| PresentedCredentials { tokens, requirement, headers: &parts.headers };
+        presented.extend(decoded.into_iter().chain(as_sent).map(credentials));
+    }
+    presented
 }
 
-fn token(scheme: &Scheme, parts: &http::request::Parts) -> Option<Token> {
+fn token(scheme: &Scheme, parts: &http::request::Parts, cookies: Cookies) -> Option<Token> {
     match scheme.kind {
         SchemeKind::Bearer => authorization(&parts.headers, "Bearer"),
         SchemeKind::Basic => authorization(&parts.headers, "Basic"),
         SchemeKind::Http(name) => authorization(&parts.headers, name),
         SchemeKind::ApiKey(ApiKeyPlace::Header, name) => only(&parts.headers, name).map(Token::new),
-        SchemeKind::ApiKey(ApiKeyPlace::Cookie, name) => cookie(&parts.headers, name).map(Token::new),
+        SchemeKind::ApiKey(ApiKeyPlace::Cookie, name) => {
+            let value = cookie(&parts.headers, name)?;
+            match cookies {
+                Cookies::Decoded => decode(&value, Plus::Itself).map(Token::new),
+                Cookies::AsSent => Some(Token::new(value)),
+            }
+        }
         SchemeKind::ApiKey(ApiKeyPlace::Query, name) => {
             crate::message::query_value(parts.uri.query()?, name).map(Token::new)
         }

@@ -1,5 +1,6 @@
 //! The tower service of a contract.
 
+use super::challenge::add_challenges;
 use super::context::{Context, sent_path};
 use super::error_response::ErrorContext;
 use super::guard::{Guarded, guarded};
@@ -36,6 +37,8 @@ pub(super) struct Inner {
     plans: Vec<Arc<Plan>>,
     pub(super) handler: Arc<dyn Handler>,
     pub(super) options: Options,
+    /// Whether a caller whose scopes are not stated has none.
+    pub(super) requires_scopes: bool,
     layers: Layers,
     on_refusal: Option<Arc<RefusalHook>>,
 }
@@ -59,7 +62,16 @@ impl Service {
         let plans = surface.operations.iter().map(|operation| Arc::new(Plan::new(surface, operation))).collect();
         let (routes, handler) = (Arc::new(Routes::new(surface.operations)), Arc::new(handler));
         let (options, layers, on_refusal) = (Options::default(), Vec::new(), None);
-        Self { inner: Arc::new(Inner { surface, routes, plans, handler, options, layers, on_refusal }) }
+        let inner = Inner { surface, routes, plans, handler, options, requires_scopes: false, layers, on_refusal };
+        Self { inner: Arc::new(inner) }
+    }
+    /// Checks the scopes of all callers: one without [`Caller::with_scopes`](super::Caller::with_scopes) has none.
+    /// Otherwise the authenticator is trusted to have checked such a caller.
+    ///
+    /// Routers with the interface `v2` call this themselves.
+    #[must_use]
+    pub fn require_scopes(self) -> Self {
+        self.change(|inner| inner.requires_scopes = true)
     }
     /// Replaces the default options.
     #[must_use]
@@ -78,6 +90,8 @@ impl Service {
     }
     /// Adds tower layers to the selected operations, around those that they already have. To add a layer to all
     /// requests, wrap the service itself.
+    ///
+    /// `wrap` is called once for each operation, so each has its own instance of a limit.
     ///
     /// ```
     /// # use counterpart::server::Service;
@@ -227,7 +241,7 @@ impl Inner {
                 let layers = self.layers.get(index).and_then(Option::as_ref);
                 Target { plan, layers, captures }
             }),
-            Found::OtherMethods(allow) => return Err(Rejection::method_not_allowed(allow)),
+            Found::OtherMethods(allow) => return Err(Rejection::method_not_allowed(&allow)),
             Found::Operation(..) | Found::Nothing => None,
         };
         found.ok_or_else(|| Rejection::service(ServiceError::PathNotFound, response_text::PATH_NOT_FOUND))
@@ -292,7 +306,11 @@ impl Running {
         let (outcome, has_unread_body) = outcome.unwrap_or_else(|_| (Err(Rejection::internal()), true));
         let context = &self.context;
         let mut response = match outcome {
-            Ok(response) => response.into_http(),
+            Ok(response) => {
+                let mut response = response.into_http();
+                add_challenges(&mut response, self.inner.surface, Some(context.operation()));
+                response
+            }
             Err(rejection) => {
                 let (operation, request_id) = (Some(context.operation()), context.request_id.as_str());
                 self.inner.error_context(operation, context.instance(), request_id).response(rejection)

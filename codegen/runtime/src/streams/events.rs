@@ -1,8 +1,9 @@
 //! Server-sent events (WHATWG HTML, section 9.2).
 
 use super::buffer::{LineReader, MAX_LINE};
-use super::{Fine, Once, ReadItem, body};
+use super::{Fine, Once, ReadItem, body, json};
 use crate::body::{Body, BodyError};
+use crate::message::draft::Direction;
 use crate::writer::{Encode, encode};
 use futures_core::Stream;
 use std::pin::Pin;
@@ -59,8 +60,12 @@ impl<T: 'static> Events<T> {
 }
 
 impl<T: Encode + 'static> Events<T> {
-    pub(crate) fn to_body(&self, plain: bool) -> Body {
-        body(self.0.take(), if plain { write_plain } else { write_json })
+    /// `plain` data is a string, which is written without the quotes of JSON.
+    pub(crate) fn to_body(&self, plain: bool, direction: Direction) -> Body {
+        body(self.0.take(), move |event: Event<T>| {
+            let json = json(&event.data, direction)?;
+            Ok(write(&event, &if plain { crate::decode(json.as_bytes()).unwrap_or_default() } else { json }))
+        })
     }
 }
 
@@ -71,17 +76,7 @@ impl<T> Stream for Events<T> {
     }
 }
 
-fn write_json<T: Encode>(event: &Event<T>) -> Vec<u8> {
-    write(event, &String::from_utf8_lossy(&encode(&event.data)))
-}
-
-/// Writes an event whose data is a string, without JSON quotes.
-fn write_plain<T: Encode>(event: &Event<T>) -> Vec<u8> {
-    let text = crate::decode::<String>(&encode(&event.data)).unwrap_or_default();
-    write(event, &text)
-}
-
-fn write<T>(event: &Event<T>, data: &str) -> Vec<u8> {
+fn write<T>(event: &Event<T>, data: &str) -> String {
     let mut out = String::new();
     let mut field = |name: &str, value: &str| {
         for line in value.split(['\n', '\r']) {
@@ -104,7 +99,7 @@ fn write<T>(event: &Event<T>, data: &str) -> Vec<u8> {
     }
     field("data", &data.replace("\r\n", "\n"));
     out.push('\n');
-    out.into_bytes()
+    out
 }
 
 /// The fields of an event that is not complete yet.
@@ -214,7 +209,7 @@ mod tests {
     fn events_start_with_their_id_and_name() {
         let (id, name, retry) = (Some("7".to_owned()), Some("tick".to_owned()), Some(1000));
         let written = write(&Event { id, name, retry, data: () }, "a\nb");
-        assert_eq!(String::from_utf8_lossy(&written), "id: 7\nretry: 1000\nevent: tick\ndata: a\ndata: b\n\n");
+        assert_eq!(written, "id: 7\nretry: 1000\nevent: tick\ndata: a\ndata: b\n\n");
     }
 
     #[test]

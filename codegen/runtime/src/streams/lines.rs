@@ -1,9 +1,10 @@
 //! JSON lines, including JSON text sequences (RFC 7464), which start each text with a record separator.
 
 use super::buffer::LineReader;
-use super::{Fine, Once, ReadItem, body};
+use super::{Fine, Once, ReadItem, body, json};
 use crate::body::{Body, BodyError};
-use crate::writer::{Encode, encode};
+use crate::message::draft::Direction;
+use crate::writer::Encode;
 use futures_core::Stream;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
@@ -33,21 +34,15 @@ impl<T: 'static> Lines<T> {
 }
 
 impl<T: Encode + 'static> Lines<T> {
-    pub(crate) fn to_body(&self, sequence: bool) -> Body {
-        body(self.0.take(), if sequence { write_record } else { write_line })
+    pub(crate) fn to_body(&self, sequence: bool, direction: Direction) -> Body {
+        body(self.0.take(), move |value| {
+            let mut line = json(&value, direction)? + "\n";
+            if sequence {
+                line.insert(0, char::from(RECORD_SEPARATOR));
+            }
+            Ok(line)
+        })
     }
-}
-
-fn write_line<T: Encode>(value: &T) -> Vec<u8> {
-    let mut line = encode(value);
-    line.push(b'\n');
-    line
-}
-
-fn write_record<T: Encode>(value: &T) -> Vec<u8> {
-    let mut record = vec![RECORD_SEPARATOR];
-    record.extend(write_line(value));
-    record
 }
 
 impl<T> Stream for Lines<T> {

@@ -9,7 +9,9 @@ pub use lines::Lines;
 
 use crate::body::{Body, BodyError};
 use crate::decode::Mode;
+use crate::message::draft::Direction;
 use crate::value::Value;
+use crate::writer::{Encode, written};
 use futures_core::Stream;
 use std::fmt;
 use std::pin::Pin;
@@ -73,8 +75,17 @@ impl<T, U> Stream for Mapped<T, U> {
     }
 }
 
+/// The JSON of an item. As in other bodies, requests must not contain NaN.
+fn json(item: &impl Encode, direction: Direction) -> Result<String, BodyError> {
+    let w = written(item);
+    if w.has_non_finite && direction == Direction::Request {
+        return Err(BodyError::Malformed("an item of the stream contains NaN or an infinite number"));
+    }
+    Ok(w.into_text())
+}
+
 /// The body of a stream. If the stream was sent before, the body consists of an error.
-fn body<T: 'static>(stream: Option<Inner<T>>, write: fn(&T) -> Vec<u8>) -> Body {
+fn body<T: 'static>(stream: Option<Inner<T>>, write: impl Fn(T) -> Result<String, BodyError> + Send + 'static) -> Body {
     let Some(stream) = stream else { return Body::sent() };
-    Body::of(Box::pin(Mapped { stream, map: Box::new(move |item| Ok(write(&item).into())) }))
+    Body::of(Box::pin(Mapped { stream, map: Box::new(move |item| write(item).map(Into::into)) }))
 }

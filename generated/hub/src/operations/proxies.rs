@@ -59,7 +59,7 @@ problems! {
 
 request! {
     /// Request of `ProxyProviderUi`.
-    pub struct ProxyProviderUiRequest: GET "/ui/providers/{name}/{path}" {
+    pub struct ProxyProviderUiRequest: GET "/ui/providers/{name}/{path}" [[]] {
         /// The provider.
         pub name: types::ProviderName = path("name") => required value,
         /// The path at the provider.

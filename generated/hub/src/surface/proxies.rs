@@ -41,6 +41,7 @@ pub(super) const OPERATIONS: &[Operation] = &[
         service: "proxies",
         faults: &[(Fault::Timeout, 1), (Fault::Panic, 1), (Fault::Answer, 1)],
         parameters: &[("name", 2)],
+        security: &[&[]],
         problems: &[
             (404, "provider_not_found"),
             (404, "provider_has_no_ui"),

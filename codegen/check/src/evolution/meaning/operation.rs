@@ -62,7 +62,8 @@ impl<'c> Builder<'c, '_> {
     }
 
     fn security(&mut self, node: &mut Node, security: &Security) {
-        let Security { alternatives } = security;
+        // With or without `security: []`, every caller is accepted.
+        let Security { alternatives, ignores_credentials: _ } = security;
         let words = alternatives.iter().map(|Alternative { schemes }| {
             let schemes: BTreeSet<String> = schemes.iter().map(|(id, scopes)| self.scheme(id.0, scopes)).collect();
             let words: Vec<String> = schemes.into_iter().collect();

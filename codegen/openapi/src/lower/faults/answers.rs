@@ -47,15 +47,15 @@ pub(in super::super) fn answers<'a>(
             continue;
         }
         let outcome = match find(known, &draft.operation, entry.answer) {
-            Some(found) => {
-                fill(known, &found, entry.fault, prepared).map_err(|why| Reason::Unfilled(entry.answer, why))
-            }
+            Some(found) => fill(known, &found, &raised, prepared).map_err(|why| Reason::Unfilled(entry.answer, why)),
             // Without a response for it, the operation ignores `Accept`.
             None if raised.fault == Fault::NotAcceptable => continue,
             None => Err(Reason::Undocumented(entry.answer)),
         };
         match outcome {
             Ok(answer) => answers.push(raised.answer(answer)),
+            // The entry is meant for operations with a `gate`. A missing scope then gets a plain 403.
+            Err(_) if raised.fault == Fault::Denied && raised.optional => {}
             Err(reason) => prepared.gaps.push(Gap::new(&draft.operation, &raised, reason)),
         }
     }
@@ -111,7 +111,12 @@ fn plain(known: &Known<'_>, operation: &Operation, code: &str) -> Option<Problem
 }
 
 /// Prepares a response, or returns the reason why that is not possible.
-fn fill(known: &Known<'_>, found: &Found<'_>, fault: Fault, prepared: &mut Prepared<'_>) -> Result<PreparedId, String> {
+fn fill(
+    known: &Known<'_>,
+    found: &Found<'_>,
+    raised: &Raised,
+    prepared: &mut Prepared<'_>,
+) -> Result<PreparedId, String> {
     let source = Source { types: known.types, violations: prepared.violations };
     let filled = match found {
         Found::Coded(id) => known.problems.get(id.0 as usize).map(|problem| prepare::coded(source, *id, problem)),
@@ -123,7 +128,7 @@ fn fill(known: &Known<'_>, found: &Found<'_>, fault: Fault, prepared: &mut Prepa
     };
     let filled = filled.ok_or("its body is not a JSON object")?;
     // The implementation of the authorization check creates these problems itself.
-    let by_hand = matches!(fault, Fault::Denied | Fault::GateUnavailable);
+    let by_hand = matches!(raised.fault, Fault::Denied | Fault::GateUnavailable) && !raised.optional;
     if !filled.unfilled.is_empty() && !by_hand {
         return Err(format!("no known value for {}", filled.unfilled.join(" and ")));
     }

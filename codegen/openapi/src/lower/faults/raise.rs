@@ -33,7 +33,7 @@ pub(super) fn raised(operation: &Operation, types: &Types) -> Vec<Raised> {
     let cursor = policy.page.as_ref().map(|page| &page.cursor);
     raise(cursor.is_some(), Fault::CursorInvalid, false);
     raise(cursor.is_some_and(|cursor| cursor.bind.contains(&Bind::Caller)), Fault::CursorForeign, false);
-    raise(policy.gate.is_some(), Fault::Denied, false);
+    raise(policy.gate.is_some() || operation.security.has_scopes(), Fault::Denied, policy.gate.is_none());
     raise(policy.gate.is_some() || policy.rows.is_some(), Fault::GateUnavailable, false);
     raise(true, Fault::NotAcceptable, true);
     let media = operation.body.as_ref().map(|body| body.media.as_slice()).unwrap_or_default();

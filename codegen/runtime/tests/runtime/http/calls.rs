@@ -135,6 +135,9 @@ async fn retries_of_idempotent_calls() {
     assert_eq!(delete(&[504, 429, 502, 204], &options).await, (3, false));
     assert_eq!(delete(&[500], &options).await, (1, false));
     assert_eq!(delete(&[502], &ClientOptions::default()).await, (1, false));
+    let mut disabled = options.clone();
+    disabled.retries = false;
+    assert_eq!(delete(&[502, 204], &disabled).await, (1, false));
 
     for (header, attempts) in [("x-key", 1), ("idempotency-key", 3)] {
         let script = Script::new(&[502, 502, 502]);

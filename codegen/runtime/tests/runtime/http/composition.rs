@@ -6,6 +6,8 @@ use super::wire::exchange;
 use axum::Router;
 use axum::middleware::map_response;
 use http::{HeaderValue, Request, Response};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use tower_service::Service as _;
 
 async fn status(router: &Router, method: &str, path: &str) -> u16 {
@@ -72,4 +74,19 @@ fn layers_of_operations() {
             assert_eq!(seen.join(" "), expected, "{request}");
         }
     });
+}
+
+#[tokio::test]
+async fn layers_of_operations_are_built_once() {
+    let built = Arc::new(AtomicUsize::new(0));
+    let count = built.clone();
+    let layer = tower_layer::layer_fn(move |route: axum::routing::Route| {
+        count.fetch_add(1, Ordering::Relaxed);
+        route
+    });
+    let router = Router::from(ping().with_layers(|_| true, |router| router.layer(layer.clone())));
+    let before = built.load(Ordering::Relaxed);
+    assert_eq!(status(&router, "GET", "/ping").await, 204);
+    assert_eq!(built.load(Ordering::Relaxed), before);
+    assert_ne!(before, 0);
 }

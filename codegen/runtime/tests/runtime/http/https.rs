@@ -67,6 +67,7 @@ fn unknown_certificates_are_rejected() {
     run(async {
         let (base, _) = serve().await;
         let error = call(&Client::new(ReqwestTransport::new(base))).await.unwrap_err();
+        assert!(error.is_not_sent());
         let mut cause: &dyn Error = &error;
         while let Some(next) = cause.source() {
             cause = next;

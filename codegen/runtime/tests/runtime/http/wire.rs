@@ -335,3 +335,23 @@ fn nested_service() {
         assert_eq!(instance("PUT", "/api/shop/v1/pets/1").await, "/api/shop/v1/pets/1");
     });
 }
+
+#[tokio::test]
+async fn header_fields_are_read_and_advised_as_http_defines() {
+    let service = Shop::default().service();
+    let post = format!("POST /v1/pets\n{JSON}");
+    for (request, expected) in [
+        ("GET /v1/pets/1\nauthorization: Bearer ada\nif-none-match: a\nif-none-match: b", "200\n"),
+        ("POST /v1/upload\nx-wish: a\nx-wish: b", "400\n"),
+        (&format!("{post}\ncontent-encoding: Identity\n\n{{\"name\":\"Rex\"}}"), "201\n"),
+        (&format!("{post}\ncontent-encoding: identity, gzip\n\n{{}}"), "\naccept-encoding: identity\n"),
+        ("PATCH /v1/pets/1\nauthorization: Bearer ada\ncontent-type: a/b\n\n{}", "\naccept-patch: application/json\n"),
+        (
+            "POST /v1/upload\naccept: text/plain\ncontent-type: text/plain\n\nü",
+            "\ncontent-type: text/plain; charset=utf-8\n",
+        ),
+    ] {
+        let response = exchange(&service, request).await;
+        assert!(response.contains(expected), "{request}\n{response}");
+    }
+}

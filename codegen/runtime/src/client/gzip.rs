@@ -1,0 +1,97 @@
+//! Responses with `Content-Encoding: gzip`.
+//!
+//! The feature `gzip` of reqwest would also change every other client of the program, such as that of a proxy.
+
+use crate::body::{Body, BodyError};
+use bytes::{Buf, Bytes};
+use flate2::write::MultiGzDecoder;
+use futures_core::Stream;
+use http::header::{CONTENT_ENCODING, CONTENT_LENGTH};
+use std::io::Write;
+use std::pin::Pin;
+use std::task::{Context, Poll, ready};
+
+/// Input for one step. It yields at most a thousand times as much, so limits of bodies apply in time.
+const STEP: usize = 1024;
+const INVALID: BodyError = BodyError::Malformed("the body is not valid gzip");
+
+pub(super) fn decompressed(mut response: http::Response<Body>) -> http::Response<Body> {
+    let coding = response.headers().get(CONTENT_ENCODING).and_then(|coding| coding.to_str().ok()).unwrap_or_default();
+    if !coding.eq_ignore_ascii_case("gzip") && !coding.eq_ignore_ascii_case("x-gzip") {
+        return response;
+    }
+    response.headers_mut().remove(CONTENT_ENCODING);
+    response.headers_mut().remove(CONTENT_LENGTH);
+    response.map(|body| Body::of(Box::pin(Decompressing { body, input: Bytes::new(), decoder: None })))
+}
+
+struct Decompressing {
+    body: Body,
+    input: Bytes,
+    /// `None` before the first byte and after the last one. An empty body, as for `HEAD`, is valid.
+    decoder: Option<MultiGzDecoder<Vec<u8>>>,
+}
+
+impl Decompressing {
+    fn step(&mut self) -> std::io::Result<Vec<u8>> {
+        let decoder = self.decoder.get_or_insert_with(|| MultiGzDecoder::new(Vec::new()));
+        let step = self.input.len().min(STEP);
+        decoder.write_all(self.input.get(..step).unwrap_or_default())?;
+        self.input.advance(step);
+        // An event must not wait for the next one.
+        decoder.flush()?;
+        Ok(std::mem::take(decoder.get_mut()))
+    }
+}
+
+impl Stream for Decompressing {
+    type Item = Result<Bytes, BodyError>;
+    fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+        loop {
+            let output = if self.input.is_empty() {
+                if let Some(input) = ready!(Pin::new(&mut self.body).poll_next(context)) {
+                    self.input = input?;
+                    continue;
+                }
+                self.body = Body::empty();
+                let Some(decoder) = self.decoder.take() else { return Poll::Ready(None) };
+                decoder.finish()
+            } else {
+                self.step()
+            };
+            let Ok(output) = output else {
+                *self = Self { body: Body::empty(), input: Bytes::new(), decoder: None };
+                return Poll::Ready(Some(Err(INVALID)));
+            };
+            if !output.is_empty() {
+                return Poll::Ready(Some(Ok(output.into())));
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    async fn read(bytes: &[u8], limit: u64) -> Result<Bytes, String> {
+        let response = http::Response::builder().header("content-encoding", "GZIP").body(Body::from(bytes.to_vec()));
+        decompressed(response.unwrap()).into_body().bytes(limit).await.map_err(|error| error.to_string())
+    }
+
+    #[tokio::test]
+    async fn only_complete_bodies_within_their_limit_are_read() {
+        let text = (0..5000).fold(String::new(), |text, number| text + &number.to_string());
+        let mut encoder = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
+        encoder.write_all(text.as_bytes()).unwrap();
+        let packed = encoder.finish().unwrap();
+        assert_eq!(read(&packed, 1 << 20).await.unwrap(), text);
+        assert_eq!(read(&packed.repeat(2), 1 << 20).await.unwrap(), text.repeat(2));
+        assert_eq!(read(b"", 0).await.unwrap(), "");
+        assert_eq!(read(&packed, 10_000).await.unwrap_err(), "the body exceeds 10000 bytes");
+        for broken in [&packed[..5], &packed[..packed.len() / 2], &packed[..packed.len() - 1], b"plain text, not gzip"]
+        {
+            assert_eq!(read(broken, 1 << 20).await.unwrap_err(), "the body is not valid gzip");
+        }
+    }
+}

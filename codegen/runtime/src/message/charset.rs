@@ -1,0 +1,77 @@
+//! Text in the character set that a media type names.
+
+use super::media::parameter;
+use crate::error_text::parameter as parameter_text;
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
+use std::borrow::Cow;
+
+/// The character set, unless it is UTF-8, which also stands in for a missing or unknown one.
+fn encoding(media_type: &str) -> Option<&'static Encoding> {
+    // The library reads ASCII as Windows-1252, but senders that break the promise of ASCII send UTF-8.
+    let label = parameter(media_type, "charset").filter(|label| !label.to_ascii_lowercase().ends_with("ascii"))?;
+    Encoding::for_label_no_replacement(label.as_bytes()).filter(|encoding| *encoding != UTF_8)
+}
+
+/// The text of a body. The error is a phrase that follows the name of the body.
+pub(super) fn decode<'b>(bytes: &'b [u8], media_type: &str) -> Result<Cow<'b, str>, String> {
+    let Some(encoding) = encoding(media_type) else {
+        return std::str::from_utf8(bytes).map(Cow::Borrowed).map_err(|error| {
+            let invalid = format!("{} at byte {}", parameter_text::UTF_8, error.valid_up_to());
+            let is_unknown = |label: &str| Encoding::for_label_no_replacement(label.as_bytes()).is_none();
+            let has_unknown = parameter(media_type, "charset").is_some_and(is_unknown);
+            if has_unknown { format!("{invalid}, and its `charset` is not supported") } else { invalid }
+        });
+    };
+    let mark = Encoding::for_bom(bytes).filter(|_| [UTF_16BE, UTF_16LE].contains(&encoding));
+    let (encoding, start) = mark.unwrap_or((encoding, 0));
+    let text = encoding.decode_without_bom_handling_and_without_replacement(bytes.get(start..).unwrap_or_default());
+    text.ok_or_else(|| format!("is not valid {}", encoding.name()))
+}
+
+/// The bytes of a text; `None` if the character set lacks one of its characters.
+pub(super) fn encode(text: String, media_type: &str) -> Option<Vec<u8>> {
+    match encoding(media_type) {
+        None => Some(text.into_bytes()),
+        // The library only reads these two. A bare `utf-16` counts as the second, and needs a byte order mark.
+        Some(encoding) if encoding == UTF_16BE => Some(text.encode_utf16().flat_map(u16::to_be_bytes).collect()),
+        Some(encoding) if encoding == UTF_16LE => {
+            let is_bare = parameter(media_type, "charset").is_some_and(|label| label.eq_ignore_ascii_case("utf-16"));
+            Some(is_bare.then_some(0xfeff).into_iter().chain(text.encode_utf16()).flat_map(u16::to_le_bytes).collect())
+        }
+        Some(encoding) => {
+            let (bytes, _, has_replacements) = encoding.encode(&text);
+            (!has_replacements).then(|| bytes.into_owned())
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn both_ways() {
+        for (charset, text, bytes) in [
+            ("ISO-8859-1", "Köln", &b"K\xf6ln"[..]),
+            ("\"windows-1252\"", "5 €", b"5 \x80"),
+            ("Shift_JIS", "あ", b"\x82\xa0"),
+            ("UTF-16", "ö", b"\xff\xfe\xf6\0"),
+            ("utf-16be", "ö", b"\0\xf6"),
+            ("us-ascii", "ö", "ö".as_bytes()),
+            ("unknown", "ö", "ö".as_bytes()),
+        ] {
+            let media_type = format!("text/plain;charset={charset}");
+            assert_eq!(decode(bytes, &media_type).unwrap(), text, "{charset}");
+            assert_eq!(encode(text.to_owned(), &media_type).unwrap(), bytes, "{charset}");
+        }
+        assert_eq!(decode(b"\xfe\xff\0\xf6", "text/plain; charset=utf-16").unwrap(), "ö");
+    }
+
+    #[test]
+    fn nothing_is_replaced() {
+        assert_eq!(encode("あ".to_owned(), "text/plain; charset=ISO-8859-1"), None);
+        assert_eq!(decode(b"\x82", "text/plain; charset=Shift_JIS").unwrap_err(), "is not valid Shift_JIS");
+        let unknown = "is not valid UTF-8 at byte 0, and its `charset` is not supported";
+        assert_eq!(decode(b"\xf6", "text/plain; charset=cp437").unwrap_err(), unknown);
+    }
+}

@@ -1,0 +1,172 @@
+//! Scopes, challenges, cookies and public operations.
+
+use super::ping::{PingError, PingResponse};
+use super::wire::exchange;
+use counterpart::client::{AccessToken, Client, Credential, TestDouble, TokenSource};
+use counterpart::server::{
+    ApiKeyPlace, AuthenticationFuture, Call, Caller, Exchange, Failure, Fault, Handler, HandlerFuture, Operation,
+    Options, Phase, PreparedResponse, PresentedCredentials, Scheme, SchemeKind, Service, Surface, Unauthenticated,
+};
+use counterpart::{problems, request};
+use fastrand::Rng;
+use std::time::Duration;
+
+request! { pub struct Admin: GET "/admin" {} }
+request! { pub struct Either: GET "/either" {} }
+request! { pub struct Health: GET "/health" [[]] {} }
+request! { pub struct Expired: GET "/expired" {} }
+request! {
+    pub struct Session: GET "/session" [["session"]] {
+        pub note: Option<String> = cookie("note") => optional string,
+    }
+}
+problems! { pub enum ExpiredError { 401 Unauthorized, } }
+
+const ADMIN: Operation = Operation {
+    security: &[&[(0, &["admin", "read"])]],
+    faults: &[(Fault::Denied, 0)],
+    ..Operation::of::<Admin, PingResponse>()
+};
+
+static SURFACE: Surface = Surface {
+    contract: "the \"club\"",
+    version: "1.0.0",
+    phases: &[Phase::Unauthenticated],
+    schemes: &[
+        Scheme { name: "oauth", kind: SchemeKind::Bearer },
+        Scheme { name: "login", kind: SchemeKind::Basic },
+        Scheme { name: "session", kind: SchemeKind::ApiKey(ApiKeyPlace::Cookie, "sid") },
+    ],
+    responses: &[PreparedResponse {
+        status: 403,
+        code: None,
+        media_type: None,
+        members: &[],
+        headers: &[("x-own", "1")],
+    }],
+    service_errors: &[],
+    operations: &[
+        ADMIN,
+        Operation {
+            security: &[&[(0, &["a"])], &[(0, &["b"])], &[(1, &[])]],
+            ..Operation::of::<Either, PingResponse>()
+        },
+        Operation { security: &[&[]], ..Operation::of::<Health, PingResponse>() },
+        Operation { id: "expired", ..Operation::of::<Expired, PingResponse>() },
+        Operation { id: "session", security: &[&[(2, &[])]], ..Operation::of::<Session, PingResponse>() },
+    ],
+};
+
+const KEYS: [&str; 4] = ["YWJj+/8=", "s%3Aabc", "100%", "a b;c"];
+
+/// A bearer token is the list of its scopes.
+struct Club;
+
+impl Handler for Club {
+    fn call<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
+        let refuse =
+            async |_: Call, _: Health| Err::<PingResponse, Failure<ExpiredError>>(ExpiredError::Unauthorized.into());
+        match exchange.operation() {
+            "expired" => exchange.respond(refuse),
+            "session" => exchange.respond(async |call: Call, request: Session| {
+                assert_eq!(request.note.as_deref(), Some(call.caller().subject()));
+                Ok::<_, Failure<PingError>>(PingResponse::NoContent)
+            }),
+            _ => exchange.respond(async |_: Call, _: Health| Ok::<_, Failure<PingError>>(PingResponse::NoContent)),
+        }
+    }
+    fn authenticate<'a>(&'a self, credentials: PresentedCredentials<'a>) -> AuthenticationFuture<'a> {
+        Box::pin(async move {
+            if let Some(key) = credentials.token("session").filter(|key| KEYS.contains(&key.reveal())) {
+                return Ok(Caller::new("key", key.reveal()));
+            }
+            match credentials.token("oauth").ok_or_else(|| Unauthenticated::new("unknown"))?.reveal() {
+                "broken" => Err("the database is down")?,
+                "slow" => std::future::pending().await,
+                "unstated" => Ok(Caller::new("user", "ada")),
+                scopes => Ok(Caller::new("user", "ada").with_scopes(scopes.split(','))),
+            }
+        })
+    }
+}
+
+fn service() -> Service {
+    Service::new(&SURFACE, Club)
+}
+
+/// The status, and the challenges.
+async fn get(service: &Service, path: &str, token: &str) -> String {
+    let response = exchange(service, &format!("GET {path}\nauthorization: Bearer {token}")).await;
+    let challenges = response.lines().filter_map(|line| line.strip_prefix("www-authenticate: "));
+    response.lines().take(1).chain(challenges).collect::<Vec<_>>().join(" | ")
+}
+
+#[tokio::test]
+async fn a_missing_scope_gets_the_documented_403() {
+    let forbidden = r#"403 | Bearer error="insufficient_scope", scope="admin read""#;
+    assert_eq!(get(&service(), "/admin", "read,admin").await, "204");
+    assert_eq!(get(&service(), "/admin", "read,Admin").await, forbidden);
+    assert!(exchange(&service(), "GET /admin\nauthorization: Bearer read").await.contains("x-own: 1"));
+    assert_eq!(get(&service(), "/either", "b").await, "204");
+    assert_eq!(get(&service(), "/admin", "unstated").await, "204");
+    assert_eq!(get(&service().require_scopes(), "/admin", "unstated").await, forbidden);
+}
+
+#[tokio::test]
+async fn a_caller_passes_exactly_if_it_has_all_scopes_of_an_alternative() {
+    let mut random = Rng::with_seed(3);
+    let some =
+        |random: &mut Rng| -> Vec<&'static str> { ["a", "b", "ab"].into_iter().filter(|_| random.bool()).collect() };
+    for _ in 0..300 {
+        let alternative = |_| &*vec![(0, &*some(&mut random).leak()), (0, &*some(&mut random).leak())].leak();
+        let security = &*(0..2).map(alternative).collect::<Vec<_>>().leak();
+        let operations = vec![Operation { security, ..ADMIN }].leak();
+        let service = Service::new(Box::leak(Box::new(Surface { operations, ..SURFACE })), Club);
+        let granted = some(&mut random);
+        let has = |scopes: &[&str]| scopes.iter().all(|scope| granted.contains(scope));
+        let passes = security.iter().any(|schemes| schemes.iter().all(|(_, scopes)| has(scopes)));
+        let response = get(&service, "/admin", &format!("x,{}", granted.join(","))).await;
+        assert_eq!(&response[..3], if passes { "204" } else { "403" }, "{security:?} {granted:?}");
+    }
+}
+
+#[tokio::test]
+async fn every_401_has_challenges() {
+    assert_eq!(get(&service(), "/either", "").await, r#"401 | Basic realm="the club", charset="UTF-8" | Bearer"#);
+    assert_eq!(get(&service(), "/expired", "a").await, "401 | Bearer");
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_deadline_includes_the_authenticator() {
+    let mut options = Options::default();
+    options.deadline = Some(Duration::from_secs(3));
+    assert_eq!(get(&service().with_options(options), "/admin", "slow").await, "503");
+}
+
+#[tokio::test]
+async fn a_public_operation_depends_on_no_credentials() {
+    assert_eq!(get(&service(), "/health", "broken").await, "204");
+    assert_eq!(get(&service(), "/expired", "broken").await, "500");
+    let source = TokenSource::renewable(|| async { Err::<AccessToken, _>("no network") });
+    let client = Client::new(service()).with_credential("oauth", Credential::bearer(source));
+    client.call::<_, PingResponse, PingError>(&Health {}).await.unwrap();
+}
+
+#[tokio::test]
+async fn cookies_keep_the_characters_that_they_allow() {
+    let sent = [
+        "note=YWJj+/8=; sid=YWJj+/8=",
+        "note=s%253Aabc; sid=s%3Aabc",
+        "note=100%; sid=100%",
+        "note=a%20b%3Bc; sid=a%20b%3Bc",
+    ];
+    for (key, sent) in KEYS.into_iter().zip(sent) {
+        let (double, request) = (TestDouble::default(), Session { note: Some(key.to_owned()) });
+        double.respond::<Session>(204, &());
+        for client in [Client::new(double.clone()), Client::new(service())] {
+            let client = client.with_credential("session", Credential::cookie("sid", key));
+            client.call::<_, PingResponse, PingError>(&request).await.unwrap();
+        }
+        assert_eq!(double.requests::<Session>()[0].headers()["cookie"], sent);
+    }
+}

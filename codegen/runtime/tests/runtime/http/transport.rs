@@ -1,0 +1,83 @@
+//! What the transport over reqwest sends, and what its errors tell.
+
+use super::operations::{UploadOk, UploadResponse};
+use super::ping::{PingError, PingRequest};
+use counterpart::client::{CallError, Client, ClientOptions, Credential, ReqwestTransport, RetryPolicy};
+use std::io::Write;
+use std::time::Duration;
+use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
+use tokio::net::TcpListener;
+use tokio::task::JoinHandle;
+
+/// A server for one request, which it returns. Afterwards its port is closed.
+async fn once(response: Vec<u8>) -> (String, JoinHandle<String>) {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let address = listener.local_addr().unwrap().to_string();
+    let server = tokio::spawn(async move {
+        let (mut stream, mut request) = (BufReader::new(listener.accept().await.unwrap().0), String::new());
+        drop(listener);
+        while !request.ends_with("\r\n\r\n") {
+            assert_ne!(stream.read_line(&mut request).await.unwrap(), 0);
+        }
+        stream.write_all(&response).await.unwrap();
+        request
+    });
+    (address, server)
+}
+
+fn client(base: &str) -> Client {
+    Client::new(ReqwestTransport::new(base)).with_credential("key", Credential::query("api_key", "SECRET"))
+}
+
+async fn call(client: &Client) -> Result<UploadResponse, CallError<PingError>> {
+    client.call(&PingRequest {}).await
+}
+
+#[tokio::test]
+async fn errors_tell_whether_the_request_was_sent_and_hide_its_key() {
+    let (address, server) = once(Vec::new()).await;
+    let broken = call(&client(&format!("http://{address}"))).await.unwrap_err();
+    assert!(server.await.unwrap().starts_with("GET /ping?api_key=SECRET "));
+    assert!(broken.is_outcome_unknown() && !broken.is_not_sent());
+    assert_eq!(broken.to_string(), "no response arrived, but the server may have received the request");
+    assert!(!format!("{broken:?}").contains("SECRET"), "{broken:?}");
+    for (base, text) in [
+        (&*format!("http://{address}"), "the server cannot be reached, so the request was not sent"),
+        ("localhost:8080", "the request was not sent"),
+    ] {
+        let error = call(&client(base)).await.unwrap_err();
+        assert!(error.is_not_sent() && !error.is_outcome_unknown());
+        assert_eq!(error.to_string(), text);
+        assert!(!format!("{error:?}").contains("SECRET"), "{error:?}");
+    }
+}
+
+#[tokio::test]
+async fn the_outcome_stays_unknown_if_only_the_retry_is_not_sent() {
+    let mut options = ClientOptions::default();
+    options.retry_policy = Some(RetryPolicy { max_attempts: 2, first_delay: Duration::ZERO });
+    let (address, _server) = once(Vec::new()).await;
+    let error = call(&client(&format!("http://{address}")).with_options(options)).await.unwrap_err();
+    assert!(error.is_outcome_unknown(), "{error:?}");
+    let cause = std::error::Error::source(&error).unwrap().to_string();
+    assert_eq!(cause, "the server cannot be reached, so the request was not sent");
+}
+
+#[tokio::test]
+async fn the_base_url_gzip_and_charsets_are_honoured() {
+    let head = "HTTP/1.1 200 OK\r\ncontent-type: text/plain;charset=ISO-8859-1\r\ncontent-encoding: gzip\r\n\r\n";
+    let mut encoder = flate2::write::GzEncoder::new(head.as_bytes().to_vec(), flate2::Compression::fast());
+    encoder.write_all(b"K\xf6ln").unwrap();
+    let (address, server) = once(encoder.finish().unwrap()).await;
+    let response = call(&client(&format!("http://ada:p%40ss@{address}/v1?api-version=1"))).await.unwrap();
+    assert!(matches!(&response, UploadResponse::Ok(UploadOk::Text(text)) if text == "Köln"), "{response:?}");
+    let request = server.await.unwrap();
+    for line in [
+        "GET /v1/ping?api-version=1&api_key=SECRET HTTP/1.1\r\n",
+        "authorization: Basic YWRhOnBAc3M=\r\n",
+        "accept-encoding: gzip\r\n",
+        "user-agent: counterpart/",
+    ] {
+        assert!(request.contains(line), "{request}");
+    }
+}

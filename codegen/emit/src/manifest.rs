@@ -112,6 +112,9 @@ fn features(needs: &Needs, options: &Options) -> Vec<String> {
         let features = joined(features.map(|feature| toml(&format!("counterpart/{feature}"))));
         lines.push(format!("{side} = [{features}]"));
     }
+    if options.sides.server() {
+        lines.push("serve = [\"server\", \"counterpart/serve\"]".to_owned());
+    }
     if options.sides.client() {
         lines
             .extend(["reqwest", "reqwest-no-tls"].map(|name| format!("{name} = [\"client\", \"counterpart/{name}\"]")));

@@ -10,7 +10,7 @@
 //! # Implementing a server
 //!
 //! Implement the generated trait, convert the generated router into a [`Service`](server::Service), and serve it with
-//! [axum], or with anything else that accepts a tower service:
+//! [`serve`](server::serve()), with [axum], or with anything else that accepts a tower service:
 //!
 //! ```no_run
 //! use provisioner::server::{Provisioner, Router};
@@ -18,7 +18,7 @@
 //! async fn serve(handlers: impl Provisioner) -> std::io::Result<()> {
 //!     let service = Router { provisioner: handlers }.into_service();
 //!     let listener = tokio::net::TcpListener::bind("127.0.0.1:8080").await?;
-//!     axum::serve(listener, axum::Router::from(service)).await
+//!     counterpart::server::serve(listener, service).await
 //! }
 //! ```
 //!
@@ -78,6 +78,7 @@
 //! | Feature | Adds | Dependencies |
 //! |---|---|---|
 //! | `server` | [`server`] | axum, tokio |
+//! | `serve` | [`serve`](server::serve()), an HTTP server for production | hyper, prometheus-client |
 //! | `cursors` | encrypted cursors for paged lists | chacha20poly1305 |
 //! | `client` | [`client`], with any transport | http, tokio |
 //! | `reqwest` | [`ReqwestTransport`](client::ReqwestTransport) | reqwest, and with it hyper |

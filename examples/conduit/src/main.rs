@@ -3,6 +3,7 @@
 use std::error::Error;
 
 use conduit::App;
+use conduit_api::counterpart::server::serve;
 use tower_http::cors::CorsLayer;
 
 #[tokio::main]
@@ -17,6 +18,6 @@ async fn main() -> Result<(), Box<dyn Error>> {
     let router = axum::Router::new().nest_service("/api", service).layer(CorsLayer::permissive());
     let listener = tokio::net::TcpListener::bind(address).await?;
     tracing::info!("listening on http://{}/api", listener.local_addr()?);
-    axum::serve(listener, router).with_graceful_shutdown(async { _ = tokio::signal::ctrl_c().await }).await?;
+    serve(listener, router).with_docs(include_str!("../api/openapi.json")).await?;
     Ok(())
 }

@@ -24,7 +24,7 @@ const TEMPLATES: [(&str, &str); 9] = [
     ("tests/health.rs", include_str!("../../templates/service/tests/health.rs")),
 ];
 
-pub(super) const NEXT: &str = "cargo run                     serves http://127.0.0.1:8080\n  \
+pub(super) const NEXT: &str = "cargo run                     serves http://127.0.0.1:8080, with /docs\n  \
     cargo run --example client    calls it\n\
     Fill in the handlers in `src/handlers.rs`.";
 

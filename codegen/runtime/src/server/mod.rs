@@ -38,6 +38,8 @@ mod route;
 mod router;
 mod security;
 mod service;
+#[cfg(feature = "serve")]
+mod serving;
 mod surface;
 
 pub use audit::{AuditEntry, AuditOutcome, EventEntry};
@@ -56,6 +58,10 @@ pub use request_id::{NAME as REQUEST_ID, is_request_id};
 pub use response::ProblemCode;
 pub use security::{Basic, SecurityRequirement, Token, Unauthenticated};
 pub use service::{ResponseFuture, Service};
+#[cfg(feature = "serve")]
+pub use serving::{
+    ConnectionLimits, LoggedResponse, Overloaded, Serve, ViewerFile, log_response, serve, serve_connections,
+};
 pub use surface::{Fault, Operation, ServiceError, Surface};
 
 // only generated code uses these

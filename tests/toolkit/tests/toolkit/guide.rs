@@ -66,6 +66,8 @@ struct Page {
     files: BTreeMap<String, String>,
     /// Lines for the manifest.
     dependencies: String,
+    /// Features of the generated crate.
+    features: Vec<String>,
     /// The output of the program.
     output: Option<String>,
 }
@@ -75,7 +77,7 @@ impl Page {
         let mut page = Self { name: file.file_stem().unwrap().to_str().unwrap().to_owned(), ..Self::default() };
         for block in blocks(&std::fs::read_to_string(file).unwrap()) {
             match block.head.split_whitespace().collect::<Vec<_>>().as_slice() {
-                ["sh", ..] => page.dependencies.extend(block.text.lines().filter_map(dependency)),
+                ["sh", ..] => block.text.lines().for_each(|command| page.run(command)),
                 ["text"] => page.output = Some(block.text),
                 [_, file] => {
                     let text = page.files.entry((*file).to_owned()).or_default();
@@ -86,6 +88,13 @@ impl Page {
             }
         }
         page
+    }
+
+    fn run(&mut self, command: &str) {
+        match command.strip_prefix("cargo add --path api --features ") {
+            Some(features) => self.features.extend(features.split(',').map(str::to_owned)),
+            None => self.dependencies.extend(dependency(command)),
+        }
     }
 
     fn document(&self) -> Option<&str> {
@@ -104,11 +113,11 @@ impl Page {
             let text = if file == "build.rs" { &build_script(text) } else { text };
             write_if_changed(&folder.join(file), text);
         }
-        let Self { name, dependencies, .. } = self;
+        let Self { name, dependencies, features, .. } = self;
         let library = if self.files.contains_key("src/lib.rs") { "[lib]\nname = \"my_service\"\n" } else { "" };
         let manifest = format!(
             "[package]\nname = \"guide-{name}\"\nversion = \"0.0.0\"\nedition = \"2024\"\n{library}\
-             [dependencies]\napi = {{ package = \"guide-{name}-api\", path = \"api\" }}\n{dependencies}"
+             [dependencies]\napi = {{ package = \"guide-{name}-api\", path = \"api\", features = {features:?} }}\n{dependencies}"
         );
         write_if_changed(&folder.join("Cargo.toml"), &(manifest + &manifest_table()));
         self.generate(folder);

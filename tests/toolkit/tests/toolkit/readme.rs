@@ -104,6 +104,7 @@ while kill -0 $service && ! grep -q listening log; do sleep 0.1; done
 cargo run --quiet --example client -- "$(sed -n 's/listening on //p' log)"
 kill $service
 wait $service
+grep -q 'request completed.*ListEntries' log
 "#;
 
 /// Applies the hunks of a diff, which are separated by lines with `@@`.

@@ -21,6 +21,7 @@ mod ping;
 mod policies;
 mod problem;
 mod server;
+mod serving;
 mod shop;
 mod streams;
 mod styles;

@@ -4,7 +4,7 @@ use super::limits::Limits;
 use super::request_id;
 use crate::metrics::Metrics;
 use axum::body::Body;
-use counterpart::server::{Operation, ProblemCode, REQUEST_ID, ServiceError};
+use counterpart::server::{Overloaded, REQUEST_ID, ServiceError, log_response};
 use http::header::{ALLOW, CONNECTION};
 use http::{HeaderValue, Method, Request, Response, StatusCode};
 use std::sync::Arc;
@@ -30,14 +30,6 @@ pub(super) trait Site: Send + Sync + 'static {
     fn error_response(&self, error: ServiceError, path: &str, detail: &str) -> Response<Body>;
 }
 
-/// Whether a connection is within the limit.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Admission {
-    Served,
-    /// One connection too many: operations respond with 503, while the operator pages work as usual.
-    Overload,
-}
-
 /// Handles the requests of all connections. Clones share their state.
 #[derive(Debug)]
 pub(super) struct Dispatcher<S>(Arc<Inner<S>>);
@@ -61,7 +53,7 @@ impl<S: Site> Dispatcher<S> {
         let operations = Semaphore::new(site.limits().requests);
         Self(Arc::new(Inner { site, operations, is_draining: AtomicBool::new(false) }))
     }
-    pub(super) fn limits(&self) -> &Limits {
+    fn limits(&self) -> &Limits {
         self.0.site.limits()
     }
     /// Makes `/readyz` report that the server is shutting down.
@@ -69,40 +61,30 @@ impl<S: Site> Dispatcher<S> {
         self.0.is_draining.store(true, Ordering::Relaxed);
     }
 
-    pub(super) async fn handle(&self, mut request: Request<Body>, admission: Admission) -> Response<Body> {
+    pub(super) async fn handle(self, mut request: Request<Body>) -> Response<Body> {
         let since = Instant::now();
         let id = request_id::assign(request.headers_mut());
         let method = request.method().clone();
-        let mut response = self.dispatch(request, admission).await;
-        let extensions = response.extensions_mut();
-        let operation = extensions.remove::<&'static Operation>().map_or("none", |operation| operation.id);
-        let code = extensions.remove::<ProblemCode>().map_or("none", |code| code.0);
-        let status = response.status().as_u16();
-        tracing::info!(
-            request_id = id.to_str().unwrap_or_default(),
-            operation,
-            status,
-            code,
-            method = loggable_method(&method),
-            micros = u64::try_from(since.elapsed().as_micros()).unwrap_or(u64::MAX),
-            "request completed"
-        );
-        self.0.site.metrics().count_response(operation, status, code);
+        let mut response = self.dispatch(request).await;
         response.headers_mut().insert(REQUEST_ID, id);
+        let logged = log_response(&method, &response, since.elapsed());
+        self.0.site.metrics().count_response(logged.operation, logged.status, logged.code);
         response
     }
 
-    async fn dispatch(&self, request: Request<Body>, admission: Admission) -> Response<Body> {
+    async fn dispatch(&self, request: Request<Body>) -> Response<Body> {
         if !self.limits().accept_headers(request.headers()) {
             return self.error_response(&request, ServiceError::HeadersTooLarge, "the header section is too large");
         }
         if let Some(page) = S::find_page(request.uri().path()) {
             return self.page(request, page).await;
         }
-        let Some(_permit) = self.0.operations.try_acquire().ok().filter(|_| admission == Admission::Served) else {
+        // On a connection beyond the limit, only the operator pages work.
+        let is_beyond_limit = request.extensions().get::<Overloaded>().is_some();
+        let Some(_permit) = self.0.operations.try_acquire().ok().filter(|_| !is_beyond_limit) else {
             let mut response =
                 self.error_response(&request, ServiceError::Overloaded, "the server is overloaded; try again later");
-            if admission == Admission::Overload {
+            if is_beyond_limit {
                 close_connection(&mut response);
             }
             return response;
@@ -158,10 +140,4 @@ fn has_body(request: &Request<Body>) -> bool {
 
 fn close_connection(response: &mut Response<Body>) {
     response.headers_mut().insert(CONNECTION, HeaderValue::from_static("close"));
-}
-
-/// Replaces methods that the caller invented, since the log must not contain text from requests.
-fn loggable_method(method: &Method) -> &str {
-    let known = [Method::GET, Method::HEAD, Method::POST, Method::PATCH, Method::PUT, Method::DELETE, Method::OPTIONS];
-    if known.contains(method) { method.as_str() } else { "other" }
 }

@@ -1,5 +1,6 @@
 //! Limits that keep the server responsive under load.
 
+use counterpart::server::ConnectionLimits;
 use http::HeaderMap;
 use std::time::Duration;
 
@@ -40,6 +41,16 @@ impl Default for Limits {
 }
 
 impl Limits {
+    pub(super) fn of_connections(&self) -> ConnectionLimits {
+        let mut limits = ConnectionLimits::default();
+        limits.connections = self.connections;
+        limits.overload_connections = self.overload_connections;
+        limits.header_timeout = self.header_timeout;
+        limits.idle_timeout = self.header_timeout;
+        limits.shutdown_timeout = self.drain_timeout;
+        limits
+    }
+
     pub(super) fn accept_headers(&self, headers: &HeaderMap) -> bool {
         let bytes: usize = headers.iter().map(|(name, value)| name.as_str().len() + value.len() + 4).sum();
         headers.len() <= self.header_fields && bytes <= self.header_bytes

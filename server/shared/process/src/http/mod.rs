@@ -1,4 +1,4 @@
-//! HTTP/1.1: connections, limits, and the pages for operators around the operations of the contract.
+//! HTTP: limits, and the pages for operators around the operations of the contract.
 
 mod application;
 mod dispatch;
@@ -8,7 +8,6 @@ mod pages;
 mod request_id;
 mod routes;
 mod server;
-mod viewer;
 
 pub use self::application::{Application, Operations};
 pub use self::document::ApiDocument;

@@ -1,9 +1,9 @@
 //! The pages that are not operations of the contract: health, metrics and documentation.
 
 use super::application::Application;
-use super::viewer::ViewerFile;
 use crate::metrics;
 use axum::body::Body;
+use counterpart::server::ViewerFile;
 use http::header::{CACHE_CONTROL, CONTENT_TYPE, LOCATION};
 use http::{HeaderValue, Response, StatusCode};
 

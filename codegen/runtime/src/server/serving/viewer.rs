@@ -1,7 +1,7 @@
 //! The files of the documentation viewer at `/docs`.
 
 use axum::body::Body;
-use http::header::{CACHE_CONTROL, CONTENT_SECURITY_POLICY, X_CONTENT_TYPE_OPTIONS};
+use http::header::{CACHE_CONTROL, CONTENT_SECURITY_POLICY, CONTENT_TYPE, X_CONTENT_TYPE_OPTIONS};
 use http::{HeaderValue, Response};
 
 /// Lets the viewer load its own files and the document, and nothing from other hosts.
@@ -10,8 +10,9 @@ const POLICY: HeaderValue = HeaderValue::from_static(
      base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
 );
 
+/// A file of the viewer that displays `/openapi.json`.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct ViewerFile {
+pub struct ViewerFile {
     path: &'static str,
     media_type: &'static str,
     content: &'static [u8],
@@ -19,7 +20,7 @@ pub(super) struct ViewerFile {
 
 macro_rules! file {
     ($path:literal, $media_type:literal, $file:literal) => {
-        ViewerFile { path: $path, media_type: $media_type, content: include_bytes!(concat!("../../assets/", $file)) }
+        ViewerFile { path: $path, media_type: $media_type, content: include_bytes!(concat!("../../../assets/", $file)) }
     };
 }
 
@@ -33,13 +34,16 @@ static FILES: [ViewerFile; 6] = [
 ];
 
 impl ViewerFile {
-    pub(super) fn find(path: &str) -> Option<&'static Self> {
+    /// The file with this path: `/docs`, or one below it.
+    pub fn find(path: &str) -> Option<&'static Self> {
         FILES.iter().find(|file| file.path == path)
     }
 
-    pub(super) fn response(&self) -> Response<Body> {
-        let mut response = super::pages::response(self.media_type, self.content);
+    /// The response with the file.
+    pub fn response(&self) -> Response<Body> {
+        let mut response = Response::new(Body::from(self.content));
         let headers = response.headers_mut();
+        headers.insert(CONTENT_TYPE, HeaderValue::from_static(self.media_type));
         headers.insert(CONTENT_SECURITY_POLICY, POLICY);
         headers.insert(X_CONTENT_TYPE_OPTIONS, HeaderValue::from_static("nosniff"));
         headers.insert(CACHE_CONTROL, HeaderValue::from_static("public, max-age=3600"));

@@ -1,0 +1,129 @@
+//! Accepts connections up to a limit, and closes them in order at shutdown.
+
+use super::connection::Connection;
+use super::limits::ConnectionLimits;
+use axum::body::Body;
+use http::{Request, Response};
+use std::net::SocketAddr;
+use std::pin::pin;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::net::{TcpListener, TcpStream};
+use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
+use tokio::time::timeout;
+
+/// Pause after a failed `accept`, which usually means that the process has too many open files.
+const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
+/// Time for cancelled requests to be dropped. Only one that blocks its thread needs more.
+const CANCELLATION: Duration = Duration::from_secs(1);
+
+/// The extension of requests beyond the limits. They should get the status 503.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Overloaded;
+
+/// The loop of [`serve`](super::serve) alone, for programs with their own signals, log and pages.
+///
+/// `respond` has to refuse requests with the extension [`Overloaded`]. The future completes after `shutdown`, when all
+/// requests have ended. If it is dropped, they end at once.
+pub async fn serve_connections<R, F>(
+    listener: TcpListener,
+    limits: ConnectionLimits,
+    respond: R,
+    shutdown: impl Future<Output = ()>,
+) where
+    R: Fn(Request<Body>) -> F + Clone + Send + 'static,
+    F: Future<Output = Response<Body>> + Send + 'static,
+{
+    // Everything that a shutdown waits for holds a receiver.
+    let phase = watch::Sender::new(Phase::Running);
+    let seats = Seats::new(&limits);
+    let mut shutdown = pin!(shutdown);
+    loop {
+        let accepted = tokio::select! {
+            biased;
+            () = &mut shutdown => break,
+            accepted = seats.accept(&listener) => accepted,
+        };
+        if let Some(Accepted { stream, peer, seat }) = accepted {
+            let connection = Connection::new(limits, peer, seat, Shutdown(phase.subscribe()));
+            tokio::spawn(connection.serve(stream, respond.clone()));
+        }
+    }
+    drop(listener);
+    phase.send_replace(Phase::Closing);
+    if timeout(limits.shutdown_timeout, phase.closed()).await.is_err() {
+        tracing::warn!("shutdown timeout reached; closing connections");
+        phase.send_replace(Phase::Stopped);
+        let _ = timeout(CANCELLATION, phase.closed()).await;
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Phase {
+    Running,
+    /// Connections end after their current requests.
+    Closing,
+    /// Everything ends at once.
+    Stopped,
+}
+
+/// Tells of the shutdown, which waits until all clones are dropped.
+#[derive(Clone)]
+pub(super) struct Shutdown(watch::Receiver<Phase>);
+
+impl Shutdown {
+    pub(super) fn reached(&self, phase: Phase) -> impl Future<Output = ()> + Send + use<> {
+        let mut receiver = self.0.clone();
+        // A server that was dropped has reached all phases.
+        async move { drop(receiver.wait_for(|current| *current >= phase).await) }
+    }
+}
+
+/// Counts a connection until it and its handlers have ended.
+pub(super) struct Seat {
+    pub(super) is_overload: bool,
+    _permit: OwnedSemaphorePermit,
+}
+
+struct Accepted {
+    stream: TcpStream,
+    peer: SocketAddr,
+    seat: Seat,
+}
+
+struct Seats {
+    served: Arc<Semaphore>,
+    overload: Arc<Semaphore>,
+}
+
+impl Seats {
+    fn new(limits: &ConnectionLimits) -> Self {
+        let permits = |count: usize| Arc::new(Semaphore::new(count.min(Semaphore::MAX_PERMITS)));
+        Self { served: permits(limits.connections), overload: permits(limits.overload_connections) }
+    }
+
+    /// Waits until another connection is allowed, and then for the connection. Until then, new connections stay in the
+    /// listen queue of the operating system.
+    async fn accept(&self, listener: &TcpListener) -> Option<Accepted> {
+        let free = tokio::select! {
+            free = self.served.acquire() => free,
+            free = self.overload.acquire() => free,
+        };
+        // Only this task takes permits, so one is still free when the connection arrives. Its kind is decided then.
+        drop(free.ok()?);
+        match listener.accept().await {
+            Ok((stream, peer)) => Some(Accepted { stream, peer, seat: self.take()? }),
+            Err(error) => {
+                tracing::warn!(%error, "cannot accept a connection");
+                tokio::time::sleep(ACCEPT_PAUSE).await;
+                None
+            }
+        }
+    }
+
+    fn take(&self) -> Option<Seat> {
+        let take = |permits: &Arc<Semaphore>| permits.clone().try_acquire_owned().ok();
+        let served = take(&self.served).map(|permit| Seat { is_overload: false, _permit: permit });
+        served.or_else(|| take(&self.overload).map(|permit| Seat { is_overload: true, _permit: permit }))
+    }
+}

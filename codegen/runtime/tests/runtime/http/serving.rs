@@ -1,0 +1,231 @@
+//! The server for production: connections, callers that leave, shutdown and pages.
+
+use super::harness::logged;
+use super::shop::Shop;
+use axum::Router;
+use axum::body::Body;
+use axum::routing::{any, get};
+use counterpart::server::{ConnectionLimits, Serve, serve};
+use hyper_util::rt::{TokioExecutor, TokioIo};
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::io::{AsyncReadExt, AsyncWriteExt};
+use tokio::net::{TcpListener, TcpStream};
+use tokio::sync::{Notify, mpsc, oneshot};
+use tokio::task::JoinHandle;
+
+const SHORT: Duration = Duration::from_millis(50);
+const NEVER: Duration = Duration::from_hours(1);
+
+struct Running {
+    address: SocketAddr,
+    stop: oneshot::Sender<()>,
+    server: JoinHandle<std::io::Result<()>>,
+}
+
+impl Running {
+    /// No timeout is reached unless `change` shortens it.
+    async fn new(app: impl Into<Router>, change: impl FnOnce(&mut ConnectionLimits)) -> Self {
+        let mut limits = ConnectionLimits::default();
+        (limits.header_timeout, limits.idle_timeout, limits.shutdown_timeout) = (NEVER, NEVER, NEVER);
+        change(&mut limits);
+        Self::with(app, |server| server.with_limits(limits)).await
+    }
+    async fn with(app: impl Into<Router>, change: impl FnOnce(Serve) -> Serve) -> Self {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let (address, (stop, stopped)) = (listener.local_addr().unwrap(), oneshot::channel());
+        let server = change(serve(listener, app)).with_shutdown(async { _ = stopped.await });
+        Self { address, stop, server: tokio::spawn(server.into_future()) }
+    }
+    async fn send(&self, text: &str) -> TcpStream {
+        let mut stream = TcpStream::connect(self.address).await.unwrap();
+        stream.write_all(text.as_bytes()).await.unwrap();
+        stream
+    }
+    async fn get(&self, path: &str) -> String {
+        rest(self.send(&format!("GET {path} HTTP/1.1\r\nconnection: close\r\n\r\n")).await).await
+    }
+    async fn stop(self) {
+        self.stop.send(()).unwrap();
+        soon(self.server).await.unwrap().unwrap();
+    }
+}
+
+/// Fails instead of hanging.
+async fn soon<T>(work: impl Future<Output = T>) -> T {
+    tokio::time::timeout(Duration::from_mins(1), work).await.unwrap()
+}
+
+/// Everything until the server closes the connection.
+async fn rest(mut stream: TcpStream) -> String {
+    let mut bytes = Vec::new();
+    soon(stream.read_to_end(&mut bytes)).await.unwrap();
+    String::from_utf8_lossy(&bytes).into_owned()
+}
+
+/// Reports its end, and whether that was the handler's last line.
+struct Trace(mpsc::UnboundedSender<&'static str>, &'static str);
+
+impl Drop for Trace {
+    fn drop(&mut self) {
+        let _ = self.0.send(self.1);
+    }
+}
+
+/// A handler that waits to be notified, and its progress.
+fn waiting() -> (Router, Arc<Notify>, mpsc::UnboundedReceiver<&'static str>) {
+    let (go, (progress, seen)) = (Arc::new(Notify::new()), mpsc::unbounded_channel());
+    let notified = go.clone();
+    let handler = move || async move {
+        progress.send("started").unwrap();
+        let mut trace = Trace(progress, "dropped");
+        notified.notified().await;
+        trace.1 = "finished";
+        drop(trace);
+    };
+    (Router::new().route("/", any(handler)), go, seen)
+}
+
+#[tokio::test]
+async fn connections_without_a_request_are_closed() {
+    let running = Running::new(Router::new(), |limits| limits.header_timeout = SHORT).await;
+    let mut streams = Vec::new();
+    for text in ["", "P", "GET / HT", "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"] {
+        streams.push(running.send(text).await);
+    }
+    let idle = Running::new(Router::new(), |limits| limits.idle_timeout = SHORT).await;
+    let used = [idle.send("GET / HTTP/1.1\r\n\r\n").await, idle.send("GET / HTTP/1.1\r\n\r\nGET / HT").await];
+    for stream in streams {
+        assert!(!rest(stream).await.contains("404"));
+    }
+    for stream in used {
+        assert_eq!(rest(stream).await.matches("404 Not Found").count(), 1);
+    }
+}
+
+#[tokio::test]
+async fn slow_handlers_and_readers_are_not_idle() {
+    let slow = async || {
+        tokio::time::sleep(SHORT * 3).await;
+        "x".repeat(32 << 20)
+    };
+    let running = Running::new(Router::new().route("/", get(slow)), |limits| limits.idle_timeout = SHORT).await;
+    let stream = running.send("GET / HTTP/1.1\r\n\r\n").await;
+    tokio::time::sleep(Duration::from_millis(1500)).await;
+    assert_eq!(rest(stream).await.split_once("\r\n\r\n").unwrap().1.len(), 32 << 20);
+}
+
+#[tokio::test]
+async fn a_caller_that_stops_reading_is_disconnected() {
+    let large = get(async || "x".repeat(32 << 20));
+    let running = Running::new(Router::new().route("/", large), |limits| limits.send_timeout = SHORT).await;
+    let mut stream = running.send("GET / HTTP/1.1\r\n\r\n").await;
+    stream.read_u8().await.unwrap();
+    running.stop().await;
+    assert!(rest(stream).await.len() < 32 << 20);
+}
+
+#[tokio::test]
+async fn only_safe_methods_are_cancelled_when_the_caller_leaves() {
+    let log = logged(async {
+        let (app, go, mut progress) = waiting();
+        let running = Running::new(app, |_| ()).await;
+        let mut leave = async |request| {
+            let mut stream = running.send(request).await;
+            assert_eq!(progress.recv().await, Some("started"));
+            stream.shutdown().await.unwrap();
+            assert_eq!(rest(stream).await, "");
+            progress.try_recv().ok()
+        };
+        assert_eq!(leave("GET / HTTP/1.1\r\n\r\n").await, Some("dropped"));
+        assert_eq!(leave("POST / HTTP/1.1\r\n\r\n").await, None);
+        // the shutdown waits for it, too
+        let stopping = tokio::spawn(running.stop());
+        tokio::time::sleep(SHORT).await;
+        assert!(!stopping.is_finished());
+        go.notify_one();
+        stopping.await.unwrap();
+        assert_eq!(progress.recv().await, Some("finished"));
+    });
+    let log = log.await;
+    for line in
+        ["is cancelled method=\"GET\"", "runs to its end method=\"POST\"", "status=200 code=\"none\" method=\"POST\""]
+    {
+        assert!(log.contains(line), "{log}");
+    }
+}
+
+#[tokio::test]
+async fn a_shutdown_ends_event_streams_and_unfinished_header_sections() {
+    let running = Running::new(Shop::default().service(), |_| ()).await;
+    let unfinished = running.send("GET / HT").await;
+    let mut events = running.send("POST /v1/stream/events HTTP/1.1\r\n\r\n").await;
+    events.read_u8().await.unwrap();
+    running.stop().await;
+    assert!(rest(events).await.ends_with("\r\n0\r\n\r\n"));
+    assert_eq!(rest(unfinished).await, "");
+}
+
+#[tokio::test]
+async fn a_shutdown_is_bounded() {
+    let (app, _go, mut progress) = waiting();
+    let running = Running::new(app.merge(Shop::default().service()), |limits| limits.shutdown_timeout = SHORT).await;
+    let stream = running.send("POST / HTTP/1.1\r\n\r\n").await;
+    let mut lines = running.send("POST /v1/stream/lines HTTP/1.1\r\n\r\n").await;
+    lines.read_u8().await.unwrap();
+    assert_eq!(progress.recv().await, Some("started"));
+    running.stop().await;
+    assert_eq!(progress.recv().await, Some("dropped"));
+    assert_eq!(rest(stream).await, "");
+    assert!(!rest(lines).await.ends_with("\r\n0\r\n\r\n"), "a part must not pass for the whole");
+}
+
+#[tokio::test]
+async fn http_2_has_the_header_fields_of_http_1() {
+    let echo = async |headers: http::HeaderMap| format!("{:?} {:?}", headers["host"], headers["cookie"]);
+    let running = Running::new(Router::new().route("/", get(echo)), |_| ()).await;
+    let socket = TokioIo::new(running.send("").await);
+    let (mut client, connection) = hyper::client::conn::http2::handshake(TokioExecutor::new(), socket).await.unwrap();
+    tokio::spawn(connection);
+    let request = http::Request::get("http://shop.example/").header("cookie", "a=1").header("cookie", "b=2");
+    let response = client.send_request(request.body(Body::empty()).unwrap()).await.unwrap();
+    let body = axum::body::to_bytes(Body::new(response.into_body()), 100).await.unwrap();
+    assert_eq!(body, r#""shop.example" "a=1; b=2""#);
+    running.stop().await;
+}
+
+#[tokio::test]
+async fn a_caller_that_is_still_sending_gets_its_refusal() {
+    let running = Running::new(Shop::default().service(), |_| ()).await;
+    let head = "POST /v1/upload HTTP/1.1\r\ncontent-type: image/png\r\ncontent-length: 16000000\r\n\r\n";
+    let mut stream = running.send(head).await;
+    stream.write_all(&vec![0; 16_000_000]).await.unwrap();
+    assert!(rest(stream).await.starts_with("HTTP/1.1 413 "));
+}
+
+#[tokio::test]
+async fn connections_beyond_the_limit_get_503() {
+    let running = Running::new(Router::new(), |limits| limits.connections = 1).await;
+    let _first = running.send("").await;
+    assert!(running.get("/").await.starts_with("HTTP/1.1 503 "));
+}
+
+#[tokio::test]
+async fn pages_are_optional_and_yield_to_the_application() {
+    let plain = Running::with(Shop::default().service(), |server| server).await;
+    let full = Running::with(Shop::default().service(), |server| server.with_docs("{}").with_metrics()).await;
+    let own = Running::with(Router::new().fallback("mine"), |server| server.with_docs("{}").with_metrics()).await;
+    full.get("/v1/pets").await;
+    for (path, text) in [
+        ("/openapi.json", "\r\n\r\n{}"),
+        ("/docs", "docs/swagger-ui-bundle.js"),
+        ("/docs/start.js", "SwaggerUIBundle"),
+        ("/metrics", r#"counterpart_http_requests_total{operation="ListPets",status="401",code="unauthenticated"} 1"#),
+        ("/metrics", r#"counterpart_http_request_duration_seconds_count{operation="ListPets"} 1"#),
+    ] {
+        assert!(plain.get(path).await.starts_with("HTTP/1.1 404 "), "{path}");
+        assert!(full.get(path).await.contains(text), "{path}");
+        assert!(own.get(path).await.ends_with("mine"), "{path}");
+    }
+}

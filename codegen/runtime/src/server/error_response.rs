@@ -5,7 +5,7 @@ use super::error_value::ErrorValue;
 use super::refusal::{Refusal, RefusalHook};
 use super::rejection::{Rejection, RejectionKind};
 use super::response::{header, set_problem_code};
-use super::surface::{Operation, PreparedResponse, Surface};
+use super::surface::{Fault, Operation, PreparedResponse, Surface};
 use crate::Writer;
 use axum::body::Body;
 use http::{Response, StatusCode};
@@ -36,7 +36,10 @@ impl ErrorContext<'_> {
             Some(prepared) => self.prepared(prepared, &rejection),
             None => self.undocumented(status, &rejection),
         });
-        if let Some(advice) = rejection.advice {
+        // `Accept-Patch` and `Accept-Encoding` only have a meaning with 415, and a contract can choose another status.
+        let is_other_status = matches!(rejection.kind, RejectionKind::Fault(Fault::MediaType))
+            && status != StatusCode::UNSUPPORTED_MEDIA_TYPE;
+        if let Some(advice) = rejection.advice.filter(|_| !is_other_status) {
             response.headers_mut().insert(advice.name, header(&advice.value));
         }
         add_challenges(&mut response, self.surface, self.operation);

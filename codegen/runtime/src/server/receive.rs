@@ -11,7 +11,7 @@ use crate::message::media::choose;
 use crate::message::received::Received;
 use bytes::Bytes;
 use futures_core::Stream;
-use http::header::{ACCEPT, ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE};
+use http::header::{ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE};
 use http::{HeaderName, Method};
 use std::pin::Pin;
 use std::task::{Context as TaskContext, Poll};
@@ -36,8 +36,11 @@ pub(super) fn is_absent(context: &Context, body: &axum::body::Body) -> bool {
 pub(super) fn choose_media(context: &Context, media: &[Media]) -> Result<usize, Rejection> {
     let reject = || {
         let expected: Vec<_> = media.iter().map(|media| media.media_type).collect();
-        let name = if context.parts.method == Method::PATCH { HeaderName::from_static("accept-patch") } else { ACCEPT };
-        Rejection::fault(Fault::MediaType, response_text::media_type(&expected)).advising(name, expected.join(", "))
+        let rejection = Rejection::fault(Fault::MediaType, response_text::media_type(&expected));
+        if context.parts.method != Method::PATCH {
+            return rejection;
+        }
+        rejection.advising(HeaderName::from_static("accept-patch"), expected.join(", "))
     };
     let headers = &context.parts.headers;
     let mut codings =

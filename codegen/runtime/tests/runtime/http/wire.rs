@@ -1,7 +1,9 @@
 //! The exact text of requests and responses.
 
+use super::operations::{PatchPetRequest, PatchPetResponse};
 use super::shop::{Iter, Shop};
-use counterpart::server::{Fault, Options, RefusalReason, Service, ServiceError};
+use super::surface::SURFACE;
+use counterpart::server::{Fault, Operation, Options, RefusalReason, Service, ServiceError, Surface};
 use http::{Request, Response};
 use std::time::Duration;
 use tower_service::Service as _;
@@ -344,8 +346,10 @@ async fn header_fields_are_read_and_advised_as_http_defines() {
         ("GET /v1/pets/1\nauthorization: Bearer ada\nif-none-match: a\nif-none-match: b", "200\n"),
         ("POST /v1/upload\nx-wish: a\nx-wish: b", "400\n"),
         (&format!("{post}\ncontent-encoding: Identity\n\n{{\"name\":\"Rex\"}}"), "201\n"),
-        (&format!("{post}\ncontent-encoding: identity, gzip\n\n{{}}"), "\naccept-encoding: identity\n"),
-        ("PATCH /v1/pets/1\nauthorization: Bearer ada\ncontent-type: a/b\n\n{}", "\naccept-patch: application/json\n"),
+        (
+            "POST /v1/upload\ncontent-type: text/plain\ncontent-encoding: identity, gzip\n\nx",
+            "\naccept-encoding: identity\n",
+        ),
         (
             "POST /v1/upload\naccept: text/plain\ncontent-type: text/plain\n\nü",
             "\ncontent-type: text/plain; charset=utf-8\n",
@@ -354,4 +358,13 @@ async fn header_fields_are_read_and_advised_as_http_defines() {
         let response = exchange(&service, request).await;
         assert!(response.contains(expected), "{request}\n{response}");
     }
+}
+
+#[tokio::test]
+async fn only_415_names_the_media_types_of_a_patch() {
+    let request = "PATCH /v1/pets/1\nauthorization: Bearer ada\ncontent-type: a/b\n\n{}";
+    assert!(!exchange(&Shop::default().service(), request).await.contains("accept-patch"));
+    let operations = vec![Operation::of::<PatchPetRequest, PatchPetResponse>()].leak();
+    let plain = Service::new(Box::leak(Box::new(Surface { operations, ..SURFACE })), super::ping::Router);
+    assert!(exchange(&plain, request).await.starts_with("415\naccept-patch: application/json\n"));
 }

@@ -119,6 +119,9 @@ async fn the_stream_of_pages_ends_with_the_first_problem() {
     let request = ListProviderBundleVersionsRequest { id: id(BUNDLE), limit: Some(2), cursor: None };
     let mut pages = client.list_provider_bundle_versions_pages(request);
     let problem = pages.next().await.expect("an outcome").expect_err("eve sees nothing");
-    assert_eq!(problem.to_string(), "permission_denied (403)");
+    assert_eq!(
+        problem.to_string(),
+        "permission_denied (403): the caller does not hold observe on this provider_bundle"
+    );
     assert!(pages.next().await.is_none());
 }

@@ -1,5 +1,6 @@
 //! Bodies of requests and responses, complete or as streams.
 
+use crate::body_watch::Watch;
 use crate::violation::DecodeError;
 use bytes::Bytes;
 use futures_core::Stream;
@@ -8,10 +9,16 @@ use pin_project_lite::pin_project;
 use std::error::Error;
 use std::fmt;
 use std::pin::Pin;
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::task::{Context, Poll, ready};
 
 pub(crate) type ByteStream = Pin<Box<dyn Stream<Item = Result<Bytes, BodyError>> + Send>>;
+
+/// Sending more bytes than this can take long, so a client watches their progress.
+#[cfg(feature = "client")]
+pub(crate) const LARGE: usize = 1 << 20;
+/// A watched body yields complete content in pieces of this size.
+const PIECE: usize = 64 << 10;
 
 /// The reason why a body is incomplete.
 #[derive(Debug)]
@@ -69,11 +76,12 @@ pub struct Body {
     source: Mutex<Source>,
     media_type: Option<Box<str>>,
     file_name: Option<Box<str>>,
+    watch: Option<Arc<Watch>>,
 }
 
 impl Body {
     fn new(source: Source) -> Self {
-        Self { source: Mutex::new(source), media_type: None, file_name: None }
+        Self { source: Mutex::new(source), media_type: None, file_name: None, watch: None }
     }
     /// An empty body.
     pub fn empty() -> Self {
@@ -133,7 +141,22 @@ impl Body {
             Source::Whole(bytes) => Source::Whole(bytes.clone()),
             other => std::mem::replace(other, Source::Sent),
         };
-        Self { source: Mutex::new(taken), media_type: self.media_type.clone(), file_name: self.file_name.clone() }
+        Self {
+            source: Mutex::new(taken),
+            media_type: self.media_type.clone(),
+            file_name: self.file_name.clone(),
+            watch: None,
+        }
+    }
+    pub(crate) fn watched(self, watch: Arc<Watch>) -> Self {
+        Self { watch: Some(watch), ..self }
+    }
+    /// Tells the watch of an error that a reader has found in the content.
+    pub(crate) fn blame(&self, error: BodyError) -> BodyError {
+        if let Some(watch) = &self.watch {
+            watch.note_error(&error);
+        }
+        error
     }
     /// The body that remains after a stream was sent.
     pub(crate) fn sent() -> Self {
@@ -183,15 +206,21 @@ impl fmt::Debug for Body {
 impl Stream for Body {
     type Item = Result<Bytes, BodyError>;
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
-        match self.source_mut() {
+        let is_watched = self.watch.is_some();
+        let polled = match self.source_mut() {
             Source::Whole(bytes) if bytes.is_empty() => Poll::Ready(None),
+            Source::Whole(bytes) if is_watched && bytes.len() > PIECE => Poll::Ready(Some(Ok(bytes.split_to(PIECE)))),
             Source::Whole(bytes) => Poll::Ready(Some(Ok(std::mem::take(bytes)))),
             Source::Stream(stream) => stream.as_mut().poll_next(context),
             source @ Source::Sent => {
                 *source = Source::Whole(Bytes::new());
                 Poll::Ready(Some(Err(BodyError::Sent)))
             }
+        };
+        if let Some(watch) = self.watch.as_ref().filter(|_| polled.is_ready()) {
+            watch.note_chunk();
         }
+        polled
     }
 }
 impl http_body::Body for Body {
@@ -250,7 +279,7 @@ impl Future for Collect {
         let this = &mut *self;
         loop {
             match ready!(Pin::new(&mut this.body).poll_next(context)).transpose()? {
-                Some(bytes) => this.gathered.add(bytes).map_err(BodyError::TooLarge)?,
+                Some(bytes) => this.gathered.add(bytes).map_err(|limit| this.body.blame(BodyError::TooLarge(limit)))?,
                 None => return Poll::Ready(Ok(this.gathered.take())),
             }
         }

@@ -151,6 +151,7 @@ pub(crate) mod parameter {
     pub(crate) const NO_BOUNDARY: &str = "is not valid multipart: the media type has no boundary";
     pub(crate) const BOUNDARY_MISSING: &str = "is not valid multipart: the boundary does not occur";
     pub(crate) const INCOMPLETE_PART: &str = "is not valid multipart: the last part is incomplete";
+    pub(crate) const LONG_PART_HEAD: &str = "is not valid multipart: the header fields of a part exceed 16 KiB";
     pub(crate) const UNNAMED_PART: &str = "is not valid multipart: a part has no name";
 
     pub(crate) fn too_many_parts(max: usize) -> String {

@@ -101,6 +101,8 @@ mod ask;
 mod assertion;
 #[cfg(any(feature = "client", feature = "server"))]
 mod body;
+#[cfg(any(feature = "client", feature = "server"))]
+mod body_watch;
 #[cfg(feature = "serde")]
 mod bridge;
 #[cfg(feature = "client")]

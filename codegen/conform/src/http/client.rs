@@ -2,15 +2,15 @@
 
 use std::error::Error;
 use std::fmt::Write as _;
-use std::io::{Read, Write as _};
+use std::io::{BufRead, BufReader, Read, Write as _};
 use std::net::IpAddr;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicU32, Ordering};
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use counterpart_diagnostic::render::escape;
 use reqwest::blocking;
-use reqwest::header::{HeaderMap, HeaderName, HeaderValue};
+use reqwest::header::{CONTENT_TYPE, HeaderMap, HeaderName, HeaderValue};
 use reqwest::{Method, Url, redirect, retry};
 use serde_json::Value;
 
@@ -141,7 +141,7 @@ impl Client {
         secrets.fold(text.to_owned(), |text, secret| text.replace(secret.as_str(), "***"))
     }
 
-    /// Sends a request and reads the whole response.
+    /// Sends a request and reads the response.
     pub fn send(&self, request: &Request) -> Result<Response, SendError> {
         let broken = |error: String| SendError::Broken(format!("the request cannot be sent: {error}"));
         let method = Method::from_bytes(request.method.as_bytes()).map_err(|error| broken(error.to_string()))?;
@@ -156,13 +156,38 @@ impl Client {
             .map(|(name, value)| (name.as_str().to_owned(), String::from_utf8_lossy(value.as_bytes()).into_owned()))
             .collect();
         let status = response.status().as_u16();
-        let mut body = Vec::new();
-        let read = response.take(MAX_BODY + 1).read_to_end(&mut body);
-        read.map_err(|error| SendError::Broken(format!("the response with status {status} is incomplete: {error}")))?;
+        let body = self.read_body(response);
+        let body = body
+            .map_err(|error| SendError::Broken(format!("the response with status {status} is incomplete: {error}")))?;
         if body.len() as u64 > MAX_BODY {
             return Err(SendError::Broken(format!("the response with status {status} is larger than 32 MiB")));
         }
         Ok(Response { status, headers, body })
+    }
+
+    /// A stream need not end. Events are not checked, so none are read, and lines only until the timeout.
+    fn read_body(&self, response: blocking::Response) -> std::io::Result<Vec<u8>> {
+        let media_type = response.headers().get(CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default();
+        let essence = media_type.split(';').next().unwrap_or_default().trim().to_ascii_lowercase();
+        let mut body = Vec::new();
+        if essence == "text/event-stream" {
+            return Ok(body);
+        }
+        if !["jsonl", "ndjson", "jsonlines", "json-seq"].iter().any(|suffix| essence.ends_with(suffix)) {
+            return response.take(MAX_BODY + 1).read_to_end(&mut body).map(|_| body);
+        }
+        let (since, mut lines) = (Instant::now(), BufReader::new(response.take(MAX_BODY + 1)));
+        // Half of the limit leaves room for the last line.
+        while since.elapsed() < self.timeout && (body.len() as u64) < MAX_BODY / 2 {
+            let mut line = Vec::new();
+            match lines.read_until(b'\n', &mut line) {
+                Ok(0) => break,
+                Ok(_) => body.append(&mut line),
+                Err(error) if since.elapsed() < self.timeout => return Err(error),
+                Err(_) => break,
+            }
+        }
+        Ok(body)
     }
 
     fn describe(&self, error: &reqwest::Error) -> SendError {

@@ -6,7 +6,7 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{TcpListener, TcpStream};
 use std::time::Duration;
 
-use counterpart_conform::http::{Calls, Client, Document, Format, Options, Report, check_server};
+use counterpart_conform::http::{Calls, Client, Document, Format, Options, Report, Request, check_server};
 use serde_json::{Value, json};
 
 const DOCUMENT: &str = r"
@@ -181,4 +181,22 @@ fn planted_faults_are_found_once_each() {
     let reports = faults.map(|(name, respond)| format!("# {name}\n{}", findings(respond, Calls::All)));
     assert!(reports.iter().all(|report| report.contains("\nfail ")), "{reports:#?}");
     insta::assert_snapshot!(reports.join("\n"));
+}
+
+#[test]
+fn a_stream_that_stays_open_is_a_response() {
+    for (media_type, read) in [("text/event-stream", ""), ("application/jsonl", "1\n")] {
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let url = format!("http://{}", listener.local_addr().unwrap());
+        let server = std::thread::spawn(move || {
+            let (mut stream, _) = listener.accept().unwrap();
+            BufReader::new(&stream).lines().find(|line| line.as_ref().unwrap().is_empty());
+            write!(stream, "HTTP/1.1 200 OK\r\nContent-Type: {media_type}\r\n\r\n1\n{{").unwrap();
+            stream
+        });
+        let client = Client::new(&url, Vec::new(), Duration::from_secs(5)).unwrap();
+        let response = client.send(&Request::new("GET", "/")).unwrap();
+        assert_eq!((response.status, &*response.body), (200, read.as_bytes()));
+        drop(server.join().unwrap());
+    }
 }

@@ -56,6 +56,15 @@ impl<'c, R, E> CallFuture<'c, R, E> {
         }
         self
     }
+
+    /// Resumes an event stream after the event with this id, which [`Events::last_event_id`](crate::Events::last_event_id)
+    /// returns. With `None`, the stream starts as usual.
+    pub fn with_last_event_id(self, id: Option<&str>) -> Self {
+        match id {
+            Some(id) => self.with_header("last-event-id", id.as_bytes()),
+            None => self,
+        }
+    }
 }
 
 impl State<'_> {

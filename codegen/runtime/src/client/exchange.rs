@@ -1,4 +1,4 @@
-//! TransportFuture a request once and receiving its response.
+//! Sending a request once and receiving its response.
 //!
 //! The futures are written by hand instead of as `async` blocks, which keep two copies of each value that they move.
 //! They are part of every call.
@@ -6,10 +6,14 @@
 use super::error::TransportError;
 use super::incoming::{Arrived, Awaited, ExpectedResponses, Failure, Incoming, arrived};
 use super::transport::{Transport, TransportFuture};
-use crate::body::{Body, Collect};
+use crate::body::{Body, Collect, LARGE};
+use crate::body_watch::{Paced, Watch};
+use crate::message::Format;
+use crate::message::received::Received;
 use http::Method;
 use pin_project_lite::pin_project;
 use std::pin::Pin;
+use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
 use tokio::time::Sleep;
@@ -70,19 +74,36 @@ impl Future for Exchange<'_> {
     }
 }
 
+/// How long an attempt waits.
+#[derive(Clone, Copy)]
+pub(super) struct Timeouts {
+    /// For the response, and for each chunk of an upload or a download.
+    pub(super) call: Option<Duration>,
+    /// For the next bytes of events or lines.
+    pub(super) items: Option<Duration>,
+}
+
 pin_project! {
-    /// An exchange with a timeout, which starts when the future is first polled.
+    /// An exchange with a timeout, which starts when the future is first polled, and again whenever an upload advances.
     pub(super) struct Timed<'c> {
         exchange: Exchange<'c>,
-        timeout: Option<Duration>,
+        timeouts: Timeouts,
+        upload: Option<Arc<Watch>>,
         #[pin]
         over: Option<Sleep>,
     }
 }
 
 impl<'c> Timed<'c> {
-    pub(super) fn new(exchange: Exchange<'c>, timeout: Option<Duration>) -> Self {
-        Self { exchange, timeout, over: None }
+    pub(super) fn new(mut exchange: Exchange<'c>, timeouts: Timeouts) -> Self {
+        let mut upload = None;
+        if let State::Written(Some(request)) = &mut exchange.state
+            && request.body().whole().is_none_or(|bytes| bytes.len() > LARGE)
+        {
+            let body = std::mem::take(request.body_mut());
+            *request.body_mut() = body.watched(Arc::clone(upload.insert(Arc::default())));
+        }
+        Self { exchange, timeouts, upload, over: None }
     }
 }
 
@@ -90,15 +111,36 @@ impl Future for Timed<'_> {
     type Output = Result<Incoming, Failure>;
     fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         let mut this = self.project();
-        if let Some(timeout) = this.timeout.take() {
-            this.over.set(Some(tokio::time::sleep(timeout)));
+        if this.over.is_none() {
+            this.over.set(this.timeouts.call.map(tokio::time::sleep));
         }
-        if let Poll::Ready(answer) = Pin::new(this.exchange).poll(context) {
-            return Poll::Ready(answer);
+        if let Poll::Ready(outcome) = Pin::new(this.exchange).poll(context) {
+            return Poll::Ready(outcome.map(|incoming| limit_pauses(incoming, *this.timeouts)));
         }
-        match this.over.as_pin_mut() {
-            None => Poll::Pending,
-            Some(over) => over.poll(context).map(|()| Err(Failure::Transport(TransportError::TimedOut))),
+        let (Some(mut over), Some(timeout)) = (this.over.as_pin_mut(), this.timeouts.call) else {
+            return Poll::Pending;
+        };
+        loop {
+            ready!(over.as_mut().poll(context));
+            let later = this.upload.as_ref().and_then(|upload| upload.last_chunk()?.checked_add(timeout));
+            match later.filter(|later| *later > over.deadline()) {
+                Some(later) => over.as_mut().reset(later),
+                None => return Poll::Ready(Err(Failure::Transport(TransportError::TimedOut))),
+            }
         }
     }
+}
+
+/// Limits the pauses of a streamed response.
+fn limit_pauses(mut incoming: Incoming, timeouts: Timeouts) -> Incoming {
+    let media = incoming.spec.media().get(incoming.message.media);
+    let is_file = media.is_some_and(|media| matches!(media.format, Format::Bytes));
+    if let Some(longest) = if is_file { timeouts.call } else { timeouts.items }
+        && let Some(body) = incoming.message.received.stream()
+    {
+        let media_type = body.media_type().map(str::to_owned);
+        let paced = Body::of(Box::pin(Paced::new(Box::pin(body), longest)));
+        incoming.message.received = Received::streamed(paced, media_type.as_deref());
+    }
+    incoming
 }

@@ -7,7 +7,12 @@ use std::time::Duration;
 #[non_exhaustive]
 pub struct ClientOptions {
     /// The timeout of each attempt, until the response is complete. For streams, until the header fields have arrived.
+    ///
+    /// It does not limit the length of uploads and downloads, but their pauses: it starts again with each chunk.
     pub timeout: Option<Duration>,
+    /// The longest pause in a stream of events or lines; a heartbeat ends a pause. Default: none, because not every
+    /// server sends heartbeats.
+    pub stream_timeout: Option<Duration>,
     /// The maximum size of response bodies in bytes. Streams are not limited.
     pub body_limit: u64,
     /// Whether to check requests against limits of the contract such as `maximum`, and fail with
@@ -28,6 +33,7 @@ impl Default for ClientOptions {
     fn default() -> Self {
         Self {
             timeout: Some(Duration::from_secs(30)),
+            stream_timeout: None,
             body_limit: 64 << 20,
             validates_requests: false,
             retries: true,

@@ -3,7 +3,7 @@
 use super::error::TransportError;
 use super::gzip;
 use super::transport::{Transport, TransportFuture};
-use crate::body::Body;
+use crate::body::{Body, LARGE};
 use crate::message::percent::{Plus, decode};
 use ::reqwest::Url;
 use base64::Engine;
@@ -142,7 +142,8 @@ impl Server {
         }
         *request.body_mut() = match body.whole() {
             Some(bytes) if bytes.is_empty() => None,
-            Some(bytes) => Some(bytes.into()),
+            Some(bytes) if bytes.len() <= LARGE => Some(bytes.into()),
+            Some(_) => Some(::reqwest::Body::wrap(body)),
             None => Some(::reqwest::Body::wrap_stream(body)),
         };
         request

@@ -2,7 +2,7 @@
 
 use super::credential::PreviousToken;
 use super::error::TransportError;
-use super::exchange::{Exchange, Timed};
+use super::exchange::{Exchange, Timed, Timeouts};
 use super::incoming::{ExpectedResponses, Failure, Incoming};
 use super::outgoing::Outgoing;
 use super::{Client, retry};
@@ -101,7 +101,8 @@ impl<'c> UnsentCall<'c> {
 
     fn once(&self, request: http::Request<Body>) -> Timed<'c> {
         let Client(inner) = self.client;
-        Timed::new(Exchange::new(&*inner.transport, request, self.expected, inner.options.body_limit), self.timeout)
+        let timeouts = Timeouts { call: self.timeout, items: inner.options.stream_timeout };
+        Timed::new(Exchange::new(&*inner.transport, request, self.expected, inner.options.body_limit), timeouts)
     }
 }
 

@@ -56,6 +56,9 @@ pub struct Draft {
     pub(crate) cookies: String,
     pub(crate) media_type: Option<Cow<'static, str>>,
     pub(crate) payload: Payload,
+    /// Whether the payload consists of whole events, between which comments can be inserted.
+    #[cfg_attr(not(feature = "server"), allow(dead_code, reason = "only servers send heartbeats"))]
+    pub(crate) has_events: bool,
     /// The code, if the message is a coded problem.
     pub(crate) code: Option<&'static str>,
     /// The path of the request that this message responds to.
@@ -285,6 +288,7 @@ impl Draft {
     /// Sends server-sent events.
     pub fn events<T: Encode + 'static>(&mut self, media_type: &'static str, plain: bool, events: &Events<T>) {
         let media_type = Media::new(media_type, Format::Events { plain }).written();
+        self.has_events = true;
         self.set(media_type, Payload::Stream(events.to_body(plain, self.direction)));
     }
     /// Sends JSON lines.

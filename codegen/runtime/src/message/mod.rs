@@ -8,7 +8,7 @@ mod kind;
 pub(crate) mod media;
 mod pairs;
 mod parameter;
-mod parts;
+pub(crate) mod parts;
 mod parts_draft;
 pub(crate) mod percent;
 pub(crate) mod reader;
@@ -16,6 +16,7 @@ pub(crate) mod received;
 mod restyle;
 mod shape;
 mod show;
+pub(crate) mod splitter;
 #[cfg(test)]
 mod style_tests;
 pub(crate) mod template;

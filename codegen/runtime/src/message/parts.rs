@@ -2,15 +2,13 @@
 
 use super::fields::Fields;
 use super::kind::is_json;
-use super::media::{essence, parameter};
+use super::media::essence;
+use super::splitter::{Piece, Splitter};
 use super::{Format, Kind, Parameter};
 use crate::body::Body;
 use crate::error_text::{self, parameter as parameter_text};
 use bytes::Bytes;
 use std::borrow::Cow;
-
-/// The maximum number of parts in a body.
-const MAX_PARTS: usize = 1000;
 
 /// The description of a part.
 #[derive(Debug, Clone, Copy)]
@@ -62,17 +60,32 @@ impl<T: Multipart> Multipart for Option<T> {
 
 /// A part as received.
 #[derive(Debug)]
-struct Raw {
-    name: String,
+pub(crate) struct Raw {
+    pub(crate) name: String,
     file_name: Option<String>,
     media_type: Option<String>,
-    bytes: Bytes,
+    pub(crate) bytes: Bytes,
+    /// Takes the place of `bytes` in a file that a server has received.
+    pub(crate) file: Option<Body>,
 }
 
 /// Reads a complete multipart body.
 pub(super) fn read(body: &Bytes, media_type: &str, rules: &'static [PartRule]) -> Result<Fields, String> {
-    let boundary = parameter(media_type, "boundary").filter(|boundary| (1..=70).contains(&boundary.len()));
-    let mut raws = split(body, boundary.ok_or(parameter_text::NO_BOUNDARY)?)?;
+    let (mut splitter, mut raws) = (Splitter::new(media_type)?, Vec::new());
+    splitter.push(body.clone());
+    while let Some(piece) = splitter.next_piece()? {
+        match piece {
+            Piece::Head(head) => raws.push(part(&head)?),
+            // the content of a complete part is a single piece
+            Piece::Content(bytes) => raws.last_mut().into_iter().for_each(|raw| raw.bytes = bytes.clone()),
+        }
+    }
+    splitter.finish()?;
+    Ok(fields_of(raws, rules))
+}
+
+/// Assigns parts to their rules. Those without one are ignored.
+pub(crate) fn fields_of(mut raws: Vec<Raw>, rules: &'static [PartRule]) -> Fields {
     let parameters: Vec<Parameter> = rules.iter().map(|rule| Parameter::part(rule.name)).collect();
     let mut fields = Fields::with(Cow::Owned(parameters));
     for rule in rules {
@@ -84,11 +97,11 @@ pub(super) fn read(body: &Bytes, media_type: &str, rules: &'static [PartRule]) -
         }
     }
     fields.close();
-    Ok(fields)
+    fields
 }
 
 fn body_of(raw: Raw) -> Body {
-    let mut body = Body::from(raw.bytes);
+    let mut body = raw.file.unwrap_or_else(|| Body::from(raw.bytes));
     if let Some(media_type) = raw.media_type {
         body = body.with_media_type(media_type);
     }
@@ -126,40 +139,9 @@ fn push_one(out: &mut String, rule: &PartRule, raw: &Raw) -> Result<(), &'static
     if is_json(text) { Ok(()) } else { Err(parameter_text::JSON) }
 }
 
-/// Splits a body at its boundary (RFC 2046).
-fn split(body: &Bytes, boundary: &str) -> Result<Vec<Raw>, String> {
-    let delimiter = format!("\r\n--{boundary}");
-    let first = delimiter.get(2..).unwrap_or_default();
-    let mut at = if body.starts_with(first.as_bytes()) {
-        first.len()
-    } else {
-        find(body, 0, delimiter.as_bytes()).ok_or(parameter_text::BOUNDARY_MISSING)? + delimiter.len()
-    };
-    let mut raws = Vec::new();
-    loop {
-        let rest = body.get(at..).unwrap_or_default();
-        if rest.starts_with(b"--") {
-            return Ok(raws);
-        }
-        let line = rest.iter().take_while(|byte| matches!(byte, b' ' | b'\t')).count();
-        if rest.get(line..line + 2) != Some(b"\r\n") {
-            return Err(parameter_text::INCOMPLETE_PART.to_owned());
-        }
-        if raws.len() == MAX_PARTS {
-            return Err(parameter_text::too_many_parts(MAX_PARTS));
-        }
-        // a part without header fields starts with the empty line
-        let start = at + line;
-        let end = find(body, start, delimiter.as_bytes()).ok_or(parameter_text::INCOMPLETE_PART)?;
-        raws.push(part(body, start, end)?);
-        at = end + delimiter.len();
-    }
-}
-
-fn part(body: &Bytes, start: usize, end: usize) -> Result<Raw, String> {
-    let blank = find(body.get(..end).unwrap_or_default(), start, b"\r\n\r\n").ok_or(parameter_text::UNNAMED_PART)?;
-    let head =
-        std::str::from_utf8(body.get(start..blank).unwrap_or_default()).map_err(|_| parameter_text::UNNAMED_PART)?;
+/// A part with this header section, still without content.
+pub(crate) fn part(head: &[u8]) -> Result<Raw, String> {
+    let head = std::str::from_utf8(head).map_err(|_| parameter_text::UNNAMED_PART)?;
     let (mut name, mut file_name, mut media_type) = (None, None, None);
     for line in head.split("\r\n") {
         let Some((field, value)) = line.split_once(':') else { continue };
@@ -172,12 +154,7 @@ fn part(body: &Bytes, start: usize, end: usize) -> Result<Raw, String> {
         }
     }
     let media_type = media_type.filter(|media_type| !essence(media_type).is_empty());
-    Ok(Raw {
-        name: name.ok_or(parameter_text::UNNAMED_PART)?,
-        file_name,
-        media_type,
-        bytes: body.slice(blank + 4..end),
-    })
+    Ok(Raw { name: name.ok_or(parameter_text::UNNAMED_PART)?, file_name, media_type, bytes: Bytes::new(), file: None })
 }
 
 /// A parameter of `Content-Disposition`, without its quotes.
@@ -223,19 +200,6 @@ fn unquote(inner: &str) -> Option<(String, &str)> {
 fn extended(value: &str) -> Option<String> {
     let text = value.splitn(3, '\'').nth(2)?;
     super::percent::decode(text, super::percent::Plus::Itself).map(Cow::into_owned)
-}
-
-/// The position of a byte sequence, searching from `from`.
-fn find(body: &[u8], from: usize, needle: &[u8]) -> Option<usize> {
-    let (first, rest) = needle.split_first()?;
-    let mut at = from;
-    loop {
-        at += body.get(at..)?.iter().position(|byte| byte == first)?;
-        if body.get(at + 1..)?.starts_with(rest) {
-            return Some(at);
-        }
-        at += 1;
-    }
 }
 
 #[cfg(test)]

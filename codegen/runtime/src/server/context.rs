@@ -4,13 +4,14 @@ use super::phase_groups::Plan;
 use super::policy::{Canonical, GateId};
 use super::request_id::RequestId;
 use super::surface::Operation;
+use crate::body_watch::Watch;
 use crate::message::Place;
 use crate::message::percent::{Plus, decode};
 use crate::tape::Tape;
 use crate::value::Value;
 use axum::extract::OriginalUri;
 use std::borrow::Cow;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::time::Instant;
 
 /// The parts of a request that are known before its body arrives.
@@ -23,6 +24,8 @@ pub struct Context {
     pub(super) request_id: RequestId,
     pub(super) deadline: Option<Instant>,
     pub(super) checks_responses: bool,
+    /// Set if the handler reads the body, or parts of it.
+    pub(super) body_watch: OnceLock<Arc<Watch>>,
 }
 
 /// The path that the client sent. In a nested service, the path of the request lacks the prefix.
@@ -33,6 +36,9 @@ pub(super) fn sent_path(parts: &http::request::Parts) -> &str {
 impl Context {
     pub(super) fn operation(&self) -> &'static Operation {
         self.plan.operation
+    }
+    pub(super) fn watch_body(&self) -> Arc<Watch> {
+        self.body_watch.get_or_init(Arc::default).clone()
     }
     /// The path of the request, as problems name it.
     pub(super) fn instance(&self) -> &str {

@@ -64,7 +64,9 @@ impl<'a> Exchange<'a> {
         Box::pin(async move {
             match outcome.await {
                 Ok(response) => checked::<R>(&context, write_response(&context, &response, true)),
-                Err(failure) => checked::<E>(&context, write_response(&context, &failure.into_problem()?, false)),
+                Err(failure) => {
+                    checked::<E>(&context, write_response(&context, &failure.into_problem(&context)?, false))
+                }
             }
         })
     }
@@ -94,7 +96,7 @@ impl<'a> Exchange<'a> {
             let response = match outcome.await {
                 Ok(response) => response,
                 Err(failure) => {
-                    return checked::<E>(&context, write_response(&context, &failure.into_problem()?, false));
+                    return checked::<E>(&context, write_response(&context, &failure.into_problem(&context)?, false));
                 }
             };
             let response = complete(response, completion).await?;

@@ -1,5 +1,6 @@
 //! Errors of handlers: problems of the contract, and internal failures.
 
+use super::context::Context;
 use super::rejection::{Rejection, RejectionKind, RequestViolation};
 use super::surface::Fault;
 use crate::ConstraintError;
@@ -15,6 +16,7 @@ type Cause = Box<dyn Error + Send + Sync>;
 /// `?` creates it from a problem that the operation documents, from the error enum of an operation that documents no
 /// others, and from any other error, such as one of a database. The last becomes [`Failure::Internal`]: the cause is
 /// logged together with its location, and the caller receives the contract's response to internal errors, or status 500.
+/// But if reading the body of the request has failed, that is the caller's fault, and the status is 413, 408 or 400.
 ///
 /// ```
 /// use counterpart::server::{Call, Failure};
@@ -73,7 +75,7 @@ impl<E> From<ConstraintError> for Failure<E> {
 
 impl<E> Failure<E> {
     /// The problem of the contract, or the rejection that leads to another response. Internal failures are logged.
-    pub(super) fn into_problem(self) -> Result<E, Rejection> {
+    pub(super) fn into_problem(self, context: &Context) -> Result<E, Rejection> {
         match self {
             Self::Problem(problem) => Ok(problem),
             Self::Invalid(error) => {
@@ -81,6 +83,10 @@ impl<E> Failure<E> {
                 Err(Rejection::invalid(RejectionKind::Fault(Fault::Constraint), violations).after_call())
             }
             Self::Internal(failure) => {
+                if let Some(error) = context.body_watch.get().and_then(|watch| watch.take_error()) {
+                    tracing::info!(cause = failure.cause() as &dyn Error, "the request body has failed");
+                    return Err(super::receive::rejection(error).after_call());
+                }
                 failure.log();
                 Err(Rejection::internal().after_call())
             }

@@ -33,6 +33,7 @@ mod rejection;
 mod request_id;
 mod response;
 mod response_check;
+mod response_stream;
 mod response_text;
 mod route;
 mod router;
@@ -40,7 +41,9 @@ mod security;
 mod service;
 #[cfg(feature = "serve")]
 mod serving;
+mod spool;
 mod surface;
+mod upload;
 
 pub use audit::{AuditEntry, AuditOutcome, EventEntry};
 pub use authorization::{Check, RowCheck, Unavailable};

@@ -16,8 +16,12 @@ use std::time::Duration;
 pub struct Options {
     /// The maximum size of request bodies in bytes, for operations whose contract sets none.
     pub body_limit: u64,
-    /// The time in which a request body must arrive. For streamed bodies it is the longest pause between two chunks.
+    /// The time in which a request body must arrive. For streamed and multipart bodies it is the longest pause between two
+    /// chunks.
     pub body_timeout: Duration,
+    /// The pause after which an event stream gets a comment, so that proxies keep it open and vanished callers are noticed.
+    /// Default: 15 s.
+    pub heartbeat: Option<Duration>,
     /// The time from the arrival of a request until its handler has returned, including the authenticator and the
     /// authorization check; unlimited if `None`.
     pub deadline: Option<Duration>,
@@ -36,6 +40,7 @@ impl Default for Options {
         Self {
             body_limit: 2 << 20,
             body_timeout: Duration::from_secs(30),
+            heartbeat: Some(Duration::from_secs(15)),
             deadline: None,
             accepts_request_ids: true,
             target_limit: 8 << 10,

@@ -16,9 +16,10 @@ use super::response_text;
 use super::security::{Need, PresentedCredentials, presented_credentials};
 use super::service::Inner;
 use super::surface::Fault;
+use super::upload::receive_parts;
 use crate::message::fields::{Fields, Sources};
 use crate::message::received::{Message, Received};
-use crate::message::{Media, ResponseSpec};
+use crate::message::{Format, Media, ResponseSpec};
 use axum::body::Body;
 use bytes::Bytes;
 use std::sync::Arc;
@@ -123,7 +124,7 @@ impl<'a> Pipeline<'a> {
                 }
                 Ok(_) => lacking = lacking.or(Some(required)),
                 Err(failure) => {
-                    let reason = failure.into_problem()?;
+                    let reason = failure.into_problem(self.context)?;
                     tracing::debug!(%reason, "authentication failed");
                 }
             }
@@ -236,7 +237,11 @@ impl<'a> Pipeline<'a> {
     async fn check_size(&mut self) -> Result<(), Rejection> {
         let accepted = self.accepted_media();
         let may_be_streamed = accepted.iter().any(|media| media.format.is_streamed());
-        if self.media.is_some() || accepted.is_empty() || may_be_streamed {
+        let is_multipart = || {
+            let chosen = receive::choose_media(self.context, accepted).ok().and_then(|index| accepted.get(index));
+            chosen.is_some_and(|media| matches!(media.format, Format::Multipart(_)))
+        };
+        if self.media.is_some() || accepted.is_empty() || may_be_streamed || is_multipart() {
             return self.receive_body().await;
         }
         self.receive_bytes().await
@@ -246,10 +251,19 @@ impl<'a> Pipeline<'a> {
     async fn receive_body(&mut self) -> Result<(), Rejection> {
         self.check_media_type()?;
         let Some(media) = self.media.and_then(|index| self.accepted_media().get(index)) else { return Ok(()) };
-        if media.format.is_streamed() {
-            self.stream_body()?;
-        } else {
-            self.receive_bytes().await?;
+        match media.format {
+            Format::Multipart(rules) => {
+                if let Some(body) = self.take_stream()? {
+                    self.body = RequestBody::Received(Box::pin(receive_parts(body, self.context, rules)).await?);
+                }
+            }
+            format if format.is_streamed() => {
+                if let Some(body) = self.take_stream()? {
+                    self.body =
+                        RequestBody::Received(Received::streamed(body, Some(receive::media_type(self.context))));
+                }
+            }
+            _ => self.receive_bytes().await?,
         }
         if let RequestBody::Bytes(bytes) = &mut self.body {
             let received = Received::whole(std::mem::take(bytes), media, receive::media_type(self.context));
@@ -266,14 +280,10 @@ impl<'a> Pipeline<'a> {
         Ok(())
     }
 
-    /// Prepares a body that the handler reads while it arrives.
-    fn stream_body(&mut self) -> Result<(), Rejection> {
-        let limit = receive::limit(self.context, &self.inner.options);
-        if let Some(body) = self.take_body(limit)? {
-            let media_type = receive::media_type(self.context);
-            self.body = RequestBody::Received(receive::streamed(body, limit, &self.inner.options, media_type));
-        }
-        Ok(())
+    /// Takes the body for reading it while it arrives.
+    fn take_stream(&mut self) -> Result<Option<crate::Body>, Rejection> {
+        let body = self.take_body(receive::limit(self.context, &self.inner.options))?;
+        Ok(body.map(|body| receive::streamed(body, self.context, &self.inner.options)))
     }
 
     /// Takes the body unless it was taken before. A body that announces too many bytes stays unread.

@@ -2,21 +2,23 @@
 
 use super::context::Context;
 use super::options::Options;
-use super::rejection::Rejection;
+use super::rejection::{Rejection, RejectionKind, RequestViolation};
 use super::response_text;
 use super::surface::{Fault, ServiceError};
-use crate::body::{Body, BodyError, ByteStream, Gathered};
+use crate::body::{Body, BodyError, Gathered};
+use crate::body_watch::{Paced, Watch};
 use crate::message::Media;
 use crate::message::media::choose;
-use crate::message::received::Received;
+use crate::violation::{DecodeError, ViolationKind};
 use bytes::Bytes;
 use futures_core::Stream;
 use http::header::{ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE};
 use http::{HeaderName, Method};
 use std::pin::Pin;
-use std::task::{Context as TaskContext, Poll};
+use std::sync::Arc;
+use std::task::{Context as TaskContext, Poll, ready};
 use std::time::Duration;
-use tokio::time::{Instant, Sleep, sleep};
+use tokio::time::{Sleep, sleep};
 
 /// The media type of bodies without a `Content-Type`.
 const UNKNOWN: &str = "application/octet-stream";
@@ -74,10 +76,25 @@ pub(super) fn limit(context: &Context, options: &Options) -> u64 {
 }
 
 /// A body that is passed on while it is still arriving.
-pub(super) fn streamed(body: axum::body::Body, limit: u64, options: &Options, media_type: &str) -> Received {
-    let stream: ByteStream = Box::pin(Body::from_http(body));
-    let limited = Limited { stream, left: limit, limit, timeout: options.body_timeout, timer: None };
-    Received::streamed(Body::of(Box::pin(limited)), Some(media_type))
+pub(super) fn streamed(body: axum::body::Body, context: &Context, options: &Options) -> Body {
+    let stream = Paced::new(Box::pin(Body::from_http(body)), options.body_timeout);
+    let (limit, watch) = (limit(context, options), context.watch_body());
+    Body::of(Box::pin(Limited { stream, left: limit, limit, watch: watch.clone() })).watched(watch)
+}
+
+/// The response to a streamed body that has failed.
+pub(super) fn rejection(error: BodyError) -> Rejection {
+    match error {
+        BodyError::TooLarge(limit) => too_large(limit),
+        BodyError::TimedOut => Rejection::service(ServiceError::RequestTimeout, response_text::BODY_TIMEOUT),
+        BodyError::Decode(DecodeError::Invalid(invalid)) => {
+            let fault = if invalid.of(ViolationKind::Shape).is_some() { Fault::Shape } else { Fault::Constraint };
+            Rejection::invalid(RejectionKind::Fault(fault), RequestViolation::all(&invalid, None))
+        }
+        BodyError::Decode(error) => Rejection::unreadable(&error.to_string()),
+        BodyError::Malformed(sentence) => Rejection::fault(Fault::Unreadable, sentence),
+        BodyError::Sent | BodyError::Failed(_) => incomplete(&error),
+    }
 }
 
 /// Receives the whole body.
@@ -109,8 +126,7 @@ impl Future for Whole {
                 }
                 let timeout = this.timeout;
                 let timer = this.timer.get_or_insert_with(|| Box::pin(sleep(timeout)));
-                let slow = || Rejection::service(ServiceError::RequestTimeout, response_text::BODY_TIMEOUT);
-                return timer.as_mut().poll(context).map(|()| Err(slow()));
+                return timer.as_mut().poll(context).map(|()| Err(rejection(BodyError::TimedOut)));
             };
             match frame {
                 None => return Poll::Ready(Ok(this.gathered.take())),
@@ -127,36 +143,27 @@ impl Future for Whole {
 
 /// The rejection of a body that ends early. The connection may be gone, but a client that is still there gets a
 /// response.
-fn incomplete(error: &axum::Error) -> Rejection {
+fn incomplete(error: &dyn std::error::Error) -> Rejection {
     tracing::debug!(%error, "the request body is incomplete");
     Rejection::unreadable(response_text::BODY_INCOMPLETE)
 }
 
-/// A stream that enforces the size limit and the timeout.
+/// A stream that enforces the size limit, and tells the watch of all errors.
 struct Limited {
-    stream: ByteStream,
+    stream: Paced,
     left: u64,
     limit: u64,
-    timeout: Duration,
-    timer: Option<Pin<Box<Sleep>>>,
+    watch: Arc<Watch>,
 }
 
 impl Stream for Limited {
     type Item = Result<Bytes, BodyError>;
     fn poll_next(mut self: Pin<&mut Self>, context: &mut TaskContext<'_>) -> Poll<Option<Self::Item>> {
-        let timeout = self.timeout;
-        let Poll::Ready(item) = self.stream.as_mut().poll_next(context) else {
-            let timer = self.timer.get_or_insert_with(|| Box::pin(sleep(timeout)));
-            return timer.as_mut().poll(context).map(|()| Some(Err(BodyError::TimedOut)));
-        };
-        if let Some(timer) = &mut self.timer {
-            timer.as_mut().reset(Instant::now() + timeout);
-        }
-        let Some(Ok(bytes)) = &item else { return Poll::Ready(item) };
-        match self.left.checked_sub(bytes.len() as u64) {
-            Some(left) => self.left = left,
-            None => return Poll::Ready(Some(Err(BodyError::TooLarge(self.limit)))),
-        }
-        Poll::Ready(item)
+        let Some(item) = ready!(Pin::new(&mut self.stream).poll_next(context)) else { return Poll::Ready(None) };
+        let item = item.and_then(|bytes| {
+            self.left = self.left.checked_sub(bytes.len() as u64).ok_or(BodyError::TooLarge(self.limit))?;
+            Ok(bytes)
+        });
+        Poll::Ready(Some(item.inspect_err(|error| self.watch.note_error(error))))
     }
 }

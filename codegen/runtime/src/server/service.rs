@@ -13,6 +13,7 @@ use super::refusal::{Refusal, RefusalHook};
 use super::rejection::Rejection;
 use super::request_id::{self, RequestId};
 use super::response::{HandlerResponse, header};
+use super::response_stream::prepare_stream;
 use super::response_text;
 use super::route::{Found, Routes};
 use super::surface::{Operation, ServiceError, Surface};
@@ -24,7 +25,7 @@ use http::{Method, Request, Response, StatusCode, Version};
 use std::convert::Infallible;
 use std::fmt;
 use std::pin::Pin;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::task::{Poll, ready};
 use std::time::Instant;
 use tower_service::Service as _;
@@ -183,7 +184,9 @@ impl Service {
                 let plan = plan.clone();
                 let deadline = inner.options.deadline.map(|duration| Instant::now() + duration);
                 let checks_responses = inner.options.checks_responses;
-                let context = Arc::new(Context { plan, parts, captures, request_id, deadline, checks_responses });
+                let body_watch = OnceLock::new();
+                let context =
+                    Arc::new(Context { plan, parts, captures, request_id, deadline, checks_responses, body_watch });
                 return ResponseFuture(State::Running(Running::new(inner.clone(), context, body)));
             }
             Err(rejection) => rejection,
@@ -306,7 +309,8 @@ impl Running {
         let (outcome, has_unread_body) = outcome.unwrap_or_else(|_| (Err(Rejection::internal()), true));
         let context = &self.context;
         let mut response = match outcome {
-            Ok(response) => {
+            Ok(mut response) => {
+                prepare_stream(&mut response, context, self.inner.options.heartbeat);
                 let mut response = response.into_http();
                 add_challenges(&mut response, self.inner.surface, Some(context.operation()));
                 response
@@ -338,7 +342,9 @@ fn finish(mut response: Response<Body>, parts: &Parts, id: &RequestId, has_unrea
     }
     let length = http_body::Body::size_hint(response.body()).exact();
     if parts.method == Method::HEAD {
-        *response.body_mut() = Body::empty();
+        // axum would announce the length of an empty body as that of a stream
+        let of_unknown_length = || Body::from_stream(crate::Body::empty());
+        *response.body_mut() = if length.is_some() { Body::empty() } else { of_unknown_length() };
         if let Some(length @ 1..) = length {
             response.headers_mut().insert(CONTENT_LENGTH, length.into());
         }

@@ -1,7 +1,9 @@
 //! Splitting a body into lines while it is still arriving.
 
-use crate::body::{Body, BodyError, ByteStream};
+use crate::body::{Body, BodyError};
+use futures_core::Stream;
 use std::collections::VecDeque;
+use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 
 /// The maximum length of a line or an event.
@@ -9,7 +11,7 @@ pub(super) const MAX_LINE: usize = 16 << 20;
 
 /// A reader of lines that end with LF, CR LF or, if enabled, CR.
 pub(super) struct LineReader {
-    body: ByteStream,
+    body: Body,
     /// Received bytes of a line that is not complete yet.
     rest: Vec<u8>,
     lines: VecDeque<Vec<u8>>,
@@ -23,7 +25,7 @@ pub(super) struct LineReader {
 impl LineReader {
     pub(super) fn new(body: Body, carriage_return: bool) -> Self {
         let (rest, lines) = (Vec::new(), VecDeque::new());
-        Self { body: Box::pin(body), rest, lines, carriage_return, after_cr: false, ended: false }
+        Self { body, rest, lines, carriage_return, after_cr: false, ended: false }
     }
 
     /// The next line without its line end. The last line may lack one.
@@ -36,7 +38,7 @@ impl LineReader {
                 let rest = std::mem::take(&mut self.rest);
                 return Poll::Ready((!rest.is_empty()).then_some(Ok(rest)));
             }
-            match ready!(self.body.as_mut().poll_next(context)) {
+            match ready!(Pin::new(&mut self.body).poll_next(context)) {
                 None => self.ended = true,
                 Some(Err(error)) => {
                     self.ended = true;
@@ -53,6 +55,11 @@ impl LineReader {
                 }
             }
         }
+    }
+
+    /// Marks an error as one of the sender.
+    pub(super) fn blame(&self, error: BodyError) -> BodyError {
+        self.body.blame(error)
     }
 
     fn take(&mut self, bytes: &[u8]) {

@@ -1,22 +1,25 @@
 //! Server-sent events (WHATWG HTML, section 9.2).
 
 use super::buffer::{LineReader, MAX_LINE};
-use super::{Fine, Once, ReadItem, body, json};
+use super::{Fine, Once, ReadItem, body, is_final, json};
 use crate::body::{Body, BodyError};
 use crate::message::draft::Direction;
 use crate::writer::{Encode, encode};
 use futures_core::Stream;
 use std::pin::Pin;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::task::{Context, Poll, ready};
+use std::time::Duration;
 
 /// A server-sent event.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Event<T> {
-    /// The id, which clients send as `Last-Event-ID` when they reconnect.
+    /// The id, which clients send as `Last-Event-ID` when they reconnect. An event that is received without one has
+    /// the last id before it.
     pub id: Option<String>,
     /// The name. Without one, clients call it `message`.
     pub name: Option<String>,
-    /// The time after which a disconnected client reconnects, in milliseconds.
+    /// The time after which a disconnected client reconnects, in milliseconds. Like the id, it applies until it is replaced.
     pub retry: Option<u64>,
     /// The data.
     pub data: T,
@@ -30,39 +33,74 @@ impl<T> From<T> for Event<T> {
 
 /// A stream of server-sent events, to be read or to be sent.
 ///
-/// A stream that is read ends at the first event that violates the contract. If JSON is expected, the data `[DONE]`
-/// ends the stream.
+/// An event that violates the contract is a [`BodyError::Decode`]. A client can read on after it. Every other error ends
+/// the stream, and so does the data `[DONE]` if JSON is expected.
 #[derive(Debug)]
-pub struct Events<T>(Once<Event<T>>);
+pub struct Events<T> {
+    events: Once<Event<T>>,
+    position: SharedPosition,
+}
+
+/// What a client needs to resume a stream.
+#[derive(Debug, Default)]
+struct Position {
+    id: Option<String>,
+    retry: Option<u64>,
+}
+
+#[derive(Debug, Default, Clone)]
+struct SharedPosition(Arc<Mutex<Position>>);
+
+impl SharedPosition {
+    fn lock(&self) -> MutexGuard<'_, Position> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+    /// Takes over the fields that a complete block sets, and gives it the others. An empty id clears the id.
+    fn advance(&self, block: &mut Block) {
+        let mut position = self.lock();
+        if let Some(id) = block.id.take() {
+            position.id = Some(id).filter(|id| !id.is_empty());
+        }
+        position.retry = block.retry.or(position.retry);
+        (block.id, block.retry) = (position.id.clone(), position.retry);
+    }
+}
+
+impl<T> Events<T> {
+    /// The last id that was received, also without an event or with an invalid one. To resume the stream, pass it to
+    /// `with_last_event_id` of the next call.
+    pub fn last_event_id(&self) -> Option<String> {
+        self.position.lock().id.clone()
+    }
+    /// The time that the server has asked clients to wait before they reconnect.
+    pub fn retry_delay(&self) -> Option<Duration> {
+        self.position.lock().retry.map(Duration::from_millis)
+    }
+}
 
 impl<T: Send + 'static> Events<T> {
     /// Sends the events of a stream.
     pub fn new(events: impl Stream<Item = Event<T>> + Send + 'static) -> Self {
-        Self(Once::new(Fine(Box::pin(events))))
+        Self::try_new(Fine(Box::pin(events)))
     }
-    /// Sends the events of a stream. An error closes the connection.
+    /// Sends the events of a stream. An error is logged, and closes the connection.
     pub fn try_new(events: impl Stream<Item = Result<Event<T>, BodyError>> + Send + 'static) -> Self {
-        Self(Once::new(events))
+        Self { events: Once::new(events), position: SharedPosition::default() }
     }
 }
 
 impl<T: 'static> Events<T> {
     pub(crate) fn read(body: Body, plain: bool, read: ReadItem<T>) -> Self {
-        Self(Once::new(Reading {
-            lines: LineReader::new(body, true),
-            plain,
-            read,
-            first: true,
-            ended: false,
-            block: Block::default(),
-        }))
+        let (lines, block, position) = (LineReader::new(body, true), Block::default(), SharedPosition::default());
+        let reading = Reading { lines, plain, read, first: true, ended: false, block, position: position.clone() };
+        Self { events: Once::new(reading), position }
     }
 }
 
 impl<T: Encode + 'static> Events<T> {
     /// `plain` data is a string, which is written without the quotes of JSON.
     pub(crate) fn to_body(&self, plain: bool, direction: Direction) -> Body {
-        body(self.0.take(), move |event: Event<T>| {
+        body(self.events.take(), move |event: Event<T>| {
             let json = json(&event.data, direction)?;
             Ok(write(&event, &if plain { crate::decode(json.as_bytes()).unwrap_or_default() } else { json }))
         })
@@ -72,7 +110,7 @@ impl<T: Encode + 'static> Events<T> {
 impl<T> Stream for Events<T> {
     type Item = Result<Event<T>, BodyError>;
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
-        Pin::new(&mut self.0).poll_next(context)
+        Pin::new(&mut self.events).poll_next(context)
     }
 }
 
@@ -139,6 +177,7 @@ struct Reading<T> {
     first: bool,
     ended: bool,
     block: Block,
+    position: SharedPosition,
 }
 
 impl<T> Reading<T> {
@@ -148,6 +187,7 @@ impl<T> Reading<T> {
             std::str::from_utf8(line).map_err(|_| BodyError::Malformed("the event stream is not valid UTF-8"))?;
         let line = if std::mem::take(&mut self.first) { line.strip_prefix('\u{feff}').unwrap_or(line) } else { line };
         if line.is_empty() {
+            self.position.advance(&mut self.block);
             return Ok(Some(std::mem::take(&mut self.block)));
         }
         self.block.field(line);
@@ -184,14 +224,14 @@ impl<T> Stream for Reading<T> {
                 Ok(Some(block)) => block,
                 Err(error) => {
                     self.ended = true;
-                    return Poll::Ready(Some(Err(error)));
+                    return Poll::Ready(Some(Err(self.lines.blame(error))));
                 }
             };
             let has_data = block.data.is_some();
             match self.event(block) {
                 Some(event) => {
-                    self.ended = event.is_err();
-                    return Poll::Ready(Some(event));
+                    self.ended = event.as_ref().is_err_and(|error| is_final(error, self.read.1));
+                    return Poll::Ready(Some(event.map_err(|error| self.lines.blame(error))));
                 }
                 None => self.ended = has_data,
             }

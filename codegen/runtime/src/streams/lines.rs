@@ -1,7 +1,7 @@
 //! JSON lines, including JSON text sequences (RFC 7464), which start each text with a record separator.
 
 use super::buffer::LineReader;
-use super::{Fine, Once, ReadItem, body, json};
+use super::{Fine, Once, ReadItem, body, is_final, json};
 use crate::body::{Body, BodyError};
 use crate::message::draft::Direction;
 use crate::writer::Encode;
@@ -11,8 +11,10 @@ use std::task::{Context, Poll, ready};
 
 const RECORD_SEPARATOR: u8 = 0x1e;
 
-/// A stream of values with one JSON text on each line, to be read or to be sent. A stream that is read ends at the
-/// first line that violates the contract.
+/// A stream of values with one JSON text on each line, to be read or to be sent.
+///
+/// A line that violates the contract is a [`BodyError::Decode`]. A client can read on after it. Every other error ends
+/// the stream.
 #[derive(Debug)]
 pub struct Lines<T>(Once<T>);
 
@@ -69,8 +71,8 @@ impl<T> Stream for Reading<T> {
                 text => {
                     let (read, mode) = self.read;
                     let value = text.and_then(|text| mode.read(&text, read).map_err(BodyError::Decode));
-                    self.ended = value.is_err();
-                    return Poll::Ready(Some(value));
+                    self.ended = value.as_ref().is_err_and(|error| is_final(error, mode));
+                    return Poll::Ready(Some(value.map_err(|error| self.lines.blame(error))));
                 }
             }
         }

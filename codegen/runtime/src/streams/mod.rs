@@ -21,6 +21,11 @@ use std::task::{Context, Poll};
 /// Decodes an item of a stream.
 type ReadItem<T> = (fn(Value<'_>) -> Option<T>, Mode);
 
+/// Whether reading ends with this error. A client may skip an item that violates the contract; a server does not.
+fn is_final(error: &BodyError, mode: Mode) -> bool {
+    mode == Mode::Strict || !matches!(error, BodyError::Decode(_))
+}
+
 type Inner<T> = Pin<Box<dyn Stream<Item = Result<T, BodyError>> + Send>>;
 
 /// A stream that can be taken once through a shared reference.

@@ -8,7 +8,7 @@ use super::work::Work;
 use axum::body::Body;
 use axum::extract::ConnectInfo;
 use http::header::{COOKIE, HOST};
-use http::{HeaderValue, Request, Response, Version};
+use http::{HeaderValue, Method, Request, Response, Version};
 use hyper::body::Incoming;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
@@ -114,9 +114,11 @@ impl Connection {
         }
         let may_leave_body = request.version() < Version::HTTP_2 && !http_body::Body::is_end_stream(request.body());
         let (method, shutdown) = (request.method().clone(), self.shutdown.clone());
+        // For HTTP/2, hyper would send the body.
+        let drops_body = request.version() == Version::HTTP_2 && method == Method::HEAD;
         let response = respond(request);
         Work::new(method, shutdown, async move {
-            let response = response.await;
+            let response = response.await.map(|body| if drops_body { Body::empty() } else { body });
             self.socket.set_lingering(may_leave_body && !response.status().is_success());
             Ok(ResponseBody::wrap(response, open, &self.shutdown))
         })

@@ -45,9 +45,7 @@ impl Site {
             response.status() == StatusCode::NOT_FOUND && response.extensions().get::<&Operation>().is_none();
         let page =
             if is_unknown && matches!(method, Method::GET | Method::HEAD) { self.page(target.path()) } else { None };
-        // For HTTP/2, hyper would send the body.
-        let fit = |page: Response<Body>| if method == Method::HEAD { page.map(|_| Body::empty()) } else { page };
-        page.map_or(response, fit)
+        page.unwrap_or(response)
     }
 
     fn page(&self, path: &str) -> Option<Response<Body>> {

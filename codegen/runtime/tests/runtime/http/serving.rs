@@ -184,7 +184,7 @@ async fn a_shutdown_is_bounded() {
 #[tokio::test]
 async fn http_2_has_the_header_fields_of_http_1() {
     let echo = async |headers: http::HeaderMap| format!("{:?} {:?}", headers["host"], headers["cookie"]);
-    let running = Running::new(Router::new().route("/", get(echo)), |_| ()).await;
+    let running = Running::with(Router::new().route("/", get(echo)), |server| server.with_docs("{}")).await;
     let socket = TokioIo::new(running.send("").await);
     let (mut client, connection) = hyper::client::conn::http2::handshake(TokioExecutor::new(), socket).await.unwrap();
     tokio::spawn(connection);
@@ -192,6 +192,12 @@ async fn http_2_has_the_header_fields_of_http_1() {
     let response = client.send_request(request.body(Body::empty()).unwrap()).await.unwrap();
     let body = axum::body::to_bytes(Body::new(response.into_body()), 100).await.unwrap();
     assert_eq!(body, r#""shop.example" "a=1; b=2""#);
+    let head = client
+        .send_request(http::Request::head("http://shop.example/docs").body(Body::empty()).unwrap())
+        .await
+        .unwrap();
+    assert_eq!(head.status(), 200);
+    assert_eq!(axum::body::to_bytes(Body::new(head.into_body()), 100).await.unwrap(), "");
     running.stop().await;
 }
 

@@ -1,0 +1,126 @@
+//! Receiving a multipart body in bounded memory.
+//!
+//! Parts come in any order, and a handler gets all of them at once, after they were checked. So files cannot be passed on
+//! while they arrive. Large ones wait in a [`Spool`] instead.
+
+use super::context::Context;
+use super::receive;
+use super::rejection::Rejection;
+use super::spool::{BLOCK, Spool};
+use crate::body::Body;
+use crate::message::parts::{Raw, fields_of, part};
+use crate::message::received::Received;
+use crate::message::splitter::{Piece, Splitter};
+use crate::message::{Format, PartRule};
+use futures_core::Stream;
+use std::future::poll_fn;
+use std::ops::Range;
+use std::pin::Pin;
+
+/// Bytes of files that stay in memory. With the default limit of bodies, no temporary file is ever needed.
+const IN_MEMORY: usize = 2 << 20;
+
+pub(super) async fn receive_parts(
+    mut body: Body,
+    context: &Context,
+    rules: &'static [PartRule],
+) -> Result<Received, Rejection> {
+    let mut splitter = None;
+    let mut upload = Upload { context, rules, parts: Vec::new(), current: None, memory_left: IN_MEMORY, spool: None };
+    while let Some(chunk) = poll_fn(|task| Pin::new(&mut body).poll_next(task)).await {
+        let chunk = chunk.map_err(receive::rejection)?;
+        // an empty body needs no boundary
+        let splitter = match &mut splitter {
+            Some(splitter) => splitter,
+            None => splitter.insert(Splitter::new(receive::media_type(context)).map_err(Rejection::unreadable)?),
+        };
+        splitter.push(chunk);
+        while let Some(piece) = splitter.next_piece().map_err(|reason| Rejection::unreadable(&reason))? {
+            upload.add(piece).await?;
+        }
+    }
+    let Some(splitter) = splitter else { return Ok(Received::Absent) };
+    splitter.finish().map_err(Rejection::unreadable)?;
+    upload.end_part().await?;
+    Ok(Received::Parts(fields_of(upload.parts, rules)))
+}
+
+struct Upload<'c> {
+    context: &'c Context,
+    rules: &'static [PartRule],
+    parts: Vec<Raw>,
+    /// `None` within a part that the contract does not declare.
+    current: Option<Part>,
+    memory_left: usize,
+    spool: Option<Spool>,
+}
+
+struct Part {
+    raw: Raw,
+    is_file: bool,
+    /// The start of the content, if it is in the spool.
+    spooled: Option<Range<u64>>,
+    /// The rest of it.
+    buffer: Vec<u8>,
+}
+
+impl Upload<'_> {
+    async fn add(&mut self, piece: Piece) -> Result<(), Rejection> {
+        match piece {
+            Piece::Head(head) => {
+                self.end_part().await?;
+                let raw = part(&head).map_err(|reason| Rejection::unreadable(&reason))?;
+                let rule = self.rules.iter().find(|rule| rule.name == raw.name);
+                let is_file = rule.map(|rule| matches!(rule.format, Format::Bytes));
+                self.current = is_file.map(|is_file| Part { raw, is_file, spooled: None, buffer: Vec::new() });
+            }
+            Piece::Content(bytes) => {
+                let Some(part) = &mut self.current else { return Ok(()) };
+                part.buffer.extend_from_slice(&bytes);
+                if part.buffer.len() >= BLOCK {
+                    self.spill().await?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    async fn end_part(&mut self) -> Result<(), Rejection> {
+        self.spill().await?;
+        let Some(Part { mut raw, is_file, spooled, buffer }) = self.current.take() else { return Ok(()) };
+        if is_file {
+            self.memory_left = self.memory_left.saturating_sub(buffer.len());
+            let spooled = self.spool.as_ref().zip(spooled).map(|(spool, range)| spool.read(range));
+            raw.file = Some(spooled.unwrap_or_else(|| buffer.into()).watched(self.context.watch_body()));
+        } else {
+            raw.bytes = buffer.into();
+        }
+        self.parts.push(raw);
+        Ok(())
+    }
+
+    /// Moves the buffer of a file to the spool, unless the whole file fits into memory.
+    async fn spill(&mut self) -> Result<(), Rejection> {
+        let is_due =
+            |part: &&mut Part| part.is_file && (part.spooled.is_some() || part.buffer.len() > self.memory_left);
+        let Some(part) = self.current.as_mut().filter(is_due) else { return Ok(()) };
+        let spool = match &mut self.spool {
+            Some(spool) => spool,
+            None => match Spool::create().await {
+                Ok(spool) => self.spool.insert(spool),
+                // Containers often have no writable folder.
+                Err(error) => {
+                    tracing::warn!(%error, "no temporary file can be created, so an upload is held in memory; set TMPDIR");
+                    self.memory_left = usize::MAX;
+                    return Ok(());
+                }
+            },
+        };
+        let written = spool.append(std::mem::take(&mut part.buffer)).await.map_err(|error| {
+            tracing::error!(%error, "an upload cannot be written to its temporary file");
+            Rejection::internal()
+        })?;
+        part.spooled = Some(part.spooled.as_ref().map_or(written.start, |earlier| earlier.start)..written.end);
+        Ok(())
+    }
+}

@@ -219,10 +219,10 @@ async fn bodies_must_be_json() {
     for media_type in ["", "text/plain", "application/merge-patch+json", "application/problem+json", "json", "*/*"] {
         refused.push(request().with("Content-Type", media_type));
     }
-    for encoding in ["gzip", "br", "deflate", "zstd", "x", "gzip, identity", "identity", ""] {
+    for encoding in ["gzip", "br", "deflate", "zstd", "x", "gzip, identity"] {
         refused.push(json().with("Content-Encoding", encoding));
     }
-    refused.push(twice(json().with("Content-Encoding", "identity"), "Content-Encoding", "identity"));
+    refused.push(twice(json().with("Content-Encoding", "identity"), "Content-Encoding", "gzip"));
     for request in refused {
         let answer = send(&world.service, &request).await;
         assert_eq!((answer.status(), &*answer.code()), (400, "invalid_body"), "{request:?}");
@@ -230,6 +230,10 @@ async fn bodies_must_be_json() {
     for media_type in ["application/json", "Application/JSON", "application/json; charset=utf-8"] {
         let answer = send(&world.service, &request().with("Content-Type", media_type)).await;
         assert_eq!(answer.status(), 200, "{media_type}");
+    }
+    for encoding in ["identity", ""] {
+        let answer = send(&world.service, &json().with("Content-Encoding", encoding)).await;
+        assert_eq!(answer.status(), 200, "{encoding}");
     }
     for accept in ["", "*/*", "text/html", "application/xml;q=1", "nonsense", "application/json;q=0"] {
         let answer = send(&world.service, &json().with("Accept", accept)).await;

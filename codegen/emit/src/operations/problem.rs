@@ -120,8 +120,9 @@ pub(crate) fn fields_of(problem: &Problem) -> impl Iterator<Item = &Member> {
 
 /// The field for a sentence about the error, if it is a `String` that may be missing or null.
 fn explanation(problem: &Problem) -> Option<&Member> {
-    let detail = problem.detail.as_ref()?;
-    let member = fields_of(problem).find(|member| member.name.wire == *detail)?;
+    // The model names no property that may be null.
+    let detail = problem.detail.as_deref().unwrap_or("detail");
+    let member = fields_of(problem).find(|member| member.name.wire == detail)?;
     let ty = if let Type::Nullable(inner) = &member.ty { inner } else { &member.ty };
     matches!(ty, Type::Text(text) if text.is_string()).then_some(member)
 }

@@ -12,7 +12,8 @@ macro_rules! problem {
             $(title $title_member:literal = $title:literal)?
             $(instance $instance:literal)?
             $(code $discriminator:literal)?
-            $($(#[$doc:meta])* pub $field:ident : $type:ty = $presence:ident $wire:literal $read:ident $(($($arg:expr),* $(,)?))?)?
+            $($(#[$doc:meta])* pub $field:ident : $type:ty = $presence:ident $wire:literal $read:ident $(($($arg:expr),* $(,)?))?
+                $(default $default_type:ty = $default:expr)?)?
         ,)*
     }
     $(header
@@ -40,6 +41,10 @@ macro_rules! problem {
             /// The effect of the failed call.
             pub const EFFECT: Option<$crate::message::Effect> = [$(Some($crate::message::Effect::$effect),)? None][0];
             $crate::__says! { $($says)?; $($($field)?)* $($($header)?)* }
+            $($($(
+                #[doc = concat!("`", stringify!($field), "`, or its default value.")]
+                pub fn $field(&self) -> $default_type { $crate::__private::OrDefault::or_default(&self.$field, || $default) }
+            )?)?)*
             fn members(&self, w: &mut $crate::Writer, instance: &str) {
                 w.begin();
                 $(

@@ -99,7 +99,7 @@ async fn text_beyond_ascii_names_its_charset() {
 
 problem! {
     pub struct Gone: 410 "gone" "application/json" says detail {
-        pub detail: Option<String> = optional "detail" string_if,
+        pub detail: Option<String> = optional "detail" string_if default &str = "for good",
         code "code",
     }
 }
@@ -115,6 +115,7 @@ problem! {
 fn problems_show_their_explanation() {
     assert_eq!(Gone::new("sold").to_string(), "gone (410): sold");
     assert_eq!(Gone { detail: None }.to_string(), "gone (410)");
+    assert_eq!(Gone { detail: None }.detail(), "for good");
     let problem = OutOfStock { detail: Some("2 are left".to_owned()), ..OutOfStock::new("Out of stock") };
     assert_eq!(problem.to_string(), "out_of_stock (409): Out of stock: 2 are left");
 }

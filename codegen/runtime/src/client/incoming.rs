@@ -104,6 +104,7 @@ impl ExpectedResponses {
 }
 
 /// A response whose header fields have arrived.
+#[allow(clippy::large_enum_variant, reason = "it is moved once, and a box would cost each call an allocation")]
 pub(super) enum Arrived {
     /// The body is passed on as a stream.
     Streamed(Box<Incoming>),

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::Severity;
+use counterpart_diagnostic::codes;
 use counterpart_diagnostic::render::{self, Style};
 
 use crate::build::Build;
@@ -61,9 +62,13 @@ impl Build {
         if skipped > 0 {
             println!("cargo::warning={input}: {skipped} unsupported parts are skipped; `counterpart check` lists them");
         }
-        // Nothing else would tell that a file of the user has no effect.
-        let stray = counterpart_diagnostic::codes::proto::STRAY_DECLARATIONS;
-        for diagnostic in product.diagnostics.iter().filter(|diagnostic| diagnostic.code == stray) {
+        let untyped = product.diagnostics.losses().types;
+        if untyped > 0 {
+            println!("cargo::warning={input}: {untyped} of the schemas became `Json`; `counterpart check` lists them");
+        }
+        // Nothing else would tell that a file of the user has no effect, or that data is lost.
+        let shown = [codes::proto::STRAY_DECLARATIONS, codes::lint::LOSSY_UNION];
+        for diagnostic in product.diagnostics.iter().filter(|diagnostic| shown.contains(&diagnostic.code)) {
             println!("cargo::warning={}", render::escape(&diagnostic.message));
         }
         let written = write::write(&folder.join(self.contract_name()), &product.files);

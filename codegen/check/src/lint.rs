@@ -1,80 +1,115 @@
 //! Warnings about valid contracts that are harder to use than necessary.
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
-use counterpart_model::{Content, Contract, ErrorKind, Fault, Media, Operation, Parameter, Place, Presence, Type};
+use counterpart_model::{
+    Contract, ErrorKind, Fault, Operation, Parameter, Place, Presence, Raised, Shape, Type, raised,
+};
 
+/// The warnings about a contract for which a client and a server are generated.
 #[must_use]
 pub fn lint(contract: &Contract) -> Diagnostics {
+    let mut diagnostics = errors_without_codes(contract);
+    diagnostics.extend(undocumented_refusals(contract));
+    diagnostics
+}
+
+/// Reports error responses that callers cannot match on.
+#[must_use]
+pub fn errors_without_codes(contract: &Contract) -> Diagnostics {
     let mut diagnostics = Diagnostics::default();
     for operation in &contract.operations {
         open_errors(operation, &mut diagnostics);
     }
-    undocumented_refusals(contract, &mut diagnostics);
+    diagnostics
+}
+
+/// Reports unions that drop declared properties unless they have a variant for several schemas.
+#[must_use]
+pub fn lossy_unions(contract: &Contract) -> Diagnostics {
+    let mut diagnostics = Diagnostics::default();
+    let mut lossy = contract.types.iter().map(|(_, definition)| definition).filter(|definition| {
+        matches!(&definition.shape, Shape::Untagged(union) if contract.types.has_overlapping_variants(union))
+    });
+    let Some(first) = lossy.next() else { return diagnostics };
+    let message = format!("`{}` drops properties of values that satisfy several schemas of `anyOf`", first.name.rust);
+    let diagnostic = Diagnostic::warning(codes::lint::LOSSY_UNION, message)
+        .at(first.origin.span, "only the properties of one schema are kept")
+        .help("select the interface `v2`, whose enum keeps all of them; or use `oneOf` if only one schema may match");
+    diagnostics.push(also(diagnostic, &lossy.map(|definition| definition.name.rust.as_str()).collect::<Vec<_>>()));
     diagnostics
 }
 
 /// A check that can reject requests, and the status if an operation documents no response for it.
 struct Check {
-    applies: fn(&Operation) -> bool,
     faults: &'static [Fault],
     requests: &'static str,
     status: u16,
 }
 
 const CHECKS: &[Check] = &[
+    Check { faults: &[Fault::Unauthenticated], requests: "requests without valid credentials", status: 401 },
     Check {
-        applies: needs_credentials,
-        faults: &[Fault::Unauthenticated],
-        requests: "requests without valid credentials",
-        status: 401,
-    },
-    Check {
-        applies: can_be_invalid,
         faults: &[Fault::Parameter, Fault::Unreadable, Fault::Shape, Fault::Constraint],
         requests: "invalid requests",
         status: 400,
     },
 ];
 
-/// Reports undocumented responses to rejected requests, once for each check. Only if other operations document them, or
-/// the contract defines codes: many documents describe no errors at all.
-fn undocumented_refusals(contract: &Contract, diagnostics: &mut Diagnostics) {
-    for check in CHECKS {
-        let checked = contract.operations.iter().filter(|operation| (check.applies)(operation));
-        let (documented, silent): (Vec<&Operation>, Vec<&Operation>) =
-            checked.partition(|operation| operation.faults.iter().any(|answer| check.faults.contains(&answer.fault)));
-        let Some(first) = silent.first().filter(|_| contract.compact || !documented.is_empty()) else { continue };
-        let others = match silent.len() - 1 {
-            0 => String::new(),
-            1 => ", and one other operation".to_owned(),
-            count => format!(", and {count} other operations"),
-        };
-        let Check { requests, status, .. } = check;
-        diagnostics.push(
-            Diagnostic::warning(
-                codes::policy::FAULT_UNANSWERED,
-                format!("`{}` documents no response to {requests}", first.names.wire),
-            )
-            .at(first.origin.span, format!("callers receive an undocumented response with status {status}{others}"))
-            .help(format!("add a response for `{status}` or `default` whose properties the server can fill")),
-        );
+/// Reports responses to rejected requests with which a server would violate its contract, once for each check.
+#[must_use]
+pub fn undocumented_refusals(contract: &Contract) -> Diagnostics {
+    let mut diagnostics = Diagnostics::default();
+    let served = contract.operations.iter().filter(|operation| operation.is_served());
+    let unanswered: Vec<(&Operation, Vec<Fault>)> =
+        served.map(|operation| (operation, unanswered_faults(contract, operation))).collect();
+    for Check { faults, requests, status } in CHECKS {
+        let silent = unanswered.iter().filter(|(_, own)| own.iter().any(|fault| faults.contains(fault)));
+        let mut silent = silent.map(|(operation, _)| *operation);
+        let Some(first) = silent.next() else { continue };
+        let message = format!("`{}` documents no response that the server can send to {requests}", first.names.wire);
+        let diagnostic = Diagnostic::warning(codes::policy::FAULT_UNANSWERED, message)
+            .at(first.origin.span, format!("callers receive an undocumented response with status {status}"))
+            .help(format!(
+                "add a response for `{status}` or `default` whose properties the server can fill, or name one in \
+                 `x-counterpart.faults`"
+            ));
+        diagnostics.push(also(diagnostic, &silent.map(|other| other.names.wire.as_str()).collect::<Vec<_>>()));
+    }
+    diagnostics
+}
+
+/// Names the other operations or types with the same problem.
+fn also(diagnostic: Diagnostic, others: &[&str]) -> Diagnostic {
+    const NAMED: usize = 8;
+    let named = others.iter().take(NAMED).map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ");
+    match others.len().saturating_sub(NAMED) {
+        _ if others.is_empty() => diagnostic,
+        0 => diagnostic.note(format!("the same applies to {named}")),
+        more => diagnostic.note(format!("the same applies to {named} and {more} more")),
     }
 }
 
-fn needs_credentials(operation: &Operation) -> bool {
-    let alternatives = &operation.security.alternatives;
-    !alternatives.is_empty() && alternatives.iter().all(|alternative| !alternative.schemes.is_empty())
+fn unanswered_faults(contract: &Contract, operation: &Operation) -> Vec<Fault> {
+    let is_answered = |raised: &Raised| {
+        let mut answers = operation.faults.iter().filter(|answer| answer.fault == raised.fault);
+        answers.any(|answer| answer.parameter.is_none() || answer.parameter == raised.parameter)
+    };
+    let can_occur = |raised: &Raised| match &raised.parameter {
+        Some(name) => operation.parameters.iter().any(|own| own.name.wire == *name && can_be_invalid(contract, own)),
+        None => raised.fault != Fault::Unauthenticated || needs_credentials(operation),
+    };
+    let unanswered = raised(operation, &contract.types).into_iter().filter(|one| can_occur(one) && !is_answered(one));
+    unanswered.map(|raised| raised.fault).collect()
 }
 
-/// Whether a parameter or the request body can violate the contract. Text in the path is always valid.
-fn can_be_invalid(operation: &Operation) -> bool {
-    let is_checked = |parameter: &Parameter| {
-        let is_plain = matches!(&parameter.ty, Type::Text(text) if text.is_plain());
-        !is_plain || parameter.presence == Presence::Required && parameter.place != Place::Path
-    };
-    let has_format = |media: &Media| !matches!(media.content, Content::Bytes | Content::Empty);
-    operation.parameters.iter().any(is_checked)
-        || operation.body.as_ref().is_some_and(|body| body.media.iter().any(has_format))
+fn needs_credentials(operation: &Operation) -> bool {
+    operation.security.alternatives.iter().all(|alternative| !alternative.schemes.is_empty())
+}
+
+/// Any text is valid for a plain string, and the path always has its parameters.
+fn can_be_invalid(contract: &Contract, parameter: &Parameter) -> bool {
+    let is_plain = matches!(contract.types.behind(&parameter.ty), Type::Text(text) if text.is_plain());
+    !is_plain || parameter.presence == Presence::Required && parameter.place != Place::Path
 }
 
 /// Reports error responses without codes, which callers cannot match on. Only if other errors of the same operation

@@ -76,7 +76,7 @@ The new folder is a cargo workspace:
 #[derive(Debug, Args)]
 #[command(after_help = NEW_HELP)]
 pub(crate) struct New {
-    /// Folder to create. The package gets its name.
+    /// Folder of the project, which is new or has no Rust package yet. The package gets its name.
     pub(crate) folder: PathBuf,
     /// An OpenAPI 3.0 or 3.1 document, or a `.proto` file, a folder of them or a descriptor set. Can be repeated for protos
     /// [default: a small OpenAPI example]
@@ -133,7 +133,7 @@ pub(crate) struct Generate {
     /// The crate of an extern package, with a version, a git repository or a folder: `google-types=0.3`. Can be repeated.
     #[arg(long, value_name = "CRATE=SOURCE")]
     pub(crate) dependency: Vec<Dependency>,
-    /// Shapes and names of the generated code [default: v1; v2 for a new crate from CustomResourceDefinitions]
+    /// Shapes and names of the generated code [default: v1; v2 for a new crate, except from protos]
     #[arg(long, value_enum, value_name = "NAME")]
     pub(crate) interface: Option<InterfaceName>,
     /// Source of the dependency `counterpart`, and of `counterpart-grpc` and `counterpart-kube`: a version (`0.1`), a git
@@ -312,7 +312,7 @@ impl InterfaceName {
     /// The interface of new crates: the last one that changed the code for a language. A `counterpart.toml` that names none
     /// keeps [`Interface::default`].
     pub(crate) fn newest(language: Language) -> Self {
-        if language == Language::Crd { Self::V2 } else { Self::V1 }
+        if language == Language::Proto { Self::V1 } else { Self::V2 }
     }
 }
 

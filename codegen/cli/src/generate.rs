@@ -3,6 +3,7 @@
 //! The first run writes its choices to `counterpart.toml` in the crate's folder. Later runs in that folder need no
 //! arguments; an argument wins over the file for one run.
 
+use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
 use counterpart_build::write::{self, File};
@@ -18,8 +19,6 @@ use crate::{ExitStatus, report};
 struct Target {
     folder: PathBuf,
     build: Build,
-    /// The contract, unless `counterpart.toml` alone names it.
-    contract: Option<Contract>,
     /// The choices to write, if the folder has no `counterpart.toml` yet.
     new_config: Option<Config>,
 }
@@ -40,6 +39,7 @@ pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
     );
     let is_current = if arguments.check || arguments.dry_run { target.compare(&files) } else { target.write(&files) };
     let is_current = is_current.map_err(|error| format!("`{}`: {error}", target.folder.display()))?;
+    report::print_losses(&product);
     let fails = product.is_faulty() || (arguments.check && !is_current);
     Ok(if fails { ExitStatus::Failure } else { ExitStatus::Success })
 }
@@ -78,8 +78,7 @@ impl Target {
             note_unsaved_options(arguments, &options, &saved);
         }
         let build = for_crate(input::with_options(build, &options)?, package)?;
-        let is_named = !arguments.input.documents.is_empty() || !arguments.input.include.is_empty();
-        Ok(Self { folder, build, contract: is_named.then_some(contract), new_config: is_new.then_some(options) })
+        Ok(Self { folder, build, new_config: is_new.then_some(options) })
     }
 
     /// Lists the files that a run would change. Files that the crate's owner added do not count.
@@ -92,8 +91,7 @@ impl Target {
         } else if let Err(refusal) = write::check_replaceable(&self.folder, files) {
             anstream::eprintln!("{refusal}");
         } else {
-            let contract = self.contract.as_ref().map(|contract| format!(" {contract}")).unwrap_or_default();
-            anstream::eprintln!("run `counterpart generate{contract} --output {}` to update it", self.folder.display());
+            anstream::eprintln!("run `{}` to update it", writing_command(std::env::args_os().skip(1)));
         }
         Ok(difference.is_empty())
     }
@@ -109,6 +107,17 @@ impl Target {
         }
         Ok(true)
     }
+}
+
+/// The command line of this run without the flags that keep it from writing, quoted for a shell.
+fn writing_command(arguments: impl Iterator<Item = OsString>) -> String {
+    let mut command = "counterpart".to_owned();
+    for argument in arguments.filter(|argument| argument != "--check" && argument != "--dry-run") {
+        let text = argument.to_string_lossy();
+        let is_plain = !text.is_empty() && text.chars().all(|c| c.is_alphanumeric() || "-_./:=@+,".contains(c));
+        command += &if is_plain { format!(" {text}") } else { format!(" '{}'", text.replace('\'', r"'\''")) };
+    }
+    command
 }
 
 /// The options of this run, except the contract: the arguments, and else the saved ones.

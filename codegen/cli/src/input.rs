@@ -1,6 +1,5 @@
 //! From arguments and `counterpart.toml` to a [`Build`].
 
-use std::fmt;
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
 
@@ -33,15 +32,6 @@ impl Contract {
     }
 }
 
-/// As arguments: `a.proto b.proto -I protos`.
-impl fmt::Display for Contract {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}", self.first.display())?;
-        self.others.iter().try_for_each(|path| write!(f, " {}", path.display()))?;
-        self.includes.iter().try_for_each(|path| write!(f, " -I {}", path.display()))
-    }
-}
-
 /// The build of `check` and `publish`. Without a document, it is the contract of the crate in the current folder.
 pub(crate) fn for_inspection(arguments: &Input) -> Result<Build, String> {
     let here = Path::new("");
@@ -52,6 +42,7 @@ pub(crate) fn for_inspection(arguments: &Input) -> Result<Build, String> {
         .ok_or_else(|| format!("name a document, or run this in a folder with a `{}`", config::FILE))?;
     let build = contract.build();
     let interface = if is_saved { saved.interface } else { Some(InterfaceName::newest(build.language()?)) };
+    let build = build.sides(saved.only.map_or(Sides::Both, Sides::from));
     Ok(build.interface(interface.map(Interface::from).unwrap_or_default()))
 }
 

@@ -23,6 +23,7 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
             return Ok(ExitStatus::Failure);
         }
     }
+    report::print_losses(generation.product());
     Ok(ExitStatus::Success)
 }
 

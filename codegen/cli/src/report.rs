@@ -3,6 +3,7 @@
 use std::io::{IsTerminal, Write};
 
 use counterpart_build::{Build, Changes, Generation, Product, Stage};
+use counterpart_diagnostic::Losses;
 use counterpart_diagnostic::render::{self, Style};
 
 use crate::arguments::Format;
@@ -14,6 +15,24 @@ const LISTED_CHANGES: usize = 20;
 pub(crate) fn print(generation: &Generation, format: Format) {
     print_diagnostics(generation.product(), format);
     anstream::eprintln!("{}", summary(generation));
+}
+
+/// Prints the last line of a command: how much of the contract the generated code lacks. Nothing if it lacks nothing.
+pub(crate) fn print_losses(product: &Product) {
+    let Losses { types, checks, .. } = product.diagnostics.losses();
+    let counted = |count: usize, one: &str, many: &str| match count {
+        0 => None,
+        1 => Some(format!("1 {one}")),
+        _ => Some(format!("{count} {many}")),
+    };
+    let parts = [
+        counted(types, "schema became `Json`", "schemas became `Json`"),
+        counted(checks, "check is not enforced", "checks are not enforced"),
+    ];
+    let parts: Vec<String> = parts.into_iter().flatten().collect();
+    if !parts.is_empty() && !product.has_errors() {
+        anstream::eprintln!("note: {}; the diagnostics name the places", parts.join(", and "));
+    }
 }
 
 fn print_diagnostics(product: &Product, format: Format) {

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use counterpart_model::{
     Array, Format, Integer, Literal, Map, Number, Object, OneWay, Shape, TaggedUnion, Text, Tuple, Type, TypeId, Types,
+    UntaggedUnion,
 };
 use serde_json::{Map as Members, Value, json};
 
@@ -104,10 +105,7 @@ impl<'c> Sampler<'c> {
             Shape::Object(object) => self.object(object, depth + 1),
             Shape::Enum(values) => self.random.pick(&values.variants).and_then(|variant| constant(&variant.value)),
             Shape::Tagged(union) => self.tagged(union, depth + 1),
-            Shape::Untagged(union) => {
-                let variant = self.random.pick(&union.variants)?;
-                self.propose(&variant.ty, depth + 1)
-            }
+            Shape::Untagged(union) => self.untagged(union, depth + 1),
             Shape::Newtype(ty) | Shape::Alias(ty) => self.propose(ty, depth + 1),
         }
     }
@@ -136,6 +134,18 @@ impl<'c> Sampler<'c> {
         let tag = self.random.pick(&variant.tags)?;
         let mut value = self.propose(&variant.ty, depth)?;
         value.as_object_mut()?.insert(union.tag.clone(), tag.as_str().into());
+        Some(value)
+    }
+
+    fn untagged(&mut self, union: &UntaggedUnion, depth: usize) -> Option<Value> {
+        let variant = self.random.pick(&union.variants)?;
+        let mut value = self.propose(&variant.ty, depth)?;
+        if let Some(selector) = &union.selector
+            && let Some(property) = value.get_mut(&selector.property)
+            && let Some(tag) = self.random.pick(&variant.tags)
+        {
+            *property = if property.is_string() { tag.as_str().into() } else { serde_json::from_str(tag).ok()? };
+        }
         Some(value)
     }
 

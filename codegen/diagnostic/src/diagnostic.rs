@@ -1,6 +1,6 @@
 //! One diagnostic, and the list that every stage fills.
 
-use crate::{Code, Span};
+use crate::{Code, Span, codes};
 
 /// The consequence of a diagnostic, most severe first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -95,22 +95,76 @@ impl Diagnostic {
         self.help = Some(help.into());
         self
     }
+
+    /// If a name or a line contains a character that the author cannot see, names it as the cause and replaces the help.
+    #[must_use]
+    pub fn unless_invisible(mut self, text: &str) -> Self {
+        let Some(character) = crate::invisible_character(text) else { return self };
+        self.message = format!("{}, because of {character}", self.message);
+        self.help("remove this character, or replace it with an ordinary space")
+    }
 }
 
 /// The diagnostics of one stage, in the order in which they were found.
 #[derive(Debug, Default, Clone, PartialEq, Eq)]
 pub struct Diagnostics {
     all: Vec<Diagnostic>,
+    losses: Losses,
 }
+
+/// What generated code lacks in comparison with the document. The diagnostics name the places.
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Losses {
+    /// Schemas that accept any JSON value instead of having a type.
+    pub types: usize,
+    /// Keywords that are not enforced.
+    pub checks: usize,
+}
+
+/// The codes about keywords that restrict values and are not enforced.
+const DROPPED_CHECKS: &[&Code] = &[
+    codes::resolve::IGNORED_SIBLINGS,
+    codes::lower::MISTYPED_KEYWORD,
+    codes::lower::UNKNOWN_KEYWORD,
+    codes::lower::UNKNOWN_FORMAT,
+    codes::lower::UNKNOWN_ENCODING,
+    codes::lower::PATTERN_SYNTAX,
+    codes::lower::PATTERN_NOT_LINEAR,
+    codes::lower::PATTERN_TOO_LARGE,
+    codes::lower::MULTIPLE,
+    codes::operation::BINARY_SCHEMA,
+    codes::operation::BODY_ASSERTIONS,
+    codes::operation::PROBLEM_SCHEMA,
+];
 
 impl Diagnostics {
     /// Adds a diagnostic.
     pub fn push(&mut self, diagnostic: Diagnostic) {
+        self.push_for_places(diagnostic, 1);
+    }
+
+    /// Adds a diagnostic that stands for the same problem at several places.
+    pub fn push_for_places(&mut self, diagnostic: Diagnostic, places: usize) {
+        if DROPPED_CHECKS.iter().any(|code| code.id == diagnostic.code.id) {
+            self.losses.checks += places;
+        }
         self.all.push(diagnostic);
+    }
+
+    /// Counts schemas that accept any JSON value, and dropped checks whose code does not tell so.
+    pub fn count_losses(&mut self, types: usize, checks: usize) {
+        self.losses.types += types;
+        self.losses.checks += checks;
+    }
+
+    pub fn losses(&self) -> Losses {
+        self.losses
     }
 
     /// Adds the diagnostics of another stage.
     pub fn extend(&mut self, others: Self) {
+        self.count_losses(others.losses.types, others.losses.checks);
         self.all.extend(others.all);
     }
 

@@ -31,6 +31,6 @@ mod source;
 mod suggest;
 
 pub use code::Code;
-pub use diagnostic::{Diagnostic, Diagnostics, Label, Severity};
+pub use diagnostic::{Diagnostic, Diagnostics, Label, Losses, Severity};
 pub use source::{Position, Source, SourceId, Sources, Span};
-pub use suggest::nearest_name;
+pub use suggest::{invisible_character, nearest_name};

@@ -26,6 +26,28 @@ pub fn nearest_name<'c>(written: &str, candidates: impl IntoIterator<Item = &'c 
         .map(|(_, candidate)| candidate)
 }
 
+/// Names the first character of a text that looks like a space or like nothing, as they come with copied text.
+///
+/// ```
+/// use counterpart_diagnostic::invisible_character;
+///
+/// assert_eq!(invisible_character("\u{a0}required").as_deref(), Some("a no-break space (U+00A0)"));
+/// assert_eq!(invisible_character("is required"), None);
+/// ```
+pub fn invisible_character(text: &str) -> Option<String> {
+    text.chars().find_map(|character| {
+        let name = match character {
+            '\u{a0}' | '\u{2007}' | '\u{202f}' => "a no-break space",
+            '\u{200b}' | '\u{2060}' | '\u{feff}' => "a zero-width space",
+            '\u{ad}' => "a soft hyphen",
+            '\u{200c}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' => "an invisible mark",
+            space if space.is_whitespace() && !space.is_ascii() => "an unusual space",
+            _ => return None,
+        };
+        Some(format!("{name} (U+{:04X})", u32::from(character)))
+    })
+}
+
 fn fold(name: &str) -> Option<Vec<char>> {
     let plain = name.chars().filter(|character| !matches!(character, '-' | '_')).flat_map(char::to_lowercase);
     let plain: Vec<char> = plain.take(LONGEST + 1).collect();

@@ -2,7 +2,7 @@
 
 use counterpart_model::Contract;
 
-use crate::arrange::{arrange, arrange_legacy};
+use crate::arrange::{arrange, arrange_legacy, arrange_v2};
 use crate::layout::{self, Modules};
 use crate::options::{Enums, Evolution, File, Interface, Layout, Options, Sides};
 use crate::print::docs::Paragraphs;
@@ -21,7 +21,8 @@ pub fn emit_with_interface(contract: &Contract, options: &Options, interface: In
     let options = &options.for_interface(interface);
     let contract = &match interface {
         Interface::Legacy => arrange_legacy(contract),
-        Interface::V1 | Interface::V2 => arrange(contract),
+        Interface::V1 => arrange(contract),
+        Interface::V2 => arrange_v2(contract),
     };
     let served = &*served(contract);
     // Operations that only clients have are not there without a client.
@@ -29,7 +30,7 @@ pub fn emit_with_interface(contract: &Contract, options: &Options, interface: In
     let header = options.header();
     let modules = Modules::new(known, options, &header).with_interface(interface);
     let has_serde = matches!(options.layout, Layout::Crate(_));
-    let around = types::Around { header: &header, has_serde, enums: options.enums };
+    let around = types::Around { header: &header, has_serde, enums: options.enums, interface };
     let mut files = types::type_files(contract, around);
     files.extend(operations::problem::problem_file(contract, &header, &layout::root_path(options, 1), interface));
     if !known.operations.is_empty() {
@@ -51,7 +52,8 @@ pub fn emit_with_interface(contract: &Contract, options: &Options, interface: In
 /// Only the types of a contract, with the traits of serde behind the feature `serde`: `types.rs`, and files in `types/`
 /// if there are very many. `header` is the sentence about their origin.
 pub fn emit_types(contract: &Contract, header: &str) -> Vec<File> {
-    types::type_files(&arrange(contract), types::Around { header, has_serde: true, enums: Enums::Closed })
+    let around = types::Around { header, has_serde: true, enums: Enums::Closed, interface: Interface::V1 };
+    types::type_files(&arrange(contract), around)
 }
 
 /// The files that are only there if there are operations.

@@ -1,6 +1,7 @@
 //! Named types. Each becomes an item of generated code.
 
 use crate::{Assertion, Docs, Literal, Name, Origin, Pattern, Type};
+use std::collections::BTreeMap;
 
 /// An index into [`Types`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -10,6 +11,8 @@ pub struct TypeId(pub u32);
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Types {
     definitions: Vec<Definition>,
+    /// The names that the types for requests had in a published version, by the name of their schema's type.
+    pub(crate) kept_request_names: BTreeMap<String, String>,
 }
 
 impl Types {
@@ -221,12 +224,25 @@ pub enum UnionRule {
     AnyOf,
 }
 
-/// A union without a property that selects the variant.
+/// A union whose variants read and write all of a value themselves.
 #[derive(Debug, Clone, PartialEq)]
 pub struct UntaggedUnion {
     pub rule: UnionRule,
-    /// They have no `tags`.
+    /// They only have `tags` if there is a selector.
     pub variants: Vec<UnionVariant>,
+    pub selector: Option<Selector>,
+}
+
+/// A discriminator that cannot make a [`TaggedUnion`], because the variants only inherit it or its values are no strings.
+///
+/// It selects the variant whose [`UnionVariant::tags`] contain its value: the content of a string, or the JSON text of
+/// another value. Without the property, the rule of the union decides.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Selector {
+    pub property: String,
+    /// Whether other values are invalid. Otherwise the rule of the union decides for them: a document without `mapping`
+    /// often has other values than the names of its schemas.
+    pub is_closed: bool,
 }
 
 #[derive(Debug, Clone, PartialEq)]

@@ -36,12 +36,15 @@ mod fault;
 mod literal;
 mod name;
 mod operation;
+mod overlap;
 mod parameter;
 mod phase;
 mod policy;
 mod problem;
 mod prune;
+mod raised;
 pub mod references;
+mod request_types;
 pub mod rpc;
 mod security;
 mod types;
@@ -52,8 +55,8 @@ pub use assertion::{Assertion, JsonType};
 pub use contract::{Contract, ContractName, Outside, OutsideAnswer, Server, Service, ServiceId, Version};
 pub use counterpart_formats::Format;
 pub use definition::{
-    Additional, Definition, Direction, Enum, Member, Object, OneWay, PatternMembers, Pin, Presence, Shape, TaggedUnion,
-    TypeId, Types, UnionRule, UnionVariant, UntaggedUnion, Variant,
+    Additional, Definition, Direction, Enum, Member, Object, OneWay, PatternMembers, Pin, Presence, Selector, Shape,
+    TaggedUnion, TypeId, Types, UnionRule, UnionVariant, UntaggedUnion, Variant,
 };
 pub use fault::{Fault, FaultAnswer, FaultSource, PreparedAnswer, PreparedId, ViolationForm};
 pub use literal::Literal;
@@ -69,6 +72,7 @@ pub use policy::{
     RejectRule, Rows,
 };
 pub use problem::{Effect, MemberSource, Problem, ProblemId, ProblemMember, Retry, RetryWhen};
+pub use raised::{Raised, raised};
 pub use security::{Alternative, ApiKeyPlace, Scheme, SchemeId, SchemeKind, Security};
 pub use types::{
     Array, Bound, CursorType, Integer, IntegerRepr, Map, Number, Pattern, Text, Tuple, Type, has_own_type,

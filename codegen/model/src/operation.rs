@@ -68,7 +68,8 @@ pub struct Operation {
     /// In the order of the document, those of the path first.
     pub parameters: Vec<Parameter>,
     pub body: Option<RequestBody>,
-    /// Successful responses (1xx, 2xx, 3xx) by status. `default` is among them if no other response reports success.
+    /// Successful responses (1xx, 2xx, 3xx) by status. `default` is among them, and among the errors, if no
+    /// other response reports success.
     /// Empty if the contract only documents errors.
     pub responses: Vec<Response>,
     /// Errors by status, one for each code.

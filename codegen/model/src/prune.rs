@@ -41,6 +41,7 @@ fn prune(contract: &mut Contract, keeps: impl Fn(&Definition) -> bool) {
         return;
     }
     let mut types = Types::default();
+    types.kept_request_names = std::mem::take(&mut contract.types.kept_request_names);
     let mut moved = BTreeMap::new();
     for id in used {
         moved.insert(id, types.add(contract.types.get(id).clone()));

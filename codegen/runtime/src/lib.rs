@@ -122,6 +122,7 @@ mod legacy;
 mod macros;
 mod map;
 mod members;
+mod merge;
 #[cfg(any(feature = "client", feature = "server"))]
 #[doc(hidden)]
 pub mod message;
@@ -186,6 +187,7 @@ pub use {
     number::Number,
     pattern::{Pattern, Text},
     pin::Pin,
+    union::Selector,
     value::{JsonType, Kind},
 };
 

@@ -10,7 +10,44 @@ use std::borrow::Cow;
 /// Decodes one variant of a union.
 pub(crate) type ReadVariant<'t, T> = fn(Value<'t>) -> Option<T>;
 
+/// A property of the variants of a union whose value selects one of them.
+#[derive(Debug, Clone, Copy)]
+pub struct Selector {
+    property: &'static str,
+    /// For each variant: the content of strings, and the JSON text of other values.
+    values: &'static [&'static [&'static str]],
+    is_closed: bool,
+}
+
+impl Selector {
+    /// Other values are invalid.
+    pub const fn closed(property: &'static str, values: &'static [&'static [&'static str]]) -> Self {
+        Self { property, values, is_closed: true }
+    }
+    /// With another value, the variants are tried.
+    pub const fn open(property: &'static str, values: &'static [&'static [&'static str]]) -> Self {
+        Self { property, values, is_closed: false }
+    }
+}
+
 impl<'t> Value<'t> {
+    /// Decodes the variant that a property selects. If it selects none, `otherwise` decides.
+    pub fn selected<T>(
+        self,
+        selector: Selector,
+        otherwise: fn(Self, &[ReadVariant<'t, T>]) -> Option<T>,
+        variants: &[ReadVariant<'t, T>],
+    ) -> Option<T> {
+        let found = (self.byte() == b'{').then(|| self.get(selector.property)).flatten();
+        let Some(found) = found.filter(|found| !found.is_null()) else { return otherwise(self, variants) };
+        let is_found =
+            |text: &&str| if found.byte() == b'"' { self.tape.str(found.node) == *text } else { found.is_text(text) };
+        match selector.values.iter().zip(variants).find(|(values, _)| values.iter().any(is_found)) {
+            Some((_, read)) => read(self),
+            None if selector.is_closed => self.unknown_tag(selector.property, &selector.values.concat()),
+            None => otherwise(self, variants),
+        }
+    }
     /// Decodes a value as an attempt: violations are not recorded.
     pub fn attempt<T>(self, read: impl FnOnce(Self) -> Option<T>) -> Option<T> {
         if !self.tape.notes.spend(self.tape.after(self.node) - self.node) {
@@ -60,7 +97,7 @@ impl<'t> Value<'t> {
     /// summary of all.
     #[cold]
     #[inline(never)]
-    fn matches_none<T>(self, variants: &[ReadVariant<'t, T>]) -> Option<T> {
+    pub(crate) fn matches_none<T>(self, variants: &[ReadVariant<'t, T>]) -> Option<T> {
         let mut reasons: Vec<(usize, List)> = Vec::new();
         for (index, read) in variants.iter().enumerate() {
             let spent = self.tape.notes.spend(self.tape.after(self.node) - self.node);

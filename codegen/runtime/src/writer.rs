@@ -187,9 +187,7 @@ impl Writer {
     }
     /// Writes an object whose discriminator is a field. Unless the field has one of the values, the first one replaces it.
     pub fn retagged(&mut self, tag: &'static str, values: &[&'static str], value: &(impl Encode + ?Sized)) {
-        let start = self.out.len();
-        value.encode(self);
-        let text = self.out.split_off(start);
+        let text = self.aside(value);
         let tape = Tape::new(text.as_bytes()).ok();
         let found = tape.as_ref().and_then(|tape| Value::root(tape).get(tag));
         let is_right =
@@ -206,6 +204,16 @@ impl Writer {
             }
             _ => self.raw(&text),
         }
+    }
+    /// Returns the text of a value instead of writing it.
+    pub(crate) fn aside(&mut self, value: &(impl Encode + ?Sized)) -> String {
+        let start = self.out.len();
+        value.encode(self);
+        self.out.split_off(start)
+    }
+    /// Writes a whole number without `.0`, which servers with a stricter type than their document refuse.
+    fn number(&mut self, text: &str) {
+        self.raw(text.strip_suffix(".0").unwrap_or(text));
     }
     /// Writes a constant JSON text.
     pub fn literal(&mut self, json: &'static str) {
@@ -257,8 +265,8 @@ encode! {
     i64, [], (v, w) => w.raw(itoa::Buffer::new().format(*v));
     u32, [], (v, w) => w.raw(itoa::Buffer::new().format(*v));
     u64, [], (v, w) => w.raw(itoa::Buffer::new().format(*v));
-    f64, [], (v, w) => if v.is_finite() { w.raw(zmij::Buffer::new().format_finite(*v)) } else { w.not_finite() };
-    f32, [], (v, w) => if v.is_finite() { w.raw(zmij::Buffer::new().format_finite(*v)) } else { w.not_finite() };
+    f64, [], (v, w) => if v.is_finite() { w.number(zmij::Buffer::new().format_finite(*v)) } else { w.not_finite() };
+    f32, [], (v, w) => if v.is_finite() { w.number(zmij::Buffer::new().format_finite(*v)) } else { w.not_finite() };
     bool, [], (v, w) => w.raw(if *v { "true" } else { "false" });
     (), [], (v, w) => { let () = v; w.raw("null") };
     Box<T>, [T], (v, w) => (**v).encode(w);

@@ -6,7 +6,7 @@ use counterpart_check::lint;
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Disk, Node, Version, Workspace};
 use counterpart_document::resolve::Resolver;
-use counterpart_emit::{File, Layout, Options};
+use counterpart_emit::{File, Interface, Layout, Options, Sides};
 use counterpart_model::Contract;
 
 use crate::build::Build;
@@ -58,7 +58,17 @@ impl Stages for OpenApi {
     }
 
     fn lint(&self, build: &Build) -> Diagnostics {
-        if build.is_for_progenitor() { Diagnostics::default() } else { lint::lint(&self.contract) }
+        if build.is_for_progenitor() {
+            return Diagnostics::default();
+        }
+        let mut diagnostics = lint::errors_without_codes(&self.contract);
+        if build.sides != Sides::Client {
+            diagnostics.extend(lint::undocumented_refusals(&self.contract));
+        }
+        if build.interface != Interface::V2 {
+            diagnostics.extend(lint::lossy_unions(&self.contract));
+        }
+        diagnostics
     }
 
     fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) {

@@ -53,6 +53,10 @@ impl ContractCopy {
         }
     }
 
+    pub(super) fn check_free(&self, project: &Path) -> io::Result<()> {
+        self.files.iter().try_for_each(|(path, bytes)| super::check_free(&project.join(path), bytes))
+    }
+
     pub(super) fn write(&self, project: &Path) -> io::Result<()> {
         self.files.iter().try_for_each(|(path, bytes)| {
             let path = project.join(path);

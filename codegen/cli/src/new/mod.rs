@@ -2,6 +2,7 @@
 
 mod call;
 mod contract;
+mod folder;
 mod grpc;
 mod handlers;
 mod http;
@@ -13,9 +14,10 @@ use counterpart_build::write::{File, write};
 use counterpart_build::{Build, Language, Membership, Package};
 
 use self::contract::ContractCopy;
+use self::folder::{check_free, new_package, write_project};
 use crate::arguments::{Input, InterfaceName, New};
 use crate::config::{self, Config};
-use crate::generate::{for_crate, package_name};
+use crate::generate::for_crate;
 use crate::input::Contract;
 use crate::runtime::RuntimeSource;
 use crate::{ExitStatus, report};
@@ -27,10 +29,8 @@ const EXAMPLE: &str = include_str!("../../templates/service/openapi.yaml");
 const INSTALLATION: &str = "cargo install counterpart-cli";
 
 pub(crate) fn run(arguments: &New) -> Result<ExitStatus, String> {
-    let status = match arguments.template {
-        Some(template) => template.run(arguments)?,
-        None => create_service(arguments)?,
-    };
+    let Some(template) = arguments.template else { return create_service(arguments) };
+    let status = template.run(arguments)?;
     if status == ExitStatus::Success {
         warn_of_local_runtime(arguments);
     }
@@ -79,15 +79,19 @@ fn create_service(arguments: &New) -> Result<ExitStatus, String> {
     let contract = ContractCopy::new(&generation, &build.inputs()).map_err(|error| format!("the document: {error}"))?;
     files.push(service.config_file(&contract.config, language));
     files.extend(below("api", &product.files));
-    write(folder, &files).and_then(|_| contract.write(folder)).map_err(fault)?;
+    contract.check_free(folder).map_err(fault)?;
+    write_project(folder, files).and_then(|()| contract.write(folder)).map_err(fault)?;
     format(folder);
     anstream::eprintln!("created the service `{}`; next:\n  cd {}\n  {next}", service.name, folder.display());
+    warn_of_local_runtime(arguments);
+    report::print_losses(product);
     Ok(ExitStatus::Success)
 }
 
 /// Writes the example document to the place where it stays.
 fn example(project: &Path) -> std::io::Result<Build> {
     let folder = project.join("contract");
+    check_free(&folder.join("openapi.yaml"), EXAMPLE.as_bytes())?;
     write(&folder, &[File { path: "openapi.yaml".to_owned(), text: EXAMPLE.to_owned() }])?;
     Ok(Build::new(folder.join("openapi.yaml")))
 }
@@ -144,14 +148,6 @@ impl Service {
         };
         File { path: format!("api/{}", config::FILE), text: config.to_text() }
     }
-}
-
-/// The name of the package in a new folder.
-fn new_package(folder: &Path) -> Result<String, String> {
-    if folder.exists() {
-        return Err(format!("`{}` already exists; name a new folder", folder.display()));
-    }
-    Ok(package_name(folder))
 }
 
 /// Formats files like the author's own. Without rustfmt they stay as they are.

@@ -6,9 +6,9 @@
 //! that name is replaced too. If a project has a folder `crds`, the crate `api` is generated from it.
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
-use counterpart_build::write::{File, write};
+use counterpart_build::write::File;
 
-use super::{format, new_package};
+use super::{format, new_package, write_project};
 use crate::arguments::{Generate, Input, InterfaceName, New};
 use crate::runtime::RuntimeSource;
 use crate::{ExitStatus, generate};
@@ -103,7 +103,7 @@ impl Template {
         };
         let files = self.files.iter().map(|(path, file)| Ok(File { path: (*path).to_owned(), text: text(file)? }));
         let files = files.collect::<Result<Vec<_>, String>>()?;
-        write(folder, &files).map_err(|error| format!("`{}`: {error}", folder.display()))?;
+        write_project(folder, files).map_err(|error| format!("`{}`: {error}", folder.display()))?;
         if has_kinds && generate::run(&kinds(arguments, &name))? == ExitStatus::Failure {
             return Ok(ExitStatus::Failure);
         }

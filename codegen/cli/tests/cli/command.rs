@@ -242,9 +242,10 @@ fn a_new_service_has_a_copy_of_its_contract_and_handlers_for_it() {
 #[test]
 fn a_service_is_only_created_from_a_valid_document_in_a_new_folder() {
     let folder = folder("new-errors");
+    std::fs::write(folder.join("Cargo.toml"), "").unwrap();
     let output = counterpart(&folder, &["new", ".", "--from", "openapi.yaml"]);
     assert_eq!(code(&output), Some(2));
-    assert_eq!(text(&output), "error: `.` already exists; name a new folder\n");
+    assert_eq!(text(&output), "error: `./Cargo.toml` already exists; name a new folder\n");
 
     let output = counterpart(&folder, &["new", "pets", "--from", "missing.yaml"]);
     assert_eq!(code(&output), Some(2));

@@ -2,6 +2,7 @@
 
 mod command;
 mod conform;
+mod documents;
 mod hostile;
 mod protos;
 mod terminal;

@@ -59,7 +59,7 @@ fn later_runs_tolerate_line_ends_and_point_out_other_inputs() {
     project.write("api/src/lib.rs", &project.read("api/src/lib.rs").replace('\n', "\r\n"));
     project.run("generate --check -o api", 0, "is up to date");
     project.run("generate protos/shop/v1/stock.proto -o api", 0, "these inputs apply to this run only");
-    project.run("generate --check -o api", 1, "run `counterpart generate --output api`");
+    project.run("generate --check -o api", 1, "run `counterpart generate -o api`");
     project.run("check protos/shop/v1/stock.proto protos/shop/v1/stock.counterpart.toml", 2, "name only their proto");
 }
 

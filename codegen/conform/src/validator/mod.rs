@@ -227,6 +227,18 @@ impl<'c> Validator<'c> {
     }
 
     fn untagged(&self, union: &UntaggedUnion, value: &Value) -> Checked {
+        if let Some(selector) = &union.selector
+            && let Some(tag) = value.get(&selector.property)
+        {
+            let tag = tag.as_str().map_or_else(|| tag.to_string(), str::to_owned);
+            if let Some(variant) = union.variants.iter().find(|variant| variant.tags.contains(&tag)) {
+                return self.ty(&variant.ty, value);
+            }
+            if selector.is_closed {
+                let tags: Vec<&String> = union.variants.iter().flat_map(|variant| &variant.tags).collect();
+                return Err(Violation::new(format!("must be one of {}", list("", &tags))).below(&selector.property));
+            }
+        }
         let checked: Vec<Checked> = union.variants.iter().map(|variant| self.ty(&variant.ty, value)).collect();
         alternatives(checked, union.rule).map(drop)
     }

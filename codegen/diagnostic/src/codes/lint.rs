@@ -17,4 +17,22 @@ crate::code::codes! {
     /// schema: { type: object, required: [code], properties: { code: { enum: [STALE, CONFLICT] } } }
     /// ```
     OPEN_ERROR = "CP2901" "error response without codes";
+    /// A value can satisfy several schemas of this `anyOf`, and none of them declares all of its properties.
+    /// With the interfaces `v1` and `legacy` it becomes one variant, and loses the properties of the others.
+    ///
+    /// ```yaml
+    /// anyOf:
+    ///   - { type: object, required: [mail], properties: { mail: { type: string } } }
+    ///   - { type: object, required: [phone], properties: { phone: { type: string } } }
+    /// ```
+    ///
+    /// Set `interface = "v2"` in `counterpart.toml`, or call `interface(Interface::V2)` in a build script. The
+    /// enum then has a variant `Several` for such values. Or declare all properties in one object:
+    ///
+    /// ```yaml
+    /// type: object
+    /// properties: { mail: { type: string }, phone: { type: string } }
+    /// anyOf: [{ required: [mail] }, { required: [phone] }]
+    /// ```
+    LOSSY_UNION = "CP2902" "`anyOf` drops properties";
 }

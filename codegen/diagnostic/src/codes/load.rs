@@ -101,6 +101,12 @@ crate::code::codes! {
     ///   number: { type: integer }
     /// ```
     DUPLICATE_MEMBER = "CP0016" "duplicate name in an object";
+    /// The file contains HTML or XML. This happens if the address of a download leads to a page that shows the
+    /// document, to a login form, or to an error.
+    ///
+    /// Download the document itself. On code hosting sites, that is the link to the raw file. Swagger UI has the
+    /// address below the title of the API.
+    MARKUP = "CP0017" "file is HTML or XML";
     /// The document is not valid JSON (RFC 8259).
     ///
     /// ```json

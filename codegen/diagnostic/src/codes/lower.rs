@@ -84,6 +84,8 @@ crate::code::codes! {
     /// - of integers: `int8`, `int16`, `int32`, `int64`, `uint8`, `uint16`, `uint32`, `uint64`, `uint`
     /// - of numbers: `float`, `double`
     ///
+    /// Numbers with another format, such as `decimal`, are rounded to `f64`.
+    ///
     /// Unsigned formats can also have a hyphen, such as `u-int8`.
     ///
     /// `regex` accepts regular expressions of ECMA-262 with the flag `u`. `idn-hostname` is not supported
@@ -364,8 +366,9 @@ crate::code::codes! {
     ///   properties: { next: { $ref: '#/components/schemas/Node' } }
     /// ```
     INFINITE = "CP1151" "infinitely recursive schema";
-    /// Inline schemas can be nested up to 100 levels deep, and a document can have 200,000 inline schemas
-    /// and properties. Schemas that are repeated by `allOf` or a union count each time. Beyond these
+    /// Inline schemas can be nested up to 100 levels deep. Each component, parameter and body can have 2,000
+    /// inline schemas and properties, and half of what the others have left of a further 200,000. A document
+    /// can have 800,000. Schemas that are repeated by `allOf` or a union count each time. Beyond these
     /// limits, any JSON value is accepted.
     ///
     /// Move schemas to `components` and refer to them with `$ref`.

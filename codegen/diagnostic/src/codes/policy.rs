@@ -171,8 +171,8 @@ crate::code::codes! {
     /// ```
     ///
     /// The server uses a documented response if it can fill all required properties. It knows a sentence
-    /// (`message`, `detail`), the status, the path, and lists of violations. If errors have codes, name
-    /// one in `x-counterpart`:
+    /// (`message`, `detail`), the status, the path, and lists of violations. It knows general codes such as
+    /// `invalid_request` and `unauthenticated`. Name any other code in `x-counterpart`:
     ///
     /// ```yaml
     /// faults: { parameter: { id: invalid_id } }

@@ -35,7 +35,7 @@ pub(crate) use workspace::Lookup;
 pub use workspace::{MAX_BYTES, MAX_FILES, Workspace, read_source};
 
 use builder::Builder;
-use counterpart_diagnostic::{Diagnostics, Source, SourceId};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Source, SourceId, Span, codes};
 use findings::{Fault, Findings};
 use std::ops::Range;
 
@@ -57,16 +57,51 @@ pub enum Format {
 }
 
 impl Format {
-    /// Detects the format by the extension of the file or, without a known one, by the first character.
+    /// Detects the format by the extension of the file or, without a known one, by the first character. A `.json` file
+    /// that begins like YAML is YAML: downloads are often saved under the wrong name.
     pub fn of(name: &str, text: &str) -> Self {
         let extension = name.rsplit_once('.').map(|(_, extension)| extension.to_ascii_lowercase());
         match extension.as_deref() {
+            Some("json") if begins_like_yaml(text) => Self::Yaml,
             Some("json") => Self::Json,
             Some("yaml" | "yml") => Self::Yaml,
             _ if text.trim_start_matches('\u{feff}').trim_start().starts_with(['{', '[']) => Self::Json,
             _ => Self::Yaml,
         }
     }
+}
+
+/// Whether a text begins with a comment, a marker of YAML, or a name without quotes and a colon.
+fn begins_like_yaml(text: &str) -> bool {
+    let line = text.trim_start_matches('\u{feff}').trim_start().lines().next().unwrap_or_default();
+    let is_name =
+        |name: &str| !name.is_empty() && name.chars().all(|c| c.is_alphanumeric() || matches!(c, '-' | '_' | '$'));
+    ["#", "---", "%YAML"].iter().any(|start| line.starts_with(start))
+        || line.split_once(':').is_some_and(|(name, rest)| is_name(name) && (rest.is_empty() || rest.starts_with(' ')))
+}
+
+/// The error for a web page or XML, which a failed download leaves in place of a document.
+fn markup(id: SourceId, text: &str) -> Option<Diagnostic> {
+    let rest = text.trim_start_matches('\u{feff}').trim_start();
+    let tag = rest
+        .strip_prefix('<')
+        .filter(|tag| tag.starts_with(|c: char| c.is_ascii_alphabetic() || matches!(c, '!' | '?')))?;
+    let kind = if tag.starts_with("?xml") { "XML" } else { "an HTML page" };
+    let diagnostic = Diagnostic::error(codes::load::MARKUP, format!("the file is {kind}, not JSON or YAML"));
+    let help =
+        "download the document itself, such as the raw file, instead of a page that shows it or asks for a login";
+    Some(diagnostic.at(Span::at(id, text.len() - rest.len()), "the markup begins here").help(help))
+}
+
+/// Names an invisible character in the line of a syntax error.
+fn with_invisible_cause(fault: Diagnostic, text: &str) -> Diagnostic {
+    let at = fault.labels.first().map_or(0, |label| label.span.start as usize);
+    let start = text.get(..at).and_then(|before| before.rfind('\n')).map_or(0, |end| end + 1);
+    let line = text.get(start..).unwrap_or_default().trim_start_matches('\u{feff}');
+    // Such characters are ordinary content in strings, so only the indentation and the place of the error count.
+    let indentation: String = line.chars().take_while(|c| *c == ' ' || !c.is_ascii() && !c.is_alphanumeric()).collect();
+    let found: String = text.get(at..).unwrap_or_default().chars().take(1).collect();
+    fault.unless_invisible(&(indentation + &found))
 }
 
 /// Reads a document. Returns `None` and adds an error if the syntax is invalid.
@@ -82,6 +117,10 @@ pub fn parse_part(
     part: Range<usize>,
     diagnostics: &mut Diagnostics,
 ) -> Option<Document> {
+    if let Some(markup) = markup(id, source.text()) {
+        diagnostics.push(markup);
+        return None;
+    }
     let mut builder = Builder::new(id, source.shared_text());
     let mut findings = Findings::new(id);
     let read = match format {
@@ -91,7 +130,7 @@ pub fn parse_part(
     builder.report_duplicates(&mut findings);
     let whole = read.is_ok();
     if let Err(Fault(fault)) = read {
-        findings.push(*fault);
+        findings.push(with_invisible_cause(*fault, source.text()));
     }
     findings.finish(diagnostics);
     whole.then(|| builder.finish()).flatten()

@@ -2,6 +2,7 @@
 
 use crate::{Read, to_json};
 use counterpart_diagnostic::codes;
+use counterpart_document::load::Format;
 use counterpart_test_support::random::Random;
 use serde_json::Value;
 
@@ -94,6 +95,9 @@ fn theirs(text: &str) -> Theirs {
 
 /// Checks that both readers give the same result. Only ours rejects duplicate names.
 fn compare(text: &str) {
+    if Format::of("a.json", text) == Format::Yaml {
+        return;
+    }
     let read = Read::new("a.json", text);
     let broken_string = read.codes().contains(&codes::load::JSON_STRING.id);
     let repeats = read.codes().contains(&codes::load::DUPLICATE_MEMBER.id);

@@ -41,8 +41,8 @@ fn schemas(code: &'static Code, version: &str, schemas: &str) -> Fixture {
 fn load() -> Vec<Fixture> {
     use codes::load::{
         ALIAS_EXPANSION, BYTE_ORDER_MARK, DUPLICATE_MEMBER, EMPTY, ENCODING, FILE, JSON_STRING, JSON_SYNTAX, LIMIT,
-        MERGE_KEY, NO_VERSION, SEVERAL_DOCUMENTS, TOO_DEEP, VERSION, VERSION_FORM, YAML_ALIAS, YAML_NAME, YAML_NUMBER,
-        YAML_SYNTAX, YAML_TAG,
+        MARKUP, MERGE_KEY, NO_VERSION, SEVERAL_DOCUMENTS, TOO_DEEP, VERSION, VERSION_FORM, YAML_ALIAS, YAML_NAME,
+        YAML_NUMBER, YAML_SYNTAX, YAML_TAG,
     };
     let bomb = (1..9)
         .map(|level| format!("a{level}: &a{level} [{}]\n", format!("*a{}, ", level - 1).repeat(9)))
@@ -54,6 +54,9 @@ fn load() -> Vec<Fixture> {
         one(VERSION, "openapi.json", "{ \"openapi\": {} }"),
         one(NO_VERSION, "openapi.yaml", "info: {}\npaths: {}\n"),
         one(NO_VERSION, "openapi.json", "[1]"),
+        one(MARKUP, "openapi.json", "<!DOCTYPE html>\n<title>Sign in</title>\n"),
+        one(MARKUP, "openapi.yaml", "<?xml version=\"1.0\"?>\n<Error/>\n"),
+        one(YAML_SYNTAX, "openapi.yaml", "openapi: 3.1.0\ninfo:\n  title: Pets\n \u{a0}version: 1.0.0\n"),
         one(VERSION_FORM, "openapi.yaml", "openapi: 3.1\n"),
         Fixture { code: FILE, files: vec![("openapi.yaml", Content::Fault(ErrorKind::NotFound))] },
         two(FILE, Content::Fault(ErrorKind::NotFound)),

@@ -1,21 +1,19 @@
 //! Types that differ between requests and responses.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use counterpart_model::references::{in_definition, in_media, in_type};
 use counterpart_model::{
-    Additional, Assertion, Contract, Definition, Direction, Member, Object, OneWay, Presence, Shape, TypeId, Types,
+    Additional, Assertion, Contract, Definition, Direction, Member, OneWay, Presence, Shape, TypeId, Types,
 };
 
-const BOTH: Direction = Direction { request: true, response: true };
 const REQUEST: Direction = Direction { request: true, response: false };
 const RESPONSE: Direction = Direction { request: false, response: true };
 
 /// Gives requests a type of their own where a property is only sent or only required in one direction. Returns whether
 /// there is one.
 pub(super) fn split(contract: &mut Contract) -> bool {
-    let differing = differing(&contract.types);
-    let requests = add_request_types(&mut contract.types, &differing);
+    let requests = add_request_types(&mut contract.types);
     let mut use_requests = |id: &mut TypeId| *id = requests.get(id).copied().unwrap_or(*id);
     for id in requests.values() {
         in_definition(contract.types.get_mut(*id), &mut use_requests);
@@ -31,48 +29,17 @@ pub(super) fn split(contract: &mut Contract) -> bool {
     !requests.is_empty()
 }
 
-/// Definitions that are used in both directions and differ between them, themselves or in a part.
-fn differing(types: &Types) -> BTreeSet<TypeId> {
-    let mut holders: BTreeMap<TypeId, Vec<TypeId>> = BTreeMap::new();
-    let mut waiting = Vec::new();
-    for (id, definition) in types.iter().filter(|(_, definition)| definition.direction == BOTH) {
-        in_definition(&mut definition.clone(), &mut |part| holders.entry(*part).or_default().push(id));
-        let differs = |object: &Object| object.members.iter().any(|member| member.one_way.is_some());
-        if matches!(&definition.shape, Shape::Object(object) if differs(object)) {
-            waiting.push(id);
-        }
-    }
-    let mut differing = BTreeSet::new();
-    while let Some(id) = waiting.pop() {
-        if differing.insert(id) {
-            waiting.extend(holders.get(&id).into_iter().flatten());
-        }
-    }
-    differing
-}
-
-/// Adds a copy of each definition for requests. The original is left to responses.
-fn add_request_types(types: &mut Types, differing: &BTreeSet<TypeId>) -> BTreeMap<TypeId, TypeId> {
-    let mut names: BTreeSet<String> = types.iter().map(|(_, definition)| definition.name.rust.clone()).collect();
+/// Adds a copy of each such definition for requests. The original is left to responses.
+fn add_request_types(types: &mut Types) -> BTreeMap<TypeId, TypeId> {
     let mut requests = BTreeMap::new();
-    for id in differing {
-        let definition = types.get_mut(*id);
+    for (id, name) in types.request_types() {
+        let definition = types.get_mut(id);
         definition.direction = RESPONSE;
         let mut request = Definition { direction: REQUEST, ..definition.clone() };
-        request.name.rust = free_name(&request.name.rust, &names);
-        names.insert(request.name.rust.clone());
-        requests.insert(*id, types.add(request));
+        request.name.rust = name;
+        requests.insert(id, types.add(request));
     }
     requests
-}
-
-/// `UserRequest`, or `UserRequestBody` if there is a type of that name.
-fn free_name(name: &str, taken: &BTreeSet<String>) -> String {
-    let mut name = format!("{}Request", name.trim_start_matches("r#"));
-    while taken.contains(&name) {
-        name.push_str("Body");
-    }
-    name
 }
 
 /// Removes properties that are not sent in the only direction of a type, and makes others optional that are not required

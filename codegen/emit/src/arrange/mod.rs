@@ -10,6 +10,7 @@
 
 mod directions;
 mod discriminators;
+mod nulls;
 #[cfg(test)]
 mod tests;
 
@@ -24,6 +25,13 @@ pub(crate) fn arrange(contract: &Contract) -> Contract {
     if discriminators::remove(&mut contract) || is_split {
         contract.prune();
     }
+    contract
+}
+
+/// The interface `v2` also has no `Option` for a `null` that cannot be sent.
+pub(crate) fn arrange_v2(contract: &Contract) -> Contract {
+    let mut contract = arrange(contract);
+    nulls::remove(&mut contract);
     contract
 }
 

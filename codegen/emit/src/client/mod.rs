@@ -6,12 +6,12 @@ mod wait;
 
 use std::collections::BTreeSet;
 
-use counterpart_model::{Contract, Operation};
+use counterpart_model::{Contract, Docs, Operation};
 
 use crate::layout::{Modules, Part};
 use crate::options::File;
 use crate::print::Sheet;
-use crate::print::docs::Paragraphs;
+use crate::print::docs::{Paragraphs, one_line};
 use crate::scope::Scope;
 use crate::server::operation_docs;
 
@@ -54,7 +54,8 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
         scope.module(&modules.root(1), "version");
     }
     sheet.blank();
-    sheet.docs(&Paragraphs::of_or(&contract.docs, format!("Client of {}.", contract.title)));
+    let title = Docs { summary: Some(format!("Client of {}.", one_line(&contract.title))), description: None };
+    sheet.docs(&Paragraphs::of(&contract.docs).or(&title));
     sheet.line("#[derive(Debug, Clone)]");
     sheet.line("pub struct Client(counterpart::client::Client);");
     sheet.blank();

@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::{Contract, Definition, Docs, Literal, Name, Shape, Type};
 
-use crate::options::{Enums, File};
+use crate::options::{Enums, File, Interface};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
@@ -35,6 +35,7 @@ pub(crate) struct Around<'a> {
     /// Set if the crate has the feature `serde`.
     pub has_serde: bool,
     pub enums: Enums,
+    pub interface: Interface,
 }
 
 /// `types.rs`, and the files below it if there are many types. There are none if the contract names no type.
@@ -66,6 +67,7 @@ fn file_docs(contract: &Contract, around: Around<'_>) -> Paragraphs {
 
 fn file_text(contract: &Contract, around: Around<'_>, definitions: &[&Definition]) -> String {
     let mut scope = Scope::within_types(contract);
+    scope.interface = around.interface;
     let mut sheet = Sheet::default();
     definitions.iter().for_each(|definition| print_definition(definition, around.enums, &mut scope, &mut sheet));
     if around.has_serde {

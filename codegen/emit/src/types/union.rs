@@ -1,13 +1,14 @@
 //! Unions, with or without a discriminator.
 
-use counterpart_model::{Definition, TaggedUnion, UnionRule, UntaggedUnion};
+use counterpart_model::{Definition, Selector, TaggedUnion, UnionRule, UntaggedUnion};
 
 use super::{assertion, definition_docs};
 use crate::arrange::{Discriminator, discriminator_of};
 use crate::decoding::decode_value;
+use crate::options::Interface;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
-use crate::print::literal::string;
+use crate::print::literal::{list, string};
 use crate::scope::Scope;
 
 /// Declares a union whose variant is chosen by the value of one property.
@@ -45,6 +46,13 @@ pub(crate) fn declare_untagged_union(
         UnionRule::OneOf => "one_of",
         UnionRule::AnyOf => "any_of",
     };
+    let clause = match &union.selector {
+        Some(selector) => format!(" by({})", selector_literal(selector, union)),
+        None if scope.interface == Interface::V2 && scope.contract.types.has_overlapping_variants(union) => {
+            format!(" or {}", name_for_several(union))
+        }
+        None => String::new(),
+    };
     let entries = union.variants.iter().map(|variant| {
         let left = format!("{}({})", variant.rust, scope.ty(&variant.ty));
         Entry::new(Paragraphs::of(&variant.docs), left, decode_value(&variant.ty, scope).declared())
@@ -53,9 +61,25 @@ pub(crate) fn declare_untagged_union(
     Declaration {
         keyword: "untagged_union",
         docs: definition_docs(definition),
-        head: format!("pub enum {} {rule}", definition.name.rust),
+        head: format!("pub enum {} {rule}{clause}", definition.name.rust),
         rules,
         entries: Some(entries),
         ..Declaration::default()
     }
+}
+
+/// `counterpart::Selector::closed("op", &[&["all"], &["any"]])`
+fn selector_literal(selector: &Selector, union: &UntaggedUnion) -> String {
+    let values = list(union.variants.iter().map(|variant| list(variant.tags.iter().map(|tag| string(tag)))));
+    let constructor = if selector.is_closed { "closed" } else { "open" };
+    format!("counterpart::Selector::{constructor}({}, {values})", string(&selector.property))
+}
+
+/// The name of the variant for values that need several of the others.
+fn name_for_several(union: &UntaggedUnion) -> String {
+    let mut name = "Several".to_owned();
+    while union.variants.iter().any(|variant| variant.rust == name) {
+        name.push_str("Schemas");
+    }
+    name
 }

@@ -72,11 +72,40 @@ impl<'a> Lowering<'a> {
         self.conjuncts(schema).into_iter().find_map(|conjunct| conjunct.get(keyword))
     }
 
-    /// Returns `true` if a schema describes binary data.
+    /// The schemas of a `oneOf` or `anyOf` except those of `null`; the schema itself if it has a `type` or no union.
+    pub(super) fn alternatives(&mut self, schema: Node<'a>) -> Vec<Node<'a>> {
+        let union = self.keyword(schema, "anyOf").or_else(|| self.keyword(schema, "oneOf"));
+        let Some(union) = union.filter(|_| self.keyword(schema, "type").is_none()) else { return vec![schema] };
+        union.items().filter(|variant| !self.is_null(*variant)).collect()
+    }
+
+    fn is_null(&mut self, schema: Node<'a>) -> bool {
+        let is_only_null = |values: Node<'a>| values.is_array() && values.items().all(Node::is_null);
+        self.keyword(schema, "type").and_then(Node::as_str) == Some("null")
+            || self.keyword(schema, "const").is_some_and(Node::is_null)
+            || self.keyword(schema, "enum").is_some_and(is_only_null)
+    }
+
+    /// The only `type` of a schema besides `null`.
+    pub(super) fn type_besides_null(&mut self, schema: Node<'a>) -> Option<&'a str> {
+        let types = self.keyword(schema, "type")?;
+        let mut listed = types.items().filter_map(Node::as_str).filter(|name| *name != "null");
+        types.as_str().or_else(|| listed.next().filter(|_| listed.next().is_none()))
+    }
+
+    /// Returns `true` if a schema describes binary data, or allows nothing but that and `null`.
     pub(super) fn is_binary(&mut self, schema: Node<'a>) -> bool {
+        if self.has_binary_keywords(schema) {
+            return true;
+        }
+        let alternatives = self.alternatives(schema);
+        !alternatives.is_empty() && alternatives.into_iter().all(|variant| self.has_binary_keywords(variant))
+    }
+
+    fn has_binary_keywords(&mut self, schema: Node<'a>) -> bool {
         let text = |node: Option<Node<'a>>| node.and_then(Node::as_str);
         let format = text(self.keyword(schema, "format"));
-        let ty = text(self.keyword(schema, "type"));
+        let ty = self.type_besides_null(schema);
         if matches!(ty, Some("object" | "array" | "integer" | "number" | "boolean")) {
             return false;
         }

@@ -127,7 +127,7 @@ impl<'a> Lowering<'a> {
             if let Some(meant) = nearest_name(member.name, known.iter().copied()) {
                 diagnostic = diagnostic.help(format!("did you mean `{meant}`?"));
             }
-            self.diagnostics.push(diagnostic);
+            self.diagnostics.push(diagnostic.unless_invisible(member.name));
         }
     }
 

@@ -174,3 +174,32 @@ fn objects_with_a_binary_format() {
         "application/json: { schema: { type: object, format: binary, required: [id], properties: { id: { type: string } } } }",
     );
 }
+
+#[test]
+fn parts_that_may_be_null() {
+    check(
+        "parts_that_may_be_null",
+        "\
+paths:
+  /files:
+    post:
+      operationId: addFiles
+      responses: { '204': { description: Done. } }
+      requestBody:
+        content:
+          multipart/form-data:
+            schema:
+              required: [cover]
+              properties:
+                file: { anyOf: [{ type: string, contentMediaType: application/octet-stream }, { type: 'null' }] }
+                cover: { oneOf: [{ type: 'null' }, { $ref: '#/components/schemas/File' }] }
+                pages: { anyOf: [{ type: array, items: { $ref: '#/components/schemas/File' } }, { type: 'null' }], default: null }
+                scans: { type: [array, 'null'], items: { $ref: '#/components/schemas/File' } }
+                images: { anyOf: [{ $ref: '#/components/schemas/File' }, { type: array, items: { $ref: '#/components/schemas/File' } }] }
+                tags: { anyOf: [{ type: array, items: { type: string } }, { type: 'null' }] }
+components:
+  schemas:
+    File: { type: string, format: binary }
+",
+    );
+}

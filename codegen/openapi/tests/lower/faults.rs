@@ -211,3 +211,24 @@ x-counterpart: { problems: [invalid_id, invalid_query, invalid_body, too_large, 
     around("invalid_order", &text("[constraint, shape, shape, speed, unreadable]"), operation);
     around("incomplete_invalid_order", &text("[constraint, unreadable, gate, parameter]"), operation);
 }
+
+#[test]
+fn codes_that_leave_no_doubt() {
+    check(
+        "codes_that_leave_no_doubt",
+        "\
+security: [{ bearer: [] }]
+paths:
+  /x:
+    get:
+      operationId: getX
+      parameters: [{ name: id, in: query, schema: { type: integer } }]
+      responses:
+        '204': { description: Done. }
+        '400': { description: Invalid., content: { application/json: { schema: { required: [code, message], properties: { code: { enum: [sold_out, invalid_request] }, message: { type: string } } } } } }
+        '401': { description: Unknown., content: { application/json: { schema: { required: [code, title], properties: { code: { const: no_token }, title: { type: string } } } } } }
+components:
+  securitySchemes: { bearer: { type: http, scheme: bearer } }
+",
+    );
+}

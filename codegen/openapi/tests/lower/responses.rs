@@ -110,3 +110,17 @@ fn any_content() {
 fn links() {
     responses("links", "'200': { description: Done., links: { self: { operationId: getX } } }");
 }
+
+#[test]
+fn default_alone_describes_success_and_errors() {
+    check(
+        "default_alone_describes_success_and_errors",
+        "\
+paths:
+  /value:
+    get: { operationId: getValue, responses: { default: { description: It., content: { application/json: { schema: { type: string } } } } } }
+  /file:
+    get: { operationId: getFile, responses: { default: { description: It., content: { image/png: {} } } } }
+",
+    );
+}

@@ -43,7 +43,11 @@ fn circles() {
     let union = |ty: Type| {
         let variant =
             UnionVariant { rust: "Own".to_owned(), docs: Docs::default(), ty, tags: Vec::new(), carries_tag: false };
-        Shape::Untagged(UntaggedUnion { rule: UnionRule::OneOf, variants: vec![variant.clone(), variant] })
+        Shape::Untagged(UntaggedUnion {
+            rule: UnionRule::OneOf,
+            variants: vec![variant.clone(), variant],
+            selector: None,
+        })
     };
     let shapes: [(&str, &dyn Fn(TypeId) -> Shape); 6] = [
         ("alias", &|id| Shape::Alias(boxed(id))),

@@ -96,7 +96,9 @@ impl ExpectedResponses {
             let all = list.iter().enumerate().map(move |(variant, spec)| Candidate { side, variant, spec });
             all.filter(move |candidate| candidate.spec.statuses.fit(status) > 0)
         };
-        let mut all: Vec<_> = side(Side::Response, self.responses).chain(side(Side::Problem, self.problems)).collect();
+        // `default` can be among the successful responses, and covers errors too
+        let successes = if status < 400 { self.responses } else { &[] };
+        let mut all: Vec<_> = side(Side::Response, successes).chain(side(Side::Problem, self.problems)).collect();
         let coded = |candidate: &Candidate| candidate.spec.code.is_some();
         all.sort_by_key(|candidate| (Reverse(candidate.spec.statuses.fit(status)), !coded(candidate)));
         all

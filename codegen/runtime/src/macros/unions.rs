@@ -84,6 +84,11 @@ macro_rules! __write_variant_value {
 /// A union without a discriminator. `one_of` requires that exactly one variant matches, except in responses. `any_of`, and
 /// `one_of` in responses, uses the variant that declares most of the value.
 ///
+/// One of two clauses can follow:
+///
+/// - `by(selector)`: a property of the variants selects one of them.
+/// - `or Several`, after `any_of`: a further variant holds a list of the others if none declares all properties of a value.
+///
 /// ```
 /// counterpart::untagged_union! {
 ///     /// An identifier.
@@ -99,22 +104,49 @@ macro_rules! __write_variant_value {
 /// ```
 #[macro_export]
 macro_rules! untagged_union {
-    ($(#[$meta:meta])* pub enum $name:ident $how:ident $(where [$($rule:tt)*])? {
+    ($(#[$meta:meta])* pub enum $name:ident $how:ident $(by($selector:expr $(,)?))? $(or $several:ident)? $(where [$($rule:tt)*])? {
         $($(#[$doc:meta])* $variant:ident($type:ty) = $read:ident $(($($arg:expr),* $(,)?))?,)*
     }) => {
         $(#[$meta])*
         #[derive(Clone)]
-        pub enum $name { $($(#[$doc])* $variant($type),)* }
+        pub enum $name {
+            $($(#[$doc])* $variant($type),)*
+            $(
+                /// A value that satisfies several of the other variants, each of which holds a part of its properties.
+                $several(::std::vec::Vec<$name>),
+            )?
+        }
         impl $crate::Decode for $name {
             fn decode(value: $crate::Value<'_>) -> Option<Self> {
-                let read = value.$how(&[$(|v| v.$read($($($arg),*)?).map(Self::$variant),)*]);
+                let read = $crate::__read_union!(
+                    value $how [$($selector)?] [$(Self::$several)?] &[$(|v| v.$read($($($arg),*)?).map(Self::$variant),)*]
+                );
                 $(let read = read.filter(|_| value.assert($crate::__rules!($($rule)*)));)?
                 read
             }
         }
         impl $crate::Encode for $name {
-            fn encode(&self, w: &mut $crate::Writer) { match self { $(Self::$variant(inner) => $crate::Encode::encode(inner, w),)* } }
+            fn encode(&self, w: &mut $crate::Writer) {
+                match self {
+                    $(Self::$variant(inner) => $crate::Encode::encode(inner, w),)*
+                    $(Self::$several(all) => w.merged(all),)?
+                }
+            }
         }
         $crate::__plain!($name);
+    };
+}
+
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __read_union {
+    ($value:ident $how:ident [] [] $variants:expr) => {
+        $value.$how($variants)
+    };
+    ($value:ident $how:ident [$selector:expr] [] $variants:expr) => {
+        $value.selected($selector, $crate::Value::$how, $variants)
+    };
+    ($value:ident any_of [] [$several:expr] $variants:expr) => {
+        $value.any_of_or($several, $variants)
     };
 }

@@ -6,5 +6,6 @@ mod constructs;
 mod hostile;
 #[cfg(all(feature = "client", feature = "cursors", feature = "reqwest", feature = "server"))]
 mod http;
+mod round_trips;
 mod serde;
 mod syntax;

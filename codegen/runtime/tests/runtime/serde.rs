@@ -28,7 +28,7 @@ struct Around {
     at: DateTime,
 }
 
-const TEXT: &str = r#"{"action":"created","at":"2026-01-01T00:00:00Z","size":18446744073709551615,"ratio":0.5,"free":[null,{"a":[]},true,"é\n"],"within":{"action":"created","size":0,"ratio":-1.0,"free":{}}}"#;
+const TEXT: &str = r#"{"action":"created","at":"2026-01-01T00:00:00Z","size":18446744073709551615,"ratio":0.5,"free":[null,{"a":[]},true,"é\n"],"within":{"action":"created","size":0,"ratio":-1,"free":{}}}"#;
 
 #[test]
 fn round_trip() {

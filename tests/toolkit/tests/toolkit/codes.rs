@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use counterpart_build::{
-    Membership, Package, Product, Project, ProjectKind, Runtime, Settings, generate, generate_proto, publish,
+    Membership, Package, Product, Project, ProjectKind, Runtime, Settings, Sides, generate, generate_proto, publish,
 };
 use counterpart_diagnostic::{Diagnostic, codes, render};
 use counterpart_progenitor::{GenerationSettings, InterfaceStyle, TagStyle};
@@ -165,8 +165,10 @@ fn of_resource_definition(path: &Path) -> Product {
 }
 
 fn of_document(code: &str, document: &Path, published: Vec<PathBuf>) -> Product {
-    let settings =
-        Settings { name: "fixture".to_owned(), published, command: "cargo test".to_owned(), ..Settings::new(document) };
+    // A server would need a response to invalid requests in almost every fixture.
+    let sides = if code == codes::policy::FAULT_UNANSWERED.id { Sides::Both } else { Sides::Client };
+    let (name, command) = ("fixture".to_owned(), "cargo test".to_owned());
+    let settings = Settings { name, published, command, sides, ..Settings::new(document) };
     let mut product = generate(&settings, &mut |_| ());
     let for_progenitor = codes::progenitor::ALL.iter().any(|own| own.id == code);
     if let Some(contract) = product.contract.as_ref().filter(|_| for_progenitor) {

@@ -10,6 +10,8 @@ use counterpart_build::{Layout, Membership, Package, Runtime, Settings, Severity
 use counterpart_test_support::cargo::{check, nested_cargo};
 use counterpart_test_support::root;
 
+use crate::seeded::Seeded;
+
 /// Constructs of schemas, parameters and bodies.
 const SHAPES: &str = r#"
 openapi: 3.1.0
@@ -287,7 +289,7 @@ fn files(name: &'static str, text: Option<&str>, layout: Layout) -> Vec<File> {
 }
 
 /// The OpenAPI documents, each as a crate of a workspace.
-fn openapi_crates() -> Vec<Generated> {
+fn openapi_crates(seeded: &Seeded) -> Vec<Generated> {
     let documents = [
         ("shapes", Some(SHAPES)),
         ("files", Some(FILES)),
@@ -295,12 +297,13 @@ fn openapi_crates() -> Vec<Generated> {
         ("jobs", Some(JOBS)),
         ("provider-bundles", None),
     ];
-    let generated = documents.into_iter().map(|(name, text)| {
+    let layout = |name: &str| {
         let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
-        let package = Package { name: format!("construct-{name}"), runtime, membership: Membership::Plain };
-        Generated { name: package.name.clone(), files: files(name, text, Layout::Crate(package)) }
-    });
-    generated.collect()
+        Layout::Crate(Package { name: format!("construct-{name}"), runtime, membership: Membership::Plain })
+    };
+    let generated = documents.into_iter().map(|(name, text)| (name, files(name, text, layout(name))));
+    let generated = generated.chain([("seeded", seeded.files(layout("seeded")))]);
+    generated.map(|(name, files)| Generated { name: format!("construct-{name}"), files }).collect()
 }
 
 /// Writes a file, unless it has the text already: then cargo need not compile the crate again.
@@ -313,14 +316,14 @@ fn put(path: &Path, text: &str) {
 }
 
 /// Writes a workspace with all crates. Warnings in them are errors.
-fn write_workspace(folder: &Path) {
+fn write_workspace(folder: &Path, seeded: &Seeded) {
     let mut members = Vec::new();
-    for Generated { name, files } in openapi_crates() {
+    for Generated { name, files } in openapi_crates(seeded) {
         members.push(format!("{name:?}"));
         for file in files {
             let more = match file.path.as_str() {
                 "Cargo.toml" => {
-                    "\n[dev-dependencies]\ntokio = { version = \"1\", features = [\"macros\", \"rt\"] }\n\n\
+                    "\n[dev-dependencies]\nhttp = \"1\"\ntokio = { version = \"1\", features = [\"macros\", \"rt\"] }\n\n\
                      [lints.rust]\nwarnings = \"deny\"\n"
                 }
                 _ => "",
@@ -331,6 +334,7 @@ fn write_workspace(folder: &Path) {
     put(&folder.join("construct-files/tests/call.rs"), FILES_TEST);
     put(&folder.join("construct-pets/tests/call.rs"), PETS_TEST);
     put(&folder.join("construct-jobs/tests/call.rs"), JOBS_TEST);
+    put(&folder.join("construct-seeded/tests/call.rs"), &seeded.test());
     members.push("\"construct-included\"".to_owned());
     write_including_crate(&folder.join("construct-included"));
     let manifest = format!("[workspace]\nresolver = \"3\"\nmembers = [{}]\n", members.join(", "));
@@ -361,14 +365,17 @@ fn write_including_crate(folder: &Path) {
 #[test]
 fn they_compile_without_warnings_and_calls_arrive() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("generated-crates");
-    write_workspace(&folder);
+    let seeded = Seeded::new();
+    write_workspace(&folder, &seeded);
     for features in ["client", "server", "client,server,serde"] {
         let errors = check(&folder, &["--offline", "--no-default-features", "--features", features]);
         let texts: Vec<String> = errors.into_iter().map(|error| error.rendered).collect();
         assert!(texts.is_empty(), "with the features {features}:\n{}", texts.join("\n"));
     }
     let arguments =
-        "test --quiet --offline -p construct-files -p construct-pets -p construct-jobs --test call".split(' ');
+        "test --quiet --offline -p construct-files -p construct-pets -p construct-jobs -p construct-seeded --test call"
+            .split(' ');
     let output = nested_cargo(&folder).args(arguments).output().unwrap();
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));
+    seeded.check_refusals(&folder.join("construct-seeded"));
 }

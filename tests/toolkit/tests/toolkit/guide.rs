@@ -10,7 +10,7 @@ use std::path::Path;
 use std::process::Command;
 
 use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, write};
-use counterpart_diagnostic::render;
+use counterpart_diagnostic::{Diagnostic, codes, render};
 use counterpart_test_support::cargo::shared_target;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
@@ -129,7 +129,9 @@ impl Page {
         let build = Build::new(folder.join(self.document().unwrap())).name("api").interface(Interface::V2);
         let product = build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product();
         let text = render::text(&product.diagnostics, &product.sources, render::Style::Plain);
-        assert_eq!(text, "", "{}.md", self.name);
+        // For brevity, most pages document no response to invalid requests.
+        let is_expected = |found: &Diagnostic| found.code == codes::policy::FAULT_UNANSWERED;
+        assert!(!product.has_errors() && product.diagnostics.iter().all(is_expected), "{}.md:\n{text}", self.name);
         write::write(&folder.join("api"), &product.files).unwrap();
     }
 }

@@ -20,5 +20,7 @@ mod languages;
 #[cfg(feature = "compile-tests")]
 mod readme;
 mod rustfmt;
+#[cfg(feature = "compile-tests")]
+mod seeded;
 mod taxonomy;
 mod validators;

@@ -46,7 +46,9 @@ impl<'c> Builder<'c, '_> {
             self.body(&mut node, body);
         }
         responses.iter().for_each(|response| self.response(&mut node, response));
-        errors.iter().for_each(|case| self.error(&mut node, case));
+        // `default` can be both.
+        let errors = errors.iter().filter(|case| responses.iter().all(|response| response.status != case.status));
+        errors.for_each(|case| self.error(&mut node, case));
         self.faults(&mut node, faults);
         order_of_checks(&mut node, &self.contract.phases, operation);
         self.policy(&mut node, policy);

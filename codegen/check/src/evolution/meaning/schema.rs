@@ -148,10 +148,16 @@ impl<'c> Builder<'c, '_> {
     }
 
     fn untagged(&mut self, node: &mut Node, union: &'c UntaggedUnion) {
-        let UntaggedUnion { rule, variants } = union;
+        let UntaggedUnion { rule, variants, selector } = union;
+        node.value("discriminator", selector.as_ref().map(|selector| format!("`{}`", selector.property)));
         let types: Vec<Option<&str>> = variants.iter().map(|variant| self.json_type(&variant.ty)).collect();
         kind(node, if *rule == UnionRule::OneOf { "oneOf" } else { "anyOf" });
-        for (UnionVariant { ty, tags: _, rust: _, docs: _, carries_tag: _ }, own) in variants.iter().zip(&types) {
+        for (UnionVariant { ty, tags, rust: _, docs: _, carries_tag: _ }, own) in variants.iter().zip(&types) {
+            if !tags.is_empty() {
+                let variant = self.holding(ty);
+                tags.iter().for_each(|tag| node.part(Part::Variant(tag.clone()), variant));
+                continue;
+            }
             let part = match rule {
                 UnionRule::OneOf => Part::OneOf,
                 // A variant of several types may take a value from each of the others.

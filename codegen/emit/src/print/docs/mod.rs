@@ -38,6 +38,12 @@ impl Paragraphs {
         if paragraphs.is_empty() { Self::sentence(text) } else { paragraphs }
     }
 
+    /// Uses other text from the contract if this comment is empty.
+    #[must_use]
+    pub(crate) fn or(self, docs: &Docs) -> Self {
+        if self.is_empty() { Self::of(docs) } else { self }
+    }
+
     /// A title from the contract, followed by its documentation.
     pub(crate) fn titled(title: &str, docs: &Docs) -> Self {
         let mut paragraphs = Self::default();
@@ -50,7 +56,7 @@ impl Paragraphs {
         let mut paragraphs = Self::of(docs);
         match paragraphs.blocks.first_mut() {
             Some(first) if first.is_prose() => {
-                first.prepend(&format!("{lead}: "));
+                first.prepend(&format!("{}: ", one_line(lead)));
                 paragraphs
             }
             _ => Self::sentence(lead).and_docs(docs),
@@ -67,7 +73,7 @@ impl Paragraphs {
     /// Appends a line that is not wrapped.
     #[must_use]
     pub(crate) fn and_line(mut self, line: impl Into<String>) -> Self {
-        self.blocks.push(Block::verbatim(line.into()));
+        self.blocks.push(Block::verbatim(one_line(&line.into())));
         self
     }
 
@@ -99,6 +105,11 @@ impl Paragraphs {
         }
         lines
     }
+}
+
+/// Text that can be in a comment of one line.
+pub(crate) fn one_line(text: &str) -> String {
+    inline::clean(text).replace('\n', " ")
 }
 
 #[cfg(test)]
@@ -134,6 +145,7 @@ mod tests {
     fn control_characters_are_removed() {
         assert_eq!(check("a\r\nb\u{202e}c\u{0}\td"), "a\nbc d");
         assert_eq!(Paragraphs::sentence("`a\u{202e}`").lines(0), ["`a`"]);
+        assert_eq!(Paragraphs::default().and_line("a\u{202a}\nb\u{1b}").lines(0), ["a b"]);
     }
 
     #[test]

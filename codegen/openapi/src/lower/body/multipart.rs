@@ -10,7 +10,7 @@ use super::header;
 use super::media::Medium;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Content, Name, Part, Text, Type};
+use counterpart_model::{Content, Name, Part, Presence, Text, Type};
 
 pub(super) fn content<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) -> Result<Content, Reported> {
     if medium.node.get("schema").is_some_and(|schema| lowering.is_binary(schema)) {
@@ -72,8 +72,15 @@ fn part<'a>(
     field: String,
 ) -> Result<Part, Reported> {
     let docs = lowering.schema_docs(property.schema);
-    let presence = lowering.schemas.presence(property.schema, property.required);
     let items = repeated(lowering, property.schema);
+    // A file or a list that is `null` has no part.
+    let is_null_missing =
+        (items.is_some() || lowering.is_binary(property.schema)) && is_union_with_null(lowering, property.schema);
+    let presence = if is_null_missing {
+        Presence::Optional
+    } else {
+        lowering.schemas.presence(property.schema, property.required)
+    };
     let declared = encoding.and_then(|encoding| lowering.text(encoding, "contentType"));
     // Each item of a list is sent as a part of its own.
     let schema = items.unwrap_or(property.schema);
@@ -96,9 +103,23 @@ fn part<'a>(
     })
 }
 
-/// The `items` of a list.
+/// The `items` of a list, which may be `null`. A union of a file and a list of files is such a list.
 fn repeated<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> Option<Node<'a>> {
-    let is_array = lowering.keyword(schema, "type").and_then(Node::as_str) == Some("array");
+    let alternatives = lowering.alternatives(schema);
+    let listed = alternatives.iter().find_map(|variant| items(lowering, *variant))?;
+    let has_files = |variant: &Node<'a>| {
+        let single = items(lowering, *variant).unwrap_or(*variant);
+        lowering.is_binary(single)
+    };
+    (alternatives.len() == 1 || alternatives.iter().all(has_files)).then_some(listed)
+}
+
+fn is_union_with_null<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> bool {
+    lowering.alternatives(schema) != [schema] && lowering.schemas.admits_null(schema)
+}
+
+fn items<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) -> Option<Node<'a>> {
+    let is_array = lowering.type_besides_null(schema) == Some("array");
     is_array.then(|| lowering.keyword(schema, "items")).flatten()
 }
 

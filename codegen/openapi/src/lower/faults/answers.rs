@@ -7,10 +7,9 @@ use super::Prepared;
 use super::gaps::{Gap, Reason};
 use super::infer::infer;
 use super::prepare::{self, Filled, Source};
-use super::raise::{Raised, raised};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::{
-    ErrorKind, Fault, FaultAnswer, Operation, PreparedId, Problem, ProblemId, Reject, Status, Types,
+    ErrorKind, Fault, FaultAnswer, Operation, PreparedId, Problem, ProblemId, Raised, Reject, Status, Types, raised,
 };
 
 pub(in super::super) struct Known<'k> {

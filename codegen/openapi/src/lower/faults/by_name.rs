@@ -4,7 +4,9 @@
 
 use super::super::status::reason;
 use super::prepare::{Fill, behind, constant, constants, form, object};
-use counterpart_model::{Array, FaultSource, Format, Literal, Map, Object, Presence, Text, Type, Types, ViolationForm};
+use counterpart_model::{
+    Array, FaultSource, Format, Literal, Map, Member, Object, Presence, Text, Type, Types, ViolationForm,
+};
 
 /// Names of the property that explains an error, best first.
 const SENTENCE: &[&str] = &[
@@ -32,8 +34,12 @@ const MAX_DEPTH: usize = 4;
 
 /// The property of an object that takes a sentence.
 pub(super) fn sentence<'t>(types: &Types, object: &'t Object) -> Option<&'t str> {
+    sentence_among(types, &object.members.iter().collect::<Vec<_>>())
+}
+
+pub(super) fn sentence_among<'t>(types: &Types, members: &[&'t Member]) -> Option<&'t str> {
     let find = |name: &&str| {
-        let member = object.members.iter().find(|member| member.name.wire == **name)?;
+        let member: &'t Member = members.iter().find(|member| member.name.wire == **name)?;
         let is_text = matches!(behind(types, &member.ty), Type::Text(_) | Type::Json);
         (is_text && constant(types, &member.ty).is_none()).then_some(member.name.wire.as_str())
     };

@@ -3,9 +3,8 @@
 //! A problem code that is missing in `x-counterpart.problems.everywhere` concerns every operation and several faults.
 
 use super::super::x_counterpart::{Answer, AnswerKind, fault_name};
-use super::raise::Raised;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
-use counterpart_model::{Fault, Operation};
+use counterpart_model::{Fault, Operation, Raised};
 use std::collections::BTreeSet;
 
 /// A fault of an operation without a usable response.

@@ -6,27 +6,60 @@ use super::answers::Known;
 use super::prepare::{self, Filled, Source};
 use counterpart_model::{ErrorCase, ErrorKind, Fault, FaultSource, Literal, Operation, PreparedAnswer, Status};
 
+/// Error codes that say no more than that a request is invalid, in lower case and without separators.
+const INVALID: &[&str] = &[
+    "invalidrequest",
+    "badrequest",
+    "invalidargument",
+    "invalidinput",
+    "validationerror",
+    "validationfailed",
+    "unprocessableentity",
+    "unprocessablecontent",
+];
+/// The same for missing or invalid credentials.
+const UNAUTHENTICATED: &[&str] = &["unauthenticated", "unauthorized", "notauthenticated", "authenticationrequired"];
+
 /// The response that fits best, if generated code can send one of them.
 pub(super) fn infer(known: &Known<'_>, source: Source<'_>, operation: &Operation, fault: Fault) -> Option<Filled> {
-    let cases = |status: Status| operation.errors.iter().filter(move |case| case.status == status);
-    let exact = |status: &u16| only(cases(Status::Exact(*status)), *status).map(|case| (*status, case));
+    let exact = |status: &u16| fitting(known, operation, *status).map(|case| (*status, case));
     let (usual, others) = statuses(fault);
     let specific = usual.iter().filter_map(exact);
-    let natural = default_status(fault);
-    let hundreds = u8::try_from(natural / 100).unwrap_or_default();
-    let open = cases(Status::Range(hundreds)).chain(cases(Status::Default));
-    let open = open.filter(|case| !matches!(case.kind, ErrorKind::Coded(_))).map(|case| (natural, case));
     // without a response for it, the operation ignores `Accept`
+    let open = std::iter::once(default_status(fault)).chain(usual.iter().copied());
     let open = open.filter(|_| fault != Fault::NotAcceptable);
+    let open = open.filter_map(|status| covering(operation, status).map(|case| (status, case)));
     let mut candidates = specific.chain(open).chain(others.iter().filter_map(exact));
     candidates.find_map(|(status, case)| fill(known, source, status, case))
 }
 
-/// Problems with a code have a meaning of their own. One of them only fits if its status leaves no doubt.
-fn only<'o>(mut cases: impl Iterator<Item = &'o ErrorCase>, status: u16) -> Option<&'o ErrorCase> {
-    let first = cases.next()?;
-    let is_coded = matches!(first.kind, ErrorKind::Coded(_));
-    (!is_coded || cases.next().is_none() && !is_general(status)).then_some(first)
+/// The response with this status. Problems with a code have a meaning of their own, so one of them only fits if the
+/// status or the code leaves no doubt.
+fn fitting<'o>(known: &Known<'_>, operation: &'o Operation, status: u16) -> Option<&'o ErrorCase> {
+    let cases: Vec<&ErrorCase> = operation.errors.iter().filter(|case| case.status == Status::Exact(status)).collect();
+    let first = *cases.first()?;
+    if !matches!(first.kind, ErrorKind::Coded(_)) || cases.len() == 1 && !is_general(status) {
+        return Some(first);
+    }
+    let words = match status {
+        400 | 422 => INVALID,
+        401 => UNAUTHENTICATED,
+        _ => return None,
+    };
+    let word = |case: &ErrorCase| -> Option<String> {
+        let ErrorKind::Coded(id) = case.kind else { return None };
+        let code = known.problems.get(id.0 as usize)?.code.to_lowercase();
+        Some(code.replace(|character: char| !character.is_alphanumeric(), ""))
+    };
+    words.iter().find_map(|wanted| cases.iter().copied().find(|case| word(case).as_deref() == Some(*wanted)))
+}
+
+/// The range or `default` that documents a status. A more specific response hides it.
+fn covering(operation: &Operation, status: u16) -> Option<&ErrorCase> {
+    let range = Status::Range(u8::try_from(status / 100).ok()?);
+    let find = |wanted: Status| operation.errors.iter().find(|case| case.status == wanted);
+    let case = [Status::Exact(status), range, Status::Default].into_iter().find_map(find)?;
+    (case.status != Status::Exact(status) && !matches!(case.kind, ErrorKind::Coded(_))).then_some(case)
 }
 
 /// Whether a status says nothing about the reason.
@@ -43,7 +76,7 @@ fn fill(known: &Known<'_>, source: Source<'_>, status: u16, case: &ErrorCase) ->
             if is_general(status) { explained(bare) } else { bare }
         }
     };
-    filled.unfilled.is_empty().then_some(filled)
+    (filled.unfilled.is_empty() && !filled.is_doubtful).then_some(filled)
 }
 
 /// Adds a problem as RFC 9457 defines it to a response without a documented body, so that callers learn what to fix.

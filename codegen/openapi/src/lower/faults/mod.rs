@@ -6,7 +6,6 @@ mod gaps;
 mod infer;
 mod outside;
 mod prepare;
-mod raise;
 
 pub(super) use answers::{Known, answers, rejects};
 pub(super) use gaps::report_gaps;

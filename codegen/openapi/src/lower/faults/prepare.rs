@@ -3,8 +3,8 @@
 use super::super::x_counterpart::Violations;
 use super::by_name::{self, sentence};
 use counterpart_model::{
-    Content, FaultSource, HeaderField, Literal, Media, Member, MemberSource, Name, Object, PreparedAnswer, Presence,
-    Problem, ProblemId, Shape, Type, Types, ViolationForm,
+    Content, FaultSource, Format, HeaderField, Literal, Media, Member, MemberSource, Name, Object, PreparedAnswer,
+    Presence, Problem, ProblemId, Shape, Type, Types, ViolationForm,
 };
 
 /// A prepared response, and its required parts without a known value.
@@ -13,6 +13,8 @@ pub(super) struct Filled {
     pub(super) answer: PreparedAnswer,
     pub(super) unfilled: Vec<String>,
     pub(super) takes_violations: bool,
+    /// Whether a value may violate the limits of its property.
+    pub(super) is_doubtful: bool,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -25,11 +27,21 @@ pub(super) struct Source<'s> {
 pub(super) fn coded(source: Source<'_>, id: ProblemId, problem: &Problem) -> Filled {
     let mut fill = Fill::new(source, None);
     let mut members = Vec::new();
+    let fields = problem.members.iter().filter_map(|member| match &member.source {
+        MemberSource::Field(field) if field.presence == Presence::Required => Some(&**field),
+        _ => None,
+    });
+    let fields: Vec<&Member> = fields.filter(|field| field.name.wire != "title").collect();
+    let detail = problem.detail.as_deref().or_else(|| by_name::sentence_among(source.types, &fields));
     for member in &problem.members {
         let value = match &member.source {
             MemberSource::Pinned(value) => Some(FaultSource::Literal(value.clone())),
             MemberSource::Instance => Some(FaultSource::Instance),
-            MemberSource::Field(field) => fill.member(field, problem.detail.as_deref()),
+            MemberSource::Field(field) => {
+                // The code says what happened, so nothing optional is guessed.
+                fill.status = (field.presence == Presence::Required).then_some(problem.status);
+                fill.member(field, detail)
+            }
         };
         members.extend(value.map(|value| (member.wire.clone(), value)));
     }
@@ -74,17 +86,18 @@ pub(super) fn codeless(source: Source<'_>, status: u16, headers: &[HeaderField],
 /// Fills a response, and notes what is missing in it.
 pub(super) struct Fill<'s> {
     pub(super) source: Source<'s>,
-    /// The status of a response without a code. The names of its properties decide about their values.
+    /// The status, if the names of properties decide about their values.
     pub(super) status: Option<u16>,
     /// The number of objects around the current one.
     pub(super) depth: usize,
     unfilled: Vec<String>,
     takes_violations: bool,
+    is_doubtful: bool,
 }
 
 impl<'s> Fill<'s> {
     fn new(source: Source<'s>, status: Option<u16>) -> Self {
-        Self { source, status, depth: 0, unfilled: Vec::new(), takes_violations: false }
+        Self { source, status, depth: 0, unfilled: Vec::new(), takes_violations: false, is_doubtful: false }
     }
 
     fn object(&mut self, object: &Object) -> Vec<(String, FaultSource)> {
@@ -101,6 +114,7 @@ impl<'s> Fill<'s> {
         let mut inner = Self { depth: self.depth + 1, ..Self::new(self.source, self.status) };
         let members = inner.object(object);
         self.takes_violations |= inner.takes_violations;
+        self.is_doubtful |= inner.is_doubtful;
         let is_useful = *presence == Presence::Required || members.iter().any(|(_, value)| is_reason(value));
         (inner.unfilled.is_empty() && is_useful).then_some(FaultSource::Object(members))
     }
@@ -119,6 +133,9 @@ impl<'s> Fill<'s> {
             (Type::Text(_) | Type::Json, _) if detail == Some(wire) => Some(FaultSource::Detail),
             (ty, _) => by_name::value(self, wire, ty, &member.presence),
         };
+        let may_violate = value.as_ref().is_some_and(|value| may_violate(value, behind(types, &member.ty)));
+        self.is_doubtful |= may_violate && member.presence == Presence::Required;
+        let value = value.filter(|_| !may_violate || member.presence == Presence::Required);
         if value.is_none() && member.presence == Presence::Required {
             self.unfilled.push(format!("property `{wire}`"));
         }
@@ -153,8 +170,30 @@ impl<'s> Fill<'s> {
     }
 
     fn finish(self, answer: PreparedAnswer) -> Filled {
-        Filled { answer, unfilled: self.unfilled, takes_violations: self.takes_violations }
+        Filled {
+            answer,
+            unfilled: self.unfilled,
+            takes_violations: self.takes_violations,
+            is_doubtful: self.is_doubtful,
+        }
     }
+}
+
+/// Whether a text that depends on the request can violate the limits of a string.
+fn may_violate(value: &FaultSource, ty: &Type) -> bool {
+    /// Sentences and paths are rarely longer.
+    const USUAL_LENGTH: u64 = 200;
+    let Type::Text(text) = ty else { return false };
+    let fits_format = match text.format {
+        None => true,
+        Some(format) => {
+            *value == FaultSource::Instance && matches!(format, Format::UriReference | Format::IriReference)
+        }
+    };
+    let fits_length =
+        text.min_length.is_none_or(|min| min <= 1) && text.max_length.is_none_or(|max| max >= USUAL_LENGTH);
+    let fits = fits_format && fits_length && text.patterns.is_empty();
+    !fits && !matches!(value, FaultSource::Literal(_))
 }
 
 /// How a property of this type represents violations.

@@ -8,7 +8,9 @@ use super::super::status;
 use super::site::Site;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Direction, Docs, ErrorCase, ErrorKind, HeaderField, Media, Method, Origin, Response, Status};
+use counterpart_model::{
+    Content, Direction, Docs, ErrorCase, ErrorKind, HeaderField, Media, Method, Origin, Response, Status,
+};
 
 const RESPONSE: &[&str] = &["description", "headers", "content", "links", "$ref", "summary"];
 
@@ -44,7 +46,8 @@ pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<
             Some(status) => written.push((status, node)),
             None => lowering.diagnostics.push(
                 Diagnostic::warning(codes::operation::STATUS, format!("`{key}` is not a status"))
-                    .at(node.place(), "ignored"),
+                    .at(node.place(), "ignored")
+                    .unless_invisible(key),
             ),
         }
     }
@@ -58,6 +61,8 @@ pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<
         }
     }
     answers.responses.sort_by_key(|response| response.status);
+    let default = answers.responses.iter().find(|response| response.status == Status::Default);
+    answers.errors.extend(default.and_then(|response| as_error(site, response)));
     if failed { Err(Reported) } else { Ok(answers) }
 }
 
@@ -118,6 +123,25 @@ fn open<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, answer: Answer<'a>) ->
     let kind =
         if media.is_empty() { ErrorKind::Bare { headers } } else { ErrorKind::Codeless { headers, media, choice } };
     Ok(ErrorCase { rust, status, docs, origin, kind })
+}
+
+/// If `default` is the response for success, it also describes all errors that have no response of their own. Files and
+/// streams are left out: errors with such a body are reported as undocumented.
+fn as_error(site: &Site<'_>, response: &Response) -> Option<ErrorCase> {
+    let Response { rust, status, docs, origin, headers, media: all, choice: _ } = response.clone();
+    let is_value = |media: &&Media| {
+        !matches!(
+            media.content,
+            Content::Bytes | Content::Multipart(_) | Content::EventStream(_) | Content::JsonLines(_)
+        )
+    };
+    let media: Vec<Media> = all.iter().filter(is_value).cloned().collect();
+    let kind = match (all.is_empty(), media.is_empty()) {
+        (true, _) => ErrorKind::Bare { headers },
+        (false, true) => return None,
+        (false, false) => ErrorKind::Codeless { headers, choice: choice(site, &format!("{rust}Error"), &media), media },
+    };
+    Some(ErrorCase { rust, status, docs, origin, kind })
 }
 
 fn choice(site: &Site<'_>, variant: &str, media: &[Media]) -> Option<String> {

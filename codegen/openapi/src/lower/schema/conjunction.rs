@@ -21,7 +21,8 @@ impl<'a> Facts<'a> {
         self.array.absorb(&other.array);
         self.object.absorb(&other.object);
         for union in &other.unions {
-            if !self.unions.iter().any(|known| known.variants == union.variants) {
+            let is_known = self.unions.iter().any(|known| known.variants == union.variants);
+            if !is_known && !self.decided.contains(&union.variants) {
                 self.unions.push(*union);
             }
         }

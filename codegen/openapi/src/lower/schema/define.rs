@@ -53,6 +53,7 @@ impl<'a> Schemas<'a> {
     /// Lowers the content of all definitions that were added so far.
     pub(super) fn settle(&mut self) {
         while let Some((id, node)) = self.waiting.pop_front() {
+            self.budget.begin_schema();
             let (shape, assertions) = self.shape_of_definition(id, node);
             let definition = self.types.get_mut(id);
             definition.shape = shape;

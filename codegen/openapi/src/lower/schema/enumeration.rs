@@ -4,7 +4,7 @@ use super::SchemaReader;
 use super::facts::{Facts, Value};
 use super::shape::LoweredSchema;
 use super::type_set::TypeSet;
-use super::values::quoted;
+use super::values::{quoted, quoting_advice};
 use crate::lower::names::{Claim, Scope};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_model::{Assertion, Docs, Enum, Literal, Shape, Type, Variant};
@@ -50,6 +50,14 @@ impl<'a> SchemaReader<'a> {
             let fits = of_type && limits.iter().all(|source| self.source_accepts(source, &value.literal));
             if fits {
                 fitting.push(value);
+            } else if !of_type && let Some(advice) = quoting_advice(value.node, facts.types) {
+                let message = format!(
+                    "{} in `enum` is {}, which `type` excludes",
+                    value.node.described(),
+                    value.node.kind().noun()
+                );
+                let diagnostic = Diagnostic::warning(codes::ENUM_IMPOSSIBLE, message).at(value.node.place(), "ignored");
+                self.report.push_once(value.node, diagnostic.help(advice));
             } else if value.literal != Literal::Null {
                 self.report_impossible_value(&value, if of_type { "another keyword" } else { "`type`" });
             }

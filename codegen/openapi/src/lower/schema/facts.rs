@@ -28,6 +28,9 @@ pub(super) struct Facts<'a> {
     pub(super) object: ObjectFacts<'a>,
     /// The `oneOf` and `anyOf` keywords.
     pub(super) unions: Vec<Union<'a>>,
+    /// The arrays of the unions in which this schema is one variant. A variant can lead back to its union, which is then
+    /// satisfied already.
+    pub(super) decided: Vec<Node<'a>>,
     /// Keywords that can only be lowered to assertions, with the schemas that contain them.
     pub(super) asserted: Vec<(Node<'a>, Keyword)>,
     /// `unevaluatedProperties` and `unevaluatedItems` next to a union, which must be resolved in each variant.
@@ -186,6 +189,7 @@ impl<'a> Facts<'a> {
             array: ArrayFacts::default(),
             object: ObjectFacts::default(),
             unions: Vec::new(),
+            decided: Vec::new(),
             asserted: Vec::new(),
             unevaluated: Vec::new(),
             base: None,

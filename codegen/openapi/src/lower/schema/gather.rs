@@ -85,6 +85,7 @@ impl<'a> SchemaReader<'a> {
             (begins_with_parts(node) && !parts.is_empty()).then(|| std::mem::take(&mut facts.object.parts));
         for part in parts {
             let other = self.facts(part);
+            let other = self.as_parent_of(node, other);
             self.conjoin(&mut facts, &other, part);
         }
         facts.object.parts.extend(own_members.into_iter().flatten());
@@ -104,7 +105,10 @@ impl<'a> SchemaReader<'a> {
         if !node.is_object() || node.get("$ref").or_else(|| node.get("$dynamicRef")).is_none() {
             return None;
         }
-        let resolved = self.resolver.follow(node, Position::Schema, self.report.diagnostics())?;
+        let Some(resolved) = self.resolver.follow(node, Position::Schema, self.report.diagnostics()) else {
+            self.report.untyped.insert(node.identity());
+            return None;
+        };
         resolved.is_reference().then(|| resolved.through.get(1).copied().unwrap_or(resolved.node))
     }
 

@@ -68,7 +68,7 @@ impl<'a> SchemaReader<'a> {
             match format.as_str().unwrap_or_default() {
                 "float" => single = true,
                 "double" => {}
-                other => self.report_unknown_format(*format, other, "for numbers"),
+                other => self.report_rounding(*format, other),
             }
         }
         let (minimum, maximum) = (facts.number.minimum.map(bound), facts.number.maximum.map(bound));
@@ -84,6 +84,15 @@ impl<'a> SchemaReader<'a> {
         let assertions = multiples.map(|text| Assertion::MultipleOf(text.to_owned())).collect();
         let ty = Type::Number(Number { single, minimum, maximum, multiple_of });
         LoweredSchema { assertions, ..LoweredSchema::ty(ty) }
+    }
+
+    /// Reports a format such as `decimal`, whose values can have more digits than the Rust type.
+    fn report_rounding(&mut self, node: Node<'a>, format: &str) {
+        self.report.push_grouped(node, &format!("{format} for numbers"), codes::UNKNOWN_FORMAT, || {
+            let message = format!("`format: {format}` is not enforced for numbers, which are rounded to `f64`");
+            let help = "for exact values, use `type: integer`, or a string with a `pattern`";
+            (Diagnostic::unsupported(codes::UNKNOWN_FORMAT, message).help(help), "only 15 digits are sure to be kept")
+        });
     }
 
     pub(super) fn report_empty_range(&mut self, facts: &Facts<'a>, reason: &str) {

@@ -2,7 +2,7 @@
 
 use super::accept::formats_accept;
 use super::facts::{All, Cover, Facts, ObjectPart};
-use super::values::quoted;
+use super::values::{quoted, quoting_advice};
 use super::{Hint, SchemaReader, Schemas, docs, origin};
 use crate::lower::names::{Claim, Scope};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
@@ -157,7 +157,8 @@ impl<'a> SchemaReader<'a> {
         let value = quoted(&value);
         self.report.push_grouped(node, &value, codes::DEFAULT, || {
             let message = format!("default {value} does not satisfy its own schema");
-            let help = "correct the default, or the schema";
+            let help =
+                quoting_advice(node, facts.types).unwrap_or_else(|| "correct the default, or the schema".to_owned());
             (Diagnostic::warning(codes::DEFAULT, message).help(help), "ignored")
         });
         None

@@ -10,6 +10,7 @@ use counterpart_document::load::{Node, Version};
 
 impl<'a> SchemaReader<'a> {
     pub(super) fn report_not_a_schema(&mut self, node: Node<'a>) {
+        self.report.untyped.insert(node.identity());
         let message = format!("expected a schema, found {}", node.described());
         self.report.push_once(
             node,
@@ -54,17 +55,20 @@ impl<'a> SchemaReader<'a> {
                 Some(_) => "use OpenAPI 3.1, or remove the keyword".to_owned(),
                 None => format!("remove it, or rename it to `x-{name}` if another tool needs it"),
             };
-            (diagnostic.help(help), "ignored")
+            (diagnostic.help(help).unless_invisible(name), "ignored")
         });
     }
 
     pub(super) fn report_unknown_type(&mut self, name: Node<'a>) {
         let text = name.scalar_text();
+        let is_unquoted_null = name.is_null() && self.version != Version::V3_0;
         let message = match text {
+            Some(_) if is_unquoted_null => "`type` expects the string `'null'`, found the value null".to_owned(),
             Some(text) => format!("unknown type `{text}`"),
             None => format!("`type` expects a string, found {}", name.described()),
         };
         let help = match text.unwrap_or_default() {
+            _ if is_unquoted_null => "quote it, as in `type: [string, 'null']`",
             _ if name.is_array() => "use `anyOf`, or OpenAPI 3.1, which allows several types",
             "null" => "add `nullable: true` to another type instead",
             "file" => "write `type: string` with `format: binary`",
@@ -78,7 +82,8 @@ impl<'a> SchemaReader<'a> {
             name,
             Diagnostic::unsupported(codes::UNKNOWN_TYPE, message)
                 .at(name.place(), "not a type of this version")
-                .help(help),
+                .help(help)
+                .unless_invisible(text.unwrap_or_default()),
         );
     }
 
@@ -131,7 +136,8 @@ impl<'a> SchemaReader<'a> {
         self.report.push_grouped(node, &format!("{format} {of}"), codes::UNKNOWN_FORMAT, || {
             let message = format!("`format: {format}` is not enforced {of}");
             let help = "restrict the value with other keywords, such as `pattern`";
-            (Diagnostic::unsupported(codes::UNKNOWN_FORMAT, message).help(help), "all values are accepted")
+            let diagnostic = Diagnostic::unsupported(codes::UNKNOWN_FORMAT, message).help(help);
+            (diagnostic.unless_invisible(format), "all values are accepted")
         });
     }
 
@@ -140,7 +146,19 @@ impl<'a> SchemaReader<'a> {
         self.report.push_grouped(node, ecma, diagnostic.code, || (diagnostic, "not enforced"));
     }
 
+    /// Reports a limit because of which a schema accepts any JSON value.
+    pub(super) fn report_untyped(&mut self, place: Node<'a>, message: &str) {
+        self.report.untyped.insert(place.identity());
+        self.report_limit(place, message);
+    }
+
+    /// Reports a limit because of which restrictions are not enforced.
     pub(super) fn report_bound(&mut self, place: Node<'a>, message: &str) {
+        self.report.unchecked.insert(place.identity());
+        self.report_limit(place, message);
+    }
+
+    fn report_limit(&mut self, place: Node<'a>, message: &str) {
         self.report.push_grouped(place, message, codes::BOUND, || {
             let help = "move schemas to `components` and refer to them with `$ref`";
             (Diagnostic::unsupported(codes::BOUND, message).help(help), "limit exceeded here")
@@ -148,6 +166,7 @@ impl<'a> SchemaReader<'a> {
     }
 
     pub(super) fn report_circle(&mut self, node: Node<'a>) {
+        self.report.untyped.insert(node.identity());
         self.report.push_once(
             node,
             Diagnostic::warning(codes::CIRCLE, "schema refers only to itself")

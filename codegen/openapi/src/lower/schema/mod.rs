@@ -24,6 +24,9 @@
 //! - Keywords next to `oneOf` or `anyOf` apply to each variant.
 //! - A schema with a discriminator but without a union is a base schema. Its type is an enum of all schemas that extend it with
 //!   `allOf` or that its `mapping` names. Inside `allOf`, it is the object that it describes.
+//! - A schema that lists others in a union, and that they name in `allOf`, is an object without that union there.
+//! - A discriminator that the variants of a union only inherit, or whose values are no strings, selects the variant and
+//!   stays a field of it.
 //! - The discriminator is a property of a variant, unless the schema of the variant has a constant value for it. The emitter
 //!   removes the field where the union decides its value.
 //! - A format applies only if the schema also has the matching `type`.
@@ -33,6 +36,7 @@ mod accept;
 mod array;
 mod assert;
 mod assert_object;
+mod budget;
 mod conjunction;
 mod define;
 mod enumeration;
@@ -71,19 +75,18 @@ pub(crate) use members::name_fields;
 
 use crate::lower::pattern::Patterns;
 use assert::Inlining;
+use budget::{Budget, MOST};
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Identity, Node, Version};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{
     Assertion, Definition, Direction, Docs, Literal, Object, Origin, Presence, Shape, Type, TypeId, Types,
 };
+use facts::All;
 use naming::TypeNames;
 use reader::SchemaReader;
 use share::Sharing;
 use std::collections::{HashMap, HashSet, VecDeque};
-
-/// Maximum number of inline schemas and properties in a document. Those that `allOf` and unions repeat count each time.
-const MOST: usize = 200_000;
 
 /// Lowers all schemas of a document.
 pub(crate) struct Schemas<'a> {
@@ -104,10 +107,9 @@ pub(crate) struct Schemas<'a> {
     inlining: Inlining,
     /// Current depth of inline schemas.
     depth: usize,
-    /// Number of inline schemas and properties that were lowered.
-    lowered: usize,
-    /// Maximum for `lowered`.
-    most: usize,
+    /// The combinations of schemas that are being lowered, to detect recursion.
+    combining: Vec<All<'a>>,
+    budget: Budget,
 }
 
 impl<'a> Schemas<'a> {
@@ -145,8 +147,8 @@ impl<'a> Schemas<'a> {
             modelled: HashSet::new(),
             inlining: Inlining::default(),
             depth: 0,
-            lowered: 0,
-            most,
+            combining: Vec::new(),
+            budget: Budget::new(most),
         };
         let components: Vec<_> = root.at("/components/schemas").into_iter().flat_map(Node::members).collect();
         let names: Vec<&str> = components.iter().map(|component| component.name).collect();
@@ -160,6 +162,7 @@ impl<'a> Schemas<'a> {
 
     /// Returns the type of a schema. Unsupported schemas are reported, and become any JSON value.
     pub(crate) fn lower(&mut self, schema: Node<'a>, hint: &Hint, direction: Direction) -> Type {
+        self.budget.begin_schema();
         let ty = self.lower_all(&vec![schema], hint);
         self.settle();
         self.roots.push((ty.clone(), direction));
@@ -173,6 +176,7 @@ impl<'a> Schemas<'a> {
         hint: &Hint,
         direction: Direction,
     ) -> Option<(Object, Vec<Assertion>)> {
+        self.budget.begin_schema();
         let object = self.lower_object(schema, hint)?;
         self.settle();
         self.roots.extend(finish::children(&Shape::Object(object.0.clone())).map(|ty| (ty.clone(), direction)));
@@ -184,6 +188,11 @@ impl<'a> Schemas<'a> {
             return Presence::Required;
         }
         self.default(schema).map_or(Presence::Optional, Presence::Defaulted)
+    }
+
+    pub(crate) fn admits_null(&mut self, schema: Node<'a>) -> bool {
+        let facts = self.reader.facts(schema);
+        self.reader.admits_null(&facts)
     }
 
     pub(crate) fn default(&mut self, schema: Node<'a>) -> Option<Literal> {

@@ -99,7 +99,7 @@ impl<'a> Schemas<'a> {
         };
         let mut assertions = Vec::new();
         for found in self.reader.members(facts) {
-            self.lowered += 1;
+            self.budget.spend();
             if self.is_beyond_bounds(facts) {
                 return LoweredSchema::ty(Type::Json);
             }

@@ -44,7 +44,14 @@ fn print_definition(types: &Types, definition: &Definition, out: &mut String) {
                 UnionRule::OneOf => "one of",
                 UnionRule::AnyOf => "first of",
             };
-            format!("{rule}{docs}{}", print_variants(types, &union.variants, false))
+            let by = union.selector.as_ref().map(|selector| {
+                format!(" by {:?}{}", selector.property, if selector.is_closed { "" } else { " or content" })
+            });
+            format!(
+                "{rule}{}{docs}{}",
+                by.as_deref().unwrap_or_default(),
+                print_variants(types, &union.variants, by.is_some())
+            )
         }
         Shape::Newtype(inner) => format!("newtype {}{docs}", ty(types, inner)),
         Shape::Alias(inner) => format!("alias {}{docs}", ty(types, inner)),

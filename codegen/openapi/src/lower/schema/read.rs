@@ -79,7 +79,10 @@ impl<'a> SchemaReader<'a> {
             Keyword::WriteOnly => facts.notes.write_only = self.flag(value, keyword),
             // Only schemas of XML bodies use it, which is known later.
             Keyword::Xml => self.xml.push(value),
-            Keyword::RecursiveRef => self.report_unsupported(keyword, value),
+            Keyword::RecursiveRef => {
+                self.report.untyped.insert(node.identity());
+                self.report_unsupported(keyword, value);
+            }
             // Other modules handle `$ref`, `allOf` and the `unevaluated…` keywords.
             _ => {}
         }
@@ -102,6 +105,10 @@ impl<'a> SchemaReader<'a> {
         if !types.is_empty() {
             facts.types = types;
             facts.typed = true;
+        } else if let Some(schema) = value.parent() {
+            let has_structure = ["properties", "items", "enum", "const"].iter().any(|name| schema.get(name).is_some());
+            let lost = if has_structure { &mut self.report.unchecked } else { &mut self.report.untyped };
+            lost.insert(schema.identity());
         }
     }
 

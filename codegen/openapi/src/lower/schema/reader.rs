@@ -7,7 +7,7 @@ use super::union::Subtypes;
 use crate::lower::pattern::Patterns;
 use counterpart_document::load::{Identity, Node, Version};
 use counterpart_document::resolve::Resolver;
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::rc::Rc;
 
 /// Reads schemas and combines them with `$ref` and `allOf`. Does not know which types are generated.
@@ -28,6 +28,8 @@ pub(super) struct SchemaReader<'a> {
     /// Unions that are being checked for `null`, to detect cycles.
     pub(super) checking_null: Vec<Identity>,
     pub(super) subtypes: Option<Rc<Subtypes<'a>>>,
+    /// The schemas that a union lists, by its array.
+    pub(super) listed: HashMap<Identity, HashSet<Identity>>,
     /// Remaining number of schemas to check for samples.
     pub(super) checks_left: usize,
 }
@@ -46,6 +48,7 @@ impl<'a> SchemaReader<'a> {
             nulls: HashMap::new(),
             checking_null: Vec::new(),
             subtypes: None,
+            listed: HashMap::new(),
             checks_left: MOST_CHECKED,
         }
     }

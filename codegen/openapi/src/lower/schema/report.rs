@@ -1,7 +1,7 @@
 //! Collects diagnostics about schemas. Schemas are read several times, but each problem is reported once.
 
 use counterpart_diagnostic::{Code, Diagnostic, Diagnostics};
-use counterpart_document::load::Node;
+use counterpart_document::load::{Identity, Node};
 use std::collections::{HashMap, HashSet};
 
 /// Maximum number of positions in a grouped diagnostic.
@@ -16,9 +16,13 @@ struct Group {
 #[derive(Default)]
 pub(super) struct Report {
     single: Diagnostics,
-    reported: HashSet<(&'static str, counterpart_document::load::Identity)>,
+    reported: HashSet<(&'static str, Identity)>,
     groups: Vec<Group>,
     index: HashMap<(&'static str, String), usize>,
+    /// Schemas that accept any JSON value because of a problem.
+    pub(super) untyped: HashSet<Identity>,
+    /// Schemas whose restrictions are not enforced because of a limit.
+    pub(super) unchecked: HashSet<Identity>,
 }
 
 impl Report {
@@ -60,13 +64,15 @@ impl Report {
 
     pub(super) fn finish(self, diagnostics: &mut Diagnostics) {
         diagnostics.extend(self.single);
+        diagnostics.count_losses(self.untyped.len(), self.unchecked.len());
         for Group { diagnostic, places } in self.groups {
             let hidden = places.saturating_sub(SHOWN);
-            diagnostics.push(match hidden {
+            let diagnostic = match hidden {
                 0 => diagnostic,
                 1 => diagnostic.note("and 1 more place"),
                 more => diagnostic.note(format!("and {more} more places")),
-            });
+            };
+            diagnostics.push_for_places(diagnostic, places);
         }
     }
 }

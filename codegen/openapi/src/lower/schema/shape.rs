@@ -6,6 +6,7 @@ use super::keywords::Keyword;
 use super::type_set::TypeSet;
 use super::{Hint, SchemaReader, Schemas};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
+use counterpart_document::load::Node;
 use counterpart_model::{Assertion, Docs, Shape, Type, UnionRule, UnionVariant, UntaggedUnion};
 
 /// Maximum depth of inline schemas.
@@ -53,8 +54,31 @@ impl<'a> Schemas<'a> {
             let wrapped = matches!(ty, Type::Nullable(_));
             return if pointed.nullable && !wrapped { Type::Nullable(Box::new(ty)) } else { ty };
         }
+        if let Some(narrowed) = self.recursive_narrowing(all) {
+            return self.lower_all(&vec![narrowed], hint);
+        }
         let facts = self.reader.facts_of_all(all);
-        self.place_within(&facts, hint)
+        self.combining.push(all.clone());
+        let ty = self.place_within(&facts, hint);
+        self.combining.pop();
+        ty
+    }
+
+    /// Of several references, the one whose target extends the others, if their combination would contain itself without
+    /// end: `Node` has a `next: Node`, which `Leaf` narrows to `next: Leaf`.
+    fn recursive_narrowing(&mut self, all: &All<'a>) -> Option<Node<'a>> {
+        if all.len() < 2 {
+            return None;
+        }
+        let restricting: All<'a> = all.iter().copied().filter(|node| !self.reader.is_unrestricted(*node)).collect();
+        let pointed: Vec<_> = restricting.iter().map(|node| self.reader.pointed(*node)).collect::<Option<_>>()?;
+        restricting.into_iter().zip(&pointed).find_map(|(node, own)| {
+            let is_inside = std::iter::successors(Some(node), |node| node.parent()).any(|outer| outer == own.target);
+            let facts = self.reader.facts(own.target);
+            let extends =
+                pointed.iter().all(|other| facts.sources.contains(&other.target) && (other.nullable || !own.nullable));
+            (extends && (is_inside || self.combining.contains(all))).then_some(node)
+        })
     }
 
     /// Lowers an inline schema, unless a limit is exceeded.
@@ -63,7 +87,7 @@ impl<'a> Schemas<'a> {
             return Type::Json;
         }
         self.depth += 1;
-        self.lowered += 1;
+        self.budget.spend();
         let ty = self.place(facts, hint);
         self.depth -= 1;
         ty
@@ -73,16 +97,13 @@ impl<'a> Schemas<'a> {
     pub(super) fn is_beyond_bounds(&mut self, facts: &Facts<'a>) -> bool {
         let message = if self.depth >= DEEPEST {
             format!("schemas are nested more than {DEEPEST} levels deep; inner ones accept any JSON value")
-        } else if self.lowered >= self.most {
-            format!(
-                "the document has more than {} inline schemas and properties; further ones accept any JSON value",
-                self.most
-            )
+        } else if self.budget.is_spent() {
+            "a schema expands to too many inline schemas and properties; further ones accept any JSON value".to_owned()
         } else {
             return false;
         };
         if let Some(place) = facts.place() {
-            self.reader.report_bound(place, &message);
+            self.reader.report_untyped(place, &message);
         }
         true
     }
@@ -172,7 +193,7 @@ impl<'a> Schemas<'a> {
                 carries_tag: false,
             });
         }
-        LoweredSchema::shape(Shape::Untagged(UntaggedUnion { rule: UnionRule::AnyOf, variants }))
+        LoweredSchema::shape(Shape::Untagged(UntaggedUnion { rule: UnionRule::AnyOf, variants, selector: None }))
     }
 }
 

@@ -4,8 +4,9 @@ use super::SchemaReader;
 use super::facts::{Facts, Value};
 use super::keywords::{Keyword, extension};
 use super::literal::{key, literal};
+use super::type_set::TypeSet;
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
-use counterpart_document::load::Node;
+use counterpart_document::load::{Kind, Node};
 use counterpart_model::Literal;
 use std::collections::HashMap;
 
@@ -73,12 +74,19 @@ impl<'a> SchemaReader<'a> {
 
     fn report_repeated_value(&mut self, item: Node<'a>, first: Node<'a>) {
         let message = format!("{} occurs twice in `enum`", quoted(&literal(item)));
+        // `1.1` and `1.10` are one number.
+        let is_spelled_otherwise = item.as_number().is_some() && item.written() != first.written();
+        let help = if is_spelled_otherwise {
+            "remove one of them, or quote them if they are strings"
+        } else {
+            "remove one of them"
+        };
         self.report.push_once(
             item,
             Diagnostic::warning(codes::ENUM_REPEATED, message)
                 .at(item.place(), "duplicate")
                 .at(first.place(), "first occurrence")
-                .help("remove one of them"),
+                .help(help),
         );
     }
 }
@@ -96,4 +104,21 @@ pub(super) fn quoted(value: &Literal) -> String {
         return format!("`{start}…`");
     }
     format!("`{text}`")
+}
+
+/// The help for a value that only has the wrong type because of its quotes: YAML reads `01` and `true` without them as a
+/// number and a boolean.
+pub(super) fn quoting_advice(value: Node<'_>, types: TypeSet) -> Option<String> {
+    let text = value.scalar_text()?;
+    match value.kind() {
+        Kind::Number(_) | Kind::Bool(_) if types.without(TypeSet::NULL) == TypeSet::STRING => {
+            Some(format!("quote it to make it a string: `\"{text}\"`"))
+        }
+        Kind::String(_) if !types.meets(TypeSet::STRING) => {
+            let is_number = types.meets(TypeSet::NUMBER) && text.parse().is_ok_and(f64::is_finite);
+            let is_boolean = types.meets(TypeSet::BOOLEAN) && matches!(text, "true" | "false");
+            (is_number || is_boolean).then(|| format!("write it without quotes: `{text}`"))
+        }
+        _ => None,
+    }
 }

@@ -139,7 +139,7 @@ pub(crate) fn unions() -> Contract {
         variant("Number", int64(), &[], false),
         variant("Leaf", leaf, &[], false),
     ];
-    let untagged = define(&mut contract, "Untagged", Shape::Untagged(UntaggedUnion { rule, variants }));
+    let untagged = define(&mut contract, "Untagged", Shape::Untagged(UntaggedUnion { rule, variants, selector: None }));
     contract.types.get_mut(node).shape = Shape::Object(object(vec![
         required("tagged", tagged),
         required("untagged", untagged),

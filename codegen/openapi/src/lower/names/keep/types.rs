@@ -39,7 +39,10 @@ pub(super) fn keep(contract: &mut Contract, earlier: &Contract, pairs: &Pairs) {
             None => aliases.extend(owners.first().map(|owner| (*owner, name))),
         }
     }
-    displace(contract, &settled, &aliases);
+    let for_requests = earlier.types.request_types();
+    let others = aliases.iter().map(|(_, name)| *name).chain(for_requests.values().map(String::as_str));
+    displace(contract, &settled, others);
+    contract.types.keep_request_names(&earlier.types);
     for (id, name) in settled {
         name.clone_into(&mut contract.types.get_mut(id).name.rust);
     }
@@ -52,8 +55,8 @@ pub(super) fn keep(contract: &mut Contract, earlier: &Contract, pairs: &Pairs) {
 }
 
 /// Renames new types whose name belongs to a type of the earlier version.
-fn displace(contract: &mut Contract, settled: &BTreeMap<TypeId, &str>, aliases: &[(TypeId, &str)]) {
-    let kept: BTreeSet<&str> = settled.values().copied().chain(aliases.iter().map(|(_, name)| *name)).collect();
+fn displace<'n>(contract: &mut Contract, settled: &BTreeMap<TypeId, &'n str>, others: impl Iterator<Item = &'n str>) {
+    let kept: BTreeSet<&str> = settled.values().copied().chain(others).collect();
     let mut scope = Scope::new();
     kept.iter().for_each(|name| scope.take(*name));
     let (mut displaced, mut claims) = (Vec::new(), Vec::new());

@@ -33,7 +33,10 @@ fn unions_within_unions() {
             format!("{{ title: A, properties: {{ a{at}: {{}} }} }}, {{ title: B, properties: {{ b{at}: {{}} }} }}");
         level = format!("{{ required: [r], properties: {{ r: {level} }}, oneOf: [{variants}] }}");
     }
-    assert!(lower(&format!("Wide: {level}")).contains("unsupported CP1152"));
+    let user = "User: { properties: { name: { type: string } } }";
+    let lowered = lower(&format!("Wide: {level}\nWider: {level}\n{user}"));
+    assert!(lowered.contains("unsupported CP1152"));
+    assert!(lowered.contains("name?: string"), "other schemas keep their types");
 }
 
 #[test]

@@ -222,3 +222,50 @@ fn overlaps() {
         )
     );
 }
+
+/// Replaces `@Name` with a reference.
+fn with_references(schemas: &str) -> String {
+    let mut parts = schemas.split('@');
+    let first = parts.next().unwrap_or_default().to_owned();
+    parts.fold(first, |text, part| {
+        let (name, rest) = part.split_at(part.find(|c: char| !c.is_alphanumeric()).unwrap_or(part.len()));
+        format!("{text}{{ $ref: '#/components/schemas/{name}' }}{rest}")
+    })
+}
+
+#[test]
+fn parents_that_list_their_children() {
+    check!("parents_that_list_their_children", lower(&with_references("
+        Switch: { required: [op], properties: { op: { type: string } }, discriminator: { propertyName: op }, oneOf: [@On, @Off] }
+        On: { allOf: [@Switch] }
+        Off: { allOf: [@Switch] }
+        Shape: { properties: { id: { type: string } }, oneOf: [@Dot, @Square] }
+        Dot: { allOf: [@Shape, { required: [x], properties: { x: { type: integer } } }] }
+        Polygon: { allOf: [@Shape, { required: [corners], properties: { corners: { type: integer } } }] }
+        Square: { allOf: [@Polygon] }
+        Ping: { properties: { a: { type: string } }, oneOf: [@Pong, { required: [a] }] }
+        Pong: { required: [b], properties: { b: { type: string } }, oneOf: [@Ping, { required: [c] }] }
+        Node: { properties: { left: @Node, right: @Node } }
+        Leaf: { allOf: [@Node, { properties: { left: @Leaf, right: @Leaf, size: { type: integer } } }] }
+    ")));
+}
+
+#[test]
+fn selectors() {
+    check!("selectors", lower(&with_references("
+        Rule: { required: [op], properties: { op: { type: string } }, discriminator: { propertyName: op, mapping: { all: All, any: Any, most: Most } } }
+        All: { allOf: [@Rule] }
+        Any: { allOf: [@Rule] }
+        Most: { allOf: [@Any, { properties: { least: { type: integer } } }] }
+        Inherited: { oneOf: [@All, @Any, { type: string }] }
+        Pet: { required: [kind], properties: { kind: { type: string } }, discriminator: { propertyName: kind } }
+        Cat: { allOf: [@Pet] }
+        WithBase: { oneOf: [@Pet, @Cat] }
+        One: { required: [v], properties: { v: { type: integer, const: 1 } } }
+        Two: { required: [v], properties: { v: { type: integer, const: 2 } } }
+        Numbered: { oneOf: [@One, @Two], discriminator: { propertyName: v } }
+        Count: { required: [v], properties: { v: { type: integer } } }
+        Size: { required: [v, unit], properties: { v: { type: integer }, unit: { type: string } } }
+        Unmapped: { oneOf: [@Count, @Size], discriminator: { propertyName: v } }
+    ")));
+}

@@ -3,6 +3,7 @@
 mod joined;
 mod order;
 mod overlap;
+mod selector;
 mod subtypes;
 mod tags;
 mod variants;
@@ -31,7 +32,11 @@ impl<'a> Schemas<'a> {
         let too_many = (unions.len() > 1 && combined > 1_024)
             || unions.iter().any(|union| union.variants.len().saturating_mul(beside) > 1_000_000);
         if too_many {
-            return self.constrained(&rest, &unions, hint);
+            let lowered = self.constrained(&rest, &unions, hint);
+            if let (Ok(Type::Json), Some(place)) = (&lowered.shape, facts.place()) {
+                self.reader.report_untyped(place, "the unions of this schema have too many combinations for an enum");
+            }
+            return lowered;
         }
         let structural = unions.iter().position(|union| !(is_constraint(union) && rest.is_object()));
         let Some(at) = structural else {
@@ -39,6 +44,7 @@ impl<'a> Schemas<'a> {
         };
         let Some(union) = unions.get(at).copied() else { return LoweredSchema::never() };
         rest.unions = unions.iter().enumerate().filter(|(other, _)| *other != at).map(|(_, union)| *union).collect();
+        rest.decided.push(union.variants);
         // Exactly one schema of `oneOf` applies, so `unevaluated…` keywords can be resolved in each variant. Several
         // schemas of `anyOf` may apply.
         let pending = match union.rule {
@@ -107,6 +113,13 @@ impl<'a> Schemas<'a> {
         if rule == UnionRule::AnyOf {
             order::least_lossy_first(&mut self.reader, &mut variants);
         }
+        if let Some(selection) = self.reader.selection(union, &variants) {
+            selector::narrow_bases(&mut variants);
+            let mut lowered = self.lower_variants(&variants, hint);
+            lowered.iter_mut().zip(selection.values).for_each(|(variant, values)| variant.tags = values);
+            let union = UntaggedUnion { rule, variants: lowered, selector: Some(selection.selector) };
+            return LoweredSchema::shape(Shape::Untagged(union));
+        }
         let lowered = self.lower_variants(&variants, hint);
         let distinct = self.without_equal_variants(union, lowered);
         if rule == UnionRule::OneOf && distinct.len() == variants.len() {
@@ -114,7 +127,7 @@ impl<'a> Schemas<'a> {
         }
         match distinct.as_slice() {
             [only] => LoweredSchema::ty(only.ty.clone()),
-            _ => LoweredSchema::shape(Shape::Untagged(UntaggedUnion { rule, variants: distinct })),
+            _ => LoweredSchema::shape(Shape::Untagged(UntaggedUnion { rule, variants: distinct, selector: None })),
         }
     }
 
@@ -126,6 +139,9 @@ impl<'a> Schemas<'a> {
     }
 
     fn tagged(&mut self, union: &Union<'a>, variants: &[VariantFacts<'a>], hint: &Hint) -> Option<TaggedUnion> {
+        if self.reader.selects_by_other_than_strings(union, variants) {
+            return None;
+        }
         if variants.iter().any(|variant| {
             variant.facts.effective().without(TypeSet::NULL) != TypeSet::OBJECT
                 && !self.reader.is_union_of_objects(&variant.facts)

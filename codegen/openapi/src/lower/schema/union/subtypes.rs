@@ -1,13 +1,14 @@
 //! Inheritance: schemas that extend a base schema with `allOf`.
 //!
 //! If a base schema has a discriminator, its type is an enum of all schemas that extend it. Inside `allOf`, it is the
-//! object that it describes.
+//! object that it describes. The same holds for a base schema that lists the others in `oneOf` or `anyOf`.
 
-use super::super::facts::Facts;
+use super::super::facts::{Facts, Union};
 use super::super::{Hint, SchemaReader, Schemas, docs};
 use crate::lower::names::{Claim, Scope};
 use counterpart_document::load::{Identity, Node};
-use counterpart_model::{Shape, TaggedUnion, Type, UnionVariant};
+use counterpart_document::resolve::Position;
+use counterpart_model::{Selector, Shape, TaggedUnion, Type, UnionRule, UnionVariant, UntaggedUnion};
 use std::collections::{HashMap, HashSet};
 use std::rc::Rc;
 
@@ -35,12 +36,14 @@ impl<'a> Schemas<'a> {
         if !subtypes.iter().any(|(subtype, _)| *subtype != node) {
             return None;
         }
-        let known = self.reader.tag_values(facts, tag, &mut 1);
+        let known = self.reader.selector_values(facts, tag);
         let mut variants = Vec::with_capacity(subtypes.len());
+        let mut is_text = !self.reader.has_other_than_strings(facts, tag);
         for (subtype, mapped) in subtypes {
             let facts_of_subtype = self.reader.facts(subtype);
+            is_text &= !self.reader.has_other_than_strings(&facts_of_subtype, tag);
             let pinned =
-                self.reader.tag_values(&facts_of_subtype, tag, &mut 1).filter(|pinned| Some(pinned) != known.as_ref());
+                self.reader.selector_values(&facts_of_subtype, tag).filter(|pinned| Some(pinned) != known.as_ref());
             let ty = if subtype == node { self.base_itself(facts, hint) } else { self.reference(subtype) };
             let rust = match &ty {
                 Type::Named(id) if subtype != node => self.types.get(*id).name.rust.clone(),
@@ -62,7 +65,13 @@ impl<'a> Schemas<'a> {
         let claim = |variant: &UnionVariant| Claim::identifier(&variant.rust).ordered_by(&variant.tags.join(" "));
         let names = Scope::new().assign(&variants.iter().map(claim).collect::<Vec<_>>());
         variants.iter_mut().zip(names).for_each(|(variant, name)| variant.rust = name);
-        Some(Shape::Tagged(TaggedUnion { tag: tag.to_owned(), variants }))
+        if is_text {
+            return Some(Shape::Tagged(TaggedUnion { tag: tag.to_owned(), variants }));
+        }
+        // A subtype that only has its name as a value is found by its content.
+        let is_named = |variant: &UnionVariant| variant.tags.iter().any(|tag| !is_json_scalar(tag));
+        let selector = Selector { property: tag.to_owned(), is_closed: !variants.iter().any(is_named) };
+        Some(Shape::Untagged(UntaggedUnion { rule: UnionRule::AnyOf, variants, selector: Some(selector) }))
     }
 
     /// The object of the base schema itself, which `mapping` can name as well.
@@ -92,8 +101,32 @@ impl<'a> SchemaReader<'a> {
         subtypes
     }
 
-    /// Returns `true` if `node` extends `base`, and `base` has a discriminator.
+    /// The content of a schema in the `allOf` of `child`, without the unions that list `child`: it satisfies them itself.
+    pub(in crate::lower::schema) fn as_parent_of(&mut self, child: Node<'a>, parent: Rc<Facts<'a>>) -> Rc<Facts<'a>> {
+        let unions: Vec<Union<'a>> = parent.unions.iter().filter(|union| !self.lists(union, child)).copied().collect();
+        if unions.len() == parent.unions.len() { parent } else { Rc::new(Facts { unions, ..Facts::clone(&parent) }) }
+    }
+
+    /// Returns `true` if a schema is a variant of a union, or a variant refers to it.
+    fn lists(&mut self, union: &Union<'a>, schema: Node<'a>) -> bool {
+        let listed = self.listed.entry(union.variants.identity()).or_insert_with(|| {
+            let diagnostics = self.report.diagnostics();
+            let variants = union.variants.items();
+            let resolved = variants.filter_map(|variant| self.resolver.follow(variant, Position::Schema, diagnostics));
+            let mut listed = HashSet::new();
+            for resolved in resolved {
+                listed.extend(resolved.through.iter().chain([&resolved.node]).map(|node| node.identity()));
+            }
+            listed
+        });
+        listed.contains(&schema.identity())
+    }
+
+    /// Returns `true` if `node` extends `base`, and `base` has a discriminator or lists `node` in a union.
     pub(in crate::lower::schema) fn is_subtype(&mut self, node: Node<'a>, base: Node<'a>) -> bool {
+        if node.get("allOf").is_some() && self.facts(base).unions.iter().any(|union| self.lists(union, node)) {
+            return true;
+        }
         base.get("discriminator").is_some()
             && base.get("oneOf").is_none()
             && base.get("anyOf").is_none()
@@ -137,4 +170,9 @@ impl<'a> SchemaReader<'a> {
         }
         all
     }
+}
+
+/// Returns `true` for the text of a number or a boolean.
+fn is_json_scalar(text: &str) -> bool {
+    matches!(text, "true" | "false") || text.parse().is_ok_and(f64::is_finite)
 }

@@ -120,7 +120,7 @@ impl<'a> SchemaReader<'a> {
         Some(all)
     }
 
-    fn member_facts(&mut self, facts: &Facts<'a>, name: &str) -> Option<std::rc::Rc<Facts<'a>>> {
+    pub(super) fn member_facts(&mut self, facts: &Facts<'a>, name: &str) -> Option<std::rc::Rc<Facts<'a>>> {
         let node = facts.object.own().find_map(|cover| cover.get(name))?;
         let found = self.found(facts, node.key()?, node, false);
         Some(self.facts_of_all(&found.all))

@@ -129,7 +129,12 @@ impl<'a> SchemaReader<'a> {
         let implied =
             rest.is_plain() && rest.base.is_none() && facts.effective().without(TypeSet::NULL).within(rest.types);
         let by_union = rest.is_plain() && !facts.typed && !facts.unions.is_empty();
-        if implied || by_union && rest.types == TypeSet::ALL {
+        // A schema that extends the one with the union has its keywords already.
+        let extends = rest.unions.is_empty()
+            && facts.unions.iter().all(|union| !rest.decided.contains(&union.variants))
+            && !rest.sources.is_empty()
+            && rest.sources.iter().all(|source| facts.sources.contains(source));
+        if implied || extends || by_union && rest.types == TypeSet::ALL {
             return VariantFacts { node, facts, pointed, alone: true };
         }
         let mut both = Facts::clone(&facts);

@@ -1,25 +1,27 @@
 //! Determines the faults that can occur in an operation.
 
-use counterpart_model::{
+use crate::{
     Additional, Bind, Content, Fault, FaultAnswer, Media, Operation, PreparedId, Presence, Shape, Type, TypeId, Types,
 };
 use std::collections::BTreeSet;
 
+/// A fault that can occur in an operation.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct Raised {
-    pub(super) fault: Fault,
-    pub(super) parameter: Option<String>,
+pub struct Raised {
+    pub fault: Fault,
+    pub parameter: Option<String>,
     /// Whether the fault is not raised if the contract defines no response.
-    pub(super) optional: bool,
+    pub optional: bool,
 }
 
 impl Raised {
-    pub(super) fn answer(self, answer: PreparedId) -> FaultAnswer {
+    pub fn answer(self, answer: PreparedId) -> FaultAnswer {
         FaultAnswer { fault: self.fault, parameter: self.parameter, answer }
     }
 }
 
-pub(super) fn raised(operation: &Operation, types: &Types) -> Vec<Raised> {
+/// All faults that can occur in an operation, in order.
+pub fn raised(operation: &Operation, types: &Types) -> Vec<Raised> {
     let mut all = Vec::new();
     let mut raise = |holds: bool, fault: Fault, optional: bool| {
         if holds {

@@ -1,0 +1,170 @@
+//! What the commands make of documents and folders as users have them.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::fs;
+use std::path::Path;
+
+use crate::command::{DOCUMENT, counterpart, folder, text};
+
+/// Runs a command that has to succeed, and returns what it prints.
+fn run(folder: &Path, line: &str) -> String {
+    let output = counterpart(folder, &line.split(' ').collect::<Vec<_>>());
+    assert!(output.status.success(), "{line}: {}", text(&output));
+    text(&output)
+}
+
+fn read(folder: &Path, path: &str) -> String {
+    fs::read_to_string(folder.join(path)).unwrap()
+}
+
+fn add_schemas(folder: &Path, schemas: &str) {
+    fs::write(folder.join("openapi.yaml"), format!("{DOCUMENT}    {schemas}\n")).unwrap();
+}
+
+#[test]
+fn the_last_line_counts_lost_types_and_checks() {
+    let folder = folder("losses");
+    assert!(!run(&folder, "check openapi.yaml").contains("note:"));
+    for (types, checks) in [(2, 2), (3, 7)] {
+        let untyped = (0..types).map(|at| format!("t{at}: {{ type: date }}"));
+        let unchecked = (0..checks).map(|at| format!("c{at}: {{ type: string, pattern: '(a)\\1' }}"));
+        add_schemas(
+            &folder,
+            &format!("Lossy: {{ properties: {{ {} }} }}", untyped.chain(unchecked).collect::<Vec<_>>().join(", ")),
+        );
+        let expected = format!("note: {types} schemas became `Json`, and {checks} checks are not enforced;");
+        for line in ["check openapi.yaml", "generate openapi.yaml -o api", &format!("new s{types} --from openapi.yaml")]
+        {
+            let printed = run(&folder, line);
+            assert!(printed.lines().last().unwrap().starts_with(&expected), "{printed}");
+        }
+    }
+}
+
+#[test]
+fn messages_name_the_cause() {
+    let folder = folder("causes");
+    for (schema, cause) in [
+        ("{ type: string, enum: [010, many] }", "quote it to make it a string: `\"010\"`"),
+        ("{ type: string, enum: [true, many] }", "quote it to make it a string: `\"true\"`"),
+        ("{ type: integer, enum: ['1', 2] }", "write it without quotes: `1`"),
+        ("{ type: [string, null] }", "quote it, as in `type: [string, 'null']`"),
+        ("{ \u{a0}required: [a] }", "a no-break space (U+00A0)"),
+        ("{ type: string\u{200b} }", "a zero-width space (U+200B)"),
+        ("{ type: number, format: decimal }", "rounded to `f64`"),
+    ] {
+        add_schemas(&folder, &format!("Odd: {schema}"));
+        let printed = run(&folder, "check openapi.yaml");
+        assert!(printed.contains(cause), "{printed}");
+    }
+}
+
+#[test]
+fn the_content_of_a_file_counts_more_than_its_name() {
+    let folder = folder("formats");
+    fs::write(folder.join("openapi.json"), DOCUMENT).unwrap();
+    assert_eq!(run(&folder, "check openapi.json"), "1 of 1 operations are supported\n");
+    for name in ["page.json", "page.yaml"] {
+        fs::write(folder.join(name), "\n<!doctype html>\n<title>Sign in</title>").unwrap();
+        let printed = text(&counterpart(&folder, &["check", name]));
+        assert!(printed.contains("the file is an HTML page"), "{printed}");
+    }
+}
+
+#[test]
+fn invisible_characters_do_not_reach_generated_code() {
+    let folder = folder("marks");
+    let document =
+        DOCUMENT.replace("title: Pets", r#"title: "\u202A[Pets]\u202C\e\0""#).replace("/pets", r#""/pets\u202A""#);
+    fs::write(folder.join("a\u{202a}.yaml"), document).unwrap();
+    run(&folder, "generate a\u{202a}.yaml -o api");
+    for file in fs::read_dir(folder.join("api/src")).unwrap() {
+        let code = fs::read_to_string(file.unwrap().path()).unwrap();
+        assert!(!code.contains(['\u{202a}', '\u{202c}', '\u{1b}', '\0']), "{code}");
+    }
+    assert!(read(&folder, "api/src/client.rs").contains(r"/// Client of \[Pets\]."));
+}
+
+#[test]
+fn new_crates_keep_all_of_any_of_and_older_ones_are_warned() {
+    let folder = folder("any-of");
+    let query = "      parameters: [{ name: q, in: query, schema: { type: [string, 'null'] } }]\n      responses:";
+    let contact = "    Contact: { anyOf: [{ properties: { mail: {} } }, { properties: { phone: {} } }] }\n";
+    fs::write(folder.join("openapi.yaml"), DOCUMENT.replace("      responses:", query) + contact).unwrap();
+    assert!(!run(&folder, "generate openapi.yaml -o new").contains("CP2902"));
+    assert!(read(&folder, "new/src/types.rs").contains("pub enum Contact any_of or Several {"));
+    assert!(read(&folder, "new/src/operations.rs").contains("pub q: Option<String> ="));
+    assert!(run(&folder, "generate openapi.yaml -o old --interface v1").contains("`Contact` drops properties"));
+    assert!(read(&folder, "old/src/types.rs").contains("pub enum Contact any_of {"));
+    assert!(read(&folder, "old/src/operations.rs").contains("pub q: Option<Option<String>> ="));
+}
+
+#[test]
+fn a_published_type_for_requests_keeps_its_name() {
+    let operation = |path: &str, schema: &str| {
+        let content =
+            format!("content: {{ application/json: {{ schema: {{ $ref: '#/components/schemas/{schema}' }} }} }}");
+        format!(
+            "  /{path}: {{ put: {{ requestBody: {{ required: true, {content} }}, responses: {{ '200': {{ description: It., {content} }} }} }} }}\n"
+        )
+    };
+    let document = |version: &str, has_other: bool| {
+        let other = ["UserRequest"].into_iter().filter(|_| has_other);
+        let paths: String = other.clone().map(|schema| operation("other", schema)).collect();
+        let schemas: String =
+            other.map(|schema| format!("    {schema}: {{ properties: {{ a: {{}} }} }}\n")).collect::<Vec<_>>().concat();
+        format!(
+            "openapi: 3.1.0\ninfo: {{ title: Users, version: {version} }}\npaths:\n{}{paths}components:\n  schemas:\n    \
+             User: {{ properties: {{ password: {{ type: string, writeOnly: true }} }} }}\n{schemas}",
+            operation("user", "User")
+        )
+    };
+    for (is_added, name) in [(true, "UserRequest"), (false, "UserRequestBody")] {
+        let folder = folder("request-names");
+        for (version, has_other) in [("1.0.0", !is_added), ("1.1.0", is_added), ("1.2.0", is_added)] {
+            fs::write(folder.join("openapi.yaml"), document(version, has_other)).unwrap();
+            run(&folder, "publish openapi.yaml");
+            run(&folder, "generate openapi.yaml -o api");
+            let types = read(&folder, "api/src/types.rs");
+            assert!(types.contains(&format!("pub struct {name}, open {{\n        pub password")), "{version}: {types}");
+        }
+    }
+}
+
+#[test]
+fn a_dry_run_recommends_the_same_options() {
+    let printed = run(&folder("dry-run"), "generate openapi.yaml -o api --dry-run --only client");
+    assert!(printed.contains("run `counterpart generate openapi.yaml -o api --only client` to"), "{printed}");
+}
+
+#[test]
+fn a_new_service_joins_a_workspace_that_lists_it() {
+    let folder = folder("new-in-workspace");
+    fs::write(folder.join("Cargo.toml"), "[workspace]\nresolver = \"3\"\nmembers = [\"crates/*\"]\n").unwrap();
+    run(&folder, "new crates/pets --from openapi.yaml");
+    run(&folder, "new apart --from openapi.yaml");
+    for (project, name) in [(".", "pets-api"), ("apart", "apart-api")] {
+        let mut cargo = std::process::Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+        let output =
+            cargo.args(["metadata", "--no-deps", "--offline"]).current_dir(folder.join(project)).output().unwrap();
+        assert!(output.status.success() && text(&output).contains(name), "{}", text(&output));
+    }
+}
+
+#[test]
+fn a_service_is_created_next_to_other_files() {
+    let folder = folder("new-here");
+    fs::create_dir(folder.join("contract")).unwrap();
+    for path in ["README.md", "contract/openapi.yaml"] {
+        fs::write(folder.join(path), "mine").unwrap();
+    }
+    let printed = text(&counterpart(&folder, &["new", ".", "--from", "openapi.yaml"]));
+    assert!(printed.contains("contract/openapi.yaml` already exists"), "{printed}");
+    assert!(!folder.join("Cargo.toml").exists());
+    fs::rename(folder.join("contract/openapi.yaml"), folder.join("contract/notes")).unwrap();
+    run(&folder, "new . --from openapi.yaml");
+    assert!(read(&folder, "Cargo.toml").contains("name = \"new-here\""));
+    assert_eq!([read(&folder, "README.md"), read(&folder, "contract/notes")], ["mine", "mine"]);
+    run(&folder.join("api"), "generate --check");
+}

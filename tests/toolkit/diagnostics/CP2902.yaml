@@ -1,0 +1,10 @@
+openapi: 3.1.0
+info: { title: Things, version: 1.0.0 }
+paths:
+  /things: { get: { operationId: getThings, responses: { '204': { description: Done. } } } }
+components:
+  schemas:
+    Contact:
+      anyOf:
+        - { type: object, required: [mail], properties: { mail: { type: string } } }
+        - { type: object, required: [phone], properties: { phone: { type: string } } }

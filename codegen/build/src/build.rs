@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use counterpart_emit::{Enums, Evolution, Interface, Layout, Options, Sides};
+use counterpart_openapi::Selection;
 
 use crate::language::Language;
 use crate::product::{Generation, Stage};
@@ -29,6 +30,8 @@ pub struct Build {
     pub(crate) extern_packages: BTreeMap<String, String>,
     /// Values of `Cargo.toml` by crate.
     pub(crate) dependencies: BTreeMap<String, String>,
+    pub(crate) selection: Selection,
+    pub(crate) overlays: Vec<PathBuf>,
     pub(crate) name: Option<String>,
     pub(crate) version: Option<String>,
     pub(crate) layout: Layout,
@@ -64,6 +67,8 @@ impl Build {
             includes: Vec::new(),
             extern_packages: BTreeMap::new(),
             dependencies: BTreeMap::new(),
+            selection: Selection::default(),
+            overlays: Vec::new(),
             name: None,
             version: None,
             layout: Layout::Modules,
@@ -107,6 +112,29 @@ impl Build {
     #[must_use]
     pub fn dependency(mut self, name: impl Into<String>, value: impl Into<String>) -> Self {
         self.dependencies.insert(name.into(), value.into());
+        self
+    }
+
+    /// Selects the operations of an OpenAPI document that have this tag. If anything is selected, only that is generated,
+    /// with the types that it uses.
+    #[must_use]
+    pub fn tag(mut self, tag: impl Into<String>) -> Self {
+        self.selection.tags.push(tag.into());
+        self
+    }
+
+    /// Like [`tag`](Self::tag), for one operation: its `operationId`, or the name of its method.
+    #[must_use]
+    pub fn operation(mut self, name: impl Into<String>) -> Self {
+        self.selection.operations.push(name.into());
+        self
+    }
+
+    /// Applies a file in the format OpenAPI Overlay to the root document and its published versions, after those that
+    /// were added before.
+    #[must_use]
+    pub fn overlay(mut self, path: impl AsRef<Path>) -> Self {
+        self.overlays.push(path.as_ref().to_owned());
         self
     }
 
@@ -217,6 +245,9 @@ impl Build {
         let language = self.language()?;
         usage::check_options(self, language)?;
         let mut generation = language.run(&Self { inputs: self.inputs(), ..self.clone() }, progress);
+        if !generation.unknown_selections.is_empty() {
+            return Err(UsageError(generation.unknown_selections.join("\n")));
+        }
         usage::check_extern_packages(self, &generation)?;
         crate::dependencies::add(self, &mut generation.product.files)?;
         Ok(generation)

@@ -28,6 +28,8 @@ pub struct Generation {
     pub(crate) folders: Vec<PathBuf>,
     /// The packages of the protos and their imports.
     pub(crate) packages: BTreeSet<String>,
+    /// A message for each `--tag` and `--operation` that selects nothing.
+    pub(crate) unknown_selections: Vec<String>,
     pub(crate) grpc: Option<counterpart_model::rpc::Contract>,
 }
 
@@ -56,6 +58,7 @@ impl Generation {
             copy: Vec::new(),
             folders: Vec::new(),
             packages: BTreeSet::new(),
+            unknown_selections: Vec::new(),
             grpc: None,
         }
     }

@@ -79,6 +79,7 @@ impl Build {
     fn watched(&self, generation: Option<&Generation>, output: &Path) -> BTreeSet<PathBuf> {
         let inputs = self.inputs();
         let mut paths = BTreeSet::from_iter(inputs.clone());
+        paths.extend(self.overlays.iter().cloned());
         if let Some(generation) = generation {
             paths.extend(generation.product.documents.iter().chain(&generation.folders).cloned());
             let published = match generation.language {

@@ -52,10 +52,13 @@ pub(crate) fn language(inputs: &[PathBuf]) -> Result<Language, UsageError> {
 
 pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), UsageError> {
     use Language::{Crd, OpenApi, Proto};
-    let options: [(&str, bool, &[Language]); 7] = [
+    let options: [(&str, bool, &[Language]); 10] = [
         ("-I", !build.includes.is_empty(), &[Proto]),
         ("--extern-package", !build.extern_packages.is_empty(), &[Proto]),
         ("--dependency", !build.dependencies.is_empty(), &[Proto]),
+        ("--tag", !build.selection.tags.is_empty(), &[OpenApi]),
+        ("--operation", !build.selection.operations.is_empty(), &[OpenApi]),
+        ("--overlay", !build.overlays.is_empty(), &[OpenApi]),
         ("--only", build.sides != Sides::Both, &[OpenApi, Proto]),
         ("--client", build.is_for_progenitor(), &[OpenApi]),
         ("--enums", build.enums != Enums::Closed, &[OpenApi]),

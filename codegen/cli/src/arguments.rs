@@ -78,7 +78,7 @@ The new folder is a cargo workspace:
 pub(crate) struct New {
     /// Folder of the project, which is new or has no Rust package yet. The package gets its name.
     pub(crate) folder: PathBuf,
-    /// An OpenAPI 3.0 or 3.1 document, or a `.proto` file, a folder of them or a descriptor set. Can be repeated for protos
+    /// An OpenAPI 3 document, or a `.proto` file, a folder of them or a descriptor set. Can be repeated for protos
     /// [default: a small OpenAPI example]
     #[arg(long, value_name = "DOCUMENT")]
     pub(crate) from: Vec<PathBuf>,
@@ -100,6 +100,7 @@ const GENERATE_EXAMPLES: &str = "\
 Examples:
   counterpart generate openapi.yaml --output my-api                 a client and a server
   counterpart generate openapi.yaml --output my-api --only client   a client
+  counterpart generate openapi.yaml --output my-api --tag issues    a part of the operations
   counterpart generate a.proto b.proto -I protos --output my-api    gRPC; also from a folder or a descriptor set
   counterpart generate crds --output my-kinds                       types for kube-rs
   counterpart generate                                              again, in the folder `my-api`
@@ -127,6 +128,12 @@ pub(crate) struct Generate {
     /// Values that an enumeration of the document does not list [default: closed]
     #[arg(long, value_enum, value_name = "KIND")]
     pub(crate) enums: Option<EnumKind>,
+    /// Generate only the operations with this tag, and the types that they use. Can be repeated.
+    #[arg(long)]
+    pub(crate) tag: Vec<String>,
+    /// Generate only the operation with this `operationId` or method name. Can be repeated, and combined with `--tag`.
+    #[arg(long, value_name = "NAME")]
+    pub(crate) operation: Vec<String>,
     /// Take the types of a package of protos from another crate: `google.type=::google_types::r#type`. Can be repeated.
     #[arg(long, value_name = "PACKAGE=PATH")]
     pub(crate) extern_package: Vec<ExternPackage>,
@@ -154,7 +161,7 @@ pub(crate) struct Generate {
 /// The contract of `generate`, `check` and `publish`.
 #[derive(Debug, Default, Args)]
 pub(crate) struct Input {
-    /// An OpenAPI 3.0 or 3.1 document; `.proto` files, a folder of them or a descriptor set; or files or folders with
+    /// An OpenAPI 3 document; `.proto` files, a folder of them or a descriptor set; or files or folders with
     /// CustomResourceDefinitions [default: those in `counterpart.toml`]
     #[arg(value_name = "DOCUMENT")]
     pub(crate) documents: Vec<PathBuf>,
@@ -162,6 +169,9 @@ pub(crate) struct Input {
     /// above it]
     #[arg(short = 'I', long, value_name = "FOLDER", aliases = ["proto_path", "proto-path"])]
     pub(crate) include: Vec<PathBuf>,
+    /// Change the OpenAPI document with a file in the format OpenAPI Overlay, without editing it. Can be repeated.
+    #[arg(long, value_name = "FILE")]
+    pub(crate) overlay: Vec<PathBuf>,
 }
 
 #[derive(Debug, Args)]
@@ -222,7 +232,7 @@ Exit codes:
 pub(crate) struct Conform {
     /// Address of the server, to which the paths of the document are added.
     pub(crate) url: String,
-    /// OpenAPI 3.0 or 3.1 document, YAML or JSON.
+    /// OpenAPI 3 document, YAML or JSON.
     pub(crate) document: PathBuf,
     /// Also call operations that may change data.
     #[arg(long)]

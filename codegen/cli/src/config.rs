@@ -19,6 +19,12 @@ pub(crate) struct Config {
     pub(crate) document: Paths,
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) include: Paths,
+    #[serde(default, skip_serializing_if = "Paths::is_empty")]
+    pub(crate) overlay: Paths,
+    #[serde(default, skip_serializing_if = "Paths::is_empty")]
+    pub(crate) tag: Paths,
+    #[serde(default, skip_serializing_if = "Paths::is_empty")]
+    pub(crate) operation: Paths,
     pub(crate) name: Option<String>,
     pub(crate) only: Option<Side>,
     pub(crate) client: Option<ClientInterface>,
@@ -33,7 +39,7 @@ pub(crate) struct Config {
     pub(crate) dependencies: toml::Table,
 }
 
-/// A path, or a list of them.
+/// A path or a name, or a list of them.
 #[derive(Debug, Default, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "toml::Value", into = "toml::Value")]
 pub(crate) struct Paths(pub(crate) Vec<String>);
@@ -60,7 +66,7 @@ impl TryFrom<toml::Value> for Paths {
     fn try_from(value: toml::Value) -> Result<Self, Self::Error> {
         match value {
             toml::Value::String(path) => Ok(Self(vec![path])),
-            list => list.try_into().map(Self).map_err(|_| "expected a path, or a list of paths"),
+            list => list.try_into().map(Self).map_err(|_| "expected a string, or a list of strings"),
         }
     }
 }

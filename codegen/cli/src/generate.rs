@@ -70,6 +70,7 @@ impl Target {
         let options = Config {
             document: Paths::relative_to(&folder, &build.inputs())?,
             include: Paths::relative_to(&folder, &contract.includes)?,
+            overlay: Paths::relative_to(&folder, &contract.overlays)?,
             name: Some(name),
             interface: options.interface.or(is_new.then(|| InterfaceName::newest(language))),
             ..options
@@ -128,6 +129,10 @@ fn chosen_options(arguments: &Generate, saved: &Config, folder: &Path) -> Result
     options.client = arguments.client.or(options.client);
     options.enums = arguments.enums.or(options.enums);
     options.interface = arguments.interface.or(options.interface);
+    // Both flags make one selection.
+    if !arguments.tag.is_empty() || !arguments.operation.is_empty() {
+        (options.tag, options.operation) = (Paths(arguments.tag.clone()), Paths(arguments.operation.clone()));
+    }
     if let Some(runtime) = &arguments.runtime {
         options.runtime = Some(runtime.clone().relative_to(folder)?);
     }
@@ -165,6 +170,9 @@ fn note_unsaved_options(arguments: &Generate, chosen: &Config, saved: &Config) {
         ("enums", "enums", chosen.enums != saved.enums),
         ("interface", "interface", chosen.interface != saved.interface),
         ("include", "include", !arguments.input.include.is_empty() && chosen.include != saved.include),
+        ("overlay", "overlay", !arguments.input.overlay.is_empty() && chosen.overlay != saved.overlay),
+        ("tag", "tag", !arguments.tag.is_empty() && chosen.tag != saved.tag),
+        ("operation", "operation", !arguments.operation.is_empty() && chosen.operation != saved.operation),
         ("extern-package", "extern-package", chosen.extern_package != saved.extern_package),
         ("dependency", "dependencies", chosen.dependencies != saved.dependencies),
     ];

@@ -15,6 +15,7 @@ pub(crate) struct Contract {
     first: PathBuf,
     others: Vec<PathBuf>,
     pub(crate) includes: Vec<PathBuf>,
+    pub(crate) overlays: Vec<PathBuf>,
 }
 
 impl Contract {
@@ -23,11 +24,13 @@ impl Contract {
         let choose = |given: &Vec<PathBuf>, saved| if given.is_empty() { saved } else { given.clone() };
         let mut documents = choose(&arguments.documents, saved.document.in_folder(folder)).into_iter();
         let includes = choose(&arguments.include, saved.include.in_folder(folder));
-        Some(Self { first: documents.next()?, others: documents.collect(), includes })
+        let overlays = choose(&arguments.overlay, saved.overlay.in_folder(folder));
+        Some(Self { first: documents.next()?, others: documents.collect(), includes, overlays })
     }
 
     pub(crate) fn build(&self) -> Build {
         let build = self.others.iter().fold(Build::new(&self.first), Build::input);
+        let build = self.overlays.iter().fold(build, Build::overlay);
         self.includes.iter().fold(build, Build::include)
     }
 }
@@ -52,6 +55,8 @@ pub(crate) fn with_options(build: Build, options: &Config) -> Result<Build, Stri
         .sides(options.only.map_or(Sides::Both, Sides::from))
         .enums(options.enums.map_or(Enums::Closed, Enums::from))
         .interface(options.interface.map(Interface::from).unwrap_or_default());
+    let build = options.tag.0.iter().fold(build, Build::tag);
+    let build = options.operation.0.iter().fold(build, Build::operation);
     let packages = options.extern_package.iter();
     let build = packages.fold(build, |build, (package, module)| build.extern_package(package, module));
     let build =

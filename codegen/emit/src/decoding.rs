@@ -102,6 +102,9 @@ pub(crate) fn decode_value(ty: &Type, scope: &mut Scope<'_>) -> Decoding {
     if let Type::Text(text) = &resolved {
         return decode_text(text, scope);
     }
+    if let Some(unquoted) = without_quotes(&resolved) {
+        return Decoding::new("quoted", vec![decode_value(&unquoted, scope).closure()]);
+    }
     if is_plain(&resolved, scope) {
         return decode_plain(&resolved, scope);
     }
@@ -116,9 +119,19 @@ pub(crate) fn decode_value(ty: &Type, scope: &mut Scope<'_>) -> Decoding {
     }
 }
 
+/// The plain number of a type that also reads numbers in strings.
+fn without_quotes(ty: &Type) -> Option<Type> {
+    match ty {
+        Type::Integer(integer) if integer.quoted => Some(Type::Integer(Integer { quoted: false, ..integer.clone() })),
+        Type::Number(number) if number.quoted => Some(Type::Number(Number { quoted: false, ..number.clone() })),
+        _ => None,
+    }
+}
+
 /// Returns true if the `Decode` of the Rust type checks everything that the contract demands.
 fn is_plain(ty: &Type, scope: &Scope<'_>) -> bool {
     match scope.resolved(ty) {
+        Type::Integer(Integer { quoted: true, .. }) | Type::Number(Number { quoted: true, .. }) => false,
         Type::Integer(integer) => {
             let (least, greatest) = range(integer.repr);
             integer.minimum <= least && integer.maximum >= greatest && integer.multiple_of.is_none()

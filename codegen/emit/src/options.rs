@@ -96,7 +96,8 @@ pub enum Interface {
     #[default]
     V1,
     /// Types from CustomResourceDefinitions read every object and keep all of it. For OpenAPI, `anyOf` keeps the properties
-    /// of all matching schemas, and optional parameters and parts have no `Option` for `null`. For protos it equals `V1`.
+    /// of all matching schemas, and optional parameters and parts have no `Option` for `null`. What FastAPI, ASP.NET and
+    /// NSwag write is read as it is meant. For protos it equals `V1`.
     V2,
 }
 

@@ -19,6 +19,11 @@ impl Contract {
         let root = self.origin.span.source;
         prune(self, |definition| definition.is_component(root));
     }
+
+    /// Removes all types that are not used, including components.
+    pub fn prune_components(&mut self) {
+        prune(self, |_| false);
+    }
 }
 
 fn prune(contract: &mut Contract, keeps: impl Fn(&Definition) -> bool) {

@@ -1,4 +1,4 @@
-//! Converts OpenAPI 3.0 and 3.1 documents to the model of a contract.
+//! Converts OpenAPI 3.0 to 3.2 documents to the model of a contract.
 //!
 //! [`lower()`] reads schemas, parameters, responses and the rest into types that can be generated. A keyword that is not
 //! supported is reported, and never ignored silently.
@@ -34,7 +34,7 @@ pub mod lower;
 pub use expand::expand;
 pub use lower::names::keep::keep_names;
 pub use lower::schema::literal;
-pub use lower::{Lowered, Settings, lower, lower_with_patterns};
+pub use lower::{Lowered, Options, Selection, Settings, lower, lower_with_options, lower_with_patterns};
 
 // These modules were a part of this crate. See `docs/upgrading.md`.
 #[doc(hidden)]

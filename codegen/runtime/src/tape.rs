@@ -51,7 +51,7 @@ pub struct Tape<'a> {
     text: &'a str,
     nodes: Vec<Node>,
     /// Whether strings may be decoded as numbers and booleans.
-    pub(crate) lax: bool,
+    pub(crate) lax: Cell<bool>,
     pub(crate) notes: Notes,
     /// The discriminator that a union has read before it decodes a variant: the node of the object, and the name.
     pub(crate) set_aside: Cell<Option<(u32, &'static str)>>,
@@ -82,7 +82,7 @@ impl<'a> Tape<'a> {
         scan.run()?;
         let nodes = scan.nodes;
         let (set_aside, mode) = (Cell::new(None), Cell::new(Mode::Strict));
-        Ok(Self { text, notes: Notes::new(nodes.len()), nodes, lax, set_aside, mode })
+        Ok(Self { text, notes: Notes::new(nodes.len()), nodes, lax: Cell::new(lax), set_aside, mode })
     }
 
     #[inline]

@@ -135,6 +135,13 @@ impl<'t> Value<'t> {
     pub fn with<T>(self, read: fn(Self) -> Option<T>) -> Option<T> {
         read(self)
     }
+    /// A number that `read` decodes, which may also be in a string.
+    pub fn quoted<T>(self, read: fn(Self) -> Option<T>) -> Option<T> {
+        let outer = self.tape.lax.replace(true);
+        let number = read(self);
+        self.tape.lax.set(outer);
+        number
+    }
     /// Null, or a value that `read` decodes.
     pub fn nullable<T>(self, read: fn(Self) -> Option<T>) -> Option<Option<T>> {
         if self.is_null() { Some(None) } else { read(self).map(Some) }
@@ -181,8 +188,8 @@ impl<'t> Value<'t> {
         match self.byte() {
             b't' => Some(true),
             b'f' => Some(false),
-            b'"' if self.tape.lax && self.tape.plain_str(self.node) == Some("true") => Some(true),
-            b'"' if self.tape.lax && self.tape.plain_str(self.node) == Some("false") => Some(false),
+            b'"' if self.tape.lax.get() && self.tape.plain_str(self.node) == Some("true") => Some(true),
+            b'"' if self.tape.lax.get() && self.tape.plain_str(self.node) == Some("false") => Some(false),
             _ => self.shape(&error_text::BOOLEAN),
         }
     }
@@ -190,7 +197,7 @@ impl<'t> Value<'t> {
     pub(crate) fn digits(self) -> Option<&'t str> {
         match self.byte() {
             b'-' | b'0'..=b'9' => return Some(self.tape.scalar(self.node)),
-            b'"' if self.tape.lax => {
+            b'"' if self.tape.lax.get() => {
                 let text =
                     self.tape.plain_str(self.node).filter(|text| number_len(text.as_bytes()) == Some(text.len()));
                 if text.is_some() {

@@ -19,6 +19,9 @@ pub(super) struct OpenApi {
     contract: Contract,
     /// The document as one JSON text. It takes a while for large contracts, and is only made if it is needed.
     expanded: Option<String>,
+    /// The number of operations outside the selection.
+    unselected: usize,
+    unknown_selections: Vec<String>,
 }
 
 /// The version to lower.
@@ -35,7 +38,10 @@ impl Stages for OpenApi {
         let product = &mut generation.product;
         let loaded = lower(build, build.first_input(), Subject::Present, product, progress);
         let operations = loaded.as_ref().map_or(0, |loaded| loaded.contract.operations.len());
-        generation.summary = Some(format!("{operations} of {} operations are supported", product.declared));
+        let selected = product.declared.saturating_sub(loaded.as_ref().map_or(0, |loaded| loaded.unselected));
+        let kind = if build.selection.is_empty() { "" } else { "selected " };
+        generation.summary = Some(format!("{operations} of {selected} {kind}operations are supported"));
+        generation.unknown_selections = loaded.iter().flat_map(|loaded| loaded.unknown_selections.clone()).collect();
         generation.version_place = loaded.as_ref().map(|loaded| loaded.contract.origin.span);
         generation.publisher = Some(Publisher::Document(build.first_input().to_owned()));
         loaded
@@ -93,7 +99,8 @@ fn lower(
     product: &mut Product,
     progress: &mut dyn FnMut(Stage),
 ) -> Option<OpenApi> {
-    let workspace = Workspace::load(path, &Disk, &mut product.sources, &mut product.diagnostics)?;
+    let workspace =
+        Workspace::load_with_overlays(path, &build.overlays, &Disk, &mut product.sources, &mut product.diagnostics)?;
     product.documents.extend(workspace.files().map(Path::to_owned));
     product.declared = declared(workspace.root());
     progress(Stage::Lower);
@@ -102,13 +109,17 @@ fn lower(
     let is_present = subject == Subject::Present;
     let version = build.version.clone().filter(|_| is_present);
     let settings = counterpart_openapi::Settings { name: build.contract_name(), version };
-    let (lowered, diagnostics) = counterpart_openapi::lower(&resolver, &settings);
+    let mut options = counterpart_openapi::Options::default();
+    options.selection = build.selection.clone();
+    options.knows_frameworks = build.interface == Interface::V2 && !build.is_for_progenitor();
+    let (lowered, diagnostics) = counterpart_openapi::lower_with_options(&resolver, &settings, &options);
     product.diagnostics.extend(diagnostics);
     let lowered = lowered?;
     // A crate contains its document, and progenitor reads one.
     let expands = is_present && (matches!(build.layout, Layout::Crate(_)) || build.is_for_progenitor());
     let expanded = expands.then(|| counterpart_openapi::expand(&lowered));
-    Some(OpenApi { contract: lowered.contract, expanded })
+    let (unselected, unknown_selections) = (lowered.unselected.len(), lowered.unknown_selections);
+    Some(OpenApi { contract: lowered.contract, expanded, unselected, unknown_selections })
 }
 
 /// The number of operations in a document, before any is skipped.

@@ -52,7 +52,7 @@ fn create_service(arguments: &New) -> Result<ExitStatus, String> {
     let folder = &arguments.folder;
     let fault = |error: std::io::Error| format!("`{}`: {error}", folder.display());
     let name = new_package(folder)?;
-    let input = Input { documents: arguments.from.clone(), include: arguments.include.clone() };
+    let input = Input { documents: arguments.from.clone(), include: arguments.include.clone(), ..Input::default() };
     let given = Contract::new(&input, &Config::default(), folder).map(|contract| contract.build());
     let language = given.as_ref().map_or(Ok(Language::OpenApi), Build::language)?;
     if language == Language::Crd {

@@ -116,7 +116,7 @@ impl Template {
 /// `counterpart generate crds --output api`
 fn kinds(arguments: &New, name: &str) -> Generate {
     Generate {
-        input: Input { documents: vec![arguments.folder.join("crds")], include: Vec::new() },
+        input: Input { documents: vec![arguments.folder.join("crds")], ..Input::default() },
         output: Some(arguments.folder.join("api")),
         name: Some(format!("{name}-api")),
         runtime: arguments.runtime.clone(),
@@ -124,6 +124,8 @@ fn kinds(arguments: &New, name: &str) -> Generate {
         only: None,
         client: None,
         enums: None,
+        tag: Vec::new(),
+        operation: Vec::new(),
         extern_package: Vec::new(),
         dependency: Vec::new(),
         // The code of the template is written for it.

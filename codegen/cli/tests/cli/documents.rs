@@ -8,13 +8,13 @@ use std::path::Path;
 use crate::command::{DOCUMENT, counterpart, folder, text};
 
 /// Runs a command that has to succeed, and returns what it prints.
-fn run(folder: &Path, line: &str) -> String {
+pub(crate) fn run(folder: &Path, line: &str) -> String {
     let output = counterpart(folder, &line.split(' ').collect::<Vec<_>>());
     assert!(output.status.success(), "{line}: {}", text(&output));
     text(&output)
 }
 
-fn read(folder: &Path, path: &str) -> String {
+pub(crate) fn read(folder: &Path, path: &str) -> String {
     fs::read_to_string(folder.join(path)).unwrap()
 }
 

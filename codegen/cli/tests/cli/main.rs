@@ -3,6 +3,7 @@
 mod command;
 mod conform;
 mod documents;
+mod foreign;
 mod hostile;
 mod protos;
 mod terminal;

@@ -1,18 +1,13 @@
 //! CP0xxx: reading documents.
 
 crate::code::codes! {
-    /// The document is a Swagger 2.0 document, or its `openapi` version is neither 3.0 nor 3.1.
+    /// The document is a Swagger 2.0 document, or its `openapi` version is not 3.0, 3.1 or 3.2.
     ///
     /// ```yaml
     /// swagger: "2.0"
     /// ```
     ///
     /// Convert Swagger 2.0 documents to OpenAPI 3.0 first, for example with `npx swagger2openapi`.
-    /// Documents of OpenAPI 3.2 that use no new feature work as:
-    ///
-    /// ```yaml
-    /// openapi: 3.1.0
-    /// ```
     VERSION = "CP0001" "unsupported version of OpenAPI";
     /// The document does not specify its OpenAPI version, so it cannot be interpreted.
     ///
@@ -223,4 +218,29 @@ crate::code::codes! {
     ///
     /// Remove the limit, or write a finite number. Quote the value if it is meant as a string.
     YAML_NUMBER = "CP0037" "number is not finite";
+    /// A file that `--overlay` names must have the format OpenAPI Overlay 1.0 or 1.1. Each action has a `target`,
+    /// and one of `update`, `copy` and `remove: true`.
+    ///
+    /// ```yaml
+    /// overlay: 1.0.0
+    /// info: { title: Corrections, version: 1.0.0 }
+    /// actions:
+    ///   - { target: "$.paths['/pets'].get", update: { operationId: listPets } }
+    /// ```
+    ///
+    /// Targets are JSONPath (RFC 9535), without slices and functions.
+    OVERLAY = "CP0040" "invalid overlay";
+    /// The `target` of an action selects nothing, so the action has no effect. The path may be misspelt, or the
+    /// document may have changed. Overlays apply to the root document, and do not follow references.
+    ///
+    /// ```yaml
+    /// { target: $.info.description, update: All about pets. }
+    /// ```
+    ///
+    /// To add a property, update the object that gets it:
+    ///
+    /// ```yaml
+    /// { target: $.info, update: { description: All about pets. } }
+    /// ```
+    OVERLAY_TARGET = "CP0041" "target of an overlay selects nothing";
 }

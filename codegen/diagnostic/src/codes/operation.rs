@@ -43,7 +43,8 @@ crate::code::codes! {
     /// Names of extensions begin with `x-` and are not reported.
     UNKNOWN_MEMBER = "CP1503" "unknown property";
     /// These features of OpenAPI 3.2 are not supported yet: `query` operations, `additionalOperations`,
-    /// `itemSchema`, `itemEncoding`, `prefixEncoding`, and parameters with `in: querystring`.
+    /// `itemEncoding`, `prefixEncoding`, parameters with `in: querystring`, and `itemSchema` for other
+    /// media types than JSON lines and event streams.
     ///
     /// The parts that use them are skipped. Everything else is generated.
     NEWER_CONSTRUCT = "CP1504" "feature of OpenAPI 3.2";

@@ -8,7 +8,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 /// Objects with at least this number of entries get a sorted index of their names.
-const LARGE: usize = 24;
+pub(super) const LARGE: usize = 24;
 
 /// An array or object whose end was not read yet.
 struct Open {

@@ -20,6 +20,7 @@ mod files;
 mod findings;
 mod json;
 mod node;
+mod overlay;
 pub(crate) mod reference;
 mod stream;
 mod version;

@@ -233,7 +233,7 @@ impl<'a> Node<'a> {
     /// The text of a scalar. Numbers, booleans and `null` are returned as written, since they are often strings without
     /// quotes.
     pub fn scalar_text(self) -> Option<&'a str> {
-        let written = Some(self.written()).filter(|written| !written.starts_with(['*', '!']));
+        let written = Some(self.written()).filter(|written| !written.is_empty() && !written.starts_with(['*', '!']));
         match self.kind() {
             Kind::String(text) => Some(text),
             Kind::Array | Kind::Object => None,

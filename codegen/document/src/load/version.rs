@@ -7,6 +7,7 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Version {
     V3_0,
+    /// OpenAPI 3.1 or 3.2.
     V3_1,
 }
 
@@ -16,7 +17,7 @@ impl Version {
         if let Some(swagger) = root.get("swagger") {
             diagnostics.push(
                 Diagnostic::error(codes::load::VERSION, "Swagger documents are not supported")
-                    .at(swagger.place(), "only OpenAPI 3.0 and 3.1 are supported")
+                    .at(swagger.place(), "only OpenAPI 3.0 to 3.2 are supported")
                     .help("convert the document to OpenAPI 3.0, for example with `npx swagger2openapi`"),
             );
             return None;
@@ -34,7 +35,10 @@ impl Version {
             diagnostics.push(
                 Diagnostic::warning(codes::load::VERSION_FORM, format!("`{text}` is not a complete OpenAPI version"))
                     .at(version.span(), "expected a string with three numbers")
-                    .help(format!("write `openapi: {}`", found.written())),
+                    .help(format!(
+                        "write `openapi: {}`",
+                        if text.starts_with("3.2") { "3.2.0" } else { found.written() }
+                    )),
             );
         }
         Some(found)
@@ -54,7 +58,8 @@ fn parse(text: &str) -> Option<(Version, bool)> {
     let mut parts = text.splitn(3, '.');
     let version = match (parts.next()?, parts.next()?) {
         ("3", "0") => Version::V3_0,
-        ("3", "1") => Version::V3_1,
+        // OpenAPI 3.2 only adds to 3.1. What is not supported is reported where it is used.
+        ("3", "1" | "2") => Version::V3_1,
         _ => return None,
     };
     match parts.next() {
@@ -79,6 +84,6 @@ fn not_read(version: Node<'_>, text: &str) -> Diagnostic {
         text => format!("OpenAPI `{text}` is not supported"),
     };
     Diagnostic::error(codes::load::VERSION, message)
-        .at(version.span(), "only OpenAPI 3.0 and 3.1 are supported")
+        .at(version.span(), "only OpenAPI 3.0 to 3.2 are supported")
         .help("write `openapi: 3.1.0` if the document uses no newer feature")
 }

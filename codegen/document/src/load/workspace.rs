@@ -65,8 +65,20 @@ impl Workspace {
     /// Reads a document and all files that it refers to. Returns `None` and adds an error if the root document is
     /// invalid.
     pub fn load(path: &Path, files: &dyn Files, sources: &mut Sources, diagnostics: &mut Diagnostics) -> Option<Self> {
+        Self::load_with_overlays(path, &[], files, sources, diagnostics)
+    }
+
+    /// Like [`load`](Self::load), and applies files in the format OpenAPI Overlay to the root document, in order.
+    pub fn load_with_overlays(
+        path: &Path,
+        overlays: &[PathBuf],
+        files: &dyn Files,
+        sources: &mut Sources,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<Self> {
         let mut loader = Loader {
             files,
+            overlays,
             sources,
             workspace: Self { files: Vec::new(), by_path: BTreeMap::new(), by_source: HashMap::new() },
             queue: VecDeque::new(),
@@ -149,6 +161,8 @@ impl Failure {
 /// Reads files until all references are covered.
 struct Loader<'a> {
     files: &'a dyn Files,
+    /// Those that are not applied yet.
+    overlays: &'a [PathBuf],
     sources: &'a mut Sources,
     workspace: Workspace,
     queue: VecDeque<PathBuf>,
@@ -197,7 +211,11 @@ impl Loader<'_> {
         let id = add_source(path, self.files, &mut self.bytes_left, self.sources)?;
         let source = self.sources.get(id);
         let mut diagnostics = Diagnostics::default();
-        let document = parse(id, source, Format::of(&name, source.text()), &mut diagnostics);
+        let mut document = parse(id, source, Format::of(&name, source.text()), &mut diagnostics);
+        // The root document is read first.
+        for overlay in std::mem::take(&mut self.overlays) {
+            document = document.and_then(|document| self.overlaid(document, overlay, &mut diagnostics));
+        }
         self.nodes_left =
             self.nodes_left.checked_sub(document.as_ref().map_or(0, Document::len)).ok_or_else(|| Failure {
                 code: codes::load::LIMIT,
@@ -207,6 +225,13 @@ impl Loader<'_> {
             })?;
         self.workspace.by_source.insert(id, self.workspace.files.len());
         Ok(Loaded { path: path.to_owned(), source: id, document, diagnostics })
+    }
+
+    fn overlaid(&mut self, mut document: Document, path: &Path, diagnostics: &mut Diagnostics) -> Option<Document> {
+        let id = read_source(path, self.files, self.sources, diagnostics)?;
+        let source = self.sources.get(id);
+        let overlay = parse(id, source, Format::of(source.name(), source.text()), diagnostics)?;
+        super::overlay::apply(overlay.root(), &mut document, diagnostics).then_some(document)
     }
 }
 

@@ -5,7 +5,7 @@ use counterpart_diagnostic::{Code, Diagnostics, Sources, codes};
 use counterpart_document::load::{Document, Node, Version, Workspace};
 use counterpart_document::resolve::{Position, Resolver};
 use std::io::{self, ErrorKind};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 enum Content {
     Bytes(Vec<u8>),
@@ -33,6 +33,12 @@ fn two(code: &'static Code, content: Content) -> Fixture {
     Fixture { code, files: vec![("openapi.yaml", bytes(root)), ("other.yaml", content)] }
 }
 
+/// A document with an overlay that has one action.
+fn overlaid(code: &'static Code, action: &str) -> Fixture {
+    let overlay = bytes(format!("overlay: 1.0.0\nactions:\n  - {action}\n"));
+    Fixture { code, files: vec![("openapi.yaml", bytes("openapi: 3.1.0\ninfo: {}\n")), ("overlay.yaml", overlay)] }
+}
+
 fn schemas(code: &'static Code, version: &str, schemas: &str) -> Fixture {
     let indented: String = schemas.lines().flat_map(|line| ["    ", line, "\n"]).collect();
     one(code, "openapi.yaml", format!("openapi: {version}\ncomponents:\n  schemas:\n{indented}"))
@@ -49,8 +55,11 @@ fn load() -> Vec<Fixture> {
         .collect::<Vec<_>>()
         .concat();
     vec![
+        overlaid(codes::load::OVERLAY, "{ target: '$.paths[/pets]', remove: true }"),
+        overlaid(codes::load::OVERLAY, "{ target: $.info, updates: {} }"),
+        overlaid(codes::load::OVERLAY_TARGET, "{ target: $.info.description, update: Pets. }"),
         one(VERSION, "openapi.yaml", "swagger: '2.0'\ninfo: {}\n"),
-        one(VERSION, "openapi.yaml", "openapi: 3.2.0\ninfo: {}\n"),
+        one(VERSION, "openapi.yaml", "openapi: 4.0.0\ninfo: {}\n"),
         one(VERSION, "openapi.json", "{ \"openapi\": {} }"),
         one(NO_VERSION, "openapi.yaml", "info: {}\npaths: {}\n"),
         one(NO_VERSION, "openapi.json", "[1]"),
@@ -152,7 +161,9 @@ fn run(fixture: &Fixture) -> (Vec<&'static str>, String) {
     };
     let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
     let root = Path::new(fixture.files[0].0);
-    let workspace = Workspace::load(root, &files, &mut sources, &mut diagnostics);
+    let names = fixture.files.iter().map(|(name, _)| PathBuf::from(name));
+    let overlays: Vec<PathBuf> = names.filter(|name| name.ends_with("overlay.yaml")).collect();
+    let workspace = Workspace::load_with_overlays(root, &overlays, &files, &mut sources, &mut diagnostics);
     if let Some(workspace) = &workspace
         && let Some(version) = Version::of(workspace.root(), &mut diagnostics)
     {

@@ -5,6 +5,7 @@ mod differential;
 mod files;
 mod fixtures;
 mod hostile;
+mod overlays;
 mod places;
 mod resolve;
 mod truncation;

@@ -139,7 +139,7 @@ pub(crate) fn text(min: u64, max: u64) -> Type {
 }
 
 pub(crate) fn integer(minimum: i128, maximum: i128) -> Type {
-    Type::Integer(Integer { repr: IntegerRepr::I32, minimum, maximum, multiple_of: None })
+    Type::Integer(Integer { repr: IntegerRepr::I32, minimum, maximum, multiple_of: None, quoted: false })
 }
 
 /// Options for a crate with client and server.

@@ -9,11 +9,14 @@ mod place;
 mod problems;
 
 use crate::lower::Lowered;
+use counterpart_model::{Literal, Method};
+use std::collections::BTreeMap;
 
 /// Returns the expanded document as JSON.
 pub fn expand(lowered: &Lowered<'_>) -> String {
     let mut bundle = bundle::Bundle::new(lowered.resolver);
     let mut document = bundle.document();
+    remove_unselected(&mut document, &lowered.unselected);
     if let Some(registry) = &lowered.registry {
         let version = lowered.resolver.version();
         let source = problems::Source { registry, contract: &lowered.contract, version };
@@ -21,4 +24,18 @@ pub fn expand(lowered: &Lowered<'_>) -> String {
     }
     bundle.finish(&mut document);
     json::pretty(&document)
+}
+
+/// Removes operations, and the paths that have no other.
+fn remove_unselected(document: &mut Literal, unselected: &[(&str, Method)]) {
+    const METHODS: &[&str] = &["get", "put", "post", "delete", "options", "head", "patch", "trace"];
+    let mut methods: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    unselected.iter().for_each(|(path, method)| methods.entry(path).or_default().push(method.as_str()));
+    let Literal::Object(sections) = document else { return };
+    let Some((_, Literal::Object(paths))) = sections.iter_mut().find(|(name, _)| name == "paths") else { return };
+    paths.retain_mut(|(path, item)| {
+        let (Some(removed), Literal::Object(members)) = (methods.get(path.as_str()), item) else { return true };
+        members.retain(|(name, _)| !removed.iter().any(|method| method.eq_ignore_ascii_case(name)));
+        members.iter().any(|(name, _)| METHODS.contains(&name.as_str()))
+    });
 }

@@ -79,8 +79,8 @@ impl Place {
 }
 
 fn prose(name: &str) -> Place {
-    let data =
-        matches!(name, "example" | "default" | "enum" | "const" | "value" | "examples") || name.starts_with("x-");
+    let data = matches!(name, "example" | "default" | "enum" | "const" | "value" | "dataValue" | "examples")
+        || name.starts_with("x-");
     if data { Place::Data } else { Place::Prose }
 }
 
@@ -96,8 +96,10 @@ fn component(name: &str) -> Place {
         Kind::Schema,
         Kind::SecurityScheme,
     ];
-    if name == "pathItems" {
-        return Place::All(Kind::PathItem);
+    match name {
+        "pathItems" => return Place::All(Kind::PathItem),
+        "mediaTypes" => return Place::All(Kind::MediaType),
+        _ => {}
     }
     KINDS.iter().find(|kind| kind.section() == Some(name)).map_or_else(|| prose(name), |kind| Place::All(*kind))
 }
@@ -120,7 +122,9 @@ impl Kind {
             (Self::Response | Self::Encoding, "headers") => Place::All(Self::Header),
             (Self::Response, "links") => Place::All(Self::Link),
             (Self::MediaType, "encoding") => Place::All(Self::Encoding),
-            (Self::MediaType | Self::Parameter | Self::Header, "schema") => Place::One(Self::Schema),
+            (Self::MediaType | Self::Parameter | Self::Header, "schema") | (Self::MediaType, "itemSchema") => {
+                Place::One(Self::Schema)
+            }
             (Self::MediaType | Self::Parameter | Self::Header, "examples") => Place::All(Self::Example),
             (Self::Schema, name) => of_schema(name),
             (_, name) => prose(name),

@@ -1,5 +1,6 @@
 //! The common state of lowering, and functions that read values of a document.
 
+use super::Options;
 use super::pattern::Patterns;
 use super::problem::Problems;
 use super::schema::Schemas;
@@ -13,7 +14,7 @@ use counterpart_model::Docs;
 
 pub(super) use super::schema::{docs, origin};
 
-const EXAMPLE: &[&str] = &["summary", "description", "value", "externalValue", "$ref"];
+const EXAMPLE: &[&str] = &["summary", "description", "value", "dataValue", "serializedValue", "externalValue", "$ref"];
 
 /// A message such as "`parameters` expects an array".
 pub(super) fn expectation(node: Node<'_>, wanted: &str) -> String {
@@ -33,20 +34,22 @@ pub(super) struct Lowering<'a> {
     pub(super) notation: Notation<'a>,
     pub(super) problems: Problems,
     pub(super) schemes: Schemes,
+    pub(super) options: Options,
 }
 
 impl<'a> Lowering<'a> {
-    pub(super) fn new(resolver: &'a Resolver<'a>, patterns: Patterns) -> Self {
+    pub(super) fn new(resolver: &'a Resolver<'a>, patterns: Patterns, options: Options) -> Self {
         let root = resolver.workspace().root();
         let version = resolver.version();
         Self {
             resolver,
             root,
-            schemas: Schemas::with_patterns(resolver, root, version, patterns),
+            schemas: Schemas::with_patterns(resolver, root, version, patterns, &options),
             diagnostics: Diagnostics::default(),
             notation: Notation::default(),
             problems: Problems::default(),
             schemes: Schemes::default(),
+            options,
         }
     }
 

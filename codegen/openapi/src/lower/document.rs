@@ -38,6 +38,7 @@ const OBJECTS: &[(&[&str], &str, &[&str])] = &[
             "links",
             "callbacks",
             "pathItems",
+            "mediaTypes",
         ],
     ),
 ];
@@ -45,9 +46,12 @@ const OBJECTS: &[(&[&str], &str, &[&str])] = &[
 const LINK: &[&str] =
     &["operationRef", "operationId", "parameters", "requestBody", "description", "server", "$ref", "summary"];
 
-/// Supported dialects: the one of OpenAPI 3.1, and JSON Schema 2020-12.
-const DIALECTS: &[&str] =
-    &["https://spec.openapis.org/oas/3.1/dialect/base", "https://json-schema.org/draft/2020-12/schema"];
+/// Supported dialects: those of OpenAPI 3.1 and 3.2, and JSON Schema 2020-12.
+const DIALECTS: &[&str] = &[
+    "https://spec.openapis.org/oas/3.1/dialect/base",
+    "https://spec.openapis.org/oas/3.2/dialect/2025-09-17",
+    "https://json-schema.org/draft/2020-12/schema",
+];
 
 fn dialect(lowering: &mut Lowering<'_>) {
     let root = lowering.root;
@@ -127,7 +131,7 @@ pub(super) fn servers(lowering: &mut Lowering<'_>) -> Vec<Server> {
     let mut servers = Vec::new();
     for node in lowering.list(root, "servers") {
         let Some(node) = lowering.object(node) else { continue };
-        lowering.known(node, "a server", &["url", "description", "variables"]);
+        lowering.known(node, "a server", &["url", "name", "description", "variables"]);
         let Ok(url) = lowering.required_text(node, "url") else { continue };
         let mut variables = Vec::new();
         for (name, variable) in lowering.map(node, "variables") {

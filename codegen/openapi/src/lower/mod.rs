@@ -17,6 +17,7 @@ mod policy;
 mod problem;
 pub(crate) mod schema;
 mod security;
+mod selection;
 mod service;
 mod status;
 pub(crate) mod x_counterpart;
@@ -24,10 +25,11 @@ pub(crate) mod x_counterpart;
 use context::{Lowering, docs, origin};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, codes};
 use counterpart_document::resolve::Resolver;
-use counterpart_model::{Contract, Operation, Shape, Type, TypeId, Types, references};
-use operation::Draft;
+use counterpart_model::{Contract, Method, Operation, Shape, Type, TypeId, Types, references};
+use operation::{Draft, Site};
 pub use pattern::Dialect;
 use pattern::Patterns;
+pub use selection::Selection;
 use std::collections::HashMap;
 
 /// Properties of a contract that its documents do not contain.
@@ -39,11 +41,25 @@ pub struct Settings {
     pub version: Option<String>,
 }
 
+/// Choices about how a document is lowered.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Options {
+    /// The operations to lower. Unless it is empty, the contract only has the types that they use.
+    pub selection: Selection,
+    /// Whether what frameworks such as FastAPI and ASP.NET write is read as they mean it. This changes names and types.
+    pub knows_frameworks: bool,
+}
+
 /// A contract, together with the parts of its documents that [`expand`](crate::expand()) needs.
 #[derive(Debug)]
 pub struct Lowered<'w> {
     /// The model.
     pub contract: Contract,
+    /// A message for each part of the selection that the document does not have.
+    pub unknown_selections: Vec<String>,
+    /// The paths and methods of the operations outside the selection.
+    pub unselected: Vec<(&'w str, Method)>,
     pub(crate) resolver: &'w Resolver<'w>,
     pub(crate) registry: Option<x_counterpart::Registry<'w>>,
 }
@@ -53,7 +69,16 @@ pub struct Lowered<'w> {
 /// Operations that cannot be generated are skipped and reported. There is no contract at all if the root document is not
 /// an object.
 pub fn lower<'w>(resolver: &'w Resolver<'w>, settings: &Settings) -> (Option<Lowered<'w>>, Diagnostics) {
-    lower_document(Lowering::new(resolver, Patterns::default()), settings)
+    lower_with_options(resolver, settings, &Options::default())
+}
+
+/// Like [`lower`], with options.
+pub fn lower_with_options<'w>(
+    resolver: &'w Resolver<'w>,
+    settings: &Settings,
+    options: &Options,
+) -> (Option<Lowered<'w>>, Diagnostics) {
+    lower_document(Lowering::new(resolver, Patterns::default(), options.clone()), settings)
 }
 
 /// Like [`lower`], for a document whose patterns have another syntax than ECMA-262.
@@ -62,7 +87,7 @@ pub fn lower_with_patterns<'w>(
     settings: &Settings,
     dialect: Dialect,
 ) -> (Option<Lowered<'w>>, Diagnostics) {
-    lower_document(Lowering::new(resolver, Patterns::of_dialect(dialect)), settings)
+    lower_document(Lowering::new(resolver, Patterns::of_dialect(dialect), Options::default()), settings)
 }
 
 fn lower_document<'w>(mut lowering: Lowering<'w>, settings: &Settings) -> (Option<Lowered<'w>>, Diagnostics) {
@@ -70,17 +95,24 @@ fn lower_document<'w>(mut lowering: Lowering<'w>, settings: &Settings) -> (Optio
         return (None, lowering.diagnostics);
     }
     document::root(&mut lowering);
-    document::webhooks(&mut lowering);
+    if lowering.options.selection.is_empty() {
+        document::webhooks(&mut lowering);
+    }
     lowering.notation = x_counterpart::read(&mut lowering);
     lowering.schemes = security::schemes(&mut lowering);
     problem::compact::register(&mut lowering);
-    let drafts = drafts(&mut lowering);
+    let sites = sites(&mut lowering);
+    let unknown_selections = lowering.options.selection.unknown(&sites);
+    let (selected, others) = lowering.options.selection.split(sites);
+    let unselected = others.iter().map(|site| (site.path, site.method)).collect();
+    let mut drafts: Vec<_> = selected.iter().flat_map(|site| operation::lower(&mut lowering, site)).collect();
+    long_running(&mut lowering, &mut drafts);
     let (lowered, diagnostics) = contract(lowering, drafts, settings);
-    (Some(lowered), diagnostics)
+    (Some(Lowered { unknown_selections, unselected, ..lowered }), diagnostics)
 }
 
-/// Lowers all operations that can be generated.
-fn drafts<'a>(lowering: &mut Lowering<'a>) -> Vec<Draft<'a>> {
+/// Finds and names all operations. Their names do not depend on the selection.
+fn sites<'a>(lowering: &mut Lowering<'a>) -> Vec<Site<'a>> {
     let sites = operation::sites(lowering);
     if sites.is_empty() {
         let root = lowering.root;
@@ -93,12 +125,7 @@ fn drafts<'a>(lowering: &mut Lowering<'a>) -> Vec<Draft<'a>> {
         );
     }
     lowering.problems.shared = problem::vocabulary::scan(lowering, &sites);
-    let mut drafts = Vec::new();
-    for site in sites {
-        drafts.extend(operation::lower(lowering, &site));
-    }
-    long_running(lowering, &mut drafts);
-    drafts
+    sites
 }
 
 /// Completes the policies that need all operations.
@@ -131,6 +158,7 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>, settings: &S
     let docs =
         counterpart_model::Docs { summary: docs(info).summary.filter(|summary| *summary != title), ..docs(info) };
     let schemes = std::mem::take(&mut lowering.schemes.all);
+    let is_whole = lowering.options.selection.is_empty();
     let (problems, finished) = finish(lowering, drafts);
     let Finished { types, operations, answers, outside, registry, diagnostics } = finished;
     let operations = operations.into_iter().zip(ids).map(|(operation, service)| Operation { service, ..operation });
@@ -151,8 +179,12 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>, settings: &S
         schemes,
         compact,
     };
-    contract.prune();
-    (Lowered { contract, resolver, registry }, diagnostics)
+    if is_whole {
+        contract.prune();
+    } else {
+        contract.prune_components();
+    }
+    (Lowered { contract, unknown_selections: Vec::new(), unselected: Vec::new(), resolver, registry }, diagnostics)
 }
 
 /// The main name of each type that is an alias and not a component.
@@ -205,9 +237,12 @@ fn finish<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>) -> (Vec<counte
     }
     problem::naming::choices(&mut operations);
     let outside = faults::outside(&known, &lowering.notation.outside, &mut prepared, &mut diagnostics);
-    problem::compact::unused(&lowering.notation, &operations, &registered, &mut diagnostics);
-    faults::parameters_known(&lowering.notation, &operations, &mut diagnostics);
-    faults::violations_used(&prepared, &mut diagnostics);
+    // Operations outside a selection may use these.
+    if lowering.options.selection.is_empty() {
+        problem::compact::unused(&lowering.notation, &operations, &registered, &mut diagnostics);
+        faults::parameters_known(&lowering.notation, &operations, &mut diagnostics);
+        faults::violations_used(&prepared, &mut diagnostics);
+    }
     faults::report_gaps(&prepared.gaps, &mut diagnostics);
     diagnostics.sort();
     let (answers, registry) = (prepared.all, lowering.notation.registry);

@@ -203,3 +203,27 @@ components:
 ",
     );
 }
+
+#[test]
+fn item_schemas() {
+    let event = |data: &str| format!("{{ type: object, properties: {{ id: {{ type: string }}, data: {data} }} }}");
+    let json = |schema: &str| {
+        event(&format!("{{ type: string, contentMediaType: application/json, contentSchema: {schema} }}"))
+    };
+    let streams = [
+        ("lines", "application/jsonl", "{ $ref: '#/components/schemas/Tick' }".to_owned()),
+        ("events", "text/event-stream", json("{ $ref: '#/components/schemas/Tick' }")),
+        ("texts", "text/event-stream", event("{ type: string }")),
+        (
+            "mixed",
+            "text/event-stream",
+            format!("{{ oneOf: [{}, {}] }}", json("{ type: integer }"), json("{ type: boolean }")),
+        ),
+    ];
+    let paths = streams.map(|(name, media_type, items)| {
+        format!("  /{name}: {{ get: {{ responses: {{ '200': {{ content: {{ {media_type}: {{ itemSchema: {items} }} }} }} }} }} }}\n")
+    });
+    let head = "openapi: 3.2.0\ninfo: { title: Test, version: 1.0.0 }";
+    let components = "components: { schemas: { Tick: { properties: { at: { type: integer } } } } }";
+    check("item_schemas", &format!("{head}\n{components}\npaths:\n{}", paths.concat()));
+}

@@ -233,7 +233,7 @@ paths:
     get:
       operationId: getX
       parameters: [{ name: q, in: querystring, content: { application/json: {} } }]
-      responses: { '200': { description: A stream., content: { application/jsonl: { itemSchema: { type: string } } } } }
+      responses: { '200': { description: A stream., content: { multipart/mixed: { itemSchema: { type: string } } } } }
     put: { operationId: putX, responses: { '204': { description: Kept. } } }
 ",
     );

@@ -187,6 +187,8 @@ fn fit(offered: &str, media: &Media) -> u8 {
     match (same_main, wanted_main, wanted_sub) {
         (true, _, "*") => 3,
         (_, "*", "*") => 2,
+        // Such a range is sent as `application/json`.
+        (_, _, "*+json") if sub.eq_ignore_ascii_case("json") => 1,
         _ => 0,
     }
 }

@@ -11,7 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use counterpart_build::{
-    Membership, Package, Product, Project, ProjectKind, Runtime, Settings, Sides, generate, generate_proto, publish,
+    Build, Membership, Package, Product, Project, ProjectKind, Runtime, Settings, Sides, generate, generate_proto,
+    publish,
 };
 use counterpart_diagnostic::{Diagnostic, codes, render};
 use counterpart_progenitor::{GenerationSettings, InterfaceStyle, TagStyle};
@@ -135,6 +136,10 @@ fn run(fixture: &Fixture) -> Product {
     if fixture.code == codes::load::LIMIT.id {
         // The document refers to a file that exceeds the size limit.
         std::fs::File::create(folder.join("large.yaml")).unwrap().set_len(80 << 20).unwrap();
+    }
+    if folder.join("overlay.yaml").exists() {
+        let build = Build::new(folder.join("openapi.yaml")).overlay(folder.join("overlay.yaml"));
+        return build.generate(&mut |_| ()).unwrap().into_product();
     }
     let projects = counterpart_build::projects(folder.parent().unwrap()).unwrap();
     let Some(project) = projects.iter().find(|project| project.folder == folder) else {

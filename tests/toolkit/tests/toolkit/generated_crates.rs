@@ -6,7 +6,7 @@ use std::path::Path;
 
 use counterpart_build::diagnostic::render;
 use counterpart_build::write::File;
-use counterpart_build::{Layout, Membership, Package, Runtime, Settings, Severity, generate};
+use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, Settings, Severity, generate};
 use counterpart_test_support::cargo::{check, nested_cargo};
 use counterpart_test_support::root;
 
@@ -302,7 +302,10 @@ fn openapi_crates(seeded: &Seeded) -> Vec<Generated> {
         Layout::Crate(Package { name: format!("construct-{name}"), runtime, membership: Membership::Plain })
     };
     let generated = documents.into_iter().map(|(name, text)| (name, files(name, text, layout(name))));
-    let generated = generated.chain([("seeded", seeded.files(layout("seeded")))]);
+    let build = Build::new(root().join("tests/toolkit/constructs/frameworks.yaml")).interface(Interface::V2);
+    let frameworks = build.layout(layout("frameworks")).generate(&mut |_| ()).unwrap().into_product();
+    assert!(frameworks.diagnostics.iter().all(|found| found.code.id == "CP2021"), "{:?}", frameworks.diagnostics);
+    let generated = generated.chain([("frameworks", frameworks.files), ("seeded", seeded.files(layout("seeded")))]);
     generated.map(|(name, files)| Generated { name: format!("construct-{name}"), files }).collect()
 }
 
@@ -334,6 +337,7 @@ fn write_workspace(folder: &Path, seeded: &Seeded) {
     put(&folder.join("construct-files/tests/call.rs"), FILES_TEST);
     put(&folder.join("construct-pets/tests/call.rs"), PETS_TEST);
     put(&folder.join("construct-jobs/tests/call.rs"), JOBS_TEST);
+    put(&folder.join("construct-frameworks/tests/call.rs"), include_str!("../../constructs/frameworks.rs"));
     put(&folder.join("construct-seeded/tests/call.rs"), &seeded.test());
     members.push("\"construct-included\"".to_owned());
     write_including_crate(&folder.join("construct-included"));
@@ -373,7 +377,7 @@ fn they_compile_without_warnings_and_calls_arrive() {
         assert!(texts.is_empty(), "with the features {features}:\n{}", texts.join("\n"));
     }
     let arguments =
-        "test --quiet --offline -p construct-files -p construct-pets -p construct-jobs -p construct-seeded --test call"
+        "test --quiet --offline -p construct-files -p construct-pets -p construct-jobs -p construct-seeded -p construct-frameworks --test call"
             .split(' ');
     let output = nested_cargo(&folder).args(arguments).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));

@@ -333,7 +333,8 @@ pub(super) fn range(node: &mut Node, words: &'static str, min: Option<u64>, max:
 }
 
 fn integer(node: &mut Node, integer: &Integer) {
-    let Integer { repr, minimum, maximum, multiple_of } = integer;
+    let Integer { repr, minimum, maximum, multiple_of, quoted } = integer;
+    node.state("accepted as a string", *quoted);
     kind(node, "integer");
     let (format, least, greatest) = match repr {
         IntegerRepr::I32 | IntegerRepr::U32 => (Some("int32"), i128::from(i32::MIN), i128::from(i32::MAX)),
@@ -347,7 +348,8 @@ fn integer(node: &mut Node, integer: &Integer) {
 }
 
 fn number(node: &mut Node, number: &Number) {
-    let Number { single, minimum, maximum, multiple_of } = number;
+    let Number { single, minimum, maximum, multiple_of, quoted } = number;
+    node.state("accepted as a string", *quoted);
     kind(node, "number");
     node.value("format", single.then_some("float"));
     node.value("minimum", minimum.as_ref().map(bound));

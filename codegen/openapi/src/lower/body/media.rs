@@ -4,13 +4,13 @@ use super::super::context::{Lowering, Reported};
 use super::super::media_type::{Family, essence, family, words};
 use super::super::names::{Claim, Scope, pascal};
 use super::super::parameter::kind::{is_scalar, kind};
-use super::super::schema::Hint;
-use super::{form, multipart, xml};
+use super::super::schema::{Hint, literal};
+use super::{events, form, multipart, xml};
 use counterpart_diagnostic::{Diagnostic, codes};
-use counterpart_document::load::Node;
+use counterpart_document::load::{Member, Node};
 use counterpart_model::{Content, Direction, Media, Text, Type};
 
-const MEDIA: &[&str] = &["schema", "example", "examples", "encoding"];
+const MEDIA: &[&str] = &["schema", "example", "examples", "encoding", "description"];
 
 /// A media type of the document.
 pub(super) struct Medium<'m, 'a> {
@@ -28,7 +28,10 @@ pub(in super::super) fn lower<'a>(
     hint: &Hint,
     direction: Direction,
 ) -> Result<Vec<Media>, Reported> {
-    let members: Vec<_> = lowering.object(content).into_iter().flat_map(Node::members).collect();
+    let mut members: Vec<_> = lowering.object(content).into_iter().flat_map(Node::members).collect();
+    if lowering.options.knows_frameworks {
+        remove_synonyms(lowering, &mut members, direction);
+    }
     let several = members.len() > 1;
     let mut media = Vec::new();
     for member in &members {
@@ -55,6 +58,24 @@ pub(in super::super) fn lower<'a>(
     if media.is_empty() && !members.is_empty() { Err(Reported) } else { Ok(media) }
 }
 
+/// ASP.NET lists one schema under several names of JSON, and in responses also under `text/plain`. One of them is enough.
+fn remove_synonyms<'a>(lowering: &mut Lowering<'a>, members: &mut Vec<Member<'a>>, direction: Direction) {
+    // The range is sent as `application/json`, and accepts all of these names.
+    let (kept, others): (&str, &[&str]) = if direction.request {
+        ("application/*+json", &["application/json", "text/json", "application/json-patch+json"])
+    } else {
+        ("application/json", &["text/json", "text/plain"])
+    };
+    let find = |name: &str| members.iter().find(|member| member.name == name).map(|member| member.value);
+    let Some(main) = find(kept).filter(|_| find("text/json").is_some()) else { return };
+    let (content, is_string) = (literal(main), is_text(lowering, main.get("schema")));
+    members.retain(|member| {
+        let is_synonym = others.contains(&member.name) && literal(member.value) == content;
+        // A string is sent without quotes as text.
+        !is_synonym || is_string && member.name == "text/plain"
+    });
+}
+
 fn content_of<'a>(
     lowering: &mut Lowering<'a>,
     medium: &Medium<'_, 'a>,
@@ -66,12 +87,21 @@ fn content_of<'a>(
                 .at(medium.node.place(), "skipped"),
         ));
     };
-    newer(lowering, medium)?;
-    lowering.known(medium.node, "a media type", MEDIA);
-    lowering.known_aside(medium.node);
     let family = family(essence);
+    let items = medium.node.get("itemSchema").filter(|_| matches!(family, Family::JsonLines | Family::EventStream));
+    let mut unsupported = ["itemEncoding", "prefixEncoding"].into_iter().chain(items.is_none().then_some("itemSchema"));
+    newer(lowering, unsupported.find_map(|name| medium.node.get(name)))?;
+    lowering.known(medium.node, "a media type", &[MEDIA, &["itemSchema"]].concat());
+    lowering.known_aside(medium.node);
     if !matches!(family, Family::Form | Family::Multipart) {
         form::unused_encoding(lowering, medium);
+    }
+    if let Some(items) = items {
+        lowering.unused(medium.node, &["schema"], "`itemSchema` describes the stream");
+        return Ok(match family {
+            Family::EventStream => Content::EventStream(events::data(lowering, medium, items)),
+            _ => Content::JsonLines(lowering.schemas.lower(items, medium.hint, medium.direction)),
+        });
     }
     match family {
         Family::Xml => xml::content(lowering, medium),
@@ -81,12 +111,9 @@ fn content_of<'a>(
     }
 }
 
-/// Reports `itemSchema` and other keywords of OpenAPI 3.2.
-fn newer<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) -> Result<(), Reported> {
-    let Some(member) = ["itemSchema", "itemEncoding", "prefixEncoding"].iter().find_map(|name| medium.node.get(name))
-    else {
-        return Ok(());
-    };
+/// Reports a keyword of OpenAPI 3.2 that is not supported.
+fn newer<'a>(lowering: &mut Lowering<'a>, keyword: Option<Node<'a>>) -> Result<(), Reported> {
+    let Some(member) = keyword else { return Ok(()) };
     Err(lowering.report(
         Diagnostic::skipped(
             codes::operation::NEWER_CONSTRUCT,

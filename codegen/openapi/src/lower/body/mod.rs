@@ -1,5 +1,6 @@
 //! Request bodies.
 
+mod events;
 mod form;
 pub(super) mod header;
 pub(super) mod media;

@@ -11,10 +11,11 @@ use std::collections::BTreeMap;
 /// The names of all operations, in the same order.
 pub(super) fn names<'a>(lowering: &mut Lowering<'a>, operations: &[&Found<'a>]) -> Vec<OperationNames> {
     let wires = wires(lowering, operations);
+    let words = if lowering.options.knows_frameworks { shortened(&wires, operations) } else { wires.clone() };
     // Both identifiers of an operation come from the same claim, so that `GetPet2Request` belongs to `get_pet_2`.
     let is_exact = |wire: &String| Claim::field(wire).is_exact() || Claim::variant(wire).is_exact();
     let claims = |claim: fn(&str) -> Claim| -> Vec<Claim> {
-        wires.iter().map(|wire| claim(wire).exact(is_exact(wire))).collect()
+        words.iter().map(|wire| claim(wire).exact(is_exact(wire))).collect()
     };
     let stems = Scope::new().assign(&claims(Claim::variant));
     let mut methods = Scope::new();
@@ -30,6 +31,22 @@ pub(super) fn names<'a>(lowering: &mut Lowering<'a>, operations: &[&Found<'a>]) 
         stem,
     };
     wires.iter().zip(stems).zip(methods).map(names).collect()
+}
+
+/// FastAPI appends path and method to the name of a function: `read_item_items__item_id__get`. This returns `read_item`
+/// unless another operation would have that name too.
+fn shortened(wires: &[String], operations: &[&Found<'_>]) -> Vec<String> {
+    let short = |(wire, found): (&String, &&Found<'_>)| {
+        let path = found.template.text.replace(|c: char| !c.is_alphanumeric(), "_");
+        let suffix = format!("{path}_{}", found.method.as_str().to_ascii_lowercase());
+        wire.strip_suffix(&suffix).filter(|name| name.contains(char::is_alphabetic)).unwrap_or(wire).to_owned()
+    };
+    let names: Vec<String> = wires.iter().zip(operations).map(short).collect();
+    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+    names.iter().for_each(|name| *counts.entry(pascal(name)).or_default() += 1);
+    let unique =
+        |(name, wire): (&String, &String)| if counts.get(&pascal(name)) == Some(&1) { name } else { wire }.clone();
+    names.iter().zip(wires).map(unique).collect()
 }
 
 /// A name for each operation that no other one has. Operations with the same `operationId` are named by method and path.

@@ -14,6 +14,8 @@ use counterpart_model::{Method, OperationNames, Origin, PathTemplate, Served};
 #[derive(Debug, Clone)]
 pub(in super::super) struct Site<'a> {
     pub(in super::super) template: PathTemplate,
+    /// The key in `paths`.
+    pub(in super::super) path: &'a str,
     pub(in super::super) path_span: Span,
     /// The path item and, if it is a reference, the objects that it leads to. Earlier ones take precedence.
     pub(in super::super) path_item: Vec<Node<'a>>,
@@ -126,6 +128,7 @@ fn found<'a>(lowering: &mut Lowering<'a>) -> Vec<Found<'a>> {
 fn named<'a>(one: &Found<'a>, names: OperationNames) -> Site<'a> {
     Site {
         template: one.template.clone(),
+        path: one.path.key().unwrap_or_default(),
         path_span: one.path.place(),
         path_item: one.items.clone(),
         method: one.method,

@@ -27,6 +27,7 @@ impl<'a> Schemas<'a> {
     /// The definition of a schema that is the target of a reference.
     pub(super) fn slot(&mut self, target: Node<'a>) -> TypeId {
         if let Some(id) = self.slots.get(&target.identity()) {
+            self.waiting.extend(self.unused.remove_entry(id));
             return *id;
         }
         let (wire, hint) = self.name_of(target);

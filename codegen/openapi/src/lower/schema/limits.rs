@@ -41,7 +41,7 @@ impl<'a> SchemaReader<'a> {
         }
         self.report_beyond(facts, stated_least < least, stated_greatest > greatest);
         let multiple_of = self.integer_multiple(facts);
-        LoweredSchema::ty(Type::Integer(Integer { repr, minimum, maximum, multiple_of }))
+        LoweredSchema::ty(Type::Integer(Integer { repr, minimum, maximum, multiple_of, quoted: false }))
     }
 
     /// Combines several `multipleOf` to their least common multiple.
@@ -82,7 +82,7 @@ impl<'a> SchemaReader<'a> {
         let mut multiples = facts.number.multiples.iter().filter_map(|node| node.as_number());
         let multiple_of = multiples.next().map(str::to_owned);
         let assertions = multiples.map(|text| Assertion::MultipleOf(text.to_owned())).collect();
-        let ty = Type::Number(Number { single, minimum, maximum, multiple_of });
+        let ty = Type::Number(Number { single, minimum, maximum, multiple_of, quoted: false });
         LoweredSchema { assertions, ..LoweredSchema::ty(ty) }
     }
 

@@ -113,8 +113,14 @@ impl<'a> SchemaReader<'a> {
         let mut all = All::new();
         let mut forbidden_by = None;
         let mut named = false;
+        let is_closed = |part: &ObjectPart<'a>| part.own && part.additional.and_then(Node::as_bool) == Some(false);
+        let declares = |part: &ObjectPart<'a>| part.covers.iter().any(|cover| cover.get(name).is_some());
+        // NSwag closes a base class and the classes that extend it, and means that they are closed together.
+        let is_inherited =
+            self.knows_frameworks && facts.object.parts.iter().any(|part| is_closed(part) && declares(part));
         for part in &facts.object.parts {
             let (own, covered) = self.of_part(part, name);
+            let covered = covered || is_inherited && is_closed(part);
             named |= !own.is_empty();
             if part.own {
                 all.extend(own.into_iter().filter(|node| !all.contains(node)).collect::<Vec<_>>());

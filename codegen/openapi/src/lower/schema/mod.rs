@@ -73,6 +73,7 @@ pub(crate) use hint::Hint;
 pub use literal::literal;
 pub(crate) use members::name_fields;
 
+use crate::lower::Options;
 use crate::lower::pattern::Patterns;
 use assert::Inlining;
 use budget::{Budget, MOST};
@@ -98,6 +99,8 @@ pub(crate) struct Schemas<'a> {
     slots: HashMap<Identity, TypeId>,
     /// Definitions that are named but not lowered yet.
     waiting: VecDeque<(TypeId, Node<'a>)>,
+    /// Components that no selected operation has used so far.
+    unused: HashMap<TypeId, Node<'a>>,
     /// Inline schemas that are being lowered for a reference, to detect recursion.
     unnamed: Vec<Identity>,
     /// Types of requests and responses.
@@ -113,14 +116,22 @@ pub(crate) struct Schemas<'a> {
 }
 
 impl<'a> Schemas<'a> {
-    /// Lowers all schemas in `components`.
+    /// Lowers all schemas in `components`. With a selection of operations, each one is lowered when it is first used.
     pub(crate) fn with_patterns(
         resolver: &'a Resolver<'a>,
         root: Node<'a>,
         version: Version,
         patterns: Patterns,
+        options: &Options,
     ) -> Self {
-        Self::with_reader(SchemaReader { patterns, ..SchemaReader::new(resolver, root, version) }, MOST)
+        let knows_frameworks = options.knows_frameworks;
+        let reader = SchemaReader { knows_frameworks, patterns, ..SchemaReader::new(resolver, root, version) };
+        let mut schemas = Self::with_reader(reader, MOST);
+        if !options.selection.is_empty() {
+            schemas.unused = schemas.waiting.drain(..).collect();
+        }
+        schemas.settle();
+        schemas
     }
 
     #[cfg(test)]
@@ -130,7 +141,9 @@ impl<'a> Schemas<'a> {
 
     #[cfg(test)]
     fn with_most(resolver: &'a Resolver<'a>, root: Node<'a>, version: Version, most: usize) -> Self {
-        Self::with_reader(SchemaReader::new(resolver, root, version), most)
+        let mut schemas = Self::with_reader(SchemaReader::new(resolver, root, version), most);
+        schemas.settle();
+        schemas
     }
 
     fn with_reader(reader: SchemaReader<'a>, most: usize) -> Self {
@@ -142,6 +155,7 @@ impl<'a> Schemas<'a> {
             sharing: Sharing::default(),
             slots: HashMap::new(),
             waiting: VecDeque::new(),
+            unused: HashMap::new(),
             unnamed: Vec::new(),
             roots: Vec::new(),
             modelled: HashSet::new(),
@@ -156,7 +170,6 @@ impl<'a> Schemas<'a> {
             let id = schemas.reserve(component.value, component.name, &hint);
             schemas.names.add_component(id, hint);
         }
-        schemas.settle();
         schemas
     }
 

@@ -15,6 +15,8 @@ pub(super) struct SchemaReader<'a> {
     pub(super) resolver: &'a Resolver<'a>,
     pub(super) version: Version,
     pub(super) root: Node<'a>,
+    /// See [`Options::knows_frameworks`](crate::Options::knows_frameworks).
+    pub(super) knows_frameworks: bool,
     pub(super) report: Report,
     pub(super) patterns: Patterns,
     /// All `xml` keywords that were read.
@@ -40,6 +42,7 @@ impl<'a> SchemaReader<'a> {
             resolver,
             version,
             root,
+            knows_frameworks: false,
             report: Report::default(),
             patterns: Patterns::default(),
             xml: Vec::new(),

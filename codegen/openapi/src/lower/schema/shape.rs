@@ -7,7 +7,7 @@ use super::type_set::TypeSet;
 use super::{Hint, SchemaReader, Schemas};
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Assertion, Docs, Shape, Type, UnionRule, UnionVariant, UntaggedUnion};
+use counterpart_model::{Assertion, Docs, Integer, Number, Shape, Type, UnionRule, UnionVariant, UntaggedUnion};
 
 /// Maximum depth of inline schemas.
 const DEEPEST: usize = 100;
@@ -138,8 +138,26 @@ impl<'a> Schemas<'a> {
             (None, _) => LoweredSchema::never(),
             (Some(kind), None) => self.one_kind(facts, kind, hint),
             _ if inner == TypeSet::ALL.without(TypeSet::NULL) && !facts.typed => self.open(facts),
-            _ => self.several_kinds(facts, inner, hint),
+            _ => self.quoted_number(facts, inner).unwrap_or_else(|| self.several_kinds(facts, inner, hint)),
         }
+    }
+
+    /// ASP.NET also reads numbers in strings, and describes that as `type: [integer, string]` with a pattern.
+    fn quoted_number(&mut self, facts: &Facts<'a>, types: TypeSet) -> Option<LoweredSchema> {
+        let [pattern] = facts.text.patterns.as_slice() else { return None };
+        let after_digits = pattern.as_str()?.trim_start_matches(['^', '-', '?']).strip_prefix(r"(?:0|[1-9]\d*)")?;
+        let is_number = ["$", r"(?:\.\d+)?$", r"(?:\.\d+)?(?:[eE][+-]?\d+)?$"].contains(&after_digits);
+        let kind = types.without(TypeSet::STRING);
+        let mut lowered = match kind {
+            _ if !self.reader.knows_frameworks || !is_number || kind == types => return None,
+            TypeSet::INTEGER => self.reader.integer(&facts.of_kind(kind)),
+            TypeSet::NUMBER => self.reader.number(&facts.of_kind(kind)),
+            _ => return None,
+        };
+        if let Ok(Type::Integer(Integer { quoted, .. }) | Type::Number(Number { quoted, .. })) = &mut lowered.shape {
+            *quoted = true;
+        }
+        Some(lowered)
     }
 
     /// Lowers a schema that accepts any type.
@@ -203,7 +221,13 @@ impl<'a> SchemaReader<'a> {
         if !facts.typed || facts.effective().kinds().count() != 1 {
             return;
         }
-        for member in facts.sources.iter().flat_map(|source| source.members()) {
+        // With a list of types, the keywords may be meant for another one.
+        let sources = facts.sources.iter().filter(|source| {
+            source
+                .get("type")
+                .is_none_or(|types| types.items().filter(|name| name.as_str() != Some("null")).count() < 2)
+        });
+        for member in sources.flat_map(|source| source.members()) {
             let restricted = Keyword::named(member.name).and_then(Keyword::restricts);
             if restricted.is_none_or(|types| types.meets(kind)) {
                 continue;

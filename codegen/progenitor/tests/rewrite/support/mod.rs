@@ -159,7 +159,7 @@ pub(crate) fn int64() -> Type {
 }
 
 pub(crate) fn integer(repr: IntegerRepr, minimum: i128, maximum: i128) -> Type {
-    Type::Integer(Integer { repr, minimum, maximum, multiple_of: None })
+    Type::Integer(Integer { repr, minimum, maximum, multiple_of: None, quoted: false })
 }
 
 pub(crate) fn member(wire: &str, ty: Type, presence: Presence) -> Member {

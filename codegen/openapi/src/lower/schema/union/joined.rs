@@ -81,7 +81,7 @@ fn checked(facts: &Facts<'_>) -> impl Iterator<Item = Format> {
 
 fn widest() -> Integer {
     let (minimum, maximum) = range(IntegerRepr::I64);
-    Integer { repr: IntegerRepr::I64, minimum, maximum, multiple_of: None }
+    Integer { repr: IntegerRepr::I64, minimum, maximum, multiple_of: None, quoted: false }
 }
 
 /// Lowers `oneOf: [{ const: a, description: … }, { const: b, … }]` to an enum with documented variants.

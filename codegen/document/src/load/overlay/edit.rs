@@ -1,0 +1,154 @@
+//! Changes a document in memory. Its values keep their positions, and added ones are at the start of their parent.
+
+use super::query::children;
+use crate::load::builder::LARGE;
+use crate::load::document::{Document, NONE, Name, NodeId, Raw, Tag, Text};
+use crate::load::node::{Kind, Node};
+use crate::load::{MAX_BYTES, MAX_DEPTH, MAX_NODES};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A copy of a value, which does not borrow its document.
+pub(super) struct Value {
+    tag: Tag,
+    /// The text of a string or number.
+    text: String,
+    /// The items of an array, or the properties of an object with their names.
+    children: Vec<(Option<String>, Self)>,
+}
+
+impl Value {
+    /// The depth of documents limits the recursion.
+    pub(super) fn of(node: Node<'_>) -> Self {
+        let (tag, text) = match node.kind() {
+            Kind::Null => (Tag::Null, ""),
+            Kind::Bool(value) => (if value { Tag::True } else { Tag::False }, ""),
+            Kind::Number(text) => (Tag::NumberOwned, text),
+            Kind::String(text) => (Tag::StringOwned, text),
+            Kind::Array => (Tag::Array, ""),
+            Kind::Object => (Tag::Object, ""),
+        };
+        let children = children(node).map(|child| (child.key().map(str::to_owned), Self::of(child))).collect();
+        Self { tag, text: text.to_owned(), children }
+    }
+}
+
+/// The error is a message.
+type Edited<T = ()> = Result<T, &'static str>;
+
+impl Document {
+    pub(super) fn remove(&mut self, targets: &[NodeId]) -> Edited {
+        let mut by_parent: BTreeMap<NodeId, BTreeSet<u32>> = BTreeMap::new();
+        for id in targets {
+            let parent = self.node(*id).parent().ok_or("the whole document cannot be removed")?;
+            by_parent.entry(parent.id()).or_default().insert(id.0);
+        }
+        for (parent, removed) in by_parent {
+            let mut kept = self.children(parent.0);
+            kept.retain(|child| !removed.contains(child));
+            self.link(parent.0, &kept);
+        }
+        Ok(())
+    }
+
+    /// Merges a value into an object, appends it or its items to an array, or replaces another value with it.
+    pub(super) fn update(&mut self, target: NodeId, value: &Value) -> Edited {
+        let depth = std::iter::successors(Some(self.node(target)), |node| node.parent()).count();
+        match (self.raw(target.0).tag, value.tag) {
+            (Tag::Array, tag) if tag != Tag::Array => self.append(target.0, [(None, value)].into_iter(), depth),
+            (Tag::Object, tag) if tag != Tag::Object => Err("an object can only be updated with an object"),
+            _ => self.merge(target.0, value, depth),
+        }
+    }
+
+    fn merge(&mut self, id: u32, value: &Value, depth: usize) -> Edited {
+        if self.raw(id).tag != value.tag || !matches!(value.tag, Tag::Array | Tag::Object) {
+            self.overwrite(id, value)?;
+        }
+        let mut added = Vec::new();
+        for (name, child) in &value.children {
+            match name.as_ref().and_then(|name| self.node(NodeId(id)).get(name)).map(Node::id) {
+                Some(present) => self.merge(present.0, child, depth + 1)?,
+                None => added.push((name.as_deref(), child)),
+            }
+        }
+        if added.is_empty() { Ok(()) } else { self.append(id, added.into_iter(), depth) }
+    }
+
+    /// Makes a node a scalar, or an empty array or object.
+    fn overwrite(&mut self, id: u32, value: &Value) -> Edited {
+        let text = self.own(&value.text)?;
+        let (first, count) =
+            if matches!(value.tag, Tag::Array | Tag::Object) { (NONE, 0) } else { (text.start, text.end) };
+        self.sorted.remove(&id);
+        if let Some(raw) = self.nodes.get_mut(id as usize) {
+            *raw = Raw { tag: value.tag, end: raw.start, first, count, ..*raw };
+        }
+        Ok(())
+    }
+
+    fn append<'v>(
+        &mut self,
+        parent: u32,
+        values: impl Iterator<Item = (Option<&'v str>, &'v Value)>,
+        depth: usize,
+    ) -> Edited {
+        let (mut all, start) = (self.children(parent), self.raw(parent).start);
+        for (name, value) in values {
+            if self.nodes.len() >= MAX_NODES || depth >= MAX_DEPTH {
+                return Err(TOO_LARGE);
+            }
+            let (id, mut index) = (u32::try_from(self.nodes.len()).map_err(|_| TOO_LARGE)?, NONE);
+            if let Some(name) = name {
+                index = u32::try_from(self.names.len()).map_err(|_| TOO_LARGE)?;
+                let text = self.own(name)?;
+                self.names.push(Name { start, end: start, text });
+            }
+            self.nodes.push(Raw {
+                tag: Tag::Null,
+                parent,
+                next: NONE,
+                name: index,
+                start,
+                end: start,
+                first: NONE,
+                count: 0,
+            });
+            self.merge(id, value, depth + 1)?;
+            all.push(id);
+        }
+        self.link(parent, &all);
+        Ok(())
+    }
+
+    fn own(&mut self, text: &str) -> Edited<Text> {
+        let length = |owned: &str| u32::try_from(owned.len()).ok().filter(|length| u64::from(*length) <= MAX_BYTES);
+        let start = length(&self.owned).ok_or(TOO_LARGE)?;
+        self.owned.push_str(text);
+        Ok(Text { start, end: length(&self.owned).ok_or(TOO_LARGE)?, owned: true })
+    }
+
+    fn children(&self, parent: u32) -> Vec<u32> {
+        children(self.node(NodeId(parent))).map(|child| child.id().0).collect()
+    }
+
+    /// Sets the children of an array or object.
+    fn link(&mut self, parent: u32, children: &[u32]) {
+        for (child, next) in children.iter().zip(children.iter().skip(1).chain([&NONE])) {
+            if let Some(raw) = self.nodes.get_mut(*child as usize) {
+                raw.next = *next;
+            }
+        }
+        if let Some(raw) = self.nodes.get_mut(parent as usize) {
+            raw.first = children.first().copied().unwrap_or(NONE);
+            raw.count = u32::try_from(children.len()).unwrap_or(NONE);
+        }
+        self.sorted.remove(&parent);
+        if children.len() >= LARGE && self.raw(parent).tag == Tag::Object {
+            let mut sorted = children.to_vec();
+            sorted.sort_by_key(|child| self.node(NodeId(*child)).key());
+            self.sorted.insert(parent, sorted.into_boxed_slice());
+        }
+    }
+}
+
+const TOO_LARGE: &str = "the action makes the document too large or too deeply nested";

@@ -1,0 +1,89 @@
+//! OpenAPI Overlay 1.0 and 1.1: actions that change a document in memory.
+//!
+//! ```yaml
+//! overlay: 1.0.0
+//! info: { title: Corrections, version: 1.0.0 }
+//! actions:
+//!   - { target: "$.paths['/pets'].get", update: { operationId: listPets } }
+//!   - { target: "$.paths.*[?@.deprecated == true]", remove: true }
+//! ```
+
+mod edit;
+mod parse;
+mod query;
+
+use super::document::{Document, NodeId};
+use super::node::Node;
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
+use edit::Value;
+
+/// The properties of an action.
+const ACTION: &[&str] = &["target", "description", "update", "remove", "copy"];
+
+/// Applies all actions in order. Returns `false` and adds an error if one of them is invalid.
+pub(super) fn apply(overlay: Node<'_>, document: &mut Document, diagnostics: &mut Diagnostics) -> bool {
+    let applied = actions(overlay)
+        .and_then(|actions| actions.items().try_for_each(|action| apply_action(action, document, diagnostics)));
+    let Err(Invalid { place, message }) = applied else { return true };
+    diagnostics.push(Diagnostic::error(codes::load::OVERLAY, message).at(place, "in this overlay"));
+    false
+}
+
+/// An error in an overlay.
+struct Invalid {
+    place: Span,
+    message: String,
+}
+
+fn invalid(node: Node<'_>, message: impl Into<String>) -> Invalid {
+    Invalid { place: node.place(), message: message.into() }
+}
+
+fn actions(overlay: Node<'_>) -> Result<Node<'_>, Invalid> {
+    match overlay.get("overlay").and_then(Node::scalar_text) {
+        Some(version) if version.starts_with("1.") => {}
+        Some(version) => return Err(invalid(overlay, format!("version `{version}` of overlays is not supported"))),
+        None => return Err(invalid(overlay, "the file is not an overlay: it lacks `overlay: 1.0.0`")),
+    }
+    overlay
+        .get("actions")
+        .filter(|actions| actions.is_array())
+        .ok_or_else(|| invalid(overlay, "expected a list `actions`"))
+}
+
+fn apply_action(action: Node<'_>, document: &mut Document, diagnostics: &mut Diagnostics) -> Result<(), Invalid> {
+    if let Some(other) = action.members().find(|own| !own.name.starts_with("x-") && !ACTION.contains(&own.name)) {
+        return Err(invalid(other.value, format!("`{}` is not a property of an action", other.name)));
+    }
+    let target = action.get("target").ok_or_else(|| invalid(action, "the action has no `target`"))?;
+    let targets = select(target, document)?;
+    if targets.is_empty() {
+        let diagnostic = Diagnostic::warning(codes::load::OVERLAY_TARGET, "`target` selects nothing");
+        let help = "correct the path; to add a property, `update` the object that gets it";
+        diagnostics.push(diagnostic.at(target.span(), "the action has no effect").help(help));
+    }
+    if action.get("remove").and_then(Node::as_bool) == Some(true) {
+        return document.remove(&targets).map_err(|message| invalid(target, message));
+    }
+    let value = match (action.get("update"), action.get("copy")) {
+        (Some(update), None) => Value::of(update),
+        (None, Some(copy)) => match select(copy, document)?.as_slice() {
+            [source] => Value::of(document.node(*source)),
+            other => return Err(invalid(copy, format!("`copy` must select one value, not {}", other.len()))),
+        },
+        (None, None) if action.get("remove").and_then(Node::as_bool) == Some(false) => return Ok(()),
+        _ => return Err(invalid(action, "an action needs one of `update`, `copy` and `remove: true`")),
+    };
+    targets.into_iter().try_for_each(|id| document.update(id, &value)).map_err(|message| invalid(target, message))
+}
+
+/// The values that a JSONPath selects, each once.
+fn select(path: Node<'_>, document: &Document) -> Result<Vec<NodeId>, Invalid> {
+    let text =
+        path.as_str().ok_or_else(|| invalid(path, format!("expected a JSONPath, found {}", path.described())))?;
+    let query = parse::query(text).map_err(|reason| invalid(path, format!("invalid JSONPath: {reason}")))?;
+    let mut ids: Vec<NodeId> = query.select(document.root()).into_iter().map(Node::id).collect();
+    ids.sort_unstable();
+    ids.dedup();
+    Ok(ids)
+}

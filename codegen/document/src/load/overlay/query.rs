@@ -1,0 +1,127 @@
+//! Evaluates JSONPath (RFC 9535), without slices and functions.
+
+use crate::load::node::{Kind, Node};
+use std::cmp::Ordering;
+use std::collections::HashSet;
+
+/// `$.paths.*`, or `@.name` in a filter.
+#[derive(Debug)]
+pub(super) struct Query {
+    pub(super) is_absolute: bool,
+    pub(super) segments: Vec<Segment>,
+}
+
+#[derive(Debug)]
+pub(super) struct Segment {
+    /// `..`: the selectors apply at any depth.
+    pub(super) is_deep: bool,
+    pub(super) selectors: Vec<Selector>,
+}
+
+#[derive(Debug)]
+pub(super) enum Selector {
+    Name(String),
+    /// Negative indices count from the end.
+    Index(isize),
+    All,
+    Filter(Filter),
+}
+
+#[derive(Debug)]
+pub(super) enum Filter {
+    Or(Vec<Self>),
+    And(Vec<Self>),
+    Not(Box<Self>),
+    Exists(Query),
+    /// Holds if the order of the operands is one of these. `None` stands for different values without an order.
+    Compare(Operand, &'static [Option<Ordering>], Operand),
+}
+
+#[derive(Debug)]
+pub(super) enum Operand {
+    Query(Query),
+    String(String),
+    Number(String),
+    Bool(bool),
+    Null,
+}
+
+impl Query {
+    pub(super) fn select<'a>(&self, current: Node<'a>) -> Vec<Node<'a>> {
+        let mut nodes = vec![if self.is_absolute { current.document().root() } else { current }];
+        for segment in &self.segments {
+            let parents = if segment.is_deep { with_descendants(nodes) } else { nodes };
+            nodes = Vec::new();
+            for parent in parents {
+                segment.selectors.iter().for_each(|selector| selector.select(parent, &mut nodes));
+            }
+        }
+        nodes
+    }
+}
+
+impl Selector {
+    fn select<'a>(&self, parent: Node<'a>, found: &mut Vec<Node<'a>>) {
+        match self {
+            Self::Name(name) => found.extend(parent.get(name)),
+            Self::Index(index) => {
+                let at = usize::try_from(*index).ok().or_else(|| parent.len().checked_add_signed(*index));
+                // `[200]` is a common spelling of `['200']`.
+                found.extend(at.and_then(|at| parent.item(at)).or_else(|| parent.get(&index.to_string())));
+            }
+            Self::All => found.extend(children(parent)),
+            Self::Filter(filter) => found.extend(children(parent).filter(|child| filter.holds(*child))),
+        }
+    }
+}
+
+impl Filter {
+    fn holds(&self, current: Node<'_>) -> bool {
+        match self {
+            Self::Or(all) => all.iter().any(|filter| filter.holds(current)),
+            Self::And(all) => all.iter().all(|filter| filter.holds(current)),
+            Self::Not(filter) => !filter.holds(current),
+            Self::Exists(query) => !query.select(current).is_empty(),
+            Self::Compare(left, orders, right) => orders.contains(&order(left.value(current), right.value(current))),
+        }
+    }
+}
+
+impl Operand {
+    fn value<'v>(&'v self, current: Node<'v>) -> Option<Kind<'v>> {
+        Some(match self {
+            Self::Query(query) => query.select(current).first()?.kind(),
+            Self::String(text) => Kind::String(text),
+            Self::Number(text) => Kind::Number(text),
+            Self::Bool(value) => Kind::Bool(*value),
+            Self::Null => Kind::Null,
+        })
+    }
+}
+
+/// Arrays and objects are equal to nothing.
+fn order(left: Option<Kind<'_>>, right: Option<Kind<'_>>) -> Option<Ordering> {
+    match (left, right) {
+        (Some(Kind::Number(left)), Some(Kind::Number(right))) => {
+            left.parse::<f64>().ok()?.partial_cmp(&right.parse().ok()?)
+        }
+        (Some(Kind::String(left)), Some(Kind::String(right))) => Some(left.cmp(right)),
+        (Some(Kind::Array | Kind::Object), _) => None,
+        _ => (left == right).then_some(Ordering::Equal),
+    }
+}
+
+pub(super) fn children(parent: Node<'_>) -> impl Iterator<Item = Node<'_>> {
+    parent.items().chain(parent.members().map(|member| member.value))
+}
+
+fn with_descendants(mut waiting: Vec<Node<'_>>) -> Vec<Node<'_>> {
+    let (mut found, mut seen) = (Vec::new(), HashSet::new());
+    while let Some(node) = waiting.pop() {
+        if !node.is_empty() && seen.insert(node.id()) {
+            found.push(node);
+            waiting.extend(children(node));
+        }
+    }
+    found
+}

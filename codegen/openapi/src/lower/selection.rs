@@ -1,0 +1,75 @@
+//! Selects a part of the operations of a document.
+
+use super::operation::Site;
+use counterpart_diagnostic::nearest_name;
+use counterpart_document::load::Node;
+use counterpart_model::Served;
+use std::collections::BTreeSet;
+
+/// The operations with one of the tags, and the named ones. An empty selection has all operations.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Selection {
+    /// Any tag of an operation counts, not only the first.
+    pub tags: Vec<String>,
+    /// Values of `operationId`, or names of generated methods.
+    pub operations: Vec<String>,
+}
+
+impl Selection {
+    /// Whether nothing is selected, so that everything is generated.
+    pub fn is_empty(&self) -> bool {
+        self.tags.is_empty() && self.operations.is_empty()
+    }
+
+    /// Splits the operations into the selected ones, with all that they need, and the others.
+    pub(super) fn split<'a>(&self, sites: Vec<Site<'a>>) -> (Vec<Site<'a>>, Vec<Site<'a>>) {
+        let mut selected: BTreeSet<String> = BTreeSet::new();
+        let mut waiting: Vec<&Site<'a>> = sites.iter().filter(|site| self.contains(site)).collect();
+        while let Some(site) = waiting.pop() {
+            if selected.insert(site.names.wire.clone()) {
+                waiting.extend(needed(site).filter_map(|name| sites.iter().find(|other| other.names.wire == name)));
+            }
+        }
+        sites.into_iter().partition(|site| selected.contains(&site.names.wire))
+    }
+
+    /// A message for each tag and name that selects nothing.
+    pub(super) fn unknown(&self, sites: &[Site<'_>]) -> Vec<String> {
+        let tags: BTreeSet<&str> = sites.iter().flat_map(tags).collect();
+        let operations: BTreeSet<&str> = sites.iter().flat_map(names).collect();
+        let mut messages = Vec::new();
+        for (kind, given, known) in [("tag", &self.tags, tags), ("name", &self.operations, operations)] {
+            for name in given.iter().filter(|name| !known.contains(name.as_str())) {
+                let nearest = nearest_name(name, known.iter().copied());
+                let hint = nearest.map(|meant| format!("; did you mean `{meant}`?")).unwrap_or_default();
+                messages.push(format!("no operation has the {kind} `{name}`{hint}"));
+            }
+        }
+        messages
+    }
+
+    fn contains(&self, site: &Site<'_>) -> bool {
+        self.is_empty()
+            || tags(site).any(|tag| self.tags.iter().any(|given| given == tag))
+            || names(site).any(|name| self.operations.iter().any(|given| given == name))
+    }
+}
+
+fn tags<'s>(site: &'s Site<'_>) -> impl Iterator<Item = &'s str> {
+    site.operation.get("tags").into_iter().flat_map(Node::items).filter_map(Node::as_str)
+}
+
+fn names<'s>(site: &'s Site<'_>) -> impl Iterator<Item = &'s str> {
+    let id = site.operation.get("operationId").and_then(Node::scalar_text);
+    id.into_iter().chain([site.names.wire.as_str(), site.names.method.as_str()])
+}
+
+/// The operation that handles the requests of this one, and the one that reports the progress of its work.
+fn needed<'s>(site: &'s Site<'_>) -> impl Iterator<Item = &'s str> {
+    let serving = match &site.served {
+        Served::By(other) => Some(other.as_str()),
+        Served::Itself => None,
+    };
+    serving.into_iter().chain(site.operation.at("/x-counterpart/long-running/poll/operation").and_then(Node::as_str))
+}

@@ -93,6 +93,7 @@ fn new_crates_keep_all_of_any_of_and_older_ones_are_warned() {
     let contact = "    Contact: { anyOf: [{ properties: { mail: {} } }, { properties: { phone: {} } }] }\n";
     fs::write(folder.join("openapi.yaml"), DOCUMENT.replace("      responses:", query) + contact).unwrap();
     assert!(!run(&folder, "generate openapi.yaml -o new").contains("CP2902"));
+    assert!(read(&folder, "new/counterpart.toml").contains("interface = \"v2\""));
     assert!(read(&folder, "new/src/types.rs").contains("pub enum Contact any_of or Several {"));
     assert!(read(&folder, "new/src/operations.rs").contains("pub q: Option<String> ="));
     assert!(run(&folder, "generate openapi.yaml -o old --interface v1").contains("`Contact` drops properties"));

@@ -127,9 +127,11 @@ pub(super) fn narrow_bases(variants: &mut [VariantFacts<'_>]) {
     }
 }
 
-/// The discriminators of a schema and of those that it extends, the closest first.
+/// The discriminators of a schema and of those that it extends, the closest first. That of a union within the schema
+/// only tells the variants of that union apart.
 fn discriminators<'a>(facts: &Facts<'a>) -> Vec<Node<'a>> {
-    facts.sources.iter().filter_map(|source| source.get("discriminator")).collect()
+    let is_inherited = |node: &Node<'a>| facts.unions.iter().all(|union| union.discriminator != Some(*node));
+    facts.sources.iter().filter_map(|source| source.get("discriminator")).filter(is_inherited).collect()
 }
 
 fn property_name(discriminator: Node<'_>) -> Option<&str> {

@@ -19,6 +19,9 @@ paths:
         '201':
           description: The new entry.
           content: { application/json: { schema: { $ref: '#/components/schemas/Entry' } } }
+        '400':
+          description: The entry is invalid.
+          content: { application/problem+json: { schema: { $ref: '#/components/schemas/Problem' } } }
 components:
   schemas:
     Entry:
@@ -27,3 +30,9 @@ components:
       properties:
         name: { type: string, minLength: 1, maxLength: 40 }
         words: { type: string, maxLength: 280 }
+    Problem:
+      type: object
+      required: [title]
+      properties:
+        title: { type: string }
+        detail: { type: string }

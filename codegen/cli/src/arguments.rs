@@ -140,7 +140,7 @@ pub(crate) struct Generate {
     /// The crate of an extern package, with a version, a git repository or a folder: `google-types=0.3`. Can be repeated.
     #[arg(long, value_name = "CRATE=SOURCE")]
     pub(crate) dependency: Vec<Dependency>,
-    /// Shapes and names of the generated code [default: v1; v2 for a new crate whose code it changes]
+    /// Shapes and names of the generated code [default: v1; v2 for a new crate, except from protos]
     #[arg(long, value_enum, value_name = "NAME")]
     pub(crate) interface: Option<InterfaceName>,
     /// Source of the dependency `counterpart`, and of `counterpart-grpc` and `counterpart-kube`: a version (`0.1`), a git

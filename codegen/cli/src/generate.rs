@@ -24,19 +24,15 @@ struct Target {
 }
 
 pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
-    let mut target = Target::new(arguments)?;
+    let target = Target::new(arguments)?;
     let generation = report::with_progress(&target.build)?;
     report::print(&generation, arguments.format);
-    let language = generation.language();
     let mut product = generation.into_product();
     if product.has_errors() {
         anstream::eprintln!("nothing was written");
         return Ok(ExitStatus::Failure);
     }
     let mut files = std::mem::take(&mut product.files);
-    if language == Language::OpenApi && arguments.interface.is_none() {
-        target.prefer_default_interface(&files)?;
-    }
     write::spare_inputs(&target.folder, &mut files, &product.documents);
     files.extend(
         target.new_config.as_ref().map(|config| File { path: config::FILE.to_owned(), text: config.to_text() }),
@@ -84,17 +80,6 @@ impl Target {
         }
         let build = for_crate(input::with_options(build, &options)?, package)?;
         Ok(Self { folder, build, new_config: is_new.then_some(options) })
-    }
-
-    /// A new crate only names the newest interface if that changes its code. Otherwise it has the one that build scripts
-    /// and older crates get for the same document.
-    fn prefer_default_interface(&mut self, files: &[File]) -> Result<(), String> {
-        let Some(config) = &mut self.new_config else { return Ok(()) };
-        let generation = self.build.clone().interface(InterfaceName::V1.into()).generate(&mut |_| ())?;
-        if generation.product().files == files {
-            config.interface = Some(InterfaceName::V1);
-        }
-        Ok(())
     }
 
     /// Lists the files that a run would change. Files that the crate's owner added do not count.

@@ -50,7 +50,7 @@ fn stored_options_for_enums_and_progenitor_apply() {
 #[test]
 fn a_new_crate_keeps_its_interface() {
     let sample = generator_sample("58d03e5");
-    for (name, flag, error) in [("v1", "", "Failure<SignError>"), ("legacy", " --interface legacy", "SignError")] {
+    for (name, flag, error) in [("v2", "", "Failure<SignError>"), ("legacy", " --interface legacy", "SignError")] {
         sample.run(&format!("counterpart generate openapi.yaml --output {name}{flag}"));
         assert!(sample.read(&format!("{name}/counterpart.toml")).contains(&format!("interface = \"{name}\"")));
         assert!(sample.read(&format!("{name}/src/server.rs")).contains(&format!("Result<SignResponse, {error}>")));

@@ -66,7 +66,7 @@ impl ContractCopy {
     }
 }
 
-/// Whether a file is an imported proto, or has the declarations of one.
+/// Returns true for an imported proto and for its `.counterpart.toml`.
 fn belongs_to_import(file: &ContractFile, all: &[ContractFile]) -> bool {
     let proto = file.path.strip_suffix(".counterpart.toml").map(|stem| format!("{stem}.proto"));
     let path = proto.as_ref().unwrap_or(&file.path);

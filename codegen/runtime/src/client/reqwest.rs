@@ -44,7 +44,7 @@ impl fmt::Debug for Server {
 
 impl ReqwestTransport {
     /// Creates a transport for the server at this base URL. A path in the URL precedes the path of every operation.
-    /// Its query, and its user and password, are added to every request that has no values of its own for them.
+    /// Its query parameters and credentials are added to each request, unless the request sets them.
     ///
     /// Unless a request has `Accept-Encoding` or `Range`, the transport asks for gzip and decompresses the response.
     ///

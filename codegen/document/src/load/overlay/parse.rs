@@ -15,7 +15,7 @@ const COMPARISONS: &[(&str, &[Option<Ordering>])] = &[
     (">", &[Some(Greater)]),
 ];
 
-/// The error says what was expected, and where.
+/// The error contains the position and the expected token.
 pub(super) fn query(text: &str) -> Result<Query, String> {
     let mut parser = Parser { rest: text, depth: 0 };
     parser.expect("$")?;

@@ -4,7 +4,7 @@ use crate::server::{Operation, ProblemCode, REQUEST_ID};
 use http::{Method, Response};
 use std::time::Duration;
 
-/// What metrics count about a response.
+/// Properties of a response that metrics record.
 #[derive(Debug, Clone, Copy)]
 #[non_exhaustive]
 pub struct LoggedResponse {

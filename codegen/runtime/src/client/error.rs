@@ -83,7 +83,7 @@ impl TransportError {
     pub fn not_sent(error: impl Into<Box<dyn Error + Send + Sync>>) -> Self {
         Self::new(NotSent(error.into()))
     }
-    /// Returns true if the request did not reach the server, so that it is safe to send it again.
+    /// Returns true only if the request certainly did not reach the server, so that it is safe to send it again.
     /// Otherwise the outcome is unknown.
     pub fn is_not_sent(&self) -> bool {
         match self {

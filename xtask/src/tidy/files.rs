@@ -40,7 +40,8 @@ fn hand_written(path: &Path, text: &str) -> Vec<String> {
     for (index, line) in text.lines().enumerate() {
         let code = line.split("//").next().unwrap_or_default();
         let mut find = |what: &str| findings.push(format!("{}: {what}", index + 1));
-        let quoted = code.contains('"');
+        // Emitters write generated code as text or as tokens.
+        let quoted = code.contains('"') || code.contains("quote!(");
         if code.contains("#[ignore") && !quoted {
             find("ignored tests are not allowed: assert the present behavior and explain it");
         }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use counterpart_emit::{Enums, Evolution, Interface, Layout, Options, Sides};
+use counterpart_emit::{Enums, Evolution, Interface, Layout, Options, Settings, Sides};
 use counterpart_openapi::Selection;
 
 use crate::language::Language;
@@ -36,7 +36,9 @@ pub struct Build {
     pub(crate) version: Option<String>,
     pub(crate) layout: Layout,
     pub(crate) sides: Sides,
-    pub(crate) enums: Enums,
+    /// The default depends on `is_tolerant`.
+    pub(crate) enums: Option<Enums>,
+    pub(crate) is_tolerant: bool,
     pub(crate) interface: Interface,
     pub(crate) client: Client,
     pub(crate) command: String,
@@ -73,7 +75,8 @@ impl Build {
             version: None,
             layout: Layout::Modules,
             sides: Sides::Both,
-            enums: Enums::Closed,
+            enums: None,
+            is_tolerant: false,
             interface: Interface::default(),
             client: Client::Counterpart,
             command: "counterpart-build".to_owned(),
@@ -163,7 +166,15 @@ impl Build {
     /// Decides what happens to values that the enumerations of an OpenAPI document do not list.
     #[must_use]
     pub fn enums(mut self, enums: Enums) -> Self {
-        self.enums = enums;
+        self.enums = Some(enums);
+        self
+    }
+
+    /// Makes the client of an OpenAPI document accept responses that break formats and constraints, as far as its types
+    /// can hold them. Enumerations become [open](Enums::Open), unless [`enums`](Self::enums) is set. Servers stay strict.
+    #[must_use]
+    pub fn tolerant(mut self) -> Self {
+        self.is_tolerant = true;
         self
     }
 
@@ -266,11 +277,18 @@ impl Build {
         self.client != Client::Counterpart
     }
 
+    pub(crate) fn settings(&self) -> Settings {
+        let mut settings = Settings::default();
+        settings.interface = self.interface;
+        settings.is_tolerant = self.is_tolerant;
+        settings
+    }
+
     pub(crate) fn options(&self, evolution: Option<Evolution>) -> Options {
         Options {
             layout: self.layout.clone(),
             sides: self.sides,
-            enums: self.enums,
+            enums: self.enums.unwrap_or(if self.is_tolerant { Enums::Open } else { Enums::Closed }),
             command: self.command.clone(),
             source: self.shown.clone().unwrap_or_else(|| self.first_input().display().to_string()),
             evolution,

@@ -52,7 +52,7 @@ pub(crate) fn language(inputs: &[PathBuf]) -> Result<Language, UsageError> {
 
 pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), UsageError> {
     use Language::{Crd, OpenApi, Proto};
-    let options: [(&str, bool, &[Language]); 10] = [
+    let options: [(&str, bool, &[Language]); 11] = [
         ("-I", !build.includes.is_empty(), &[Proto]),
         ("--extern-package", !build.extern_packages.is_empty(), &[Proto]),
         ("--dependency", !build.dependencies.is_empty(), &[Proto]),
@@ -61,7 +61,8 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         ("--overlay", !build.overlays.is_empty(), &[OpenApi]),
         ("--only", build.sides != Sides::Both, &[OpenApi, Proto]),
         ("--client", build.is_for_progenitor(), &[OpenApi]),
-        ("--enums", build.enums != Enums::Closed, &[OpenApi]),
+        ("--enums", build.enums == Some(Enums::Open), &[OpenApi]),
+        ("--tolerant", build.is_tolerant, &[OpenApi]),
         ("--interface legacy", build.interface == Interface::Legacy, &[OpenApi, Proto]),
     ];
     if let Some((flag, ..)) = options.iter().find(|(_, is_set, fitting)| *is_set && !fitting.contains(&language)) {
@@ -73,14 +74,20 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
     }
     match language {
         OpenApi if build.is_for_progenitor() => check_progenitor(build),
+        OpenApi if build.is_tolerant && build.sides == Sides::Server => {
+            Err(without_effect("--tolerant", &"servers, which are always strict"))
+        }
         Proto => check_protos(build),
         OpenApi | Crd => Ok(()),
     }
 }
 
 fn check_progenitor(build: &Build) -> Result<(), UsageError> {
-    let options =
-        [("--enums", build.enums != Enums::Closed), ("--interface legacy", build.interface == Interface::Legacy)];
+    let options = [
+        ("--enums", build.enums == Some(Enums::Open)),
+        ("--tolerant", build.is_tolerant),
+        ("--interface legacy", build.interface == Interface::Legacy),
+    ];
     match options.iter().find(|(_, is_set)| *is_set) {
         Some((flag, _)) => Err(without_effect(flag, &"clients with the interface of progenitor")),
         None => Ok(()),

@@ -125,9 +125,12 @@ pub(crate) struct Generate {
     /// Interface of the client [default: counterpart]
     #[arg(long, value_enum, value_name = "INTERFACE", conflicts_with = "only")]
     pub(crate) client: Option<ClientInterface>,
-    /// Values that an enumeration of the document does not list [default: closed]
+    /// Values that an enumeration of the document does not list [default: closed; open with `--tolerant`]
     #[arg(long, value_enum, value_name = "KIND")]
     pub(crate) enums: Option<EnumKind>,
+    /// Make the client accept responses that break formats and constraints of the document. The server stays strict.
+    #[arg(long)]
+    pub(crate) tolerant: bool,
     /// Generate only the operations with this tag, and the types that they use. Can be repeated.
     #[arg(long)]
     pub(crate) tag: Vec<String>,

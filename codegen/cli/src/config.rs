@@ -29,6 +29,8 @@ pub(crate) struct Config {
     pub(crate) only: Option<Side>,
     pub(crate) client: Option<ClientInterface>,
     pub(crate) enums: Option<EnumKind>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) tolerant: bool,
     pub(crate) interface: Option<InterfaceName>,
     pub(crate) runtime: Option<RuntimeSource>,
     /// Rust paths by package.

@@ -128,6 +128,7 @@ fn chosen_options(arguments: &Generate, saved: &Config, folder: &Path) -> Result
     options.only = arguments.only.or(options.only);
     options.client = arguments.client.or(options.client);
     options.enums = arguments.enums.or(options.enums);
+    options.tolerant |= arguments.tolerant;
     options.interface = arguments.interface.or(options.interface);
     // Both flags make one selection.
     if !arguments.tag.is_empty() || !arguments.operation.is_empty() {
@@ -168,6 +169,7 @@ fn note_unsaved_options(arguments: &Generate, chosen: &Config, saved: &Config) {
         ("only", "only", chosen.only != saved.only),
         ("client", "client", chosen.client != saved.client),
         ("enums", "enums", chosen.enums != saved.enums),
+        ("tolerant", "tolerant", chosen.tolerant != saved.tolerant),
         ("interface", "interface", chosen.interface != saved.interface),
         ("include", "include", !arguments.input.include.is_empty() && chosen.include != saved.include),
         ("overlay", "overlay", !arguments.input.overlay.is_empty() && chosen.overlay != saved.overlay),

@@ -53,8 +53,9 @@ pub(crate) fn for_inspection(arguments: &Input) -> Result<Build, String> {
 pub(crate) fn with_options(build: Build, options: &Config) -> Result<Build, String> {
     let build = build
         .sides(options.only.map_or(Sides::Both, Sides::from))
-        .enums(options.enums.map_or(Enums::Closed, Enums::from))
         .interface(options.interface.map(Interface::from).unwrap_or_default());
+    let build = options.enums.map(Enums::from).into_iter().fold(build, Build::enums);
+    let build = if options.tolerant { build.tolerant() } else { build };
     let build = options.tag.0.iter().fold(build, Build::tag);
     let build = options.operation.0.iter().fold(build, Build::operation);
     let packages = options.extern_package.iter();

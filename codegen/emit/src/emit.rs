@@ -4,7 +4,7 @@ use counterpart_model::Contract;
 
 use crate::arrange::{arrange, arrange_legacy, arrange_v2};
 use crate::layout::{self, Modules};
-use crate::options::{Enums, Evolution, File, Interface, Layout, Options, Sides};
+use crate::options::{Enums, Evolution, File, Interface, Layout, Options, Settings, Sides};
 use crate::print::docs::Paragraphs;
 use crate::print::{Sheet, literal};
 use crate::served::served;
@@ -13,11 +13,12 @@ use crate::{client, gate, manifest, operations, server, surface, taxonomy, types
 
 /// All generated files of a contract, sorted by path.
 pub fn emit(contract: &Contract, options: &Options) -> Vec<File> {
-    emit_with_interface(contract, options, Interface::default())
+    emit_with_settings(contract, options, &Settings::default())
 }
 
-/// Like [`emit`], with the shapes and names of an interface.
-pub fn emit_with_interface(contract: &Contract, options: &Options, interface: Interface) -> Vec<File> {
+/// Like [`emit`], with other settings than the default ones.
+pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Settings) -> Vec<File> {
+    let interface = settings.interface;
     let options = &options.for_interface(interface);
     let contract = &match interface {
         Interface::Legacy => arrange_legacy(contract),

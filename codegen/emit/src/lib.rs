@@ -52,11 +52,11 @@ mod tests;
 mod types;
 mod version;
 
-pub use emit::{emit, emit_types, emit_with_interface};
+pub use emit::{emit, emit_types, emit_with_settings};
 pub use manifest::Manifest;
 pub use options::{
     Acceptance, EarlierVersion, Enums, Evolution, File, Interface, Layout, Membership, Options, Package, Runtime,
-    Sides, header,
+    Settings, Sides, header,
 };
 pub use page::page;
 pub use print::doc_comment;

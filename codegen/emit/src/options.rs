@@ -101,6 +101,15 @@ pub enum Interface {
     V2,
 }
 
+/// Choices of [`emit_with_settings`](crate::emit_with_settings). Unlike [`Options`], this struct can gain fields.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[non_exhaustive]
+pub struct Settings {
+    pub interface: Interface,
+    /// New clients accept responses that depart from the contract, as far as their types can hold them.
+    pub is_tolerant: bool,
+}
+
 /// Options of [`emit`](crate::emit).
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Options {

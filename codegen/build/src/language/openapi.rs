@@ -82,7 +82,7 @@ impl Stages for OpenApi {
         if build.is_for_progenitor() {
             return crate::progenitor::emit(&self.contract, self.expanded.as_deref(), build.client, options, product);
         }
-        product.files = counterpart_emit::emit_with_interface(&self.contract, options, build.interface);
+        product.files = counterpart_emit::emit_with_settings(&self.contract, options, &build.settings());
         product.files.extend(self.expanded.take().map(|text| File { path: "openapi.json".to_owned(), text }));
         product.page = Some(counterpart_emit::page(&self.contract));
     }

@@ -124,6 +124,7 @@ fn kinds(arguments: &New, name: &str) -> Generate {
         only: None,
         client: None,
         enums: None,
+        tolerant: false,
         tag: Vec::new(),
         operation: Vec::new(),
         extern_package: Vec::new(),

@@ -148,7 +148,7 @@ impl<'a> Graph<'a> {
         if let Some(index) = self.by_name.get(name) {
             return Some(*index);
         }
-        let included = self.includes.iter().map(|include| include.join(name)).find(|path| path.is_file());
+        let included = self.included(name);
         let has_implied_root = included.is_none();
         let path = included.or_else(|| {
             let importer = importer.map(|index| &self.nodes[index]).filter(|node| node.has_implied_root);
@@ -162,11 +162,15 @@ impl<'a> Graph<'a> {
         Some(index)
     }
 
+    /// The file of this name in the first include folder that has one.
+    fn included(&self, name: &str) -> Option<PathBuf> {
+        self.includes.iter().map(|include| include.join(name)).find(|path| path.is_file())
+    }
+
     /// Reports an import whose name another file has taken, since its importer would silently get the wrong types.
     fn ambiguity(&self, name: &str, importer: Option<usize>, chosen: usize) -> Option<Diagnostic> {
         let (importer, chosen) = (&self.nodes[importer?], &self.nodes[chosen]);
-        let included = self.includes.iter().map(|include| include.join(name)).find(|path| path.is_file());
-        let meant = included.or_else(|| {
+        let meant = self.included(name).or_else(|| {
             // Any folder above the importer can be the root, so a file in one of them is no mistake.
             let location = naming::location(&importer.path);
             let is_above = location.ancestors().any(|root| identity(&root.join(name)) == identity(&chosen.path));

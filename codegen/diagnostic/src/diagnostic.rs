@@ -112,7 +112,7 @@ pub struct Diagnostics {
     losses: Losses,
 }
 
-/// What generated code lacks in comparison with the document. The diagnostics name the places.
+/// Types and checks of the document that generated code lacks. The diagnostics name the places.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Losses {
@@ -144,7 +144,7 @@ impl Diagnostics {
         self.push_for_places(diagnostic, 1);
     }
 
-    /// Adds a diagnostic that stands for the same problem at several places.
+    /// Adds a diagnostic that reports the same problem at several places.
     pub fn push_for_places(&mut self, diagnostic: Diagnostic, places: usize) {
         if DROPPED_CHECKS.iter().any(|code| code.id == diagnostic.code.id) {
             self.losses.checks += places;

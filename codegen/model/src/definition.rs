@@ -240,7 +240,7 @@ pub struct UntaggedUnion {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Selector {
     pub property: String,
-    /// Whether other values are invalid. Otherwise the rule of the union decides for them: a document without `mapping`
+    /// True if other values are invalid. Otherwise the rule of the union decides for them: a document without `mapping`
     /// often has other values than the names of its schemas.
     pub is_closed: bool,
 }

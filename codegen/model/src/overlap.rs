@@ -13,7 +13,7 @@ const MOST_COMPARED: usize = 20_000;
 const DEEPEST: usize = 32;
 
 impl Types {
-    /// Whether a value can satisfy two variants that each declare a property that the other one drops.
+    /// Returns true if a value can satisfy two variants that each declare a property that the other one drops.
     pub fn has_overlapping_variants(&self, union: &UntaggedUnion) -> bool {
         if union.rule != UnionRule::AnyOf || union.selector.is_some() {
             return false;
@@ -82,7 +82,7 @@ impl<'t> Comparison<'t> {
         })
     }
 
-    /// Whether a value of both types can have a property that the first declares and the second drops.
+    /// Returns true if a value of both types can have a property that the first declares and the second drops.
     fn declares_more(&mut self, declaring: &Container<'t>, dropping: &Container<'t>) -> bool {
         let Some(left) = self.left.checked_sub(1) else { return true };
         self.left = left;
@@ -161,7 +161,7 @@ impl<'t> Comparison<'t> {
 }
 
 impl Struct<'_> {
-    /// Whether this struct requires a property with which no value is valid for the other one.
+    /// Returns true if this struct requires a property with which no value is valid for the other one.
     fn excludes(&self, other: &Self) -> bool {
         let mut required = self.properties.iter().filter(|(_, property)| property.is_required);
         required.any(|(name, own)| match other.properties.get(name) {

@@ -48,7 +48,7 @@ pub struct Alternative {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Security {
     pub alternatives: Vec<Alternative>,
-    /// Whether the document says so with `security: []`. If it says nothing, callers may still send credentials.
+    /// True if the document has `security: []`. Without `security`, callers may still send credentials.
     pub ignores_credentials: bool,
 }
 

@@ -57,7 +57,7 @@ pub struct Integer {
     pub minimum: i128,
     pub maximum: i128,
     pub multiple_of: Option<u64>,
-    /// Whether the number is also read from a string, such as `"4"`.
+    /// True if the number is also read from a string, such as `"4"`.
     pub quoted: bool,
 }
 
@@ -77,7 +77,7 @@ pub struct Number {
     pub maximum: Option<Bound>,
     /// As in the document, since `0.1` has no exact `f64`.
     pub multiple_of: Option<String>,
-    /// Whether the number is also read from a string, such as `"0.5"`.
+    /// True if the number is also read from a string, such as `"0.5"`.
     pub quoted: bool,
 }
 

@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 
 pub(crate) struct Salvage {
-    /// What has been taken so far. The type can always hold it.
+    /// The part that has been taken so far. The type can always hold it.
     pub(crate) usable: Value,
     pub(crate) fits: fn(&Value) -> bool,
 }

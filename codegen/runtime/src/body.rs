@@ -151,7 +151,7 @@ impl Body {
     pub(crate) fn watched(self, watch: Arc<Watch>) -> Self {
         Self { watch: Some(watch), ..self }
     }
-    /// Tells the watch of an error that a reader has found in the content.
+    /// Records in the watch an error that a reader has found in the content.
     pub(crate) fn blame(&self, error: BodyError) -> BodyError {
         if let Some(watch) = &self.watch {
             watch.note_error(&error);

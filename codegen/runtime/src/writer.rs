@@ -61,7 +61,7 @@ pub struct Writer {
     /// Whether it contains a cursor that this server has not sealed.
     #[cfg_attr(not(any(feature = "client", feature = "server")), expect(dead_code, reason = "messages alone ask"))]
     pub(crate) unsealed: bool,
-    /// Whether null stands for a number that JSON does not have.
+    /// True if null replaces a number that JSON does not have.
     pub(crate) has_non_finite: bool,
     /// The discriminator to write at the start of the next object.
     first: Option<(&'static str, Pin)>,

@@ -47,7 +47,7 @@ fn exists(path: &Path) -> bool {
     path.symlink_metadata().is_ok()
 }
 
-/// Whether a workspace around the folder lists it. A workspace of its own would then break that one.
+/// Returns true if a workspace around the folder lists it. A workspace of its own would then break that one.
 fn is_member_of_workspace(folder: &Path) -> bool {
     let folder = normalized(folder);
     folder.ancestors().skip(1).any(|root| {

@@ -1,4 +1,4 @@
-//! What the commands make of documents and folders as users have them.
+//! The commands on documents and folders as users save them.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 

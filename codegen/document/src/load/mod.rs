@@ -72,7 +72,7 @@ impl Format {
     }
 }
 
-/// Whether a text begins with a comment, a marker of YAML, or a name without quotes and a colon.
+/// Returns true if a text begins with a comment, a marker of YAML, or a name without quotes and a colon.
 fn begins_like_yaml(text: &str) -> bool {
     let line = text.trim_start_matches('\u{feff}').trim_start().lines().next().unwrap_or_default();
     let is_name =

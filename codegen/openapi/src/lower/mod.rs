@@ -47,7 +47,7 @@ pub struct Settings {
 pub struct Options {
     /// The operations to lower. Unless it is empty, the contract only has the types that they use.
     pub selection: Selection,
-    /// Whether what frameworks such as FastAPI and ASP.NET write is read as they mean it. This changes names and types.
+    /// True if the conventions of frameworks such as FastAPI and ASP.NET are recognized. This changes names and types.
     pub knows_frameworks: bool,
 }
 

@@ -17,7 +17,7 @@ pub struct Selection {
 }
 
 impl Selection {
-    /// Whether nothing is selected, so that everything is generated.
+    /// Returns true if nothing is selected, so that everything is generated.
     pub fn is_empty(&self) -> bool {
         self.tags.is_empty() && self.operations.is_empty()
     }

@@ -178,7 +178,7 @@ fn lower_enum(lowering: &Lowering<'_>, enumeration: &EnumDescriptor) -> Enum {
     }
 }
 
-/// Whether a field is as proto3 has it without a label: prost makes a message an `Option`, and nothing else.
+/// Returns true if a field is as proto3 has it without a label: prost makes a message an `Option`, and nothing else.
 pub(super) fn is_plain(field: &FieldDescriptor) -> bool {
     let is_message = field.kind().as_message().is_some();
     !field.is_list() && !field.is_required() && field.supports_presence() == is_message

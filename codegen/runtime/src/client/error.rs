@@ -120,7 +120,7 @@ fn is_connect(_: &(dyn Error + 'static)) -> bool {
 }
 
 impl<E> CallError<E> {
-    /// Whether it is certain that the server has not received the request, so that it is safe to send it again.
+    /// Returns true if it is certain that the server has not received the request, so that it is safe to send it again.
     pub fn is_not_sent(&self) -> bool {
         match self {
             Self::InvalidRequest(_) => true,
@@ -128,8 +128,8 @@ impl<E> CallError<E> {
             Self::Problem(_) | Self::Undocumented(_) | Self::Decode(_) => false,
         }
     }
-    /// Whether the server may or may not have done what was requested: there is no complete response, or none that
-    /// the contract explains.
+    /// Returns true if the server may or may not have done what was requested: there is no complete response, or
+    /// none that the contract explains.
     pub fn is_outcome_unknown(&self) -> bool {
         !self.is_not_sent() && !matches!(self, Self::Problem(_))
     }
@@ -160,7 +160,7 @@ impl Error for TransportError {
 impl fmt::Display for UndocumentedResponse {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "the contract does not document the response {}", self.status)?;
-        // The status alone may well be documented.
+        // The status itself can be documented, with another code or media type.
         let media_type = self.headers.get(CONTENT_TYPE).and_then(|value| value.to_str().ok());
         match (problem_code(&self.body), media_type) {
             (Some(code), _) if !self.status.is_success() => write!(f, " with the code `{}`", printable(&code)),

@@ -166,7 +166,7 @@ fn target(spec: &RequestSpec, draft: &mut Draft) -> Cow<'static, str> {
     Cow::Owned(target)
 }
 
-/// Whether a response declares a header field that decompression would remove.
+/// Returns true if a response declares a header field that decompression would remove.
 fn describes_encoded_bytes(expected: ExpectedResponses) -> bool {
     let mut fields = expected.responses.iter().flat_map(|response| response.fields);
     fields.any(|field| ["content-length", "content-encoding"].iter().any(|name| field.name.eq_ignore_ascii_case(name)))

@@ -5,7 +5,7 @@ use crate::error_text::parameter as parameter_text;
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 use std::borrow::Cow;
 
-/// The character set, unless it is UTF-8, which also stands in for a missing or unknown one.
+/// The character set, unless it is UTF-8, which is also the fallback for a missing or unknown one.
 fn encoding(media_type: &str) -> Option<&'static Encoding> {
     // The library reads ASCII as Windows-1252, but senders that break the promise of ASCII send UTF-8.
     let label = parameter(media_type, "charset").filter(|label| !label.to_ascii_lowercase().ends_with("ascii"))?;

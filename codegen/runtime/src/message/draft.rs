@@ -56,7 +56,7 @@ pub struct Draft {
     pub(crate) cookies: String,
     pub(crate) media_type: Option<Cow<'static, str>>,
     pub(crate) payload: Payload,
-    /// Whether the payload consists of whole events, between which comments can be inserted.
+    /// True if the payload consists of whole events, between which comments can be inserted.
     #[cfg_attr(not(feature = "server"), allow(dead_code, reason = "only servers send heartbeats"))]
     pub(crate) has_events: bool,
     /// The code, if the message is a coded problem.
@@ -174,7 +174,7 @@ impl Draft {
         }
     }
 
-    /// Encodes content. A server would take the null that stands for NaN as the caller's intention.
+    /// Encodes content. A server would take the null that replaces NaN as the caller's intention.
     fn written(&mut self, value: &(impl Encode + ?Sized)) -> Writer {
         let w = written(value);
         if w.has_non_finite && self.direction == Direction::Request {

@@ -125,7 +125,7 @@ pub(crate) fn parameter<'m>(media_type: &'m str, name: &str) -> Option<&'m str> 
 /// How the parameters of a media type of the contract compare with those that were sent. Greater is better.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Agreement {
-    /// Whether no parameter has another value. `charset` does not count, because it does not change the meaning.
+    /// True if no parameter has another value. `charset` does not count, because it does not change the meaning.
     is_compatible: bool,
     equal: usize,
     others: Reverse<usize>,

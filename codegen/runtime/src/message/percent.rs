@@ -44,7 +44,7 @@ pub(crate) enum Keep {
     Cookie,
 }
 
-/// Whether the value of a cookie may contain a byte (RFC 6265, 4.1.1).
+/// Returns true if the value of a cookie may contain a byte (RFC 6265, 4.1.1).
 pub(crate) fn is_cookie_octet(byte: u8) -> bool {
     byte.is_ascii_graphic() && !b"\",;\\".contains(&byte)
 }

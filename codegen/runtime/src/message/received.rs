@@ -99,7 +99,7 @@ fn utf8(bytes: &[u8]) -> Result<&str, String> {
     std::str::from_utf8(bytes).map_err(|error| format!("{} at byte {}", parameter_text::UTF_8, error.valid_up_to()))
 }
 
-/// JSON is UTF-8 whatever its label says. Only if it is not does the label help: older Java servers send ISO-8859-1.
+/// Uses `charset` only for JSON that is not valid UTF-8: older Java servers send ISO-8859-1.
 fn json(bytes: Bytes, media_type: &str) -> Bytes {
     if !media_type.contains(';') {
         return bytes;

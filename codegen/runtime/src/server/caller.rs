@@ -58,7 +58,7 @@ impl Caller {
         inner.scopes.get_or_insert_default().extend(scopes.into_iter().map(|scope| scope.as_ref().to_owned()));
         Self(Some(Arc::new(inner)))
     }
-    /// Whether the authenticator has granted this scope with [`with_scopes`](Self::with_scopes).
+    /// Returns true if the authenticator has granted this scope with [`with_scopes`](Self::with_scopes).
     pub fn has_scope(&self, scope: &str) -> bool {
         self.scopes().is_some_and(|scopes| scopes.contains(scope))
     }

@@ -38,7 +38,7 @@ pub(super) struct Inner {
     plans: Vec<Arc<Plan>>,
     pub(super) handler: Arc<dyn Handler>,
     pub(super) options: Options,
-    /// Whether a caller whose scopes are not stated has none.
+    /// True if a caller whose scopes are not stated has none.
     pub(super) requires_scopes: bool,
     layers: Layers,
     on_refusal: Option<Arc<RefusalHook>>,

@@ -41,7 +41,7 @@ impl Spool {
 
 struct Reading {
     file: Arc<Mutex<File>>,
-    /// What has not been requested yet.
+    /// The bytes that have not been requested yet.
     range: Range<u64>,
     block: Option<JoinHandle<io::Result<Bytes>>>,
 }

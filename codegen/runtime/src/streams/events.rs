@@ -41,7 +41,7 @@ pub struct Events<T> {
     position: SharedPosition,
 }
 
-/// What a client needs to resume a stream.
+/// The fields with which a client resumes a stream.
 #[derive(Debug, Default)]
 struct Position {
     id: Option<String>,

@@ -21,7 +21,7 @@ use std::task::{Context, Poll};
 /// Decodes an item of a stream.
 type ReadItem<T> = (fn(Value<'_>) -> Option<T>, Mode);
 
-/// Whether reading ends with this error. A client may skip an item that violates the contract; a server does not.
+/// Returns true if reading ends with this error. Only a client may skip an item that violates the contract.
 fn is_final(error: &BodyError, mode: Mode) -> bool {
     mode == Mode::Strict || !matches!(error, BodyError::Decode(_))
 }

@@ -6,7 +6,7 @@ use super::answers::Known;
 use super::prepare::{self, Filled, Source};
 use counterpart_model::{ErrorCase, ErrorKind, Fault, FaultSource, Literal, Operation, PreparedAnswer, Status};
 
-/// Error codes that say no more than that a request is invalid, in lower case and without separators.
+/// Error codes that only mean that a request is invalid, in lower case and without separators.
 const INVALID: &[&str] = &[
     "invalidrequest",
     "badrequest",

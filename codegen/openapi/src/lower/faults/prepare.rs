@@ -13,7 +13,7 @@ pub(super) struct Filled {
     pub(super) answer: PreparedAnswer,
     pub(super) unfilled: Vec<String>,
     pub(super) takes_violations: bool,
-    /// Whether a value may violate the limits of its property.
+    /// True if a value may violate the limits of its property.
     pub(super) is_doubtful: bool,
 }
 
@@ -38,7 +38,7 @@ pub(super) fn coded(source: Source<'_>, id: ProblemId, problem: &Problem) -> Fil
             MemberSource::Pinned(value) => Some(FaultSource::Literal(value.clone())),
             MemberSource::Instance => Some(FaultSource::Instance),
             MemberSource::Field(field) => {
-                // The code says what happened, so nothing optional is guessed.
+                // The code identifies the error, so nothing optional is guessed.
                 fill.status = (field.presence == Presence::Required).then_some(problem.status);
                 fill.member(field, detail)
             }
@@ -179,7 +179,7 @@ impl<'s> Fill<'s> {
     }
 }
 
-/// Whether a text that depends on the request can violate the limits of a string.
+/// Returns true if a text that depends on the request can violate the limits of a string.
 fn may_violate(value: &FaultSource, ty: &Type) -> bool {
     /// Sentences and paths are rarely longer.
     const USUAL_LENGTH: u64 = 200;

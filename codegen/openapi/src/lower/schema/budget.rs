@@ -8,12 +8,12 @@ pub(super) const MOST: usize = 200_000;
 
 #[derive(Debug)]
 pub(super) struct Budget {
-    /// What each schema can use in any case.
+    /// The amount that each schema can always use.
     allowance: usize,
     reserve: usize,
-    /// What is left for the whole document. It ends documents with a great many large schemas.
+    /// The rest for the whole document. It bounds the work for documents with a great many large schemas.
     total: usize,
-    /// What the current schema has used, and its limit.
+    /// The amount that the current schema has used, and its limit.
     used: usize,
     limit: usize,
 }

@@ -21,7 +21,7 @@ const CANCELLATION: Duration = Duration::from_secs(1);
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Overloaded;
 
-/// The loop of [`serve`](super::serve) alone, for programs with their own signals, log and pages.
+/// Only the loop of [`serve`](super::serve), for programs with their own signals, log and pages.
 ///
 /// `respond` has to refuse requests with the extension [`Overloaded`]. The future completes after `shutdown`, when all
 /// requests have ended. If it is dropped, they end at once.
@@ -67,7 +67,7 @@ pub(super) enum Phase {
     Stopped,
 }
 
-/// Tells of the shutdown, which waits until all clones are dropped.
+/// Signals the shutdown, which waits until all clones are dropped.
 #[derive(Clone)]
 pub(super) struct Shutdown(watch::Receiver<Phase>);
 

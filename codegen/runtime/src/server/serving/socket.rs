@@ -13,7 +13,7 @@ use tokio::time::{Sleep, sleep};
 /// Time for a caller that is still sending to notice the response.
 const LINGER: Duration = Duration::from_secs(2);
 
-/// What a socket and its connection know of each other.
+/// State that a socket shares with its connection.
 #[derive(Default)]
 pub(super) struct SocketState {
     is_blocked: AtomicBool,
@@ -21,12 +21,12 @@ pub(super) struct SocketState {
 }
 
 impl SocketState {
-    /// Whether bytes are waiting for the caller to read.
+    /// Returns true if bytes are waiting for the caller to read.
     pub(super) fn is_blocked(&self) -> bool {
         self.is_blocked.load(Ordering::Relaxed)
     }
-    /// Whether the caller may still be sending a body. Closing the socket then would reset the connection, and destroy the
-    /// response before it is read (RFC 9112, 9.6).
+    /// Set while the caller may still be sending a body. Closing the socket then would reset the connection, and
+    /// destroy the response before it is read (RFC 9112, 9.6).
     pub(super) fn set_lingering(&self, is_lingering: bool) {
         self.is_lingering.store(is_lingering, Ordering::Relaxed);
     }

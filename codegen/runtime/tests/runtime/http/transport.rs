@@ -1,4 +1,4 @@
-//! What the transport over reqwest sends, and what its errors tell.
+//! Requests and errors of the transport over reqwest.
 
 use super::operations::{UploadOk, UploadResponse};
 use super::ping::{PingError, PingRequest};

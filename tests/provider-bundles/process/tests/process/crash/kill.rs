@@ -13,13 +13,18 @@ use super::worker::Worker;
 use super::writers::versions;
 
 const KILLS: u64 = 20;
+/// A busy machine does less between two kills, and needs more of them to reach this number of changes.
+const CHANGES: usize = 100;
 const WORKERS: usize = 8;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn acknowledged_changes_survive_kills() {
     let world = World::new();
     let mut workers: Vec<_> = (0..WORKERS).map(Worker::new).collect();
-    for round in 0..KILLS {
+    for round in 0..KILLS * 10 {
+        if round >= KILLS && workers.iter().map(|worker| acknowledged(&worker.entries)).sum::<usize>() > CHANGES {
+            break;
+        }
         let server = world.serve();
         let mut working = JoinSet::new();
         for worker in workers.drain(..) {
@@ -53,6 +58,10 @@ async fn acknowledged_changes_survive_kills() {
     assert!(world.done(&["audit", "verify"]).starts_with("sound: "));
 }
 
+fn acknowledged(entries: &[Entry]) -> usize {
+    entries.iter().filter(|entry| matches!(entry.fate, Fate::Acknowledged(_))).count()
+}
+
 /// Whether the audit entry belongs to a change.
 fn is_deed(row: &Value) -> bool {
     let (_, what) = row["relation"].as_str().unwrap().split_once('.').unwrap();
@@ -64,7 +73,7 @@ fn each_deed_is_written_down_once(entries: &[Entry], rows: &[Value]) {
     for row in rows.iter().filter(|row| is_deed(row)) {
         by_request.entry(row["request_id"].as_str().unwrap()).or_default().push(row);
     }
-    let (mut acknowledged, mut unknown, mut done) = (0, 0, 0);
+    let (acknowledged, mut unknown, mut done) = (acknowledged(entries), 0, 0);
     for entry in entries {
         let written = by_request.remove(&*entry.request).unwrap_or_default();
         match entry.fate {
@@ -76,12 +85,14 @@ fn each_deed_is_written_down_once(entries: &[Entry], rows: &[Value]) {
             assert_eq!(row["relation"], entry.deed.relation(), "{entry:?}");
             assert_eq!(row["subject"], format!("user:{}", entry.subject), "{entry:?}");
         }
-        acknowledged += usize::from(matches!(entry.fate, Fate::Acknowledged(_)));
         unknown += usize::from(entry.fate == Fate::Unknown);
         done += usize::from(entry.fate == Fate::Unknown && !written.is_empty());
     }
     assert!(by_request.is_empty(), "nobody asked for {by_request:?}");
-    assert!(acknowledged > 100 && unknown > 20, "there was no load: {acknowledged} acknowledged, {unknown} unknown");
+    assert!(
+        acknowledged > CHANGES && unknown > 20,
+        "there was no load: {acknowledged} acknowledged, {unknown} unknown"
+    );
     println!("{acknowledged} acknowledged, {unknown} without an answer, of which {done} were done");
 }
 

@@ -82,6 +82,8 @@ async fn a_slow_caller_makes_the_server_wait() {
 
 #[tokio::test]
 async fn handlers_see_the_address_and_the_certificate_of_the_peer() {
+    // The command enables a second provider in this workspace, and rustls does not choose between two.
+    let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
     let certified = rcgen::generate_simple_self_signed(["localhost".to_owned()]).unwrap();
     let pem = |label: &str, der: &[u8]| {
         format!("-----BEGIN {label}-----\n{}\n-----END {label}-----\n", BASE64_STANDARD.encode(der))

@@ -29,7 +29,8 @@ pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Set
     // Operations that only clients have are not there without a client.
     let known = if options.sides.client() { contract } else { served };
     let header = options.header();
-    let modules = Modules::new(known, options, &header).with_interface(interface);
+    let mut modules = Modules::new(known, options, &header).with_interface(interface);
+    modules.is_tolerant = settings.is_tolerant;
     let has_serde = matches!(options.layout, Layout::Crate(_));
     let around = types::Around { header: &header, has_serde, enums: options.enums, interface };
     let mut files = types::type_files(contract, around);

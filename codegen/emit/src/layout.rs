@@ -20,6 +20,7 @@ pub(crate) struct Modules<'a> {
     /// Set after the first version is published. Handlers and callers then name the version that they are written for.
     pub is_published: bool,
     pub interface: Interface,
+    pub is_tolerant: bool,
     /// Set if the modules are at the root of a crate.
     rooted: bool,
     /// The name of each part and its operations.
@@ -57,6 +58,7 @@ impl<'a> Modules<'a> {
             header,
             is_published: options.evolution.is_some(),
             interface: Interface::default(),
+            is_tolerant: false,
             rooted,
             parts,
         }

@@ -82,7 +82,7 @@ formats! {
     /// `duration`: RFC 3339, appendix A.
     Duration = "duration", duration::is_duration, "must be a duration such as PT30S";
     /// `uri`: RFC 3986.
-    Uri = "uri", uri::is_uri, "must be a URI with a scheme";
+    Uri = "uri", uri::is_uri, "must be a URI with a scheme, and with special characters percent-encoded";
     /// `ipv4`
     Ipv4 = "ipv4", ip_address::is_ipv4, "must be an IPv4 address";
     /// `ipv6`: RFC 4291.

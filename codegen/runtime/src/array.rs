@@ -73,10 +73,8 @@ impl<'t> Value<'t> {
             return self.shape(&error_text::ARRAY);
         }
         let count = self.tape.elements(self.node).count();
-        if count < min || count > max {
-            let _: Option<()> = self.constraint(&error_text::items(min, max));
-        }
-        if count > max { None } else { Some(count) }
+        let fits = (min..=max).contains(&count) || self.tolerates_or_notes(&error_text::items(min, max));
+        (fits || count <= max).then_some(count)
     }
     /// Starts decoding a tuple.
     pub fn tuple(self) -> Positions<'t> {
@@ -137,7 +135,7 @@ impl<'t> Positions<'t> {
     /// Ends a tuple that allows no additional items.
     pub fn closed(&self) -> bool {
         if self.next < self.end {
-            let _: Option<()> = self.array.constraint(&error_text::items(0, self.index));
+            self.array.tolerates_or_notes(&error_text::items(0, self.index));
         }
         self.open()
     }

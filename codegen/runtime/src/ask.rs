@@ -16,11 +16,12 @@ macro_rules! ask {
         }
         #[doc = concat!("A required property that may be null: `", stringify!($plain), "`.")]
         pub fn $or_null$(<$g: Decode>)?(&mut self, name: &'static str, $($arg: $argty),*) -> Option<$type> {
-            self.require(name).filter(|value| !value.is_null()).and_then(|value| value.$plain($($arg),*))
+            self.require_unless_null(name).and_then(|value| value.$plain($($arg),*))
         }
         #[doc = concat!("An optional property: `", stringify!($plain), "`.")]
         pub fn $opt$(<$g: Decode>)?(&mut self, name: &'static str, $($arg: $argty),*) -> Option<$type> {
-            self.find(name).and_then(|value| value.$plain($($arg),*))
+            let value = self.find(name)?;
+            if value.is_tolerant() && value.is_null() && value.tolerates() { None } else { value.$plain($($arg),*) }
         }
         #[doc = concat!("An optional property that may be null: `", stringify!($plain), "`.")]
         pub fn $opt_or_null$(<$g: Decode>)?(&mut self, name: &'static str, $($arg: $argty),*) -> Option<Option<$type>> {
@@ -57,11 +58,13 @@ impl<'t> Members<'t> {
     }
     /// A required, nullable property of a named type.
     pub fn value_or_null<T: Decode>(&mut self, name: &'static str) -> Option<T> {
-        T::decode(self.require(name).filter(|value| !value.is_null())?)
+        T::decode(self.require_unless_null(name)?)
     }
     /// An optional property of a named type.
     pub fn value_if<T: Decode>(&mut self, name: &'static str) -> Option<T> {
-        T::decode(self.find(name)?)
+        let value = self.find(name)?;
+        let _excuse = value.excuse_null();
+        T::decode(value)
     }
     /// An optional, nullable property of a named type.
     pub fn value_if_or_null<T: Decode>(&mut self, name: &'static str) -> Option<Option<T>> {
@@ -73,11 +76,13 @@ impl<'t> Members<'t> {
     }
     /// A required, nullable property, decoded by `read`.
     pub fn with_or_null<T>(&mut self, name: &'static str, read: fn(Value<'t>) -> Option<T>) -> Option<T> {
-        read(self.require(name).filter(|value| !value.is_null())?)
+        read(self.require_unless_null(name)?)
     }
     /// An optional property, decoded by `read`.
     pub fn with_if<T>(&mut self, name: &'static str, read: fn(Value<'t>) -> Option<T>) -> Option<T> {
-        read(self.find(name)?)
+        let value = self.find(name)?;
+        let _excuse = value.excuse_null();
+        read(value)
     }
     /// An optional, nullable property, decoded by `read`.
     pub fn with_if_or_null<T>(&mut self, name: &'static str, read: fn(Value<'t>) -> Option<T>) -> Option<Option<T>> {

@@ -43,6 +43,9 @@ impl fmt::Display for BodyError {
             Self::TooLarge(limit) => write!(f, "the body exceeds {limit} bytes"),
             Self::TimedOut => f.write_str("the body did not arrive in time"),
             Self::Sent => f.write_str("the body has already been sent"),
+            Self::Decode(DecodeError::Invalid(invalid)) if invalid.is_tolerable => {
+                write!(f, "the body violates the contract; {}", crate::error_text::TOLERABLE)
+            }
             Self::Decode(_) => f.write_str("the body violates the contract"),
             Self::Malformed(sentence) => f.write_str(sentence),
             Self::Failed(_) => f.write_str("the body is incomplete"),

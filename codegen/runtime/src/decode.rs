@@ -3,7 +3,7 @@
 use crate::error_text;
 use crate::tape::Tape;
 use crate::value::Value;
-use crate::violation::{DecodeError, Invalid};
+use crate::violation::{DecodeError, Invalid, SyntaxError};
 use std::collections::BTreeMap;
 
 /// A type that can be decoded from JSON.
@@ -17,6 +17,18 @@ pub fn decode<T: Decode>(bytes: &[u8]) -> Result<T, DecodeError> {
     read(bytes, T::decode)
 }
 
+/// Decodes a JSON text as a tolerant client does: formats and constraints are not enforced, as far as the type can hold
+/// the value. Use it to read again what such a client has received.
+///
+/// ```
+/// let local: counterpart::DateTime = counterpart::decode_tolerantly(br#""2026-02-28 12:30:00""#)?;
+/// assert!(!local.has_offset());
+/// # Ok::<(), counterpart::DecodeError>(())
+/// ```
+pub fn decode_tolerantly<T: Decode>(bytes: &[u8]) -> Result<T, DecodeError> {
+    Mode::Tolerant.read(bytes, T::decode)
+}
+
 /// Decodes a JSON text with a function.
 pub fn read<T>(bytes: &[u8], read: fn(Value<'_>) -> Option<T>) -> Result<T, DecodeError> {
     Mode::Strict.read(bytes, read)
@@ -28,26 +40,36 @@ pub fn read_texts<T>(text: &str, read: fn(Value<'_>) -> Option<T>) -> Result<T, 
     tape.finish(read(Value::root(&tape))).map_err(DecodeError::Invalid)
 }
 
-/// The treatment of values that match several schemas of `oneOf`.
+/// How closely a value has to follow its schema.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Mode {
-    /// They are rejected, as in requests.
+    /// Exactly, as in requests.
     Strict,
-    /// The schema that declares most of the value is used. Clients read responses this way, since a server cannot help
-    /// it if a value happens to match two schemas.
+    /// Of several matching schemas of `oneOf`, the one that declares most of the value is used. Clients read responses
+    /// this way, since a server cannot help it if a value happens to match two schemas.
     ///
     /// Values that an open enumeration does not list are accepted, too.
     Lenient,
-    /// Like `Lenient`, but only with listed values.
-    Listed,
-    /// Like `Listed`, after another value was found.
-    Unlisted,
+    /// Like `Lenient`, and with [tolerance](crate::tolerance).
+    Tolerant,
+    /// Finds out whether a client that is generated with `--tolerant` would accept the value. Its enumerations would be
+    /// open, so closed ones yield a substitute, and the result must be discarded.
+    Trial,
 }
 
 impl Mode {
+    #[inline]
+    pub(crate) fn is_tolerant(self) -> bool {
+        matches!(self, Self::Tolerant | Self::Trial)
+    }
+
+    pub(crate) fn tape(self, bytes: &[u8]) -> Result<Tape<'_>, SyntaxError> {
+        let unmarked = if self.is_tolerant() { bytes.strip_prefix("\u{feff}".as_bytes()) } else { None };
+        Tape::new(unmarked.unwrap_or(bytes)).inspect(|tape| tape.mode.set(self))
+    }
+
     pub(crate) fn read<T>(self, bytes: &[u8], read: fn(Value<'_>) -> Option<T>) -> Result<T, DecodeError> {
-        let tape = Tape::new(bytes).map_err(DecodeError::Syntax)?;
-        tape.mode.set(self);
+        let tape = self.tape(bytes).map_err(DecodeError::Syntax)?;
         tape.finish(read(Value::root(&tape))).map_err(DecodeError::Invalid)
     }
 }

@@ -5,6 +5,16 @@ use crate::error_text;
 use crate::scan::same_bytes;
 use crate::value::Value;
 
+/// Whether the values of open enumerations in a response have to be listed ones.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Listing {
+    Optional,
+    /// While the variant of a union is selected.
+    Required,
+    /// Like `Required`, after another value was found.
+    Missed,
+}
+
 fn listed<T>(names: &[&str], values: &[T], text: &str) -> Option<T>
 where
     T: Clone,
@@ -17,7 +27,7 @@ impl Value<'_> {
     /// A value of an enumeration of strings.
     pub fn string_enum<T: Copy>(self, names: &[&str], values: &[T]) -> Option<T> {
         let text = self.str()?;
-        listed(names, values, &text).or_else(|| self.constraint(&error_text::enumeration(names.iter().copied())))
+        listed(names, values, &text).or_else(|| self.unlisted(values, names))
     }
     /// A value of an enumeration of strings to which servers may add values.
     pub fn open_string_enum<T: Clone>(self, names: &[&str], values: &[T], other: fn(Box<str>) -> T) -> Option<T> {
@@ -36,7 +46,7 @@ impl Value<'_> {
             return Some(*value);
         }
         let numbers: Vec<String> = numbers.iter().map(ToString::to_string).collect();
-        self.constraint(&error_text::enumeration(numbers.iter().map(String::as_str)))
+        self.unlisted(values, &numbers.iter().map(String::as_str).collect::<Vec<_>>())
     }
     /// A value of an enumeration of integers to which servers may add values.
     pub fn open_integer_enum<T: Copy>(self, numbers: &[i64], values: &[T], other: fn(i64) -> T) -> Option<T> {
@@ -53,24 +63,32 @@ impl Value<'_> {
         self.constraint(&error_text::enumeration(texts.iter().copied()))
     }
 
+    /// A value that a closed enumeration does not list.
+    #[cold]
+    fn unlisted<T: Copy>(self, values: &[T], names: &[&str]) -> Option<T> {
+        if self.tape.mode.get() == Mode::Trial && self.accepts_unlisted() {
+            return values.first().copied();
+        }
+        self.constraint(&error_text::enumeration(names.iter().copied()))
+    }
     /// Whether the value may be one that its enumeration does not list.
     fn accepts_unlisted(self) -> bool {
-        let mode = &self.tape.mode;
-        if mode.get() == Mode::Listed {
-            mode.set(Mode::Unlisted);
+        let listing = &self.tape.listing;
+        if listing.get() == Listing::Required {
+            listing.set(Listing::Missed);
         }
-        mode.get() == Mode::Lenient
+        self.tape.mode.get() != Mode::Strict && listing.get() == Listing::Optional
     }
     /// Selects the variant of a union by listed values, and by others only if there is no such variant. The values of
     /// enumerations often distinguish the variants.
     pub(crate) fn listed_first<T>(self, select: impl Fn() -> Option<T>) -> Option<T> {
-        let mode = &self.tape.mode;
-        if mode.get() != Mode::Lenient {
+        let listing = &self.tape.listing;
+        if self.tape.mode.get() == Mode::Strict || listing.get() != Listing::Optional {
             return select();
         }
-        mode.set(Mode::Listed);
+        listing.set(Listing::Required);
         let selected = select();
-        let has_unlisted = mode.replace(Mode::Lenient) == Mode::Unlisted;
+        let has_unlisted = listing.replace(Listing::Optional) == Listing::Missed;
         if selected.is_none() && has_unlisted { select() } else { selected }
     }
 }

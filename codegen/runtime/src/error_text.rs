@@ -17,6 +17,10 @@ pub(crate) const DUPLICATE_ITEM: &str = "must not repeat an earlier item";
 pub(crate) const TOO_DEEP: &str = "is nested too deeply";
 pub(crate) const TOO_COMPLEX: &str = "is too complex to be validated";
 
+/// Follows the violations of a response.
+#[cfg(any(feature = "client", feature = "server"))]
+pub(crate) const TOLERABLE: &str = "a tolerant client accepts this (`counterpart generate --tolerant`)";
+
 pub(crate) const STRING: &str = "must be a string";
 pub(crate) const BOOLEAN: &str = "must be true or false";
 pub(crate) const NUMBER: &str = "must be a number";

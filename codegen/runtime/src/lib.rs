@@ -139,6 +139,7 @@ mod short;
 #[cfg(any(feature = "client", feature = "server"))]
 mod streams;
 mod tape;
+mod tolerance;
 #[cfg(any(feature = "client", feature = "server"))]
 mod unchecked;
 mod union;
@@ -167,7 +168,7 @@ pub use {
     unchecked::{ConstraintError, Unchecked},
 };
 
-pub use decode::{Decode, decode};
+pub use decode::{Decode, decode, decode_tolerantly};
 pub use format_types::{Base64, Date, DateTime, Duration, Time, Uri};
 pub use json::{Json, JsonObject};
 pub use uuid::Uuid;

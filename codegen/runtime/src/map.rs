@@ -31,7 +31,8 @@ impl Names<'_> {
     }
 
     fn holds(&self, value: Value<'_>, name: &str) -> bool {
-        let known = self.patterns.is_empty() || self.patterns.iter().any(|pattern| pattern.is_match(name));
+        let known =
+            self.patterns.is_empty() || self.patterns.iter().any(|pattern| pattern.is_match(name)) || value.tolerates();
         if !known {
             let _: Option<()> = value.shape(&error_text::UNDECLARED);
         }
@@ -68,15 +69,14 @@ impl Value<'_> {
             match map.entry(name.into_owned()) {
                 Entry::Occupied(_) => return value.shape(&error_text::REPEATED),
                 Entry::Vacant(entry) => {
+                    let _excuse = value.excuse_null();
                     if let Some(value) = read(value) {
                         entry.insert(value);
                     }
                 }
             }
         }
-        if !(names.min..=names.max).contains(&count) {
-            return self.constraint(&error_text::properties(names.min, names.max));
-        }
-        Some(map)
+        let Names { min, max, .. } = *names;
+        ((min..=max).contains(&count) || self.tolerates_or_notes(&error_text::properties(min, max))).then_some(map)
     }
 }

@@ -151,6 +151,15 @@ impl<'t> Members<'t> {
         found
     }
 
+    /// A required property that may be null, unless it is. A tolerant client reads a missing one as null.
+    pub(crate) fn require_unless_null(&mut self, name: &'static str) -> Option<Value<'t>> {
+        let found = self.find(name);
+        if found.is_none() && self.end != 0 && !self.object.tolerates() {
+            self.object.note(ViolationKind::Constraint, Some(name), &error_text::REQUIRED);
+        }
+        found.filter(|value| !value.is_null())
+    }
+
     /// Checks a constant property. Returns `false` if decoding can stop.
     pub fn pinned(&mut self, name: &'static str, pin: impl Into<Pin>) -> bool {
         let pinned = self.require(name).is_some_and(|value| pin.into().holds(value));
@@ -168,7 +177,7 @@ impl<'t> Members<'t> {
     /// If every property was read in order, there is nothing left to check.
     fn ends(&self, open: bool) -> bool {
         if (self.jumped.is_some() || self.next != self.end) && self.keys().count() != self.taken.count() {
-            self.look_over(open);
+            self.look_over(open || self.object.is_tolerant());
         }
         self.object.tape.notes.faults() == self.faults
     }
@@ -176,7 +185,7 @@ impl<'t> Members<'t> {
     /// Checks the number of properties.
     pub fn count(&self, min: usize, max: usize) {
         if self.end != 0 && !(min..=max).contains(&self.keys().count()) {
-            let _: Option<()> = self.object.constraint(&error_text::properties(min, max));
+            self.object.tolerates_or_notes(&error_text::properties(min, max));
         }
     }
 
@@ -211,7 +220,10 @@ impl<'t> Members<'t> {
             let (name, value) = (tape.str(key), self.object.at(key + 1));
             if !seen.insert(name.clone()) {
                 let _: Option<()> = value.shape(&error_text::REPEATED);
-            } else if let Some(value) = read(value) {
+                continue;
+            }
+            let _excuse = value.excuse_null();
+            if let Some(value) = read(value) {
                 rest.insert(name.into_owned(), value);
             }
         }

@@ -18,7 +18,7 @@ impl<'t> Value<'t> {
     /// Like [`any_of`](Self::any_of). If other matching variants declare further properties of the value, `several`
     /// receives them as well.
     pub fn any_of_or<T: Encode>(self, several: fn(Vec<T>) -> T, variants: &[ReadVariant<'t, T>]) -> Option<T> {
-        let found = self.listed_first(|| self.needed(self.matches(variants), several));
+        let found = self.listed_first(|| self.exact_first(|| self.needed(self.matches(variants), several)));
         let Some(Match { value, undeclared }) = found else { return self.matches_none(variants) };
         self.tape.notes.count_undeclared(undeclared);
         Some(value)

@@ -43,6 +43,13 @@ impl List {
     }
 }
 
+/// The state before an attempt.
+#[derive(Clone, Copy)]
+pub(crate) struct Attempt {
+    faults: u32,
+    quiet: bool,
+}
+
 pub(crate) struct Notes {
     list: RefCell<List>,
     /// The number of violations, including those in attempts.
@@ -58,7 +65,7 @@ pub(crate) struct Notes {
     fuel: Cell<u64>,
     /// The part of `fuel` that only the search for a match may use, not the comparison of several matches.
     reserve: u64,
-    /// The number of nodes in properties that the schema does not declare.
+    /// The number of nodes in properties that the schema does not declare, and of tolerated violations.
     undeclared: Cell<u32>,
     /// The current depth of references between schemas.
     references: Cell<u32>,
@@ -139,11 +146,20 @@ impl Notes {
     }
     /// Runs an attempt and returns its result unless a violation occurred. Nothing is recorded.
     pub(crate) fn attempt<T>(&self, attempt: impl FnOnce() -> Option<T>) -> Option<T> {
-        let (faults, quiet) = (self.faults.get(), self.quiet.replace(true));
+        let begun = self.begin_attempt();
         let outcome = attempt();
-        let clean = self.faults.replace(faults) == faults;
-        self.quiet.set(quiet);
+        let clean = self.end_attempt(begun);
         outcome.filter(|_| clean)
+    }
+    #[inline]
+    pub(crate) fn begin_attempt(&self) -> Attempt {
+        Attempt { faults: self.faults.get(), quiet: self.quiet.replace(true) }
+    }
+    /// Returns whether the attempt had no violation.
+    #[inline]
+    pub(crate) fn end_attempt(&self, Attempt { faults, quiet }: Attempt) -> bool {
+        self.quiet.set(quiet);
+        self.faults.replace(faults) == faults
     }
     /// Repeats an attempt and returns its violations; `None` if too many such attempts are nested.
     pub(crate) fn reasons(&self, attempt: impl FnOnce()) -> Option<List> {
@@ -206,7 +222,8 @@ impl Tape<'_> {
         notes.sort_by_key(|note| note.node);
         let mut place = Placing { tape: self, left: notes.into_iter().peekable(), violations: Vec::new() };
         place.within(0, &mut String::new());
-        Invalid { violations: place.violations, more_shape: more(shape), more_constraint: more(constraint) }
+        let (more_shape, more_constraint) = (more(shape), more(constraint));
+        Invalid { violations: place.violations, more_shape, more_constraint, is_tolerable: false }
     }
 }
 

@@ -32,11 +32,11 @@ impl Number {
     /// Records every constraint that the number violates.
     pub(crate) fn holds(&self, value: Value<'_>, digits: &str, number: f64) -> bool {
         let violates = |message: &dyn std::fmt::Display| {
-            let _: Option<()> = value.constraint(message);
+            value.tolerates_or_notes(message);
         };
         let before = value.tape.notes.faults();
         if number.is_infinite() {
-            violates(&error_text::OUT_OF_RANGE);
+            let _: Option<()> = value.constraint(&error_text::OUT_OF_RANGE);
         }
         if number < self.minimum {
             violates(&error_text::minimum(self.minimum));

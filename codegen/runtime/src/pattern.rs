@@ -39,10 +39,8 @@ impl Text {
 
     /// Whether a string satisfies the constraints. Violations are recorded.
     pub(crate) fn holds(&self, value: Value<'_>, text: &str) -> bool {
-        let long = fits(text, self.min, self.max);
-        if !long {
-            let _: Option<()> = value.constraint(&error_text::characters(self.min, self.max));
-        }
+        let long =
+            fits(text, self.min, self.max) || value.tolerates_or_notes(&error_text::characters(self.min, self.max));
         let matched = self.pattern.is_none_or(|pattern| pattern.holds(value, text));
         let formed = self.format.is_none_or(|format| value.has_format(format, text));
         long && matched && formed
@@ -84,10 +82,6 @@ impl Pattern {
         false
     }
     pub(crate) fn holds(&self, value: Value<'_>, text: &str) -> bool {
-        let matched = self.is_match(text);
-        if !matched {
-            let _: Option<()> = value.constraint(&error_text::pattern(self.original));
-        }
-        matched
+        self.is_match(text) || value.tolerates_or_notes(&error_text::pattern(self.original))
     }
 }

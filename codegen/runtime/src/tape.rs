@@ -1,6 +1,7 @@
 //! A tape: the structure of a JSON text, written in a single pass. Values are decoded from it afterwards.
 
 use crate::decode::Mode;
+use crate::enumeration::Listing;
 use crate::error_text::json as error_text;
 use crate::notes::Notes;
 use crate::scan::{plain_len, same_bytes, scalar_len, significant, skip_escapes, unescape};
@@ -56,6 +57,7 @@ pub struct Tape<'a> {
     /// The discriminator that a union has read before it decodes a variant: the node of the object, and the name.
     pub(crate) set_aside: Cell<Option<(u32, &'static str)>>,
     pub(crate) mode: Cell<Mode>,
+    pub(crate) listing: Cell<Listing>,
 }
 
 impl<'a> Tape<'a> {
@@ -81,8 +83,8 @@ impl<'a> Tape<'a> {
         let mut scan = Scan::new(bytes);
         scan.run()?;
         let nodes = scan.nodes;
-        let (set_aside, mode) = (Cell::new(None), Cell::new(Mode::Strict));
-        Ok(Self { text, notes: Notes::new(nodes.len()), nodes, lax: Cell::new(lax), set_aside, mode })
+        let (set_aside, mode, listing) = (Cell::new(None), Cell::new(Mode::Strict), Cell::new(Listing::Optional));
+        Ok(Self { text, notes: Notes::new(nodes.len()), nodes, lax: Cell::new(lax), set_aside, mode, listing })
     }
 
     #[inline]

@@ -74,7 +74,7 @@ impl<'t> Value<'t> {
     }
     /// Decodes the matching variant that declares most of the value, and the first of those.
     pub fn any_of<T>(self, variants: &[ReadVariant<'t, T>]) -> Option<T> {
-        let best = self.listed_first(|| self.best_of(variants));
+        let best = self.listed_first(|| self.exact_first(|| self.best_of(variants)));
         let Some((undeclared, value)) = best else { return self.matches_none(variants) };
         self.tape.notes.count_undeclared(undeclared);
         Some(value)

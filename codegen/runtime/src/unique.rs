@@ -22,7 +22,7 @@ impl Value<'_> {
     fn repeats(self, parts: &Parts<impl Fn(Self, usize) -> Option<Self>>, message: &dyn fmt::Display) -> bool {
         let items = || self.tape.elements(self.node);
         let faults = self.tape.notes.faults();
-        let report = |node: u32| self.at(node).constraint::<()>(message);
+        let report = |node: u32| self.at(node).tolerates_or_notes(message);
         if items().nth(FEW).is_none() {
             for (count, node) in items().enumerate() {
                 let alike = |earlier| parts.are_alike(self.at(earlier), self.at(node));

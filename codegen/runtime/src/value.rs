@@ -68,6 +68,9 @@ macro_rules! integers {
             if let Some(integer) = integer.filter(|integer| minimum <= *integer && *integer <= maximum) {
                 return Some(integer);
             }
+            if integer.is_some() && self.tolerates() {
+                return integer;
+            }
             self.refuse_integer(i128::from(minimum), i128::from(maximum))
         }
         /// An integer with inclusive limits that is a multiple of `of`.
@@ -76,7 +79,7 @@ macro_rules! integers {
             if integer.checked_rem(of) == Some(0) {
                 return Some(integer);
             }
-            self.constraint(&error_text::multiple_of(of))
+            self.tolerates_or_notes(&error_text::multiple_of(of)).then_some(integer)
         }
     )* };
 }
@@ -174,10 +177,8 @@ impl<'t> Value<'t> {
             return Some(text.into());
         }
         let text = self.str()?;
-        if crate::pattern::fits(&text, min, max) {
-            return Some(text.into());
-        }
-        self.constraint(&error_text::characters(min, max))
+        let fits = crate::pattern::fits(&text, min, max) || self.tolerates_or_notes(&error_text::characters(min, max));
+        fits.then(|| text.into())
     }
     /// A string with constraints.
     pub fn text_where(self, text: &Text) -> Option<String> {

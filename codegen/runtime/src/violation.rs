@@ -43,6 +43,8 @@ pub struct Invalid {
     pub(crate) violations: Vec<Violation>,
     pub(crate) more_shape: usize,
     pub(crate) more_constraint: usize,
+    /// Set for an item of a response stream that a tolerant client accepts.
+    pub(crate) is_tolerable: bool,
 }
 
 impl Invalid {
@@ -61,7 +63,7 @@ impl Invalid {
             ViolationKind::Shape => (self.more_shape, 0),
             ViolationKind::Constraint => (0, self.more_constraint),
         };
-        (!violations.is_empty()).then_some(Self { violations, more_shape, more_constraint })
+        (!violations.is_empty()).then_some(Self { violations, more_shape, more_constraint, ..*self })
     }
     /// A sentence for each violation, and the number of those that are not listed.
     pub fn sentences(&self) -> Vec<String> {

@@ -276,6 +276,27 @@ fn a_new_project_that_builds_on_one_machine_only_gets_a_warning() {
 }
 
 #[test]
+fn tolerance_is_saved_and_opens_enumerations_unless_they_are_stated() {
+    let folder = folder("tolerant");
+    let document = "openapi: 3.1.0\ninfo: { title: A, version: 1.0.0 }\npaths: { /a: { get: { responses: { '200': \
+                    { description: A, content: { application/json: { schema: { type: string, enum: [a, b] } } } } } } } }";
+    std::fs::write(folder.join("openapi.yaml"), document).unwrap();
+    let generate = |arguments: &str| {
+        let arguments: Vec<&str> = arguments.split(' ').collect();
+        let output = counterpart(&folder, &[&["generate", "openapi.yaml", "--output"], &*arguments].concat());
+        assert_eq!(code(&output), Some(0), "{}", text(&output));
+        let has = |file, part| std::fs::read_to_string(folder.join(arguments[0]).join(file)).unwrap().contains(part);
+        let has_note = text(&output).contains("`--tolerant` applies to this run only");
+        [has("src/client.rs", ".tolerant()"), has("src/types.rs", "Unrecognized"), has_note]
+    };
+    assert_eq!(generate("saved --tolerant"), [true, true, false]);
+    assert_eq!(generate("saved"), [true, true, false]);
+    assert_eq!(generate("saved --enums closed"), [true, false, false]);
+    assert_eq!(generate("strict"), [false, false, false]);
+    assert_eq!(generate("strict --tolerant"), [true, true, true]);
+}
+
+#[test]
 fn an_option_that_is_not_saved_gets_a_note() {
     let folder = folder("unsaved");
     let has_note = |interface: &str| {

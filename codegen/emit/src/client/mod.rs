@@ -60,21 +60,23 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
     sheet.line("pub struct Client(counterpart::client::Client);");
     sheet.blank();
     sheet.open("impl Client {");
+    let (kind, tolerant) = if modules.is_tolerant { ("tolerant ", ".tolerant()") } else { ("", "") };
+    let lead = Paragraphs::sentence(format!("Creates a {kind}client that sends its requests over `transport`."));
     if modules.is_published {
         let docs = format!(
             "`version` is the one that the calling code was written for: `version::{}`.",
             contract.version.rust
         );
-        sheet.docs(&Paragraphs::sentence("Creates a client that sends its requests over `transport`.").and(docs));
+        sheet.docs(&lead.and(docs));
         sheet.open(format!(
             "pub fn new(transport: impl {transport} + 'static, version: impl version::Current) -> Self {{"
         ));
         sheet.line("drop(version);");
     } else {
-        sheet.docs(&Paragraphs::sentence("Creates a client that sends its requests over `transport`."));
+        sheet.docs(&lead);
         sheet.open(format!("pub fn new(transport: impl {transport} + 'static) -> Self {{"));
     }
-    sheet.line("Self(counterpart::client::Client::new(transport))");
+    sheet.line(format!("Self(counterpart::client::Client::new(transport){tolerant})"));
     sheet.close("}");
     sheet.blank();
     sheet.docs(&Paragraphs::sentence("Replaces the options."));

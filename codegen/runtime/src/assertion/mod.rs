@@ -127,7 +127,15 @@ pub enum Assertion {
 impl Value<'_> {
     /// Evaluates a schema and records its violations.
     pub fn assert(self, rules: Rules) -> bool {
-        all(self, rules, None)
+        if !self.is_tolerant() {
+            return all(self, rules, None);
+        }
+        // The outcome only matters for the choice between the variants of a union.
+        if self.tape.notes.is_quiet() {
+            let _excuse = self.excuse();
+            all(self, rules, None);
+        }
+        true
     }
 }
 

@@ -3,6 +3,7 @@
 use super::error::CallError;
 use super::incoming::{Failure, Incoming, Side};
 use super::send::{Core, UnsentCall, head};
+use crate::decode::Mode;
 use crate::message::{Read, RequestSpec};
 use http::{HeaderName, HeaderValue};
 use std::error::Error;
@@ -27,6 +28,7 @@ use std::time::Duration;
 #[must_use = "a call is sent when it is awaited"]
 pub struct CallFuture<'c, R, E> {
     state: State<'c>,
+    mode: Mode,
     outcome: PhantomData<fn() -> (R, E)>,
 }
 
@@ -37,7 +39,7 @@ enum State<'c> {
 
 impl<'c, R, E> CallFuture<'c, R, E> {
     pub(super) fn new(call: UnsentCall<'c>) -> Self {
-        Self { state: State::Unsent(Some(Box::new(call))), outcome: PhantomData }
+        Self { mode: call.client.mode(), state: State::Unsent(Some(Box::new(call))), outcome: PhantomData }
     }
 
     /// Replaces the timeout of the client's options for this call. It applies to each attempt.
@@ -92,11 +94,12 @@ impl State<'_> {
 impl<R: Read, E: Read> Future for CallFuture<'_, R, E> {
     type Output = Result<R, CallError<E>>;
     fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
+        let mode = self.mode;
         self.state.poll(context).map(|incoming| {
             let incoming = incoming?;
             match incoming.side {
-                Side::Response => Ok(incoming.read()?),
-                Side::Problem => Err(CallError::Problem(incoming.read()?)),
+                Side::Response => Ok(incoming.read(mode)?),
+                Side::Problem => Err(CallError::Problem(incoming.read(mode)?)),
             }
         })
     }

@@ -2,7 +2,7 @@
 
 use crate::body::BodyError;
 use crate::message::media::essence;
-use crate::message::plain_text;
+use crate::message::{ProblemStatus, plain_text};
 use crate::tape::Tape;
 use crate::value::Value;
 use crate::violation::DecodeError;
@@ -53,7 +53,7 @@ pub struct DecodeFailure {
     pub status: StatusCode,
     /// The header fields.
     pub headers: HeaderMap,
-    /// The violations, one sentence each.
+    /// The violations, one sentence each. If a tolerant client accepts the response, a last sentence says so.
     pub sentences: Vec<String>,
     /// The error that decoding the body returned.
     pub error: Option<DecodeError>,
@@ -132,6 +132,18 @@ impl<E> CallError<E> {
     /// none that the contract explains.
     pub fn is_outcome_unknown(&self) -> bool {
         !self.is_not_sent() && !matches!(self, Self::Problem(_))
+    }
+}
+
+impl<E: ProblemStatus> CallError<E> {
+    /// The status code of the response; `None` if the request was not sent or no complete response arrived.
+    pub fn status(&self) -> Option<StatusCode> {
+        match self {
+            Self::Problem(problem) => StatusCode::from_u16(problem.status_code()).ok(),
+            Self::Undocumented(response) => Some(response.status),
+            Self::Decode(failure) => Some(failure.status),
+            Self::Transport(_) | Self::InvalidRequest(_) => None,
+        }
     }
 }
 

@@ -2,12 +2,13 @@
 
 use super::error::{CallError, DecodeFailure, TransportError, UndocumentedResponse};
 use crate::body::{Body, BodyError};
+use crate::decode::Mode;
+use crate::error_text;
 use crate::message::fields::{Fields, Sources};
 use crate::message::media::{choose_lenient, is_json};
 use crate::message::reader::Faults;
 use crate::message::received::{Message, Received};
 use crate::message::{Read, ResponseSpec, Retry};
-use crate::tape::Tape;
 use crate::value::Value;
 use bytes::Bytes;
 use http::header::CONTENT_TYPE;
@@ -155,9 +156,9 @@ impl Awaited {
     /// The first response with the code and the media type that were received.
     fn chosen(&self, body: &Bytes) -> Option<(Candidate, usize)> {
         let media_type = self.head.media_type();
-        // the body is only parsed here if a code has to be found in it
+        // the body is only parsed here if a code has to be found in it; decoding then judges a byte order mark
         let coded = self.candidates.iter().any(|candidate| candidate.spec.code.is_some());
-        let tape = if coded && media_type.is_none_or(is_json) { Tape::new(body).ok() } else { None };
+        let tape = if coded && media_type.is_none_or(is_json) { Mode::Tolerant.tape(body).ok() } else { None };
         let code = |name: &str| {
             tape.as_ref().and_then(|tape| Value::root(tape).get(name)).and_then(crate::message::plain_text)
         };
@@ -189,17 +190,21 @@ fn undecoded(head: Head, sentences: Vec<String>, error: Option<crate::DecodeErro
 
 impl Incoming {
     /// Decodes the response.
-    pub(super) fn read<T: Read>(self) -> Result<T, Failure> {
-        match self.message.read(T::read) {
+    pub(super) fn read<T: Read>(self, mode: Mode) -> Result<T, Failure> {
+        match self.message.read(mode, T::read) {
             Ok(read) => Ok(read),
-            Err(faults) => Err(self.failure(faults)),
+            Err(faults) => {
+                let is_tolerable = !mode.is_tolerant() && self.message.read(Mode::Trial, T::read).is_ok();
+                Err(self.failure(faults, is_tolerable.then_some(error_text::TOLERABLE)))
+            }
         }
     }
-    fn failure(self, faults: Faults) -> Failure {
+    fn failure(self, faults: Faults, advice: Option<&str>) -> Failure {
         let mut sentences = faults.sentences(self.spec.fields);
         if sentences.is_empty() {
             sentences.push("the body is missing".to_owned());
         }
+        sentences.extend(advice.map(str::to_owned));
         undecoded(self.head, sentences, faults.content, self.body)
     }
     /// The retry policy, if the response is a problem with one.

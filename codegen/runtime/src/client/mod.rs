@@ -24,10 +24,12 @@ mod wait;
 
 #[cfg(feature = "reqwest-no-tls")]
 pub use self::reqwest::ReqwestTransport;
+#[doc(inline)]
+pub use crate::message::ProblemStatus;
 pub use call_future::CallFuture;
 pub use credential::Credential;
 pub use error::{CallError, DecodeFailure, TransportError, UndocumentedResponse, WaitError};
-pub use options::{ClientOptions, RetryPolicy};
+pub use options::{ClientOptions, RetryPolicy, Tolerance};
 pub use pages::Pages;
 pub use test_double::TestDouble;
 pub use token_source::{AccessToken, TokenSource};
@@ -40,6 +42,7 @@ pub use crate::legacy::client::*;
 use self::incoming::ExpectedResponses;
 use self::outgoing::Outgoing;
 use self::send::UnsentCall;
+use crate::decode::Mode;
 use crate::message::{Draft, Read, Request, RequestSpec, Response, Write};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -49,6 +52,8 @@ use std::sync::Arc;
 struct Inner {
     transport: Arc<dyn Transport>,
     options: ClientOptions,
+    /// It is not among the options, because those are replaced as a whole.
+    generated_mode: Mode,
     /// Credentials by scheme name.
     credentials: BTreeMap<&'static str, Credential>,
 }
@@ -61,7 +66,12 @@ impl Client {
     /// Creates a client that sends its requests through `transport`.
     pub fn new(transport: impl Transport + 'static) -> Self {
         let (transport, options, credentials) = (Arc::new(transport), ClientOptions::default(), BTreeMap::new());
-        Self(Arc::new(Inner { transport, options, credentials }))
+        Self(Arc::new(Inner { transport, options, generated_mode: Mode::Lenient, credentials }))
+    }
+    /// Makes the client tolerant, unless its [options](ClientOptions::tolerance) state otherwise.
+    #[must_use]
+    pub fn tolerant(self) -> Self {
+        self.change(|inner| inner.generated_mode = Mode::Tolerant)
     }
     /// Replaces the default options.
     #[must_use]
@@ -74,6 +84,13 @@ impl Client {
         self.change(|inner| {
             inner.credentials.insert(scheme, credential);
         })
+    }
+    fn mode(&self) -> Mode {
+        match self.0.options.tolerance {
+            Tolerance::AsGenerated => self.0.generated_mode,
+            Tolerance::Strict => Mode::Lenient,
+            Tolerance::Tolerant => Mode::Tolerant,
+        }
     }
     fn change(self, change: impl FnOnce(&mut Inner)) -> Self {
         let mut inner = Arc::unwrap_or_clone(self.0);

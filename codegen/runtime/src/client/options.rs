@@ -19,6 +19,8 @@ pub struct ClientOptions {
     /// [`CallError::InvalidRequest`](super::CallError::InvalidRequest) instead of sending them. Streamed bodies are not
     /// checked. Default: `false`.
     pub validates_requests: bool,
+    /// The treatment of responses that depart from the contract.
+    pub tolerance: Tolerance,
     /// Whether to retry calls whose problem allows it, and those that `retry_policy` covers.
     pub retries: bool,
     /// Retries of idempotent calls after temporary failures; none if `None`, which is the default.
@@ -36,12 +38,28 @@ impl Default for ClientOptions {
             stream_timeout: None,
             body_limit: 64 << 20,
             validates_requests: false,
+            tolerance: Tolerance::AsGenerated,
             retries: true,
             retry_policy: None,
             longest_delay: Duration::from_mins(1),
             headers: http::HeaderMap::new(),
         }
     }
+}
+
+/// The treatment of responses that depart from the contract.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[non_exhaustive]
+pub enum Tolerance {
+    /// Tolerant if the client was generated with `--tolerant`, and otherwise strict.
+    #[default]
+    AsGenerated,
+    /// They are errors.
+    Strict,
+    /// They are accepted as far as the generated types can hold them: values beyond limits, other spellings of formats,
+    /// `null` for optional properties, and undeclared properties. Values that an enumeration does not list need open
+    /// enumerations, which `--tolerant` generates.
+    Tolerant,
 }
 
 /// Retries of idempotent calls after temporary failures: a broken connection, a timeout, or a response with the status

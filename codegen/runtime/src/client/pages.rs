@@ -38,6 +38,11 @@ impl Client {
     ) -> Pages<'_, Q, R, E, I, P> {
         Pages { client: self, request, turn, split, call: None, items: VecDeque::new(), ended: false }
     }
+
+    /// Some servers mark the last page with an empty cursor. Sending it back would start the list again.
+    fn is_end<P>(&self, next: &Cursor<P>) -> bool {
+        self.mode().is_tolerant() && next.as_str() == Some("")
+    }
 }
 
 impl<Q, R, E, I, P> Unpin for Pages<'_, Q, R, E, I, P> {}
@@ -76,11 +81,11 @@ where
             this.call = None;
             match outcome.map(this.split) {
                 // an empty page is not necessarily the last one
-                Ok(Some((items, Some(next)))) => {
+                Ok(Some((items, Some(next)))) if !client.is_end(&next) => {
                     this.items = items.into();
                     (this.turn)(&mut this.request, next);
                 }
-                Ok(Some((items, None))) => {
+                Ok(Some((items, _))) => {
                     this.items = items.into();
                     this.ended = true;
                 }

@@ -27,8 +27,8 @@ impl AsRef<[u8]> for Base64 {
 }
 impl Decode for Base64 {
     fn decode(value: Value<'_>) -> Option<Self> {
-        let bytes = Self::parse(&value.str()?);
-        if bytes.is_some() { bytes } else { value.constraint(&Format::Base64.message()) }
+        let text = value.str()?;
+        Self::parse(&text).or_else(|| value.respelled(Format::Base64, || super::spellings::base64(&text).map(Self)))
     }
 }
 impl Encode for Base64 {

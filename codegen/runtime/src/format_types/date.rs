@@ -1,21 +1,26 @@
 //! `format: date` and `format: time`.
 
+use super::spellings::Timestamp;
 use counterpart_formats::Format;
 use counterpart_formats::date_time::{is_date, is_time, parse_date};
 
 super::validated_string! {
-    /// A date without a time, such as `2026-02-28`.
-    pub struct Date: Format::Date, is_date;
+    /// A date without a time, such as `2026-02-28`. From a tolerant client, it can have a time.
+    pub struct Date: Format::Date, is_date, is_timestamp;
 }
 
 super::validated_string! {
-    /// A time of day with its offset from UTC, such as `12:30:00Z`.
-    pub struct Time: Format::Time, is_time;
+    /// A time of day with its offset from UTC, such as `12:30:00Z`. From a tolerant client, it can be any text.
+    pub struct Time: Format::Time, is_time, super::any_text;
 }
 
 impl Date {
     /// Year, month and day. Months and days start at 1.
     pub fn parts(&self) -> (u32, u32, u32) {
-        parse_date(self.0.as_bytes()).unwrap_or_default()
+        parse_date(self.0.as_bytes()).or_else(|| Some(Timestamp::parse(&self.0)?.date)).unwrap_or_default()
     }
+}
+
+fn is_timestamp(text: &str) -> bool {
+    Timestamp::parse(text).is_some()
 }

@@ -1,5 +1,6 @@
 //! `format: date-time`.
 
+use super::spellings::Timestamp;
 use crate::{Invalid, ViolationKind};
 use counterpart_formats::Format;
 use counterpart_formats::date_time::{date_from_days, parse_date_time};
@@ -28,6 +29,9 @@ impl DateTime {
     fn parse(text: &str) -> Option<Self> {
         parse_date_time(text).map(|instant| Self { text: text.into(), instant })
     }
+    fn parse_tolerantly(text: &str) -> Option<Self> {
+        Timestamp::parse(text).map(|timestamp| Self { text: text.into(), instant: timestamp.instant })
+    }
     /// The current time of the system clock.
     pub fn now() -> Self {
         Self::try_from(SystemTime::now()).unwrap_or_else(|_| Self::of(0, 0))
@@ -35,6 +39,11 @@ impl DateTime {
     /// The string as it was received or written.
     pub fn as_str(&self) -> &str {
         &self.text
+    }
+    /// Whether the string has an offset from UTC. Only tolerant clients accept one without, which then counts as UTC in
+    /// conversions and comparisons.
+    pub fn has_offset(&self) -> bool {
+        Timestamp::parse(&self.text).is_none_or(|timestamp| timestamp.has_offset)
     }
     /// Whole seconds since 1970-01-01T00:00:00Z.
     pub fn unix_seconds(&self) -> i64 {
@@ -120,7 +129,7 @@ impl Hash for DateTime {
     }
 }
 
-super::string_traits!(DateTime, DateTime::parse, Format::DateTime);
+super::string_traits!(DateTime, DateTime::parse, DateTime::parse_tolerantly, Format::DateTime);
 
 #[cfg(test)]
 mod tests {

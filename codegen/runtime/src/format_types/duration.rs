@@ -1,18 +1,20 @@
 //! `format: duration`.
 
 use counterpart_formats::Format;
-use counterpart_formats::duration::{self, is_duration};
+use counterpart_formats::duration::is_duration;
 
 super::validated_string! {
-    /// A duration, such as `P1DT12H`.
-    pub struct Duration: Format::Duration, is_duration;
+    /// A duration, such as `P1DT12H`. From a tolerant client, it can be any text.
+    pub struct Duration: Format::Duration, is_duration, super::any_text;
 }
 
 impl Duration {
     /// Converts the duration, unless it contains years or months, which have no fixed length, or is too long.
+    ///
+    /// Of the texts that only tolerant clients accept, it converts ISO 8601 (`PT1H0.5S`) and the `TimeSpan` of .NET
+    /// (`1.02:03:04.5`), unless they are negative.
     pub fn to_std(&self) -> Option<std::time::Duration> {
-        let duration = duration::parse(&self.0)?;
-        duration.seconds.filter(|_| duration.months == Some(0)).map(std::time::Duration::from_secs)
+        super::spellings::duration(&self.0)
     }
     /// Creates a duration of whole seconds. The format has no fractions.
     pub fn from_secs(seconds: u64) -> Self {

@@ -11,8 +11,8 @@ fn parse_uuid(text: &str) -> Option<Uuid> {
 
 impl Decode for Uuid {
     fn decode(value: Value<'_>) -> Option<Self> {
-        let uuid = parse_uuid(&value.str()?);
-        if uuid.is_some() { uuid } else { value.constraint(&Format::Uuid.message()) }
+        let text = value.str()?;
+        parse_uuid(&text).or_else(|| value.respelled(Format::Uuid, || Uuid::try_parse(&text).ok()))
     }
 }
 impl Encode for Uuid {
@@ -22,11 +22,11 @@ impl Encode for Uuid {
 }
 
 macro_rules! address {
-    ($type:ident, $format:path) => {
+    ($type:ident, $format:path, $parse_tolerantly:path) => {
         impl Decode for $type {
             fn decode(value: Value<'_>) -> Option<Self> {
-                let address = value.str()?.parse().ok();
-                if address.is_some() { address } else { value.constraint(&$format.message()) }
+                let text = value.str()?;
+                text.parse().ok().or_else(|| value.respelled($format, || $parse_tolerantly(&text)))
             }
         }
         impl Encode for $type {
@@ -36,5 +36,5 @@ macro_rules! address {
         }
     };
 }
-address!(Ipv4Addr, Format::Ipv4);
-address!(Ipv6Addr, Format::Ipv6);
+address!(Ipv4Addr, Format::Ipv4, super::spellings::ipv4);
+address!(Ipv6Addr, Format::Ipv6, super::spellings::ipv6);

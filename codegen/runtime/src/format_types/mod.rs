@@ -7,6 +7,7 @@ mod date;
 mod date_time;
 mod duration;
 mod external;
+mod spellings;
 mod uri;
 
 pub use base64::Base64;
@@ -21,13 +22,18 @@ use counterpart_formats::Format;
 impl Value<'_> {
     /// Whether a string has a format; notes a violation if not.
     pub(crate) fn has_format(self, format: Format, text: &str) -> bool {
-        format.is_match(text) || self.constraint::<()>(&format.message()).is_some()
+        format.is_match(text) || self.tolerates_or_notes(&format.message())
     }
 }
 
-/// Declares a type that keeps the validated string as it was received.
+/// For types that need nothing but the text.
+fn any_text(_: &str) -> bool {
+    true
+}
+
+/// Declares a type that keeps the validated string as it was received. Tolerant clients accept what `$is_tolerable` does.
 macro_rules! validated_string {
-    ($(#[$meta:meta])* pub struct $name:ident: $format:path, $is_valid:path;) => {
+    ($(#[$meta:meta])* pub struct $name:ident: $format:path, $is_valid:path, $is_tolerable:path;) => {
         $(#[$meta])*
         #[derive(Clone, PartialEq, Eq, Hash, PartialOrd, Ord)]
         pub struct $name(Box<str>);
@@ -37,13 +43,18 @@ macro_rules! validated_string {
                 &self.0
             }
         }
-        crate::format_types::string_traits!($name, |text| $is_valid(text).then(|| $name(text.into())), $format);
+        crate::format_types::string_traits!(
+            $name,
+            |text| $is_valid(text).then(|| $name(text.into())),
+            |text| $is_tolerable(text).then(|| $name(text.into())),
+            $format
+        );
     };
 }
 
 /// Implements the traits of a type that is parsed from a string and written as one.
 macro_rules! string_traits {
-    ($name:ident, $parse:expr, $format:path) => {
+    ($name:ident, $parse:expr, $parse_tolerantly:expr, $format:path) => {
         impl std::str::FromStr for $name {
             type Err = crate::Invalid;
             fn from_str(text: &str) -> Result<Self, crate::Invalid> {
@@ -54,8 +65,9 @@ macro_rules! string_traits {
         impl crate::Decode for $name {
             fn decode(value: crate::Value<'_>) -> Option<Self> {
                 let parse: fn(&str) -> Option<Self> = $parse;
-                let parsed = parse(&value.str()?);
-                if parsed.is_some() { parsed } else { value.constraint(&$format.message()) }
+                let parse_tolerantly: fn(&str) -> Option<Self> = $parse_tolerantly;
+                let text = value.str()?;
+                parse(&text).or_else(|| value.respelled($format, || parse_tolerantly(&text)))
             }
         }
         impl crate::Encode for $name {

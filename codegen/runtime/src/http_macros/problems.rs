@@ -47,6 +47,17 @@ macro_rules! problems {
                 ]))?
             ),*];
         }
+        impl $crate::message::ProblemStatus for $name {
+            fn status_code(&self) -> u16 {
+                $($($($($crate::__return_status!(self $variant $field $field_place);)*)?)?)*
+                match *self {
+                    $(
+                        $(Self::$coded(_) => <$problem>::STATUS,)?
+                        $(Self::$variant { .. } => $crate::message::Statuses::of(stringify!($status)).typical(),)?
+                    )*
+                }
+            }
+        }
         $crate::__error_conversions! { $name $($legacy)? }
         $crate::__on_server! {
         impl $crate::message::Write for $name {
@@ -89,6 +100,18 @@ macro_rules! problems {
             }
         }
     };
+}
+
+/// A variant for a range of status codes has the actual one in a field.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __return_status {
+    ($this:ident $variant:ident $field:ident status) => {
+        if let Self::$variant { $field, .. } = *$this {
+            return $field;
+        }
+    };
+    ($($other:tt)*) => {};
 }
 
 /// Lets handlers use `?` with a problem or an error enum.

@@ -4,9 +4,11 @@ use super::Parameter;
 use super::fields::{FieldFault, Fields, State};
 use super::received::{Message, Received};
 use crate::body::Body;
+use crate::decode::Mode;
 use crate::error_text;
 use crate::streams::{Events, Lines};
 use crate::tape::Tape;
+use crate::tolerance::Excuse;
 use crate::value::Value;
 use crate::violation::{DecodeError, Invalid, ViolationKind};
 
@@ -16,6 +18,7 @@ pub struct Reader<'t> {
     fields: FieldReader<'t>,
     content: Option<Value<'t>>,
     variant: usize,
+    mode: Mode,
 }
 
 /// The fields that have not been read yet.
@@ -25,6 +28,8 @@ struct FieldReader<'t> {
     index: usize,
     node: u32,
     missing: Vec<FieldFault>,
+    /// For the field that is being read.
+    excuse: Option<Excuse<'t>>,
 }
 
 /// Everything that is wrong with a message.
@@ -57,9 +62,10 @@ impl Faults {
 
 impl<'t> FieldReader<'t> {
     fn new(fields: &'t Fields, tape: Option<&'t Tape<'t>>) -> Self {
-        Self { fields, tape, index: 0, node: 1, missing: Vec::new() }
+        Self { fields, tape, index: 0, node: 1, missing: Vec::new(), excuse: None }
     }
     fn next(&mut self) -> (State, Option<Value<'t>>) {
+        self.excuse = None;
         let state = self.fields.state(self.index);
         self.index += 1;
         let Some(tape) = self.tape.filter(|_| matches!(state, State::Value | State::Opened)) else {
@@ -74,9 +80,13 @@ impl<'t> FieldReader<'t> {
         let (index, message) = (self.index.saturating_sub(1), error_text::REQUIRED.to_owned());
         self.missing.push(FieldFault { index, pointer: String::new(), message, kind: ViolationKind::Constraint });
     }
-    fn bodies(&mut self) -> Vec<Body> {
+    fn bodies(&mut self, mode: Mode) -> Vec<Body> {
         let index = self.index;
         self.index += 1;
+        // The read before a trial has taken the bodies.
+        if mode == Mode::Trial && self.fields.state(index) == State::Bytes {
+            return vec![Body::empty()];
+        }
         let mut bodies = self.fields.bodies.lock().unwrap_or_else(std::sync::PoisonError::into_inner);
         bodies.extract_if(.., |(owner, _)| *owner == index).map(|(_, body)| body).collect()
     }
@@ -91,9 +101,13 @@ impl<'t> Reader<'t> {
         }
         value
     }
-    /// The next field, if it was sent.
+    /// The next field, if it was sent. A tolerant client reads `null` and the empty text as absent, unless they are valid.
     pub fn optional(&mut self) -> Option<Value<'t>> {
-        self.fields.next().1
+        let value = self.fields.next().1?;
+        if value.is_tolerant() && matches!(value.tape.raw(value.node), "null" | r#""null""# | r#""""#) {
+            self.fields.excuse = Some(value.excuse());
+        }
+        Some(value)
     }
     /// Whether the last field is a cursor that was unsealed.
     pub fn is_opened(&self) -> bool {
@@ -122,15 +136,19 @@ impl<'t> Reader<'t> {
     /// The content as a stream of bytes.
     pub fn bytes(&mut self) -> Option<Body> {
         self.fields.index += 1;
-        self.message.received.stream()
+        match (&self.message.received, self.mode) {
+            // The read before a trial has taken the stream.
+            (Received::Stream(_), Mode::Trial) => Some(Body::empty()),
+            (received, _) => received.stream(),
+        }
     }
     /// The content as server-sent events.
     pub fn events<T: 'static>(&mut self, plain: bool, read: fn(Value<'_>) -> Option<T>) -> Option<Events<T>> {
-        self.bytes().map(|body| Events::read(body, plain, (read, self.message.mode())))
+        self.bytes().map(|body| Events::read(body, plain, (read, self.mode)))
     }
     /// The content as JSON lines.
     pub fn lines<T: 'static>(&mut self, read: fn(Value<'_>) -> Option<T>) -> Option<Lines<T>> {
-        self.bytes().map(|body| Lines::read(body, (read, self.message.mode())))
+        self.bytes().map(|body| Lines::read(body, (read, self.mode)))
     }
     /// The content as an enum over its media types.
     pub fn choice<T>(&mut self, read: fn(&mut Self) -> Option<T>) -> Option<T> {
@@ -146,8 +164,7 @@ impl<'t> Reader<'t> {
         self.fields.index += 1;
         let Received::Parts(parts) = &self.message.received else { return None };
         let tape = self.content.map(|value| value.tape);
-        let mut reader =
-            Self { message: self.message, fields: FieldReader::new(parts, tape), content: None, variant: 0 };
+        let mut reader = Self { fields: FieldReader::new(parts, tape), content: None, variant: 0, ..*self };
         let found = read(&mut reader);
         // missing parts are faults of the content
         self.fields
@@ -157,7 +174,7 @@ impl<'t> Reader<'t> {
     }
     /// The next part as bytes. Records a fault if it is missing.
     pub fn required_bytes(&mut self) -> Option<Body> {
-        let bodies = self.fields.bodies();
+        let bodies = self.fields.bodies(self.mode);
         if bodies.is_empty() {
             self.fields.missing();
         }
@@ -165,7 +182,7 @@ impl<'t> Reader<'t> {
     }
     /// The next part as bytes, if it was sent.
     pub fn optional_bytes(&mut self) -> Option<Body> {
-        let bodies = self.fields.bodies();
+        let bodies = self.fields.bodies(self.mode);
         self.once(bodies)
     }
     fn once(&mut self, bodies: Vec<Body>) -> Option<Body> {
@@ -178,11 +195,11 @@ impl<'t> Reader<'t> {
     }
     /// All parts with the next name, as bytes.
     pub fn repeated_bytes(&mut self) -> Option<Vec<Body>> {
-        Some(self.fields.bodies())
+        Some(self.fields.bodies(self.mode))
     }
     /// All parts with the next name, as bytes. Records a fault if there are none.
     pub fn some_bytes(&mut self) -> Option<Vec<Body>> {
-        let bodies = self.fields.bodies();
+        let bodies = self.fields.bodies(self.mode);
         if bodies.is_empty() {
             self.fields.missing();
         }
@@ -207,20 +224,26 @@ pub(crate) const PARTS: usize = 1 << 20;
 impl Message {
     /// Runs a function that reads the message, and returns the faults that it found.
     pub(crate) fn visit(&self, visit: &mut dyn FnMut(&mut Reader<'_>)) -> Faults {
+        // Requests have no status code.
+        self.visit_in(if self.status == 0 { Mode::Strict } else { Mode::Lenient }, visit)
+    }
+
+    fn visit_in(&self, mode: Mode, visit: &mut dyn FnMut(&mut Reader<'_>)) -> Faults {
         let unreadable = |error| Faults { fields: Vec::new(), content: Some(DecodeError::Syntax(error)) };
-        let content_tape = match self.received.json().map(Tape::new).transpose() {
+        let content_tape = match self.received.json().map(|json| mode.tape(json)).transpose() {
             Ok(tape) => tape,
             Err(error) => return unreadable(error),
         };
-        let tape = self.fields.tape();
-        content_tape.iter().chain(&tape).for_each(|tape| tape.mode.set(self.mode()));
+        let tape = self.fields.tape().inspect(|tape| tape.mode.set(mode));
         let mut reader = Reader {
             message: self,
             fields: FieldReader::new(&self.fields, tape.as_ref()),
             content: content_tape.as_ref().map(Value::root),
             variant: self.variant,
+            mode,
         };
         visit(&mut reader);
+        reader.fields.excuse = None;
         let missing = std::mem::take(&mut reader.fields.missing);
         self.faults(missing, tape.as_ref(), content_tape.as_ref())
     }
@@ -252,9 +275,9 @@ impl Message {
 
     /// Decodes the message.
     #[cfg(feature = "client")]
-    pub(crate) fn read<T>(&self, read: fn(&mut Reader<'_>) -> Option<T>) -> Result<T, Faults> {
+    pub(crate) fn read<T>(&self, mode: Mode, read: fn(&mut Reader<'_>) -> Option<T>) -> Result<T, Faults> {
         let mut found = None;
-        let faults = self.visit(&mut |reader| found = read(reader));
+        let faults = self.visit_in(mode, &mut |reader| found = read(reader));
         found.filter(|_| faults.is_empty()).ok_or(faults)
     }
 }

@@ -6,7 +6,6 @@ use super::pairs::{Pair, of_query};
 use super::unstyle::{push_exploded_object, push_pairs};
 use super::{Format, Kind, Media, Parameter, Style, charset, parts};
 use crate::body::Body;
-use crate::decode::Mode;
 use crate::error_text::parameter as parameter_text;
 use crate::violation::{DecodeError, Invalid, Violation, ViolationKind, step};
 use bytes::Bytes;
@@ -44,13 +43,6 @@ pub(crate) struct Message {
     /// The index of the media type.
     pub(crate) media: usize,
     pub(crate) received: Received,
-}
-
-impl Message {
-    /// Responses are read leniently. Requests have no status code.
-    pub(crate) fn mode(&self) -> Mode {
-        if self.status == 0 { Mode::Strict } else { Mode::Lenient }
-    }
 }
 
 impl Received {

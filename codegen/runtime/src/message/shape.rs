@@ -164,6 +164,12 @@ pub trait Response {
     const SPECS: &'static [ResponseSpec];
 }
 
+/// The error enum of an operation.
+pub trait ProblemStatus {
+    /// The status code of the response.
+    fn status_code(&self) -> u16;
+}
+
 /// A coded problem.
 pub trait CodedProblem {
     /// The description of the problem.

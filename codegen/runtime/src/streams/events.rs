@@ -1,7 +1,7 @@
 //! Server-sent events (WHATWG HTML, section 9.2).
 
 use super::buffer::{LineReader, MAX_LINE};
-use super::{Fine, Once, ReadItem, body, is_final, json};
+use super::{Fine, Once, ReadItem, body, is_final, json, read_item};
 use crate::body::{Body, BodyError};
 use crate::message::draft::Direction;
 use crate::writer::{Encode, encode};
@@ -200,16 +200,15 @@ impl<T> Reading<T> {
     fn event(&self, block: Block) -> Option<Result<Event<T>, BodyError>> {
         let data = block.data?;
         let data = data.strip_suffix('\n').unwrap_or(&data);
-        let (read, mode) = self.read;
         let read = if self.plain {
-            mode.read(&encode(data), read)
+            read_item(&encode(data), self.read)
         } else if data.trim() == "[DONE]" {
             return None;
         } else {
-            mode.read(data.as_bytes(), read)
+            read_item(data.as_bytes(), self.read)
         };
         let Block { id, name, retry, .. } = block;
-        Some(read.map(|data| Event { id, name, retry, data }).map_err(BodyError::Decode))
+        Some(read.map(|data| Event { id, name, retry, data }))
     }
 }
 

@@ -1,7 +1,7 @@
 //! JSON lines, including JSON text sequences (RFC 7464), which start each text with a record separator.
 
 use super::buffer::LineReader;
-use super::{Fine, Once, ReadItem, body, is_final, json};
+use super::{Fine, Once, ReadItem, body, is_final, json, read_item};
 use crate::body::{Body, BodyError};
 use crate::message::draft::Direction;
 use crate::writer::Encode;
@@ -69,9 +69,8 @@ impl<T> Stream for Reading<T> {
             match text {
                 Ok(text) if text.is_empty() => {}
                 text => {
-                    let (read, mode) = self.read;
-                    let value = text.and_then(|text| mode.read(&text, read).map_err(BodyError::Decode));
-                    self.ended = value.as_ref().is_err_and(|error| is_final(error, mode));
+                    let value = text.and_then(|text| read_item(&text, self.read));
+                    self.ended = value.as_ref().is_err_and(|error| is_final(error, self.read.1));
                     return Poll::Ready(Some(value.map_err(|error| self.lines.blame(error))));
                 }
             }

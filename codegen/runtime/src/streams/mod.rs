@@ -11,6 +11,7 @@ use crate::body::{Body, BodyError};
 use crate::decode::Mode;
 use crate::message::draft::Direction;
 use crate::value::Value;
+use crate::violation::DecodeError;
 use crate::writer::{Encode, written};
 use futures_core::Stream;
 use std::fmt;
@@ -20,6 +21,16 @@ use std::task::{Context, Poll};
 
 /// Decodes an item of a stream.
 type ReadItem<T> = (fn(Value<'_>) -> Option<T>, Mode);
+
+/// For an invalid item of a response, this also finds out whether tolerance would help.
+fn read_item<T>(json: &[u8], (read, mode): ReadItem<T>) -> Result<T, BodyError> {
+    mode.read(json, read).map_err(|mut error| {
+        if let (Mode::Lenient, DecodeError::Invalid(invalid)) = (mode, &mut error) {
+            invalid.is_tolerable = Mode::Trial.read(json, read).is_ok();
+        }
+        BodyError::Decode(error)
+    })
+}
 
 /// Returns true if reading ends with this error. Only a client may skip an item that violates the contract.
 fn is_final(error: &BodyError, mode: Mode) -> bool {

@@ -9,3 +9,4 @@ mod http;
 mod round_trips;
 mod serde;
 mod syntax;
+mod tolerant_values;

@@ -27,6 +27,7 @@ mod shop;
 mod streams;
 mod styles;
 mod surface;
+mod tolerance;
 mod transport;
 mod types;
 mod unions;

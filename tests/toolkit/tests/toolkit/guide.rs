@@ -68,6 +68,8 @@ struct Page {
     dependencies: String,
     /// Features of the generated crate.
     features: Vec<String>,
+    /// Arguments of `counterpart generate` after the document and the output folder.
+    options: Vec<String>,
     /// The output of the program.
     output: Option<String>,
 }
@@ -91,6 +93,9 @@ impl Page {
     }
 
     fn run(&mut self, command: &str) {
+        if let Some(options) = command.strip_prefix("counterpart generate openapi.yaml --output api ") {
+            self.options = options.split(' ').map(str::to_owned).collect();
+        }
         match command.strip_prefix("cargo add --path api --features ") {
             Some(features) => self.features.extend(features.split(',').map(str::to_owned)),
             None => self.dependencies.extend(dependency(command)),
@@ -127,12 +132,26 @@ impl Page {
         let runtime = Runtime::Path(root().join("codegen/runtime").display().to_string());
         let package = Package { name: format!("guide-{}-api", self.name), runtime, membership: Membership::Plain };
         let build = Build::new(folder.join(self.document().unwrap())).name("api").interface(Interface::V2);
+        let build = self.with_options(build, folder);
         let product = build.layout(Layout::Crate(package)).generate(&mut |_| ()).unwrap().into_product();
         let text = render::text(&product.diagnostics, &product.sources, render::Style::Plain);
         // For brevity, most pages document no response to invalid requests.
         let is_expected = |found: &Diagnostic| found.code == codes::policy::FAULT_UNANSWERED;
         assert!(!product.has_errors() && product.diagnostics.iter().all(is_expected), "{}.md:\n{text}", self.name);
         write::write(&folder.join("api"), &product.files).unwrap();
+    }
+
+    fn with_options(&self, mut build: Build, folder: &Path) -> Build {
+        let mut options = self.options.iter();
+        while let Some(option) = options.next() {
+            build = match option.as_str() {
+                "--tolerant" => build.tolerant(),
+                "--overlay" => build.overlay(folder.join(options.next().unwrap())),
+                "--tag" => build.tag(options.next().unwrap()),
+                _ => panic!("{}.md: the option `{option}` is not tested", self.name),
+            };
+        }
+        build
     }
 }
 

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::write::File;
-use counterpart_build::{Layout, Membership, Package, Runtime, Settings, generate};
+use counterpart_build::{Build, Layout, Membership, Package, Runtime};
 use counterpart_model::Contract;
 use counterpart_test_support::root;
 
@@ -32,7 +32,8 @@ pub fn all(folder: &Path, (set, version): (&'static str, &str)) -> Vec<Document>
         let name = name.file_name().expect("an entry has a name").to_string_lossy().into_owned();
         for path in entries(&folder.join(&name).join(version)) {
             let stem = path.file_stem().expect("a document has a name").to_string_lossy();
-            documents.push(Document::generate(set, &format!("{name}{}", stem.trim_start_matches("openapi")), &path));
+            let name = format!("{name}{}", stem.trim_start_matches("openapi"));
+            documents.push(Document::generate(set, &name, Build::new(&path)));
         }
     }
     documents
@@ -56,19 +57,13 @@ impl Document {
     ///
     /// If nothing is generated from the document.
     #[must_use]
-    pub fn generate(set: &'static str, name: &str, path: &Path) -> Self {
+    pub fn generate(set: &'static str, name: &str, build: Build) -> Self {
         let name = crate_name(name);
         let package = Package { name: name.clone(), runtime: runtime(), membership: Membership::Plain };
-        let settings = Settings {
-            shown: "openapi.json".to_owned(),
-            name: name.clone(),
-            published: Vec::new(),
-            layout: Layout::Crate(package),
-            command: "cargo test".to_owned(),
-            ..Settings::new(path)
-        };
-        let product = generate(&settings, &mut |_| ());
-        assert!(!product.files.is_empty(), "nothing is generated from {}", path.display());
+        let build = build.name(&name).shown("openapi.json").published(Vec::new()).command("cargo test");
+        let generation = build.layout(Layout::Crate(package)).generate(&mut |_| ());
+        let product = generation.expect("the options are valid").product;
+        assert!(!product.files.is_empty(), "nothing is generated for {name}");
         let contract = product.contract.expect("what is generated has a model");
         Self { set, name, contract, files: product.files }
     }

@@ -1,6 +1,7 @@
 //! Runs all scenarios of Spector and compares the score with `tests/toolkit/corpus/spector.tsv`.
 //!
-//! `COUNTERPART_WRITE=1` writes the new score to that file.
+//! Each run takes the documents of one OpenAPI version, and `cargo xtask soak` those of both.
+//! `COUNTERPART_WRITE=1` takes both, and writes the new score to that file.
 
 use std::path::Path;
 
@@ -9,6 +10,7 @@ use counterpart_spector_tests::score::{difference, rows, table};
 use counterpart_spector_tests::tools::Spector;
 use counterpart_spector_tests::workspace::build;
 use counterpart_test_support::components::component;
+use counterpart_test_support::random::sample_within;
 use counterpart_test_support::root;
 
 #[test]
@@ -18,19 +20,23 @@ fn the_score_matches_the_table() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("spector");
     let own = Path::new(env!("CARGO_MANIFEST_DIR")).join("documents");
     let folders = [&documents, &own];
-    let documents: Vec<_> = SETS.iter().flat_map(|set| folders.map(|folder| all(folder, *set))).flatten().collect();
+    let writes = std::env::var_os("COUNTERPART_WRITE").is_some();
+    let sets = if writes { SETS.to_vec() } else { sample_within(SETS.to_vec(), 1, |_| 1) };
+    let documents: Vec<_> = sets.iter().flat_map(|set| folders.map(|folder| all(folder, *set))).flatten().collect();
     let relay = build(&folder.join("relay"), "spector-relay", &documents);
     let path = root().join("tests/toolkit/corpus/spector.tsv");
     let expected = std::fs::read_to_string(&path).unwrap_or_default();
     let names: Vec<&str> = documents.iter().map(|document| document.name.as_str()).collect();
     let spector = Spector::start(&tools, &folder);
-    let found = SETS.iter().flat_map(|(set, _)| rows(set, &names, &spector.knock(&relay, set), &expected));
+    let found = sets.iter().flat_map(|(set, _)| rows(set, &names, &spector.knock(&relay, set), &expected));
     let found = table(&found.collect::<Vec<_>>());
-    if std::env::var_os("COUNTERPART_WRITE").is_some() {
+    if writes {
         std::fs::write(&path, &found).expect("the table can be written");
         return;
     }
-    let differences = difference(&expected, &found);
+    let is_sampled = |row: &&str| sets.iter().any(|(set, _)| row.starts_with(set));
+    let expected: Vec<String> = expected.lines().filter(is_sampled).map(str::to_owned).collect();
+    let differences = difference(&table(&expected), &found);
     assert!(
         differences.is_empty(),
         "{} says otherwise (logs: {}):\n{}",

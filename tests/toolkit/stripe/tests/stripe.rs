@@ -10,23 +10,43 @@ use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::Path;
 use std::process::Command;
 
+use counterpart_build::Build;
 use counterpart_spector_tests::documents::Document;
 use counterpart_spector_tests::tools::{reached, start};
 use counterpart_spector_tests::workspace::build;
 use counterpart_stripe_tests::{Body, SampleRequest, sample_requests};
 use counterpart_test_support::components::component;
 use counterpart_test_support::programs::Program;
+use counterpart_test_support::random::sample_within;
 use reqwest::blocking::{Client, multipart};
 
+/// The operations that `official_client.py` calls.
+const OF_THE_OFFICIAL_CLIENT: [&str; 9] = [
+    "DeleteCustomersCustomer",
+    "GetCustomers",
+    "GetCustomersCustomer",
+    "GetCustomersSearch",
+    "PostCustomers",
+    "PostCustomersCustomer",
+    "PostPaymentIntents",
+    "PostPaymentIntentsIntentConfirm",
+    "PostSubscriptions",
+];
+
+/// Compiling all operations takes minutes, so only `cargo xtask soak` does.
+const SAMPLED_OPERATIONS: u64 = 50;
+
 #[test]
-fn every_operation_and_the_official_client_work() {
+fn the_operations_and_the_official_client_work() {
     let (mock, python) = (component("COUNTERPART_STRIPE_MOCK"), component("COUNTERPART_STRIPE_PYTHON"));
     let (Some(mock), Some(python)) = (mock, python) else { return };
     let path = mock.join("spec3.json");
-    let relay = Relay::start(&mock, &path);
     let document = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();
     let requests = sample_requests(&document);
     assert!(requests.len() > 500, "{} operations", requests.len());
+    let requests = sample_within(requests, SAMPLED_OPERATIONS, |_| 1);
+    let operations = requests.iter().map(|request| request.operation.as_str()).chain(OF_THE_OFFICIAL_CLIENT);
+    let relay = Relay::start(&mock, operations.fold(Build::new(&path), Build::operation));
     let failures: Vec<String> = requests.iter().filter_map(|request| relay.send(request).err()).collect();
     assert!(failures.is_empty(), "{} of {} fail:\n{}", failures.len(), requests.len(), failures.join("\n"));
 
@@ -43,7 +63,7 @@ struct Relay {
 }
 
 impl Relay {
-    fn start(mock: &Path, document: &Path) -> Self {
+    fn start(mock: &Path, document: Build) -> Self {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("stripe");
         let program = build(&folder.join("relay"), "stripe-relay", &[Document::generate("stripe", "stripe", document)]);
         let [address, behind] = [free_address(), free_address()];

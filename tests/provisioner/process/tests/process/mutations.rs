@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use counterpart_provisioner_kit::{Level, RULES};
 use counterpart_provisioner_process_tests::{Relay, Report, World};
-use counterpart_test_support::random::{Random, seed};
+use counterpart_test_support::random::{Random, sample_or_all, seed};
 
 const FIXTURE: &str = concat!(
     include_str!("../../../../../server/provisioner/kit/directory.yaml"),
@@ -70,8 +70,7 @@ fn each_fault_breaks_its_rule_and_at_most_two_others() {
         assert!(check["curl"].is_string(), "{check}");
         assert!(findings.len() <= 3, "{id}: {findings:?}");
     };
-    // `cargo xtask test --all` plants every fault.
-    let share = if std::env::var_os("COUNTERPART_SLOW_TESTS").is_some() { 100 } else { 15 };
+    let share = sample_or_all(15, 100);
     let mut random = Random::new(seed());
     let rules: &Vec<_> = &RULES.iter().filter(|_| random.percent(share)).collect();
     assert!(!rules.is_empty());

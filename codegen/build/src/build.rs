@@ -7,6 +7,7 @@ use counterpart_emit::{Enums, Evolution, Interface, Layout, Options, Settings, S
 use counterpart_openapi::Selection;
 
 use crate::language::Language;
+use crate::own_types::{self, OwnTypes};
 use crate::product::{Generation, Stage};
 use crate::project::Project;
 use crate::usage::{self, UsageError};
@@ -30,6 +31,7 @@ pub struct Build {
     pub(crate) extern_packages: BTreeMap<String, String>,
     /// Values of `Cargo.toml` by crate.
     pub(crate) dependencies: BTreeMap<String, String>,
+    pub(crate) own: OwnTypes,
     pub(crate) selection: Selection,
     pub(crate) overlays: Vec<PathBuf>,
     pub(crate) name: Option<String>,
@@ -69,6 +71,7 @@ impl Build {
             includes: Vec::new(),
             extern_packages: BTreeMap::new(),
             dependencies: BTreeMap::new(),
+            own: OwnTypes::default(),
             selection: Selection::default(),
             overlays: Vec::new(),
             name: None,
@@ -110,8 +113,8 @@ impl Build {
         self
     }
 
-    /// Adds the crate of an [`extern_package`](Self::extern_package) to the manifest of a generated crate. `value` is
-    /// TOML, as in `Cargo.toml`: `"1.2"` with the quotes, or `{ path = "../types" }`.
+    /// Adds the crate of a type, a derive or an [`extern_package`](Self::extern_package) to a generated crate. `value`
+    /// is TOML, as in `Cargo.toml`: `"1.2"` with the quotes, or `{ path = "../types" }`.
     #[must_use]
     pub fn dependency(mut self, name: impl Into<String>, value: impl Into<String>) -> Self {
         self.dependencies.insert(name.into(), value.into());
@@ -260,6 +263,9 @@ impl Build {
             return Err(UsageError(generation.unknown_selections.join("\n")));
         }
         usage::check_extern_packages(self, &generation)?;
+        if let Some(contract) = generation.product.contract.as_ref().filter(|_| !generation.product.has_errors()) {
+            own_types::check_contract(self, contract)?;
+        }
         crate::dependencies::add(self, &mut generation.product.files)?;
         Ok(generation)
     }
@@ -281,6 +287,9 @@ impl Build {
         let mut settings = Settings::default();
         settings.interface = self.interface;
         settings.is_tolerant = self.is_tolerant;
+        settings.schema_types = self.own.schema_types();
+        settings.derives.clone_from(&self.own.derives);
+        settings.schema_derives.clone_from(&self.own.schema_derives);
         settings
     }
 

@@ -1,4 +1,4 @@
-//! The crates of extern packages in the manifest of a generated crate.
+//! The crates of the user in the manifest of a generated crate.
 
 use counterpart_emit::File;
 

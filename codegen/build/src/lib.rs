@@ -52,6 +52,7 @@
 mod build;
 mod dependencies;
 mod language;
+mod own_types;
 mod ownership;
 mod pipeline;
 mod product;
@@ -60,6 +61,7 @@ mod progenitor;
 mod project;
 mod publish;
 mod published;
+mod rust_path;
 mod script;
 mod settings;
 mod snapshot;
@@ -73,6 +75,7 @@ pub use counterpart_emit::{Enums, Interface, Layout, Membership, Package, Runtim
 pub use counterpart_progenitor::InterfaceStyle;
 pub use counterpart_proto::Role;
 pub use language::Language;
+pub use own_types::RustType;
 pub use product::{Changes, ContractFile, Generation, Product, Stage, triples};
 pub use project::{Project, ProjectKind, projects};
 pub use publish::{Publication, publish};

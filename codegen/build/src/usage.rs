@@ -52,10 +52,11 @@ pub(crate) fn language(inputs: &[PathBuf]) -> Result<Language, UsageError> {
 
 pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), UsageError> {
     use Language::{Crd, OpenApi, Proto};
-    let options: [(&str, bool, &[Language]); 11] = [
+    let options: [(&str, bool, &[Language]); 12] = [
         ("-I", !build.includes.is_empty(), &[Proto]),
         ("--extern-package", !build.extern_packages.is_empty(), &[Proto]),
-        ("--dependency", !build.dependencies.is_empty(), &[Proto]),
+        ("--dependency", !build.dependencies.is_empty(), &[OpenApi, Proto]),
+        (build.own.first_key().unwrap_or_default(), build.own.first_key().is_some(), &[OpenApi]),
         ("--tag", !build.selection.tags.is_empty(), &[OpenApi]),
         ("--operation", !build.selection.operations.is_empty(), &[OpenApi]),
         ("--overlay", !build.overlays.is_empty(), &[OpenApi]),
@@ -72,13 +73,17 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         let place = if language == Proto { "`version` in their declarations" } else { "`info.version`" };
         return Err(UsageError(format!("`--version` has no effect on {language}, which have {place}; remove it")));
     }
+    if build.layout == Layout::Modules && !build.dependencies.is_empty() {
+        return Err(without_effect("--dependency", &"modules, which use the dependencies of your crate"));
+    }
     match language {
         OpenApi if build.is_for_progenitor() => check_progenitor(build),
         OpenApi if build.is_tolerant && build.sides == Sides::Server => {
             Err(without_effect("--tolerant", &"servers, which are always strict"))
         }
         Proto => check_protos(build),
-        OpenApi | Crd => Ok(()),
+        OpenApi => crate::own_types::check_paths(build),
+        Crd => Ok(()),
     }
 }
 
@@ -86,6 +91,8 @@ fn check_progenitor(build: &Build) -> Result<(), UsageError> {
     let options = [
         ("--enums", build.enums == Some(Enums::Open)),
         ("--tolerant", build.is_tolerant),
+        ("--dependency", !build.dependencies.is_empty()),
+        (build.own.first_key().unwrap_or_default(), build.own.first_key().is_some()),
         ("--interface legacy", build.interface == Interface::Legacy),
     ];
     match options.iter().find(|(_, is_set)| *is_set) {
@@ -98,9 +105,6 @@ fn check_protos(build: &Build) -> Result<(), UsageError> {
     let is_missing = |folder: &&PathBuf| *folder != Path::new("") && !folder.is_dir();
     if let Some(folder) = build.includes.iter().find(is_missing) {
         return Err(UsageError(format!("the include folder `{}` does not exist or is not a folder", folder.display())));
-    }
-    if build.layout == Layout::Modules && !build.dependencies.is_empty() {
-        return Err(without_effect("--dependency", &"modules, which use the dependencies of your crate"));
     }
     for (package, module) in &build.extern_packages {
         if !package.split('.').all(is_identifier) {
@@ -139,7 +143,7 @@ fn is_within(package: &str, outer: &str) -> bool {
     package.strip_prefix(outer).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
 }
 
-fn is_identifier(name: &str) -> bool {
+pub(crate) fn is_identifier(name: &str) -> bool {
     name.starts_with(|first: char| !first.is_ascii_digit())
         && name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
 }

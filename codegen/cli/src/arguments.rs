@@ -140,7 +140,7 @@ pub(crate) struct Generate {
     /// Take the types of a package of protos from another crate: `google.type=::google_types::r#type`. Can be repeated.
     #[arg(long, value_name = "PACKAGE=PATH")]
     pub(crate) extern_package: Vec<ExternPackage>,
-    /// The crate of an extern package, with a version, a git repository or a folder: `google-types=0.3`. Can be repeated.
+    /// The crate of an extern package, a type or a derive, with a version, a git repository or a folder: `google-types=0.3`. Can be repeated.
     #[arg(long, value_name = "CRATE=SOURCE")]
     pub(crate) dependency: Vec<Dependency>,
     /// Shapes and names of the generated code [default: v1; v2 for a new crate, except from protos]

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use serde::{Deserialize, Serialize};
 
 use crate::arguments::{ClientInterface, EnumKind, InterfaceName, Side};
+use crate::own_types::Choice;
 use crate::path::relative;
 use crate::runtime::RuntimeSource;
 
@@ -33,6 +34,12 @@ pub(crate) struct Config {
     pub(crate) tolerant: bool,
     pub(crate) interface: Option<InterfaceName>,
     pub(crate) runtime: Option<RuntimeSource>,
+    #[serde(default, skip_serializing_if = "Paths::is_empty")]
+    pub(crate) derive: Paths,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) formats: BTreeMap<String, Choice>,
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) schemas: BTreeMap<String, Choice>,
     /// Rust paths by package.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) extern_package: BTreeMap<String, String>,

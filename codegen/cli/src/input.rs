@@ -43,7 +43,7 @@ pub(crate) fn for_inspection(arguments: &Input) -> Result<Build, String> {
     let saved = saved.unwrap_or_default();
     let contract = Contract::new(arguments, &saved, here)
         .ok_or_else(|| format!("name a document, or run this in a folder with a `{}`", config::FILE))?;
-    let build = contract.build();
+    let build = crate::own_types::apply(contract.build(), &saved)?;
     let interface = if is_saved { saved.interface } else { Some(InterfaceName::newest(build.language()?)) };
     let build = build.sides(saved.only.map_or(Sides::Both, Sides::from));
     Ok(build.interface(interface.map(Interface::from).unwrap_or_default()))
@@ -51,7 +51,7 @@ pub(crate) fn for_inspection(arguments: &Input) -> Result<Build, String> {
 
 /// Applies the options that shape the generated code.
 pub(crate) fn with_options(build: Build, options: &Config) -> Result<Build, String> {
-    let build = build
+    let build = crate::own_types::apply(build, options)?
         .sides(options.only.map_or(Sides::Both, Sides::from))
         .interface(options.interface.map(Interface::from).unwrap_or_default());
     let build = options.enums.map(Enums::from).into_iter().fold(build, Build::enums);

@@ -21,6 +21,7 @@ mod explain;
 mod generate;
 mod input;
 mod new;
+mod own_types;
 mod path;
 mod publish;
 mod report;

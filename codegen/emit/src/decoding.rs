@@ -1,7 +1,8 @@
 //! Decoding of values: which method of the runtime's `Value` decodes a type, and with which limits.
 
-use counterpart_model::{Array, Bound, Integer, IntegerRepr, Map, Number, Presence, Text, Type};
+use counterpart_model::{Array, Bound, Format, Integer, IntegerRepr, Map, Number, Presence, Text, Type};
 
+use crate::own::{Form, Own};
 use crate::print::literal::{float, integer, string};
 use crate::scope::{Scope, repr};
 
@@ -55,8 +56,16 @@ impl Decoding {
     }
 
     /// A closure that decodes a value.
-    fn closure(&self) -> String {
+    pub(crate) fn closure(&self) -> String {
         format!("|v| v.{}", self.call())
+    }
+
+    /// A closure for a place in which the compiler cannot infer the type of the value.
+    pub(crate) fn closure_of(&self, ty: &str) -> String {
+        match self.method.as_str() {
+            "value" | "with" => format!("|v| v.{}::<{ty}>({})", self.method, self.arguments.join(", ")),
+            _ => format!("|v| v.with::<{ty}>({})", self.closure()),
+        }
     }
 
     /// The call of `Members` that decodes a property. The suffix says whether it may be missing or null.
@@ -99,11 +108,14 @@ fn nullable(ty: &Type, scope: &Scope<'_>) -> (Type, bool) {
 /// Decodes a value of a type.
 pub(crate) fn decode_value(ty: &Type, scope: &mut Scope<'_>) -> Decoding {
     let resolved = scope.resolved(ty).clone();
-    if let Type::Text(text) = &resolved {
-        return decode_text(text, scope);
-    }
     if let Some(unquoted) = without_quotes(&resolved) {
         return Decoding::new("quoted", vec![decode_value(&unquoted, scope).closure()]);
+    }
+    if let Some(own) = Own::of(&scope.contract.types, &resolved) {
+        return decode_own(own, scope);
+    }
+    if let Type::Text(text) = &resolved {
+        return decode_text(text, scope);
     }
     if is_plain(&resolved, scope) {
         return decode_plain(&resolved, scope);
@@ -119,6 +131,33 @@ pub(crate) fn decode_value(ty: &Type, scope: &mut Scope<'_>) -> Decoding {
     }
 }
 
+/// Checks a value like any other, and converts it to a type of the user.
+fn decode_own(own: Own<'_>, scope: &mut Scope<'_>) -> Decoding {
+    let is_float = matches!(own.ty.format.as_deref(), Some("float" | "double"));
+    let method = match (own.form, own.uses_serde()) {
+        (Form::String | Form::DateTime, true) => "deserialized_string",
+        (Form::DateTime, false) if matches!(own.checked, Type::Text(_)) => "parsed_date_time",
+        (Form::String | Form::DateTime, false) => "parsed",
+        (Form::Number, false) if is_float => "parsed_float",
+        (Form::Number, false) => "parsed_number",
+        (Form::Number, true) | (Form::Other, _) => "deserialized",
+    };
+    let mut checked = own.checked.clone();
+    checked.own_mut().map(Option::take);
+    let check = match &checked {
+        Type::Number(number) if !is_float => format!("|v| v.exact(&{})", number_literal(number, scope)),
+        Type::Integer(integer) => decode_integer(integer).closure(),
+        // The type of the user gets the text, and not the bytes.
+        Type::Text(text) if text.format == Some(Format::Base64) => decode_text_where(text, scope).closure(),
+        Type::Text(text) if text.is_string() => decode_text(text, scope).closure(),
+        Type::Named(id) if matches!(own.form, Form::String | Form::DateTime) => {
+            format!("|v| v.value::<{}>().and_then(|_| v.string())", scope.named(*id))
+        }
+        other => decode_value(other, scope).closure_of(&scope.ty(other)),
+    };
+    Decoding::new(method, vec![check])
+}
+
 /// The plain number of a type that also reads numbers in strings.
 fn without_quotes(ty: &Type) -> Option<Type> {
     match ty {
@@ -131,6 +170,7 @@ fn without_quotes(ty: &Type) -> Option<Type> {
 /// Returns true if the `Decode` of the Rust type checks everything that the contract demands.
 fn is_plain(ty: &Type, scope: &Scope<'_>) -> bool {
     match scope.resolved(ty) {
+        own if Own::of(&scope.contract.types, own).is_some() => false,
         Type::Integer(Integer { quoted: true, .. }) | Type::Number(Number { quoted: true, .. }) => false,
         Type::Integer(integer) => {
             let (least, greatest) = range(integer.repr);
@@ -213,6 +253,9 @@ fn number_literal(number: &Number, scope: &mut Scope<'_>) -> String {
         .collect();
     fields.extend(number.multiple_of.iter().map(|of| format!("multiple_of: Some({})", string(of))));
     let name = scope.decoding_name("counterpart::Number");
+    if fields.is_empty() {
+        return format!("{name}::ANY");
+    }
     format!("{name} {{ {}, ..{name}::ANY }}", fields.join(", "))
 }
 

@@ -20,6 +20,7 @@ pub fn emit(contract: &Contract, options: &Options) -> Vec<File> {
 pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Settings) -> Vec<File> {
     let interface = settings.interface;
     let options = &options.for_interface(interface);
+    let contract = &*crate::own::with_choices(contract, settings);
     let contract = &match interface {
         Interface::Legacy => arrange_legacy(contract),
         Interface::V1 => arrange(contract),
@@ -34,7 +35,7 @@ pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Set
     let has_serde = matches!(options.layout, Layout::Crate(_));
     let around = types::Around { header: &header, has_serde, enums: options.enums, interface };
     let mut files = types::type_files(contract, around);
-    files.extend(operations::problem::problem_file(contract, &header, &layout::root_path(options, 1), interface));
+    files.extend(operations::problem::problem_file(contract, &layout::root_path(options, 1), around));
     if !known.operations.is_empty() {
         files.extend(operation_files(served, &modules, options));
     }

@@ -36,6 +36,7 @@ mod legacy;
 mod manifest;
 mod operations;
 mod options;
+mod own;
 mod page;
 mod print;
 pub mod rpc;
@@ -58,5 +59,6 @@ pub use options::{
     Acceptance, EarlierVersion, Enums, Evolution, File, Interface, Layout, Membership, Options, Package, Runtime,
     Settings, Sides, header,
 };
+pub use own::refused_choices;
 pub use page::page;
 pub use print::doc_comment;

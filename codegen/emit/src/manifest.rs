@@ -29,7 +29,12 @@ impl Needs {
             features.iter().filter(|(_, needed)| *needed).map(|(feature, _)| *feature).collect()
         };
         Self {
-            features: enabled(&[("pattern", uses(is_pattern)), ("xml", uses(is_xml))]),
+            features: enabled(&[
+                ("pattern", uses(is_pattern)),
+                ("serde", crate::types::always_has_serde(contract)),
+                ("via-serde", crate::own::uses_serde(contract)),
+                ("xml", uses(is_xml)),
+            ]),
             server: enabled(&[("cursors", has_pages)]),
         }
     }

@@ -1,7 +1,9 @@
 //! Options of the generator: everything about the output that the contract does not decide.
 
+use std::collections::BTreeMap;
+
 use counterpart_check::evolution::{Versioned, evolution};
-use counterpart_model::Version;
+use counterpart_model::{OwnType, Version};
 
 /// A generated file.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -97,7 +99,7 @@ pub enum Interface {
     V1,
     /// Types from CustomResourceDefinitions read every object and keep all of it. For OpenAPI, `anyOf` keeps the properties
     /// of all matching schemas, and optional parameters and parts have no `Option` for `null`. What FastAPI, ASP.NET and
-    /// NSwag write is read as it is meant. For protos it equals `V1`.
+    /// NSwag write is read as it is meant, and types have more traits. For protos it equals `V1`.
     V2,
 }
 
@@ -108,6 +110,12 @@ pub struct Settings {
     pub interface: Interface,
     /// New clients accept responses that depart from the contract, as far as their types can hold them.
     pub is_tolerant: bool,
+    /// Rust types by the name of a schema.
+    pub schema_types: BTreeMap<String, OwnType>,
+    /// Paths of derive macros for the types of all schemas.
+    pub derives: Vec<String>,
+    /// Paths of derive macros by the name of a schema or of its type.
+    pub schema_derives: BTreeMap<String, Vec<String>>,
 }
 
 /// Options of [`emit`](crate::emit).

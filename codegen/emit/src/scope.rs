@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use counterpart_model::{Contract, Format, IntegerRepr, Map, Pattern, Shape, Text, Tuple, Type, TypeId};
 
 use crate::options::Interface;
+use crate::own::Own;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
@@ -132,14 +133,16 @@ impl<'a> Scope<'a> {
         name
     }
 
-    /// Follows aliases. Any other type is returned as it is.
+    /// Follows aliases, except those of a type of the user. Any other type is returned as it is.
     pub(crate) fn resolved<'t>(&'t self, ty: &'t Type) -> &'t Type {
         let mut ty = ty;
         for _ in 0..MOST_ALIASES {
             let Type::Named(id) = ty else { break };
             let definition = self.contract.types.get(*id);
             match &definition.shape {
-                Shape::Alias(target) if definition.assertions.is_empty() => ty = target,
+                Shape::Alias(target) if definition.assertions.is_empty() && definition.choices.own.is_none() => {
+                    ty = target;
+                }
                 _ => break,
             }
         }
@@ -165,6 +168,9 @@ impl<'a> Scope<'a> {
 
     /// Returns the Rust type.
     pub(crate) fn ty(&mut self, ty: &Type) -> String {
+        if let Some(own) = ty.own() {
+            return own.path.clone();
+        }
         match ty {
             Type::Json => self.import("counterpart::Json"),
             Type::Null | Type::Literal(_) => "()".to_owned(),
@@ -183,6 +189,7 @@ impl<'a> Scope<'a> {
                 format!("{}<{key}, {values}>", self.import("std::collections::BTreeMap"))
             }
             Type::Named(id) => self.named(*id),
+            Type::Boxed(id) if Own::of(&self.contract.types, ty).is_some() => self.named(*id),
             Type::Boxed(id) => format!("{}<{}>", self.prelude("Box"), self.named(*id)),
             Type::Nullable(ty) => self.optional(ty),
             Type::Cursor(cursor) => {

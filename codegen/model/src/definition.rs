@@ -1,6 +1,6 @@
 //! Named types. Each becomes an item of generated code.
 
-use crate::{Assertion, Docs, Literal, Name, Origin, Pattern, Type};
+use crate::{Assertion, Choices, Docs, Literal, Name, Origin, Pattern, Type};
 use std::collections::BTreeMap;
 
 /// An index into [`Types`].
@@ -82,6 +82,7 @@ pub struct Definition {
     /// Keywords that `shape` does not cover. They are checked first, on the JSON value.
     pub assertions: Vec<Assertion>,
     pub direction: Direction,
+    pub choices: Choices,
 }
 
 /// The Rust type of a definition.

@@ -37,6 +37,7 @@ mod literal;
 mod name;
 mod operation;
 mod overlap;
+mod own;
 mod parameter;
 mod phase;
 mod policy;
@@ -65,6 +66,7 @@ pub use operation::{
     Content, ErrorCase, ErrorKind, Field, HeaderField, Media, Method, Operation, OperationNames, Part, PathPart,
     PathSegment, PathTemplate, RequestBody, Response, Served, Status,
 };
+pub use own::{Choices, OwnType, Via};
 pub use parameter::{Kind, Parameter, ParameterStyle, Place};
 pub use phase::Phase;
 pub use policy::{

@@ -1,6 +1,6 @@
 //! Types of properties, items, parameters and contents.
 
-use crate::{Format, Literal, TypeId};
+use crate::{Format, Literal, OwnType, TypeId};
 
 /// The type of a value.
 ///
@@ -28,6 +28,28 @@ pub enum Type {
     Nullable(Box<Type>),
     /// The cursor of a page.
     Cursor(Box<CursorType>),
+}
+
+impl Type {
+    /// The type that the user chose for a string or a number.
+    pub fn own(&self) -> Option<&OwnType> {
+        match self {
+            Self::Integer(Integer { own, .. }) | Self::Number(Number { own, .. }) | Self::Text(Text { own, .. }) => {
+                own.as_deref()
+            }
+            _ => None,
+        }
+    }
+
+    /// The place for such a type; `None` unless this is a string or a number.
+    pub fn own_mut(&mut self) -> Option<&mut Option<Box<OwnType>>> {
+        match self {
+            Self::Integer(Integer { own, .. }) | Self::Number(Number { own, .. }) | Self::Text(Text { own, .. }) => {
+                Some(own)
+            }
+            _ => None,
+        }
+    }
 }
 
 /// The cursor of a page: a string for clients, and a position for the server's handler.
@@ -59,6 +81,8 @@ pub struct Integer {
     pub multiple_of: Option<u64>,
     /// True if the number is also read from a string, such as `"4"`.
     pub quoted: bool,
+    /// The type that the user chose.
+    pub own: Option<Box<OwnType>>,
 }
 
 /// A limit of a number.
@@ -79,6 +103,8 @@ pub struct Number {
     pub multiple_of: Option<String>,
     /// True if the number is also read from a string, such as `"0.5"`.
     pub quoted: bool,
+    /// The type that the user chose.
+    pub own: Option<Box<OwnType>>,
 }
 
 /// A regular expression.
@@ -107,6 +133,8 @@ pub struct Text {
     pub trim: bool,
     /// The value is never logged, and hidden in `Debug` output.
     pub secret: bool,
+    /// The type that the user chose.
+    pub own: Option<Box<OwnType>>,
 }
 
 impl Text {
@@ -116,7 +144,7 @@ impl Text {
     }
 
     pub fn is_string(&self) -> bool {
-        !self.format.is_some_and(has_own_type)
+        self.own.is_none() && !self.format.is_some_and(has_own_type)
     }
 }
 

@@ -298,14 +298,22 @@ impl<'c> Walk<'c, '_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Direction, Docs, Name, Origin, Types};
+    use crate::{Choices, Direction, Docs, Name, Origin, Types};
     use counterpart_diagnostic::{Sources, Span};
 
     fn definition(shape: Shape, assertions: Vec<Assertion>) -> Definition {
         let source = Sources::default().add("test", "");
         let origin = Origin { span: Span::at(source, 0), pointer: String::new() };
         let name = Name::new("a", "A");
-        Definition { name, docs: Docs::default(), origin, shape, assertions, direction: Direction::default() }
+        Definition {
+            name,
+            docs: Docs::default(),
+            origin,
+            shape,
+            assertions,
+            direction: Direction::default(),
+            choices: Choices::default(),
+        }
     }
 
     fn count_patterns(types: &Types) -> usize {

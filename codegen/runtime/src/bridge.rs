@@ -4,7 +4,7 @@
 use crate::decode::{Decode, Mode};
 use crate::tape::Tape;
 use crate::value::{Kind, Value};
-use crate::writer::{Encode, Writer, encode_to_string};
+use crate::writer::{Encode, Writer, written};
 use serde::de::{DeserializeSeed, Error as _, MapAccess, SeqAccess, Visitor};
 use serde::ser::{Error as _, SerializeMap, SerializeSeq};
 use std::fmt;
@@ -16,7 +16,15 @@ const MAX_DEPTH: usize = 128;
 
 /// Deserialises a generated type. A response that was accepted can be stored and read again.
 pub fn deserialize<'de, T: Decode, D: Deserializer<'de>>(deserializer: D) -> Result<T, D::Error> {
-    Mode::Lenient.read(text(deserializer)?.as_bytes(), T::decode).map_err(D::Error::custom)
+    deserialize_with(deserializer, T::decode)
+}
+
+/// Deserialises what `read` decodes.
+pub fn deserialize_with<'de, T, D: Deserializer<'de>>(
+    deserializer: D,
+    read: fn(Value<'_>) -> Option<T>,
+) -> Result<T, D::Error> {
+    Mode::Lenient.read(text(deserializer)?.as_bytes(), read).map_err(D::Error::custom)
 }
 
 fn text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Error> {
@@ -27,8 +35,15 @@ fn text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Error> 
 
 /// Serialises a generated type.
 pub fn serialize<S: Serializer>(value: &dyn Encode, serializer: S) -> Result<S::Ok, S::Error> {
-    let text = encode_to_string(value);
+    let w = written(value);
+    if w.has_unfit {
+        return Err(S::Error::custom("a value cannot be written in the format of the contract"));
+    }
+    let (is_exact, text) = (w.has_exact_number, w.into_text());
     let tape = Tape::new(text.as_bytes()).map_err(S::Error::custom)?;
+    if is_exact && Value::root(&tape).has_long_number() {
+        return Err(S::Error::custom("serde would round a number to `f64`; `counterpart::encode` keeps all digits"));
+    }
     Replay(Value::root(&tape)).serialize(serializer)
 }
 
@@ -186,6 +201,30 @@ macro_rules! serde_bridge {
         impl $crate::__private::bridge::Serialize for $name {
             fn serialize<S: $crate::__private::bridge::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
                 $crate::__private::bridge::serialize(self, serializer)
+            }
+        }
+    )* };
+}
+
+/// Implements `Serialize` for coded problems, which writes their bodies.
+#[macro_export]
+macro_rules! serialize_problems {
+    ($($name:ty),* $(,)?) => { $(
+        impl $crate::__private::bridge::Serialize for $name {
+            fn serialize<S: $crate::__private::bridge::Serializer>(&self, serializer: S) -> ::std::result::Result<S::Ok, S::Error> {
+                $crate::__private::bridge::serialize(self, serializer)
+            }
+        }
+    )* };
+}
+
+/// Implements `Deserialize` for coded problems without a required header field.
+#[macro_export]
+macro_rules! deserialize_problems {
+    ($($name:ty),* $(,)?) => { $(
+        impl<'de> $crate::__private::bridge::Deserialize<'de> for $name {
+            fn deserialize<D: $crate::__private::bridge::Deserializer<'de>>(deserializer: D) -> ::std::result::Result<Self, D::Error> {
+                $crate::__private::bridge::deserialize_with(deserializer, Self::__from_body)
             }
         }
     )* };

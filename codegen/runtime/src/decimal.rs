@@ -31,6 +31,19 @@ impl Decimal {
         Self { negative, digits, exponent }
     }
 
+    /// The number without an exponent, and without zeros at the end of a fraction. The caller limits the exponent.
+    pub(crate) fn to_plain(&self) -> String {
+        let digits: String = self.digits.iter().map(|digit| char::from(b'0' + digit)).collect();
+        let zeros = |count: i64| "0".repeat(usize::try_from(count).unwrap_or_default());
+        let sign = if self.negative { "-" } else { "" };
+        match digits.split_at_checked(usize::try_from(self.exponent).unwrap_or_default()) {
+            Some(("", "")) => "0".to_owned(),
+            Some(("", _)) => format!("{sign}0.{}{digits}", zeros(-self.exponent)),
+            Some((_, "")) | None => format!("{sign}{digits}{}", zeros(self.exponent - self.len())),
+            Some((whole, fraction)) => format!("{sign}{whole}.{fraction}"),
+        }
+    }
+
     fn len(&self) -> i64 {
         i64::try_from(self.digits.len()).unwrap_or(i64::MAX)
     }
@@ -137,6 +150,14 @@ mod tests {
         assert!(decimal("9007199254740993") != decimal("9007199254740992"));
         assert!(decimal("1e99999999999999999999") > decimal("1e400"));
         assert!(decimal("-2") < decimal("-1") && decimal("-1") < decimal("0") && decimal("0.5") < decimal("0.51"));
+    }
+
+    #[test]
+    fn plain_notation() {
+        let cases = [("-0e3", "0"), ("1.50E+3", "1500"), ("-25e-3", "-0.025"), ("125e-1", "12.5"), ("7.0", "7")];
+        for (text, plain) in cases {
+            assert_eq!(decimal(text).to_plain(), plain);
+        }
     }
 
     #[test]

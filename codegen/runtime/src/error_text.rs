@@ -13,6 +13,10 @@ pub(crate) const NOT_ALLOWED: &str = "is not allowed";
 pub(crate) const UNDECLARED: &str = "is not a property of this object";
 pub(crate) const ADDITIONAL_ITEM: &str = "is an additional item, which is not allowed";
 pub(crate) const OUT_OF_RANGE: &str = "is out of range";
+pub(crate) const TOO_PRECISE: &str = "has more digits than are supported";
+pub(crate) const UNSUPPORTED_VALUE: &str = "is not a supported value";
+#[cfg(any(feature = "client", feature = "server"))]
+pub(crate) const UNFIT: &str = "contains a value that cannot be written in the format of the contract";
 pub(crate) const DUPLICATE_ITEM: &str = "must not repeat an earlier item";
 pub(crate) const TOO_DEEP: &str = "is nested too deeply";
 pub(crate) const TOO_COMPLEX: &str = "is too complex to be validated";

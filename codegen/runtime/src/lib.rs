@@ -85,6 +85,7 @@
 //! | `pattern` | the keyword `pattern` | regex, the largest dependency of contracts without HTTP |
 //! | `xml` | XML bodies | quick-xml |
 //! | `serde` | `Serialize` and `Deserialize` for all generated types | serde |
+//! | `via-serde` | types of yours for schemas, which are converted with serde | serde, serde_json |
 //!
 //! # Macros
 //!
@@ -107,6 +108,7 @@ mod body_watch;
 mod bridge;
 #[cfg(feature = "client")]
 pub mod client;
+mod comparison;
 mod compatibility;
 #[cfg(any(feature = "client", feature = "server"))]
 mod cursor;
@@ -128,6 +130,8 @@ mod merge;
 pub mod message;
 mod notes;
 mod number;
+#[doc(hidden)]
+pub mod own;
 mod pattern;
 mod pin;
 mod private;

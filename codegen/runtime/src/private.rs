@@ -8,11 +8,22 @@ use crate::violation::{Invalid, ViolationKind};
 use crate::writer::{Encode, encode};
 use std::fmt;
 
+pub use crate::comparison::hash;
 pub use crate::writer::{debug, same};
 
 /// Checks the constraints of a value that was created in Rust.
 pub fn checked<T: Decode>(value: &dyn Encode) -> Result<T, Invalid> {
     read_own(&encode(value), T::decode)
+}
+
+/// Decodes a default value of the contract into a type of the user.
+///
+/// # Panics
+///
+/// If that type refuses the value, which the generator cannot know.
+#[track_caller]
+pub fn from_contract_with<T>(json: &str, read: fn(Value<'_>) -> Option<T>) -> T {
+    crate::read(json.as_bytes(), read).expect("the type for a format or schema accepts the defaults of the contract")
 }
 
 /// Decodes a type from the text of a string.

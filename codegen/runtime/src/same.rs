@@ -42,7 +42,7 @@ impl Value<'_> {
                 .all(|((left, at), (right, other_at))| left == right && self.at(at + 1).is_same(other.at(other_at + 1)))
     }
 
-    fn sorted_keys(&self) -> Vec<(std::borrow::Cow<'_, str>, u32)> {
+    pub(crate) fn sorted_keys(&self) -> Vec<(std::borrow::Cow<'_, str>, u32)> {
         let mut keys: Vec<_> = self.tape.keys(self.node).map(|key| (self.tape.str(key), key)).collect();
         keys.sort();
         keys

@@ -55,7 +55,7 @@ pub fn same(left: &dyn Encode, right: &dyn Encode) -> bool {
 pub struct Writer {
     out: String,
     /// Whether secrets are omitted, for `Debug` output.
-    redacts: bool,
+    pub(crate) redacts: bool,
     /// Whether it contains free-form JSON, whose spelling can vary.
     free_form: bool,
     /// Whether it contains a cursor that this server has not sealed.
@@ -63,6 +63,10 @@ pub struct Writer {
     pub(crate) unsealed: bool,
     /// True if null replaces a number that JSON does not have.
     pub(crate) has_non_finite: bool,
+    /// True if a type of the user gave something else than its schema describes, such as `1,5` for a number.
+    pub(crate) has_unfit: bool,
+    /// True if it contains a number of a type of the user, which must not be rounded.
+    pub(crate) has_exact_number: bool,
     /// The discriminator to write at the start of the next object.
     first: Option<(&'static str, Pin)>,
 }

@@ -429,3 +429,25 @@ problem! {
     }
     header "Retry-After" = "1";
 }
+
+#[cfg(feature = "serde")]
+counterpart::serialize_problems! {
+    Unauthenticated, Internal, ControlPlaneUnavailable, InvalidBody, BodyTooLarge,
+    UnsupportedMediaType, TenantHeaderMissing, TenantMismatch, NotAMember, ProviderNotFound,
+    NotThisProvider, ClaimNotDeclared, ProviderHasNoExport, DependenciesMissing,
+    ProviderNotProvisioned, DisableInProgress, BindingNameTaken, RequiredByOthers,
+    NotAProviderBinding, ProviderHasNoUi, ProviderHasNoBackend, ProviderNotReady,
+    ProviderUnreachable, ProviderTimedOut, McpServerNotFound, RouteNotFound, MethodNotAllowed,
+    RequestTimeout, UriTooLong, HeadersTooLarge, Overloaded,
+}
+
+#[cfg(feature = "serde")]
+counterpart::deserialize_problems! {
+    Unauthenticated, Internal, ControlPlaneUnavailable, InvalidBody, BodyTooLarge,
+    UnsupportedMediaType, TenantHeaderMissing, TenantMismatch, NotAMember, ProviderNotFound,
+    NotThisProvider, ClaimNotDeclared, ProviderHasNoExport, DependenciesMissing,
+    ProviderNotProvisioned, DisableInProgress, BindingNameTaken, RequiredByOthers,
+    NotAProviderBinding, ProviderHasNoUi, ProviderHasNoBackend, ProviderNotReady,
+    ProviderUnreachable, ProviderTimedOut, McpServerNotFound, RouteNotFound, RequestTimeout,
+    UriTooLong, HeadersTooLarge, Overloaded,
+}

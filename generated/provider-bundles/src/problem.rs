@@ -493,3 +493,27 @@ problem! {
     }
     header pub retry_after: u32 = header("Retry-After").whole() => required u32(1, 2_147_483_647);
 }
+
+#[cfg(feature = "serde")]
+counterpart::serialize_problems! {
+    Unauthenticated, PermissionDenied, Internal, AuthzUnavailable, InvalidLimit, InvalidCursor,
+    CursorBindingMismatch, InvalidBody, RequestBodyTooLarge, SlugImmutable, ProviderImmutable,
+    EmptyPatch, InvalidProviderBundleId, InvalidProviderBundle, ProviderBundleNotFound,
+    ProviderBundleSlugConflict, ProviderBundleConflict, ProviderBundleStale,
+    ProviderBundleReferenced, ProviderBundlesNotProvisioned, InvalidCloudId, InvalidCloud,
+    CloudNotFound, CloudSlugConflict, CloudConflict, CloudStale, ProviderBundleUnavailable,
+    ProviderMismatch, ProviderBundleVersionUnknown, CloudsNotProvisioned, RouteNotFound,
+    MethodNotAllowed, RequestTimeout, UriTooLong, HeadersTooLarge, Overloaded,
+}
+
+#[cfg(feature = "serde")]
+counterpart::deserialize_problems! {
+    Unauthenticated, PermissionDenied, Internal, AuthzUnavailable, InvalidLimit, InvalidCursor,
+    CursorBindingMismatch, InvalidBody, RequestBodyTooLarge, SlugImmutable, ProviderImmutable,
+    EmptyPatch, InvalidProviderBundleId, InvalidProviderBundle, ProviderBundleNotFound,
+    ProviderBundleSlugConflict, ProviderBundleConflict, ProviderBundleStale,
+    ProviderBundleReferenced, ProviderBundlesNotProvisioned, InvalidCloudId, InvalidCloud,
+    CloudNotFound, CloudSlugConflict, CloudConflict, CloudStale, ProviderBundleUnavailable,
+    ProviderMismatch, ProviderBundleVersionUnknown, CloudsNotProvisioned, RouteNotFound,
+    RequestTimeout, UriTooLong, HeadersTooLarge,
+}

@@ -111,6 +111,7 @@ fn lower(
     let settings = counterpart_openapi::Settings { name: build.contract_name(), version };
     let mut options = counterpart_openapi::Options::default();
     options.selection = build.selection.clone();
+    options.format_types = build.own.format_types();
     options.knows_frameworks = build.interface == Interface::V2 && !build.is_for_progenitor();
     let (lowered, diagnostics) = counterpart_openapi::lower_with_options(&resolver, &settings, &options);
     product.diagnostics.extend(diagnostics);

@@ -5,6 +5,7 @@ mod conform;
 mod documents;
 mod foreign;
 mod hostile;
+mod own_types;
 mod protos;
 mod terminal;
 mod user_files;

@@ -84,7 +84,13 @@ crate::code::codes! {
     /// - of integers: `int8`, `int16`, `int32`, `int64`, `uint8`, `uint16`, `uint32`, `uint64`, `uint`
     /// - of numbers: `float`, `double`
     ///
-    /// Numbers with another format, such as `decimal`, are rounded to `f64`.
+    /// Numbers with another format, such as `decimal`, are rounded to `f64`. To keep all digits, or to check
+    /// any other format, choose a Rust type for it in `counterpart.toml`:
+    ///
+    /// ```toml
+    /// [formats]
+    /// decimal = "rust_decimal::Decimal"
+    /// ```
     ///
     /// Unsigned formats can also have a hyphen, such as `u-int8`.
     ///

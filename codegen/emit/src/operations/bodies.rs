@@ -2,8 +2,9 @@
 
 use counterpart_model::{Content, Media, Part, Presence};
 
-use super::content;
+use super::{content, traits};
 use crate::decoding::decode_value;
+use crate::own::Declared;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
@@ -19,7 +20,9 @@ pub(super) fn declare_body_types(
     let mut declarations = Vec::new();
     for one in media {
         if let Content::Multipart(parts) = &one.content {
-            declarations.push(declare_multipart(&multipart_name(media, choice, stem, one), parts, scope));
+            let declaration = declare_multipart(&multipart_name(media, choice, stem, one), parts, scope);
+            declarations
+                .push(Declaration { attributes: traits::derives("Clone, PartialEq", [one], scope), ..declaration });
         }
     }
     declarations.extend(choice.map(|choice| declare_choice(media, choice, stem, scope)));
@@ -46,6 +49,7 @@ fn declare_choice(media: &[Media], choice: &String, stem: &str, scope: &mut Scop
     Declaration {
         keyword: "bodies",
         docs: Paragraphs::sentence("A body in one of several media types."),
+        attributes: traits::derives("Clone, PartialEq", media, scope),
         head: format!("pub enum {choice}"),
         entries: Some(entries),
         ..Declaration::default()
@@ -69,25 +73,25 @@ fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
     let (ty, content, decoding) = match &part.content {
         Content::Text(ty) => {
             let kind = content::text_kind(ty, scope);
-            (scope.ty(ty), format!("text({name}, {media}){kind}"), decode_value(ty, scope).declared())
+            (Declared::new(ty, scope), format!("text({name}, {media}){kind}"), decode_value(ty, scope).declared())
         }
         Content::Json(ty)
         | Content::Form { ty, .. }
         | Content::Xml { ty, .. }
         | Content::EventStream(ty)
         | Content::JsonLines(ty) => {
-            (scope.ty(ty), format!("json({name}, {media})"), decode_value(ty, scope).declared())
+            (Declared::new(ty, scope), format!("json({name}, {media})"), decode_value(ty, scope).declared())
         }
         Content::Bytes | Content::Multipart(_) | Content::Empty => {
-            (scope.import("counterpart::Body"), format!("bytes({name}, {media})"), String::new())
+            (scope.import("counterpart::Body").into(), format!("bytes({name}, {media})"), String::new())
         }
     };
     let required = part.presence == Presence::Required;
     let (ty, presence) = match (part.repeated, required) {
-        (true, true) => (format!("{}<{ty}>", scope.prelude("Vec")), "some"),
-        (true, false) => (format!("{}<{ty}>", scope.prelude("Vec")), "repeated"),
+        (true, true) => (ty.within("Vec", scope), "some"),
+        (true, false) => (ty.within("Vec", scope), "repeated"),
         (false, true) => (ty, "required"),
-        (false, false) => (format!("{}<{ty}>", scope.prelude("Option")), "optional"),
+        (false, false) => (ty.within("Option", scope), "optional"),
     };
     let space = if decoding.is_empty() { "" } else { " " };
     Entry::new(

@@ -4,6 +4,7 @@ use counterpart_model::{Content, Field, Kind, Media, Type};
 
 use super::parameter;
 use crate::decoding::decode_value;
+use crate::own::Declared;
 use crate::print::literal::{list, string};
 use crate::scope::Scope;
 
@@ -11,7 +12,7 @@ use crate::scope::Scope;
 #[derive(Debug, Clone)]
 pub(super) struct Written {
     /// The Rust type. An empty body has none.
-    pub ty: Option<String>,
+    pub ty: Option<Declared>,
     /// `json("application/json")`
     pub content: String,
     /// The call that decodes a value, or nothing if the content is not decoded.
@@ -19,6 +20,11 @@ pub(super) struct Written {
 }
 
 impl Written {
+    /// The type of a field or variant with the body.
+    pub(super) fn field_type(&self) -> Declared {
+        self.ty.clone().unwrap_or_else(|| "()".to_owned().into())
+    }
+
     /// `json("application/json") => required value`
     pub(super) fn with_presence(&self, presence: &str) -> String {
         let Self { content, decoding, .. } = self;
@@ -38,7 +44,7 @@ pub(super) fn body(media: &[Media], choice: Option<&String>, stem: &str, scope: 
     match (media, choice) {
         ([], _) => None,
         (_, Some(choice)) => {
-            Some(Written { ty: Some(choice.clone()), content: "choice".to_owned(), decoding: String::new() })
+            Some(Written { ty: Some(choice.clone().into()), content: "choice".to_owned(), decoding: String::new() })
         }
         ([only, ..], None) => Some(one_media_type(only, &multipart_name(stem), scope)),
     }
@@ -52,21 +58,21 @@ pub(super) fn multipart_name(stem: &str) -> String {
 pub(super) fn one_media_type(media: &Media, multipart: &str, scope: &mut Scope<'_>) -> Written {
     let wire = string(&media.media_type);
     let (ty, content, decoding) = match &media.content {
-        Content::Json(ty) => (scope.ty(ty), format!("json({wire})"), decode_value(ty, scope).declared()),
+        Content::Json(ty) => (Declared::new(ty, scope), format!("json({wire})"), decode_value(ty, scope).declared()),
         Content::Form { ty, fields, others } => {
             let fields = self::fields(fields, others.as_ref(), scope);
-            (scope.ty(ty), format!("form({wire}, {fields})"), decode_value(ty, scope).declared())
+            (Declared::new(ty, scope), format!("form({wire}, {fields})"), decode_value(ty, scope).declared())
         }
         Content::Xml { ty, xml } => {
             let document = super::xml::document(xml, scope);
-            (scope.ty(ty), format!("xml({wire}, {document})"), decode_value(ty, scope).declared())
+            (Declared::new(ty, scope), format!("xml({wire}, {document})"), decode_value(ty, scope).declared())
         }
         Content::Text(ty) => {
             let kind = text_kind(ty, scope);
-            (scope.ty(ty), format!("text({wire}){kind}"), decode_value(ty, scope).declared())
+            (Declared::new(ty, scope), format!("text({wire}){kind}"), decode_value(ty, scope).declared())
         }
-        Content::Bytes => (scope.import("counterpart::Body"), format!("bytes({wire})"), String::new()),
-        Content::Multipart(_) => (multipart.to_owned(), format!("multipart({wire})"), String::new()),
+        Content::Bytes => (scope.import("counterpart::Body").into(), format!("bytes({wire})"), String::new()),
+        Content::Multipart(_) => (multipart.to_owned().into(), format!("multipart({wire})"), String::new()),
         Content::EventStream(ty) => stream("Events", "events", &wire, ty, scope),
         Content::JsonLines(ty) => stream("Lines", "lines", &wire, ty, scope),
         Content::Empty => {
@@ -76,11 +82,11 @@ pub(super) fn one_media_type(media: &Media, multipart: &str, scope: &mut Scope<'
     Written { ty: Some(ty), content, decoding }
 }
 
-fn stream(name: &str, word: &str, wire: &str, ty: &Type, scope: &mut Scope<'_>) -> (String, String, String) {
+fn stream(name: &str, word: &str, wire: &str, ty: &Type, scope: &mut Scope<'_>) -> (Declared, String, String) {
     let name = scope.import(&format!("counterpart::{name}"));
     let plain = if word == "events" && is_text(ty, scope) { ".plain()" } else { "" };
     let item = scope.ty(ty);
-    (format!("{name}<{item}>"), format!("{word}({wire}){plain}"), decode_value(ty, scope).declared())
+    (format!("{name}<{item}>").into(), format!("{word}({wire}){plain}"), decode_value(ty, scope).declared())
 }
 
 fn is_text(ty: &Type, scope: &Scope<'_>) -> bool {

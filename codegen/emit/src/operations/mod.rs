@@ -11,6 +11,7 @@ mod responses;
 mod rivals;
 #[cfg(test)]
 mod tests;
+mod traits;
 mod xml;
 
 pub(crate) use policy::{audit_context_name, is_recorded};

@@ -3,6 +3,7 @@
 use counterpart_model::{HeaderField, Kind, Parameter, ParameterStyle, Place, Presence, Shape, Type};
 
 use crate::decoding::{decode_value, text_literal};
+use crate::own::Declared;
 use crate::print::declaration::Entry;
 use crate::print::literal::{joined, list, string};
 use crate::scope::Scope;
@@ -49,11 +50,7 @@ pub(super) fn left(field: &str, ty: &Type, presence: &Presence, scope: &mut Scop
 
 /// `name: Type`
 pub(super) fn field_type(field: &str, ty: &Type, presence: &Presence, scope: &mut Scope<'_>) -> String {
-    let ty = match presence {
-        Presence::Required => scope.ty(ty),
-        _ => scope.optional(ty),
-    };
-    format!("{field}: {ty}")
+    format!("{field}: {}", Declared::of_field(ty, presence, scope))
 }
 
 pub(super) fn presence(presence: &Presence) -> &'static str {

@@ -5,7 +5,7 @@ use counterpart_model::{
 };
 
 use super::parameter;
-use crate::options::{File, Interface};
+use crate::options::File;
 use crate::print::Sheet;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
@@ -14,16 +14,19 @@ use crate::scope::Scope;
 use crate::{legacy, types};
 
 /// The file, if there are coded problems.
-pub(crate) fn problem_file(contract: &Contract, header: &str, root: &str, interface: Interface) -> Option<File> {
+pub(crate) fn problem_file(contract: &Contract, root: &str, around: types::Around<'_>) -> Option<File> {
     if contract.problems.is_empty() {
         return None;
     }
     let declared = contract.problems.iter().map(|problem| problem.rust.as_str()).collect();
-    let mut scope = Scope::beside_types(contract, declared).with_interface(interface);
+    let mut scope = Scope::beside_types(contract, declared).with_interface(around.interface);
     scope.import_macro("problem");
     let mut sheet = Sheet::default();
     for problem in &contract.problems {
         declare_problem(problem, &mut scope).print(&mut sheet);
+    }
+    if around.has_serde {
+        print_serde(&contract.problems, &mut sheet);
     }
     if scope.names().next().is_some() {
         scope.module(root, "types");
@@ -31,8 +34,23 @@ pub(crate) fn problem_file(contract: &Contract, header: &str, root: &str, interf
     let lead = format!("Problems of the contract `{}`: a type for each error code.", contract.name.wire);
     Some(File {
         path: "problem.rs".to_owned(),
-        text: scope.file_text(&Paragraphs::sentence(lead).and_line(header), sheet),
+        text: scope.file_text(&Paragraphs::sentence(lead).and_line(around.header), sheet),
     })
+}
+
+/// The traits of serde cover the body. A problem with a required header field cannot be made from that.
+fn print_serde(problems: &[Problem], sheet: &mut Sheet) {
+    let is_needed =
+        |header: &HeaderField| header.presence == Presence::Required && !matches!(header.ty, Type::Literal(_));
+    let readable = problems.iter().filter(|problem| !problem.headers.iter().any(is_needed));
+    let lists: [(&str, Vec<&Problem>); 2] =
+        [("serialize_problems", problems.iter().collect()), ("deserialize_problems", readable.collect())];
+    for (name, problems) in lists.into_iter().filter(|(_, problems)| !problems.is_empty()) {
+        let names: Vec<&str> = problems.iter().map(|problem| problem.rust.as_str()).collect();
+        sheet.blank();
+        sheet.line("#[cfg(feature = \"serde\")]");
+        sheet.code(format!("counterpart::{name}! {{ {} }}", names.join(", ")));
+    }
 }
 
 fn declare_problem(problem: &Problem, scope: &mut Scope<'_>) -> Declaration {

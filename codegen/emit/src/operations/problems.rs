@@ -3,6 +3,7 @@
 use counterpart_model::{Content, ErrorCase, ErrorKind, Operation, Problem, ProblemId, Shape, Status, Type, TypeId};
 
 use super::responses::Answer;
+use super::traits;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
@@ -21,8 +22,13 @@ pub(super) fn declare_errors(operation: &Operation, smaller: &[&Operation], scop
         format!("body {rust}({ty});")
     }));
     clauses.extend(legacy::errors_clause(operation, scope));
+    let media = operation.errors.iter().flat_map(|case| match &case.kind {
+        ErrorKind::Codeless { media, .. } => media.as_slice(),
+        ErrorKind::Coded(_) | ErrorKind::Bare { .. } => &[],
+    });
     Declaration {
         keyword: "problems",
+        attributes: traits::derives("Clone, PartialEq", media, scope),
         docs: Paragraphs::sentence(format!("Errors of `{}`.", names.wire)),
         head: format!("pub enum {}{by}", names.error),
         entries: Some(entries),

@@ -3,7 +3,7 @@
 use counterpart_model::{Operation, Place, Presence, RequestBody, Scheme};
 
 use super::rivals::rivals_of;
-use super::{content, parameter};
+use super::{content, parameter, traits};
 use crate::print::declaration::{Declaration, Entry, constructor};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
@@ -19,6 +19,7 @@ pub(super) fn declare_request(operation: &Operation, scope: &mut Scope<'_>) -> D
     Declaration {
         keyword: "request",
         docs: Paragraphs::sentence(format!("Request of `{}`.", names.wire)),
+        attributes: traits::derives("Clone", operation.body.iter().flat_map(|body| &body.media), scope),
         head: format!("pub struct {}: {} {path}{security}", names.request, operation.method.as_str()),
         clauses: constructor(&entries, |field| place_in_request(operation, field)).into_iter().collect(),
         entries: Some(entries),
@@ -66,13 +67,13 @@ fn body(operation: &Operation, body: &RequestBody, scope: &mut Scope<'_>) -> Ent
     let Some(written) = content::body(&body.media, body.choice.as_ref(), &stem, scope) else {
         return Entry::default();
     };
-    let mut ty = written.ty.clone().unwrap_or_else(|| "()".to_owned());
+    let mut ty = written.field_type();
     if operation.policy.defer_constraints {
-        ty = format!("{}<{ty}>", scope.import("counterpart::Unchecked"));
+        ty = format!("{}<{ty}>", scope.import("counterpart::Unchecked")).into();
     }
     let presence = if body.required { Presence::Required } else { Presence::Optional };
     if !body.required {
-        ty = format!("{}<{ty}>", scope.prelude("Option"));
+        ty = ty.within("Option", scope);
     }
     let right = written.with_presence(parameter::presence(&presence));
     let entry = Entry::new(Paragraphs::of(&body.docs), format!("pub {}: {ty}", body.field), right);

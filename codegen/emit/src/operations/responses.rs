@@ -2,7 +2,8 @@
 
 use counterpart_model::{Docs, HeaderField, Media, Operation, Response, Status};
 
-use super::{content, parameter};
+use super::{content, parameter, traits};
+use crate::options::Interface;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
@@ -15,10 +16,21 @@ pub(super) fn declare_responses(operation: &Operation, scope: &mut Scope<'_>) ->
     Declaration {
         keyword: "responses",
         docs: Paragraphs::sentence(format!("Successful responses of `{}`.", names.wire)),
+        attributes: traits::derives("Clone, PartialEq", operation.responses.iter().flat_map(|one| &one.media), scope),
         head: format!("pub enum {}", names.response),
         entries: Some(entries),
+        clauses: inner_clause(operation, scope).into_iter().collect(),
         ..Declaration::default()
     }
+}
+
+/// `inner Ok(0: types::Pet);`, for the method `into_inner`. Its callers still compile when the response gains a header.
+fn inner_clause(operation: &Operation, scope: &mut Scope<'_>) -> Option<String> {
+    let ([only], Interface::V2) = (operation.responses.as_slice(), scope.interface) else { return None };
+    let stem = format!("{}{}", operation.names.stem, only.rust);
+    let body = content::body(&only.media, only.choice.as_ref(), &stem, scope)?.ty?;
+    let field = if matches!(only.status, Status::Exact(_)) && only.headers.is_empty() { "0" } else { "body" };
+    Some(format!("inner {}({field}: {});", only.rust, body.ty))
 }
 
 fn response(operation: &Operation, response: &Response, scope: &mut Scope<'_>) -> Entry {
@@ -54,10 +66,7 @@ impl Answer<'_> {
         if matches!(self.status, Status::Exact(_)) && self.headers.is_empty() {
             return match body {
                 None => Entry::new(docs, left, String::new()),
-                Some(body) => {
-                    let ty = body.ty.as_deref().unwrap_or("()");
-                    Entry::new(docs, format!("{left}({ty})"), body.alone())
-                }
+                Some(body) => Entry::new(docs, format!("{left}({})", body.field_type()), body.alone()),
             };
         }
         let undocumented = |left: String, right: String| Entry::new(Paragraphs::default(), left, right);
@@ -66,10 +75,9 @@ impl Answer<'_> {
             inner.push(undocumented("status: u16".to_owned(), "status".to_owned()));
         }
         inner.extend(self.headers.iter().map(|header| parameter::header(header, scope)));
-        inner.extend(body.map(|body| {
-            let ty = body.ty.as_deref().unwrap_or("()");
-            undocumented(format!("body: {ty}"), body.with_presence("required"))
-        }));
+        inner.extend(
+            body.map(|body| undocumented(format!("body: {}", body.field_type()), body.with_presence("required"))),
+        );
         Entry { docs, left, inner, ..Entry::default() }
     }
 }

@@ -87,7 +87,7 @@ pub(crate) fn constructor<K: Ord>(entries: &[Entry], order: impl Fn(&str) -> K) 
         return None;
     }
     let required = fields.zip(entries).filter(|(_, entry)| entry.required);
-    let mut required: Vec<&str> = required.map(|(field, _)| field).collect();
+    let mut required: Vec<&str> = required.filter_map(|(field, _)| field.split(" as ").next()).collect();
     required.sort_by_cached_key(|field| {
         let name = field.split(':').next().unwrap_or_default().trim_start_matches("r#");
         (order(name), name)

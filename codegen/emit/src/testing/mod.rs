@@ -89,6 +89,7 @@ pub(crate) fn define_with(contract: &mut Contract, rust: &str, shape: Shape, ass
         shape,
         assertions,
         direction: Direction { request: true, response: true },
+        choices: counterpart_model::Choices::default(),
     })
 }
 
@@ -139,7 +140,7 @@ pub(crate) fn text(min: u64, max: u64) -> Type {
 }
 
 pub(crate) fn integer(minimum: i128, maximum: i128) -> Type {
-    Type::Integer(Integer { repr: IntegerRepr::I32, minimum, maximum, multiple_of: None, quoted: false })
+    Type::Integer(Integer { repr: IntegerRepr::I32, minimum, maximum, multiple_of: None, quoted: false, own: None })
 }
 
 /// Options for a crate with client and server.

@@ -2,7 +2,8 @@
 
 use counterpart_model::{Assertion, Bound, JsonType, Pattern, Type};
 
-use crate::decoding::length_limit;
+use crate::decoding::{decode_value, length_limit};
+use crate::own::needs_view;
 use crate::print::literal::{list, string};
 use crate::scope::Scope;
 
@@ -54,10 +55,19 @@ fn with_rules(assertion: &Assertion, scope: &mut Scope<'_>) -> String {
         Assertion::UnevaluatedMembers(rules) => ("UnevaluatedProperties", rule_list(rules, scope)),
         Assertion::UnevaluatedItems(rules) => ("UnevaluatedItems", rule_list(rules, scope)),
         Assertion::Pattern(pattern) => ("Pattern", self::pattern(pattern, scope)),
-        Assertion::Named(id) => ("Type", format!("counterpart::__private::reads::<{}>", scope.ty(&Type::Named(*id)))),
+        Assertion::Named(id) => ("Type", test_of(&Type::Named(*id), scope)),
         _ => return with_values(assertion, scope),
     };
     format!("{variant}({content})")
+}
+
+/// A function that returns true for the values of a type.
+fn test_of(ty: &Type, scope: &mut Scope<'_>) -> String {
+    let rust = scope.ty(ty);
+    if needs_view(&scope.contract.types, ty) {
+        return format!("{}.is_some()", decode_value(ty, scope).closure_of(&rust));
+    }
+    format!("counterpart::__private::reads::<{rust}>")
 }
 
 fn items(prefix: &[Vec<Assertion>], rest: &[Assertion], scope: &mut Scope<'_>) -> Vec<String> {

@@ -2,11 +2,17 @@
 
 use counterpart_model::{Literal, Shape, Type, TypeId};
 
+use crate::decoding::decode_value;
+use crate::own::needs_view;
 use crate::print::literal::{integer, string};
 use crate::scope::{Scope, repr};
 
 /// The value as an expression, and the type of that expression: `i32` and `50`, `&str` and `"asc"`.
 pub(crate) fn typed_value(value: &Literal, ty: &Type, scope: &mut Scope<'_>) -> (String, String) {
+    if needs_view(&scope.contract.types, ty) {
+        let (json, read) = (string(&value.to_json()), decode_value(ty, scope).closure());
+        return (scope.ty(ty), format!("counterpart::__private::from_contract_with({json}, {read})"));
+    }
     let resolved = scope.resolved(ty).clone();
     let simple = match (&resolved, value) {
         (Type::Boolean, Literal::Boolean(value)) => Some(("bool".to_owned(), value.to_string())),

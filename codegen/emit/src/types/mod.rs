@@ -6,6 +6,7 @@ mod default;
 mod enumeration;
 mod newtype;
 mod object;
+mod traits;
 mod union;
 
 #[cfg(test)]
@@ -17,11 +18,14 @@ use counterpart_model::{Contract, Definition, Docs, Literal, Name, Shape, Type};
 
 use crate::options::{Enums, File, Interface};
 use crate::print::Sheet;
+use crate::print::declaration::Declaration;
 use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
+use traits::Implementations;
 
 pub(crate) use default::{pinned_value, typed_value};
 pub(crate) use object::property;
+pub(crate) use traits::always_has_serde;
 
 /// Types, properties and variants in a file. With more of them the module is split: long files are slow in editors and in
 /// reviews.
@@ -69,9 +73,19 @@ fn file_text(contract: &Contract, around: Around<'_>, definitions: &[&Definition
     let mut scope = Scope::within_types(contract);
     scope.interface = around.interface;
     let mut sheet = Sheet::default();
-    definitions.iter().for_each(|definition| print_definition(definition, around.enums, &mut scope, &mut sheet));
+    let mut implementations = Implementations::default();
+    for definition in definitions {
+        let Some(mut declaration) = declare(definition, around.enums, &mut scope) else {
+            newtype::print_alias(definition, &mut scope, &mut sheet);
+            continue;
+        };
+        implementations.add(definition, &mut declaration, &scope);
+        scope.import_macro(declaration.keyword);
+        declaration.print(&mut sheet);
+    }
+    implementations.print(&mut sheet);
     if around.has_serde {
-        print_serde_bridge(definitions, &mut sheet);
+        implementations.print_serde_feature(&mut sheet);
     }
     let own: BTreeSet<&str> = definitions.iter().map(|definition| definition.name.rust.as_str()).collect();
     if scope.names().any(|name| !own.contains(name)) {
@@ -80,19 +94,8 @@ fn file_text(contract: &Contract, around: Around<'_>, definitions: &[&Definition
     scope.file_text(&file_docs(contract, around), sheet)
 }
 
-/// Lists the types that get serde's traits. Aliases have those of the type that they stand for.
-fn print_serde_bridge(definitions: &[&Definition], sheet: &mut Sheet) {
-    let types = definitions.iter().filter(|definition| !is_alias(definition));
-    let names: Vec<&str> = types.map(|definition| definition.name.rust.as_str()).collect();
-    if !names.is_empty() {
-        sheet.blank();
-        sheet.line("#[cfg(feature = \"serde\")]");
-        sheet.code(format!("counterpart::serde_bridge! {{ {} }}", names.join(", ")));
-    }
-}
-
 /// Returns true if a definition becomes a type alias. One with assertions needs a type of its own, which checks them.
-fn is_alias(definition: &Definition) -> bool {
+pub(crate) fn is_alias(definition: &Definition) -> bool {
     let is_alias = matches!(&definition.shape, Shape::Alias(ty) if !matches!(ty, Type::Tuple(_)));
     is_alias && definition.assertions.is_empty()
 }
@@ -131,17 +134,16 @@ fn first_letter(name: &str) -> String {
     first.map_or_else(|| "others".to_owned(), |first| first.to_ascii_lowercase().to_string())
 }
 
-fn print_definition(definition: &Definition, enums: Enums, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let declaration = match &definition.shape {
+/// `None` for an alias.
+fn declare(definition: &Definition, enums: Enums, scope: &mut Scope<'_>) -> Option<Declaration> {
+    Some(match &definition.shape {
         Shape::Object(object) => object::declare_object(definition, object, scope),
         Shape::Enum(set) => enumeration::declare_enum(definition, set, enums),
         Shape::Tagged(union) => union::declare_tagged_union(definition, union, scope),
         Shape::Untagged(union) => union::declare_untagged_union(definition, union, scope),
-        Shape::Alias(ty) if is_alias(definition) => return newtype::print_alias(definition, ty, scope, sheet),
+        Shape::Alias(_) if is_alias(definition) => return None,
         Shape::Newtype(ty) | Shape::Alias(ty) => newtype::declare_newtype(definition, ty, scope),
-    };
-    scope.import_macro(declaration.keyword);
-    declaration.print(sheet);
+    })
 }
 
 fn definition_docs(definition: &Definition) -> Paragraphs {

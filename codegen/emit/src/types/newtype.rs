@@ -1,9 +1,10 @@
 //! Named types with one value: newtypes, tuples and aliases.
 
-use counterpart_model::{Assertion, Definition, Format, Tuple, Type};
+use counterpart_model::{Assertion, Definition, Format, Shape, Tuple, Type};
 
 use super::{assertion, definition_docs};
 use crate::decoding::{decode_rest, decode_value};
+use crate::own::Declared;
 use crate::print::Sheet;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
@@ -22,7 +23,7 @@ pub(crate) fn declare_newtype(definition: &Definition, ty: &Type, scope: &mut Sc
     let tail = if secret { ", secret" } else { "" }.to_owned();
     let (keyword, head) = match &resolved {
         Type::Text(text) if text.is_string() => ("text_type", format!("pub struct {name} = {decoding}")),
-        _ => ("newtype", format!("pub struct {name}({}) = {decoding}", scope.ty(ty))),
+        _ => ("newtype", format!("pub struct {name}({}) = {decoding}", Declared::new(ty, scope))),
     };
     let attributes = if keyword == "newtype" { derives(&resolved) } else { Vec::new() };
     let docs = definition_docs(definition);
@@ -32,6 +33,7 @@ pub(crate) fn declare_newtype(definition: &Definition, ty: &Type, scope: &mut Sc
 /// Traits of small values, in addition to those that the runtime's macro implements.
 fn derives(ty: &Type) -> Vec<String> {
     let derives = match ty {
+        _ if ty.own().is_some() => return Vec::new(),
         Type::Integer(_) | Type::Boolean => "Copy, Eq, Hash, PartialOrd, Ord",
         Type::Text(text) if text.format == Some(Format::Uuid) => "Copy, Eq, Hash, PartialOrd, Ord",
         Type::Number(_) => "Copy, PartialOrd",
@@ -48,13 +50,14 @@ fn declare_tuple(definition: &Definition, tuple: &Tuple, scope: &mut Scope<'_>) 
     let end = if tuple.rest.is_some() { "open" } else { "closed" };
     let mut entries: Vec<Entry> = Vec::new();
     for (index, ty) in tuple.prefix.iter().enumerate() {
+        let written = Declared::new(ty, scope);
         let (presence, written) =
-            if index < tuple.required { ("required", scope.ty(ty)) } else { ("optional", scope.optional(ty)) };
+            if index < tuple.required { ("required", written) } else { ("optional", written.within("Option", scope)) };
         let decoding = format!("{presence} {}", decode_value(ty, scope).declared());
         entries.push(Entry::new(Paragraphs::default(), format!("pub item_{index}: {written}"), decoding));
     }
     if let Some(rest) = &tuple.rest {
-        let written = format!("{}<{}>", scope.prelude("Vec"), scope.ty(rest));
+        let written = Declared::new(rest, scope).within("Vec", scope);
         let docs = Paragraphs::sentence("All further items.");
         let entry = Entry::new(docs, format!("pub rest: {written}"), decode_rest(rest, scope));
         entries.push(Entry { rest: true, ..entry });
@@ -69,8 +72,10 @@ fn declare_tuple(definition: &Definition, tuple: &Tuple, scope: &mut Scope<'_>) 
     }
 }
 
-pub(crate) fn print_alias(definition: &Definition, ty: &Type, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+pub(crate) fn print_alias(definition: &Definition, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let Shape::Alias(ty) = &definition.shape else { return };
+    let target = definition.choices.own.as_ref().map_or_else(|| scope.ty(ty), |own| own.path.clone());
     sheet.blank();
     sheet.docs(&definition_docs(definition));
-    sheet.code(format!("pub type {} = {};", definition.name.rust, scope.ty(ty)));
+    sheet.code(format!("pub type {} = {target};", definition.name.rust));
 }

@@ -6,6 +6,7 @@ use super::asserted::asserted;
 use super::default::{pinned_value, typed_value};
 use super::{assertion, definition_docs, named_docs};
 use crate::decoding::{decode_member, decode_rest, length_limit};
+use crate::own::Declared;
 use crate::print::declaration::{Declaration, Entry, constructor};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
@@ -69,10 +70,7 @@ fn assertions(definition: &Definition, object: &Object) -> Vec<Assertion> {
 
 /// Declares a field: `pub limit: Option<i32> = optional "limit" i32_if(1, 200) default i32 = 50`.
 pub(crate) fn property(member: &Member, scope: &mut Scope<'_>) -> Entry {
-    let ty = match member.presence {
-        Presence::Required => scope.ty(&member.ty),
-        _ => scope.optional(&member.ty),
-    };
+    let ty = Declared::of_field(&member.ty, &member.presence, scope);
     let decoding = decode_member(&member.ty, &member.presence, scope);
     let mut right = format!("{} {} {decoding}", presence(member, scope), string(&member.name.wire));
     if let Presence::Defaulted(value) = &member.presence {
@@ -106,9 +104,8 @@ fn is_secret(ty: &Type, scope: &Scope<'_>) -> bool {
 /// Declares the map that keeps properties without a field of their own.
 fn additional_properties(object: &Object, scope: &mut Scope<'_>) -> Option<Entry> {
     let Additional::Kept { field, values } = &object.additional else { return None };
-    let (map, values_type) = (scope.import("std::collections::BTreeMap"), scope.ty(values));
     let decoding = decode_rest(values, scope);
-    let left = format!("pub {field}: {map}<{}, {values_type}>", scope.prelude("String"));
+    let left = format!("pub {field}: {}", Declared::new(values, scope).within_map(scope));
     let entry = Entry::new(Paragraphs::sentence("All other properties."), left, decoding);
     Some(Entry { rest: true, ..entry })
 }

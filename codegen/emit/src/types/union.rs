@@ -6,6 +6,7 @@ use super::{assertion, definition_docs};
 use crate::arrange::{Discriminator, discriminator_of};
 use crate::decoding::decode_value;
 use crate::options::Interface;
+use crate::own::Declared;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{list, string};
@@ -54,7 +55,7 @@ pub(crate) fn declare_untagged_union(
         None => String::new(),
     };
     let entries = union.variants.iter().map(|variant| {
-        let left = format!("{}({})", variant.rust, scope.ty(&variant.ty));
+        let left = format!("{}({})", variant.rust, Declared::new(&variant.ty, scope));
         Entry::new(Paragraphs::of(&variant.docs), left, decode_value(&variant.ty, scope).declared())
     });
     let entries = entries.collect();

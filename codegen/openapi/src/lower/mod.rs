@@ -49,6 +49,8 @@ pub struct Options {
     pub selection: Selection,
     /// True if the conventions of frameworks such as FastAPI and ASP.NET are recognized. This changes names and types.
     pub knows_frameworks: bool,
+    /// The Rust types of strings and numbers, by their `format`.
+    pub format_types: std::collections::BTreeMap<String, counterpart_model::OwnType>,
 }
 
 /// A contract, together with the parts of its documents that [`expand`](crate::expand()) needs.

@@ -165,6 +165,7 @@ const TEXT: &Type = &Type::Text(Text {
     patterns: Vec::new(),
     trim: false,
     secret: false,
+    own: None,
 });
 
 fn all_codes(holds: &[Holds<'_>]) -> Option<Vec<Literal>> {

@@ -4,7 +4,7 @@
 #[macro_export]
 macro_rules! bodies {
     ($(#[$meta:meta])* pub enum $name:ident {
-        $($(#[$doc:meta])* $variant:ident $(($type:ty))? = $place:ident $(($($at:tt)*))? $(.$how:ident($($arg:tt)*))*
+        $($(#[$doc:meta])* $variant:ident $(($type:ty $(as $view:ty)?))? = $place:ident $(($($at:tt)*))? $(.$how:ident($($arg:tt)*))*
             $(=> $read:ident $(($($given:tt)*))?)?,)*
     }) => {
         $(#[$meta])*
@@ -27,7 +27,7 @@ macro_rules! bodies {
             fn write(&self, w: &mut $crate::message::Draft) {
                 match self {
                     $($crate::__variant_pattern!(content Self::$variant $(, $type)?) => {
-                        $crate::__write_variant!(w content $(($type))?; $place $(($($at)*))? $(.$how($($arg)*))*)
+                        $crate::__write_variant!(w content $(($type $(as $view)?))?; $place $(($($at)*))? $(.$how($($arg)*))*)
                     })*
                 }
             }
@@ -61,5 +61,7 @@ macro_rules! __variant_pattern {
 #[macro_export]
 macro_rules! __write_variant {
     ($w:ident $content:ident; empty($media:literal)) => { $w.nothing($media) };
-    ($w:ident $content:ident ($type:ty); $($rest:tt)*) => { $crate::__write!($w required; $($rest)*; $content) };
+    ($w:ident $content:ident ($type:ty $(as $view:ty)?); $($rest:tt)*) => {
+        $crate::__write!($w required; $($rest)*; $(&<$view as $crate::own::View<_>>::view)?($content))
+    };
 }

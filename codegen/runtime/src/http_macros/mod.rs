@@ -51,3 +51,17 @@ macro_rules! __on_client {
 macro_rules! __on_client {
     ($($item:tt)*) => {};
 }
+
+/// Expands to its argument if the feature `serde` is enabled.
+#[cfg(feature = "serde")]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __with_serde {
+    ($($item:tt)*) => { $($item)* };
+}
+#[cfg(not(feature = "serde"))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __with_serde {
+    ($($item:tt)*) => {};
+}

@@ -4,7 +4,7 @@
 #[macro_export]
 macro_rules! multipart {
     ($(#[$meta:meta])* pub struct $name:ident {
-        $($(#[$doc:meta])* pub $field:ident : $type:ty = $format:ident ($part:literal, $media:literal $(,)?) $(.$how:ident())*
+        $($(#[$doc:meta])* pub $field:ident : $type:ty $(as $view:ty)? = $format:ident ($part:literal, $media:literal $(,)?) $(.$how:ident())*
             => $presence:ident $($read:ident $(($($given:tt)*))?)?,)*
     }) => {
         $(#[$meta])*
@@ -24,7 +24,7 @@ macro_rules! multipart {
         impl $crate::message::WriteParts for $name {
             #[allow(unused_variables, reason = "a body may have no parts")]
             fn write_parts(&self, w: &mut $crate::message::PartsDraft) {
-                $($crate::__write_part!(w $presence $format $part $media &self.$field);)*
+                $($crate::__write_part!(w $presence $format $part $media $(&<$view as $crate::own::View<_>>::view)?(&self.$field));)*
             }
         }
     };

@@ -12,13 +12,13 @@ macro_rules! problem {
             $(title $title_member:literal = $title:literal)?
             $(instance $instance:literal)?
             $(code $discriminator:literal)?
-            $($(#[$doc:meta])* pub $field:ident : $type:ty = $presence:ident $wire:literal $read:ident $(($($arg:expr),* $(,)?))?
+            $($(#[$doc:meta])* pub $field:ident : $type:ty $(as $view:ty)? = $presence:ident $wire:literal $read:ident $(($($arg:expr),* $(,)?))?
                 $(default $default_type:ty = $default:expr)?)?
         ,)*
     }
     $(header
         $($pinned_header:literal = $pinned_value:literal)?
-        $($(#[$header_doc:meta])* pub $header:ident : $header_type:ty = $place:ident($header_wire:literal) $(.$how:ident($($how_arg:tt)*))*
+        $($(#[$header_doc:meta])* pub $header:ident : $header_type:ty $(as $header_view:ty)? = $place:ident($header_wire:literal) $(.$how:ident($($how_arg:tt)*))*
             => $header_presence:ident $header_read:ident $(($($header_given:tt)*))?)?
     ;)*
     $(legacy $legacy:tt)?) => {
@@ -45,6 +45,20 @@ macro_rules! problem {
                 #[doc = concat!("`", stringify!($field), "`, or its default value.")]
                 pub fn $field(&self) -> $default_type { $crate::__private::OrDefault::or_default(&self.$field, || $default) }
             )?)?)*
+            $crate::__with_serde! {
+            #[doc(hidden)]
+            pub fn __from_body(value: $crate::Value<'_>) -> Option<Self> {
+                $($(let $header = None;)?)*
+                let o = &mut value.object();
+                $($(o.pinned($discriminator, $wire_code);)?)*
+                $($(let $field = o.$read($wire $(, $($arg),*)?);)?)*
+                if !o.open() { return None }
+                Some(Self {
+                    $($($field: $crate::__take!($read $field),)?)*
+                    $($($header: $crate::__taken!($header_presence $header),)?)*
+                })
+            }
+            }
             fn members(&self, w: &mut $crate::Writer, instance: &str) {
                 w.begin();
                 $(
@@ -52,7 +66,7 @@ macro_rules! problem {
                     $(w.pinned($title_member, $title);)?
                     $(w.required($instance, instance);)?
                     $(w.pinned($discriminator, $wire_code);)?
-                    $(w.$presence($wire, &self.$field);)?
+                    $(w.$presence($wire, $(&<$view as $crate::own::View<_>>::view)?(&self.$field));)?
                 )*
                 let _ = instance;
                 w.end();
@@ -88,7 +102,7 @@ macro_rules! problem {
                 w.problem($media, $wire_code, &|w, instance| self.members(w, instance));
                 $(
                     $(w.pinned_header($pinned_header, $pinned_value);)?
-                    $($crate::__write!(w $header_presence; $place($header_wire) $(.$how($($how_arg)*))*; &self.$header);)?
+                    $($crate::__write!(w $header_presence; $place($header_wire) $(.$how($($how_arg)*))*; $(&<$header_view as $crate::own::View<_>>::view)?(&self.$header));)?
                 )*
             }
         }

@@ -10,9 +10,9 @@ macro_rules! problems {
         $($(#[$doc:meta])* $status:literal
             $($code:literal $coded:ident($problem:ty))?
             $($variant:ident
-                $({ $($(#[$field_doc:meta])* $field:ident : $field_type:ty = $field_place:ident $(($($field_at:tt)*))?
+                $({ $($(#[$field_doc:meta])* $field:ident : $field_type:ty $(as $field_view:ty)? = $field_place:ident $(($($field_at:tt)*))?
                     $(.$field_how:ident($($field_arg:tt)*))* $(=> $presence:ident $($field_read:ident $(($($field_given:tt)*))?)?)?,)* })?
-                $(($type:ty) = $place:ident $(($($at:tt)*))? $(.$how:ident($($arg:tt)*))* $(=> $read:ident $(($($given:tt)*))?)?)?
+                $(($type:ty $(as $view:ty)?) = $place:ident $(($($at:tt)*))? $(.$how:ident($($arg:tt)*))* $(=> $read:ident $(($($given:tt)*))?)?)?
             )?,)*
     }
     $(from $smaller:ident { $($from:ident $(($from_value:ident))? $({ $($from_field:ident),* $(,)? })?),* $(,)? };)*
@@ -67,8 +67,8 @@ macro_rules! problems {
                         $(Self::$coded(ref problem) => $crate::message::Write::write(problem, _w),)?
                         $(Self::$variant $({ $(ref $field),* })? $((ref $place))? => {
                             _w.under(stringify!($status));
-                            $($($crate::__write!(_w $($presence)?; $field_place $(($($field_at)*))? $(.$field_how($($field_arg)*))*; $field);)*)?
-                            $($crate::__write!(_w required; $place $(($($at)*))? $(.$how($($arg)*))*; $place);)?
+                            $($($crate::__write!(_w $($presence)?; $field_place $(($($field_at)*))? $(.$field_how($($field_arg)*))*; $(&<$field_view as $crate::own::View<_>>::view)?($field));)*)?
+                            $($crate::__write!(_w required; $place $(($($at)*))? $(.$how($($arg)*))*; $(&<$view as $crate::own::View<_>>::view)?($place));)?
                         })?
                     )*
                 }

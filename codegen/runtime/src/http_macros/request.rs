@@ -19,7 +19,7 @@
 #[macro_export]
 macro_rules! request {
     ($(#[$meta:meta])* pub struct $name:ident : $method:ident $path:literal $(except [$($rival:literal),* $(,)?])? $([$([$($scheme:literal),* $(,)?]),* $(,)?])? {
-        $($(#[$doc:meta])* pub $field:ident : $type:ty = $place:ident $(($($at:tt)*))? $(.$how:ident($($arg:tt)*))*
+        $($(#[$doc:meta])* pub $field:ident : $type:ty $(as $view:ty)? = $place:ident $(($($at:tt)*))? $(.$how:ident($($arg:tt)*))*
             => $presence:ident $($read:ident $(($($given:tt)*))?)? $(default $default_type:ty = $default:expr)?,)*
     } $(new($($required:ident: $required_type:ty),* $(,)?);)?) => {
         $(#[$meta])*
@@ -48,7 +48,7 @@ macro_rules! request {
         $crate::__on_client! {
         impl $crate::message::Write for $name {
             fn write(&self, _w: &mut $crate::message::Draft) {
-                $($crate::__write_request_field!(_w $presence; $place $(($($at)*))? $(.$how($($arg)*))*; &self.$field);)*
+                $($crate::__write_request_field!(_w $presence; $place $(($($at)*))? $(.$how($($arg)*))*; $(&<$view as $crate::own::View<_>>::view)?(&self.$field));)*
             }
         }
         }

@@ -1,19 +1,28 @@
 //! The macro for successful responses.
 
 /// Declares an enum with a variant for each successful status.
+///
+/// `inner` adds the method `into_inner`. It names the only variant and the field with its body: `inner Ok(0: Pet);`.
 #[macro_export]
 macro_rules! responses {
     ($(#[$meta:meta])* pub enum $name:ident {
         $($(#[$doc:meta])* $status:literal $variant:ident
-            $({ $($(#[$field_doc:meta])* $field:ident : $field_type:ty = $field_place:ident $(($($field_at:tt)*))?
+            $({ $($(#[$field_doc:meta])* $field:ident : $field_type:ty $(as $field_view:ty)? = $field_place:ident $(($($field_at:tt)*))?
                 $(.$field_how:ident($($field_arg:tt)*))* $(=> $presence:ident $($field_read:ident $(($($field_given:tt)*))?)?)?,)* })?
-            $(($type:ty) = $place:ident $(($($at:tt)*))? $(.$how:ident($($arg:tt)*))* $(=> $read:ident $(($($given:tt)*))?)?)?,)*
-    }) => {
+            $(($type:ty $(as $view:ty)?) = $place:ident $(($($at:tt)*))? $(.$how:ident($($arg:tt)*))* $(=> $read:ident $(($($given:tt)*))?)?)?,)*
+    } $(inner $only:ident($body:tt: $body_type:ty);)?) => {
         $(#[$meta])*
         #[derive(Debug)]
         pub enum $name {
             $($(#[$doc])* $variant $({ $($(#[$field_doc])* #[allow(missing_docs, reason = "the contract may say nothing")] $field: $field_type,)* })? $(($type))?,)*
         }
+        $(impl $name {
+            /// The body of the only successful response.
+            pub fn into_inner(self) -> $body_type {
+                let Self::$only { $body: inner, .. } = self;
+                inner
+            }
+        })?
         impl $crate::message::Response for $name {
             const SPECS: &'static [$crate::message::ResponseSpec] = &[$(
                 $crate::message::ResponseSpec::plain(stringify!($status), &[
@@ -28,8 +37,8 @@ macro_rules! responses {
                 match *self {
                     $(Self::$variant $({ $(ref $field),* })? $((ref $place))? => {
                         _w.under(stringify!($status));
-                        $($($crate::__write!(_w $($presence)?; $field_place $(($($field_at)*))? $(.$field_how($($field_arg)*))*; $field);)*)?
-                        $($crate::__write!(_w required; $place $(($($at)*))? $(.$how($($arg)*))*; $place);)?
+                        $($($crate::__write!(_w $($presence)?; $field_place $(($($field_at)*))? $(.$field_how($($field_arg)*))*; $(&<$field_view as $crate::own::View<_>>::view)?($field));)*)?
+                        $($crate::__write!(_w required; $place $(($($at)*))? $(.$how($($arg)*))*; $(&<$view as $crate::own::View<_>>::view)?($place));)?
                     })*
                 }
             }

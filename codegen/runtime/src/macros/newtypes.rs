@@ -13,7 +13,7 @@
 /// ```
 #[macro_export]
 macro_rules! newtype {
-    ($(#[$meta:meta])* pub struct $name:ident($type:ty) = $read:ident $(($($arg:expr),* $(,)?))?
+    ($(#[$meta:meta])* pub struct $name:ident($type:ty $(as $view:ty)?) = $read:ident $(($($arg:expr),* $(,)?))?
         $(where [$($rule:tt)*])? $(, $secret:ident)?;) => {
         $(#[$meta])*
         #[derive(Clone, PartialEq)]
@@ -21,7 +21,7 @@ macro_rules! newtype {
         impl $name {
             /// Creates the value if it satisfies the constraints of the contract.
             pub fn new(value: impl Into<$type>) -> Result<Self, $crate::Invalid> {
-                $crate::__private::checked(&value.into())
+                $crate::__private::checked($(&<$view as $crate::own::View<_>>::view)?(&Into::<$type>::into(value)))
             }
             /// The value.
             pub fn get(&self) -> &$type { &self.0 }
@@ -40,7 +40,9 @@ macro_rules! newtype {
             }
         }
         impl $crate::Encode for $name {
-            fn encode(&self, w: &mut $crate::Writer) { $crate::__write_inner!(w self $($secret)?) }
+            fn encode(&self, w: &mut $crate::Writer) {
+                $crate::__write_inner!(w $(&<$view as $crate::own::View<_>>::view)?(&self.0) $(, $secret)?)
+            }
         }
         impl ::std::fmt::Debug for $name {
             fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
@@ -87,11 +89,11 @@ macro_rules! text_type {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __write_inner {
-    ($w:ident $this:ident) => {
-        $crate::Encode::encode(&$this.0, $w)
+    ($w:ident $value:expr) => {
+        $crate::Encode::encode($value, $w)
     };
-    ($w:ident $this:ident secret) => {
-        $w.hidden(&$this.0)
+    ($w:ident $value:expr, secret) => {
+        $w.hidden($value)
     };
 }
 

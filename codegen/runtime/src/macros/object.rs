@@ -22,9 +22,9 @@
 macro_rules! object {
     ($(#[$meta:meta])* pub struct $name:ident, $end:ident
         $(, pins($($tag:literal = $pin:expr),* $(,)?))? $(, members($min:expr, $max:expr $(,)?))? $(where [$($rule:tt)*])? {
-        $($(#[$doc:meta])* pub $field:ident: $type:ty = $presence:ident $wire:literal $read:ident $(($($arg:expr),* $(,)?))?
+        $($(#[$doc:meta])* pub $field:ident: $type:ty $(as $view:ty)? = $presence:ident $wire:literal $read:ident $(($($arg:expr),* $(,)?))?
             $(default $given:ty = $default:expr)?,)*
-        $(.. $(#[$rest_doc:meta])* pub $rest:ident: $rest_type:ty = $rest_read:ident $(($($rest_arg:expr),* $(,)?))? $(,)?)?
+        $(.. $(#[$rest_doc:meta])* pub $rest:ident: $rest_type:ty $(as $rest_view:ty)? = $rest_read:ident $(($($rest_arg:expr),* $(,)?))? $(,)?)?
     } $(new($($required:ident: $required_type:ty),* $(,)?);)?) => {
         $(#[$meta])*
         #[derive(Clone)]
@@ -52,8 +52,8 @@ macro_rules! object {
             fn encode(&self, w: &mut $crate::Writer) {
                 w.begin();
                 $($(w.pinned($tag, $pin);)*)?
-                $(w.$presence($wire, &self.$field);)*
-                $crate::__write_rest!(w self [$($wire),*] $($rest)?);
+                $(w.$presence($wire, $(&<$view as $crate::own::View<_>>::view)?(&self.$field));)*
+                $crate::__write_rest!(w [$($wire),*] $($(&<$rest_view as $crate::own::View<_>>::view)?(&self.$rest))?);
                 w.end();
             }
         }
@@ -82,8 +82,8 @@ macro_rules! object {
 #[macro_export]
 macro_rules! tuple {
     ($(#[$meta:meta])* pub struct $name:ident, $end:ident $(where [$($rule:tt)*])? {
-        $($(#[$doc:meta])* pub $field:ident: $type:ty = $presence:ident $read:ident $(($($arg:expr),* $(,)?))?,)*
-        $(.. $(#[$rest_doc:meta])* pub $rest:ident: $rest_type:ty = $rest_read:ident $(($($rest_arg:expr),* $(,)?))? $(,)?)?
+        $($(#[$doc:meta])* pub $field:ident: $type:ty $(as $view:ty)? = $presence:ident $read:ident $(($($arg:expr),* $(,)?))?,)*
+        $(.. $(#[$rest_doc:meta])* pub $rest:ident: $rest_type:ty $(as $rest_view:ty)? = $rest_read:ident $(($($rest_arg:expr),* $(,)?))? $(,)?)?
     }) => {
         $(#[$meta])*
         #[derive(Clone)]
@@ -103,8 +103,8 @@ macro_rules! tuple {
         impl $crate::Encode for $name {
             fn encode(&self, w: &mut $crate::Writer) {
                 w.begin_array();
-                $($crate::__item!(w $presence &self.$field);)*
-                $(w.rest_items(&self.$rest);)?
+                $($crate::__item!(w $presence $(&<$view as $crate::own::View<_>>::view)?(&self.$field));)*
+                $(w.rest_items($(&<$rest_view as $crate::own::View<_>>::view)?(&self.$rest));)?
                 w.end_array();
             }
         }
@@ -193,8 +193,8 @@ macro_rules! __position {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __write_rest {
-    ($w:ident $this:ident [$($wire:literal),*]) => {};
-    ($w:ident $this:ident [$($wire:literal),*] $rest:ident) => { $w.rest(&[$($wire),*], &$this.$rest) };
+    ($w:ident [$($wire:literal),*]) => {};
+    ($w:ident [$($wire:literal),*] $rest:expr) => { $w.rest(&[$($wire),*], $rest) };
 }
 
 #[doc(hidden)]

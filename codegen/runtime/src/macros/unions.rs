@@ -105,7 +105,7 @@ macro_rules! __write_variant_value {
 #[macro_export]
 macro_rules! untagged_union {
     ($(#[$meta:meta])* pub enum $name:ident $how:ident $(by($selector:expr $(,)?))? $(or $several:ident)? $(where [$($rule:tt)*])? {
-        $($(#[$doc:meta])* $variant:ident($type:ty) = $read:ident $(($($arg:expr),* $(,)?))?,)*
+        $($(#[$doc:meta])* $variant:ident($type:ty $(as $view:ty)?) = $read:ident $(($($arg:expr),* $(,)?))?,)*
     }) => {
         $(#[$meta])*
         #[derive(Clone)]
@@ -128,7 +128,7 @@ macro_rules! untagged_union {
         impl $crate::Encode for $name {
             fn encode(&self, w: &mut $crate::Writer) {
                 match self {
-                    $(Self::$variant(inner) => $crate::Encode::encode(inner, w),)*
+                    $(Self::$variant(inner) => $crate::Encode::encode($(&<$view as $crate::own::View<_>>::view)?(inner), w),)*
                     $(Self::$several(all) => w.merged(all),)?
                 }
             }

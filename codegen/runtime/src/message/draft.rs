@@ -9,7 +9,7 @@ use crate::error_text;
 use crate::streams::{Events, Lines};
 use crate::tape::Tape;
 use crate::value::{Kind, Value};
-use crate::writer::{Encode, Writer, encode, written};
+use crate::writer::{Encode, Writer, written};
 use bytes::Bytes;
 use http::header::{CONTENT_LENGTH, CONTENT_TYPE, COOKIE, TRANSFER_ENCODING};
 use http::{HeaderMap, HeaderName, HeaderValue};
@@ -104,6 +104,9 @@ impl Draft {
         if w.has_non_finite {
             return self.fault(parameter, error_text::NOT_FINITE);
         }
+        if w.has_unfit {
+            return self.fault(parameter, error_text::UNFIT);
+        }
         let (unsealed, json) = (w.unsealed, w.into_text());
         // without the parameter, the request would ask for the first page
         if unsealed && json == "null" {
@@ -113,7 +116,8 @@ impl Draft {
     }
     /// Writes a header field of a response. Null is skipped.
     pub fn header_field(&mut self, field: &'static Parameter, value: &(impl Encode + ?Sized)) {
-        self.field(field, &encode(value));
+        let w = written(value);
+        if w.has_unfit { self.fault(field, error_text::UNFIT) } else { self.field(field, w.into_text().as_bytes()) }
     }
     fn field(&mut self, parameter: &'static Parameter, json: &[u8]) {
         let Ok(tape) = Tape::new(json) else {
@@ -180,6 +184,7 @@ impl Draft {
         if w.has_non_finite && self.direction == Direction::Request {
             self.faults.push(format!("the body {}", error_text::NOT_FINITE));
         }
+        self.faults.extend(w.has_unfit.then(|| format!("the body {}", error_text::UNFIT)));
         w
     }
     fn set(&mut self, media_type: impl Into<Cow<'static, str>>, payload: Payload) {
@@ -199,6 +204,7 @@ impl Draft {
         self.code = Some(code);
         let mut w = Writer::default();
         members(&mut w, &self.instance);
+        self.faults.extend(w.has_unfit.then(|| format!("the body {}", error_text::UNFIT)));
         self.whole(media_type, Format::Json, w.into_text().into_bytes());
     }
     /// Sets content that is already encoded.

@@ -97,6 +97,9 @@ fn json(item: &impl Encode, direction: Direction) -> Result<String, BodyError> {
     if w.has_non_finite && direction == Direction::Request {
         return Err(BodyError::Malformed("an item of the stream contains NaN or an infinite number"));
     }
+    if w.has_unfit {
+        return Err(BodyError::Malformed("an item of the stream cannot be written in the format of the contract"));
+    }
     Ok(w.into_text())
 }
 

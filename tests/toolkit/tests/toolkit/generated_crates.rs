@@ -6,7 +6,9 @@ use std::path::Path;
 
 use counterpart_build::diagnostic::render;
 use counterpart_build::write::File;
-use counterpart_build::{Build, Interface, Layout, Membership, Package, Runtime, Settings, Severity, generate};
+use counterpart_build::{
+    Build, Interface, Layout, Membership, Package, Runtime, RustType, Settings, Severity, generate,
+};
 use counterpart_test_support::cargo::{check, nested_cargo};
 use counterpart_test_support::root;
 
@@ -306,7 +308,29 @@ fn openapi_crates(seeded: &Seeded) -> Vec<Generated> {
     let frameworks = build.layout(layout("frameworks")).generate(&mut |_| ()).unwrap().into_product();
     assert!(frameworks.diagnostics.iter().all(|found| found.code.id == "CP2021"), "{:?}", frameworks.diagnostics);
     let generated = generated.chain([("frameworks", frameworks.files), ("seeded", seeded.files(layout("seeded")))]);
+    let generated = generated.chain([("ledger", ledger(layout("ledger")))]);
     generated.map(|(name, files)| Generated { name: format!("construct-{name}"), files }).collect()
+}
+
+/// A contract with types of other crates, and with derives.
+fn ledger(layout: Layout) -> Vec<File> {
+    let build = Build::new(root().join("tests/toolkit/constructs/ledger.yaml"))
+        .name("ledger")
+        .interface(Interface::V2)
+        .format_type("decimal", "rust_decimal::Decimal")
+        .format_type("date-time", "chrono::DateTime<chrono::Utc>")
+        .format_type("small", "u8")
+        .format_type("double", "f32")
+        .schema_type("Host", "std::net::IpAddr")
+        .schema_type("Grade", RustType::new("char").via_serde())
+        .schema_type("Pages", "std::ops::Range<u32>")
+        .derive("Debug")
+        .schema_derive("Entry", "serde::Serialize")
+        .dependency("chrono", r#"{ version = "0.4", default-features = false }"#)
+        .dependency("rust_decimal", r#"{ version = "1", default-features = false }"#);
+    let derives = [("Version", "Default"), ("Version", "PartialOrd"), ("Price", "Eq"), ("Price", "Hash")];
+    let build = derives.into_iter().fold(build, |build, (schema, path)| build.schema_derive(schema, path));
+    build.layout(layout).generate(&mut |_| ()).unwrap().into_product().files
 }
 
 /// Writes a file, unless it has the text already: then cargo need not compile the crate again.
@@ -326,7 +350,7 @@ fn write_workspace(folder: &Path, seeded: &Seeded) {
         for file in files {
             let more = match file.path.as_str() {
                 "Cargo.toml" => {
-                    "\n[dev-dependencies]\nhttp = \"1\"\ntokio = { version = \"1\", features = [\"macros\", \"rt\"] }\n\n\
+                    "\n[dev-dependencies]\nhttp = \"1\"\nserde_json = \"1\"\ntokio = { version = \"1\", features = [\"macros\", \"rt\"] }\n\n\
                      [lints.rust]\nwarnings = \"deny\"\n"
                 }
                 _ => "",
@@ -338,6 +362,7 @@ fn write_workspace(folder: &Path, seeded: &Seeded) {
     put(&folder.join("construct-pets/tests/call.rs"), PETS_TEST);
     put(&folder.join("construct-jobs/tests/call.rs"), JOBS_TEST);
     put(&folder.join("construct-frameworks/tests/call.rs"), include_str!("../../constructs/frameworks.rs"));
+    put(&folder.join("construct-ledger/tests/call.rs"), include_str!("../../constructs/ledger.rs"));
     put(&folder.join("construct-seeded/tests/call.rs"), &seeded.test());
     members.push("\"construct-included\"".to_owned());
     write_including_crate(&folder.join("construct-included"));
@@ -377,7 +402,7 @@ fn they_compile_without_warnings_and_calls_arrive() {
         assert!(texts.is_empty(), "with the features {features}:\n{}", texts.join("\n"));
     }
     let arguments =
-        "test --quiet --offline -p construct-files -p construct-pets -p construct-jobs -p construct-seeded -p construct-frameworks --test call"
+        "test --quiet --offline -p construct-files -p construct-pets -p construct-jobs -p construct-seeded -p construct-frameworks -p construct-ledger --features construct-ledger/serde --test call"
             .split(' ');
     let output = nested_cargo(&folder).args(arguments).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));

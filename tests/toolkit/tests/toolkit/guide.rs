@@ -15,7 +15,9 @@ use counterpart_test_support::cargo::shared_target;
 use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::markdown::blocks;
-use counterpart_test_support::root;
+use counterpart_test_support::{programs, root};
+
+const OPTIONS: &str = "api/counterpart.toml";
 
 #[test]
 fn the_code_of_all_pages_works() {
@@ -114,7 +116,7 @@ impl Page {
                 std::fs::remove_file(path).unwrap();
             }
         }
-        for (file, text) in &self.files {
+        for (file, text) in self.files.iter().filter(|(file, _)| *file != OPTIONS) {
             let text = if file == "build.rs" { &build_script(text) } else { text };
             write_if_changed(&folder.join(file), text);
         }
@@ -125,7 +127,28 @@ impl Page {
              [dependencies]\napi = {{ package = \"guide-{name}-api\", path = \"api\", features = {features:?} }}\n{dependencies}"
         );
         write_if_changed(&folder.join("Cargo.toml"), &(manifest + &manifest_table()));
-        self.generate(folder);
+        match self.files.get(OPTIONS) {
+            Some(options) => self.generate_by_command(folder, options),
+            None => self.generate(folder),
+        }
+    }
+
+    /// Only the command reads `counterpart.toml`. The page shows what the reader appends to it.
+    fn generate_by_command(&self, folder: &Path, options: &str) {
+        let runtime = root().join("codegen/runtime").display().to_string();
+        let saved = format!(
+            "document = '../openapi.yaml'\nname = 'guide-{}-api'\ninterface = 'v2'\nruntime = {runtime:?}\n",
+            self.name
+        );
+        write_if_changed(&folder.join(OPTIONS), &(saved + options));
+        let mut command = Command::new(programs::program("counterpart"));
+        let output = command.arg("generate").current_dir(folder.join("api")).output().unwrap();
+        let text = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+        assert!(
+            output.status.success() && !text.contains(codes::lower::UNKNOWN_FORMAT.id),
+            "{}.md:\n{text}",
+            self.name
+        );
     }
 
     fn generate(&self, folder: &Path) {

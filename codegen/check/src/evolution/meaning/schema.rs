@@ -72,7 +72,8 @@ impl<'c> Builder<'c, '_> {
         let mut id = id;
         for _ in 0..=self.contract.types.len() {
             // The direction follows from the operations that use the definition.
-            let Definition { name, origin, shape, assertions, docs: _, direction: _ } = self.contract.types.get(id);
+            let Definition { name, origin, shape, assertions, docs: _, direction: _, choices: _ } =
+                self.contract.types.get(id);
             if node.name.is_none() && is_component(&origin.pointer) {
                 node.name = Some(Component::Schema(name.wire.clone()));
             }
@@ -333,7 +334,7 @@ pub(super) fn range(node: &mut Node, words: &'static str, min: Option<u64>, max:
 }
 
 fn integer(node: &mut Node, integer: &Integer) {
-    let Integer { repr, minimum, maximum, multiple_of, quoted } = integer;
+    let Integer { repr, minimum, maximum, multiple_of, quoted, own: _ } = integer;
     node.state("accepted as a string", *quoted);
     kind(node, "integer");
     let (format, least, greatest) = match repr {
@@ -348,7 +349,7 @@ fn integer(node: &mut Node, integer: &Integer) {
 }
 
 fn number(node: &mut Node, number: &Number) {
-    let Number { single, minimum, maximum, multiple_of, quoted } = number;
+    let Number { single, minimum, maximum, multiple_of, quoted, own: _ } = number;
     node.state("accepted as a string", *quoted);
     kind(node, "number");
     node.value("format", single.then_some("float"));
@@ -363,7 +364,7 @@ pub(super) fn bound(bound: &Bound) -> String {
 }
 
 fn text(node: &mut Node, text: &Text) {
-    let Text { format, min_length, max_length, patterns, trim, secret } = text;
+    let Text { format, min_length, max_length, patterns, trim, secret, own: _ } = text;
     node.value("format", format.map(|format| format!("`{}`", format.name())));
     range(node, "length", *min_length, *max_length);
     node.values("pattern", patterns.iter().map(|pattern| format!("`{}`", pattern.ecma)));

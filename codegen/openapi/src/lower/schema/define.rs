@@ -4,7 +4,7 @@ use super::facts::Facts;
 use super::shape::LoweredSchema;
 use super::{Hint, Schemas, docs, origin};
 use counterpart_document::load::Node;
-use counterpart_model::{Assertion, Definition, Direction, Docs, Name, Shape, Type, TypeId};
+use counterpart_model::{Assertion, Choices, Definition, Direction, Docs, Name, Shape, Type, TypeId};
 
 impl<'a> Schemas<'a> {
     /// The type of a schema that is the target of a reference.
@@ -45,6 +45,7 @@ impl<'a> Schemas<'a> {
             shape: Shape::Alias(Type::Json),
             assertions: Vec::new(),
             direction: Direction::default(),
+            choices: Choices::default(),
         });
         self.slots.insert(node.identity(), id);
         self.waiting.push_back((id, node));
@@ -110,6 +111,7 @@ impl<'a> Schemas<'a> {
             shape,
             assertions,
             direction: Direction::default(),
+            choices: Choices::default(),
         })
     }
 

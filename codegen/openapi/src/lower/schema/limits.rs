@@ -21,9 +21,10 @@ impl<'a> SchemaReader<'a> {
     pub(super) fn integer(&mut self, facts: &Facts<'a>) -> LoweredSchema {
         let stated_least = facts.number.minimum.map_or(i128::MIN, least);
         let stated_greatest = facts.number.maximum.map_or(i128::MAX, greatest);
+        let own = self.own_type(facts);
         for format in &facts.formats {
             let name = format.as_str().unwrap_or_default();
-            if by_format(name, true).is_none() {
+            if by_format(name, true).is_none() && !self.format_types.contains_key(name) {
                 self.report_unknown_format(*format, name, "for integers");
             }
         }
@@ -41,7 +42,7 @@ impl<'a> SchemaReader<'a> {
         }
         self.report_beyond(facts, stated_least < least, stated_greatest > greatest);
         let multiple_of = self.integer_multiple(facts);
-        LoweredSchema::ty(Type::Integer(Integer { repr, minimum, maximum, multiple_of, quoted: false }))
+        LoweredSchema::ty(Type::Integer(Integer { repr, minimum, maximum, multiple_of, quoted: false, own }))
     }
 
     /// Combines several `multipleOf` to their least common multiple.
@@ -63,11 +64,13 @@ impl<'a> SchemaReader<'a> {
     }
 
     pub(super) fn number(&mut self, facts: &Facts<'a>) -> LoweredSchema {
+        let own = self.own_type(facts);
         let mut single = false;
         for format in &facts.formats {
             match format.as_str().unwrap_or_default() {
                 "float" => single = true,
                 "double" => {}
+                other if self.format_types.contains_key(other) => {}
                 other => self.report_rounding(*format, other),
             }
         }
@@ -82,7 +85,7 @@ impl<'a> SchemaReader<'a> {
         let mut multiples = facts.number.multiples.iter().filter_map(|node| node.as_number());
         let multiple_of = multiples.next().map(str::to_owned);
         let assertions = multiples.map(|text| Assertion::MultipleOf(text.to_owned())).collect();
-        let ty = Type::Number(Number { single, minimum, maximum, multiple_of, quoted: false });
+        let ty = Type::Number(Number { single, minimum, maximum, multiple_of, quoted: false, own });
         LoweredSchema { assertions, ..LoweredSchema::ty(ty) }
     }
 
@@ -90,7 +93,10 @@ impl<'a> SchemaReader<'a> {
     fn report_rounding(&mut self, node: Node<'a>, format: &str) {
         self.report.push_grouped(node, &format!("{format} for numbers"), codes::UNKNOWN_FORMAT, || {
             let message = format!("`format: {format}` is not enforced for numbers, which are rounded to `f64`");
-            let help = "for exact values, use `type: integer`, or a string with a `pattern`";
+            let help = format!(
+                "to keep all digits, choose a type such as `rust_decimal::Decimal` for `{format}` in the table \
+                 `[formats]` of `counterpart.toml`, or with `Build::format_type`"
+            );
             (Diagnostic::unsupported(codes::UNKNOWN_FORMAT, message).help(help), "only 15 digits are sure to be kept")
         });
     }

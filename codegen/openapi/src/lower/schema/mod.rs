@@ -124,8 +124,9 @@ impl<'a> Schemas<'a> {
         patterns: Patterns,
         options: &Options,
     ) -> Self {
-        let knows_frameworks = options.knows_frameworks;
-        let reader = SchemaReader { knows_frameworks, patterns, ..SchemaReader::new(resolver, root, version) };
+        let (knows_frameworks, format_types) = (options.knows_frameworks, options.format_types.clone());
+        let reader =
+            SchemaReader { knows_frameworks, format_types, patterns, ..SchemaReader::new(resolver, root, version) };
         let mut schemas = Self::with_reader(reader, MOST);
         if !options.selection.is_empty() {
             schemas.unused = schemas.waiting.drain(..).collect();

@@ -205,7 +205,7 @@ impl<'a> SchemaReader<'a> {
             return None;
         }
         match self.text(&facts).shape {
-            Ok(Type::Text(text)) => Some(Text { trim: false, ..text }),
+            Ok(Type::Text(text)) => Some(Text { trim: false, own: None, ..text }),
             _ => None,
         }
     }

@@ -7,7 +7,8 @@ use super::union::Subtypes;
 use crate::lower::pattern::Patterns;
 use counterpart_document::load::{Identity, Node, Version};
 use counterpart_document::resolve::Resolver;
-use std::collections::{HashMap, HashSet};
+use counterpart_model::OwnType;
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::rc::Rc;
 
 /// Reads schemas and combines them with `$ref` and `allOf`. Does not know which types are generated.
@@ -17,6 +18,8 @@ pub(super) struct SchemaReader<'a> {
     pub(super) root: Node<'a>,
     /// See [`Options::knows_frameworks`](crate::Options::knows_frameworks).
     pub(super) knows_frameworks: bool,
+    /// See [`Options::format_types`](crate::Options::format_types).
+    pub(super) format_types: BTreeMap<String, OwnType>,
     pub(super) report: Report,
     pub(super) patterns: Patterns,
     /// All `xml` keywords that were read.
@@ -43,6 +46,7 @@ impl<'a> SchemaReader<'a> {
             version,
             root,
             knows_frameworks: false,
+            format_types: BTreeMap::new(),
             report: Report::default(),
             patterns: Patterns::default(),
             xml: Vec::new(),

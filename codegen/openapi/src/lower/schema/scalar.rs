@@ -6,7 +6,7 @@ use super::format::{self, Known};
 use super::shape::LoweredSchema;
 use crate::lower::pattern::Translated;
 use counterpart_document::load::Node;
-use counterpart_model::{Assertion, Format, Pattern, Text, Type};
+use counterpart_model::{Assertion, Format, OwnType, Pattern, Text, Type};
 
 impl<'a> SchemaReader<'a> {
     pub(super) fn text(&mut self, facts: &Facts<'a>) -> LoweredSchema {
@@ -18,6 +18,7 @@ impl<'a> SchemaReader<'a> {
                 Some(Known::Checked(format)) if !formats.contains(&format) => formats.push(format),
                 Some(Known::Checked(_) | Known::Binary) => {}
                 Some(Known::Secret) => secret = true,
+                None if self.format_types.contains_key(name) => {}
                 None => self.report_unknown_format(*node, name, "for strings"),
             }
         }
@@ -47,9 +48,15 @@ impl<'a> SchemaReader<'a> {
             patterns,
             trim: facts.text.trim,
             secret,
+            own: self.own_type(facts),
         });
         assertions.extend(formats.map(Assertion::Format));
         LoweredSchema { assertions, ..LoweredSchema::ty(ty) }
+    }
+
+    /// The type that the user chose for the format of a schema.
+    pub(super) fn own_type(&self, facts: &Facts<'a>) -> Option<Box<OwnType>> {
+        facts.formats.iter().find_map(|node| self.format_types.get(node.as_str()?)).cloned().map(Box::new)
     }
 
     /// Translates a pattern. Reports it and returns `None` if it is not supported.

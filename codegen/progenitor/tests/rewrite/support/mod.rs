@@ -159,7 +159,7 @@ pub(crate) fn int64() -> Type {
 }
 
 pub(crate) fn integer(repr: IntegerRepr, minimum: i128, maximum: i128) -> Type {
-    Type::Integer(Integer { repr, minimum, maximum, multiple_of: None, quoted: false })
+    Type::Integer(Integer { repr, minimum, maximum, multiple_of: None, quoted: false, own: None })
 }
 
 pub(crate) fn member(wire: &str, ty: Type, presence: Presence) -> Member {
@@ -221,6 +221,7 @@ pub(crate) fn define_id(contract: &mut Contract, wire: &str, shape: Shape) -> Ty
         shape,
         assertions: Vec::new(),
         direction: Direction { request: true, response: true },
+        choices: counterpart_model::Choices::default(),
     })
 }
 

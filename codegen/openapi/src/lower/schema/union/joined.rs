@@ -27,6 +27,7 @@ impl<'a> Schemas<'a> {
                 && variant.facts.values.is_none()
                 && variant.facts.unions.is_empty()
                 && !is_typed(&variant.facts)
+                && self.reader.own_type(&variant.facts).is_none()
                 && variant.pointed.is_none()
         };
         if !variants.iter().all(same) {
@@ -43,7 +44,9 @@ impl<'a> Schemas<'a> {
             }
             TypeSet::INTEGER if rest.number.is_restricted() || !rest.formats.is_empty() => self.reader.integer(&base),
             TypeSet::INTEGER => LoweredSchema::ty(Type::Integer(widest())),
-            TypeSet::NUMBER => LoweredSchema::ty(Type::Number(Number::default())),
+            TypeSet::NUMBER => {
+                LoweredSchema::ty(Type::Number(Number { own: self.reader.own_type(rest), ..Number::default() }))
+            }
             _ => return None,
         };
         if lowered.shape == Ok(Type::Text(Text::default()))
@@ -81,7 +84,7 @@ fn checked(facts: &Facts<'_>) -> impl Iterator<Item = Format> {
 
 fn widest() -> Integer {
     let (minimum, maximum) = range(IntegerRepr::I64);
-    Integer { repr: IntegerRepr::I64, minimum, maximum, multiple_of: None, quoted: false }
+    Integer { repr: IntegerRepr::I64, minimum, maximum, multiple_of: None, quoted: false, own: None }
 }
 
 /// Lowers `oneOf: [{ const: a, description: … }, { const: b, … }]` to an enum with documented variants.

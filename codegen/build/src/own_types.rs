@@ -1,0 +1,163 @@
+//! The user's Rust types for formats and schemas, and derives.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use counterpart_emit::Layout;
+use counterpart_model::{Contract, Node, OwnType, Via};
+
+use crate::build::Build;
+use crate::rust_path::{self, Kind};
+use crate::usage::UsageError;
+
+/// A Rust type for a [format](Build::format_type) or a [schema](Build::schema_type). A path converts into it.
+///
+/// The type has to implement `Clone`, `Debug` and `PartialEq`. Strings and numbers are converted with `FromStr` and
+/// `Display`, and other values with serde.
+///
+/// ```no_run
+/// use counterpart_build::{Build, RustType};
+///
+/// Build::new("openapi.yaml")
+///     .format_type("decimal", "rust_decimal::Decimal")
+///     .schema_type("Sku", RustType::new("crate::Sku").via_serde())
+///     .schema_derive("Order", "sqlx::FromRow")
+///     .compile();
+/// ```
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RustType {
+    path: String,
+    via: Via,
+}
+
+impl RustType {
+    /// A type whose path begins with its crate: `chrono::DateTime<chrono::Utc>`.
+    pub fn new(path: impl Into<String>) -> Self {
+        Self { path: path.into().trim().to_owned(), via: Via::Default }
+    }
+
+    /// Converts strings and numbers with `Serialize` and `Deserialize`, too.
+    #[must_use]
+    pub fn via_serde(self) -> Self {
+        Self { via: Via::Serde, ..self }
+    }
+
+    fn to_model(&self, format: Option<&String>) -> OwnType {
+        OwnType { path: self.path.clone(), via: self.via, format: format.cloned() }
+    }
+}
+
+impl From<&str> for RustType {
+    fn from(path: &str) -> Self {
+        Self::new(path)
+    }
+}
+
+impl From<String> for RustType {
+    fn from(path: String) -> Self {
+        Self::new(path)
+    }
+}
+
+/// The choices of a [`Build`].
+#[derive(Debug, Clone, Default)]
+pub(crate) struct OwnTypes {
+    pub(crate) formats: BTreeMap<String, RustType>,
+    pub(crate) schemas: BTreeMap<String, RustType>,
+    pub(crate) derives: Vec<String>,
+    pub(crate) schema_derives: BTreeMap<String, Vec<String>>,
+}
+
+impl Build {
+    /// Gives strings and numbers with a `format` a Rust type of yours. Values are checked before they are converted.
+    #[must_use]
+    pub fn format_type(mut self, format: impl Into<String>, ty: impl Into<RustType>) -> Self {
+        self.own.formats.insert(format.into(), ty.into());
+        self
+    }
+
+    /// Like [`format_type`](Self::format_type), for a schema with a name.
+    #[must_use]
+    pub fn schema_type(mut self, schema: impl Into<String>, ty: impl Into<RustType>) -> Self {
+        self.own.schemas.insert(schema.into(), ty.into());
+        self
+    }
+
+    /// Adds a derive, such as `schemars::JsonSchema`, to the types of all schemas that lack the trait.
+    #[must_use]
+    pub fn derive(mut self, path: impl Into<String>) -> Self {
+        self.own.derives.push(path.into().trim().to_owned());
+        self
+    }
+
+    /// Like [`derive`](Self::derive), for one schema. An inline schema is named by its generated type.
+    #[must_use]
+    pub fn schema_derive(mut self, schema: impl Into<String>, path: impl Into<String>) -> Self {
+        self.own.schema_derives.entry(schema.into()).or_default().push(path.into().trim().to_owned());
+        self
+    }
+}
+
+impl OwnTypes {
+    /// The key of `counterpart.toml` for one of the choices, if there are any.
+    pub(crate) fn first_key(&self) -> Option<&'static str> {
+        let has_schemas = !self.schemas.is_empty() || !self.schema_derives.is_empty();
+        let keys =
+            [("formats", !self.formats.is_empty()), ("schemas", has_schemas), ("derive", !self.derives.is_empty())];
+        keys.into_iter().find_map(|(key, is_set)| is_set.then_some(key))
+    }
+
+    pub(crate) fn format_types(&self) -> BTreeMap<String, OwnType> {
+        self.formats.iter().map(|(name, ty)| (name.clone(), ty.to_model(Some(name)))).collect()
+    }
+
+    pub(crate) fn schema_types(&self) -> BTreeMap<String, OwnType> {
+        self.schemas.iter().map(|(name, ty)| (name.clone(), ty.to_model(None))).collect()
+    }
+
+    fn paths(&self) -> impl Iterator<Item = (&String, Kind)> {
+        let types = self.formats.values().chain(self.schemas.values()).map(|ty| (&ty.path, Kind::Type));
+        let derives = self.derives.iter().chain(self.schema_derives.values().flatten());
+        types.chain(derives.map(|path| (path, Kind::Derive)))
+    }
+}
+
+/// Checks that each path is one of Rust, and that generated code can reach its crate.
+pub(crate) fn check_paths(build: &Build) -> Result<(), UsageError> {
+    let is_known = |name: &str| {
+        ["std", "core", "counterpart"].contains(&name)
+            || build.dependencies.keys().any(|known| known.replace('-', "_") == name)
+    };
+    for (path, kind) in build.own.paths() {
+        let crates = rust_path::crates_of(path, kind).map_err(UsageError)?;
+        let Some(name) = crates.into_iter().find(|name| build.layout != Layout::Modules && !is_known(name)) else {
+            continue;
+        };
+        return Err(UsageError(if name == "crate" {
+            format!("`{path}` would be in the generated crate; move it to a crate of its own, or use a build script")
+        } else {
+            format!(
+                "`{path}` is in the crate `{name}`, which is no dependency of the generated crate; add it to the table \
+                 `[dependencies]` of `counterpart.toml`, as in `Cargo.toml`"
+            )
+        }));
+    }
+    Ok(())
+}
+
+/// A misspelled format or schema would silently keep its type.
+pub(crate) fn check_contract(build: &Build, contract: &Contract) -> Result<(), UsageError> {
+    if build.own.first_key().is_none() {
+        return Ok(());
+    }
+    let mut used = BTreeSet::new();
+    contract.visit(&mut |node| {
+        if let Node::Type(ty) = node {
+            used.extend(ty.own().and_then(|own| own.format.as_ref()));
+        }
+    });
+    let unused = build.own.formats.keys().filter(|format| !used.contains(format));
+    let mut messages: Vec<String> =
+        unused.map(|format| format!("the generated code has no string or number with `format: {format}`")).collect();
+    messages.extend(counterpart_emit::refused_choices(contract, &build.settings()));
+    if messages.is_empty() { Ok(()) } else { Err(UsageError(messages.join("\n"))) }
+}

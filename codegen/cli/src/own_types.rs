@@ -1,0 +1,83 @@
+//! The tables `formats` and `schemas` of `counterpart.toml`, and the key `derive`.
+
+use std::fmt;
+
+use counterpart_build::{Build, RustType};
+use serde::de::value::MapAccessDeserializer;
+use serde::de::{MapAccess, Visitor};
+use serde::{Deserialize, Deserializer, Serialize};
+
+use crate::config::{self, Config, Paths};
+
+/// The value for a format or a schema: a table, or only its `type`.
+#[derive(Debug, Clone, Serialize)]
+pub(crate) struct Choice(Table);
+
+#[derive(Debug, Default, Clone, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Table {
+    #[serde(rename = "type")]
+    path: Option<String>,
+    via: Option<Via>,
+    #[serde(default)]
+    derive: Paths,
+}
+
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Via {
+    Serde,
+}
+
+/// An untagged enum would hide which key is wrong.
+impl<'de> Deserialize<'de> for Choice {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_any(ChoiceVisitor).map(Self)
+    }
+}
+
+struct ChoiceVisitor;
+
+impl<'de> Visitor<'de> for ChoiceVisitor {
+    type Value = Table;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("the path of a Rust type, or a table with `type`, `via` or `derive`")
+    }
+
+    fn visit_str<E>(self, path: &str) -> Result<Table, E> {
+        Ok(Table { path: Some(path.to_owned()), ..Table::default() })
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, map: A) -> Result<Table, A::Error> {
+        Table::deserialize(MapAccessDeserializer::new(map))
+    }
+}
+
+impl Table {
+    fn rust_type(&self) -> Option<RustType> {
+        let ty = RustType::new(self.path.as_ref()?);
+        Some(match self.via {
+            Some(Via::Serde) => ty.via_serde(),
+            None => ty,
+        })
+    }
+}
+
+pub(crate) fn apply(mut build: Build, options: &Config) -> Result<Build, String> {
+    let wrong = |table: &str, name: &str, problem: &str| format!("{}: `{name}` in `[{table}]` {problem}", config::FILE);
+    for (format, Choice(table)) in &options.formats {
+        let ty = table.rust_type().filter(|_| table.derive.0.is_empty());
+        let ty = ty.ok_or_else(|| wrong("formats", format, "needs a `type`, and cannot have `derive`"))?;
+        build = build.format_type(format, ty);
+    }
+    for (schema, Choice(table)) in &options.schemas {
+        match table.rust_type() {
+            Some(ty) => build = build.schema_type(schema, ty),
+            None if table.via.is_some() => return Err(wrong("schemas", schema, "has `via`, but no `type`")),
+            None => {}
+        }
+        build = table.derive.0.iter().fold(build, |build, path| build.schema_derive(schema, path));
+    }
+    Ok(options.derive.0.iter().fold(build, Build::derive))
+}

@@ -1,0 +1,102 @@
+//! The keys `formats`, `schemas` and `derive` of `counterpart.toml`.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use crate::command::{counterpart, folder, text};
+
+const DOCUMENT: &str = r"openapi: 3.1.0
+info: { title: Shop, version: 1.0.0 }
+paths:
+  /users:
+    post:
+      operationId: watch
+      requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/User' } } } }
+      responses:
+        '200': { description: A user., content: { application/json: { schema: { $ref: '#/components/schemas/User' } } } }
+        '206': { description: Times., content: { application/jsonl: { itemSchema: { type: string, format: date-time } } } }
+components:
+  schemas:
+    Name: { type: string }
+    User: { type: object, properties: { password: { type: string, writeOnly: true } } }
+    Order: { type: object, properties: { total: { type: number, format: decimal }, state: { enum: [open, paid] } } }
+    Cat: { type: object, required: [kind], properties: { kind: { const: cat } } }
+    Dog: { type: object, required: [kind], properties: { kind: { const: dog } } }
+    Pet: { oneOf: [{ $ref: '#/components/schemas/Cat' }, { $ref: '#/components/schemas/Dog' }] }
+";
+
+/// The folder of a crate whose `counterpart.toml` ends with these options.
+fn project(name: &str, options: &str) -> PathBuf {
+    let folder = folder(name);
+    fs::write(folder.join("openapi.yaml"), DOCUMENT).unwrap();
+    fs::write(folder.join("counterpart.toml"), format!("document = 'openapi.yaml'\n{options}")).unwrap();
+    folder
+}
+
+fn run(folder: &Path, command: &str, code: i32) -> String {
+    let output = counterpart(folder, &[command]);
+    assert_eq!(output.status.code(), Some(code), "{}", text(&output));
+    text(&output)
+}
+
+#[test]
+fn the_diagnostic_about_rounding_names_the_setting_that_ends_it() {
+    assert!(run(&project("own-rounded", ""), "check", 0).contains("`[formats]` of `counterpart.toml`"));
+    let folder = project("own-exact", "formats.decimal = 'exact::Decimal'\ndependencies.exact = '1'");
+    for command in ["check", "generate"] {
+        assert!(!run(&folder, command, 0).contains("decimal"));
+    }
+    assert!(fs::read_to_string(folder.join("Cargo.toml")).unwrap().contains("\nexact = \"1\"\n"));
+}
+
+#[test]
+fn derives_reach_their_types_once() {
+    let options = "derive = ['std::fmt::Debug', 'db::Type']\ndependencies.db = '1'\n[schemas]\n\
+                   User.derive = ['db::Row', 'db::Type', 'Clone']\nOrderState.derive = 'Ord'";
+    let folder = project("own-derives", options);
+    run(&folder, "generate", 0);
+    let types = fs::read_to_string(folder.join("src/types.rs")).unwrap();
+    let expected = [
+        ("db::Type, db::Row", "struct User,"),
+        ("db::Type, db::Row", "struct UserRequest,"),
+        ("db::Type", "struct Order,"),
+        ("db::Type, Ord", "enum OrderState"),
+    ];
+    for (derives, item) in expected {
+        assert!(types.contains(&format!("#[derive({derives})]\n    pub {item}")), "{item}\n{types}");
+    }
+}
+
+#[test]
+fn wrong_choices_are_refused() {
+    let cases = [
+        ("format.decimal = 'f64'", "unknown field `format`"),
+        ("schemas.Order.derives = ['Eq']", "unknown field `derives`, expected one of `type`, `via`, `derive`"),
+        ("formats.decimal = 7", "expected the path of a Rust type, or a table"),
+        ("formats.decimal = { type = 'f64', via = 'json' }", "unknown variant `json`, expected `serde`"),
+        ("formats.decimal.derive = 'Eq'", "`decimal` in `[formats]` needs a `type`"),
+        ("schemas.Order.via = 'serde'", "`Order` in `[schemas]` has `via`, but no `type`"),
+        ("formats.decimal = 'a::B<'", "`a::B<` is not the path of a Rust type"),
+        ("formats.decimal = 'Decimal'", "`Decimal` needs the name of its crate"),
+        ("formats.decimal = 'exact::Decimal'", "the crate `exact`, which is no dependency"),
+        ("formats.decimal = 'crate::Decimal'", "would be in the generated crate"),
+        ("derive = 'Eq, Hash'", "`Eq, Hash` is not the path of a derive macro"),
+        ("formats.decimel = 'f64'", "no string or number with `format: decimel`"),
+        ("schemas.Ordre = 'u8'", "no schema `Ordre`"),
+        ("schemas.order.derive = 'Eq'", "no schema `order`; did you mean `Order`?"),
+        ("schemas.Name.derive = 'Eq'", "`Name` is an alias of another type"),
+        ("schemas.Order = { type = 'u8', derive = 'Eq' }", "`Order` is an alias of another type"),
+        ("schemas.User = 'u8'", "different types in requests and responses"),
+        ("schemas.Cat = 'u8'", "it is a variant of `Pet`"),
+        ("formats.date-time = 'String'", "the items of a stream of `watch` cannot have a type of yours"),
+        ("client = 'progenitor'\nderive = 'Eq'", "`derive` has no effect on clients with the interface of progenitor"),
+    ];
+    for (options, message) in cases {
+        let folder = project("own-wrong", options);
+        let output = run(&folder, "generate", 2);
+        assert!(output.contains(message), "{options}: {output}");
+        assert!(!folder.join("src").exists(), "{options}");
+    }
+}

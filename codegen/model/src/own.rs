@@ -1,0 +1,28 @@
+//! What the user chose for the Rust types of a contract. It changes nothing in JSON.
+
+/// A Rust type of the user, in the place of a generated or built-in one.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct OwnType {
+    /// `chrono::DateTime<chrono::Utc>`
+    pub path: String,
+    pub via: Via,
+    /// The format for which the type was chosen, unless it was for a schema.
+    pub format: Option<String>,
+}
+
+/// The traits that convert an [`OwnType`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Via {
+    /// `FromStr` and `Display` for strings and numbers, and serde for all other values.
+    Default,
+    Serde,
+}
+
+/// The user's choices for a [`Definition`](crate::Definition). Lowering makes none.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct Choices {
+    /// The Rust type of an alias. The target of the alias then only checks values.
+    pub own: Option<Box<OwnType>>,
+    /// Paths of derive macros.
+    pub derives: Vec<String>,
+}

@@ -335,7 +335,11 @@ fn the_names_of_the_same_contract_stay() {
         let published = lower(&document.to_string());
         let mut same = published.clone();
         keep_names(&mut same, &published);
-        assert!(same == published, "{name}");
+        assert_eq!(same.types.request_types(), published.types.request_types(), "{name}");
+        // The only difference is the record of those names.
+        let mut expected = published.clone();
+        expected.types.keep_request_names(&published.types);
+        assert!(same == expected, "{name}");
     }
 }
 

@@ -105,7 +105,7 @@ pub(crate) const ALL: &[Component] = &[
         name: "FastAPI",
         variable: "COUNTERPART_FASTAPI",
         program: None,
-        needs: "a Python interpreter with `pip install fastapi==0.168.4 uvicorn==0.58.0`",
+        needs: "a Python interpreter with `pip install fastapi==0.168.4 uvicorn==0.58.0 python-multipart==0.0.32`",
     },
     Component {
         name: "SpiceDB",

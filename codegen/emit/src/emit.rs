@@ -9,7 +9,7 @@ use crate::print::docs::Paragraphs;
 use crate::print::{Sheet, literal};
 use crate::served::served;
 use crate::version::Versioned;
-use crate::{client, gate, manifest, operations, server, surface, taxonomy, types, version};
+use crate::{client, gate, manifest, operations, server, surface, taxonomy, types, version, webhooks};
 
 /// All generated files of a contract, sorted by path.
 pub fn emit(contract: &Contract, options: &Options) -> Vec<File> {
@@ -39,6 +39,7 @@ pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Set
     if !known.operations.is_empty() {
         files.extend(operation_files(served, &modules, options));
     }
+    files.extend(webhooks::webhook_files(&modules, options, &files));
     files.extend(options.evolution.as_ref().map(|evolution| versions(contract, evolution, &header)));
     files.push(root_file(contract, options, &header, &files));
     if let Layout::Crate(package) = &options.layout {
@@ -132,9 +133,9 @@ fn root_file(contract: &Contract, options: &Options, header: &str, files: &[File
 fn condition(module: &str, sides: Sides) -> Option<&'static str> {
     let (client, server) = ("feature = \"client\"", "feature = \"server\"");
     match (module, sides) {
-        ("client", _) | ("operations" | "problem", Sides::Client) => Some(client),
-        ("gate" | "server" | "surface", _) | ("operations" | "problem", Sides::Server) => Some(server),
-        ("operations" | "problem", Sides::Both) => Some("any(feature = \"client\", feature = \"server\")"),
+        ("client", _) | ("operations" | "problem" | "webhooks", Sides::Client) => Some(client),
+        ("gate" | "server" | "surface", _) | ("operations" | "problem" | "webhooks", Sides::Server) => Some(server),
+        ("operations" | "problem" | "webhooks", Sides::Both) => Some("any(feature = \"client\", feature = \"server\")"),
         _ => None,
     }
 }

@@ -45,13 +45,7 @@ pub(crate) fn root_path(options: &Options, depth: usize) -> String {
 
 impl<'a> Modules<'a> {
     pub(crate) fn new(contract: &'a Contract, options: &Options, header: &'a str) -> Self {
-        let mut parts: Vec<(String, Vec<&Operation>)> = Vec::new();
-        for (index, service) in contract.services.iter().enumerate() {
-            let own = contract.operations.iter().filter(|operation| operation.service.0 as usize == index);
-            for (number, chunk) in own.collect::<Vec<_>>().chunks(MOST_OPERATIONS).enumerate() {
-                parts.push((part_name(service, number), chunk.to_vec()));
-            }
-        }
+        let parts = parts(contract);
         let rooted = matches!(options.layout, Layout::Crate(_));
         Self {
             contract,
@@ -66,6 +60,16 @@ impl<'a> Modules<'a> {
 
     pub(crate) fn with_interface(self, interface: Interface) -> Self {
         Self { interface, ..self }
+    }
+
+    /// The modules of a contract that has a module of its own among these. Its code names no version.
+    pub(crate) fn nested(&self, contract: &'a Contract) -> Self {
+        Self { contract, is_published: false, rooted: false, parts: parts(contract), ..*self }
+    }
+
+    /// Whether features of the crate decide which modules are compiled.
+    pub(crate) fn has_features(&self) -> bool {
+        self.rooted
     }
 
     pub(crate) fn is_split(&self) -> bool {
@@ -134,6 +138,17 @@ impl<'a> Modules<'a> {
     pub(crate) fn root(&self, depth: usize) -> String {
         if self.rooted { "crate".to_owned() } else { vec!["super"; depth].join("::") }
     }
+}
+
+fn parts(contract: &Contract) -> Vec<(String, Vec<&Operation>)> {
+    let mut parts = Vec::new();
+    for (index, service) in contract.services.iter().enumerate() {
+        let own = contract.operations.iter().filter(|operation| operation.service.0 as usize == index);
+        for (number, chunk) in own.collect::<Vec<_>>().chunks(MOST_OPERATIONS).enumerate() {
+            parts.push((part_name(service, number), chunk.to_vec()));
+        }
+    }
+    parts
 }
 
 fn part_name(service: &Service, number: usize) -> String {

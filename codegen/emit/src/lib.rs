@@ -52,6 +52,7 @@ mod testing;
 mod tests;
 mod types;
 mod version;
+mod webhooks;
 
 pub use emit::{emit, emit_types, emit_with_settings};
 pub use manifest::Manifest;

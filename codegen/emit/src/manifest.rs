@@ -12,6 +12,8 @@ pub(crate) struct Needs {
     features: Vec<&'static str>,
     /// Features that a server needs.
     server: Vec<&'static str>,
+    /// Webhooks exchange the sides: a server sends them like a client, and a client receives them like a server.
+    has_webhooks: bool,
 }
 
 impl Needs {
@@ -25,6 +27,7 @@ impl Needs {
         let is_xml =
             |node: &Node<'_>| matches!(node, Node::Media(media) if matches!(media.content, Content::Xml { .. }));
         let has_pages = contract.operations.iter().any(|operation| operation.policy.page.is_some());
+        let has_webhooks = !contract.webhooks.operations.is_empty();
         let enabled = |features: &[(&'static str, bool)]| {
             features.iter().filter(|(_, needed)| *needed).map(|(feature, _)| *feature).collect()
         };
@@ -35,7 +38,8 @@ impl Needs {
                 ("via-serde", crate::own::uses_serde(contract)),
                 ("xml", uses(is_xml)),
             ]),
-            server: enabled(&[("cursors", has_pages)]),
+            server: enabled(&[("cursors", has_pages), ("client", has_webhooks)]),
+            has_webhooks,
         }
     }
 }
@@ -107,7 +111,7 @@ pub(crate) fn manifest_text(contract: &Contract, package: &Package, options: &Op
 
 fn features(needs: &Needs, options: &Options) -> Vec<String> {
     let sides = [
-        ("client", options.sides.client(), [].as_slice()),
+        ("client", options.sides.client(), if needs.has_webhooks { ["server"].as_slice() } else { &[] }),
         ("server", options.sides.server(), needs.server.as_slice()),
     ];
     let sides: Vec<_> = sides.into_iter().filter(|(_, is_generated, _)| *is_generated).collect();
@@ -117,12 +121,13 @@ fn features(needs: &Needs, options: &Options) -> Vec<String> {
         let features = joined(features.map(|feature| toml(&format!("counterpart/{feature}"))));
         lines.push(format!("{side} = [{features}]"));
     }
-    if options.sides.server() {
-        lines.push("serve = [\"server\", \"counterpart/serve\"]".to_owned());
+    let extra = |name: &str, side: &str| format!("{name} = [\"{side}\", \"counterpart/{name}\"]");
+    if options.sides.server() || needs.has_webhooks {
+        lines.push(extra("serve", if options.sides.server() { "server" } else { "client" }));
     }
-    if options.sides.client() {
-        lines
-            .extend(["reqwest", "reqwest-no-tls"].map(|name| format!("{name} = [\"client\", \"counterpart/{name}\"]")));
+    if options.sides.client() || needs.has_webhooks {
+        let side = if options.sides.client() { "client" } else { "server" };
+        lines.extend(["reqwest", "reqwest-no-tls"].map(|name| extra(name, side)));
     }
     lines.push("serde = [\"counterpart/serde\"]".to_owned());
     lines

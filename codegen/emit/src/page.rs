@@ -11,7 +11,13 @@ pub fn page(contract: &Contract) -> String {
     let operations: Vec<_> = contract.operations.iter().map(operation_row).collect();
     let operations = table(&["Method", "Path", "Operation", "Permission", "Audit", "Event", "Body limit"], &operations);
     let errors = table(&["Code", "Status", "Operations", "Meaning"], &error_rows(contract));
-    format!("{title}\n\n{version}\n\n## Operations\n\n{operations}\n## Errors\n\n{errors}")
+    format!("{title}\n\n{version}\n\n## Operations\n\n{operations}\n{}## Errors\n\n{errors}", webhooks(contract))
+}
+
+fn webhooks(contract: &Contract) -> String {
+    let row = |webhook: &Operation| vec![webhook.method.as_str().to_owned(), name(webhook)];
+    let rows: Vec<_> = contract.webhooks.operations.iter().map(row).collect();
+    if rows.is_empty() { String::new() } else { format!("## Webhooks\n\n{}\n", table(&["Method", "Webhook"], &rows)) }
 }
 
 /// A table without the columns that are empty in every row.
@@ -74,7 +80,7 @@ fn error_rows(contract: &Contract) -> Vec<Vec<String>> {
         let meaning = meaning(&problem.docs).or_else(|| problem.title.as_deref().map(one_line)).unwrap_or_default();
         vec![code(&problem.code), problem.status.to_string(), places(contract, index, problem), meaning]
     });
-    let others = contract.operations.iter().flat_map(|operation| {
+    let others = contract.all_operations().flat_map(|operation| {
         let others = operation.errors.iter().filter(|case| !matches!(case.kind, ErrorKind::Coded(_)));
         others.map(|case| {
             let meaning = meaning(&case.docs).unwrap_or_default();
@@ -103,9 +109,12 @@ fn places(contract: &Contract, index: usize, problem: &Problem) -> String {
         operation.errors.iter().any(|case| matches!(case.kind, ErrorKind::Coded(id) if is_this(id)))
     };
     let names: Vec<String> =
-        contract.operations.iter().filter(documents).map(|operation| code(&operation.names.wire)).collect();
-    let mut places =
-        if names.len() > 1 && names.len() == contract.operations.len() { vec!["all".to_owned()] } else { names };
+        contract.all_operations().filter(documents).map(|operation| code(&operation.names.wire)).collect();
+    let mut places = if names.len() > 1 && names.len() == contract.all_operations().count() {
+        vec!["all".to_owned()]
+    } else {
+        names
+    };
     if contract.outside.iter().any(|answer| answers_with(contract, answer, problem)) {
         places.push("requests without an operation".to_owned());
     }

@@ -66,6 +66,17 @@ pub struct OutsideAnswer {
     pub answer: PreparedId,
 }
 
+/// Requests that the owner of an API sends to its callers: webhooks and callbacks.
+///
+/// Subscribers choose the URL, so the path of each operation is only its name: `/orderPaid`.
+#[derive(Debug, Clone, PartialEq, Default)]
+pub struct Webhooks {
+    /// The traits of receivers, to which the `service` of these operations refers.
+    pub services: Vec<Service>,
+    /// Their names on the wire differ from those of the contract's own operations.
+    pub operations: Vec<Operation>,
+}
+
 /// An OpenAPI document with every file that it refers to.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Contract {
@@ -89,7 +100,20 @@ pub struct Contract {
     pub services: Vec<Service>,
     /// In the order of the document.
     pub operations: Vec<Operation>,
+    pub webhooks: Webhooks,
     pub schemes: Vec<Scheme>,
     /// Whether the document lists its error codes below `x-counterpart`, rather than in the schemas of responses.
     pub compact: bool,
+}
+
+impl Contract {
+    /// The operations, and then the webhooks.
+    pub fn all_operations(&self) -> impl Iterator<Item = &Operation> {
+        self.operations.iter().chain(&self.webhooks.operations)
+    }
+
+    /// Like [`all_operations`](Self::all_operations), to change them.
+    pub fn all_operations_mut(&mut self) -> impl Iterator<Item = &mut Operation> {
+        self.operations.iter_mut().chain(&mut self.webhooks.operations)
+    }
 }

@@ -53,7 +53,7 @@ mod visit;
 mod xml;
 
 pub use assertion::{Assertion, JsonType};
-pub use contract::{Contract, ContractName, Outside, OutsideAnswer, Server, Service, ServiceId, Version};
+pub use contract::{Contract, ContractName, Outside, OutsideAnswer, Server, Service, ServiceId, Version, Webhooks};
 pub use counterpart_formats::Format;
 pub use definition::{
     Additional, Definition, Direction, Enum, Member, Object, OneWay, PatternMembers, Pin, Presence, Selector, Shape,

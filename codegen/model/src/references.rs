@@ -11,7 +11,7 @@ pub type Visit<'v> = &'v mut dyn FnMut(&mut TypeId);
 /// Visits what operations and problems refer to.
 pub fn in_contract(contract: &mut Contract, visit: Visit<'_>) {
     contract.problems.iter_mut().for_each(|problem| in_problem(problem, visit));
-    for operation in &mut contract.operations {
+    for operation in contract.all_operations_mut() {
         in_operation(operation, visit);
     }
 }

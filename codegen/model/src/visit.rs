@@ -47,7 +47,7 @@ impl Contract {
     /// Visits all operations, problems and definitions, also those that no operation uses. Each definition comes once.
     pub fn visit<'c>(&'c self, visit: &mut dyn FnMut(Node<'c>)) {
         let mut walk = Walk { visit, references: Vec::new() };
-        self.operations.iter().for_each(|operation| walk.operation(operation));
+        self.all_operations().for_each(|operation| walk.operation(operation));
         self.problems.iter().for_each(|problem| walk.problem(problem));
         self.types.iter().for_each(|(id, definition)| walk.definition(id, definition));
     }

@@ -150,6 +150,8 @@ mod union;
 mod unique;
 mod value;
 mod violation;
+#[cfg(any(feature = "client", feature = "server"))]
+pub mod webhooks;
 mod writer;
 
 /// Used by the macros and by generated code; not covered by semantic versioning.

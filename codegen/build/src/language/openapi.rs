@@ -21,6 +21,7 @@ pub(super) struct OpenApi {
     expanded: Option<String>,
     /// The number of operations outside the selection.
     unselected: usize,
+    selected_webhooks: usize,
     unknown_selections: Vec<String>,
 }
 
@@ -40,7 +41,11 @@ impl Stages for OpenApi {
         let operations = loaded.as_ref().map_or(0, |loaded| loaded.contract.operations.len());
         let selected = product.declared.saturating_sub(loaded.as_ref().map_or(0, |loaded| loaded.unselected));
         let kind = if build.selection.is_empty() { "" } else { "selected " };
-        generation.summary = Some(format!("{operations} of {selected} {kind}operations are supported"));
+        let webhooks =
+            loaded.as_ref().filter(|loaded| loaded.selected_webhooks > 0).map_or_else(String::new, |loaded| {
+                format!(" and {} of {} webhooks", loaded.contract.webhooks.operations.len(), loaded.selected_webhooks)
+            });
+        generation.summary = Some(format!("{operations} of {selected} {kind}operations{webhooks} are supported"));
         generation.unknown_selections = loaded.iter().flat_map(|loaded| loaded.unknown_selections.clone()).collect();
         generation.version_place = loaded.as_ref().map(|loaded| loaded.contract.origin.span);
         generation.publisher = Some(Publisher::Document(build.first_input().to_owned()));
@@ -113,6 +118,7 @@ fn lower(
     options.selection = build.selection.clone();
     options.format_types = build.own.format_types();
     options.knows_frameworks = build.interface == Interface::V2 && !build.is_for_progenitor();
+    options.has_webhooks = build.interface == Interface::V2 && !build.is_for_progenitor();
     let (lowered, diagnostics) = counterpart_openapi::lower_with_options(&resolver, &settings, &options);
     product.diagnostics.extend(diagnostics);
     let lowered = lowered?;
@@ -120,7 +126,8 @@ fn lower(
     let expands = is_present && (matches!(build.layout, Layout::Crate(_)) || build.is_for_progenitor());
     let expanded = expands.then(|| counterpart_openapi::expand(&lowered));
     let (unselected, unknown_selections) = (lowered.unselected.len(), lowered.unknown_selections);
-    Some(OpenApi { contract: lowered.contract, expanded, unselected, unknown_selections })
+    let selected_webhooks = lowered.selected_webhooks;
+    Some(OpenApi { contract: lowered.contract, expanded, unselected, selected_webhooks, unknown_selections })
 }
 
 /// The number of operations in a document, before any is skipped.

@@ -188,14 +188,16 @@ crate::code::codes! {
     ///   '404': { description: Not found. }
     /// ```
     NO_SUCCESS = "CP1521" "no successful response";
-    /// Callbacks are requests from the server to its clients. Counterpart does not generate them.
+    /// Callbacks are requests from the server to its clients. Only the interface `v2` has a sender and a
+    /// receiver for them, and only for those of operations under `paths`. Clients for progenitor have none.
     ///
-    /// Describe them in a separate document, in which the receiver of the requests is the server.
-    CALLBACKS = "CP1522" "callbacks are not supported";
-    /// Webhooks are requests from the server to its clients. Counterpart does not generate them.
+    /// Write `interface = "v2"` in `counterpart.toml`. This can also change the names and shapes of other types.
+    CALLBACKS = "CP1522" "callbacks are not generated";
+    /// Webhooks are requests from the server to its clients. Only the interface `v2` has a sender and a
+    /// receiver for them. Clients for progenitor have none.
     ///
-    /// Describe them in a separate document, in which the receiver of the requests is the server.
-    WEBHOOKS = "CP1523" "webhooks are not supported";
+    /// Write `interface = "v2"` in `counterpart.toml`. This can also change the names and shapes of other types.
+    WEBHOOKS = "CP1523" "webhooks are not generated";
     /// Counterpart does not generate code for `links` between responses and operations. They are ignored.
     LINKS = "CP1524" "links are not supported";
     /// Only the `servers` of the whole document are used. Those of a single path or operation are ignored:

@@ -5,7 +5,7 @@
 use counterpart_model::{Content, Contract, Literal, Parameter, ParameterStyle, Presence, Type};
 
 pub(super) fn remove(contract: &mut Contract) {
-    for operation in &mut contract.operations {
+    for operation in contract.all_operations_mut() {
         // JSON has a `null`.
         let is_text = |parameter: &&mut Parameter| !matches!(parameter.style, ParameterStyle::Content(_));
         for parameter in operation.parameters.iter_mut().filter(is_text) {

@@ -4,6 +4,8 @@ mod credential;
 mod pages;
 mod wait;
 
+pub(crate) use credential::print_credential_method;
+
 use std::collections::BTreeSet;
 
 use counterpart_model::{Contract, Docs, Operation};
@@ -84,7 +86,7 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
     sheet.open(format!("pub fn with_options(self, options: {options}) -> Self {{"));
     sheet.line("Self(self.0.with_options(options))");
     sheet.close("}");
-    contract.schemes.iter().for_each(|scheme| credential::print_credential_method(scheme, scope, sheet));
+    contract.schemes.iter().for_each(|scheme| print_credential_method(scheme, scope, sheet));
     if !modules.is_split() {
         modules.whole(|part, root| print_methods(part, root, scope, sheet));
     }

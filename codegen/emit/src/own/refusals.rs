@@ -35,7 +35,7 @@ pub fn refused_choices(contract: &Contract, settings: &Settings) -> Vec<String> 
             messages.push(format!("the schema `{name}` is an alias of another type, so it cannot have derives"));
         }
     }
-    for operation in &chosen.operations {
+    for operation in chosen.all_operations() {
         messages.extend(unsupported_use(&chosen, operation).map(|place| {
             let name = &operation.names.wire;
             format!(

@@ -64,11 +64,24 @@ fn own_name(name: &str, contract: &Contract) -> String {
     }
 }
 
+/// A module with traits and a router: `server`, or the receiver of webhooks.
+pub(crate) struct ServerModule<'m> {
+    pub name: &'static str,
+    /// The first sentence of its documentation.
+    pub lead: String,
+    /// The modules of another server in the same crate.
+    pub next_to: Option<&'m Modules<'m>>,
+}
+
 /// `server.rs`, and a file for each service if there are many operations.
 pub(crate) fn server_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
     let name = &contract.name.wire;
     let lead = format!("Server of the contract `{name}`: traits to implement, and a router that calls them.");
-    let docs = Paragraphs::sentence(lead).and_line(modules.header);
+    module_files(contract, modules, &ServerModule { name: "server", lead, next_to: None })
+}
+
+pub(crate) fn module_files(contract: &Contract, modules: &Modules<'_>, module: &ServerModule<'_>) -> Vec<File> {
+    let docs = Paragraphs::sentence(&module.lead).and_line(modules.header);
     let mut scope = server_scope(contract).with_interface(modules.interface);
     let mut sheet = Sheet::default();
     let mut files = Vec::new();
@@ -82,15 +95,28 @@ pub(crate) fn server_files(contract: &Contract, modules: &Modules<'_>) -> Vec<Fi
         service::print_trait(modules, 0, &modules.root(1), &mut scope, &mut sheet);
     }
     router::print_router(contract, modules, &mut scope, &mut sheet);
-    print_problem_bodies(contract, modules, &mut scope, &mut sheet);
-    let root = File { path: "server.rs".to_owned(), text: scope.file_text(&docs, sheet) };
+    print_problem_bodies(modules, module.next_to, &mut scope, &mut sheet);
+    files.iter_mut().for_each(|file| file.path = format!("{}/{}", module.name, file.path));
+    let root = File { path: format!("{}.rs", module.name), text: scope.file_text(&docs, sheet) };
     std::iter::once(root).chain(files).collect()
 }
 
 /// Lists the types that handlers can return as a problem.
-fn print_problem_bodies(contract: &Contract, modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet) {
-    let bodies = contract.operations.iter().flat_map(|operation| problem_bodies(operation, scope));
-    let bodies: BTreeSet<TypeId> = bodies.map(|(_, id)| id).collect();
+///
+/// The macro implements a trait, so a type that the `other` server lists too is only listed if that is not compiled.
+fn print_problem_bodies(modules: &Modules<'_>, other: Option<&Modules<'_>>, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let listed = |modules: &Modules<'_>| -> BTreeSet<TypeId> {
+        let served = modules.contract.operations.iter().filter(|operation| operation.is_served());
+        served.flat_map(|operation| problem_bodies(operation, scope)).map(|(_, id)| id).collect()
+    };
+    let (own, others) = (listed(modules), other.map(listed).unwrap_or_default());
+    let (shared, bodies): (Vec<TypeId>, Vec<TypeId>) = own.into_iter().partition(|id| others.contains(id));
+    if !shared.is_empty() && other.is_some_and(Modules::has_features) {
+        let paths = shared.into_iter().map(|id| format!("{}::{}", modules.root(1), scope.named(id)));
+        sheet.blank();
+        sheet.line("#[cfg(not(feature = \"server\"))]");
+        sheet.code(format!("counterpart::problem_bodies!({});", paths.collect::<Vec<_>>().join(", ")));
+    }
     if bodies.is_empty() {
         return;
     }
@@ -101,14 +127,14 @@ fn print_problem_bodies(contract: &Contract, modules: &Modules<'_>, scope: &mut 
     sheet.code(format!("problem_bodies!({});", names.join(", ")));
 }
 
-/// The trait of a service, and the function that calls its handlers.
+/// The trait of a service, and the function that calls its handlers. The path is relative to the folder of the module.
 fn service_file(contract: &Contract, modules: &Modules<'_>, index: usize, docs: &Paragraphs) -> Option<File> {
     let service = contract.services.get(index)?;
     let mut scope = server_scope(contract).with_interface(modules.interface);
     let mut sheet = Sheet::default();
     service::print_trait(modules, index, &modules.root(2), &mut scope, &mut sheet);
     router::print_dispatcher(contract, index, &mut scope, &mut sheet);
-    let path = format!("server/{}.rs", service.field.trim_start_matches("r#"));
+    let path = format!("{}.rs", service.field.trim_start_matches("r#"));
     Some(File { path, text: scope.file_text(docs, sheet) })
 }
 

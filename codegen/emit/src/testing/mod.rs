@@ -44,6 +44,7 @@ pub(crate) fn contract() -> Contract {
         services: vec![service("shapes", "Shapes")],
         operations: Vec::new(),
         schemes: Vec::new(),
+        webhooks: counterpart_model::Webhooks::default(),
         compact: false,
     }
 }

@@ -83,13 +83,14 @@ pub(super) fn root(lowering: &mut Lowering<'_>) {
     }
 }
 
+/// Reports webhooks, for the interfaces that have none.
 pub(super) fn webhooks(lowering: &mut Lowering<'_>) {
     let root = lowering.root;
     for (name, webhook) in lowering.map(root, "webhooks") {
         lowering.diagnostics.push(
             Diagnostic::unsupported(codes::operation::WEBHOOKS, format!("webhook `{name}` is not generated"))
                 .at(webhook.place(), "ignored")
-                .help("describe it in a separate document"),
+                .help(super::operation::WEBHOOKS_HELP),
         );
     }
 }

@@ -25,11 +25,12 @@ pub(crate) mod x_counterpart;
 use context::{Lowering, docs, origin};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, codes};
 use counterpart_document::resolve::Resolver;
-use counterpart_model::{Contract, Method, Operation, Shape, Type, TypeId, Types, references};
+use counterpart_model::{Contract, Method, Operation, Shape, Type, TypeId, Types, Webhooks, references};
 use operation::{Draft, Site};
 pub use pattern::Dialect;
 use pattern::Patterns;
 pub use selection::Selection;
+use service::Untagged;
 use std::collections::HashMap;
 
 /// Properties of a contract that its documents do not contain.
@@ -51,6 +52,8 @@ pub struct Options {
     pub knows_frameworks: bool,
     /// The Rust types of strings and numbers, by their `format`.
     pub format_types: std::collections::BTreeMap<String, counterpart_model::OwnType>,
+    /// Whether webhooks and callbacks are lowered, which adds types and can change others. Otherwise they are reported.
+    pub has_webhooks: bool,
 }
 
 /// A contract, together with the parts of its documents that [`expand`](crate::expand()) needs.
@@ -62,6 +65,8 @@ pub struct Lowered<'w> {
     pub unknown_selections: Vec<String>,
     /// The paths and methods of the operations outside the selection.
     pub unselected: Vec<(&'w str, Method)>,
+    /// The number of selected webhooks and callbacks, including those that are skipped.
+    pub selected_webhooks: usize,
     pub(crate) resolver: &'w Resolver<'w>,
     pub(crate) registry: Option<x_counterpart::Registry<'w>>,
 }
@@ -97,26 +102,37 @@ fn lower_document<'w>(mut lowering: Lowering<'w>, settings: &Settings) -> (Optio
         return (None, lowering.diagnostics);
     }
     document::root(&mut lowering);
-    if lowering.options.selection.is_empty() {
+    if lowering.options.selection.is_empty() && !lowering.options.has_webhooks {
         document::webhooks(&mut lowering);
     }
     lowering.notation = x_counterpart::read(&mut lowering);
     lowering.schemes = security::schemes(&mut lowering);
     problem::compact::register(&mut lowering);
-    let sites = sites(&mut lowering);
-    let unknown_selections = lowering.options.selection.unknown(&sites);
+    let Sites { operations: sites, mut webhooks } = sites(&mut lowering);
+    let unknown_selections = lowering.options.selection.unknown(&sites, &webhooks);
     let (selected, others) = lowering.options.selection.split(sites);
     let unselected = others.iter().map(|site| (site.path, site.method)).collect();
     let mut drafts: Vec<_> = selected.iter().flat_map(|site| operation::lower(&mut lowering, site)).collect();
     long_running(&mut lowering, &mut drafts);
+    lowering.problems.before_webhooks = lowering.problems.all().len();
+    let shared = problem::vocabulary::scan(&mut lowering, &webhooks);
+    lowering.problems.shared.extend(shared);
+    webhooks.retain(|site| lowering.options.selection.has_webhook(site, &selected));
+    drafts.extend(webhooks.iter().flat_map(|site| operation::lower(&mut lowering, site)));
     let (lowered, diagnostics) = contract(lowering, drafts, settings);
-    (Some(Lowered { unknown_selections, unselected, ..lowered }), diagnostics)
+    (Some(Lowered { unknown_selections, unselected, selected_webhooks: webhooks.len(), ..lowered }), diagnostics)
+}
+
+struct Sites<'a> {
+    operations: Vec<Site<'a>>,
+    webhooks: Vec<Site<'a>>,
 }
 
 /// Finds and names all operations. Their names do not depend on the selection.
-fn sites<'a>(lowering: &mut Lowering<'a>) -> Vec<Site<'a>> {
+fn sites<'a>(lowering: &mut Lowering<'a>) -> Sites<'a> {
     let sites = operation::sites(lowering);
-    if sites.is_empty() {
+    let webhooks = if lowering.options.has_webhooks { operation::webhooks(lowering, &sites) } else { Vec::new() };
+    if sites.is_empty() && webhooks.is_empty() {
         let root = lowering.root;
         let place = root.get("paths").map_or_else(|| root.span(), counterpart_document::load::Node::place);
         lowering.diagnostics.push(
@@ -127,7 +143,7 @@ fn sites<'a>(lowering: &mut Lowering<'a>) -> Vec<Site<'a>> {
         );
     }
     lowering.problems.shared = problem::vocabulary::scan(lowering, &sites);
-    sites
+    Sites { operations: sites, webhooks }
 }
 
 /// Completes the policies that need all operations.
@@ -153,8 +169,10 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>, settings: &S
     let written = lowering.text(info, "version").unwrap_or_default();
     let version = document::version(settings.version.as_deref().unwrap_or(written));
     let servers = document::servers(&mut lowering);
-    let tags: Vec<Option<&str>> = drafts.iter().map(|draft| draft.tag).collect();
-    let (services, ids) = service::services(&mut lowering, &name, &title, &tags);
+    let declared = service::declared(&mut lowering);
+    let [tags, webhook_tags] = [false, true].map(|is_webhook| -> Vec<Option<&str>> {
+        drafts.iter().filter(|draft| draft.is_webhook == is_webhook).map(|draft| draft.tag).collect()
+    });
     let compact = lowering.notation.registry.is_some();
     let phases = lowering.notation.order.take().unwrap_or_else(x_counterpart::default_order);
     let docs =
@@ -162,8 +180,9 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>, settings: &S
     let schemes = std::mem::take(&mut lowering.schemes.all);
     let is_whole = lowering.options.selection.is_empty();
     let (problems, finished) = finish(lowering, drafts);
-    let Finished { types, operations, answers, outside, registry, diagnostics } = finished;
-    let operations = operations.into_iter().zip(ids).map(|(operation, service)| Operation { service, ..operation });
+    let Finished { types, mut operations, mut webhooks, answers, outside, registry, diagnostics } = finished;
+    let services = service::services(&declared, &Untagged { name: &name, summary: &title }, &mut operations, &tags);
+    let receivers = service::receivers(&declared, &mut webhooks, &webhook_tags);
     let mut contract = Contract {
         name,
         title,
@@ -177,7 +196,8 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>, settings: &S
         outside,
         phases,
         services,
-        operations: operations.collect(),
+        operations,
+        webhooks: Webhooks { services: receivers, operations: webhooks },
         schemes,
         compact,
     };
@@ -186,7 +206,8 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>, settings: &S
     } else {
         contract.prune_components();
     }
-    (Lowered { contract, unknown_selections: Vec::new(), unselected: Vec::new(), resolver, registry }, diagnostics)
+    let (unknown_selections, unselected) = (Vec::new(), Vec::new());
+    (Lowered { contract, unknown_selections, unselected, selected_webhooks: 0, resolver, registry }, diagnostics)
 }
 
 /// The main name of each type that is an alias and not a component.
@@ -202,6 +223,7 @@ fn main_names(types: &Types, root: SourceId) -> HashMap<TypeId, TypeId> {
 struct Finished<'a> {
     types: Types,
     operations: Vec<Operation>,
+    webhooks: Vec<Operation>,
     answers: Vec<counterpart_model::PreparedAnswer>,
     outside: Vec<counterpart_model::OutsideAnswer>,
     registry: Option<x_counterpart::Registry<'a>>,
@@ -220,14 +242,14 @@ fn finish<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>) -> (Vec<counte
     let mut problems = lowering.problems.all().to_vec();
     // Error types are compared across operations, so they use the main name of a type that has several.
     problems.iter_mut().for_each(|problem| references::in_problem(problem, use_main));
-    problem::naming::problems(&mut problems);
+    problem::naming::problems(&mut problems, lowering.problems.before_webhooks);
     let listed: Vec<&str> = lowering.notation.registry.iter().flat_map(x_counterpart::Registry::listed).collect();
     let broken = |code: &str| listed.contains(&code) && registered(code).is_none();
     let known = faults::Known { problems: &problems, types: &types, registered: &registered, broken: &broken };
     let mut prepared = faults::Prepared { violations: lowering.notation.violations, ..Default::default() };
-    let mut operations = Vec::new();
+    let (mut operations, mut webhooks) = (Vec::new(), Vec::new());
     for draft in drafts {
-        let root = lowering.notation.faults.as_deref().unwrap_or_default();
+        let root = lowering.notation.faults.as_deref().filter(|_| !draft.is_webhook).unwrap_or_default();
         let answers = faults::answers(&known, &draft, root, &mut prepared, &mut diagnostics);
         let rejects = faults::rejects(&known, &draft, &mut prepared, &mut diagnostics);
         let mut operation = draft.operation;
@@ -235,9 +257,11 @@ fn finish<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>) -> (Vec<counte
         problem::naming::variants(&mut operation, &problems);
         operation.faults = answers;
         operation.policy.reject = rejects;
-        operations.push(operation);
+        let list = if draft.is_webhook { &mut webhooks } else { &mut operations };
+        list.push(operation);
     }
     problem::naming::choices(&mut operations);
+    problem::naming::choices(&mut webhooks);
     let outside = faults::outside(&known, &lowering.notation.outside, &mut prepared, &mut diagnostics);
     // Operations outside a selection may use these.
     if lowering.options.selection.is_empty() {
@@ -248,5 +272,5 @@ fn finish<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>) -> (Vec<counte
     faults::report_gaps(&prepared.gaps, &mut diagnostics);
     diagnostics.sort();
     let (answers, registry) = (prepared.all, lowering.notation.registry);
-    (problems, Finished { types, operations, answers, outside, registry, diagnostics })
+    (problems, Finished { types, operations, webhooks, answers, outside, registry, diagnostics })
 }

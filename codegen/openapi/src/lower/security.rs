@@ -2,6 +2,7 @@
 
 use super::context::{Lowering, Reported, docs, origin};
 use super::names::fields;
+use super::operation::Site;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
 use counterpart_model::{Alternative, ApiKeyPlace, Name, Scheme, SchemeId, SchemeKind, Security};
@@ -79,8 +80,10 @@ fn unsupported(lowering: &mut Lowering<'_>, node: Node<'_>, message: &str) -> Re
 }
 
 /// The requirements of an operation, or of the whole document.
-pub(super) fn requirements<'a>(lowering: &mut Lowering<'a>, operation: Node<'a>) -> Result<Security, Reported> {
-    let holder = if operation.get("security").is_some() { operation } else { lowering.root };
+pub(super) fn requirements<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<Security, Reported> {
+    let operation = site.operation;
+    // The document's `security` names credentials that callers send. The owner of the API does not send them back.
+    let holder = if operation.get("security").is_some() || site.webhook.is_some() { operation } else { lowering.root };
     let mut alternatives = Vec::new();
     let mut failed = false;
     for node in lowering.list(holder, "security") {

@@ -6,13 +6,13 @@ use counterpart_document::load::Node;
 use counterpart_model::Served;
 use std::collections::BTreeSet;
 
-/// The operations with one of the tags, and the named ones. An empty selection has all operations.
+/// The operations and webhooks with one of the tags, and the named ones, with their callbacks. An empty selection has all.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Selection {
     /// Any tag of an operation counts, not only the first.
     pub tags: Vec<String>,
-    /// Values of `operationId`, or names of generated methods.
+    /// Values of `operationId`, names of generated methods, or names of webhooks.
     pub operations: Vec<String>,
 }
 
@@ -34,10 +34,17 @@ impl Selection {
         sites.into_iter().partition(|site| selected.contains(&site.names.wire))
     }
 
+    /// Whether a webhook is selected, or an operation that has it as a callback.
+    pub(super) fn has_webhook(&self, site: &Site<'_>, selected: &[Site<'_>]) -> bool {
+        let mut callers = site.webhook.iter().flat_map(|webhook| &webhook.callers);
+        self.contains(site) || callers.any(|caller| selected.iter().any(|operation| operation.names.wire == *caller))
+    }
+
     /// A message for each tag and name that selects nothing.
-    pub(super) fn unknown(&self, sites: &[Site<'_>]) -> Vec<String> {
-        let tags: BTreeSet<&str> = sites.iter().flat_map(tags).collect();
-        let operations: BTreeSet<&str> = sites.iter().flat_map(names).collect();
+    pub(super) fn unknown(&self, operations: &[Site<'_>], webhooks: &[Site<'_>]) -> Vec<String> {
+        let sites = operations.iter().chain(webhooks);
+        let tags: BTreeSet<&str> = sites.clone().flat_map(tags).collect();
+        let operations: BTreeSet<&str> = sites.flat_map(names).collect();
         let mut messages = Vec::new();
         for (kind, given, known) in [("tag", &self.tags, tags), ("name", &self.operations, operations)] {
             for name in given.iter().filter(|name| !known.contains(name.as_str())) {
@@ -62,7 +69,8 @@ fn tags<'s>(site: &'s Site<'_>) -> impl Iterator<Item = &'s str> {
 
 fn names<'s>(site: &'s Site<'_>) -> impl Iterator<Item = &'s str> {
     let id = site.operation.get("operationId").and_then(Node::scalar_text);
-    id.into_iter().chain([site.names.wire.as_str(), site.names.method.as_str()])
+    let webhook = site.webhook.as_ref().map(|webhook| webhook.name);
+    id.into_iter().chain(webhook).chain([site.names.wire.as_str(), site.names.method.as_str()])
 }
 
 /// The operation that handles the requests of this one, and the one that reports the progress of its work.

@@ -4,17 +4,23 @@
 use super::context::{Lowering, docs};
 use super::names::{Claim, MODULES, Scope, TRAITS};
 use counterpart_document::load::Node;
-use counterpart_model::{ContractName, Docs, Service, ServiceId};
+use counterpart_model::{ContractName, Docs, Operation, Service, ServiceId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Returns the traits in the order of the declared tags, and the trait of each operation, which its first tag decides.
+/// The trait of the operations without a tag.
+pub(super) struct Untagged<'u> {
+    pub(super) name: &'u ContractName,
+    pub(super) summary: &'u str,
+}
+
+/// Returns the traits in the order of the declared tags, and assigns each operation to that of its first tag in `tags`.
 pub(super) fn services(
-    lowering: &mut Lowering<'_>,
-    name: &ContractName,
-    title: &str,
+    declared: &[(&str, Node<'_>)],
+    untagged: &Untagged<'_>,
+    operations: &mut [Operation],
     tags: &[Option<&str>],
-) -> (Vec<Service>, Vec<ServiceId>) {
-    let declared = declared(lowering);
+) -> Vec<Service> {
+    let Untagged { name, summary } = *untagged;
     let used: BTreeSet<&str> = tags.iter().copied().flatten().collect();
     let mut order: Vec<Option<&str>> =
         declared.iter().map(|(tag, _)| *tag).filter(|tag| used.contains(tag)).map(Some).collect();
@@ -34,17 +40,33 @@ pub(super) fn services(
             Some(tag) => {
                 declared.iter().find(|(known, _)| *known == tag).map(|(_, node)| docs(*node)).unwrap_or_default()
             }
-            None => Docs { summary: Some(title.to_owned()), description: None },
+            None => Docs { summary: Some(summary.to_owned()), description: None },
         },
     };
     let services = order.iter().copied().zip(traits).zip(modules).map(service).collect();
     let places: BTreeMap<Option<&str>, u32> = order.iter().copied().zip(0..).collect();
-    let ids = tags.iter().map(|tag| ServiceId(places.get(tag).copied().unwrap_or_default())).collect();
-    (services, ids)
+    for (operation, tag) in operations.iter_mut().zip(tags) {
+        operation.service = ServiceId(places.get(tag).copied().unwrap_or_default());
+    }
+    services
+}
+
+/// Like [`services`], for webhooks. Those without a tag are in the trait `Webhooks`.
+pub(super) fn receivers(
+    declared: &[(&str, Node<'_>)],
+    webhooks: &mut [Operation],
+    tags: &[Option<&str>],
+) -> Vec<Service> {
+    const NAME: &str = "webhooks";
+    // Routers tell traits apart by their tag, so a tag with this name cannot have another trait.
+    let default = tags.contains(&Some(NAME)).then_some(NAME);
+    let tags: Vec<Option<&str>> = tags.iter().map(|tag| tag.or(default)).collect();
+    let untagged = Untagged { name: &super::document::name(NAME), summary: "Handlers of webhooks and callbacks." };
+    services(declared, &untagged, webhooks, &tags)
 }
 
 /// The tags that the document declares, in order.
-fn declared<'a>(lowering: &mut Lowering<'a>) -> Vec<(&'a str, Node<'a>)> {
+pub(super) fn declared<'a>(lowering: &mut Lowering<'a>) -> Vec<(&'a str, Node<'a>)> {
     let root = lowering.root;
     let mut declared: Vec<(&'a str, Node<'a>)> = Vec::new();
     let mut seen = BTreeSet::new();

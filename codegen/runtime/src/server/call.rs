@@ -5,6 +5,7 @@ use super::caller::Caller;
 use super::context::Context;
 use super::record::{Record, Recorded, Transaction};
 use super::response::write_response;
+use super::signature::RawBody;
 use crate::message::Write;
 use http::{HeaderMap, Uri};
 use std::fmt;
@@ -112,6 +113,11 @@ impl<W> Call<W> {
     /// The target of the request.
     pub fn uri(&self) -> &Uri {
         &self.context.parts.uri
+    }
+    /// The bytes of the body as they arrived. Only requests that have passed a [`Receiver`](crate::webhooks::Receiver) or
+    /// [`with_signature_check`](super::Service::with_signature_check) keep them.
+    pub fn raw_body(&self) -> Option<&[u8]> {
+        self.extensions().get::<RawBody>().map(|RawBody(bytes)| &**bytes)
     }
     /// Values that tower layers have added to the request.
     pub fn extensions(&self) -> &http::Extensions {

@@ -28,9 +28,13 @@ pub struct Context {
     pub(super) body_watch: OnceLock<Arc<Watch>>,
 }
 
-/// The path that the client sent. In a nested service, the path of the request lacks the prefix.
+/// The target that the client sent. In a nested service, the path of the request lacks the prefix.
+pub(super) fn sent_uri(parts: &http::request::Parts) -> &http::Uri {
+    parts.extensions.get::<OriginalUri>().map_or(&parts.uri, |original| &original.0)
+}
+
 pub(super) fn sent_path(parts: &http::request::Parts) -> &str {
-    parts.extensions.get::<OriginalUri>().map_or(&parts.uri, |original| &original.0).path()
+    sent_uri(parts).path()
 }
 
 impl Context {

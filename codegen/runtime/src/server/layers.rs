@@ -35,10 +35,12 @@ pub(super) fn add(
 
 /// Handles a request that has passed through the layers of its operation.
 async fn enter(request: Request) -> Response {
-    let Some(Entered { service, .. }) = request.extensions().get().cloned() else {
-        tracing::error!("a layer has removed the extensions of the request");
-        return StatusCode::INTERNAL_SERVER_ERROR.into_response();
-    };
+    let Some(Entered { service, .. }) = request.extensions().get().cloned() else { return without_extensions() };
     let Ok(response) = service.handle(request).await;
     response
+}
+
+pub(super) fn without_extensions() -> Response {
+    tracing::error!("a layer has removed the extensions of the request");
+    StatusCode::INTERNAL_SERVER_ERROR.into_response()
 }

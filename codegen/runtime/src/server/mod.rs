@@ -27,6 +27,7 @@ mod phase_groups;
 mod pipeline;
 mod policy;
 mod receive;
+pub(crate) mod receiver;
 mod record;
 mod refusal;
 mod rejection;
@@ -41,6 +42,7 @@ mod security;
 mod service;
 #[cfg(feature = "serve")]
 mod serving;
+mod signature;
 mod spool;
 mod surface;
 mod upload;

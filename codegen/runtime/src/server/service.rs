@@ -9,6 +9,7 @@ use super::layers::{self, Entered, Layers};
 use super::options::Options;
 use super::phase_groups::Plan;
 use super::pipeline::Pipeline;
+use super::receiver::SelectedPath;
 use super::refusal::{Refusal, RefusalHook};
 use super::rejection::Rejection;
 use super::request_id::{self, RequestId};
@@ -53,7 +54,7 @@ pub(super) struct Inner {
 /// problems their [`ProblemCode`](super::ProblemCode), so that layers can count both without parsing bodies.
 #[derive(Clone)]
 pub struct Service {
-    inner: Arc<Inner>,
+    pub(super) inner: Arc<Inner>,
 }
 
 impl Service {
@@ -217,7 +218,7 @@ struct Target<'s> {
 }
 
 impl Inner {
-    fn error_context<'a>(
+    pub(super) fn error_context<'a>(
         &'a self,
         operation: Option<&'static Operation>,
         instance: &'a str,
@@ -233,7 +234,8 @@ impl Inner {
             return Err(Rejection::service(ServiceError::UriTooLong, response_text::TARGET_TOO_LONG));
         }
         let query = parts.uri.query().unwrap_or_default();
-        let (method, path) = (parts.method.as_str(), parts.uri.path());
+        let selected = parts.extensions.get::<SelectedPath>();
+        let (method, path) = (parts.method.as_str(), selected.map_or(parts.uri.path(), |selected| selected.0));
         let may_run = match entrance {
             Entrance::Direct => true,
             Entrance::Route => !self.routes.needs_decoding(method, path, query),
@@ -333,7 +335,12 @@ async fn run(inner: Arc<Inner>, context: Arc<Context>, body: Body) -> Outcome {
 }
 
 /// Adds the header fields that every response has, and removes the body if the request method is `HEAD`.
-fn finish(mut response: Response<Body>, parts: &Parts, id: &RequestId, has_unread_body: bool) -> Response<Body> {
+pub(super) fn finish(
+    mut response: Response<Body>,
+    parts: &Parts,
+    id: &RequestId,
+    has_unread_body: bool,
+) -> Response<Body> {
     // the contract can declare the header, and the handler set it
     response.headers_mut().entry(request_id::NAME).or_insert_with(|| id.to_header());
     // an HTTP/1 connection cannot be used again before the body has been read

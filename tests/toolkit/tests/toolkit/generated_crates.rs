@@ -290,6 +290,11 @@ fn files(name: &'static str, text: Option<&str>, layout: Layout) -> Vec<File> {
     product.files
 }
 
+fn webhook_files(layout: Layout) -> Vec<File> {
+    let build = Build::new(root().join("tests/toolkit/constructs/webhooks.yaml")).interface(Interface::V2);
+    build.layout(layout).generate(&mut |_| ()).unwrap().into_product().files
+}
+
 /// The OpenAPI documents, each as a crate of a workspace.
 fn openapi_crates(seeded: &Seeded) -> Vec<Generated> {
     let documents = [
@@ -309,6 +314,7 @@ fn openapi_crates(seeded: &Seeded) -> Vec<Generated> {
     assert!(frameworks.diagnostics.iter().all(|found| found.code.id == "CP2021"), "{:?}", frameworks.diagnostics);
     let generated = generated.chain([("frameworks", frameworks.files), ("seeded", seeded.files(layout("seeded")))]);
     let generated = generated.chain([("ledger", ledger(layout("ledger")))]);
+    let generated = generated.chain([("webhooks", webhook_files(layout("webhooks")))]);
     generated.map(|(name, files)| Generated { name: format!("construct-{name}"), files }).collect()
 }
 
@@ -350,7 +356,8 @@ fn write_workspace(folder: &Path, seeded: &Seeded) {
         for file in files {
             let more = match file.path.as_str() {
                 "Cargo.toml" => {
-                    "\n[dev-dependencies]\nhttp = \"1\"\nserde_json = \"1\"\ntokio = { version = \"1\", features = [\"macros\", \"rt\"] }\n\n\
+                    "\n[dev-dependencies]\naxum = { version = \"0.8\", default-features = false }\nhttp = \"1\"\nserde_json = \"1\"\n\
+                     tokio = { version = \"1\", features = [\"macros\", \"rt\"] }\n\n\
                      [lints.rust]\nwarnings = \"deny\"\n"
                 }
                 _ => "",
@@ -363,6 +370,7 @@ fn write_workspace(folder: &Path, seeded: &Seeded) {
     put(&folder.join("construct-jobs/tests/call.rs"), JOBS_TEST);
     put(&folder.join("construct-frameworks/tests/call.rs"), include_str!("../../constructs/frameworks.rs"));
     put(&folder.join("construct-ledger/tests/call.rs"), include_str!("../../constructs/ledger.rs"));
+    put(&folder.join("construct-webhooks/tests/call.rs"), include_str!("../../constructs/webhooks.rs"));
     put(&folder.join("construct-seeded/tests/call.rs"), &seeded.test());
     members.push("\"construct-included\"".to_owned());
     write_including_crate(&folder.join("construct-included"));
@@ -374,8 +382,10 @@ fn write_workspace(folder: &Path, seeded: &Seeded) {
 /// Writes a crate that includes generated modules, as one with a build script does. It has no features of its own.
 fn write_including_crate(folder: &Path) {
     let mut library = "//! Includes generated modules.\n#![deny(missing_docs)]\n".to_owned();
-    for (name, text) in [("shapes", SHAPES), ("files", FILES)] {
-        for file in files(name, Some(text), Layout::Modules) {
+    let modules =
+        [("shapes", SHAPES), ("files", FILES)].map(|(name, text)| (name, files(name, Some(text), Layout::Modules)));
+    for (name, files) in modules.into_iter().chain([("webhooks", webhook_files(Layout::Modules))]) {
+        for file in files {
             put(&folder.join("src/generated").join(name).join(file.path), &file.text);
         }
         let include = format!("include!(\"generated/{name}/mod.rs\");");
@@ -402,7 +412,7 @@ fn they_compile_without_warnings_and_calls_arrive() {
         assert!(texts.is_empty(), "with the features {features}:\n{}", texts.join("\n"));
     }
     let arguments =
-        "test --quiet --offline -p construct-files -p construct-pets -p construct-jobs -p construct-seeded -p construct-frameworks -p construct-ledger --features construct-ledger/serde --test call"
+        "test --quiet --offline -p construct-files -p construct-pets -p construct-jobs -p construct-seeded -p construct-frameworks -p construct-ledger -p construct-webhooks --features construct-ledger/serde --test call"
             .split(' ');
     let output = nested_cargo(&folder).args(arguments).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));

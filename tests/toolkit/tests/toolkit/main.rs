@@ -24,3 +24,4 @@ mod rustfmt;
 mod seeded;
 mod taxonomy;
 mod validators;
+mod webhooks;

@@ -49,6 +49,7 @@ pub(super) fn add<'c>(contract: &'c Contract, shared: &BTreeSet<String>, graph: 
         problems,
         outside,
         operations,
+        webhooks,
         // Servers say where the API is deployed, not what it does.
         servers: _,
         // These are looked up by the operations that use them.
@@ -77,7 +78,14 @@ pub(super) fn add<'c>(contract: &'c Contract, shared: &BTreeSet<String>, graph: 
         let node = builder.operation(operation);
         Operation { name: &operation.names.wire, service: service.map(|service| service.wire.as_str()), node }
     });
-    let operations = operations.collect();
+    let mut operations: Vec<_> = operations.collect();
+    // Callers receive webhooks, so their changes concern the version of clients.
+    let webhook = |one: &'c counterpart_model::Operation| Operation {
+        node: builder.operation(one),
+        name: &one.names.wire,
+        service: None,
+    };
+    operations.extend(webhooks.operations.iter().map(webhook));
     let outside = builder.outside(outside);
     builder.finish();
     let components = types.iter().map(|(_, definition)| definition.name.wire.as_str()).collect();

@@ -36,7 +36,8 @@ pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<
     let resolved = lowering.follow(reference).ok_or(Reported)?;
     let node = lowering.object(resolved.node).ok_or(Reported)?;
     lowering.known(node, "a request body", REQUEST_BODY);
-    let direction = Direction { request: true, response: false };
+    // The owner of the API sends a webhook, so it has the `readOnly` properties of a response, and none that are `writeOnly`.
+    let direction = Direction { request: site.webhook.is_none(), response: site.webhook.is_some() };
     let hint = Hint::referenced(lowering.resolver, &resolved, "Body").unwrap_or_else(|| site.hint().then("Body"));
     let Some(content) = node.get("content") else {
         lowering.missing(node, "content");

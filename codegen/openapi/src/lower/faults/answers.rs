@@ -58,7 +58,18 @@ pub(in super::super) fn answers<'a>(
             Err(reason) => prepared.gaps.push(Gap::new(&draft.operation, &raised, reason)),
         }
     }
+    if draft.is_webhook && draft.operation.security.alternatives.iter().all(|own| own.schemes.is_empty()) {
+        answers.extend(wrong_signature(known, &draft.operation, prepared));
+    }
     answers
+}
+
+/// The 401 or else the 403 of a webhook. Documents describe signatures in prose, so it needs no `security` for that.
+fn wrong_signature(known: &Known<'_>, webhook: &Operation, prepared: &mut Prepared<'_>) -> Option<FaultAnswer> {
+    let source = Source { types: known.types, violations: prepared.violations };
+    let filled =
+        [Fault::Unauthenticated, Fault::Denied].into_iter().find_map(|fault| infer(known, source, webhook, fault))?;
+    Some(FaultAnswer { fault: Fault::Unauthenticated, parameter: None, answer: prepared.take(filled) })
 }
 
 /// Finds the entry for a fault. Entries of the operation take precedence over those of the root, and named parameters

@@ -4,8 +4,10 @@ mod alike;
 mod naming;
 pub(super) mod response;
 pub(super) mod site;
+mod webhook;
 
 pub(super) use site::{Site, sites};
+pub(super) use webhook::webhooks;
 
 use super::context::{Lowering, Reported, docs};
 use super::policy;
@@ -31,6 +33,9 @@ const OPERATION: &[&str] = &[
     "servers",
 ];
 
+pub(super) const WEBHOOKS_HELP: &str =
+    "to generate a sender and a receiver, select the interface `v2`: `interface = \"v2\"` in `counterpart.toml`";
+
 /// An operation whose error responses are not complete yet.
 #[derive(Debug)]
 pub(super) struct Draft<'a> {
@@ -41,6 +46,7 @@ pub(super) struct Draft<'a> {
     pub(super) pending: policy::Pending<'a>,
     /// The first tag, which decides the trait of the operation.
     pub(super) tag: Option<&'a str>,
+    pub(super) is_webhook: bool,
 }
 
 /// Lowers one operation. It is skipped if a part of it is not supported, which has a diagnostic.
@@ -48,15 +54,18 @@ pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<
     let node = site.operation;
     lowering.known(node, "an operation", OPERATION);
     lowering.known_aside(node);
-    callbacks(lowering, node);
+    callbacks(lowering, site);
     site::own_servers(lowering, node);
-    let notation = x_counterpart::read_operation(lowering, node);
+    let is_webhook = site.webhook.is_some();
+    let notation = notation(lowering, site);
     let parameters = parameter::lower(lowering, site);
     let body = body::lower(lowering, site);
     let answers = response::lower(lowering, site);
-    let security = security::requirements(lowering, node);
+    let security = security::requirements(lowering, site);
     let (parameters, body, mut answers, security) = (parameters?, body?, answers?, security?);
-    problem::compact::cases(lowering, site, notation.as_ref(), &mut answers.errors);
+    if !is_webhook {
+        problem::compact::cases(lowering, site, notation.as_ref(), &mut answers.errors);
+    }
     answers.errors.sort_by_key(|case| case.status);
     if answers.responses.is_empty() {
         lowering.diagnostics.push(
@@ -70,7 +79,7 @@ pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<
     let tag = lowering.list(node, "tags").first().copied().and_then(Node::as_str);
     let mut operation = Operation {
         names: site.names.clone(),
-        docs: docs(node),
+        docs: site.webhook.as_ref().map_or_else(|| docs(node), |webhook| webhook.describe(docs(node), site.path)),
         origin: site.origin(),
         deprecated: lowering.flag(node, "deprecated", false),
         method: site.method,
@@ -86,16 +95,29 @@ pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<
         policy: Policy::default(),
     };
     let pending = policy::lower(lowering, site, notation.as_ref(), &mut operation);
-    Ok(Draft { operation, notation, pending, tag })
+    Ok(Draft { operation, notation, pending, tag, is_webhook })
 }
 
-/// Reports callbacks: they are requests that the server sends, so they belong to another contract.
-fn callbacks<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) {
-    for (name, callback) in lowering.map(node, "callbacks") {
+fn notation<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Option<OperationNotation<'a>> {
+    if site.webhook.is_none() {
+        return x_counterpart::read_operation(lowering, site.operation);
+    }
+    lowering.unused(site.operation, &[x_counterpart::EXTENSION], "webhooks and callbacks have no policies");
+    None
+}
+
+/// Reports the callbacks that are not generated.
+fn callbacks<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) {
+    let help = match site.webhook {
+        Some(_) => "only operations under `paths` can have callbacks; describe it under `webhooks`",
+        None if lowering.options.has_webhooks => return,
+        None => WEBHOOKS_HELP,
+    };
+    for (name, callback) in lowering.map(site.operation, "callbacks") {
         lowering.diagnostics.push(
             Diagnostic::unsupported(codes::operation::CALLBACKS, format!("callback `{name}` is not generated"))
                 .at(callback.place(), "ignored")
-                .help("describe it in a separate document"),
+                .help(help),
         );
     }
 }

@@ -11,13 +11,23 @@ use std::collections::BTreeMap;
 /// The names of all operations, in the same order.
 pub(super) fn names<'a>(lowering: &mut Lowering<'a>, operations: &[&Found<'a>]) -> Vec<OperationNames> {
     let wires = wires(lowering, operations);
-    let words = if lowering.options.knows_frameworks { shortened(&wires, operations) } else { wires.clone() };
+    identifiers(lowering, operations, &wires, Scope::new())
+}
+
+/// Derives the names in Rust from those on the wire. `stems` has the beginnings of type names that are taken.
+pub(super) fn identifiers(
+    lowering: &Lowering<'_>,
+    operations: &[&Found<'_>],
+    wires: &[String],
+    mut stems: Scope,
+) -> Vec<OperationNames> {
+    let words = if lowering.options.knows_frameworks { shortened(wires, operations) } else { wires.to_vec() };
     // Both identifiers of an operation come from the same claim, so that `GetPet2Request` belongs to `get_pet_2`.
     let is_exact = |wire: &String| Claim::field(wire).is_exact() || Claim::variant(wire).is_exact();
     let claims = |claim: fn(&str) -> Claim| -> Vec<Claim> {
         words.iter().map(|wire| claim(wire).exact(is_exact(wire))).collect()
     };
-    let stems = Scope::new().assign(&claims(Claim::variant));
+    let stems = stems.assign(&claims(Claim::variant));
     let mut methods = Scope::new();
     // Generated clients have a function of this name themselves.
     methods.take("new");
@@ -37,7 +47,7 @@ pub(super) fn names<'a>(lowering: &mut Lowering<'a>, operations: &[&Found<'a>]) 
 /// unless another operation would have that name too.
 fn shortened(wires: &[String], operations: &[&Found<'_>]) -> Vec<String> {
     let short = |(wire, found): (&String, &&Found<'_>)| {
-        let path = found.template.text.replace(|c: char| !c.is_alphanumeric(), "_");
+        let path = found.path.key().unwrap_or_default().replace(|c: char| !c.is_alphanumeric(), "_");
         let suffix = format!("{path}_{}", found.method.as_str().to_ascii_lowercase());
         wire.strip_suffix(&suffix).filter(|name| name.contains(char::is_alphabetic)).unwrap_or(wire).to_owned()
     };

@@ -5,6 +5,7 @@ use super::super::path::{self, Parsed};
 use super::super::schema::Hint;
 use super::alike::{self, Role};
 use super::naming;
+use super::webhook::Webhook;
 use counterpart_diagnostic::{Diagnostic, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Position;
@@ -14,7 +15,7 @@ use counterpart_model::{Method, OperationNames, Origin, PathTemplate, Served};
 #[derive(Debug, Clone)]
 pub(in super::super) struct Site<'a> {
     pub(in super::super) template: PathTemplate,
-    /// The key in `paths`.
+    /// The key in `paths` or `webhooks`, or the URL of a callback.
     pub(in super::super) path: &'a str,
     pub(in super::super) path_span: Span,
     /// The path item and, if it is a reference, the objects that it leads to. Earlier ones take precedence.
@@ -25,6 +26,8 @@ pub(in super::super) struct Site<'a> {
     /// The beginning of the names of its types.
     pub(in super::super) stem: String,
     pub(in super::super) served: Served,
+    /// Set if the owner of the API sends the request.
+    pub(in super::super) webhook: Option<Webhook<'a>>,
 }
 
 impl Site<'_> {
@@ -100,7 +103,7 @@ pub(super) struct Found<'a> {
     pub(super) fragment: bool,
     pub(super) path: Node<'a>,
     /// See [`Site::path_item`].
-    items: Vec<Node<'a>>,
+    pub(super) items: Vec<Node<'a>>,
     pub(super) method: Method,
     pub(super) operation: Node<'a>,
 }
@@ -112,12 +115,7 @@ fn found<'a>(lowering: &mut Lowering<'a>) -> Vec<Found<'a>> {
         if text.starts_with("x-") {
             continue;
         }
-        let Some(resolved) = lowering.resolver.follow(node, Position::PathItem, &mut lowering.diagnostics) else {
-            continue;
-        };
-        let mut items: Vec<Node<'a>> = resolved.siblings().collect();
-        items.push(resolved.node);
-        items.retain(|item| lowering.object(*item).is_some());
+        let Some(items) = path_items(lowering, node) else { continue };
         if let Some(parsed) = template(lowering, text, node) {
             path_item(lowering, &mut found, &parsed, node, &items);
         }
@@ -125,7 +123,16 @@ fn found<'a>(lowering: &mut Lowering<'a>) -> Vec<Found<'a>> {
     found
 }
 
-fn named<'a>(one: &Found<'a>, names: OperationNames) -> Site<'a> {
+/// See [`Site::path_item`].
+pub(super) fn path_items<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Option<Vec<Node<'a>>> {
+    let resolved = lowering.resolver.follow(node, Position::PathItem, &mut lowering.diagnostics)?;
+    let mut items: Vec<Node<'a>> = resolved.siblings().collect();
+    items.push(resolved.node);
+    items.retain(|item| lowering.object(*item).is_some());
+    Some(items)
+}
+
+pub(super) fn named<'a>(one: &Found<'a>, names: OperationNames) -> Site<'a> {
     Site {
         template: one.template.clone(),
         path: one.path.key().unwrap_or_default(),
@@ -136,6 +143,7 @@ fn named<'a>(one: &Found<'a>, names: OperationNames) -> Site<'a> {
         stem: names.stem.clone(),
         names,
         served: Served::Itself,
+        webhook: None,
     }
 }
 
@@ -168,7 +176,7 @@ fn template<'a>(lowering: &mut Lowering<'a>, text: &str, node: Node<'a>) -> Opti
     None
 }
 
-fn path_item<'a>(
+pub(super) fn path_item<'a>(
     lowering: &mut Lowering<'a>,
     found: &mut Vec<Found<'a>>,
     parsed: &Parsed,

@@ -279,13 +279,14 @@ fn contentless(lowering: &mut Lowering<'_>, written: &Written<'_>, why: &str) ->
 }
 
 fn unused<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>, written: &Written<'a>) {
+    let message = match site.webhook {
+        Some(_) => format!("path parameter `{}` has no effect: the sender is given the whole URL", written.name),
+        None => format!("path parameter `{}` does not occur in `{}`", written.name, site.template.text),
+    };
     lowering.diagnostics.push(
-        Diagnostic::warning(
-            codes::operation::PATH_UNUSED,
-            format!("path parameter `{}` does not occur in `{}`", written.name, site.template.text),
-        )
-        .at(written.origin.span, "ignored")
-        .at(site.path_span, "this path"),
+        Diagnostic::warning(codes::operation::PATH_UNUSED, message)
+            .at(written.origin.span, "ignored")
+            .at(site.path_span, "this path"),
     );
 }
 

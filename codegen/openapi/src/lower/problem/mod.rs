@@ -31,6 +31,8 @@ pub(super) struct Problems {
     told: BTreeSet<Identity>,
     /// Problems of `x-counterpart` by code.
     registry: HashMap<String, ProblemId>,
+    /// The number of problems before those that only webhooks have.
+    pub(super) before_webhooks: usize,
 }
 
 impl Problems {

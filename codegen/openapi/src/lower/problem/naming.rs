@@ -5,7 +5,9 @@ use super::super::status;
 use counterpart_model::{ErrorCase, ErrorKind, MemberSource, Name, Operation, OperationNames, Problem, Type};
 
 /// Names the problems by their codes. If a code has several problems, the status follows.
-pub(in super::super) fn problems(problems: &mut [Problem]) {
+///
+/// Those from the index `of_webhooks` on get the names that the others leave.
+pub(in super::super) fn problems(problems: &mut [Problem], of_webhooks: usize) {
     let claim = |problem: &Problem| {
         let code = word(&problem.code);
         let mut members: Vec<&str> = problem.members.iter().map(|member| member.wire.as_str()).collect();
@@ -14,7 +16,10 @@ pub(in super::super) fn problems(problems: &mut [Problem]) {
         Claim::variant(code).or(format!("{}{}", pascal(code), problem.status)).ordered_by(&order)
     };
     let claims: Vec<Claim> = problems.iter().map(claim).collect();
-    for (problem, rust) in problems.iter_mut().zip(Scope::avoiding(&PROBLEMS).assign(&claims)) {
+    let (first, second) = claims.split_at(of_webhooks.min(claims.len()));
+    let mut scope = Scope::avoiding(&PROBLEMS);
+    let names = [scope.assign(first), scope.assign(second)].concat();
+    for (problem, rust) in problems.iter_mut().zip(names) {
         problem.rust = rust;
         fields(problem);
     }

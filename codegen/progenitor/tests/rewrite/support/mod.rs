@@ -45,6 +45,7 @@ pub(crate) fn contract(operations: Vec<Operation>) -> Contract {
         }],
         operations,
         schemes: Vec::new(),
+        webhooks: counterpart_model::Webhooks::default(),
         compact: false,
     }
 }

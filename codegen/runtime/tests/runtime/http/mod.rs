@@ -31,4 +31,5 @@ mod tolerance;
 mod transport;
 mod types;
 mod unions;
+mod webhooks;
 mod wire;

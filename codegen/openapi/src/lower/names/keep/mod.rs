@@ -14,7 +14,7 @@ mod policy;
 mod types;
 
 use super::{Claim, Scope};
-use counterpart_model::{Contract, ErrorCase, ErrorKind, Operation, OperationNames, Problem};
+use counterpart_model::{Contract, ErrorCase, ErrorKind, Operation, OperationNames, Problem, Service};
 use pairs::Pairs;
 use std::collections::BTreeSet;
 
@@ -24,12 +24,14 @@ use std::collections::BTreeSet;
 /// the version before it.
 pub fn keep_names(contract: &mut Contract, earlier: &Contract) {
     let pairs = Pairs::new(contract, earlier);
-    services(contract, earlier);
-    operations(contract, earlier);
+    services(&mut contract.services, &earlier.services);
+    services(&mut contract.webhooks.services, &earlier.webhooks.services);
+    operations(&mut contract.operations, &earlier.operations);
+    operations(&mut contract.webhooks.operations, &earlier.webhooks.operations);
     schemes(contract, earlier);
     problems(contract, earlier);
-    for operation in &mut contract.operations {
-        let before = earlier.operations.iter().find(|before| before.names.wire == operation.names.wire);
+    for operation in contract.operations.iter_mut().chain(&mut contract.webhooks.operations) {
+        let before = earlier.all_operations().find(|before| before.names.wire == operation.names.wire);
         if let Some(before) = before {
             fields::operation(operation, before);
             errors(operation, &contract.problems, before, &earlier.problems);
@@ -65,10 +67,10 @@ fn keep<'n>(entries: Vec<Entry<'n>>, earlier: impl IntoIterator<Item = &'n str>)
     others.into_iter().zip(scope.assign(&claims)).for_each(|((_, name), assigned)| *name = assigned);
 }
 
-fn services(contract: &mut Contract, earlier: &Contract) {
-    let before = |wire: &str| earlier.services.iter().find(|service| service.wire == wire);
+fn services(services: &mut [Service], earlier: &[Service]) {
+    let before = |wire: &str| earlier.iter().find(|service| service.wire == wire);
     let (mut traits, mut modules) = (Vec::new(), Vec::new());
-    for service in &mut contract.services {
+    for service in services {
         let before = before(&service.wire);
         traits.push(Entry {
             name: &mut service.rust,
@@ -81,23 +83,23 @@ fn services(contract: &mut Contract, earlier: &Contract) {
             claim: Claim::field(&service.wire),
         });
     }
-    keep(traits, earlier.services.iter().map(|service| service.rust.as_str()));
-    keep(modules, earlier.services.iter().map(|service| service.field.as_str()));
+    keep(traits, earlier.iter().map(|service| service.rust.as_str()));
+    keep(modules, earlier.iter().map(|service| service.field.as_str()));
 }
 
-fn operations(contract: &mut Contract, earlier: &Contract) {
-    let before = |wire: &str| earlier.operations.iter().map(|before| &before.names).find(|names| names.wire == wire);
+fn operations(operations: &mut [Operation], earlier: &[Operation]) {
+    let before = |wire: &str| earlier.iter().map(|before| &before.names).find(|names| names.wire == wire);
     let (mut stems, mut methods) = (Vec::new(), Vec::new());
-    for OperationNames { wire, stem, method, .. } in contract.operations.iter_mut().map(|found| &mut found.names) {
+    for OperationNames { wire, stem, method, .. } in operations.iter_mut().map(|found| &mut found.names) {
         let before = before(wire);
         let earlier = before.map(|before| before.stem.as_str());
         stems.push(Entry { name: stem, earlier, claim: Claim::variant(wire) });
         let earlier = before.map(|before| before.method.as_str());
         methods.push(Entry { name: method, earlier, claim: Claim::field(wire) });
     }
-    keep(stems, earlier.operations.iter().map(|operation| operation.names.stem.as_str()));
-    keep(methods, earlier.operations.iter().map(|operation| operation.names.method.as_str()));
-    for names in contract.operations.iter_mut().map(|operation| &mut operation.names) {
+    keep(stems, earlier.iter().map(|operation| operation.names.stem.as_str()));
+    keep(methods, earlier.iter().map(|operation| operation.names.method.as_str()));
+    for names in operations.iter_mut().map(|operation| &mut operation.names) {
         names.request = format!("{}Request", names.stem);
         names.response = format!("{}Response", names.stem);
         names.error = format!("{}Error", names.stem);

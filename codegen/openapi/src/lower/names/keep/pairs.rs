@@ -19,10 +19,10 @@ impl Pairs {
     pub(super) fn new(contract: &Contract, earlier: &Contract) -> Self {
         let mut walk = Walk { contract, earlier, pairs: Self::default(), paired: BTreeSet::new() };
         walk.components();
-        let mut operations: Vec<&Operation> = contract.operations.iter().collect();
+        let mut operations: Vec<&Operation> = contract.all_operations().collect();
         operations.sort_by_key(|operation| &operation.names.wire);
         for operation in operations {
-            let before = earlier.operations.iter().find(|before| before.names.wire == operation.names.wire);
+            let before = earlier.all_operations().find(|before| before.names.wire == operation.names.wire);
             before.into_iter().for_each(|before| walk.operation(operation, before));
         }
         for problem in &contract.problems {

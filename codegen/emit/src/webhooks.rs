@@ -1,0 +1,128 @@
+//! The module `webhooks`: a sender for the owner of the API, and a receiver for its callers.
+//!
+//! Webhooks are a contract of their own with the sides exchanged, so the emitters of operations and servers print them.
+//! They find `types` and `problem` in their parent module, which imports those of the crate.
+
+use std::collections::BTreeSet;
+
+use counterpart_model::{Contract, Operation, SchemeId, Webhooks};
+
+use crate::client::print_credential_method;
+use crate::layout::Modules;
+use crate::options::{File, Layout, Options};
+use crate::print::Sheet;
+use crate::print::docs::Paragraphs;
+use crate::scope::Scope;
+use crate::server::{self, ServerModule};
+use crate::{operations, surface};
+
+/// `webhooks.rs` and the files below it. `api` has the modules of the contract's operations, and `siblings` its files.
+pub(crate) fn webhook_files(api: &Modules<'_>, options: &Options, siblings: &[File]) -> Vec<File> {
+    if api.contract.webhooks.operations.is_empty() {
+        return Vec::new();
+    }
+    let contract = &as_contract(api.contract);
+    let modules = api.nested(contract);
+    let mut files = operations::operation_files(contract, &modules);
+    if options.sides.server() {
+        files.push(sender_file(&modules));
+    }
+    if options.sides.client() {
+        let module = ServerModule {
+            name: "receiver",
+            lead: "Receiver of webhooks and callbacks: traits to implement, and a router that calls them.".to_owned(),
+            next_to: options.sides.server().then_some(api),
+        };
+        files.extend(server::module_files(contract, &modules, &module));
+        files.extend(surface::surface_files(contract, &modules));
+    }
+    files.iter_mut().for_each(|file| file.path.insert_str(0, "webhooks/"));
+    files.push(root_file(api, options, siblings));
+    files
+}
+
+/// The contract whose operations are the webhooks, with only the security schemes that they name.
+fn as_contract(api: &Contract) -> Contract {
+    let mut contract = api.clone();
+    let Webhooks { services, mut operations } = std::mem::take(&mut contract.webhooks);
+    let alternatives = operations.iter_mut().flat_map(|operation| &mut operation.security.alternatives);
+    let mut used: Vec<SchemeId> = Vec::new();
+    for (id, _) in alternatives.flat_map(|alternative| &mut alternative.schemes) {
+        if !used.contains(id) {
+            used.push(*id);
+        }
+        *id = (0..).map(SchemeId).zip(&used).find(|(_, old)| **old == *id).map_or(*id, |(new, _)| new);
+    }
+    let schemes = used.iter().filter_map(|id| api.schemes.get(id.0 as usize)).cloned().collect();
+    Contract { services, operations, schemes, outside: Vec::new(), ..contract }
+}
+
+fn root_file(api: &Modules<'_>, options: &Options, siblings: &[File]) -> File {
+    let lead = format!("Webhooks and callbacks of the contract `{}`.", api.contract.name.wire);
+    let roles = "The owner of the API sends them, and its callers receive them.";
+    let mut sheet = Sheet::default();
+    sheet.file_docs(&Paragraphs::sentence(lead).and(roles).and_line(api.header));
+    sheet.line("pub mod operations;");
+    let modules = [
+        ("client", options.sides.client(), "pub mod receiver;"),
+        ("server", options.sides.server(), "pub mod sender;"),
+        ("client", options.sides.client(), "mod surface;"),
+    ];
+    for (feature, _, declaration) in modules.into_iter().filter(|(_, is_generated, _)| *is_generated) {
+        if matches!(options.layout, Layout::Crate(_)) {
+            sheet.line(format!("#[cfg(feature = \"{feature}\")]"));
+        }
+        sheet.line(declaration);
+    }
+    sheet.blank();
+    for module in siblings.iter().filter_map(|file| file.path.strip_suffix(".rs")) {
+        if matches!(module, "problem" | "types") {
+            sheet.line("#[allow(unused_imports, reason = \"not all webhooks need it\")]");
+            sheet.line(format!("use super::{module};"));
+        }
+    }
+    File { path: "webhooks.rs".to_owned(), text: sheet.finish() }
+}
+
+fn sender_file(modules: &Modules<'_>) -> File {
+    let contract = modules.contract;
+    let names = contract.operations.iter().map(|operation| &operation.names);
+    let declared = names.flat_map(|names| [&names.request, &names.response, &names.error]).map(String::as_str);
+    let mut scope = Scope::beside_types(contract, declared.collect::<BTreeSet<_>>()).with_interface(modules.interface);
+    scope.glob("super::operations");
+    let subscriber = scope.import("counterpart::webhooks::Subscriber");
+    let options = scope.import("counterpart::client::ClientOptions");
+    let mut sheet = Sheet::default();
+    sheet.docs(&Paragraphs::sentence("Sends webhooks and callbacks to one URL."));
+    sheet.line("#[derive(Debug, Clone)]");
+    sheet.line("pub struct Sender(counterpart::client::Client);");
+    sheet.blank();
+    sheet.open("impl Sender {");
+    sheet.docs(&Paragraphs::sentence("Creates a sender for the URL of `subscriber`, which also signs the requests."));
+    sheet.open(format!("pub fn new(subscriber: {subscriber}) -> Self {{"));
+    sheet.line("Self(counterpart::client::Client::new(subscriber))");
+    sheet.close("}");
+    sheet.blank();
+    sheet.docs(&Paragraphs::sentence("Replaces the options."));
+    sheet.line("#[must_use]");
+    sheet.open(format!("pub fn with_options(self, options: {options}) -> Self {{"));
+    sheet.line("Self(self.0.with_options(options))");
+    sheet.close("}");
+    contract.schemes.iter().for_each(|scheme| print_credential_method(scheme, &mut scope, &mut sheet));
+    contract.operations.iter().for_each(|webhook| print_method(webhook, &mut scope, &mut sheet));
+    sheet.close("}");
+    let docs = Paragraphs::sentence("Sender of webhooks and callbacks.").and_line(modules.header);
+    File { path: "sender.rs".to_owned(), text: scope.file_text(&docs, sheet) }
+}
+
+fn print_method(webhook: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let names = &webhook.names;
+    let (method, request, response, error) = (&names.method, &names.request, &names.response, &names.error);
+    let future = scope.import("counterpart::client::CallFuture");
+    let docs = Paragraphs::of(&webhook.docs);
+    sheet.blank();
+    sheet.docs(&if webhook.deprecated { docs.and("Deprecated.") } else { docs });
+    sheet.open(format!("pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}> {{"));
+    sheet.line("self.0.call(request)");
+    sheet.close("}");
+}

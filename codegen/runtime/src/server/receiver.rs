@@ -1,0 +1,154 @@
+//! The service of webhooks at a URL that the subscriber has chosen.
+
+use super::rejection::Rejection;
+use super::response_text;
+use super::service::Service;
+use super::signature::{SignatureCheck, inspect, with_raw_body, wrong_signature};
+use super::surface::{Fault, Operation, ServiceError};
+use crate::message;
+use crate::message::percent::{Plus, decode};
+use crate::webhooks::RawRequest;
+use axum::extract::Request;
+use axum::response::Response;
+use http::request::Parts;
+use std::convert::Infallible;
+use std::fmt;
+use std::pin::Pin;
+use std::sync::Arc;
+use std::task::{Context, Poll};
+
+type Selector = dyn Fn(&RawRequest<'_>) -> Option<String> + Send + Sync;
+
+/// An extension with the path by which a service finds the operation, in place of the path of the request.
+#[derive(Clone, Copy)]
+pub(super) struct SelectedPath(pub(super) &'static str);
+
+/// Receives webhooks at any path, and passes them to the service of a generated `webhooks::receiver::Router`.
+///
+/// It is a tower service for `axum::Router::route_service`, and converts into a router that has it at every path.
+///
+/// ```
+/// # use counterpart::server::Service;
+/// use counterpart::webhooks::Receiver;
+/// # fn verify(_: &[u8], _: &str) -> bool { false }
+///
+/// fn app(service: Service) -> axum::Router {
+///     let receiver = Receiver::select(service, |request| request.property("type")).with_signature_check(|request| {
+///         request.header("x-signature").is_some_and(|signature| verify(request.body(), signature))
+///     });
+///     axum::Router::new().route_service("/hooks", receiver)
+/// }
+/// ```
+///
+/// It receives the whole body within the [`Options`](crate::server::Options) of the service, checks the signature, and
+/// selects the webhook. The service then validates the request like any other.
+#[derive(Clone)]
+pub struct Receiver {
+    service: Service,
+    choice: Choice,
+    check: Option<Arc<SignatureCheck>>,
+}
+
+#[derive(Clone)]
+enum Choice {
+    /// The webhook with this path.
+    One(&'static str),
+    Selected(Arc<Selector>),
+}
+
+impl Receiver {
+    /// Receives the webhook with the request `Q`: `Receiver::one::<OrderPaidRequest>(service)`.
+    pub fn one<Q: message::Request>(service: Service) -> Self {
+        Self { service, choice: Choice::One(Q::SPEC.path), check: None }
+    }
+    /// Receives all webhooks of the service. `name` returns the key of the webhook in the document, or its `operationId`.
+    ///
+    /// If there is no such webhook, the response is 404. [`Service::on_refusal`] can replace it.
+    pub fn select(service: Service, name: impl Fn(&RawRequest<'_>) -> Option<String> + Send + Sync + 'static) -> Self {
+        Self { service, choice: Choice::Selected(Arc::new(name)), check: None }
+    }
+    /// Checks each request before anything in it is parsed. If `is_valid` returns `false`, the response is the 401 or else
+    /// the 403 that the webhooks document, by default a 401.
+    #[must_use]
+    pub fn with_signature_check(self, is_valid: impl Fn(&RawRequest<'_>) -> bool + Send + Sync + 'static) -> Self {
+        Self { check: Some(Arc::new(is_valid)), ..self }
+    }
+
+    async fn receive(self, request: Request) -> Result<Response, Infallible> {
+        let (mut parts, body) = request.into_parts();
+        let admitted = async {
+            let bytes = self.service.receive_raw(body, None).await?;
+            self.admit(&parts, &bytes).await.map(|path| (path, bytes))
+        };
+        match admitted.await {
+            Ok((path, bytes)) => {
+                parts.extensions.insert(path);
+                self.service.handle(with_raw_body(parts, bytes)).await
+            }
+            Err(rejection) => Ok(self.service.reject(self.only(), &parts, rejection)),
+        }
+    }
+
+    async fn admit(&self, parts: &Parts, body: &[u8]) -> Result<SelectedPath, Rejection> {
+        if let Some(check) = &self.check
+            && !inspect(parts, body, &**check).await?
+        {
+            return Err(wrong_signature(self.common_response()));
+        }
+        let path = match &self.choice {
+            Choice::One(path) => Some(*path),
+            Choice::Selected(name) => inspect(parts, body, &**name).await?.and_then(|name| self.path_of(&name)),
+        };
+        let unknown = || Rejection::service(ServiceError::PathNotFound, response_text::UNKNOWN_WEBHOOK);
+        path.map(SelectedPath).ok_or_else(unknown)
+    }
+
+    fn webhooks(&self) -> std::slice::Iter<'static, Operation> {
+        self.service.surface().operations.iter()
+    }
+
+    /// The webhook, if it is known without a look at the request.
+    fn only(&self) -> Option<&'static Operation> {
+        let Choice::One(path) = self.choice else { return None };
+        self.webhooks().find(|webhook| webhook.request.path == path)
+    }
+
+    /// The response to a wrong signature, if all webhooks have the same one.
+    fn common_response(&self) -> Option<usize> {
+        let mut responses = self.webhooks().map(|webhook| webhook.response_for(Fault::Unauthenticated));
+        let first = responses.next()?;
+        first.filter(|_| responses.all(|other| other == first))
+    }
+
+    /// The path of a webhook is its key, percent-encoded.
+    fn path_of(&self, name: &str) -> Option<&'static str> {
+        let key = |webhook: &Operation| decode(webhook.request.path.strip_prefix('/')?, Plus::Itself);
+        let by_key = self.webhooks().find(|webhook| key(webhook).is_some_and(|key| key == name));
+        by_key.or_else(|| self.webhooks().find(|webhook| webhook.id == name)).map(|webhook| webhook.request.path)
+    }
+}
+
+impl tower_service::Service<Request> for Receiver {
+    type Response = Response;
+    type Error = Infallible;
+    type Future = Pin<Box<dyn Future<Output = Result<Response, Infallible>> + Send>>;
+    fn poll_ready(&mut self, _: &mut Context<'_>) -> Poll<Result<(), Infallible>> {
+        Poll::Ready(Ok(()))
+    }
+    fn call(&mut self, request: Request) -> Self::Future {
+        Box::pin(self.clone().receive(request))
+    }
+}
+
+impl From<Receiver> for axum::Router {
+    fn from(receiver: Receiver) -> Self {
+        Self::new().fallback_service(receiver)
+    }
+}
+
+impl fmt::Debug for Receiver {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut fields = f.debug_struct("Receiver");
+        fields.field("service", &self.service).field("checks_signatures", &self.check.is_some()).finish_non_exhaustive()
+    }
+}

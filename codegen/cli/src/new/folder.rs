@@ -11,7 +11,7 @@ use crate::generate::package_name;
 const PARTS_OF_A_PACKAGE: &[&str] = &["Cargo.toml", "build.rs", "src", "tests", "examples", "benches", "api"];
 
 /// Files that a new repository often has already, and that the project does not need.
-const KEPT: &[&str] = &["README.md", ".gitignore"];
+const KEPT: &[&str] = &["README.md", ".gitignore", "Dockerfile", ".dockerignore"];
 
 /// The name of the package, if the folder has none yet.
 pub(super) fn new_package(folder: &Path) -> Result<String, String> {

@@ -3,13 +3,15 @@
 use counterpart_build::write::File;
 use counterpart_model::rpc::{Contract, Input, Output, StandardMethod, StandardService};
 
-use super::{Service, handlers};
+use super::{DOCKERFILE, DOCKERIGNORE, Service, handlers};
 
 /// Files that differ only in names. They are those of a service `my-service` for a contract with the service `Shop`.
-const TEMPLATES: [(&str, &str); 8] = [
+const TEMPLATES: [(&str, &str); 10] = [
+    (".dockerignore", DOCKERIGNORE),
     (".gitignore", "/target\n"),
     (".github/workflows/ci.yml", include_str!("../../templates/service/ci.yml")),
     ("Cargo.toml", include_str!("../../templates/grpc/manifest.txt")),
+    ("Dockerfile", DOCKERFILE),
     ("README.md", include_str!("../../templates/grpc/README.md")),
     ("src/lib.rs", include_str!("../../templates/grpc/src/lib.rs")),
     ("src/main.rs", include_str!("../../templates/grpc/src/main.rs")),
@@ -20,6 +22,7 @@ const TEMPLATES: [(&str, &str); 8] = [
 /// The parts of the templates that depend on the contract.
 const NAMES: &str = "\"shop.v1.Shop\"";
 const ROUTE: &str = ".add_service(my_service_api::shop::service(app.clone()))";
+const PORT: &str = "ENV ADDRESS=0.0.0.0:8080\nEXPOSE 8080";
 const CLIENT: &str = "my_service_api::shop::Client";
 const CALL: &str = "get_order(my_service_api::types::GetOrderRequest::default())";
 
@@ -43,6 +46,7 @@ pub(super) fn code(project: &Service, contract: &Contract, generated: &[File]) -
         .iter()
         .find_map(|service| Some((service, service.methods.iter().find_map(|method| call(method, &api))?)));
     let mut parts = vec![(NAMES, names.join(", ")), (ROUTE, routes.join("\n            "))];
+    parts.push((PORT, PORT.replace("8080", "50051")));
     if let Some((service, call)) = &call {
         parts.extend([(CLIENT, format!("{api}::{}::Client", service.name.rust)), (CALL, call.clone())]);
     }

@@ -1,5 +1,6 @@
 //! `counterpart new`: creates a service for an OpenAPI document or for protos, as a workspace that compiles and runs.
 
+mod base_path;
 mod call;
 mod contract;
 mod folder;
@@ -24,6 +25,10 @@ use crate::{ExitStatus, report};
 
 /// The document of a service that is created without one.
 const EXAMPLE: &str = include_str!("../../templates/service/openapi.yaml");
+
+/// Files of both kinds of services for a container image.
+const DOCKERFILE: &str = include_str!("../../templates/service/Dockerfile");
+const DOCKERIGNORE: &str = "/.env\n/.git\n/target\n";
 
 /// The installation of this command in templates.
 const INSTALLATION: &str = "cargo install counterpart-cli";
@@ -73,8 +78,8 @@ fn create_service(arguments: &New) -> Result<ExitStatus, String> {
         return Ok(ExitStatus::Failure);
     }
     let (mut files, next) = match generation.grpc_contract() {
-        Some(contract) => (grpc::code(&service, contract, &product.files)?, grpc::NEXT),
-        None => (http::code(&service, product)?, http::NEXT),
+        Some(contract) => (grpc::code(&service, contract, &product.files)?, grpc::NEXT.to_owned()),
+        None => (http::code(&service, product)?, http::next_steps(product)),
     };
     let contract = ContractCopy::new(&generation, &build.inputs()).map_err(|error| format!("the document: {error}"))?;
     files.push(service.config_file(&contract.config, language));

@@ -240,6 +240,24 @@ fn a_new_service_has_a_copy_of_its_contract_and_handlers_for_it() {
 }
 
 #[test]
+fn a_new_service_is_at_the_path_of_its_server() {
+    let folder = folder("new-prefix");
+    let servers = "servers: [{ url: 'https://pets.example/api/{version}', variables: { version: { default: v1 } } }]";
+    std::fs::write(folder.join("openapi.yaml"), format!("{DOCUMENT}\n{servers}\n")).unwrap();
+    let output = counterpart(&folder, &["new", "pets", "--from", "openapi.yaml"]);
+    assert!(text(&output).contains("serves http://127.0.0.1:8080/api/v1,"), "{}", text(&output));
+    for (path, part) in [
+        ("src/lib.rs", ".nest_service(\"/api/v1\", self.into_service())"),
+        ("examples/client.rs", "\"http://127.0.0.1:8080/api/v1\""),
+        ("Dockerfile", "CMD [\"/usr/local/bin/pets\"]"),
+        (".dockerignore", "/target"),
+    ] {
+        let text = std::fs::read_to_string(folder.join("pets").join(path)).unwrap();
+        assert!(text.contains(part), "{path}: {text}");
+    }
+}
+
+#[test]
 fn a_service_is_only_created_from_a_valid_document_in_a_new_folder() {
     let folder = folder("new-errors");
     std::fs::write(folder.join("Cargo.toml"), "").unwrap();

@@ -58,6 +58,7 @@ fn next_steps() {
 
 /// `counterpart new` creates a service that passes its own tests, and runs.
 fn creates_a_service(reader: &Sandbox) {
+    reader.edit("openapi.yaml", |text| format!("{text}servers: [{{ url: /api/v1 }}]\n"));
     reader.run("counterpart new my-service --from openapi.yaml");
     reader.reuse_dependencies("my-service");
     reader.run("cd my-service && cargo fmt --check && cargo test --quiet --workspace");
@@ -101,7 +102,7 @@ const CALL_SERVICE: &str = r#"
 cargo build --quiet --all-targets
 ADDRESS=127.0.0.1:0 "$CARGO_TARGET_DIR/debug/my-service" > log & service=$!
 while kill -0 $service && ! grep -q listening log; do sleep 0.1; done
-cargo run --quiet --example client -- "$(sed -n 's/listening on //p' log)"
+cargo run --quiet --example client -- "$(sed -n 's/listening on //p' log)/api/v1"
 kill $service
 wait $service
 grep -q 'request completed.*ListEntries' log

@@ -6,7 +6,7 @@ use my_service_api::operations::*;
 
 #[tokio::test]
 async fn calls_reach_the_handlers() {
-    let client = Client::new(App::default().into_router());
+    let client = Client::new(App::default().into_service());
     let outcome = client.list_entries(&ListEntriesRequest::default()).await;
     // Implement the handler, and check its response here.
     assert!(outcome.is_err(), "{outcome:?}");

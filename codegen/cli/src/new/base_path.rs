@@ -1,0 +1,57 @@
+//! The path below which a new service has its operations.
+
+use counterpart_model::Contract;
+
+/// The path of the first URL in `servers`, such as `/api/v1`; `None` for the root.
+///
+/// It can be written into a string literal, and axum takes no part of it for a parameter.
+pub(super) fn base_path(contract: &Contract) -> Option<String> {
+    let server = contract.servers.first()?;
+    let fill = |url: String, (name, value): &(String, String)| url.replace(&format!("{{{name}}}"), value);
+    path_of(&server.variables.iter().fold(server.url.clone(), fill))
+}
+
+fn path_of(url: &str) -> Option<String> {
+    let url = url.trim().split(['?', '#']).next()?;
+    let after_scheme = url.split_once("://").map(|(_, rest)| rest).or(url.strip_prefix("//"));
+    let mut segments = after_scheme.unwrap_or(url).split('/').peekable();
+    // Many documents leave out the scheme: `api.example/v1`.
+    segments.next_if(|first| after_scheme.is_some() || first.contains(['.', ':', '{']) || *first == "localhost");
+    let segments = segments.filter(|segment| !matches!(*segment, "" | "." | ".."));
+    let path: String = segments.flat_map(|segment| ["/".to_owned(), encoded(segment)]).collect();
+    (!path.is_empty()).then_some(path)
+}
+
+fn encoded(segment: &str) -> String {
+    let encode = |(at, byte): (usize, u8)| {
+        // axum refuses segments that begin with `:`.
+        let is_kept = byte.is_ascii_alphanumeric() || b"-._~%!$&'()+,;=@".contains(&byte) || byte == b':' && at > 0;
+        if is_kept { char::from(byte).to_string() } else { format!("%{byte:02X}") }
+    };
+    segment.bytes().enumerate().map(encode).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::path_of;
+
+    #[test]
+    fn urls_as_documents_write_them() {
+        for (url, path) in [
+            ("https://api.example/api/v1/", "/api/v1"),
+            ("http://gateway/v1.2:beta?key=a/b", "/v1.2:beta"),
+            ("//gateway/v1", "/v1"),
+            ("/v1.0", "/v1.0"),
+            ("./api//v1", "/api/v1"),
+            ("api/v1", "/api/v1"),
+            ("localhost:8080/v1", "/v1"),
+            ("{root}/v1", "/v1"),
+            ("/a \"b\"/{c}/:d/*\u{e4}", "/a%20%22b%22/%7Bc%7D/%3Ad/%2A%C3%A4"),
+            ("https://api.example", ""),
+            ("api.example/", ""),
+            ("/", ""),
+        ] {
+            assert_eq!(path_of(url).unwrap_or_default(), path, "{url}");
+        }
+    }
+}

@@ -67,7 +67,7 @@ impl<'a> Modules<'a> {
         Self { contract, is_published: false, rooted: false, parts: parts(contract), ..*self }
     }
 
-    /// Whether features of the crate decide which modules are compiled.
+    /// Returns true if features of the crate decide which modules are compiled.
     pub(crate) fn has_features(&self) -> bool {
         self.rooted
     }

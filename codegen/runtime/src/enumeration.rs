@@ -5,7 +5,7 @@ use crate::error_text;
 use crate::scan::same_bytes;
 use crate::value::Value;
 
-/// Whether the values of open enumerations in a response have to be listed ones.
+/// True if the values of open enumerations in a response have to be listed ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Listing {
     Optional,

@@ -52,7 +52,7 @@ pub struct Options {
     pub knows_frameworks: bool,
     /// The Rust types of strings and numbers, by their `format`.
     pub format_types: std::collections::BTreeMap<String, counterpart_model::OwnType>,
-    /// Whether webhooks and callbacks are lowered, which adds types and can change others. Otherwise they are reported.
+    /// True if webhooks and callbacks are lowered, which adds types and can change others. Otherwise they are reported.
     pub has_webhooks: bool,
 }
 

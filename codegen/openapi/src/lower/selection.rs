@@ -34,7 +34,7 @@ impl Selection {
         sites.into_iter().partition(|site| selected.contains(&site.names.wire))
     }
 
-    /// Whether a webhook is selected, or an operation that has it as a callback.
+    /// Returns true if a webhook is selected, or an operation that has it as a callback.
     pub(super) fn has_webhook(&self, site: &Site<'_>, selected: &[Site<'_>]) -> bool {
         let mut callers = site.webhook.iter().flat_map(|webhook| &webhook.callers);
         self.contains(site) || callers.any(|caller| selected.iter().any(|operation| operation.names.wire == *caller))

@@ -77,7 +77,7 @@ fn methods<'a>(lowering: &mut Lowering<'a>, name: &str, node: Node<'a>) -> Vec<F
 }
 
 impl Unnamed<'_> {
-    /// Whether another operation has the same callback: by a reference, or as a copy, which FastAPI writes.
+    /// Returns true if another operation has the same callback: by a reference, or as a copy, which FastAPI writes.
     fn is_callback(&self, name: &str, other: &Found<'_>) -> bool {
         let (own, Webhook { name: own_name, callers }) = (&self.found, &self.webhook);
         let content =

@@ -4,7 +4,7 @@ use std::sync::Mutex;
 
 use guestbook::client::Client;
 use guestbook::counterpart::client::{CallError, ReqwestTransport};
-use guestbook::counterpart::server::{Call, Failure};
+use guestbook::counterpart::server::{Call, Failure, serve};
 use guestbook::operations::*;
 use guestbook::server::{self, Router};
 use guestbook::{problem, types};
@@ -32,7 +32,7 @@ async fn main() {
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
     let address = format!("http://{}", listener.local_addr().unwrap());
     let service = Router { guestbook: Book(Mutex::default()) }.into_service();
-    tokio::spawn(async move { axum::serve(listener, axum::Router::from(service)).await });
+    tokio::spawn(serve(listener, service).into_future());
 
     let client = Client::new(ReqwestTransport::new(address));
     let body = types::Entry { name: "Ada".to_owned(), words: "Lovely.".to_owned() };

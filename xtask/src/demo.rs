@@ -18,8 +18,7 @@ edition = "2024"
 [workspace]
 
 [dependencies]
-axum = { version = "0.8", default-features = false, features = ["http1", "tokio"] }
-guestbook = { path = "guestbook", features = ["reqwest-no-tls"] }
+guestbook = { path = "guestbook", features = ["reqwest-no-tls", "serve"] }
 tokio = { version = "1", features = ["macros", "net", "rt-multi-thread"] }
 "#;
 

@@ -40,8 +40,8 @@ impl DateTime {
     pub fn as_str(&self) -> &str {
         &self.text
     }
-    /// Returns true if the string has an offset from UTC. Only tolerant clients accept one without, which then counts as UTC in
-    /// conversions and comparisons.
+    /// Returns true if the string has an offset from UTC. Only tolerant clients accept one without, which then counts
+    /// as UTC in conversions and comparisons.
     pub fn has_offset(&self) -> bool {
         Timestamp::parse(&self.text).is_none_or(|timestamp| timestamp.has_offset)
     }

@@ -62,7 +62,7 @@ impl Document {
         let package = Package { name: name.clone(), runtime: runtime(), membership: Membership::Plain };
         let build = build.name(&name).shown("openapi.json").published(Vec::new()).command("cargo test");
         let generation = build.layout(Layout::Crate(package)).generate(&mut |_| ());
-        let product = generation.expect("the options are valid").product;
+        let product = generation.expect("the options are valid").into_product();
         assert!(!product.files.is_empty(), "nothing is generated for {name}");
         let contract = product.contract.expect("what is generated has a model");
         Self { set, name, contract, files: product.files }

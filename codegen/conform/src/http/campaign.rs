@@ -3,11 +3,12 @@
 use std::collections::{HashMap, HashSet};
 use std::time::{Duration, Instant};
 
-use counterpart_model::{Contract, Method, Operation, Outside, Presence};
+use counterpart_model::{Contract, Method, Operation, Outside, Parameter, Presence};
 use serde_json::Value;
 
 use super::client::{Client, Request, SendError};
 use super::document::Document;
+use super::draft::is_writable;
 use super::operation_check::OperationCheck;
 use super::report::{Check, Level, Outcome, Report};
 use crate::{Sampler, Side, Validator};
@@ -182,7 +183,13 @@ impl Campaign<'_> {
         if parameter.presence != Presence::Required && self.sampler.random().once_in(2) {
             return None;
         }
-        self.sampler.value(&parameter.ty)
+        self.sample(parameter)
+    }
+
+    /// A generated value that the parameter can carry. Text has no `null`, and a header field has few characters.
+    pub(super) fn sample(&mut self, parameter: &Parameter) -> Option<Value> {
+        const ATTEMPTS: usize = 16;
+        (0..ATTEMPTS).find_map(|_| self.sampler.value(&parameter.ty).filter(|value| is_writable(parameter, value)))
     }
 
     /// For `petId` in `/pets/{petId}`: the property `petId` or `id` of the resource that `/pets` has returned.

@@ -81,6 +81,15 @@ impl Draft {
     }
 }
 
+/// Returns true if a value can be written in the place and the style of a parameter.
+pub(super) fn is_writable(parameter: &Parameter, value: &Value) -> bool {
+    match parameter.place {
+        Place::Query => pairs(parameter, value).is_some(),
+        Place::Header => joined(parameter, value).and_then(header_text).is_some(),
+        Place::Path | Place::Cookie => joined(parameter, value).is_some(),
+    }
+}
+
 /// The parts of a parameter in the query.
 fn pairs(parameter: &Parameter, value: &Value) -> Option<Vec<(String, String)>> {
     let name = &parameter.name.wire;
@@ -138,7 +147,8 @@ fn body_text(media: &Media, value: &Value) -> Option<String> {
         Content::Json(_) => Some(value.to_string()),
         Content::Form { .. } => {
             let mut pairs = Vec::new();
-            for (name, value) in value.as_object()? {
+            // A form has no `null`.
+            for (name, value) in value.as_object()?.iter().filter(|(_, value)| !value.is_null()) {
                 let values = value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice);
                 for value in values {
                     pairs.push(format!("{}={}", percent_encoded(name), percent_encoded(&scalar(value)?)));

@@ -57,7 +57,7 @@ impl<'o, 'c> OperationCheck<'o, 'c> {
             last = Some((draft, request));
         }
         let Some((draft, request)) = last else {
-            report.add(check(id, Outcome::Skip, "no valid request can be generated for this operation".to_owned()));
+            report.add(check(id, Outcome::Skip, self.reason_to_skip()));
             return;
         };
         let mut invalid = self.invalid_requests(&draft);
@@ -71,6 +71,14 @@ impl<'o, 'c> OperationCheck<'o, 'c> {
         }
         self.undeclared_method(&request, report);
         self.conclude(id).into_iter().for_each(|check| report.add(check));
+    }
+
+    fn reason_to_skip(&self) -> String {
+        let body = self.operation.body.as_ref().filter(|body| body.required && body_media(self.operation).is_none());
+        match body.and_then(|body| body.media.first()) {
+            Some(media) => format!("requests with a body of `{}` cannot be generated", media.media_type),
+            None => "no valid request can be generated for this operation".to_owned(),
+        }
     }
 
     /// A valid request, if one can be generated.
@@ -109,7 +117,7 @@ impl<'o, 'c> OperationCheck<'o, 'c> {
             }
             // The valid request may lack an optional parameter.
             let sent = draft.parameters.get(at).cloned().flatten();
-            let Some(value) = sent.or_else(|| self.campaign.sampler.value(&parameter.ty)) else { continue };
+            let Some(value) = sent.or_else(|| self.campaign.sample(parameter)) else { continue };
             for case in cases(self.campaign.sampler.validator(), &parameter.ty, &value) {
                 let Some(fault) = case.fault.filter(|_| self.is_invalid_as_text(parameter, &case.value)) else {
                     continue;

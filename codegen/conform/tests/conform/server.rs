@@ -200,3 +200,31 @@ fn a_stream_that_stays_open_is_a_response() {
         drop(server.join().unwrap());
     }
 }
+
+/// The only check of a document with one operation at `/pets`, against a server that accepts everything.
+fn only_check(method: &str, operation: &Value) -> String {
+    let info = json!({ "title": "Pets", "version": "1.0.0" });
+    let document = json!({ "openapi": "3.1.0", "info": info, "paths": { "/pets": { method: operation } } });
+    let client = Client::new(&serve(|_, _, _| (204, None)), Vec::new(), Duration::from_mins(1)).unwrap();
+    let (mut report, options) = (Report::new(Format::Json), Options { calls: Calls::All, ..Options::default() });
+    check_server(&client, &Document::parse(&document.to_string()).unwrap(), &options, &mut report).unwrap();
+    let id = format!("{} /pets", method.to_uppercase());
+    report.checks().iter().find(|check| check.id == id).unwrap().message.clone()
+}
+
+#[test]
+fn parameters_that_allow_null_do_not_prevent_requests() {
+    let schema = json!({ "anyOf": [{ "type": "string" }, { "type": "null" }] });
+    let parameter = |number| json!({ "name": format!("p{number}"), "in": "query", "schema": schema });
+    let parameters: Vec<Value> = (0..20).map(parameter).collect();
+    let operation = json!({ "parameters": parameters, "responses": { "204": { "description": "Done." } } });
+    assert_eq!(only_check("get", &operation), "responses: 5 × 204");
+}
+
+#[test]
+fn a_skipped_operation_names_its_media_type() {
+    let schema = json!({ "type": "object", "properties": { "note": { "type": "string" } } });
+    let body = json!({ "required": true, "content": { "multipart/form-data": { "schema": schema } } });
+    let operation = json!({ "requestBody": body, "responses": { "204": { "description": "Done." } } });
+    assert_eq!(only_check("post", &operation), "requests with a body of `multipart/form-data` cannot be generated");
+}

@@ -106,6 +106,7 @@ impl Client {
         E: Response + Read,
     {
         let mut draft = Draft::request(Q::SPEC.fields);
+        draft.keeps_percent_signs = self.mode().is_tolerant();
         request.write(&mut draft);
         if self.0.options.validates_requests && draft.faults.is_empty() {
             draft.faults = validation::violations(Q::SPEC, &draft, Q::check);

@@ -1,6 +1,7 @@
 //! Writing a message field by field, then its content.
 
 use super::media::{essence, parameter};
+use super::percent::{Plus, decode, is_cookie_octet};
 use super::restyle::{exploded, members, pairs, scalar, text};
 use super::unsaid::objection;
 use super::{Format, Media, Parameter, Place, Statuses, charset};
@@ -59,6 +60,8 @@ pub struct Draft {
     /// True if the payload consists of whole events, between which comments can be inserted.
     #[cfg_attr(not(feature = "server"), allow(dead_code, reason = "only servers send heartbeats"))]
     pub(crate) has_events: bool,
+    /// True if `%` in a cookie is not escaped, for servers that do not decode cookies.
+    pub(crate) keeps_percent_signs: bool,
     /// The code, if the message is a coded problem.
     pub(crate) code: Option<&'static str>,
     /// The path of the request that this message responds to.
@@ -139,7 +142,9 @@ impl Draft {
             Place::Header => self.header(parameter, text(parameter, value)),
             Place::Cookie => {
                 for (name, text) in pairs(parameter, value) {
-                    add(&mut self.cookies, "; ", &name, &text);
+                    let given = self.keeps_percent_signs.then(|| decode(&text, Plus::Itself)).flatten();
+                    let allowed = given.filter(|given| given.bytes().all(is_cookie_octet));
+                    add(&mut self.cookies, "; ", &name, allowed.as_deref().unwrap_or(&text));
                 }
             }
             _ => {

@@ -107,7 +107,7 @@ impl Service {
     }
 
     async fn cookies(&self) {
-        for session in [None, Some("a1+b/c==")] {
+        for session in [None, Some("a1+b/c=="), Some("a%20b"), Some("100%")] {
             let request = GetSessionRequest { session: session.map(str::to_owned) };
             let GetSessionResponse::Ok { set_cookie, body } = self.client.get_session(&request).await.unwrap();
             assert_eq!(body.as_deref(), session);

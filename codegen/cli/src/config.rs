@@ -87,11 +87,26 @@ impl From<Paths> for toml::Value {
 }
 
 impl Config {
+    fn parse(text: &str) -> Result<Self, String> {
+        let config: Self = toml::from_str(text).map_err(|error| error.to_string())?;
+        // An option that is added at the end of the file becomes a key of its last table.
+        let is_dependency = |value: &toml::Value| {
+            value.is_table() || value.as_str().is_some_and(|version| semver::VersionReq::parse(version).is_ok())
+        };
+        if let Some((key, _)) = config.dependencies.iter().find(|(_, value)| !is_dependency(value)) {
+            return Err(format!(
+                "`{key}` in `[dependencies]` has neither a version nor a table; if it is an option, move it above the \
+                 first table"
+            ));
+        }
+        Ok(config)
+    }
+
     /// Reads the file in a folder; `None` if there is none.
     pub(crate) fn read(folder: &Path) -> Result<Option<Self>, String> {
         let path = folder.join(FILE);
         match std::fs::read_to_string(&path) {
-            Ok(text) => toml::from_str(&text).map(Some).map_err(|error| format!("{}: {error}", path.display())),
+            Ok(text) => Self::parse(&text).map(Some).map_err(|error| format!("{}: {error}", path.display())),
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(None),
             Err(error) => Err(format!("{}: {error}", path.display())),
         }

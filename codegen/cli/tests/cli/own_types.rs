@@ -72,6 +72,11 @@ fn derives_reach_their_types_once() {
 #[test]
 fn wrong_choices_are_refused() {
     let cases = [
+        (
+            "[dependencies]\ndb = '1'\ntolerant = true",
+            "`tolerant` in `[dependencies]` has neither a version nor a table",
+        ),
+        ("[dependencies]\ninterface = 'v2'", "move it above the first table"),
         ("format.decimal = 'f64'", "unknown field `format`"),
         ("schemas.Order.derives = ['Eq']", "unknown field `derives`, expected one of `type`, `via`, `derive`"),
         ("formats.decimal = 7", "expected the path of a Rust type, or a table"),

@@ -317,7 +317,7 @@ pub(crate) enum InterfaceName {
     Legacy,
     /// Handlers return `Failure`
     V1,
-    /// Types from CustomResourceDefinitions read every object and keep all of it; otherwise the same as `v1`
+    /// For OpenAPI: webhooks, checked scopes, more traits and simpler types. Types of CustomResourceDefinitions lose nothing
     V2,
 }
 

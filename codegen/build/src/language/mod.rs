@@ -37,6 +37,9 @@ impl Language {
                 "`{shown}` has declarations, which are found by themselves; name only their proto"
             )));
         }
+        if input.starts_with("http:") || input.starts_with("https:") {
+            return Err(UsageError(format!("`{shown}` is a URL; download the document, and name its file")));
+        }
         if input.is_file() {
             return Ok(match input {
                 _ if counterpart_proto::is_proto_file(input) => Self::Proto,

@@ -169,3 +169,9 @@ fn a_service_is_created_next_to_other_files() {
     assert_eq!([read(&folder, "README.md"), read(&folder, "contract/notes")], ["mine", "mine"]);
     run(&folder.join("api"), "generate --check");
 }
+
+#[test]
+fn a_url_is_not_taken_for_a_missing_file() {
+    let output = counterpart(&folder("url"), &["check", "http://localhost:8000/openapi.json"]);
+    assert!(text(&output).contains("is a URL; download the document"), "{}", text(&output));
+}

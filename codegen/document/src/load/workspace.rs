@@ -146,7 +146,7 @@ impl Failure {
     /// The diagnostic for a reference at `asked`, or for the root document if there is no reference.
     pub(crate) fn diagnostic(&self, asked: Option<Span>) -> Diagnostic {
         let is_missing_root = asked.is_none() && self.code == codes::load::FILE;
-        let help = if is_missing_root { "check the path of the document" } else { self.help };
+        let help = if is_missing_root { "check the path of the file" } else { self.help };
         // Only what contains the reference is skipped. Without a root document, there is nothing to generate.
         let found = match asked {
             Some(_) => Diagnostic::skipped(self.code, self.message.clone()),

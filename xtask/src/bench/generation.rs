@@ -1,6 +1,6 @@
 //! Measures how long generating takes, and compiling the generated server and client.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use super::Arguments;
 use super::compile::Generated;
@@ -18,9 +18,15 @@ struct Subject {
 }
 
 /// Large documents: name, and limits for `cargo check` in CPU seconds and megabytes.
-const LARGE: [(&str, f64, u64); 2] = [("box.json", 7.0, 550), ("github-full.json", 45.0, 2500)];
+const LARGE: [(&str, f64, u64); 2] = [("box.json", 7.0, 550), (GITHUB, 45.0, 2500)];
 /// Limit for `cargo check` of a contract of this repository, in CPU seconds.
 const OWN: f64 = 2.0;
+
+const GITHUB: &str = "github-full.json";
+/// Common calls with large responses, and the limit for their share of the time for all operations.
+const SELECTED: [&str; 5] =
+    ["issues/create", "issues/list-for-repo", "pulls/get", "repos/get", "users/get-authenticated"];
+const SELECTED_SHARE: f64 = 0.1;
 
 pub(super) fn run(arguments: &Arguments) -> Outcome {
     println!("\nCPU seconds and peak of memory, each step in a process of its own; {}", load());
@@ -92,6 +98,28 @@ fn one(arguments: &Arguments, subject: &Subject) -> Outcome<bool> {
         build.map_or_else(|| "skipped".to_owned(), shown),
         subject.seconds,
         subject.megabytes.map(|most| format!(" and {most} MB")).unwrap_or_default(),
+        if met { "met" } else { "not met" },
+    );
+    match &subject.document {
+        Some(path) if subject.name == GITHUB => Ok(selection(path, check)? && met),
+        _ => Ok(met),
+    }
+}
+
+/// Measures five operations of GitHub, and prints their line. Returns true if they are within their share of `whole`.
+fn selection(document: &Path, whole: Cost) -> Outcome<bool> {
+    let path = document.display().to_string();
+    let found = step(&[&["document", &path], SELECTED.as_slice()].concat())?;
+    let check = Generated::document(GITHUB)?.cost("check")?;
+    let share = check.seconds / whole.seconds;
+    let met = share < SELECTED_SHARE;
+    println!(
+        "{:<18} {:>7} {:>14} {:>16} {:>16}  {SELECTED_SHARE} of all: {share:.3}, {}",
+        "five of these",
+        found.lines,
+        shown(found.cost),
+        shown(check),
+        "skipped",
         if met { "met" } else { "not met" },
     );
     Ok(met)

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use counterpart_build::Build;
 use counterpart_build::write::{self, File};
 use serde::{Deserialize, Serialize};
 
@@ -21,7 +22,11 @@ enum Step {
     /// Generate a contract of this repository without writing files.
     Contract { name: String },
     /// Generate a crate from a document.
-    Document { path: PathBuf },
+    Document {
+        path: PathBuf,
+        /// Only generate these operations.
+        operations: Vec<String>,
+    },
     /// Run cargo.
     Cargo {
         #[arg(last = true)]
@@ -41,7 +46,7 @@ pub(crate) struct Found {
 pub(crate) fn run(arguments: &StepArguments) -> Outcome {
     let found = match &arguments.step {
         Step::Contract { name } => contract(name)?,
-        Step::Document { path } => document(path)?,
+        Step::Document { path, operations } => document(path, operations)?,
         Step::Cargo { arguments } => run_cargo(arguments)?,
     };
     println!("{}", serde_json::to_string(&found).map_err(|error| error.to_string())?);
@@ -56,9 +61,10 @@ fn contract(name: &str) -> Outcome<Found> {
     Ok(found(&product?.0, cost))
 }
 
-fn document(path: &Path) -> Outcome<Found> {
+fn document(path: &Path, operations: &[String]) -> Outcome<Found> {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let (generation, cost) = Cost::own(|| build(path, &name).generate(&mut |_| ()))?;
+    let selected = operations.iter().fold(build(path, &name), Build::operation);
+    let (generation, cost) = Cost::own(|| selected.generate(&mut |_| ()))?;
     let product = generation?.into_product();
     let folder = folder(&name);
     write::write(&folder, &product.files).map_err(|error| format!("{}: {error}", folder.display()))?;

@@ -3,6 +3,7 @@
 use std::error::Error;
 use std::fmt;
 
+use tokio::time::Instant;
 use tonic::{Code, Status, TimeoutExpired};
 
 use crate::standard::{MethodError, Problem};
@@ -55,6 +56,12 @@ impl<E: MethodError> CallError<E> {
         }
     }
 
+    /// At the deadline, grpc-go resets the stream, which reads as `CANCELLED` and can arrive before our timer fires.
+    pub(super) fn from_status_with_deadline(status: Status, deadline: Option<Instant>) -> Self {
+        let is_late = status.code() == Code::Cancelled && deadline.is_some_and(|deadline| deadline <= Instant::now());
+        if is_late { Self::timeout() } else { Self::from_status(status) }
+    }
+
     pub(super) fn timeout() -> Self {
         Self::Transport(Status::deadline_exceeded("no response before the deadline"))
     }
@@ -75,6 +82,28 @@ impl<E: MethodError> Error for CallError<E> {
         match self {
             Self::Problem(_) | Self::Status(_) => None,
             Self::Transport(status) => status.source(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use super::*;
+    use crate::standard::StatusError;
+
+    #[test]
+    fn only_a_cancellation_after_the_deadline_is_a_timeout() {
+        let (passed, distant) = (Instant::now(), Instant::now() + Duration::from_hours(1));
+        for (sent, deadline, expected) in [
+            (Code::Cancelled, Some(passed), Code::DeadlineExceeded),
+            (Code::Cancelled, Some(distant), Code::Cancelled),
+            (Code::Cancelled, None, Code::Cancelled),
+            (Code::NotFound, Some(passed), Code::NotFound),
+        ] {
+            let error = CallError::<StatusError>::from_status_with_deadline(Status::new(sent, ""), deadline);
+            assert_eq!(error.code(), expected);
         }
     }
 }

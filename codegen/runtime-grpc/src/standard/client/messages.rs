@@ -58,7 +58,9 @@ impl<R, E: MethodError> Stream for Messages<R, E> {
         } else {
             match ready!(Pin::new(&mut open.messages).poll_next(context)) {
                 Some(Ok(message)) => return Poll::Ready(Some(Ok(message))),
-                Some(Err(status)) => CallError::from_status(status),
+                Some(Err(status)) => {
+                    CallError::from_status_with_deadline(status, open.timer.as_deref().map(Sleep::deadline))
+                }
                 None => {
                     open.timer = None;
                     return Poll::Ready(None);

@@ -192,7 +192,7 @@ async fn within<T, E: MethodError>(
         Some(deadline) => tokio::time::timeout_at(deadline, call).await.map_err(|_| CallError::timeout())?,
         None => call.await,
     };
-    result.map_err(CallError::from_status)
+    result.map_err(|status| CallError::from_status_with_deadline(status, deadline))
 }
 
 /// Stops a request stream. The connection would otherwise keep sending it after the caller has lost interest.

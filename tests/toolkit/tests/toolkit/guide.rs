@@ -192,9 +192,10 @@ fn dependency(command: &str) -> Option<String> {
         ["cargo", "add", name, .., "--features", features] => (*name, *features),
         _ => return None,
     };
+    let (name, version) = name.split_once('@').unwrap_or((name, "*"));
     let source = match name {
         "counterpart" => format!("path = '{}'", root().join("codegen/runtime").display()),
-        _ => "version = \"*\"".to_owned(),
+        _ => format!("version = \"{version}\""),
     };
     let features: Vec<&str> = features.split(',').filter(|feature| !feature.is_empty()).collect();
     let defaults = !command.contains("--no-default-features");

@@ -35,6 +35,9 @@ struct Shared {
     cancelled: watch::Sender<bool>,
 }
 
+/// Keeps [`Call`] unwind safe, as programs may rely on. Only the extensions lack the trait, and they are never changed.
+impl std::panic::RefUnwindSafe for Shared {}
+
 /// Time reserved for sending the response before the caller's deadline, at most a tenth of the timeout.
 const SENDING: Duration = Duration::from_millis(100);
 

@@ -68,10 +68,19 @@ mod turns;
 pub use ::provisioner as api;
 pub use ::provisioner::types::Kind;
 pub use counterpart_process::Failure;
-pub use counterpart_process::settings::parse;
 pub use operations::Operations;
 pub use program::{ServerFlags, run};
 pub use provisioner_service::Provisioner;
 pub use resource::Resource;
 pub use secret_url::{InvalidSecretUrl, SecretUrl};
 pub use target::Target;
+
+/// Parses the command line of this process, with the file of settings that `--config` names.
+///
+/// # Errors
+///
+/// The file cannot be read, or has an invalid setting.
+// Not a re-export, which cargo-semver-checks would take for a removal.
+pub fn parse<C: clap::Parser>() -> Result<C, counterpart_process::settings::InvalidSettings> {
+    counterpart_process::settings::parse()
+}

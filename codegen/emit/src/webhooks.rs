@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use counterpart_model::{Contract, Operation, SchemeId, Webhooks};
 
-use crate::client::print_credential_method;
+use crate::client::print_configuration_methods;
 use crate::layout::Modules;
 use crate::options::{File, Layout, Options};
 use crate::print::Sheet;
@@ -91,7 +91,6 @@ fn sender_file(modules: &Modules<'_>) -> File {
     let mut scope = Scope::beside_types(contract, declared.collect::<BTreeSet<_>>()).with_interface(modules.interface);
     scope.glob("super::operations");
     let subscriber = scope.import("counterpart::webhooks::Subscriber");
-    let options = scope.import("counterpart::client::ClientOptions");
     let mut sheet = Sheet::default();
     sheet.docs(&Paragraphs::sentence("Sends webhooks and callbacks to one URL."));
     sheet.line("#[derive(Debug, Clone)]");
@@ -102,13 +101,7 @@ fn sender_file(modules: &Modules<'_>) -> File {
     sheet.open(format!("pub fn new(subscriber: {subscriber}) -> Self {{"));
     sheet.line("Self(counterpart::client::Client::new(subscriber))");
     sheet.close("}");
-    sheet.blank();
-    sheet.docs(&Paragraphs::sentence("Replaces the options."));
-    sheet.line("#[must_use]");
-    sheet.open(format!("pub fn with_options(self, options: {options}) -> Self {{"));
-    sheet.line("Self(self.0.with_options(options))");
-    sheet.close("}");
-    contract.schemes.iter().for_each(|scheme| print_credential_method(scheme, &mut scope, &mut sheet));
+    print_configuration_methods(contract, &mut scope, &mut sheet);
     contract.operations.iter().for_each(|webhook| print_method(webhook, &mut scope, &mut sheet));
     sheet.close("}");
     let docs = Paragraphs::sentence("Sender of webhooks and callbacks.").and_line(modules.header);

@@ -7,7 +7,7 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 use crate::scope::Scope;
 
-pub(crate) fn print_credential_method(scheme: &Scheme, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+pub(super) fn print_credential_method(scheme: &Scheme, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let name = scheme.name.rust.trim_start_matches("r#");
     let wire = string(&scheme.name.wire);
     let mut source = || scope.import("counterpart::client::TokenSource");

@@ -4,8 +4,6 @@ mod credential;
 mod pages;
 mod wait;
 
-pub(crate) use credential::print_credential_method;
-
 use std::collections::BTreeSet;
 
 use counterpart_model::{Contract, Docs, Operation};
@@ -41,6 +39,18 @@ pub(crate) fn client_files(contract: &Contract, modules: &Modules<'_>) -> Vec<Fi
     std::iter::once(root).chain(files).collect()
 }
 
+/// `with_options` and a method for each security scheme, for a type that wraps the client of the runtime.
+pub(crate) fn print_configuration_methods(contract: &Contract, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let options = scope.import("counterpart::client::ClientOptions");
+    sheet.blank();
+    sheet.docs(&Paragraphs::sentence("Replaces the options."));
+    sheet.line("#[must_use]");
+    sheet.open(format!("pub fn with_options(self, options: {options}) -> Self {{"));
+    sheet.line("Self(self.0.with_options(options))");
+    sheet.close("}");
+    contract.schemes.iter().for_each(|scheme| credential::print_credential_method(scheme, scope, sheet));
+}
+
 fn client_scope(contract: &Contract) -> Scope<'_> {
     let names = contract.operations.iter().map(|operation| &operation.names);
     let mut declared: BTreeSet<&str> = ["Client"].into_iter().collect();
@@ -51,7 +61,6 @@ fn client_scope(contract: &Contract) -> Scope<'_> {
 fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let contract = modules.contract;
     let transport = scope.import("counterpart::client::Transport");
-    let options = scope.import("counterpart::client::ClientOptions");
     if modules.is_published {
         scope.module(&modules.root(1), "version");
     }
@@ -80,13 +89,7 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
     }
     sheet.line(format!("Self(counterpart::client::Client::new(transport){tolerant})"));
     sheet.close("}");
-    sheet.blank();
-    sheet.docs(&Paragraphs::sentence("Replaces the options."));
-    sheet.line("#[must_use]");
-    sheet.open(format!("pub fn with_options(self, options: {options}) -> Self {{"));
-    sheet.line("Self(self.0.with_options(options))");
-    sheet.close("}");
-    contract.schemes.iter().for_each(|scheme| print_credential_method(scheme, scope, sheet));
+    print_configuration_methods(contract, scope, sheet);
     if !modules.is_split() {
         modules.whole(|part, root| print_methods(part, root, scope, sheet));
     }

@@ -1,7 +1,6 @@
 //! A script that controls the test implementation and records its requests.
 
 use std::collections::VecDeque;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use counterpart_grpc::Call;
@@ -32,7 +31,6 @@ pub struct Script {
     error: Mutex<Option<OperationError>>,
     release: Notify,
     cancelled: Notify,
-    was_cancelled: AtomicBool,
 }
 
 impl Default for Script {
@@ -44,7 +42,6 @@ impl Default for Script {
             error: Mutex::default(),
             release: Notify::new(),
             cancelled: Notify::new(),
-            was_cancelled: AtomicBool::new(false),
         }
     }
 }
@@ -89,11 +86,9 @@ impl Script {
         self.release.notify_one();
     }
 
-    /// Waits until a handler notices its cancellation.
+    /// Waits until one more handler has noticed its cancellation.
     pub async fn until_cancelled(&self) {
-        if !self.was_cancelled.load(Ordering::SeqCst) {
-            self.cancelled.notified().await;
-        }
+        self.cancelled.notified().await;
     }
 
     /// Records a request.
@@ -143,7 +138,6 @@ impl Script {
             Act::Panic => panic!("the body was told to panic; its words stay on this side: hunter2"),
             Act::Wait => {
                 call.cancelled().await;
-                self.was_cancelled.store(true, Ordering::SeqCst);
                 self.cancelled.notify_one();
                 std::future::pending::<()>().await;
             }

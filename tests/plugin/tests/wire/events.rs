@@ -5,6 +5,7 @@ use std::time::Duration;
 use counterpart_plugin_tests::dispatch::call;
 use counterpart_plugin_tests::rig::Rig;
 use counterpart_plugin_tests::script::Act;
+use counterpart_test_support::wait::{PATIENCE, eventually};
 use plugin::types::apply_event::Event as Apply;
 use plugin::types::exec_event::Event as Exec;
 use plugin::types::exec_input::Input;
@@ -51,7 +52,7 @@ async fn dropping_a_stream_cancels_the_handler() {
     let mut events = rig.client.apply(StackRequest::default()).await.unwrap();
     events.event().await.unwrap().unwrap();
     drop(events);
-    tokio::time::timeout(Duration::from_secs(5), rig.script.until_cancelled()).await.expect("the body sees it");
+    tokio::time::timeout(PATIENCE, rig.script.until_cancelled()).await.expect("the body sees it");
     rig.script.act(Act::Succeed);
     call(&rig.client, "Apply").await.unwrap();
 }
@@ -60,9 +61,12 @@ async fn dropping_a_stream_cancels_the_handler() {
 async fn dropping_a_call_cancels_the_handler() {
     let rig = Rig::start().await;
     rig.script.act(Act::Wait);
-    let waiting = tokio::time::timeout(Duration::from_millis(200), call(&rig.client, "Plan")).await;
-    assert!(waiting.is_err(), "the body waits");
-    tokio::time::timeout(Duration::from_secs(5), rig.script.until_cancelled()).await.expect("the body sees it");
+    let arrival = eventually("the handler has the request", async || !rig.script.take_requests().is_empty());
+    tokio::select! {
+        result = call(&rig.client, "Plan") => panic!("the handler must wait: {result:?}"),
+        () = arrival => {}
+    }
+    tokio::time::timeout(PATIENCE, rig.script.until_cancelled()).await.expect("the body sees it");
 }
 
 #[tokio::test]

@@ -41,10 +41,11 @@ async fn an_interrupted_change_is_not_repeated() {
 async fn a_provider_notices_that_a_call_is_cancelled_and_serves_the_next_one() {
     let (_folder, provider) = started("hang").await;
     for _ in 0..2 {
-        let call = provider.with_timeout(Duration::from_mins(10));
-        let call = tokio::spawn(async move { call.apply(StackRequest::default()).await.unwrap().done().await });
+        let mut events = provider.with_timeout(Duration::from_mins(10)).apply(StackRequest::default()).await.unwrap();
+        // A handler that is cancelled before its first event returns at once, and never waits for the cancellation.
+        events.event().await.unwrap().unwrap();
         assert_eq!(provider.log_line().await.unwrap().text, "called Apply");
-        call.abort();
+        drop(events);
         assert_eq!(provider.log_line().await.unwrap().text, "cancelled");
     }
 }

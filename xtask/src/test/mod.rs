@@ -7,6 +7,7 @@ mod part;
 mod report;
 mod schedule;
 mod suite;
+mod watch;
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;

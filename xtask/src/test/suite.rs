@@ -7,10 +7,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-use wait4::Wait4;
-
-use super::Variables;
 use super::build::WORKSPACE;
+use super::{Variables, watch};
 use crate::components;
 use crate::workspace::{cargo, processors, target};
 
@@ -64,7 +62,9 @@ impl Suite {
         command.env("COUNTERPART_SKIPPED", &skipped).stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output);
 
         let begun = Instant::now();
-        let wait4::ResUse { status, rusage } = command.spawn()?.wait4()?;
+        // A single test of a soak run can take hours.
+        let silence = if variables.contains_key("COUNTERPART_SOAK") { Duration::MAX } else { watch::SILENCE };
+        let wait4::ResUse { status, rusage } = watch::wait_unless_silent(command.spawn()?, &log, silence)?;
         result.duration = begun.elapsed();
         result.cpu = rusage.utime + rusage.stime;
         result.output = String::from_utf8_lossy(&fs::read(&log)?).into_owned();

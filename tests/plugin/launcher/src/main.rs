@@ -45,7 +45,8 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
     };
     let address = Address::Unix(if fault == "no socket" { socket.with_file_name("other") } else { socket });
     let protocol_version = if fault == "interface 7" { 7 } else { 1 };
-    println!("{}", Handshake { protocol_version, address, certificate });
+    // After a wrong first line, the host closes the pipe. `println!` would then add a panic to the log.
+    let _ = writeln!(std::io::stdout(), "{}", Handshake { protocol_version, address, certificate });
 
     let (connection, _) = listener.accept().await?;
     let connection = TlsAcceptor::from(Arc::new(identity.server_config(&host)?)).accept(connection).await?;

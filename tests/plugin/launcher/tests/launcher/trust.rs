@@ -6,9 +6,10 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
-use std::time::{Duration, SystemTime};
+use std::time::{Duration, Instant, SystemTime};
 
 use counterpart_test_signing::{Authority, Signer};
+use counterpart_test_support::wait::PATIENCE;
 use serde_json::{Value, json};
 
 use crate::support::{
@@ -191,14 +192,12 @@ async fn files_that_change_during_the_verification() {
             let _ = symlink(&bad_file, &next).and_then(|()| fs::rename(&next, &executable));
         }
     });
-    let mut starts = 0;
-    for _ in 0..10_000 {
+    let (mut starts, mut last_start) = (0, Instant::now());
+    while starts < 8 && last_start.elapsed() < PATIENCE {
         if let Ok(connection) = attack.folder.launcher.start("faulty", &[]).await {
             connection.stop().await;
             starts += 1;
-        }
-        if starts == 8 {
-            break;
+            last_start = Instant::now();
         }
     }
     stop.store(true, Ordering::Relaxed);

@@ -16,7 +16,7 @@ use crate::support::{Folder, is_running, started};
 async fn a_crash_during_an_operation_is_one_error() {
     let (_folder, provider) = started("crash").await;
     let error = provider.status(StatusRequest::default()).await.unwrap_err();
-    let crash = provider.crash(&error).await.unwrap();
+    let crash = eventually("the end of the provider", async || provider.crash(&error).await).await;
     let expected = "provider `faulty`: its process ended during status: signal: 6 (SIGABRT) (core dumped); last lines \
                     of its log:\n  called Status\n  panicked with token=[redacted]";
     assert_eq!(crash.to_string().replace(" (core dumped)", ""), expected.replace(" (core dumped)", ""));
@@ -33,7 +33,7 @@ async fn an_interrupted_change_is_not_repeated() {
     provider.status(StatusRequest::default()).await.unwrap_err();
     let error = events.done().await.unwrap_err();
     assert_eq!((error.outcome(), error.is_retryable()), (Outcome::Unknown, false));
-    let crash = provider.crash(&error).await.unwrap();
+    let crash = eventually("the end of the provider", async || provider.crash(&error).await).await;
     assert_eq!(crash.log, ["called Apply", "called Status"]);
 }
 

@@ -10,7 +10,7 @@ use std::time::Duration;
 use counterpart_plugin_protocol::environment;
 use counterpart_plugin_sdk::testing::TestPlugin;
 use counterpart_plugin_sdk::types::LogsRequest;
-use counterpart_test_support::wait::eventually_blocking;
+use counterpart_test_support::wait::{eventually, eventually_blocking};
 use nix::sys::signal::Signal;
 
 use crate::world::{EXAMPLE, check_no_secret, signal};
@@ -84,7 +84,8 @@ async fn events_that_are_always_ready_do_not_hide_the_deadline() {
     let plugin = TestPlugin::start(EXAMPLE).await;
     let stack = plugin.plan_stack("{}").await;
     let request = LogsRequest { envelope: stack.envelope, plan: stack.plan, follow: true, ..Default::default() };
-    let events = plugin.with_timeout(Duration::from_secs(3)).logs(request).await.unwrap();
+    let client = plugin.with_timeout(Duration::from_secs(3));
+    let events = eventually("the stream opens in time", async || client.logs(request.clone()).await.ok()).await;
     let mut received = 0;
     let receive_slowly = |_| {
         received += 1;

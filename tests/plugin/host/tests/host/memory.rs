@@ -25,6 +25,9 @@ fn endless_events_and_an_endless_log_with_a_reader_that_pauses() {
     world.set("EXAMPLE_NOISE", "logs");
     let mut host = world.command(&["logs", "staging", "--follow"]).spawn().unwrap();
     let processes = [host.id().to_string(), world.recorded("logs ")];
+    // Warnings about dropped lines can fill the pipe, which would block the host.
+    let stderr = host.stderr.take().unwrap();
+    let warnings = std::thread::spawn(move || std::io::read_to_string(stderr).unwrap());
     let mut lines = BufReader::new(host.stdout.take().unwrap()).lines().map(Result::unwrap);
     // Without back-pressure, the provider's events would pile up meanwhile.
     std::thread::sleep(Duration::from_secs(3));
@@ -33,6 +36,7 @@ fn endless_events_and_an_endless_log_with_a_reader_that_pauses() {
     drop(lines);
     eventually_blocking("the end of the host", || host.try_wait().unwrap());
     assert_eq!(world.finish(host).code, Some(0));
+    check_no_secret(&warnings.join().unwrap());
     println!("host and provider: {peaks:?} MB");
     assert!(peaks.iter().all(|peak| *peak < 40));
 }

@@ -6,7 +6,9 @@ use counterpart::client::ReqwestTransport;
 use counterpart::server::Service;
 use std::io::{Result, Write};
 use std::net::SocketAddr;
-use std::sync::{Arc, Mutex};
+use std::sync::{Arc, Mutex, OnceLock};
+use tracing::Dispatch;
+use tracing::level_filters::LevelFilter;
 use tracing_subscriber::fmt::format::FmtSpan;
 
 pub async fn serve(service: Service) -> SocketAddr {
@@ -46,6 +48,9 @@ impl Write for Log {
 
 /// Everything that is logged on this thread during the work, with a line at the end of each span.
 pub async fn logged<T>(work: impl Future<Output = T>) -> String {
+    // While there is only one subscriber, tracing disables a callsite that a thread without it reaches first.
+    static SECOND: OnceLock<Dispatch> = OnceLock::new();
+    SECOND.get_or_init(|| Dispatch::new(tracing_subscriber::fmt().with_max_level(LevelFilter::OFF).finish()));
     let log = Log::default();
     let writer = log.clone();
     let subscriber = tracing_subscriber::fmt().with_writer(move || writer.clone()).without_time().with_ansi(false);

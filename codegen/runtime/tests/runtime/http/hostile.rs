@@ -3,6 +3,7 @@
 use super::harness::{run, serve};
 use super::shop::Shop;
 use counterpart::server::Options;
+use counterpart_test_support::wait::PATIENCE;
 use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
@@ -18,7 +19,7 @@ async fn raw(address: std::net::SocketAddr, pieces: &[&[u8]]) -> String {
     }
     let mut answer = Vec::new();
     let mut buffer = [0; 4096];
-    while let Ok(Ok(length @ 1..)) = tokio::time::timeout(Duration::from_secs(5), stream.read(&mut buffer)).await {
+    while let Ok(Ok(length @ 1..)) = tokio::time::timeout(PATIENCE, stream.read(&mut buffer)).await {
         answer.extend_from_slice(&buffer[..length]);
         if answer.windows(2).any(|end| end == b"\r\n") {
             break;
@@ -91,7 +92,8 @@ fn hostile_requests_are_rejected() {
         // chunks beyond the limit are counted while they arrive
         let chunk = format!("64\r\n{}\r\n", "x".repeat(100));
         let head = post("transfer-encoding: chunked", "");
-        assert_eq!(raw(address, &[&head, chunk.as_bytes(), chunk.as_bytes(), chunk.as_bytes()]).await, "413");
+        let patient = serve(Shop::default().service()).await;
+        assert_eq!(raw(patient, &[&head, chunk.as_bytes(), chunk.as_bytes(), chunk.as_bytes()]).await, "413");
         // a body that trickles in
         assert_eq!(raw(address, &[&post("content-length: 100", "{")]).await, "408");
         assert_eq!(raw(address, &[&get("/v1/pets")]).await, "200");

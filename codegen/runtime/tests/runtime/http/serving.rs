@@ -7,6 +7,7 @@ use axum::body::Body;
 use axum::routing::{any, get};
 use counterpart::server::{ConnectionLimits, Serve, serve};
 use hyper_util::rt::{TokioExecutor, TokioIo};
+use std::io::ErrorKind;
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -96,8 +97,13 @@ async fn connections_without_a_request_are_closed() {
     }
     let idle = Running::new(Router::new(), |limits| limits.idle_timeout = SHORT).await;
     let used = [idle.send("GET / HTTP/1.1\r\n\r\n").await, idle.send("GET / HTTP/1.1\r\n\r\nGET / HT").await];
-    for stream in streams {
-        assert!(!rest(stream).await.contains("404"));
+    for mut stream in streams {
+        // If the time is up before the server has read the bytes, closing the connection resets it.
+        let mut bytes = Vec::new();
+        if let Err(error) = soon(stream.read_to_end(&mut bytes)).await {
+            assert_eq!(error.kind(), ErrorKind::ConnectionReset);
+        }
+        assert!(!String::from_utf8_lossy(&bytes).contains("404"));
     }
     for stream in used {
         assert_eq!(rest(stream).await.matches("404 Not Found").count(), 1);

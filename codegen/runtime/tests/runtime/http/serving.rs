@@ -58,6 +58,13 @@ async fn soon<T>(work: impl Future<Output = T>) -> T {
     tokio::time::timeout(Duration::from_mins(1), work).await.unwrap()
 }
 
+/// Keeps a paused clock from advancing until the result is dropped, for a minute at most.
+fn hold_clock() -> std::sync::mpsc::Sender<()> {
+    let (hold, released) = std::sync::mpsc::channel();
+    tokio::task::spawn_blocking(move || released.recv_timeout(Duration::from_mins(1)));
+    hold
+}
+
 /// Everything until the server closes the connection.
 async fn rest(mut stream: TcpStream) -> String {
     let mut bytes = Vec::new();
@@ -207,8 +214,9 @@ async fn http_2_has_the_header_fields_of_http_1() {
     running.stop().await;
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn a_caller_that_is_still_sending_gets_its_refusal() {
+    let _hold = hold_clock();
     let running = Running::new(Shop::default().service(), |_| ()).await;
     let head = "POST /v1/upload HTTP/1.1\r\ncontent-type: image/png\r\ncontent-length: 16000000\r\n\r\n";
     let mut stream = running.send(head).await;
@@ -216,8 +224,9 @@ async fn a_caller_that_is_still_sending_gets_its_refusal() {
     assert!(rest(stream).await.starts_with("HTTP/1.1 413 "));
 }
 
-#[tokio::test]
+#[tokio::test(start_paused = true)]
 async fn connections_beyond_the_limit_get_503() {
+    let _hold = hold_clock();
     let running = Running::new(Router::new(), |limits| limits.connections = 1).await;
     let _first = running.send("").await;
     assert!(running.get("/").await.starts_with("HTTP/1.1 503 "));

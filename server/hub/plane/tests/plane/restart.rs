@@ -2,6 +2,7 @@
 
 use crate::client::{WORKSPACES, object, start};
 use counterpart_plane::{Plane, Settings};
+use counterpart_test_support::wait::eventually_blocking;
 use serde_json::json;
 use std::io::Write as _;
 
@@ -21,6 +22,10 @@ async fn objects_and_pending_deletions_survive_a_restart() {
     admin.delete(200, &binding).await;
     let (held, version) = (admin.get(200, &format!("{widgets}/held")).await, plane.version());
     drop(plane);
+    // A child process that another test is starting shares the lock until it executes its program.
+    let file = std::fs::File::open(&data).unwrap();
+    eventually_blocking("the file is unlocked", || file.try_lock().is_ok());
+    file.unlock().unwrap();
 
     // A line that was not written completely.
     std::fs::OpenOptions::new().append(true).open(&data).unwrap().write_all(b"[[{\"tab").unwrap();

@@ -245,7 +245,8 @@ async fn timeout(world: &mut World, ledger: &mut Ledger) {
     world.request_timeout = std::time::Duration::from_secs(10);
     world.restart().await;
     world.wait_until_ready().await;
-    let never =
-        Draft { path: "/services/providers/quickstart/never".to_owned(), ..Draft::new("ProxyProviderBackend", "") };
-    never.fails("provider_timed_out", world, ledger).await;
+    // This provider has sent no heartbeat that could expire. Without a caller to look up in the control plane, the hub
+    // begins to wait at once, so the provider's timeout comes before the deadline of the request.
+    let never = world.get("/services/providers/headless/never", None).await;
+    ledger.note("ProxyProviderBackend", "provider_timed_out", &never);
 }

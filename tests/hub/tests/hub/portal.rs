@@ -2,7 +2,7 @@
 
 use crate::browser::Browser;
 use crate::sdk::{SHOP, start_quickstart};
-use counterpart_hub_tests::{World, catalogue_entry, token};
+use counterpart_hub_tests::{World, catalogue_entry, eventually, token};
 use serde_json::json;
 
 #[tokio::test(flavor = "multi_thread")]
@@ -72,7 +72,11 @@ async fn disable(browser: &Browser, world: &World) {
         browser.click("#provider-quickstart .disable").await;
         browser.sees("dialog", "All objects of this provider in acme / shop will be deleted").await;
         assert_eq!(enabled().await, 1);
+        // The event `close` is queued. If the dialog were open again by then, the event would cancel it.
+        let listen = "document.querySelector('dialog').addEventListener('close', () => window.wasClosed = true)";
+        browser.evaluate(&format!("(window.wasClosed = false, {listen})")).await.unwrap();
         browser.click(button).await;
+        eventually("the dialog is closed", async || browser.evaluate("wasClosed").await == Ok(json!(true))).await;
     }
     browser.sees("#provider-quickstart .enable", "Enable").await;
     assert_eq!(enabled().await, 0);

@@ -6,6 +6,7 @@
 //! - [`components`]: programs and documents that are not part of this repository.
 //! - [`corpus`]: a sample of the public OpenAPI documents.
 //! - [`markdown`]: the code in Markdown files.
+//! - [`ports`]: reserves a port for a program.
 //! - [`postgres`]: a PostgreSQL server for a test.
 //! - [`programs`]: finds and starts the programs under test.
 //! - [`sandbox`]: runs commands outside the workspace, with the packaged crates in place of crates.io.
@@ -25,6 +26,7 @@ pub mod drift;
 pub mod examples;
 pub mod markdown;
 mod packaged;
+pub mod ports;
 pub mod postgres;
 pub mod programs;
 pub mod random;

@@ -1,8 +1,7 @@
 //! The present programs open the data of the four systems, return all that the release returned, and continue with it.
 
-use std::net::TcpListener;
-
 use counterpart_plugin_launcher::LockFile;
+use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::program;
 use serde_json::{Value, json};
 
@@ -100,7 +99,7 @@ async fn embedded_plane_with_the_objects_of_the_hub() {
 /// Objects contain the address of the plane, whose recorded port may be in use. Returns the new address.
 fn move_to_free_port(sample: &Sample) -> String {
     let recorded = sample.read("address.txt");
-    let free = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
+    let free = reserve_address().to_string();
     for file in ["plane.jsonl", "plane.tsv", "provider.kubeconfig"] {
         std::fs::write(sample.path(file), sample.read(file).replace(recorded.trim(), &free)).unwrap();
     }

@@ -1,10 +1,11 @@
 //! Runs Spector's mock server and mock client.
 
-use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
+use std::net::{Ipv4Addr, SocketAddr, TcpStream};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
+use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::Program;
 
 use crate::score::Run;
@@ -36,9 +37,7 @@ impl Spector {
     #[must_use]
     pub fn start(tools: &Path, folder: &Path) -> Self {
         std::fs::create_dir_all(folder).expect("the folder can be made");
-        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("there is a port");
-        let port = listener.local_addr().expect("it has an address").port();
-        drop(listener);
+        let port = reserve_address().port();
         let mut command = program(tools, "serve");
         command.args(["--port", &port.to_string()]).arg("--coverageFile").arg(folder.join("coverage.json"));
         let server = start(&mut command, &folder.join("serve.log"));

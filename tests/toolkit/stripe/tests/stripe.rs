@@ -6,7 +6,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
-use std::net::{Ipv4Addr, SocketAddr, TcpListener};
+use std::net::SocketAddr;
 use std::path::Path;
 use std::process::Command;
 
@@ -16,6 +16,7 @@ use counterpart_spector_tests::tools::{reached, start};
 use counterpart_spector_tests::workspace::build;
 use counterpart_stripe_tests::{Body, SampleRequest, sample_requests};
 use counterpart_test_support::components::component;
+use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::Program;
 use counterpart_test_support::random::sample_within;
 use reqwest::blocking::{Client, multipart};
@@ -66,7 +67,7 @@ impl Relay {
     fn start(mock: &Path, document: Build) -> Self {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("stripe");
         let program = build(&folder.join("relay"), "stripe-relay", &[Document::generate("stripe", "stripe", document)]);
-        let [address, behind] = [free_address(), free_address()];
+        let [address, behind] = [reserve_address(), reserve_address()];
         let mut command = Command::new(mock.join("stripe-mock"));
         command.args(["-http-addr", &behind.to_string()]);
         let mock = start(&mut command, &folder.join("mock.log"));
@@ -102,8 +103,4 @@ impl Relay {
         let body: String = response.text().unwrap_or_default().chars().take(300).collect();
         Err(format!("{} ({} {}): {status} {body}", sample.operation, sample.method, sample.target))
     }
-}
-
-fn free_address() -> SocketAddr {
-    TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).unwrap().local_addr().unwrap()
 }

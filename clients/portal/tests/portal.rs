@@ -14,11 +14,16 @@ use std::sync::Arc;
 use std::time::Duration;
 
 fn portal(world: &World, who: &str) -> Portal {
-    let retry = RetryPolicy {
-        first_pause: Duration::from_millis(5),
-        max_pause: Duration::from_millis(20),
-        timeout: Duration::from_millis(400),
-    };
+    with_timeout(world, who, Duration::from_mins(2))
+}
+
+/// A portal for calls that are repeated until the timeout.
+fn impatient(world: &World, who: &str) -> Portal {
+    with_timeout(world, who, Duration::from_millis(400))
+}
+
+fn with_timeout(world: &World, who: &str, timeout: Duration) -> Portal {
+    let retry = RetryPolicy { first_pause: Duration::from_millis(5), max_pause: Duration::from_millis(20), timeout };
     Portal::connect(world.service.clone(), world.people.token(who)).with_retry(retry)
 }
 
@@ -68,7 +73,10 @@ async fn create_waits_until_the_bundle_can_be_read() {
     let consumer = tokio::spawn({
         let world = world.clone();
         async move {
-            tokio::time::sleep(Duration::from_millis(30)).await;
+            // The audit log records the creation, and then the first denied read.
+            while world.log().await.len() < 2 {
+                tokio::time::sleep(Duration::from_millis(5)).await;
+            }
             world.drain().await;
         }
     });
@@ -80,7 +88,7 @@ async fn create_waits_until_the_bundle_can_be_read() {
 #[tokio::test]
 async fn create_returns_the_bundle_even_if_access_is_never_granted() {
     let world = World::new().await;
-    let Err(CreateError::NotReadable(created)) = portal(&world, "ada").create_bundle(request("first")).await else {
+    let Err(CreateError::NotReadable(created)) = impatient(&world, "ada").create_bundle(request("first")).await else {
         panic!("no access was granted in this test")
     };
     assert_eq!(created.slug.as_str(), "first");
@@ -127,7 +135,8 @@ async fn a_promotion_is_repeated_after_a_concurrent_change() {
     let back = portal.promote(cloud, TargetVersion::Version(version(1))).await.unwrap();
     assert_eq!(back, Promotion::Moved { from: version(2), to: version(1) });
     world.store.set(Some(Fault::Stale));
-    assert!(matches!(portal.promote(cloud, TargetVersion::Latest).await, Err(PortalError::PatchCloud(_))));
+    let stale = impatient(&world, "ada").promote(cloud, TargetVersion::Latest).await;
+    assert!(matches!(stale, Err(PortalError::PatchCloud(_))));
 }
 
 #[tokio::test]

@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::process::Stdio;
 
-use counterpart_process_tests::{World, bundle};
+use counterpart_process_tests::{World, bundle, eventually};
 use serde_json::json;
 
 #[tokio::test(flavor = "multi_thread")]
@@ -16,7 +16,7 @@ async fn only_reading_commands_run_next_to_a_server() {
     assert!(world.done(&["audit", "list", "--limit", "1"]).contains("provider_bundle.create"));
     assert!(!world.done(&["audit", "list", "--after", "1"]).contains("provider_bundle.create"));
     assert!(world.done(&["audit", "export"]).lines().all(|line| line.starts_with('{')));
-    assert_eq!(world.done(&["outbox", "list"]), "");
+    eventually("the outbox is empty", async || world.done(&["outbox", "list"]).is_empty()).await;
     assert!(world.done(&["relationships", "export"]).contains(&format!("provider_bundle:{id}#bundle_admin@user:ada")));
     for arguments in [
         &["serve", "--listen", "127.0.0.1:0"][..],

@@ -1,6 +1,6 @@
 //! Health checks, metrics, documents, request IDs and disabled operations.
 
-use counterpart_process_tests::{World, bundle};
+use counterpart_process_tests::{World, bundle, eventually};
 use counterpart_test_support::{examples, root};
 use serde_json::Value;
 
@@ -17,13 +17,17 @@ async fn health_metrics_and_documents_are_correct() {
     nobody.get("/v1/clouds").await.check(401, "unauthenticated");
     nobody.get("/nowhere").await.check(404, "route_not_found");
     nobody.ask("PUT", "/v1/clouds", Value::Null).await.check(405, "method_not_allowed");
-    let metrics = nobody.get("/metrics").await.text;
+    // The event is deleted a moment after the bundle becomes readable.
+    let without_lag = async || {
+        let metrics = nobody.get("/metrics").await.text;
+        metrics.contains("\ncounterpart_outbox_lag_seconds 0.0\n").then_some(metrics)
+    };
+    let metrics = eventually("the outbox has no lag", without_lag).await;
     for line in [
         r#"counterpart_http_requests_total{operation="CreateProviderBundle",status="201",code="none"} 1"#,
         r#"counterpart_http_requests_total{operation="GetProviderBundle",status="200",code="none"} 1"#,
         r#"counterpart_http_requests_total{operation="ListClouds",status="401",code="unauthenticated"} 1"#,
         r#"counterpart_http_requests_total{operation="none",status="404",code="route_not_found"} 1"#,
-        "counterpart_outbox_lag_seconds 0.0",
         "counterpart_outbox_dead 0",
     ] {
         assert!(metrics.lines().any(|own| own == line), "{line}\n{metrics}");

@@ -14,16 +14,19 @@ async fn change(world: &World, sql: &str) {
 
 /// Creates bundles and marks their events as undeliverable. Returns the IDs.
 async fn dead(world: &World, slugs: [&str; 2]) -> Vec<String> {
-    let server = world.serve_with(&[("OUTBOX_INTERVAL", "1h")]);
+    // Each event is dead when its transaction commits, so the consumer cannot deliver it.
+    const TRIGGER: &str = "CREATE TRIGGER refuse AFTER INSERT ON outbox BEGIN UPDATE outbox \
+                           SET state = 'dead', attempts = 10, last_error = 'it was refused' WHERE id = NEW.id; END";
+    world.done(&["migrate"]);
+    change(world, TRIGGER).await;
+    let server = world.serve();
     let ada = world.caller(&server, "ada");
-    // The consumer reads the outbox once when it starts.
-    tokio::time::sleep(std::time::Duration::from_millis(300)).await;
     let mut ids = Vec::new();
     for slug in slugs {
         ids.push(ada.ask("POST", "/v1/provider-bundles", bundle(slug, 0)).await.id());
     }
     server.stop().await;
-    change(world, "UPDATE outbox SET state = 'dead', attempts = 10, last_error = 'it was refused'").await;
+    change(world, "DROP TRIGGER refuse").await;
     ids
 }
 

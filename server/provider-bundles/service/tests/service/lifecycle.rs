@@ -49,11 +49,12 @@ async fn stop_waits_for_running_requests() {
     let mut idle = connect(address).await;
     idle.write_all(request("GET /v1/clouds", "ada", "", "").as_bytes()).await.unwrap();
     assert!(some(&mut idle).await.starts_with("HTTP/1.1 200 "));
-    let whole = request("POST /v1/provider-bundles", "ada", "", &bundle("late"));
+    let whole = request("POST /v1/provider-bundles", "ada", "Expect: 100-continue\r\n", &bundle("late"));
     let (early, late) = whole.split_at(whole.len() - 10);
     let mut stream = connect(address).await;
     stream.write_all(early.as_bytes()).await.unwrap();
-    tokio::time::sleep(Duration::from_millis(100)).await;
+    // The interim response shows that the request is running.
+    assert_eq!(some(&mut stream).await, "HTTP/1.1 100 Continue\r\n\r\n");
 
     let stopping = tokio::spawn(running.stop());
     assert_eq!(rest(&mut idle).await, "");

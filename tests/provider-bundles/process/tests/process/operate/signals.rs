@@ -39,7 +39,7 @@ async fn running_requests_finish_before_the_server_stops() {
         let body = bundle("late", 0).to_string();
         let head = format!(
             "POST /v1/provider-bundles HTTP/1.1\r\nHost: test\r\nAuthorization: Bearer {}\r\nContent-Type: \
-             application/json\r\nContent-Length: {}\r\n\r\n",
+             application/json\r\nContent-Length: {}\r\nExpect: 100-continue\r\n\r\n",
             world.token("ada"),
             body.len()
         );
@@ -51,7 +51,10 @@ async fn running_requests_finish_before_the_server_stops() {
         idle.write_all(b"GET /healthz HTTP/1.1\r\nHost: test\r\n\r\n").await.unwrap();
         let mut first = [0; 12];
         idle.read_exact(&mut first).await.unwrap();
-        tokio::time::sleep(Duration::from_millis(200)).await;
+        // The interim response shows that the request is running.
+        let mut interim = [0; 25];
+        slow.read_exact(&mut interim).await.unwrap();
+        assert_eq!(&interim, b"HTTP/1.1 100 Continue\r\n\r\n");
         server.signal(signal);
         eventually("nobody else is let in", async || TcpStream::connect(&address).await.is_err()).await;
         tokio::time::sleep(Duration::from_millis(300)).await;

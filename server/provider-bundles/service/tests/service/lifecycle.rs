@@ -3,6 +3,7 @@
 use crate::support::{World, bundle, check, connect, get, request, rest, send, some};
 use counterpart_server::settings::ApiSwitch;
 use counterpart_server::start;
+use counterpart_test_support::wait::eventually;
 use std::time::{Duration, Instant};
 use tokio::io::AsyncWriteExt;
 use tokio::net::TcpStream;
@@ -17,6 +18,11 @@ async fn create(address: std::net::SocketAddr, slug: &str) {
         assert!(since.elapsed() < Duration::from_secs(10), "`{slug}` is never listed");
         tokio::time::sleep(Duration::from_millis(10)).await;
     }
+}
+
+/// A child process that another test is starting shares the listener until it has loaded its program.
+async fn wait_until_closed(address: std::net::SocketAddr) {
+    eventually("the port is closed", async || TcpStream::connect(address).await.is_err()).await;
 }
 
 #[tokio::test]
@@ -59,7 +65,7 @@ async fn stop_waits_for_running_requests() {
     let stopping = tokio::spawn(running.stop());
     assert_eq!(rest(&mut idle).await, "");
     tokio::time::sleep(Duration::from_millis(100)).await;
-    assert!(TcpStream::connect(address).await.is_err());
+    wait_until_closed(address).await;
     assert!(!stopping.is_finished());
     stream.write_all(late.as_bytes()).await.unwrap();
     let answer = rest(&mut stream).await;
@@ -108,6 +114,7 @@ async fn a_failed_start_reports_the_reason_and_releases_the_database() {
     other.listen = vec![running.address()];
     assert!(failure(other.clone()).await.contains("cannot listen on 127.0.0.1:"));
     running.stop().await;
+    wait_until_closed(other.listen[0]).await;
     start(other).await.unwrap().stop().await;
 }
 

@@ -1,6 +1,7 @@
 //! Limits on connections, requests and headers.
 
 use crate::support::{World, bundle, check, connect, get, request, rest, send, some};
+use counterpart_test_support::wait::eventually;
 use std::time::Duration;
 use tokio::io::AsyncWriteExt;
 
@@ -40,16 +41,14 @@ async fn large_headers_and_targets_are_rejected() {
 #[tokio::test]
 async fn slow_requests_time_out() {
     let world = World::new();
-    let running = world
-        .start_with(|limits| {
-            limits.request_timeout = Duration::from_millis(200);
-            limits.header_timeout = Duration::from_millis(200);
-        })
-        .await;
+    let running = world.start_with(|limits| limits.request_timeout = Duration::from_millis(200)).await;
     let whole = request("POST /v1/provider-bundles", "ada", "", &bundle("slow"));
     let answer = send(running.address(), &whole[..whole.len() - 10]).await;
     check(&answer, 408, "request_timeout");
     assert!(answer.contains("connection: close\r\n"), "{answer}");
+    running.stop().await;
+
+    let running = world.start_with(|limits| limits.header_timeout = Duration::from_millis(200)).await;
     assert!(!send(running.address(), "GET /healthz HTTP/1.1\r\nHost: te").await.contains("200 OK"));
     running.stop().await;
 }
@@ -86,8 +85,8 @@ async fn operations_on_excess_connections_get_503() {
     check(&answer, 503, "overloaded");
     assert!(answer.contains("connection: close\r\n"), "{answer}");
     drop(first);
-    tokio::time::sleep(Duration::from_millis(50)).await;
-    assert!(get(address, "/v1/clouds", "ada").await.starts_with("HTTP/1.1 200 "));
+    let is_served = async || get(address, "/v1/clouds", "ada").await.starts_with("HTTP/1.1 200 ");
+    eventually("the closed connection no longer counts", is_served).await;
     running.stop().await;
 }
 

@@ -15,6 +15,8 @@ use super::raw::{check, connect, creation, head, send, some};
 const CONNECTIONS: usize = 800;
 const REQUESTS: usize = 256;
 const MORE: usize = 32;
+/// Fits into the listen queue of 128. Each overflow would cost a second, and idle connections are closed after ten.
+const BATCH: usize = 100;
 
 /// Raises the limit of open files to the highest value that the system allows.
 fn many_files() {
@@ -37,10 +39,13 @@ async fn excess_connections_get_a_response() {
     let world = World::new();
     let server = world.serve();
     let request = head(&world, "GET /v1/clouds", "");
-    let mut crowd = crowd(&server, CONNECTIONS).await;
-    // The last connection is accepted after all others.
-    crowd.last_mut().unwrap().write_all(request.as_bytes()).await.unwrap();
-    assert!(some(crowd.last_mut().unwrap()).await.starts_with("HTTP/1.1 200 "));
+    let mut crowd = Vec::new();
+    for _ in 0..CONNECTIONS / BATCH {
+        crowd.extend(self::crowd(&server, BATCH).await);
+        // The last connection is accepted after all others.
+        crowd.last_mut().unwrap().write_all(request.as_bytes()).await.unwrap();
+        assert!(some(crowd.last_mut().unwrap()).await.starts_with("HTTP/1.1 200 "));
+    }
     for _ in 0..20 {
         let answer = send(&server, &request).await;
         check(&answer, 503, "overloaded");

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use counterpart_service_tests::{UNKNOWN, World, bundle, check_problem};
 use counterpart_test_http::{HttpMessage, exchange};
+use counterpart_test_support::wait::PATIENCE;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
@@ -45,10 +46,10 @@ pub(crate) async fn raw(server: SocketAddr, request: &HttpMessage, body: &str) -
     answer_of(&mut stream).await
 }
 
-/// Whether the server closes the connection.
-async fn is_closed(stream: &mut TcpStream) -> bool {
+/// Whether the server closes the connection within this time.
+async fn is_closed(stream: &mut TcpStream, within: Duration) -> bool {
     let mut rest = [0; 16];
-    match tokio::time::timeout(Duration::from_millis(500), stream.read(&mut rest)).await {
+    match tokio::time::timeout(within, stream.read(&mut rest)).await {
         Ok(Ok(0) | Err(_)) => true,
         Ok(Ok(_)) => panic!("more was answered than was asked"),
         Err(_) => false,
@@ -75,7 +76,7 @@ async fn after_a_denial_the_connection_is_closed_without_reading_the_body() {
         let answer = answer_of(&mut stream).await;
         assert_eq!(answer.status(), status, "{method} {path}: nothing was waited for");
         assert_eq!(answer.header("connection"), Some("close"), "{method} {path}");
-        assert!(is_closed(&mut stream).await, "{method} {path}");
+        assert!(is_closed(&mut stream, PATIENCE).await, "{method} {path}");
     }
 }
 
@@ -90,7 +91,7 @@ async fn a_connection_whose_body_was_read_stays_open() {
         let answer = answer_of(&mut stream).await;
         assert_eq!((answer.status(), answer.header("connection")), (403, None));
     }
-    assert!(!is_closed(&mut stream).await);
+    assert!(!is_closed(&mut stream, Duration::from_millis(500)).await);
 }
 
 #[tokio::test]

@@ -4,7 +4,6 @@ use crate::file::directory;
 use crate::suite::world::{entry, event, insert, largest, new_bundle};
 use counterpart::server::Transaction;
 use counterpart_store::{AuditLog, Change, NewBundle, Options, Outbox, Sqlite, Store, StoreError, Verdict};
-use std::time::Duration;
 
 async fn create(store: &Sqlite, number: usize) -> Result<(), StoreError> {
     let mut change = store.begin().await?;
@@ -19,7 +18,7 @@ async fn create(store: &Sqlite, number: usize) -> Result<(), StoreError> {
 async fn changes_fail_on_a_full_disk_and_work_again_later() {
     let directory = directory();
     let path = directory.path().join("store.db");
-    let options = |max_pages| Options { max_pages, timeout: Duration::from_secs(2), ..Options::new(&path) };
+    let options = |max_pages| Options { max_pages, ..Options::new(&path) };
     let store = Sqlite::open(options(Some(120))).await.expect("open");
     let mut acknowledged = 0;
     let error = loop {

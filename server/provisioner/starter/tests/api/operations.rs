@@ -11,6 +11,7 @@ use counterpart_provisioner_starter::api::types::OperationId;
 use counterpart_provisioner_starter::api::version::V0_2_0;
 use counterpart_provisioner_starter::{Operations, Provisioner};
 use serde_json::{Value, json};
+use sqlx::sqlite::SqliteConnectOptions;
 use sqlx::{Connection, SqliteConnection};
 
 use crate::support::{Memory, apply, change, change_set, end, operation, plan};
@@ -25,6 +26,14 @@ async fn client(memory: &Memory, database: &Path, patience: u64) -> Client {
 /// Runs a part of a test in a runtime of its own. When it ends, the work of the provisioner ends too, as with a process.
 fn process<T>(part: impl Future<Output = T>) -> T {
     tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build().unwrap().block_on(part)
+}
+
+/// Runs a statement after a [`process`] has ended. Its connection keeps the lock until a thread of sqlx has closed it.
+async fn execute_when_unlocked(database: &Path, sql: &'static str) {
+    let options = SqliteConnectOptions::new().filename(database).busy_timeout(Duration::from_mins(2));
+    let mut connection = SqliteConnection::connect_with(&options).await.unwrap();
+    sqlx::query(sql).execute(&mut connection).await.unwrap();
+    connection.close().await.unwrap();
 }
 
 fn quick(id: &str) -> Value {
@@ -96,6 +105,7 @@ fn operations_continue_after_a_restart() {
     let calls = std::mem::take(&mut *memory.calls.lock().unwrap());
     assert_eq!(calls.len(), 3);
     process(async {
+        execute_when_unlocked(&database, "SELECT count(*) FROM operations").await;
         let client = client(&memory, &database, 0).await;
         // Newer changes of the same application wait for their turn.
         let newer = apply(&client, &change_set(&[change("b", json!(null))])).await;
@@ -117,9 +127,7 @@ fn operations_end_after_half_an_hour() {
         process(async { apply(&client(&memory, &database, 0).await, &change_set(&[slow("a"), slow("b")])).await });
     memory.calls.lock().unwrap().clear();
     process(async {
-        let mut connection = SqliteConnection::connect(&format!("sqlite://{}", database.display())).await.unwrap();
-        sqlx::query("UPDATE operations SET accepted = accepted - 1801").execute(&mut connection).await.unwrap();
-        connection.close().await.unwrap();
+        execute_when_unlocked(&database, "UPDATE operations SET accepted = accepted - 1801").await;
         let outcome = end(&client(&memory, &database, 0).await, &accepted).await;
         assert_eq!(outcome["results"][1]["description"], "the change did not end within 30 minutes");
         assert_eq!(memory.calls.lock().unwrap().len(), 0, "newer changes could be undone");

@@ -1,11 +1,11 @@
 //! A SpiceDB server for a test, and its client.
 #![expect(clippy::panic, reason = "what a test asks for is there, or the test ends")]
 
-use std::net::TcpListener;
 use std::path::Path;
 use std::process::Stdio;
 use std::time::Duration;
 
+use counterpart_test_support::programs::unassigned_address;
 use spicedb_grpc_tonic::v1 as api;
 use spicedb_grpc_tonic::v1::permissions_service_client::PermissionsServiceClient;
 use spicedb_grpc_tonic::v1::schema_service_client::SchemaServiceClient;
@@ -63,8 +63,7 @@ impl Server {
     ///
     /// If it does not.
     pub async fn start(program: &Path) -> Self {
-        let free = TcpListener::bind("127.0.0.1:0").and_then(|listener| listener.local_addr());
-        let address = free.expect("there is a free port").to_string();
+        let address = unassigned_address().to_string();
         let process = Command::new(program)
             .args(["serve", "--datastore-engine=memory", "--http-enabled=false", "--metrics-enabled=false"])
             .args(["--telemetry-endpoint=", "--skip-release-check", "--log-level=error"])

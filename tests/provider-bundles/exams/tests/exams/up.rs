@@ -4,7 +4,6 @@
 
 use std::fs;
 use std::io::{BufRead, BufReader};
-use std::net::TcpListener;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
@@ -13,7 +12,7 @@ use std::time::Duration;
 
 use counterpart_process_tests::{Known, wait};
 use counterpart_test_support::components::component;
-use counterpart_test_support::programs::program;
+use counterpart_test_support::programs::{program, unassigned_address};
 use counterpart_test_support::root;
 use nix::sys::signal::{Signal, killpg};
 use nix::unistd::Pid;
@@ -102,17 +101,12 @@ impl Drop for Up {
     }
 }
 
-/// An address with a free port.
-fn free() -> String {
-    TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string()
-}
-
 #[tokio::test(flavor = "multi_thread")]
 async fn the_command_and_everything_that_it_prints_work() {
     if component("COUNTERPART_CURL").is_none() {
         return;
     }
-    let (folder, address) = (tempfile::tempdir().unwrap(), free());
+    let (folder, address) = (tempfile::tempdir().unwrap(), unassigned_address().to_string());
     let data = folder.path().join("data");
     let up = Up::start(&address, &data, &[]);
     assert!(up.printed.iter().any(|line| line.contains(&format!("listens on http://{address}"))), "{:?}", up.printed);

@@ -14,6 +14,7 @@ use counterpart_process_tests::{Known, wait};
 use counterpart_test_support::components::component;
 use counterpart_test_support::programs::{program, unassigned_address};
 use counterpart_test_support::root;
+use counterpart_test_support::wait::eventually_blocking;
 use nix::sys::signal::{Signal, killpg};
 use nix::unistd::Pid;
 
@@ -119,6 +120,8 @@ async fn the_command_and_everything_that_it_prints_work() {
         ("200", "next_cursor"),
     ];
     assert_eq!(curls.len(), expected.len(), "{curls:?}");
+    // The command has sent SIGHUP, but does not wait until the server has loaded the relationships of the sample data.
+    eventually_blocking("the operator has access", || up.paste(&curls[1]).0.contains("aws-eu"));
     for (line, (status, contains)) in curls.iter().zip(expected) {
         let (body, found) = up.paste(line);
         assert_eq!(found, status, "{line}: {body}");

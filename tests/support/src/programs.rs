@@ -4,11 +4,9 @@
 
 use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader};
-use std::net::{SocketAddr, TcpListener};
 use std::ops::{Deref, DerefMut};
 use std::path::PathBuf;
 use std::process::{Child, Command};
-use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use crate::cargo::{cargo, messages};
@@ -35,21 +33,6 @@ pub fn program(name: &str) -> PathBuf {
     }
     let mut built = BUILT.lock().unwrap_or_else(PoisonError::into_inner);
     built.entry(name.to_owned()).or_insert_with(|| build(name)).clone()
-}
-
-/// A free address for a program that cannot choose its port itself.
-///
-/// The port is below the range from which the system assigns ports, so no other test gets it before the program starts.
-///
-/// # Panics
-///
-/// If no port is free.
-#[must_use]
-pub fn unassigned_address() -> SocketAddr {
-    static COUNT: AtomicU32 = AtomicU32::new(0);
-    let next = || 20_000 + (std::process::id() % 500 * 20 + COUNT.fetch_add(1, Ordering::Relaxed)) % 10_000;
-    let free = (0..10_000).find_map(|_| TcpListener::bind(format!("127.0.0.1:{}", next())).ok()?.local_addr().ok());
-    free.expect("a port is free")
 }
 
 /// A child process that is killed when this is dropped, so that a failing test leaves none behind.

@@ -5,7 +5,7 @@ use std::path::Path;
 use std::process::Stdio;
 use std::time::Duration;
 
-use counterpart_test_support::programs::unassigned_address;
+use counterpart_test_support::ports::reserve_address;
 use spicedb_grpc_tonic::v1 as api;
 use spicedb_grpc_tonic::v1::permissions_service_client::PermissionsServiceClient;
 use spicedb_grpc_tonic::v1::schema_service_client::SchemaServiceClient;
@@ -63,7 +63,7 @@ impl Server {
     ///
     /// If it does not.
     pub async fn start(program: &Path) -> Self {
-        let address = unassigned_address().to_string();
+        let address = reserve_address().to_string();
         let process = Command::new(program)
             .args(["serve", "--datastore-engine=memory", "--http-enabled=false", "--metrics-enabled=false"])
             .args(["--telemetry-endpoint=", "--skip-release-check", "--log-level=error"])

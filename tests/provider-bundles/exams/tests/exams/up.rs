@@ -12,7 +12,8 @@ use std::time::Duration;
 
 use counterpart_process_tests::{Known, wait};
 use counterpart_test_support::components::component;
-use counterpart_test_support::programs::{program, unassigned_address};
+use counterpart_test_support::ports::reserve_address;
+use counterpart_test_support::programs::program;
 use counterpart_test_support::root;
 use counterpart_test_support::wait::eventually_blocking;
 use nix::sys::signal::{Signal, killpg};
@@ -107,7 +108,7 @@ async fn the_command_and_everything_that_it_prints_work() {
     if component("COUNTERPART_CURL").is_none() {
         return;
     }
-    let (folder, address) = (tempfile::tempdir().unwrap(), unassigned_address().to_string());
+    let (folder, address) = (tempfile::tempdir().unwrap(), reserve_address().to_string());
     let data = folder.path().join("data");
     let up = Up::start(&address, &data, &[]);
     assert!(up.printed.iter().any(|line| line.contains(&format!("listens on http://{address}"))), "{:?}", up.printed);

@@ -4,11 +4,10 @@ use std::net::TcpStream;
 use std::process::{Command, Stdio};
 
 use counterpart_test_support::components::component;
+use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::Program;
 use counterpart_test_support::sandbox::Sandbox;
 use counterpart_test_support::wait::eventually_blocking;
-
-use crate::interop::reserve_port;
 
 #[test]
 fn a_client_from_the_unchanged_protos_calls_etcd() {
@@ -31,9 +30,8 @@ fn a_client_from_the_unchanged_protos_calls_etcd() {
     sandbox.reuse_dependencies("etcd-user");
     sandbox.run("cd etcd-user && cargo build --quiet");
 
-    let (port, _reservation) = reserve_port();
-    let (peer_port, _peer_reservation) = reserve_port();
-    let peers = format!("http://127.0.0.1:{peer_port}");
+    let port = reserve_address().port();
+    let peers = format!("http://{}", reserve_address());
     let url = format!("http://127.0.0.1:{port}");
     let mut command = Command::new(etcd);
     command.args(["--listen-client-urls", &url, "--advertise-client-urls", &url, "--listen-peer-urls", &peers]);

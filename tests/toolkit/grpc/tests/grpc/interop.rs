@@ -5,9 +5,9 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 use counterpart_test_support::components::component;
+use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::Program;
 use counterpart_test_support::wait::eventually_blocking;
-use tokio::net::TcpSocket;
 
 use crate::projects::build_program;
 use crate::public::api;
@@ -42,7 +42,7 @@ fn generated_code_and_grpc_go_pass_all_cases_in_both_directions() {
         ["--server_host=127.0.0.1".to_owned(), format!("--server_port={port}"), format!("--test_case={case}")]
     });
 
-    let (port, _reservation) = reserve_port();
+    let port = reserve_address().port();
     let _server = Program::start(Command::new(go.join("server")).arg(format!("--port={port}")));
     eventually_blocking("the server of grpc-go listens", || TcpStream::connect(("127.0.0.1", port)).is_ok());
     run_cases(&ours, |case| ["call".to_owned(), format!("http://127.0.0.1:{port}"), case.to_owned()]);
@@ -58,13 +58,4 @@ fn run_cases(client: &Path, arguments: impl Fn(&str) -> [String; 3]) {
             String::from_utf8_lossy(&output.stderr)
         );
     }
-}
-
-/// Linux gives the port to no other test while the socket exists. A server with `SO_REUSEADDR`, which Go sets, can still
-/// bind it, because the socket does not listen.
-pub(crate) fn reserve_port() -> (u16, TcpSocket) {
-    let socket = TcpSocket::new_v4().unwrap();
-    socket.set_reuseaddr(true).unwrap();
-    socket.bind(([127, 0, 0, 1], 0).into()).unwrap();
-    (socket.local_addr().unwrap().port(), socket)
 }

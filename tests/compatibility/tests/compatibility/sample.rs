@@ -4,10 +4,11 @@ use std::fs;
 use std::io::{BufRead, BufReader};
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use counterpart_test_support::programs::program;
+use counterpart_test_support::programs::{Program, program};
+use counterpart_test_support::wait::eventually;
 use reqwest::{Client, Method, RequestBuilder};
 use serde_json::Value;
 use tempfile::TempDir;
@@ -60,7 +61,7 @@ impl Sample {
     /// Starts a program that prints `listening on URL`. Requests to it carry the token.
     pub fn serve(&self, line: &str, token: &str) -> Server {
         let log = tempfile::NamedTempFile::new().unwrap();
-        let child = self.command(line).stdout(Stdio::piped()).stderr(log.reopen().unwrap()).spawn().unwrap();
+        let child = Program::start(self.command(line).stdout(Stdio::piped()).stderr(log.reopen().unwrap()));
         let client = Client::builder().no_proxy().timeout(Duration::from_secs(60)).build().unwrap();
         let headers = vec![("authorization", format!("Bearer {}", token.trim()))];
         let mut server = Server { child, client, url: String::new(), headers };
@@ -117,7 +118,7 @@ pub struct Server {
     /// Sent with each request.
     pub headers: Vec<(&'static str, String)>,
     client: Client,
-    child: Child,
+    child: Program,
 }
 
 impl Server {
@@ -138,20 +139,8 @@ impl Server {
 
     /// Waits until the response contains `expected`.
     pub async fn wait_for(&self, path: &str, expected: &Value) {
-        for _ in 0..1200 {
-            if difference(expected, &self.get(path).await).is_none() {
-                return;
-            }
-            tokio::time::sleep(Duration::from_millis(50)).await;
-        }
-        panic!("GET {path} returns {}, not {expected}", self.get(path).await);
-    }
-}
-
-impl Drop for Server {
-    fn drop(&mut self) {
-        let _ = self.child.kill();
-        let _ = self.child.wait();
+        let matches = async || difference(expected, &self.get(path).await).is_none();
+        eventually(&format!("GET {path} returns {expected}"), matches).await;
     }
 }
 

@@ -4,7 +4,7 @@ use crate::support::{World, bundle, check, connect, get, request, rest, send, so
 use counterpart_server::settings::ApiSwitch;
 use counterpart_server::start;
 use counterpart_test_support::wait::eventually;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 use tokio::io::AsyncWriteExt;
 use tokio::net::TcpStream;
 
@@ -13,11 +13,8 @@ async fn create(address: std::net::SocketAddr, slug: &str) {
     let whole = request("POST /v1/provider-bundles", "ada", "Connection: close\r\n", &bundle(slug));
     let answer = send(address, &whole).await;
     assert!(answer.starts_with("HTTP/1.1 201 "), "{answer}");
-    let since = Instant::now();
-    while !get(address, "/v1/provider-bundles?limit=200", "ada").await.contains(slug) {
-        assert!(since.elapsed() < Duration::from_secs(10), "`{slug}` is never listed");
-        tokio::time::sleep(Duration::from_millis(10)).await;
-    }
+    let is_listed = async || get(address, "/v1/provider-bundles?limit=200", "ada").await.contains(slug);
+    eventually("the bundle is listed", is_listed).await;
 }
 
 /// A child process that another test is starting shares the listener until it has loaded its program.

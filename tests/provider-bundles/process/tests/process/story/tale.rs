@@ -1,9 +1,8 @@
 //! The steps of the scenario.
 
 use std::cell::Cell;
-use std::time::{Duration, Instant};
 
-use counterpart_process_tests::MARK;
+use counterpart_process_tests::{MARK, eventually};
 
 use super::voice::{Answered, Bundle, Listing, Refusal, Voice};
 
@@ -145,31 +144,29 @@ impl<V: Voice> Tale<V> {
 
     /// A deleted object does not exist until its relationships have been deleted, and access is denied from then on.
     async fn gone<T: std::fmt::Debug>(&self, what: &str, read: impl AsyncFn() -> Answered<T>) {
-        let since = Instant::now();
-        loop {
-            match read().await {
-                Err(Refusal::Missing) => self.late.set(self.late.get() + 1),
-                Err(Refusal::Denied) => return,
-                other => panic!("{what} was deleted, and is {other:?}"),
+        let is_denied = async || match read().await {
+            Err(Refusal::Missing) => {
+                self.late.set(self.late.get() + 1);
+                false
             }
-            assert!(since.elapsed() < Duration::from_secs(20), "grants of {what} stay");
-            tokio::time::sleep(Duration::from_millis(20)).await;
-        }
+            Err(Refusal::Denied) => true,
+            other => panic!("{what} was deleted, and is {other:?}"),
+        };
+        eventually(&format!("the grants of {what} are deleted"), is_denied).await;
     }
 }
 
 /// Access to a new object is denied until its relationships have been written.
 async fn arrived<T: std::fmt::Debug>(early: &Cell<usize>, what: &str, read: impl AsyncFn() -> Answered<T>) -> T {
-    let since = Instant::now();
-    loop {
-        match read().await {
-            Ok(read) => return read,
-            Err(Refusal::Denied) => early.set(early.get() + 1),
-            Err(other) => panic!("{what} was created, and is {other:?}"),
+    let attempt = async || match read().await {
+        Ok(read) => Some(read),
+        Err(Refusal::Denied) => {
+            early.set(early.get() + 1);
+            None
         }
-        assert!(since.elapsed() < Duration::from_secs(20), "grants of {what} do not come");
-        tokio::time::sleep(Duration::from_millis(20)).await;
-    }
+        Err(other) => panic!("{what} was created, and is {other:?}"),
+    };
+    eventually(&format!("the grants of {what} are written"), attempt).await
 }
 
 fn package(number: usize) -> String {

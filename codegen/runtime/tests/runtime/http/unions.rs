@@ -69,7 +69,9 @@ fn properties_with_any_name() {
     run(everywhere(async |client, _| {
         let counts = [("a&b".to_owned(), 1), ("c[d]".to_owned(), 2)].into();
         let request = UploadRequest { accept: None, body: Some(UploadBody::Counts(counts)) };
-        let UploadResponse::Ok(UploadOk::Json(echo)) = client.upload(&request).await.unwrap() else { return };
+        let UploadResponse::Ok(UploadOk::Json(echo)) = client.upload(&request).await.unwrap() else {
+            panic!("not JSON")
+        };
         assert_eq!(echo.text, r#"{"a&b": 1, "c[d]": 2}"#);
     }));
 }

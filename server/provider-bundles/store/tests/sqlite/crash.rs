@@ -11,12 +11,9 @@ use std::time::Duration;
 
 const FILE: &str = "COUNTERPART_STORE_CRASH_FILE";
 
-/// The process that is killed. It writes and prints each committed slug. Without the variable, when the test suite runs
-/// it directly, it does nothing.
-#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn writer_process() {
-    let Some(path) = std::env::var_os(FILE) else { return };
-    let store = Sqlite::open(Path::new(&path)).await.expect("open");
+/// The process that is killed. It writes and prints each committed slug.
+async fn write_until_killed(path: &Path) {
+    let store = Sqlite::open(path).await.expect("open");
     let mut writers = Vec::new();
     for writer in 0..4 {
         let store = store.clone();
@@ -44,10 +41,10 @@ async fn write(store: &Sqlite, slug: &str) {
     writeln!(out, "committed {slug}").and_then(|()| out.flush()).expect("say it");
 }
 
-/// Runs the test above in a child process and kills it. Returns the slugs that it printed.
+/// Runs the test below as the writing process, and kills it. Returns the slugs that it printed.
 fn run_and_kill(path: &Path, after: Duration) -> Vec<String> {
     let mut command = Command::new(std::env::current_exe().expect("this program"));
-    command.args(["crash::writer_process", "--exact", "--nocapture"]).env(FILE, path);
+    command.args(["crash::acknowledged_changes_survive_a_kill", "--exact", "--nocapture"]).env(FILE, path);
     let mut child = command.stdout(Stdio::piped()).stderr(Stdio::null()).spawn().expect("start");
     let out = BufReader::new(child.stdout.take().expect("its output"));
     let lines = out.lines().map_while(Result::ok);
@@ -61,8 +58,11 @@ fn run_and_kill(path: &Path, after: Duration) -> Vec<String> {
     said.join().expect("read what it said")
 }
 
-#[tokio::test]
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn acknowledged_changes_survive_a_kill() {
+    if let Some(path) = std::env::var_os(FILE) {
+        return write_until_killed(Path::new(&path)).await;
+    }
     let directory = directory();
     let path = directory.path().join("store.db");
     let mut acknowledged = Vec::new();

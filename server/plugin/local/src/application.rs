@@ -116,5 +116,6 @@ async fn log_request(request: Request, next: Next) -> Response {
 
 /// Writes a line to the log, which begins with the time.
 fn log(text: &str) {
-    let _ = writeln!(io::stderr(), "{} {text}", Timestamp::from(SystemTime::now()));
+    // A single call, so that a reader that follows the log never finds half a line.
+    let _ = io::stderr().write_all(format!("{} {text}\n", Timestamp::from(SystemTime::now())).as_bytes());
 }

@@ -158,6 +158,10 @@ impl Service {
     fn is_same(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.inner, &other.inner)
     }
+    /// The options that the service has now.
+    pub fn options(&self) -> &Options {
+        &self.inner.options
+    }
     /// The description of the contract.
     pub fn surface(&self) -> &'static Surface {
         self.inner.surface

@@ -77,7 +77,7 @@ impl ServerFlags {
         let mut signals = Signals::listen()?;
         let listener = self.bind().await?;
         let address = listener.local_addr()?;
-        let limits = Limits { requests: 64, ..Limits::default() };
+        let limits = limits_for(&service);
         let (document, metrics) = (ApiDocument::new(DOCUMENT)?, Metrics::new(|_| {}));
         let server = HttpServer::start(listener, Application { service, document, probe: Ready, metrics, limits });
         print(&format!("listening on http://{address}\n"))?;
@@ -99,6 +99,13 @@ impl ServerFlags {
     }
 }
 
+/// The server must not end a request before the deadline of the service, which grows with the patience.
+fn limits_for(service: &Service) -> Limits {
+    let usual = Limits::default();
+    let request_timeout = usual.request_timeout.max(service.options().deadline.unwrap_or_default());
+    Limits { requests: 64, request_timeout, ..usual }
+}
+
 /// A provisioner is ready as soon as it listens.
 struct Ready;
 
@@ -107,4 +114,20 @@ impl Probe for Ready {
         Ok(())
     }
     async fn update_metrics(&self) {}
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn a_request_may_last_longer_than_the_patience() {
+        let folder = tempfile::tempdir().unwrap();
+        let operations = Operations::open(&folder.path().join("operations.db")).await.unwrap();
+        let provisioner = Provisioner::new().with_patience(Duration::from_mins(1));
+        let service = provisioner.into_service(operations).await.unwrap();
+        assert_eq!(limits_for(&service).request_timeout, Duration::from_secs(85));
+    }
 }

@@ -145,10 +145,7 @@ fn servers(contract: &Contract, sheet: &mut Sheet) {
     if contract.servers.is_empty() {
         return;
     }
-    let urls = contract.servers.iter().map(|server| {
-        let fill = |url: String, (name, value): &(String, String)| url.replace(&format!("{{{name}}}"), value);
-        literal::string(&server.variables.iter().fold(server.url.clone(), fill))
-    });
+    let urls = contract.servers.iter().map(|server| literal::string(&server.default_url()));
     sheet.blank();
     sheet.docs(&Paragraphs::sentence("URLs of the servers that the contract lists."));
     sheet.code(format!("pub const SERVERS: &[&str] = {};", literal::list(urls)));

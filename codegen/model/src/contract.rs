@@ -45,6 +45,14 @@ pub struct Server {
     pub docs: Docs,
 }
 
+impl Server {
+    /// The URL with the default value of each variable.
+    pub fn default_url(&self) -> String {
+        let fill = |url: String, (name, value): &(String, String)| url.replace(&format!("{{{name}}}"), value);
+        self.variables.iter().fold(self.url.clone(), fill)
+    }
+}
+
 /// Reasons to respond to a request before its operation is known.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Outside {

@@ -6,9 +6,7 @@ use counterpart_model::Contract;
 ///
 /// It can be written into a string literal, and axum takes no part of it for a parameter.
 pub(super) fn base_path(contract: &Contract) -> Option<String> {
-    let server = contract.servers.first()?;
-    let fill = |url: String, (name, value): &(String, String)| url.replace(&format!("{{{name}}}"), value);
-    path_of(&server.variables.iter().fold(server.url.clone(), fill))
+    path_of(&contract.servers.first()?.default_url())
 }
 
 fn path_of(url: &str) -> Option<String> {

@@ -2,14 +2,15 @@
 //! CustomResourceDefinitions, in build scripts and tools.
 //!
 //! The command `counterpart` writes a crate that you commit. With this library, a build script generates the same code
-//! during the build instead. Depend on the runtime, with a feature for each side that you use, and on this crate:
+//! during the build instead. Depend on the runtime, with a feature for each side that you use, and on this crate.
+//! They are not on crates.io, so replace `REPOSITORY` with the URL of Counterpart's git repository:
 //!
 //! ```toml
 //! [dependencies]
-//! counterpart = { version = "0.1", features = ["client", "reqwest", "server"] }
+//! counterpart = { git = "REPOSITORY", features = ["client", "reqwest", "server"] }
 //!
 //! [build-dependencies]
-//! counterpart-build = "0.1"
+//! counterpart-build = { git = "REPOSITORY" }
 //! ```
 //!
 //! Name the document in `build.rs`:

@@ -1,4 +1,4 @@
-//! Runtime of the gRPC crates that [Counterpart] generates from protocol buffers.
+//! Runtime of the gRPC crates that Counterpart generates from protocol buffers.
 //!
 //! Most protos use the module [`standard`], which a generated crate exports as `grpc`.
 //!
@@ -58,7 +58,6 @@
 //! }
 //! ```
 //!
-//! [Counterpart]: https://docs.rs/counterpart
 //! [tonic]: https://docs.rs/tonic
 
 #![warn(missing_docs)]

@@ -19,7 +19,7 @@ pub(super) const SILENCE: Duration = Duration::from_mins(20);
 const PAUSE: Duration = Duration::from_millis(500);
 
 /// Waits for a program, and kills it once it has written nothing to its log for as long as `limit`.
-pub(super) fn wait_unless_silent(mut program: Child, log: &Path, limit: Duration) -> io::Result<ResUse> {
+pub(super) fn wait_unless_silent(program: Child, log: &Path, limit: Duration) -> io::Result<ResUse> {
     let process = Pid::from_raw(program.id().cast_signed());
     let (running, ended) = mpsc::channel();
     let (usage, was_killed) = std::thread::scope(|scope| {

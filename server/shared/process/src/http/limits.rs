@@ -19,7 +19,7 @@ pub struct Limits {
     pub header_fields: usize,
     /// Maximum time until the header section has arrived.
     pub header_timeout: Duration,
-    /// Maximum time for the request body to arrive, and also for the operation to finish.
+    /// Maximum time for a request. Two seconds later, it is cancelled with 503.
     pub request_timeout: Duration,
     /// Maximum time that a shutdown waits for running requests.
     pub drain_timeout: Duration,

@@ -3,6 +3,7 @@
 //! `CONTRIBUTING.md` describes the tiers of tests.
 
 mod build;
+mod changes;
 mod part;
 mod report;
 mod schedule;
@@ -14,6 +15,7 @@ use std::ffi::OsString;
 use std::path::PathBuf;
 use std::time::Instant;
 
+use self::changes::State;
 pub(crate) use self::part::Part;
 use self::suite::{Kind, Suite};
 use crate::components;
@@ -43,7 +45,9 @@ pub(crate) type Variables = BTreeMap<&'static str, OsString>;
 pub(crate) fn run(arguments: &Arguments) -> Outcome {
     let begun = Instant::now();
     let variables = variables(arguments)?;
+    let sources = State::of_sources();
     let mut suites = build::test_programs()?;
+    let state = sources.with_programs(&suites);
     println!("built the workspace in {}", report::duration(begun.elapsed()));
 
     suites.retain(|suite| arguments.part.is_none_or(|part| part.contains(&suite.folder)));
@@ -51,8 +55,17 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     if arguments.filter.is_none() && arguments.part.is_none_or(|part| part == Part::Toolkit) {
         suites.extend(other_suites());
     }
+    let is_whole = arguments.part.is_none() && arguments.filter.is_none();
+    let may_skip = is_whole && !arguments.all;
+    let unaffected = if may_skip { state.take_unaffected(&State::last_passed(), &mut suites) } else { Vec::new() };
+
     let results = schedule::run_all(suites, arguments, &variables)?;
-    report::summarize(&results, begun.elapsed())
+    let spared = report::list_unaffected(&unaffected)?;
+    report::summarize(&results, spared, begun.elapsed())?;
+    if is_whole {
+        state.save_as_passed();
+    }
+    Ok(())
 }
 
 fn other_suites() -> [Suite; 3] {

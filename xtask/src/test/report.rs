@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::suite::SuiteResult;
+use super::suite::{Suite, SuiteResult};
 use crate::workspace::Outcome;
 
 pub(super) fn progress(result: &SuiteResult, number: usize, total: usize) {
@@ -16,8 +16,24 @@ pub(super) fn progress(result: &SuiteResult, number: usize, total: usize) {
     }
 }
 
-/// Lists skipped tests, prints the output of failed suites, and ends with the totals.
-pub(super) fn summarize(results: &[SuiteResult], elapsed: Duration) -> Outcome {
+/// Lists the suites that no change affects, and returns the number of their tests.
+pub(super) fn list_unaffected(suites: &[Suite]) -> Outcome<usize> {
+    if !suites.is_empty() {
+        println!("\nskipped, as only other systems have changed since they passed; run the command again for all:");
+    }
+    let mut total = 0;
+    for suite in suites {
+        let tests = suite.count_tests()?;
+        if tests > 0 {
+            println!("  {}: {tests} skipped", suite.name);
+        }
+        total += tests;
+    }
+    Ok(total)
+}
+
+/// Lists skipped tests, prints the output of failed suites, and ends with the totals. `unaffected` tests count as skipped.
+pub(super) fn summarize(results: &[SuiteResult], unaffected: usize, elapsed: Duration) -> Outcome {
     let skipped: usize = results.iter().map(|result| result.skipped.len()).sum();
     if skipped > 0 {
         println!("\nskipped; `cargo xtask test --all` runs these if it finds what they need:");
@@ -35,6 +51,7 @@ pub(super) fn summarize(results: &[SuiteResult], elapsed: Duration) -> Outcome {
 
     let passed: usize = results.iter().map(|result| result.passed).sum();
     let failed: usize = failures.iter().map(|result| result.failed).sum();
+    let skipped = skipped + unaffected;
     println!("\nfinished in {}\n{passed} passed, {failed} failed, {skipped} skipped", duration(elapsed));
     if !failures.is_empty() {
         let names: Vec<&str> = failures.iter().map(|failure| failure.name.as_str()).collect();

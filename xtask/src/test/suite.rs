@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 use super::build::WORKSPACE;
 use super::{Variables, watch};
 use crate::components;
-use crate::workspace::{cargo, processors, target};
+use crate::workspace::{self, Outcome, cargo, processors, target};
 
 #[derive(Debug)]
 pub(super) struct Suite {
@@ -77,6 +77,12 @@ impl Suite {
             result.passed = 1;
         }
         Ok(result)
+    }
+
+    /// The number of tests in a program, without running them.
+    pub(super) fn count_tests(&self) -> Outcome<usize> {
+        let Kind::Program(path) = &self.kind else { return Ok(0) };
+        Ok(workspace::output(Command::new(path).args(["--list", "--format=terse"]))?.lines().count())
     }
 
     /// The error is the variable of a missing component.

@@ -31,7 +31,6 @@ macro_rules! keywords {
         }
 
         impl Keyword {
-            #[cfg(test)]
             pub(super) const ALL: &[Self] = &[$(Self::$variant),*];
 
             pub(super) fn named(name: &str) -> Option<Self> {

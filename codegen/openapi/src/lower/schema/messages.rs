@@ -5,7 +5,7 @@ use super::facts::Facts;
 use super::keywords::Keyword;
 use super::type_set::TypeSet;
 use crate::lower::pattern::Failure;
-use counterpart_diagnostic::{Diagnostic, codes::lower as codes};
+use counterpart_diagnostic::{Diagnostic, codes::lower as codes, nearest_name};
 use counterpart_document::load::{Node, Version};
 
 impl<'a> SchemaReader<'a> {
@@ -51,8 +51,9 @@ impl<'a> SchemaReader<'a> {
             };
             let diagnostic =
                 Diagnostic::unsupported(codes::UNKNOWN_KEYWORD, format!("`{name}` is not a keyword of {of}"));
-            let help = match Keyword::named(name) {
-                Some(_) => "use OpenAPI 3.1, or remove the keyword".to_owned(),
+            let help = match nearest_name(name, Keyword::ALL.iter().map(|keyword| keyword.name())) {
+                _ if Keyword::named(name).is_some() => "use OpenAPI 3.1, or remove the keyword".to_owned(),
+                Some(meant) => format!("did you mean `{meant}`? If not, remove it, or rename it to `x-{name}`"),
                 None => format!("remove it, or rename it to `x-{name}` if another tool needs it"),
             };
             (diagnostic.help(help).unless_invisible(name), "ignored")

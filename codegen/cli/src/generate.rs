@@ -13,7 +13,7 @@ use crate::arguments::{Generate, InterfaceName};
 use crate::config::{self, Config, Paths};
 use crate::input::{self, Contract};
 use crate::runtime::RuntimeSource;
-use crate::{ExitStatus, report};
+use crate::{ExitStatus, report, shell};
 
 /// The crate to generate, decided by arguments and `counterpart.toml`.
 struct Target {
@@ -101,10 +101,11 @@ impl Target {
     fn write(&self, files: &[File]) -> std::io::Result<bool> {
         let done = write::write(&self.folder, files)?;
         let folder = self.folder.display();
-        anstream::eprintln!("`{folder}`: {} files written, {} unchanged", done.written.len(), done.unchanged);
+        let noun = if done.written.len() == 1 { "file" } else { "files" };
+        anstream::eprintln!("`{folder}`: {} {noun} written, {} unchanged", done.written.len(), done.unchanged);
         done.removed.iter().for_each(|path| anstream::eprintln!("removed {}", path.display()));
         if self.new_config.is_some() {
-            anstream::eprintln!("use it in your crate with `cargo add --path {folder}`");
+            anstream::eprintln!("use it in your crate with `cargo add --path {}`", shell::quoted(&folder.to_string()));
         }
         Ok(true)
     }
@@ -112,13 +113,8 @@ impl Target {
 
 /// The command line of this run without the flags that keep it from writing, quoted for a shell.
 fn writing_command(arguments: impl Iterator<Item = OsString>) -> String {
-    let mut command = "counterpart".to_owned();
-    for argument in arguments.filter(|argument| argument != "--check" && argument != "--dry-run") {
-        let text = argument.to_string_lossy();
-        let is_plain = !text.is_empty() && text.chars().all(|c| c.is_alphanumeric() || "-_./:=@+,".contains(c));
-        command += &if is_plain { format!(" {text}") } else { format!(" '{}'", text.replace('\'', r"'\''")) };
-    }
-    command
+    let kept = arguments.filter(|argument| argument != "--check" && argument != "--dry-run");
+    kept.fold("counterpart".to_owned(), |command, argument| command + " " + &shell::quoted(&argument.to_string_lossy()))
 }
 
 /// The options of this run, except the contract: the arguments, and else the saved ones.

@@ -26,6 +26,7 @@ mod path;
 mod publish;
 mod report;
 mod runtime;
+mod shell;
 
 use std::process::ExitCode;
 

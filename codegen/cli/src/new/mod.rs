@@ -21,7 +21,7 @@ use crate::config::{self, Config};
 use crate::generate::for_crate;
 use crate::input::Contract;
 use crate::runtime::RuntimeSource;
-use crate::{ExitStatus, report};
+use crate::{ExitStatus, report, shell};
 
 /// The document of a service that is created without one.
 const EXAMPLE: &str = include_str!("../../templates/service/openapi.yaml");
@@ -87,7 +87,11 @@ fn create_service(arguments: &New) -> Result<ExitStatus, String> {
     contract.check_free(folder).map_err(fault)?;
     write_project(folder, files).and_then(|()| contract.write(folder)).map_err(fault)?;
     format(folder);
-    anstream::eprintln!("created the service `{}`; next:\n  cd {}\n  {next}", service.name, folder.display());
+    anstream::eprintln!(
+        "created the service `{}`; next:\n  cd {}\n  {next}",
+        service.name,
+        shell::quoted(&folder.to_string_lossy())
+    );
     warn_of_local_runtime(arguments);
     report::print_losses(product);
     Ok(ExitStatus::Success)

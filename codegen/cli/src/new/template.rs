@@ -11,7 +11,7 @@ use counterpart_build::write::File;
 use super::{format, new_package, write_project};
 use crate::arguments::{Generate, Input, InterfaceName, New};
 use crate::runtime::RuntimeSource;
-use crate::{ExitStatus, generate};
+use crate::{ExitStatus, generate, shell};
 
 #[derive(Debug)]
 pub(crate) struct Template {
@@ -108,7 +108,11 @@ impl Template {
             return Ok(ExitStatus::Failure);
         }
         format(folder);
-        anstream::eprintln!("created `{name}`; next:\n  cd {}\n  {}", folder.display(), self.next);
+        anstream::eprintln!(
+            "created `{name}`; next:\n  cd {}\n  {}",
+            shell::quoted(&folder.to_string_lossy()),
+            self.next
+        );
         Ok(ExitStatus::Success)
     }
 }

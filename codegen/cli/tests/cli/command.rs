@@ -339,3 +339,16 @@ fn a_misspelt_keyword_is_not_just_to_be_removed() {
         assert!(printed.contains(&format!("help: {help}")), "{printed}");
     }
 }
+
+#[test]
+fn folders_in_printed_commands_are_quoted() {
+    let folder = folder("quoted-folders");
+    for (arguments, expected) in [
+        (["new", "My Service", "--from", "openapi.yaml"], "cd 'My Service'\n"),
+        (["new", "our plugins/cloud", "--template", "plugin"], "cd 'our plugins/cloud'\n"),
+        (["generate", "openapi.yaml", "--output", "our crates/api"], "cargo add --path 'our crates/api'`"),
+    ] {
+        let printed = text(&counterpart(&folder, &arguments));
+        assert!(printed.contains(expected), "{printed}");
+    }
+}

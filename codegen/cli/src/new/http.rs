@@ -16,6 +16,9 @@ const ROUTER: &str = "my_service_api::server::Router { my_service_api: self }";
 const MOUNT: &str = "axum::Router::from(self.into_service())";
 const URL: &str = "\"http://127.0.0.1:8080\"";
 
+/// The same URL in the README.
+const SERVES: &str = "serves http://127.0.0.1:8080";
+
 /// Files that differ only in names. They are those of a service `my-service` for the example document.
 const TEMPLATES: [(&str, &str); 11] = [
     (".dockerignore", DOCKERIGNORE),
@@ -49,6 +52,7 @@ pub(super) fn code(project: &Service, product: &Product) -> Result<Vec<File>, St
     if let Some(path) = product.contract.as_ref().and_then(base_path) {
         parts.push((MOUNT, format!("axum::Router::new().nest_service(\"{path}\", self.into_service())")));
         parts.push((URL, format!("\"http://127.0.0.1:8080{path}\"")));
+        parts.push((SERVES, format!("{SERVES}{path}")));
     }
     let fitting = TEMPLATES.iter().filter(|(_, template)| call.is_some() || !template.contains(CALL));
     let templates = fitting.map(|(path, text)| File { path: (*path).to_owned(), text: project.fill_in(text, &parts) });

@@ -249,6 +249,7 @@ fn a_new_service_is_at_the_path_of_its_server() {
     for (path, part) in [
         ("src/lib.rs", ".nest_service(\"/api/v1\", self.into_service())"),
         ("examples/client.rs", "\"http://127.0.0.1:8080/api/v1\""),
+        ("README.md", "serves http://127.0.0.1:8080/api/v1,"),
         ("Dockerfile", "CMD [\"/usr/local/bin/pets\"]"),
         (".dockerignore", "/target"),
     ] {

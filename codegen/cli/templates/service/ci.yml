@@ -8,5 +8,6 @@ jobs:
       - run: cargo fmt --check
       - run: cargo clippy --workspace --all-targets -- --deny warnings
       - run: cargo test --workspace
+      # The same source as that of the runtime in api/Cargo.toml; change both in an update.
       - run: cargo install counterpart-cli
       - run: counterpart generate --check --output api

@@ -1,7 +1,6 @@
 //! Compares the embedded checks with SpiceDB on random graphs.
 
 use std::collections::BTreeMap;
-use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -24,12 +23,13 @@ const WORLDS: u64 = 80;
 /// Checks with more steps are skipped, because SpiceDB might not finish them.
 const STEPS: u64 = 2000;
 
-/// SpiceDB 1.56 rarely stops responding to a check. The whole comparison takes about ten seconds otherwise.
-const PATIENCE: Duration = Duration::from_secs(90);
-const ATTEMPTS: usize = 3;
+/// SpiceDB 1.56 lets equal checks wait for each other, so two that enter a cycle at different objects can block for ever.
+/// That depends on timing, so the world is repeated. The patience grows with each attempt, in case the machine is busy.
+const PATIENCE: Duration = Duration::from_secs(5);
+const ATTEMPTS: u32 = 15;
 
 /// The numbers of compared results.
-#[derive(Debug, Default)]
+#[derive(Debug, Default, Clone)]
 struct Tally {
     /// Schemas, by whether both sides accept them.
     schemas: BTreeMap<&'static str, usize>,
@@ -57,45 +57,51 @@ fn parts(lines: &[String]) -> Vec<Question> {
 #[tokio::test]
 async fn spicedb_has_the_same_results() {
     let Some(program) = component("COUNTERPART_SPICEDB") else { return };
-    for _ in 0..ATTEMPTS {
-        if tokio::time::timeout(PATIENCE, compare_random_worlds(&program)).await.is_ok() {
-            return;
-        }
-        eprintln!("SpiceDB stopped responding; starting again with a new server");
-    }
-    panic!("SpiceDB stopped responding in {ATTEMPTS} attempts");
-}
-
-async fn compare_random_worlds(program: &Path) {
-    let mut server = Server::start(program).await;
+    let mut server = Server::start(&program).await;
     let mut tally = Tally::default();
     for seed in 0..WORLDS {
-        let mut random = Random::new(seed);
-        let types = draw::types(&mut random);
-        let (text, ours) = (types.to_string(), Schema::parse(&types.to_string()));
-        server.clear(&TYPES).await;
-        let theirs = server.schema(&text).await;
-        assert_eq!(ours.is_ok(), theirs.is_ok(), "seed {seed}: {ours:?}\n{theirs:?}\n{text}");
-        let Ok(schema) = ours else {
-            *tally.schemas.entry("refused").or_default() += 1;
-            continue;
+        let mut attempt = 0;
+        tally = loop {
+            attempt += 1;
+            assert!(attempt <= ATTEMPTS, "seed {seed}: SpiceDB stopped responding in {ATTEMPTS} attempts");
+            let comparison = compare_world(&mut server, seed, tally.clone());
+            if let Ok(tally) = tokio::time::timeout(PATIENCE * attempt, comparison).await {
+                break tally;
+            }
+            eprintln!("seed {seed}: SpiceDB stopped responding; repeating with a new server");
+            server = Server::start(&program).await;
         };
-        *tally.schemas.entry("taken").or_default() += 1;
-        if mixes_up(&types) {
-            *tally.schemas.entry("mixed up").or_default() += 1;
-            continue;
-        }
-        let mut world = draw::fill(&mut random, types);
-        let mut graph = Graph::new(Arc::new(schema));
-        write(&mut server, &mut random, &mut world, &mut graph, &mut tally).await;
-        compare(&mut server, &mut random, &world, &graph, &mut tally).await;
-        delete(&mut server, &mut world, &mut graph).await;
-        compare(&mut server, &mut random, &world, &graph, &mut tally).await;
     }
     println!("{tally:?}");
     assert!(tally.denied_early * 5 < tally.same[&Answer::Deep], "{tally:?}");
     let enough = |answer| tally.same.get(&answer).is_some_and(|count| *count > 100);
     assert!(enough(Answer::Yes) && enough(Answer::No) && enough(Answer::Deep), "{tally:?}");
+}
+
+/// Returns the tally with the results of one random schema and graph added.
+async fn compare_world(server: &mut Server, seed: u64, mut tally: Tally) -> Tally {
+    let mut random = Random::new(seed);
+    let types = draw::types(&mut random);
+    let (text, ours) = (types.to_string(), Schema::parse(&types.to_string()));
+    server.clear(&TYPES).await;
+    let theirs = server.schema(&text).await;
+    assert_eq!(ours.is_ok(), theirs.is_ok(), "seed {seed}: {ours:?}\n{theirs:?}\n{text}");
+    let Ok(schema) = ours else {
+        *tally.schemas.entry("refused").or_default() += 1;
+        return tally;
+    };
+    *tally.schemas.entry("taken").or_default() += 1;
+    if mixes_up(&types) {
+        *tally.schemas.entry("mixed up").or_default() += 1;
+        return tally;
+    }
+    let mut world = draw::fill(&mut random, types);
+    let mut graph = Graph::new(Arc::new(schema));
+    write(server, &mut random, &mut world, &mut graph, &mut tally).await;
+    compare(server, &mut random, &world, &graph, &mut tally).await;
+    delete(server, &mut world, &mut graph).await;
+    compare(server, &mut random, &world, &graph, &mut tally).await;
+    tally
 }
 
 /// Writes the relationships to both sides, and then tries further ones that are mostly invalid.

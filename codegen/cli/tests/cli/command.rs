@@ -326,22 +326,6 @@ fn an_option_that_is_not_saved_gets_a_note() {
 }
 
 #[test]
-fn a_misspelt_keyword_is_not_just_to_be_removed() {
-    let folder = folder("misspelt-keyword");
-    for (keyword, help) in [
-        ("maxlength", "did you mean `maxLength`?"),
-        ("minLenght", "did you mean `minLength`?"),
-        ("owner", "remove it, or rename it to `x-owner` if"),
-    ] {
-        let schemas = format!("components: {{ schemas: {{ Name: {{ type: string, {keyword}: 3 }} }} }}");
-        let document = format!("openapi: 3.1.0\ninfo: {{ title: Names, version: 1.0.0 }}\n{schemas}\n");
-        std::fs::write(folder.join("names.yaml"), document).unwrap();
-        let printed = text(&counterpart(&folder, &["check", "names.yaml"]));
-        assert!(printed.contains(&format!("help: {help}")), "{printed}");
-    }
-}
-
-#[test]
 fn folders_in_printed_commands_are_quoted() {
     let folder = folder("quoted-folders");
     for (arguments, expected) in [

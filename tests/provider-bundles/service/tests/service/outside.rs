@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use counterpart_service_tests::{UNKNOWN, World, bundle, check_problem};
 use counterpart_test_http::{HttpMessage, exchange};
-use counterpart_test_support::wait::PATIENCE;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
 
@@ -76,7 +75,8 @@ async fn after_a_denial_the_connection_is_closed_without_reading_the_body() {
         let answer = answer_of(&mut stream).await;
         assert_eq!(answer.status(), status, "{method} {path}: nothing was waited for");
         assert_eq!(answer.header("connection"), Some("close"), "{method} {path}");
-        assert!(is_closed(&mut stream, PATIENCE).await, "{method} {path}");
+        // Shorter than the timeouts of the server, which would close the connection in any case.
+        assert!(is_closed(&mut stream, Duration::from_secs(8)).await, "{method} {path}");
     }
 }
 

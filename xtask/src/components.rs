@@ -51,6 +51,13 @@ pub(crate) const ALL: &[Component] = &[
         program: None,
         needs: "a folder with `client` and `server`, from `go install google.golang.org/grpc/interop/{client,server}@v1.86.0`",
     },
+    Component { name: "helm", variable: "COUNTERPART_HELM", program: Some("helm"), needs: "Helm 3 or later" },
+    Component {
+        name: "an OpenID Connect issuer",
+        variable: "COUNTERPART_OIDC_PROVIDER",
+        program: None,
+        needs: "a folder in which `npm install oidc-provider` has run, and Node.js",
+    },
     Component {
         name: "etcd",
         variable: "COUNTERPART_ETCD",

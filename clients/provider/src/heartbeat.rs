@@ -2,10 +2,10 @@
 
 use crate::provider::read_config;
 use crate::{Error, Provider};
-use hub::client::Client;
-use hub::counterpart::client::ReqwestTransport;
-use hub::operations::HeartbeatProviderRequest;
-use hub::types::{Heartbeat, ProviderName};
+use hub_v2::client::Client;
+use hub_v2::counterpart::client::ReqwestTransport;
+use hub_v2::operations::HeartbeatProviderRequest;
+use hub_v2::types::{Heartbeat, ProviderName};
 use secrecy::ExposeSecret;
 use std::time::Duration;
 use tokio::time::{sleep, timeout};

@@ -2,7 +2,7 @@
 
 use crate::control_plane::{Account, Scope};
 use crate::{Program, Relay, external};
-use counterpart_hub::{AddressPolicy, RunningServer, Settings, start};
+use counterpart_hub::{AddressPolicy, Options, RunningServer, Settings, start_with};
 use counterpart_identity::{ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, mint};
 use counterpart_plane::Plane;
 use counterpart_process::{Limits, LogFormat};
@@ -52,6 +52,8 @@ pub struct World {
     pub folder: TempDir,
     /// For the next [`restart`](Self::restart).
     pub request_timeout: Duration,
+    /// For the next [`restart`](Self::restart).
+    pub options: Options,
     /// The hub knows no certificate authority to put into the kubeconfigs of providers, so they need a relay too.
     provider_relay: Relay,
     client: Client<HttpConnector, String>,
@@ -95,6 +97,7 @@ impl World {
             kubeconfig,
             folder,
             request_timeout: Duration::from_mins(1),
+            options: Options::default(),
             provider_relay: Relay::start(text).await,
             // The hub closes a connection whose request it has not read completely, so none is used twice.
             client: Client::builder(TokioExecutor::new()).pool_max_idle_per_host(0).build_http(),
@@ -154,7 +157,7 @@ impl World {
             log: LogFormat::Text,
             limits,
         };
-        let server = start(settings).await.unwrap();
+        let server = start_with(settings, self.options.clone()).await.unwrap();
         self.url = format!("http://{}", server.address());
         self.server = Some(server);
     }

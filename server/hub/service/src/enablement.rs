@@ -3,7 +3,7 @@
 use crate::catalogue::{Catalogue, Listing, Loading};
 use crate::platform::PROVIDERS;
 use counterpart_hub_protocol::kinds::{APIBinding, APIExport, BindingClaim, ClaimState};
-use hub::types::{AcceptedClaim, EnabledProvider, EnablementState as State, PermissionClaim, ProviderName};
+use hub_v2::types::{AcceptedClaim, EnabledProvider, EnablementState as State, PermissionClaim, ProviderName};
 use hub_crds::catalog_entry::CatalogEntrySpecApiExportPermissionClaim as DeclaredClaim;
 use kube::ResourceExt;
 use serde_json::json;
@@ -122,6 +122,8 @@ impl Enabled {
             binding_name: self.binding.name_any(),
             state,
             message: message.filter(|message| !message.is_empty()),
+            accepted_claims: Vec::new(),
+            undecided_claims: Vec::new(),
             rejected_claims: rejected.collect(),
         })
     }

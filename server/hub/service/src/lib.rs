@@ -7,10 +7,13 @@
 //! | `platform` | creates the workspaces and kinds that all others need |
 //! | `provision` | gives each provider a workspace and a kubeconfig |
 //! | `catalogue` | knows all providers, and whether they are ready |
+//! | `claims` | completes the permission claims on kinds of other providers |
 //! | `enablement`, `tenants` | add the API of a provider to a tenant's workspace |
 //! | `proxy` | passes requests on to providers |
 //! | `mcp` | offers the tools of all providers of a workspace as one MCP server |
 //! | `portal` | serves the page for tenants |
+//! | `sign_in` | gets their tokens from an OpenID Connect issuer |
+//! | `monitor` | reports readiness and metrics |
 //! | `leader` | elects the replica that runs the controllers |
 //! | `handlers` | implements the operations of the contract with all of these |
 //!
@@ -27,23 +30,27 @@
 
 mod catalogue;
 pub mod command;
+mod claims;
 mod enablement;
 mod handlers;
 mod leader;
 mod mcp;
+mod monitor;
 mod platform;
 mod portal;
 mod provider_tokens;
 mod provision;
 mod proxy;
+mod public_address;
 mod recent;
 mod serve;
 pub mod settings;
+mod sign_in;
 mod signing_keys;
 mod tenants;
 
 pub use self::catalogue::AddressPolicy;
 pub use self::platform::connect;
 pub use self::provision::{Provisioner, provider_kubeconfig};
-pub use self::serve::{RunningServer, start};
-pub use self::settings::Settings;
+pub use self::serve::{RunningServer, start, start_with};
+pub use self::settings::{Options, Settings};

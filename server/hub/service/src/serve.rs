@@ -1,24 +1,24 @@
 //! Composes the hub from its settings, and starts it.
 
 use crate::catalogue::{Catalogue, publish, watch_entries, watch_providers};
+use crate::claims::complete_claims;
 use crate::handlers::Handlers;
 use crate::leader::Candidate;
 use crate::platform::{connect, install};
 use crate::provision::Provisioner;
 use crate::proxy::Front;
-use crate::settings::Settings;
-use counterpart::server::Options;
+use crate::settings::{Options, Settings};
 use counterpart_hub_protocol::ControlPlane;
 use counterpart_identity::TokenVerifier;
 use counterpart_process::{ApiDocument, Application, Failure, HttpServer, Metrics, Probe};
-use futures::future::join;
+use futures::future::join3;
 use std::net::SocketAddr;
 use std::time::Duration;
 use tokio::net::TcpListener;
 use tokio::task::JoinSet;
 
 /// The document that clients are written against: the contract with all shorthands expanded.
-const DOCUMENT: &str = include_str!("../../../../generated/hub/openapi.json");
+const DOCUMENT: &str = include_str!("../../../../generated/hub-v2/openapi.json");
 const RETRY_INTERVAL: Duration = Duration::from_secs(2);
 
 /// A hub that accepts requests until it is [stopped](Self::stop).
@@ -50,18 +50,24 @@ impl RunningServer {
 /// Starts a hub. It accepts requests when this returns, even if the control plane does not respond yet. `/readyz` tells
 /// when the catalogue is complete.
 pub async fn start(settings: Settings) -> Result<RunningServer, Failure> {
+    start_with(settings, Options::default()).await
+}
+
+/// Like [`start`], with further settings.
+pub async fn start_with(settings: Settings, options: Options) -> Result<RunningServer, Failure> {
     let plane = connect(&settings.kubeconfig).await?;
-    let verifier = TokenVerifier::open_for(settings.keys, settings.expected, settings.principal_type)?;
+    let verifier =
+        TokenVerifier::open_for(settings.keys.clone(), settings.expected.clone(), settings.principal_type.clone())?;
     let listener = TcpListener::bind(&*settings.listen).await;
     let listener =
         listener.map_err(|error| Failure::new(format!("cannot listen on {:?}: {error}", settings.listen)))?;
     let address = listener.local_addr()?;
-    let catalogue = Catalogue::new(settings.provider_hosts);
-    let mut options = Options::default();
-    options.deadline = Some(settings.limits.request_timeout);
-    let handlers = Handlers::new(plane.clone(), catalogue.clone(), settings.limits.request_timeout)?;
+    let catalogue = Catalogue::new(settings.provider_hosts.clone());
+    let handlers = Handlers::new(plane.clone(), catalogue.clone(), verifier.clone(), &settings, &options)?;
+    let front = Front::new(handlers.into_service(verifier.clone(), &settings, &options), &settings, &options);
+    let provisioner = Provisioner::new(plane.clone(), settings.provider_server_url).with_options(&options).await?;
     let application = Application {
-        service: Front(handlers.into_service(verifier.clone(), options)),
+        service: front,
         document: ApiDocument::new(DOCUMENT)?,
         probe: CatalogueProbe(catalogue.clone()),
         metrics: Metrics::new(|_| {}),
@@ -70,23 +76,27 @@ pub async fn start(settings: Settings) -> Result<RunningServer, Failure> {
     let mut background = JoinSet::new();
     background.spawn(verifier.watch());
     let candidate = Candidate::new(&plane);
-    background.spawn(control(plane, catalogue, candidate.clone(), settings.provider_server_url));
+    background.spawn(control(plane, catalogue, candidate.clone(), provisioner));
     tracing::info!(%address, "listening");
     Ok(RunningServer { address, http: HttpServer::start(listener, application), background, candidate })
 }
 
 /// Works on the control plane, after everything that all providers need has been created.
-async fn control(plane: ControlPlane, catalogue: Catalogue, candidate: Candidate, provider_server_url: Option<String>) {
+async fn control(plane: ControlPlane, catalogue: Catalogue, candidate: Candidate, provisioner: Provisioner) {
     while let Err(failure) = install(&plane).await {
         tracing::warn!(%failure, "the platform is not complete yet");
         tokio::time::sleep(RETRY_INTERVAL).await;
     }
     tracing::info!("the platform is complete");
-    let provisioner = Provisioner::new(plane.clone(), provider_server_url);
+    let work_of_leader = || {
+        let (statuses, claims) =
+            (publish(plane.clone(), catalogue.clone()), complete_claims(plane.clone(), catalogue.clone()));
+        join3(provisioner.clone().run(), statuses, claims)
+    };
     tokio::join!(
         watch_providers(plane.clone(), catalogue.clone()),
         watch_entries(plane.clone(), catalogue.clone()),
-        Box::pin(candidate.lead(|| join(provisioner.clone().run(), publish(plane.clone(), catalogue.clone())))),
+        Box::pin(candidate.lead(work_of_leader)),
     );
 }
 

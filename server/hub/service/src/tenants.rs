@@ -9,7 +9,7 @@ use counterpart::server::Caller;
 use counterpart_hub_protocol::kinds::Workspace;
 use counterpart_hub_protocol::token::Tenant;
 use counterpart_hub_protocol::{ControlPlane, if_found};
-use hub::types::WorkspaceName;
+use hub_v2::types::WorkspaceName;
 use k8s_openapi::api::rbac::v1::ClusterRoleBinding;
 use kube::api::ListParams;
 use std::time::Duration;

@@ -2,17 +2,25 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod access;
+mod bootstrap;
 mod browser;
 mod catalogue;
-mod deletion;
-mod mcp;
-mod portal;
-mod replicas;
-mod sdk;
-mod template;
-
+mod charts;
 mod converge;
+mod deletion;
+mod delivery;
 mod enablement;
+mod forwarding;
+mod lifecycle;
+mod mcp;
 mod pairs;
+mod portal;
 mod provision;
 mod proxies;
+mod replicas;
+mod resilience;
+mod sdk;
+mod shards;
+mod sign_in;
+mod template;

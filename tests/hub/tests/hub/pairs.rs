@@ -4,7 +4,7 @@ use counterpart_hub_tests::{
     Backend, ENTRIES, ProviderAccess, Reply, Trouble, World, catalogue_entry, eventually, token,
 };
 use http::{Method, Request};
-use hub::TAXONOMY;
+use hub_v2::TAXONOMY;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 

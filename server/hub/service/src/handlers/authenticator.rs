@@ -3,7 +3,7 @@
 use crate::signing_keys::SigningKeys;
 use counterpart::server::{Caller, Failure, SecurityRequirement, Token, Unauthenticated};
 use counterpart_identity::TokenVerifier;
-use hub::server::{Authenticator, Credentials};
+use hub_v2::server::{Authenticator, Credentials};
 
 /// Verifies the tokens of users and pages. Those of providers are verified together with their access.
 pub(super) struct HubAuthenticator {

@@ -9,16 +9,16 @@ use counterpart_hub_protocol::kinds::{
     APIBinding, APIBindingSpec, APIExport, BindingClaim, BindingReference, ExportReference,
 };
 use counterpart_hub_protocol::token::Tenant;
-use hub::operations::{
+use hub_v2::operations::{
     DisableProviderError, DisableProviderRequest, DisableProviderResponse, EnableProviderError, EnableProviderRequest,
     EnableProviderResponse, ListEnabledProvidersError, ListEnabledProvidersRequest, ListEnabledProvidersResponse,
 };
-use hub::problem::{
+use hub_v2::problem::{
     BindingNameTaken, ClaimNotDeclared, DependenciesMissing, DisableInProgress, Internal, NotAProviderBinding,
     ProviderHasNoExport, ProviderNotProvisioned, RequiredByOthers,
 };
-use hub::server::Enablement;
-use hub::types::{EnabledProviderList, EnablementState as State};
+use hub_v2::server::Enablement;
+use hub_v2::types::{EnabledProviderList, EnablementState as State};
 use kube::ResourceExt;
 use kube::api::{DeleteParams, Patch, PatchParams, PostParams, Preconditions};
 use serde_json::json;
@@ -39,10 +39,10 @@ impl Enablement for Handlers {
         call: Call,
         request: ListEnabledProvidersRequest,
     ) -> Result<ListEnabledProvidersResponse, Failure<ListEnabledProvidersError>> {
-        let headers = (&*request.x_kedge_org, &*request.x_kedge_workspace);
+        let headers = (request.x_kedge_org.as_deref(), request.x_kedge_workspace.as_deref());
         let tenant = self.tenant(&call, headers, (&request.org, &request.ws)).await?;
         let items = self.bindings(&tenant).await?.enabled.iter().filter_map(Enabled::to_response).collect();
-        Ok(ListEnabledProvidersResponse::Ok(EnabledProviderList { items }))
+        Ok(ListEnabledProvidersResponse::Ok(EnabledProviderList { items, may_enable: true, may_disable: true, usable: Vec::new() }))
     }
 
     async fn enable_provider(
@@ -50,7 +50,7 @@ impl Enablement for Handlers {
         call: Call,
         request: EnableProviderRequest,
     ) -> Result<EnableProviderResponse, EnableFailure> {
-        let headers = (&*request.x_kedge_org, &*request.x_kedge_workspace);
+        let headers = (request.x_kedge_org.as_deref(), request.x_kedge_workspace.as_deref());
         let tenant = self.tenant(&call, headers, (&request.org, &request.ws)).await?;
         let provider = self.catalogue.find(request.name.as_str()).map_err(loading)?.ok_or_else(provider_not_found)?;
         let claims = self.claims(&provider, &request).await?;
@@ -75,7 +75,7 @@ impl Enablement for Handlers {
         call: Call,
         request: DisableProviderRequest,
     ) -> Result<DisableProviderResponse, Failure<DisableProviderError>> {
-        let headers = (&*request.x_kedge_org, &*request.x_kedge_workspace);
+        let headers = (request.x_kedge_org.as_deref(), request.x_kedge_workspace.as_deref());
         let tenant = self.tenant(&call, headers, (&request.org, &request.ws)).await?;
         let bindings = self.bindings(&tenant).await?;
         let Some(own) = bindings.of_provider(&request.name) else {
@@ -111,7 +111,7 @@ impl Handlers {
     ) -> Result<Vec<BindingClaim>, EnableFailure> {
         let export = provider.entry.spec.api_export.as_ref();
         let export = export.ok_or_else(|| ProviderHasNoExport::new("the provider has no API to enable"))?;
-        let (declared, accepted) = (declared_claims(provider), request.body.accepted_claims());
+        let (declared, accepted) = (declared_claims(provider), request.body.as_ref().map(|body| body.accepted_claims()).unwrap_or_default());
         let is_declared = |group: &str, resource: &str| {
             declared.iter().any(|claim| claim.group() == group && claim.resource == resource)
         };

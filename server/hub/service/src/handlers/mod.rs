@@ -1,27 +1,32 @@
 //! The operations of the contract.
 
+mod access;
 mod authenticator;
 mod enablement;
 mod providers;
 mod proxies;
+mod sign_in;
 mod tools;
+mod workspaces;
 
 use crate::catalogue::{Catalogue, Loading};
 use crate::enablement::Bindings;
-use crate::mcp::Upstreams;
+use crate::mcp::Gateway;
 use crate::provider_tokens::ProviderTokens;
 use crate::proxy::Forwarder;
+use crate::public_address::PublicAddress;
+use crate::settings::{Options, Settings};
+use crate::sign_in::SignInFlow;
 use crate::signing_keys::SigningKeys;
 use crate::tenants::{TenantName, Tenants};
-use counterpart::server::{Call, Failure, Options, Service};
+use counterpart::server::{Call, Failure, Service};
 use counterpart_hub_protocol::token::Tenant;
 use counterpart_hub_protocol::{ControlPlane, is_unavailable};
 use counterpart_identity::TokenVerifier;
-use hub::problem::{ControlPlaneUnavailable, NotAMember, ProviderNotFound, TenantMismatch};
-use hub::server::Router;
-use hub::types::WorkspaceName;
+use hub_v2::problem::{ControlPlaneUnavailable, NotAMember, ProviderNotFound, TenantMismatch};
+use hub_v2::server::Router;
+use hub_v2::types::WorkspaceName;
 use kube::api::ListParams;
-use std::time::Duration;
 
 #[derive(Clone)]
 pub(crate) struct Handlers {
@@ -31,29 +36,41 @@ pub(crate) struct Handlers {
     provider_tokens: ProviderTokens,
     keys: SigningKeys,
     forwarder: Forwarder,
-    upstreams: Upstreams,
+    mcp: Gateway,
+    sign_in: SignInFlow,
+    public_address: PublicAddress,
 }
 
 impl Handlers {
-    /// `timeout` is the time that an operation may take.
-    pub(crate) fn new(plane: ControlPlane, catalogue: Catalogue, timeout: Duration) -> reqwest::Result<Self> {
-        // The rest of the time is left for reporting that a provider has timed out.
-        let provider_timeout = timeout * 4 / 5;
+    pub(crate) fn new(
+        plane: ControlPlane,
+        catalogue: Catalogue,
+        verifier: TokenVerifier,
+        settings: &Settings,
+        options: &Options,
+    ) -> Result<Self, counterpart_process::Failure> {
         let keys = SigningKeys::new(plane.clone());
+        let forwarder = Forwarder::new(settings, options)?;
         Ok(Self {
             tenants: Tenants::new(plane.clone()),
             provider_tokens: ProviderTokens::new(plane.clone()),
-            forwarder: Forwarder::new(provider_timeout),
-            upstreams: Upstreams::new(catalogue.clone(), keys.clone(), provider_timeout)?,
+            mcp: Gateway::new(catalogue.clone(), keys.clone(), &forwarder, settings, options)?,
+            sign_in: SignInFlow::new(settings, options, verifier)?,
+            public_address: PublicAddress::new(options.public_url.clone()),
+            forwarder,
             keys,
             plane,
             catalogue,
         })
     }
 
-    pub(crate) fn into_service(self, verifier: TokenVerifier, options: Options) -> Service {
+    pub(crate) fn into_service(self, verifier: TokenVerifier, settings: &Settings, _: &Options) -> Service {
+        let mut options = counterpart::server::Options::default();
+        options.deadline = Some(settings.limits.request_timeout);
         let router = Router {
             authenticator: authenticator::HubAuthenticator { verifier, keys: self.keys.clone() },
+            sign_in: self.clone(),
+            workspaces: self.clone(),
             providers: self.clone(),
             enablement: self.clone(),
             proxies: self.clone(),
@@ -66,10 +83,10 @@ impl Handlers {
     async fn tenant<E: From<TenantMismatch> + From<NotAMember> + From<ControlPlaneUnavailable>>(
         &self,
         call: &Call,
-        headers: (&str, &str),
+        headers: (Option<&str>, Option<&str>),
         (org, workspace): (&WorkspaceName, &WorkspaceName),
     ) -> Result<Tenant, Failure<E>> {
-        if headers != (org.as_str(), workspace.as_str()) {
+        if headers.0.is_some_and(|own| own != org.as_str()) || headers.1.is_some_and(|own| own != workspace.as_str()) {
             let detail = "`X-Kedge-Org` and `X-Kedge-Workspace` must equal the names in the path";
             return Err(Failure::Problem(TenantMismatch::new(detail).into()));
         }

@@ -7,13 +7,13 @@ use crate::enablement::declared_claims;
 use crate::provider_tokens::Access;
 use counterpart::DateTime;
 use counterpart::server::{Call, Failure};
-use hub::operations::{
+use hub_v2::operations::{
     HeartbeatProviderError, HeartbeatProviderRequest, HeartbeatProviderResponse, ListProvidersError,
     ListProvidersRequest, ListProvidersResponse,
 };
-use hub::problem::{NotThisProvider, Unauthenticated};
-use hub::server::Providers;
-use hub::types::{Heartbeat, HeartbeatReceipt, PermissionClaim, Provider, ProviderList, ProviderName, ProviderPage};
+use hub_v2::problem::{NotThisProvider, Unauthenticated};
+use hub_v2::server::Providers;
+use hub_v2::types::{Heartbeat, HeartbeatReceipt, PermissionClaim, Provider, ProviderList, ProviderName, ProviderPage};
 use hub_crds::CatalogEntry;
 use kube::api::{Patch, PatchParams};
 use serde_json::json;

@@ -1,28 +1,22 @@
 //! User interfaces and backends of providers. [`proxy`](crate::proxy) describes the way of a request.
 
-use super::{Handlers, failure, loading, not_a_member, provider_not_found};
+use super::{Handlers, provider_not_found};
 use crate::catalogue::Listing;
-use crate::proxy::{ForwardError, Identity, Passage};
-use crate::tenants::TenantName;
+use crate::proxy::{ForwardError, Passage};
 use axum::body::Body;
 use counterpart::server::{Call, Failure, Internal};
-use counterpart_hub_protocol::token::Claims;
 use http::{HeaderMap, Response};
-use hub::operations::{
+use hub_v2::operations::{
     CreatePageTokenError, CreatePageTokenRequest, CreatePageTokenResponse, ProxyProviderBackendError,
     ProxyProviderBackendRequest, ProxyProviderBackendResponse, ProxyProviderUiError, ProxyProviderUiRequest,
     ProxyProviderUiResponse,
 };
-use hub::problem::{
-    ProviderHasNoBackend, ProviderHasNoUi, ProviderNotReady, ProviderTimedOut, ProviderUnreachable, Unauthenticated,
+use hub_v2::problem::{
+    ProviderHasNoBackend, ProviderHasNoUi, ProviderNotReady, ProviderTimedOut, ProviderUnreachable,
 };
-use hub::server::Proxies;
-use hub::types::PageToken;
-use std::time::Duration;
+use hub_v2::server::Proxies;
 
 const UNREACHABLE: &str = "the connection to the provider failed";
-/// The portal renews the token of an open page after half of this time.
-const PAGE_TOKEN_LIFETIME: Duration = Duration::from_mins(5);
 
 impl Proxies for Handlers {
     async fn create_page_token(
@@ -30,12 +24,7 @@ impl Proxies for Handlers {
         call: Call,
         request: CreatePageTokenRequest,
     ) -> Result<CreatePageTokenResponse, Failure<CreatePageTokenError>> {
-        let headers = (&*request.x_kedge_org, &*request.x_kedge_workspace);
-        let tenant = self.tenant(&call, headers, (&request.org, &request.ws)).await?;
-        let provider = self.catalogue.find(request.name.as_str()).map_err(loading)?.ok_or_else(provider_not_found)?;
-        let claims = Claims::new(call.caller().subject(), &provider.name, Some(tenant), PAGE_TOKEN_LIFETIME);
-        let token = self.keys.for_pages().await.map_err(failure)?.sign(&claims);
-        Ok(CreatePageTokenResponse::Ok(PageToken { token, expires_in: PAGE_TOKEN_LIFETIME.as_secs() }))
+        self.page_token(&call, &request).await.map(CreatePageTokenResponse::Ok)
     }
 
     async fn proxy_provider_ui(
@@ -66,7 +55,7 @@ impl Proxies for Handlers {
         let backend = listing.entry.spec.backend.as_ref();
         let backend = backend.ok_or_else(|| ProviderHasNoBackend::new("the provider has no backend"))?;
         self.require_ready(&listing)?;
-        let identity = match self.identity(&call, &listing).await? {
+        let identity = match self.backend_identity(&call, &listing).await? {
             Some(identity) => identity.headers(&listing, &self.keys).await?,
             None => HeaderMap::new(),
         };
@@ -85,32 +74,6 @@ impl Handlers {
     fn require_ready(&self, listing: &Listing) -> Result<(), ProviderNotReady> {
         let readiness = self.catalogue.readiness(&listing.entry);
         if readiness.is_ready { Ok(()) } else { Err(ProviderNotReady::new(readiness.message)) }
-    }
-
-    /// The caller with the workspace that the request or its page token names; `None` for a request without a token.
-    async fn identity(
-        &self,
-        call: &Call,
-        provider: &Listing,
-    ) -> Result<Option<Identity>, Failure<ProxyProviderBackendError>> {
-        let header = |name: &str| call.headers().get(name).map(|value| value.to_str().unwrap_or_default());
-        let names = match call.caller().get::<Claims>() {
-            Some(page) if page.provider != provider.name => {
-                return Err(Unauthenticated::new("the page token is for another provider").into());
-            }
-            Some(page) => page.tenant.as_ref().map(|tenant| (&*tenant.org, &*tenant.workspace)).unzip(),
-            None => (header("x-kedge-org"), header("x-kedge-workspace")),
-        };
-        let tenant = match names {
-            (None, None) if call.caller().is_anonymous() => return Ok(None),
-            (None, None) => None,
-            (Some(org), Some(workspace)) if !call.caller().is_anonymous() => {
-                let name = TenantName::parse(org, workspace).ok_or_else(not_a_member)?;
-                Some(self.tenants.find_recent(call.caller(), &name).await?.ok_or_else(not_a_member)?)
-            }
-            _ => return Err(not_a_member().into()),
-        };
-        Ok(Some(Identity { user: call.caller().subject().to_owned(), tenant }))
     }
 
     /// Sends the original request to a provider.

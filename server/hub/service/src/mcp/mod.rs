@@ -8,16 +8,14 @@
 
 mod upstream;
 
-pub(crate) use self::upstream::Upstreams;
-
-use self::upstream::Offer;
+use self::upstream::{Offer, Upstreams};
 use crate::catalogue::Listing;
 use crate::proxy::Identity;
 use axum::body::Body;
 use counterpart::JsonObject;
 use counterpart::server::Internal;
 use http::{HeaderMap, Request, StatusCode};
-use hub::types::McpServer;
+use hub_v2::types::McpServer;
 use rmcp::model::{
     CallToolRequestParams, CallToolResponse, Implementation, ListToolsResult, PaginatedRequestParams,
     ServerCapabilities, ServerConfig, Tool,
@@ -30,6 +28,23 @@ use serde_json::Value;
 use std::sync::Arc;
 
 const SEPARATOR: &str = "__";
+
+#[derive(Clone)]
+pub(crate) struct Gateway {
+    pub(crate) upstreams: Upstreams,
+}
+
+impl Gateway {
+    pub(crate) fn new(
+        catalogue: crate::catalogue::Catalogue,
+        keys: crate::signing_keys::SigningKeys,
+        forwarder: &crate::proxy::Forwarder,
+        _: &crate::Settings,
+        _: &crate::Options,
+    ) -> Result<Self, counterpart_process::Failure> {
+        Ok(Self { upstreams: Upstreams::new(catalogue, keys, forwarder.timeout())? })
+    }
+}
 
 /// The outcome of a message.
 pub(crate) enum McpReply {

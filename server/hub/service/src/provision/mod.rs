@@ -61,6 +61,10 @@ impl Provisioner {
         Self { plane, server_url }
     }
 
+    pub(crate) async fn with_options(self, _: &crate::Options) -> Result<Self, counterpart_process::Failure> {
+        Ok(self)
+    }
+
     /// Reconciles all objects whenever they change. Runs until the future is dropped.
     pub(crate) async fn run(self) {
         let controller = Controller::new(self.objects(), watcher::Config::default())

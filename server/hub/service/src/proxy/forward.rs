@@ -30,11 +30,16 @@ pub(crate) struct Forwarder {
 }
 
 impl Forwarder {
-    pub(crate) fn new(timeout: Duration) -> Self {
+    pub(crate) fn new(settings: &crate::Settings, _: &crate::Options) -> Result<Self, counterpart_process::Failure> {
+        let timeout = settings.limits.request_timeout * 4 / 5;
         let mut connector = HttpConnector::new();
         connector.set_connect_timeout(Some(CONNECT_TIMEOUT));
         connector.set_nodelay(true);
-        Self { client: Client::builder(TokioExecutor::new()).build(connector), timeout }
+        Ok(Self { client: Client::builder(TokioExecutor::new()).build(connector), timeout })
+    }
+
+    pub(crate) fn timeout(&self) -> Duration {
+        self.timeout
     }
 
     pub(crate) async fn is_healthy(&self, url: Uri) -> bool {

@@ -18,7 +18,7 @@ const BACKEND: &str = "/services/providers/";
 
 /// Handles all requests: those for the portal, for providers, and for the other operations.
 #[derive(Debug)]
-pub(crate) struct Front(pub(crate) Service);
+pub(crate) struct Front(Service);
 
 impl Operations for Front {
     async fn handle(&self, request: Request<Body>) -> Response<Body> {
@@ -41,6 +41,10 @@ impl Operations for Front {
 }
 
 impl Front {
+    pub(crate) fn new(service: Service, _: &crate::Settings, _: &crate::Options) -> Self {
+        Self(service)
+    }
+
     async fn pass_on(&self, request: Request<Body>, target: (Method, Uri)) -> Response<Body> {
         let mut inner = Request::new(Body::empty());
         (*inner.method_mut(), *inner.uri_mut()) = target;

@@ -50,4 +50,44 @@ pub(crate) struct ServeFlags {
     /// Format of the log on standard error: `text` or `json` [default: text]
     #[arg(long, env = "COUNTERPART_LOG", value_name = "FORMAT")]
     pub(super) log: Option<String>,
+    #[command(flatten)]
+    pub(super) options: OptionFlags,
+}
+
+/// The settings of [`Options`](super::Options).
+#[derive(Debug, Clone, clap::Args)]
+pub(crate) struct OptionFlags {
+    /// Address at which users reach the hub, such as `https://hub.example.com` [default: that of each request]
+    #[arg(long, env = "COUNTERPART_PUBLIC_URL", value_name = "URL")]
+    pub(super) public_url: Option<String>,
+    /// Client at the OpenID Connect issuer with which the portal signs users in [default: the audience]
+    #[arg(long, env = "COUNTERPART_OIDC_CLIENT_ID", value_name = "ID")]
+    pub(super) oidc_client_id: Option<String>,
+    /// File with the secret of this client, unless it is a public one
+    #[arg(long, env = "COUNTERPART_OIDC_CLIENT_SECRET_FILE", value_name = "FILE")]
+    pub(super) oidc_client_secret_file: Option<String>,
+    /// Scopes that the portal and MCP clients ask for, separated by commas [default: openid,profile,email,offline_access]
+    #[arg(long, env = "COUNTERPART_OIDC_SCOPES", value_name = "SCOPES")]
+    pub(super) oidc_scopes: Option<String>,
+    /// Claim that lists the groups of a user, like kcp's `--oidc-groups-claim` [default: groups]
+    #[arg(long, env = "COUNTERPART_GROUPS_CLAIM", value_name = "NAME")]
+    pub(super) groups_claim: Option<String>,
+    /// Text in front of each group, like kcp's `--oidc-groups-prefix`
+    #[arg(long, env = "COUNTERPART_GROUPS_PREFIX", value_name = "TEXT")]
+    pub(super) groups_prefix: Option<String>,
+    /// PEM file with authorities that verify providers at `https://` addresses, in addition to those of the system
+    #[arg(long, env = "COUNTERPART_PROVIDER_CA_FILE", value_name = "FILE")]
+    pub(super) provider_ca_file: Option<String>,
+    /// Requests that may wait for one provider at the same time; further ones get 503 [default: 128]
+    #[arg(long, env = "COUNTERPART_PROVIDER_REQUESTS", value_name = "NUMBER")]
+    pub(super) provider_requests: Option<String>,
+    /// Maximum time of a tool that keeps reporting progress, from `5s` to `1h` [default: 10m]
+    #[arg(long, env = "COUNTERPART_TOOL_TIMEOUT", value_name = "DURATION")]
+    pub(super) tool_timeout: Option<String>,
+    /// Namespace of the providers' pods. The hub copies the kubeconfig of each provider into a Secret there
+    #[arg(long, env = "COUNTERPART_POD_NAMESPACE", value_name = "NAME")]
+    pub(super) pod_namespace: Option<String>,
+    /// Kubeconfig of the cluster that runs these pods [default: the cluster that the hub runs in]
+    #[arg(long, env = "COUNTERPART_POD_KUBECONFIG", value_name = "FILE")]
+    pub(super) pod_kubeconfig: Option<String>,
 }

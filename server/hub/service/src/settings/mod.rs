@@ -3,8 +3,10 @@
 //! `flags` declares flags and variables, and `parse` turns their text into [`Settings`].
 
 mod flags;
+mod options;
 mod parse;
 
+pub use self::options::Options;
 pub(crate) use self::flags::{ControlPlaneFlag, Hub, ServeFlags};
 
 use crate::catalogue::AddressPolicy;

@@ -1,6 +1,7 @@
 //! Parses the text of settings, with defaults for what is not set.
 
-use super::{ControlPlaneFlag, ServeFlags, Settings};
+use super::flags::OptionFlags;
+use super::{ControlPlaneFlag, Options, ServeFlags, Settings};
 use crate::catalogue::AddressPolicy;
 use counterpart_identity::{KeySource, PrincipalTypeClaim};
 use counterpart_process::settings::{InvalidSettings, SettingsCheck, parse_listen, parse_path};
@@ -11,7 +12,7 @@ use std::time::Duration;
 const PROVIDER_HOSTS: &str = "*.svc,*.svc.cluster.local,localhost,127.0.0.1,::1";
 
 impl ServeFlags {
-    pub(crate) fn into_settings(self) -> Result<Settings, InvalidSettings> {
+    pub(crate) fn into_settings(self) -> Result<(Settings, Options), InvalidSettings> {
         let mut check = SettingsCheck::default();
         let listen = check.take(parse_listen(self.listen.as_deref().unwrap_or("127.0.0.1:8080")));
         let kubeconfig = check.take(parse_kubeconfig(self.control_plane.kubeconfig));
@@ -20,9 +21,10 @@ impl ServeFlags {
         let keys = check.take(self.token.key_file(self.jwks_file).and_then(|file| or_issuer(file, issuer)));
         let claim = self.principal_type_claim.unwrap_or_else(|| "principal_type".to_owned());
         let provider_server_url = check.take(parse_url("COUNTERPART_PROVIDER_SERVER_URL", self.provider_server_url));
-        let hosts = self.provider_hosts.as_deref().unwrap_or(PROVIDER_HOSTS).split(',');
-        let hosts = hosts.map(|host| host.trim().to_owned()).filter(|host| !host.is_empty());
-        let request_timeout = check.take(parse_timeout(self.request_timeout.as_deref().unwrap_or("30s")));
+        let hosts = split_list(self.provider_hosts.as_deref().unwrap_or(PROVIDER_HOSTS));
+        let request_timeout = self.request_timeout.as_deref().unwrap_or("30s");
+        let request_timeout = check.take(parse_timeout("COUNTERPART_REQUEST_TIMEOUT", request_timeout));
+        let options = self.options.into_options(&mut check);
         let log = check.take(LogFormat::parse(self.log.as_deref()));
         let settings = || {
             Some(Settings {
@@ -37,8 +39,38 @@ impl ServeFlags {
                 limits: Limits { request_timeout: request_timeout?, ..Limits::default() },
             })
         };
-        let settings = settings();
-        check.finish(settings)
+        check.finish(settings().zip(options))
+    }
+}
+
+impl OptionFlags {
+    fn into_options(self, check: &mut SettingsCheck) -> Option<Options> {
+        let default = Options::default();
+        let public_url = check.take(self.public_url.as_deref().map(parse_public_url).transpose());
+        let secret_file = check.take(parse_path("COUNTERPART_OIDC_CLIENT_SECRET_FILE", self.oidc_client_secret_file));
+        let provider_ca_file = check.take(parse_path("COUNTERPART_PROVIDER_CA_FILE", self.provider_ca_file));
+        let provider_requests = check.take(self.provider_requests.as_deref().map(parse_requests).transpose());
+        let tool_timeout = self.tool_timeout.map(|text| parse_timeout("COUNTERPART_TOOL_TIMEOUT", &text));
+        let tool_timeout = check.take(tool_timeout.transpose());
+        let pod_namespace = self.pod_namespace.filter(|name| !name.is_empty());
+        let pod_kubeconfig = parse_path("COUNTERPART_POD_KUBECONFIG", self.pod_kubeconfig);
+        let pod_kubeconfig = check.take(pod_kubeconfig.and_then(|file| match (&file, &pod_namespace) {
+            (Some(_), None) => Err("COUNTERPART_POD_KUBECONFIG needs COUNTERPART_POD_NAMESPACE (--pod-namespace)".to_owned()),
+            _ => Ok(file),
+        }));
+        Some(Options {
+            public_url: public_url?,
+            oidc_client_id: self.oidc_client_id.filter(|id| !id.is_empty()),
+            oidc_client_secret_file: secret_file?,
+            oidc_scopes: self.oidc_scopes.as_deref().map_or(default.oidc_scopes, split_list),
+            groups_claim: self.groups_claim.unwrap_or(default.groups_claim),
+            groups_prefix: self.groups_prefix.unwrap_or(default.groups_prefix),
+            provider_ca_file: provider_ca_file?,
+            provider_requests: provider_requests?.unwrap_or(default.provider_requests),
+            tool_timeout: tool_timeout?.unwrap_or(default.tool_timeout),
+            pod_namespace,
+            pod_kubeconfig: pod_kubeconfig?,
+        })
     }
 }
 
@@ -63,9 +95,29 @@ fn or_issuer(key_file: Option<KeySource>, issuer: String) -> Result<KeySource, S
     key_file.or(published).ok_or_else(|| missing.to_owned())
 }
 
-fn parse_timeout(text: &str) -> Result<Duration, String> {
+/// Items are separated by commas or spaces, since OAuth writes scopes with spaces.
+fn split_list(text: &str) -> Vec<String> {
+    text.split([',', ' ']).map(str::trim).filter(|item| !item.is_empty()).map(str::to_owned).collect()
+}
+
+fn parse_requests(text: &str) -> Result<usize, String> {
+    let number = text.parse().ok().filter(|number| (1..=100_000).contains(number));
+    number.ok_or_else(|| format!("COUNTERPART_PROVIDER_REQUESTS: `{text}` is not a number from 1 to 100000"))
+}
+
+/// The portal and the pages of providers use absolute paths, so the hub cannot be below one.
+fn parse_public_url(text: &str) -> Result<String, String> {
+    let origin = text.parse::<http::Uri>().ok().and_then(|url| {
+        let scheme = url.scheme_str().filter(|scheme| matches!(*scheme, "http" | "https"))?;
+        let authority = url.authority().filter(|authority| !authority.as_str().contains('@'))?;
+        (url.path() == "/" && url.query().is_none()).then(|| format!("{scheme}://{authority}").to_ascii_lowercase())
+    });
+    origin.ok_or_else(|| "COUNTERPART_PUBLIC_URL is not an HTTP URL without a path".to_owned())
+}
+
+fn parse_timeout(variable: &str, text: &str) -> Result<Duration, String> {
     let timeout = humantime::parse_duration(text).ok().filter(|timeout| (5..=3600).contains(&timeout.as_secs()));
-    timeout.ok_or_else(|| format!("COUNTERPART_REQUEST_TIMEOUT: `{text}` is not a duration from `5s` to `1h`"))
+    timeout.ok_or_else(|| format!("{variable}: `{text}` is not a duration from `5s` to `1h`"))
 }
 
 fn parse_url(variable: &str, value: Option<String>) -> Result<Option<String>, String> {
@@ -95,7 +147,8 @@ mod tests {
         let file = tempfile::NamedTempFile::new().unwrap();
         std::fs::write(&file, text).unwrap();
         let line = parse_from::<CommandLine>(["serve", "--config", file.path().to_str().unwrap()]);
-        line.and_then(|line| line.flags.into_settings()).map_err(|invalid| invalid.to_string())
+        let parsed = line.and_then(|line| line.flags.into_settings());
+        parsed.map(|(settings, _)| settings).map_err(|invalid| invalid.to_string())
     }
 
     #[test]
@@ -104,6 +157,20 @@ mod tests {
         assert_eq!(settings.keys, KeySource::Issuer("https://id.example".to_owned()));
         assert_eq!(settings.principal_type, PrincipalTypeClaim::Optional("principal_type".to_owned()));
         assert_eq!(settings.expected.audience, "hub");
+    }
+
+    #[test]
+    fn mistakes_in_options_are_named() {
+        for (line, name) in [
+            ("public_url = 'https://example.com/hub'", "PUBLIC_URL"),
+            ("public_url = 'hub.example.com'", "PUBLIC_URL"),
+            ("provider_requests = '0'", "PROVIDER_REQUESTS"),
+            ("tool_timeout = '10'", "TOOL_TIMEOUT"),
+            ("pod_kubeconfig = 'cluster'", "POD_NAMESPACE"),
+        ] {
+            let invalid = settings(&format!("kubeconfig = 'admin'\njwt_issuer = 'https://id.example'\n{line}"));
+            assert!(invalid.unwrap_err().contains(name), "{line}");
+        }
     }
 
     #[test]

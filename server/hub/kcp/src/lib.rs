@@ -1,0 +1,1 @@
+//! Runs a kcp program.

@@ -3,6 +3,8 @@
 //! Log lines contain names: operations, properties, ids of requests. Never log values of requests, tokens or keys.
 
 use tracing::Level;
+use tracing_subscriber::filter::{LevelFilter, Targets};
+use tracing_subscriber::prelude::*;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LogFormat {
@@ -26,8 +28,11 @@ impl LogFormat {
 /// Starts the log of this process. Has no effect if a log was started before, as in tests.
 pub fn start(format: LogFormat) {
     let log = tracing_subscriber::fmt().with_max_level(Level::INFO).with_writer(std::io::stderr);
+    // kube logs each failed request, and the whole body of a response that it cannot read, which may be a Secret.
+    let silent = ["kube_client", "kube_runtime"].map(|target| (target, LevelFilter::OFF));
+    let targets = Targets::new().with_default(Level::INFO).with_targets(silent);
     let _ = match format {
-        LogFormat::Text => log.with_target(false).with_ansi(false).try_init(),
-        LogFormat::Json => log.json().flatten_event(true).with_span_list(false).try_init(),
+        LogFormat::Text => log.with_target(false).with_ansi(false).finish().with(targets).try_init(),
+        LogFormat::Json => log.json().flatten_event(true).with_span_list(false).finish().with(targets).try_init(),
     };
 }

@@ -1,10 +1,10 @@
-//! Authentication with the tokens of service accounts, and authorization with cluster roles.
+//! Authentication with the tokens of the administrator and of service accounts.
 
 use crate::failure::Failure;
 use crate::http::header;
 use crate::json::ValueExt as _;
 use crate::state::{State, random_text, uid};
-use crate::store::{Key, parse};
+use crate::store::Key;
 use crate::table;
 use axum::http::HeaderMap;
 use base64::Engine as _;
@@ -15,41 +15,53 @@ use subtle::ConstantTimeEq as _;
 /// There is no TLS, but clients expect a certificate next to a token. The key of this one was discarded.
 const CERTIFICATE: &str = include_str!("no-tls.pem");
 
-#[derive(Debug, PartialEq, Eq)]
-pub(crate) enum User {
-    Admin,
-    /// A service account belongs to one workspace. In all others it is only in the group `system:authenticated`.
-    Account(Key),
+pub(crate) const AUTHENTICATED: &str = "system:authenticated";
+const ADMINISTRATORS: &str = "system:kcp:admin";
+
+#[derive(Debug)]
+pub(crate) struct User {
+    pub(crate) name: String,
+    pub(crate) groups: Vec<String>,
+    /// The workspace of a service account.
+    pub(crate) home: Option<String>,
 }
 
-#[derive(Debug, Clone, Copy)]
-pub(crate) struct Action<'a> {
-    pub(crate) verb: &'a str,
-    pub(crate) group: &'a str,
-    /// The plural with the subresource, such as `widgets/status`.
-    pub(crate) resource: &'a str,
-    pub(crate) name: &'a str,
+impl User {
+    pub(crate) fn is_in(&self, group: &str) -> bool {
+        self.groups.iter().any(|own| own == group)
+    }
+
+    pub(crate) fn is_admin(&self) -> bool {
+        self.is_in(ADMINISTRATORS) || self.is_in("system:masters")
+    }
+
+    pub(crate) fn is_service_account(&self) -> bool {
+        self.name.starts_with("system:serviceaccount:")
+    }
+
+    /// Outside its own workspace, a service account has no name, and no group but `system:authenticated`.
+    pub(crate) fn is_known_in(&self, cluster: &str) -> bool {
+        !self.is_service_account() || self.home.as_ref().is_none_or(|home| home == cluster)
+    }
+
+    fn admin() -> Self {
+        Self { name: "kcp-admin".to_owned(), groups: vec![ADMINISTRATORS.into(), AUTHENTICATED.into()], home: None }
+    }
+
+    fn service_account(Key { cluster, namespace, name, .. }: Key) -> Self {
+        let all = "system:serviceaccounts";
+        Self {
+            name: format!("system:serviceaccount:{namespace}:{name}"),
+            groups: vec![all.into(), format!("{all}:{namespace}"), AUTHENTICATED.into()],
+            home: Some(cluster),
+        }
+    }
 }
 
 impl State {
     pub(crate) fn authenticate(&self, headers: &HeaderMap) -> Result<User, Failure> {
         let user = token(header(headers, "authorization")).and_then(|token| self.user(&token));
         user.ok_or_else(|| Failure::new(401, "Unauthorized", "Unauthorized"))
-    }
-
-    pub(crate) fn is_allowed(&self, user: &User, cluster: &str, action: Action<'_>) -> bool {
-        let User::Account(account) = user else { return true };
-        let is_subject = |subject: &Value| match subject["kind"].text() {
-            "Group" => subject["name"] == "system:authenticated",
-            "User" => false,
-            _ => *account == Key::new(table::ACCOUNTS, cluster, subject["namespace"].text(), subject["name"].text()),
-        };
-        let bindings = self.store.below(Key::new(table::ROLE_BINDINGS, cluster, "", "")).map(|(_, text)| parse(text));
-        bindings.filter(|binding| binding["subjects"].items().iter().any(is_subject)).any(|binding| {
-            let name = binding["roleRef"]["name"].text();
-            let role = self.store.get(&Key::new(table::ROLES, cluster, "", name));
-            name == "cluster-admin" || role["rules"].items().iter().any(|rule| allows(rule, action))
-        })
     }
 
     /// Fills in the secret of a service account. The token begins with the place of the secret.
@@ -65,13 +77,13 @@ impl State {
     fn user(&self, token: &str) -> Option<User> {
         let is_token = |expected: &[u8]| !token.is_empty() && expected.ct_eq(token.as_bytes()).into();
         if is_token(self.admin_token.as_bytes()) {
-            return Some(User::Admin);
+            return Some(User::admin());
         }
         let mut parts = token.split('_');
         let key = Key::new(table::SECRETS, parts.next()?, parts.next()?, parts.next()?);
         let secret = self.store.get(&key);
         let expected = BASE64_STANDARD.decode(secret["data"]["token"].text()).ok()?;
-        self.account(&key, &secret).filter(|_| is_token(&expected)).map(User::Account)
+        self.account(&key, &secret).filter(|_| is_token(&expected)).map(User::service_account)
     }
 
     /// Finds the service account that a secret belongs to.
@@ -80,19 +92,6 @@ impl State {
         let account = Key::new(table::ACCOUNTS, &key.cluster, &key.namespace, name);
         (secret["type"] == "kubernetes.io/service-account-token" && self.store.has(&account)).then_some(account)
     }
-}
-
-/// Returns true if a list contains the value or `*`.
-pub(crate) fn covers(list: &Value, value: &str) -> bool {
-    list.items().iter().any(|item| item == "*" || item == value)
-}
-
-fn allows(rule: &Value, action: Action<'_>) -> bool {
-    let names = rule["resourceNames"].items();
-    covers(&rule["verbs"], action.verb)
-        && covers(&rule["apiGroups"], action.group)
-        && covers(&rule["resources"], action.resource)
-        && (names.is_empty() || names.contains(&action.name.into()))
 }
 
 /// Reads a bearer token, or the password that `kubectl` takes from the address.

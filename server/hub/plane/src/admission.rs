@@ -1,11 +1,11 @@
 //! Checks and completes an object before it is written.
 
-use crate::access::Action;
 use crate::failure::{Failure, cause};
 use crate::json::ValueExt as _;
 use crate::kind::Kind;
 use crate::request::{Address, Request, not_found};
-use crate::scope::Scope;
+use crate::roles::Action;
+use crate::scope::{Route, Scope};
 use crate::state::{State, add_own_finalizer, finalizers, is_deleting, own_finalizer};
 use crate::store::Key;
 use crate::table;
@@ -72,17 +72,36 @@ impl State {
         }
     }
 
+    /// Users grant only the permissions that they have, unless they may `escalate` or `bind` the role.
+    fn check_escalation(&self, key: &Key, Request { user, address, .. }: &Request, new: &Value) -> Result<(), Failure> {
+        let is_role = key.table == table::ROLES;
+        let (verb, name) = if is_role { ("escalate", &*key.name) } else { ("bind", new["roleRef"]["name"].text()) };
+        let exemption = Action::Resource { verb, group: &address.group, resource: "clusterroles", name };
+        if self.is_granted(user, &key.cluster, exemption) {
+            return Ok(());
+        }
+        let rules = if is_role { Some(new["rules"].items().to_vec()) } else { self.role_rules(&key.cluster, name) };
+        let rules = rules.ok_or_else(|| not_found(&address.group, "clusterroles", name))?;
+        let denied = || address.forbidden("the user is attempting to grant RBAC permissions not currently held");
+        self.holds_all(user, &key.cluster, &rules).then_some(()).ok_or_else(denied)
+    }
+
     fn admit_built_in(&self, scope: &Scope, request: &Request, old: &Value, new: &mut Value) -> Result<(), Failure> {
         let (key, address) = (&scope.key, &request.address);
         let invalid = |cause| address.invalid(scope.kind.name(), &[cause]);
         match key.table.as_str() {
             table::BINDINGS if old.is_null() => {
                 let export = self.referenced(table::EXPORTS, &new["spec"]["reference"]["export"], key);
-                let bind = Action { verb: "bind", group: "apis.kcp.io", resource: "apiexports", name: &export.name };
-                if !self.store.has(&export) || !self.is_allowed(&request.user, &export.cluster, bind) {
+                let bind =
+                    Action::Resource { verb: "bind", group: "apis.kcp.io", resource: "apiexports", name: &export.name };
+                if !self.store.has(&export) || !self.is_granted(&request.user, &export.cluster, bind) {
                     return Err(address.forbidden(&format!("no permission to bind to export {}", export.name)));
                 }
                 add_own_finalizer(key, new);
+            }
+            // The endpoint of an export writes with the rights of an administrator.
+            table::ROLES | table::ROLE_BINDINGS if matches!(scope.route, Route::Workspace) => {
+                self.check_escalation(key, request, new)?;
             }
             table::SCHEMAS if old.is_null() => drop(Kind::parse(&new["spec"]).map_err(invalid)?),
             table::SCHEMAS if old["spec"] != new["spec"] => return Err(address.forbidden("spec is immutable")),

@@ -1,6 +1,5 @@
 //! Lists of the kinds that a workspace serves, for `kubectl` and client libraries.
 
-use crate::access::User;
 use crate::controllers::exported_table;
 use crate::failure::{Failure, PAGE_NOT_FOUND};
 use crate::json::ValueExt as _;
@@ -26,12 +25,12 @@ pub(crate) fn router() -> Router<Shared> {
         .route("/openapi/v3/all", describe(openapi))
 }
 
-/// Responds with a document about the kinds at an address. A service account sees only its own workspace.
+/// Responds with a document about the kinds at an address. The user needs access to the workspace.
 fn describe(document: fn(&[&Kind]) -> Value) -> MethodRouter<Shared> {
     get(move |State(shared): State<Shared>, Path(address): Path<Address>, headers: HeaderMap| async move {
         let state = shared.lock();
         let user = state.authenticate(&headers)?;
-        let is_visible = |id: &String| !matches!(&user, User::Account(account) if account.cluster != *id);
+        let is_visible = |id: &String| state.may_enter(&user, id);
         let cluster = state.resolve(&address.cluster).filter(is_visible).ok_or(PAGE_NOT_FOUND)?;
         let mut tables = state.tables(&cluster);
         if !address.export.is_empty() {
@@ -67,6 +66,9 @@ fn resources(kinds: &[&Kind]) -> Value {
             "namespaced": kind.is_namespaced, "kind": kind.name(),
             "verbs": ["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"],
         });
+        if kind.id() == table::REVIEWS {
+            resource["verbs"] = json!(["create"]);
+        }
         resource.set("shortNames", kind.names["shortNames"].clone());
         resources.push(resource);
         resources.extend(kind.has_status.then_some(json!({

@@ -24,6 +24,10 @@ impl Failure {
         Self::new(400, "BadRequest", message)
     }
 
+    pub(crate) fn method_not_allowed() -> Self {
+        Self::new(405, "MethodNotAllowed", "the server does not allow this method on this resource")
+    }
+
     /// Merges members into `details`. Null removes one.
     pub(crate) fn details(mut self, details: &Value) -> Self {
         json_patch::merge(&mut self.0["details"], details);

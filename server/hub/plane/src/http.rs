@@ -3,11 +3,11 @@
 use crate::failure::{Failure, PAGE_NOT_FOUND};
 use crate::plane::Shared;
 use crate::request::{Address, Options, Request};
-use crate::{discovery, watch};
+use crate::{discovery, table, watch};
 use axum::body::Bytes;
 use axum::extract::{DefaultBodyLimit, Path, Query, State};
 use axum::http::request::Parts;
-use axum::http::{HeaderMap, Method};
+use axum::http::{HeaderMap, Method, StatusCode};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{any, get};
 use axum::{Json, Router};
@@ -62,6 +62,9 @@ async fn handle(
     };
     let scope = state.scope(&request, request.verb)?;
     let response = match request.verb {
+        _ if scope.key.table == table::REVIEWS => {
+            (StatusCode::CREATED, Json(state.review(&scope, request)?)).into_response()
+        }
         "get" => Json(state.find(&scope)?).into_response(),
         "list" => Json(state.list(&scope, &request.options)?).into_response(),
         "watch" => watch::start(shared.clone(), &mut state, scope, &request.options),
@@ -85,7 +88,7 @@ fn verb(method: &Method, address: &Address, options: &Options) -> Result<&'stati
         (&Method::PUT, _) => Ok("update"),
         (&Method::PATCH, _) => Ok("patch"),
         (&Method::DELETE, _) if address.subresource.is_empty() => Ok("delete"),
-        _ => Err(Failure::new(405, "MethodNotAllowed", "the server does not allow this method on this resource")),
+        _ => Err(Failure::method_not_allowed()),
     }
 }
 

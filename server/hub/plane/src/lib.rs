@@ -27,6 +27,8 @@ mod ownership;
 mod patch;
 mod plane;
 mod request;
+mod review;
+mod roles;
 mod schema;
 mod scope;
 mod selector;

@@ -1,11 +1,12 @@
 //! Finds the objects that a request is about, and checks that the user may reach them.
 
-use crate::access::{Action, User, covers};
+use crate::access::User;
 use crate::controllers::{exported_table, resource_id_of, tenants};
 use crate::failure::{Failure, PAGE_NOT_FOUND};
 use crate::json::ValueExt as _;
 use crate::kind::{BUILT_IN, Kind, resource_id};
 use crate::request::{Address, Request, not_found};
+use crate::roles::{Action, covers};
 use crate::selector::Selector;
 use crate::state::State;
 use crate::store::{Key, parse};
@@ -73,15 +74,23 @@ impl State {
         let is_path = address.cluster.contains(':');
         let cluster = self.resolve(&address.cluster).ok_or_else(|| if is_path { missing() } else { denied() })?;
         // A kcp with several shards finds the workspace of a service account by its id only.
-        if is_path && *user != User::Admin {
+        if is_path && user.is_service_account() {
             return Err(address.forbidden("service accounts must use the id of their workspace, not its path"));
         }
         let resource = format!("{}/{}", address.plural, address.subresource);
-        let action = match address.export.as_str() {
-            "" => Action { verb, group: &address.group, resource: resource.trim_end_matches('/'), name: &address.name },
-            name => Action { verb, group: "apis.kcp.io", resource: "apiexports/content", name },
+        let is_allowed = if address.export.is_empty() {
+            let resource = resource.trim_end_matches('/');
+            self.is_allowed(
+                user,
+                &cluster,
+                Action::Resource { verb, group: &address.group, resource, name: &address.name },
+            )
+        } else {
+            let content =
+                Action::Resource { verb, group: "apis.kcp.io", resource: "apiexports/content", name: &address.export };
+            self.is_granted(user, &cluster, content)
         };
-        if self.is_allowed(user, &cluster, action) { Ok(cluster) } else { Err(denied()) }
+        if is_allowed { Ok(cluster) } else { Err(denied()) }
     }
 
     /// Finds the table of a kind at the endpoint of an export.

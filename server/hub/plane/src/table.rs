@@ -10,6 +10,7 @@ pub(crate) const BINDINGS: &str = "apibindings.apis.kcp.io";
 pub(crate) const DEFINITIONS: &str = "customresourcedefinitions.apiextensions.k8s.io";
 pub(crate) const EXPORTS: &str = "apiexports.apis.kcp.io";
 pub(crate) const NAMESPACES: &str = "namespaces";
+pub(crate) const REVIEWS: &str = "subjectaccessreviews.authorization.k8s.io";
 pub(crate) const ROLES: &str = "clusterroles.rbac.authorization.k8s.io";
 pub(crate) const ROLE_BINDINGS: &str = "clusterrolebindings.rbac.authorization.k8s.io";
 pub(crate) const SCHEMAS: &str = "apiresourceschemas.apis.kcp.io";

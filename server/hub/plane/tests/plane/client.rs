@@ -57,8 +57,12 @@ impl Client {
         self.check(code, &format!("DELETE {path}"), Value::Null).await;
     }
 
+    pub(crate) async fn post(&self, code: u16, cluster: &str, object: Value) -> Value {
+        self.check(code, &format!("POST {}", collection(cluster, &object)), object).await
+    }
+
     pub(crate) async fn create(&self, cluster: &str, object: Value) -> Value {
-        self.check(201, &format!("POST {}", collection(cluster, &object)), object).await
+        self.post(201, cluster, object).await
     }
 
     /// Creates a workspace below the root, and returns its id.
@@ -92,11 +96,11 @@ pub(crate) fn object(kind: &str, name: &str, mut fields: Value) -> Value {
     let version = match kind {
         "APIBinding" | "APIExport" => "apis.kcp.io/v1alpha2",
         "APIResourceSchema" => "apis.kcp.io/v1alpha1",
-        "ClusterRoleBinding" => "rbac.authorization.k8s.io/v1",
+        "ClusterRole" | "ClusterRoleBinding" => "rbac.authorization.k8s.io/v1",
         "CustomResourceDefinition" => "apiextensions.k8s.io/v1",
         "Lease" => "coordination.k8s.io/v1",
         "Widget" => "example.com/v1",
-        "Workspace" => "tenancy.kcp.io/v1alpha1",
+        "Workspace" | "WorkspaceType" => "tenancy.kcp.io/v1alpha1",
         _ => "v1",
     };
     json_patch::merge(&mut fields, &json!({"apiVersion": version, "kind": kind, "metadata": {"name": name}}));

@@ -10,3 +10,4 @@ mod malformed;
 mod objects;
 mod recordings;
 mod restart;
+mod roles;

@@ -50,4 +50,4 @@ pub use self::claims::{ExpectedClaims, LEEWAY, PrincipalType, PrincipalTypeClaim
 pub use self::keys::{InvalidKeys, Secret};
 pub use self::mint::{Grant, mint};
 pub use self::token_error::TokenError;
-pub use self::verifier::{KeySource, Reload, TokenVerifier};
+pub use self::verifier::{KeySource, Reload, TokenVerifier, VerifiedToken};

@@ -6,6 +6,7 @@ use crate::keys::{InvalidKeys, Keys, Secret};
 use crate::token::UnverifiedToken;
 use crate::token_error::TokenError;
 use counterpart::server::{Caller, Token, Unauthenticated};
+use serde_json::{Map, Value};
 use std::fmt;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError, RwLock};
@@ -72,6 +73,15 @@ pub enum Reload {
     Failed(InvalidKeys),
 }
 
+/// A token whose signature, issuer, audience and times are valid.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct VerifiedToken {
+    pub caller: Caller,
+    /// All claims. Those that the verifier does not know can have any type.
+    pub claims: Map<String, Value>,
+}
+
 struct Inner {
     source: KeySource,
     expected: ExpectedClaims,
@@ -112,10 +122,37 @@ impl TokenVerifier {
 
     /// Verifies signature and claims of a token at the given time.
     pub fn verify(&self, token: &str, now: SystemTime) -> Result<Caller, TokenError> {
+        self.verify_with_claims(token, now).map(|verified| verified.caller)
+    }
+
+    /// Like [`verify`](Self::verify), for servers that need further claims, such as groups or a nonce.
+    pub fn verify_with_claims(&self, token: &str, now: SystemTime) -> Result<VerifiedToken, TokenError> {
+        self.verify_against(token, &self.0.expected, now)
+    }
+
+    /// Verifies a token of the same issuer for another audience, such as an ID token for a client of this server.
+    pub fn verify_for_audience(
+        &self,
+        token: &str,
+        audience: &str,
+        now: SystemTime,
+    ) -> Result<VerifiedToken, TokenError> {
+        let expected = ExpectedClaims { issuer: self.0.expected.issuer.clone(), audience: audience.to_owned() };
+        self.verify_against(token, &expected, now)
+    }
+
+    fn verify_against(
+        &self,
+        token: &str,
+        expected: &ExpectedClaims,
+        now: SystemTime,
+    ) -> Result<VerifiedToken, TokenError> {
         let token = UnverifiedToken::parse(token)?;
         let keys = self.0.keys.read().unwrap_or_else(PoisonError::into_inner).clone();
         keys.verify(&token)?;
-        self.0.expected.caller(&token.claims()?, &self.0.principal_type, now)
+        let claims = token.claims()?;
+        let caller = expected.caller(&claims, &self.0.principal_type, now)?;
+        Ok(VerifiedToken { caller, claims })
     }
 
     /// Loads the keys again, if they have changed. This blocks until they are there.

@@ -98,6 +98,27 @@ fn minted_tokens_are_accepted_until_they_expire() {
 }
 
 #[test]
+fn further_claims_are_only_returned_for_valid_tokens() {
+    let claims = claims_with("groups", json!(["staff"]));
+    let token = sign_text(r#"{"alg":"HS256"}"#, &claims.to_string());
+    let verifier = verifier_with_secret();
+    let valid = verifier.verify_with_claims(&token, now()).unwrap();
+    assert_eq!((valid.caller.subject(), Value::Object(valid.claims)), ("alice", claims));
+    let later = now() + Duration::from_hours(1);
+    assert_eq!(verifier.verify_with_claims(&token, later).unwrap_err(), TokenError::Expired);
+}
+
+#[test]
+fn another_audience_replaces_the_expected_one() {
+    let verify = |claims: Value| {
+        let token = sign_text(r#"{"alg":"HS256"}"#, &claims.to_string());
+        verifier_with_secret().verify_for_audience(&token, "portal", now()).map(drop)
+    };
+    assert_eq!(verify(claims_with("aud", json!("portal"))), Ok(()));
+    assert_eq!(verify(claims()), Err(TokenError::Audience));
+}
+
+#[test]
 fn the_principal_type_can_be_in_another_claim_or_missing() {
     let file = TestFile::new(SECRET);
     let claim = PrincipalTypeClaim::Optional("kind".to_owned());

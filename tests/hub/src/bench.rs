@@ -1,16 +1,19 @@
 //! Measures how the cost per provider and per binding grows with their number: `cargo xtask bench --part hub`.
 //!
-//! The hub and the embedded control plane are the programs next to this one. Times include this program, which acts as
-//! administrator, providers and tenants, and whose relay counts the requests of the hub.
+//! The hub and the embedded control plane are the programs next to this one, and kcp is the one in `KCP_BIN`. Times
+//! include this program, which acts as administrator, providers and tenants, and whose relay counts the requests of the
+//! hub.
 
 #![expect(
     clippy::unwrap_used,
+    clippy::panic,
     clippy::cast_precision_loss,
     reason = "a measurement fails by a panic, and counts are small"
 )]
 
 use counterpart_hub::{Provisioner, connect};
 use counterpart_hub_tests::{PROVIDERS, Program, Trouble, World, catalogue_entry, eventually, token};
+use counterpart_kcp::Kcp;
 use futures::StreamExt;
 use std::path::PathBuf;
 use std::process::Command;
@@ -18,16 +21,25 @@ use std::time::Instant;
 
 const BINDINGS_PER_PROVIDER: usize = 10;
 const CONCURRENCY: usize = 32;
+/// kcp needs much more time for each workspace and binding.
+const PROVIDERS_ON_KCP: usize = 20;
+const HEADING: &str = "providers  ready s      ms  requests   bindings      ms  requests   idle reconcile   hub MiB  plane MiB  takeover s";
 
 #[tokio::main]
 async fn main() {
     let sizes: &[usize] = if std::env::args().any(|flag| flag == "--quick") { &[30, 100] } else { &[100, 300, 1000] };
-    println!("\nthe hub on the embedded control plane; milliseconds and requests of the hub are per object");
-    println!(
-        "providers  ready s      ms  requests   bindings      ms  requests   idle reconcile   hub MiB  plane MiB  takeover s"
-    );
+    println!("\nthe hub on the embedded control plane; milliseconds and requests of the hub are per object\n{HEADING}");
     for providers in sizes {
-        Box::pin(measure(*providers)).await;
+        let admin = tempfile::NamedTempFile::new().unwrap();
+        let mut command = Command::new(program("counterpart-plane"));
+        let plane = Program::start(command.args(["--listen", "127.0.0.1:0", "--kubeconfig"]).arg(admin.path()));
+        Box::pin(measure(*providers, &std::fs::read_to_string(&admin).unwrap(), plane.id())).await;
+    }
+    if let Some(program) = counterpart_kcp::program() {
+        let mut kcp = Kcp::start(&program).await.unwrap_or_else(|failure| panic!("KCP_BIN: {failure}"));
+        println!("\nthe hub on kcp {}\n{HEADING}", kcp.version());
+        let process = kcp.id().unwrap();
+        Box::pin(measure(PROVIDERS_ON_KCP, kcp.kubeconfig(), process)).await;
     }
 }
 
@@ -35,11 +47,14 @@ fn program(name: &str) -> PathBuf {
     std::env::current_exe().unwrap().with_file_name(name)
 }
 
-async fn measure(providers: usize) {
-    let admin = tempfile::NamedTempFile::new().unwrap();
-    let mut command = Command::new(program("counterpart-plane"));
-    let plane = Program::start(command.args(["--listen", "127.0.0.1:0", "--kubeconfig"]).arg(admin.path()));
-    let mut world = World::on_control_plane(&std::fs::read_to_string(&admin).unwrap()).await;
+/// The resident memory of a process in MiB.
+fn memory(process: u32) -> f64 {
+    let output = Command::new("ps").args(["-o", "rss=", "-p", &process.to_string()]).output().unwrap();
+    String::from_utf8(output.stdout).unwrap().trim().parse::<f64>().unwrap() / 1024.0
+}
+
+async fn measure(providers: usize, kubeconfig: &str, plane_process: u32) {
+    let mut world = World::on_control_plane(kubeconfig).await;
     let hub = world.spawn_hub(&program("counterpart-hub"), &world.kubeconfig.clone());
     let leader = world.next_leader("").await;
     // The catalogue only begins to watch when there is a provider.
@@ -55,9 +70,9 @@ async fn measure(providers: usize) {
     });
     let (ms, requests) = cost(&world, bindings, enable).await;
     print!(" {bindings:10} {ms:7.2} {requests:9.1} {:16.0}", idle_reconcile(&world).await);
-    print!(" {:9.0} {:10.0}", hub.memory() / 1024.0, plane.memory() / 1024.0);
+    print!(" {:9.0} {:10.0}", memory(hub.id()), memory(plane_process));
 
-    let _second = world.spawn_hub(&program("counterpart-hub"), admin.path());
+    let _second = world.spawn_hub(&program("counterpart-hub"), &world.kubeconfig.clone());
     world.wait_until_ready().await;
     drop(hub);
     let killed = Instant::now();

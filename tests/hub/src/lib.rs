@@ -1,13 +1,14 @@
 //! A hub on a control plane, for tests.
 //!
-//! Each [`World`] has an embedded control plane and a hub of its own. With `KUBECONFIG=… cargo xtask test hub`, the
-//! worlds take turns on that kcp instead.
+//! Each [`World`] has a hub and a control plane to itself: an embedded one, or a kcp if `KCP_BIN` names the program or
+//! `COUNTERPART_TEST_KUBECONFIG` a running one. See `docs/hub/testing.md`.
 
 #![expect(clippy::unwrap_used, clippy::panic, clippy::missing_panics_doc, reason = "a test fails by a panic")]
 
 mod backend;
 mod control_plane;
-mod external;
+mod host;
+mod leftovers;
 mod program;
 mod provider;
 mod relay;
@@ -18,5 +19,5 @@ pub use self::control_plane::Account;
 pub use self::program::Program;
 pub use self::provider::{ENTRIES, PROVIDERS, ProviderAccess, SECRETS, WORKSPACES, catalogue_entry};
 pub use self::relay::{Relay, Trouble};
-pub use self::world::{LEASE, Reply, World, token};
+pub use self::world::{LEASE, Reply, World, can_restart, token};
 pub use counterpart_test_support::wait::eventually;

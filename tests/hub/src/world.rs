@@ -1,11 +1,12 @@
 //! A control plane with a hub.
 
 use crate::control_plane::{Account, Scope};
-use crate::{Program, Relay, external};
+use crate::host::{Host, Start, external_kubeconfig};
+use crate::{Program, Relay};
 use counterpart_hub::{AddressPolicy, Options, RunningServer, Settings, start_with};
 use counterpart_identity::{ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, mint};
-use counterpart_plane::Plane;
 use counterpart_process::{Limits, LogFormat};
+use counterpart_test_support::components::skip;
 use counterpart_test_support::wait::eventually;
 use http::{HeaderMap, Method, Request};
 use http_body_util::BodyExt;
@@ -17,7 +18,6 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::{Duration, SystemTime};
 use tempfile::TempDir;
-use tokio::sync::MutexGuard;
 
 pub const LEASE: &str =
     "/clusters/root:kedge:system:controllers/apis/coordination.k8s.io/v1/namespaces/default/leases/counterpart-hub";
@@ -50,7 +50,7 @@ pub struct World {
     pub url: String,
     pub kubeconfig: PathBuf,
     pub folder: TempDir,
-    /// For the next [`restart`](Self::restart).
+    /// For the next [`restart`](Self::restart) or [`spawn_hub`](Self::spawn_hub).
     pub request_timeout: Duration,
     /// For the next [`restart`](Self::restart).
     pub options: Options,
@@ -58,8 +58,8 @@ pub struct World {
     provider_relay: Relay,
     client: Client<HttpConnector, String>,
     server: Option<RunningServer>,
-    embedded: Option<Plane>,
-    turn: Option<MutexGuard<'static, ()>>,
+    /// Comes last, so that the hub is dropped before the next test gets the control plane.
+    host: Host,
 }
 
 impl World {
@@ -71,21 +71,29 @@ impl World {
         world
     }
 
+    /// Like [`start`](Self::start), for a test that [stops the control plane](Self::stop_control_plane). With an external
+    /// one, the test is listed as skipped.
+    pub async fn start_restartable() -> Option<Self> {
+        if can_restart() { Some(Self::start().await) } else { None }
+    }
+
+    /// A control plane without providers and tenants. On kcp, it may have the workspaces and kinds that a hub installs.
     pub async fn without_hub() -> Self {
-        let mut world;
-        if let Some(text) = external::kubeconfig() {
-            world = Self::on_control_plane(&text).await;
-            world.turn = Some(external::reserve(&world.admin).await);
-        } else {
-            let plane = Plane::start(counterpart_plane::Settings::default()).await.unwrap();
-            world = Self::on_control_plane(&plane.kubeconfig()).await;
-            world.embedded = Some(plane);
-        }
-        world
+        Self::on_host(Host::reserve(Start::Clean).await).await
+    }
+
+    /// A control plane on which no hub has run. On kcp, this takes longer than [`without_hub`](Self::without_hub).
+    pub async fn empty() -> Self {
+        Self::on_host(Host::reserve(Start::Empty).await).await
     }
 
     /// Takes the text of an administrator's kubeconfig, and starts no hub.
     pub async fn on_control_plane(text: &str) -> Self {
+        Self::on_host(Host::given(text)).await
+    }
+
+    async fn on_host(host: Host) -> Self {
+        let text = &host.kubeconfig();
         let (folder, relay) = (tempfile::tempdir().unwrap(), Relay::start(text).await);
         let kubeconfig = folder.path().join("kubeconfig");
         std::fs::write(&kubeconfig, relay.kubeconfig("")).unwrap();
@@ -102,9 +110,44 @@ impl World {
             // The hub closes a connection whose request it has not read completely, so none is used twice.
             client: Client::builder(TokioExecutor::new()).pool_max_idle_per_host(0).build_http(),
             server: None,
-            embedded: None,
-            turn: None,
+            host,
         }
+    }
+
+    pub fn is_on_kcp(&self) -> bool {
+        !matches!(self.host, Host::Embedded(_))
+    }
+
+    /// The text of the administrator's kubeconfig for the workspace `root`, without a relay.
+    pub fn admin_kubeconfig(&self) -> String {
+        self.host.kubeconfig()
+    }
+
+    /// The relay whose address is in the kubeconfigs of providers.
+    pub fn provider_relay(&self) -> &Relay {
+        &self.provider_relay
+    }
+
+    /// Ends the control plane without warning: kcp gets SIGKILL. Open watches end, and relays respond with 502.
+    pub async fn stop_control_plane(&mut self) {
+        self.host.stop().await;
+    }
+
+    /// Starts it again with the same address and data. The administrator gets a new token, which
+    /// [`admin`](Self::admin) has at once, and the file of the hub after [`renew_kubeconfig`](Self::renew_kubeconfig).
+    pub async fn start_control_plane(&mut self) {
+        self.host.start().await;
+        let text = self.host.kubeconfig();
+        self.admin = Account::open(&text, Scope::ControlPlane).await;
+        self.relay.change_user(&text).await;
+        self.provider_relay.change_user(&text).await;
+    }
+
+    /// Replaces the file [`kubeconfig`](Self::kubeconfig) with one that has the present token.
+    pub fn renew_kubeconfig(&self) {
+        let next = self.kubeconfig.with_extension("next");
+        std::fs::write(&next, self.relay.kubeconfig("")).unwrap();
+        std::fs::rename(next, &self.kubeconfig).unwrap();
     }
 
     pub async fn wait_until_ready(&self) {
@@ -115,6 +158,7 @@ impl World {
     pub fn spawn_hub(&mut self, program: &Path, kubeconfig: &Path) -> Program {
         let mut command = Command::new(program);
         command.args(["serve", "--listen", "127.0.0.1:0", "--jwt-issuer", "tests", "--jwt-secret-file", "secret"]);
+        command.arg(format!("--request-timeout={}s", self.request_timeout.as_secs().max(5)));
         command.args(["--provider-server-url", self.provider_relay.url(), "--kubeconfig"]).arg(kubeconfig);
         let hub = Program::start(command.current_dir(&self.folder));
         self.url.clone_from(&hub.url);
@@ -205,7 +249,7 @@ impl World {
     pub async fn enable(&self, workspace: (&str, &str), provider: &str) {
         eventually("the provider is enabled", async || {
             let reply = self.tenant("ada", workspace, &format!("{provider}/enable"), Some(json!({}))).await;
-            assert!(matches!(reply.status, 200 | 202), "{reply:?}");
+            assert!(matches!(reply.status, 200 | 202) || reply.code() == "provider_not_provisioned", "{reply:?}");
             (reply.status == 200).then_some(())
         })
         .await;
@@ -224,7 +268,24 @@ impl World {
         });
         let list = format!("/clusters/{cluster}/apis/rbac.authorization.k8s.io/v1/clusterrolebindings");
         self.admin.create(&list, &binding).await;
+        if self.is_on_kcp() {
+            self.wait_for_access(&cluster, user).await;
+        }
         cluster
+    }
+
+    /// kcp authorizes with a cache of the role bindings.
+    async fn wait_for_access(&self, cluster: &str, user: &str) {
+        let reviews = format!("/clusters/{cluster}/apis/authorization.k8s.io/v1/subjectaccessreviews");
+        let review = json!({
+            "apiVersion": "authorization.k8s.io/v1",
+            "kind": "SubjectAccessReview",
+            "spec": { "user": user, "nonResourceAttributes": { "verb": "access", "path": "/" } },
+        });
+        eventually("the role is in force", async || {
+            self.admin.request(Method::POST, &reviews, Some(&review)).await.1["status"]["allowed"] == true
+        })
+        .await;
     }
 
     async fn add_workspace(&self, parent: &str, name: &str) -> String {
@@ -243,6 +304,15 @@ impl World {
         })
         .await
     }
+}
+
+/// Whether the tests start their control planes themselves. Otherwise, the running test is listed as skipped.
+pub fn can_restart() -> bool {
+    let is_external = external_kubeconfig().is_some();
+    if is_external {
+        skip("a control plane that it can restart: the embedded one, or KCP_BIN");
+    }
+    !is_external
 }
 
 /// A token of the identity provider.

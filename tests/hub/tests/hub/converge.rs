@@ -32,28 +32,37 @@ fn is_ready(object: Option<&Value>) -> bool {
     object.is_some_and(|object| object["status"]["conditions"][0]["status"] == "True")
 }
 
+/// The faults for work that takes this many requests without one.
+///
+/// On kcp, the work includes polling, so a number does not identify a step, and each run takes seconds.
+fn faults(world: &World, requests: usize) -> Vec<Trouble> {
+    let mut faults = vec![Trouble::NewRequestsLost, Trouble::NewResponsesLost];
+    if !world.is_on_kcp() {
+        faults.extend((1..=requests).flat_map(|number| [Trouble::LostRequest(number), Trouble::LostResponse(number)]));
+    }
+    faults
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn provisioning_and_teardown_survive_a_fault_at_every_request() {
     let (world, provisioner) = stage().await;
     let secrets = world.admin.names(SECRETS).await.len();
-    for trouble in [Trouble::LostResponse as fn(usize) -> Trouble, Trouble::LostRequest] {
-        for number in 1.. {
-            let name = format!("p{number}");
-            world.create_provider(&name).await;
-            world.relay.cause(trouble(number));
-            reconcile_until(&world, &provisioner, &name, is_ready).await;
-            let provisioning = world.relay.requests().len();
-            world.admin.delete(&format!("{PROVIDERS}/{name}")).await;
-            world.relay.cause(trouble(number));
-            reconcile_until(&world, &provisioner, &name, |object| object.is_none()).await;
-            let teardown = world.relay.requests().len();
-            assert_eq!(world.admin.names(WORKSPACES).await.len(), 0, "{number}: a workspace is left");
-            assert_eq!(world.admin.names(SECRETS).await.len(), secrets, "{number}: a Secret is left");
-            if number > provisioning.max(teardown) {
-                assert!(number > 10, "there are at least ten requests");
-                break;
-            }
-        }
+    let add_and_remove = async |name: &str, trouble| {
+        world.create_provider(name).await;
+        world.relay.cause(trouble);
+        reconcile_until(&world, &provisioner, name, is_ready).await;
+        let provisioning = world.relay.requests().len();
+        world.admin.delete(&format!("{PROVIDERS}/{name}")).await;
+        world.relay.cause(trouble);
+        reconcile_until(&world, &provisioner, name, |object| object.is_none()).await;
+        assert_eq!(world.admin.names(WORKSPACES).await.len(), 0, "{trouble:?}: a workspace is left");
+        assert_eq!(world.admin.names(SECRETS).await.len(), secrets, "{trouble:?}: a Secret is left");
+        provisioning.max(world.relay.requests().len())
+    };
+    let requests = add_and_remove("undisturbed", Trouble::None).await;
+    assert!(requests >= 10, "{requests}");
+    for (index, trouble) in faults(&world, requests).into_iter().enumerate() {
+        add_and_remove(&format!("p{index}"), trouble).await;
     }
 }
 
@@ -82,17 +91,25 @@ async fn enabling_and_disabling_survive_a_fault_at_every_request() {
     world.add_provider("quickstart", catalogue_entry("quickstart", &Backend::start().await.url)).await;
     let bindings = format!("/clusters/{}/apis/apis.kcp.io/v1alpha2/apibindings", world.add_tenant(tenant, "ada").await);
     let before = world.admin.names(&bindings).await.len();
-    for trouble in (1..=7).flat_map(|number| [Trouble::LostRequest(number), Trouble::LostResponse(number)]) {
+    let enable_and_disable = async |trouble| {
+        let mut requests = 0;
         for (path, status, added) in [("quickstart/enable", 200, 1), ("quickstart/disable", 204, 0)] {
             world.relay.cause(trouble);
             eventually("a repeated request succeeds", async || {
                 let reply = world.tenant("ada", tenant, path, (added == 1).then(|| json!({}))).await;
                 assert!(reply.status == status || reply.headers.contains_key("retry-after"), "{trouble:?}: {reply:?}");
-                (reply.status == status).then_some(())
+                reply.status == status
             })
             .await;
             assert_eq!(world.admin.names(&bindings).await.len(), before + added, "{trouble:?}");
+            requests = requests.max(world.relay.requests().len());
         }
+        requests
+    };
+    let requests = enable_and_disable(Trouble::None).await;
+    assert!(requests >= 3, "{requests}");
+    for trouble in faults(&world, requests) {
+        enable_and_disable(trouble).await;
     }
 }
 

@@ -1,59 +1,91 @@
 //! Access to the workspaces of a control plane.
 
+use crate::connection::{Connection, Target};
+use crate::endpoints::Hosts;
+use crate::errors::invalid_uri;
 use crate::kinds::Endpoint;
+use crate::kubeconfig::InvalidKubeconfig;
 use k8s_openapi::{ClusterResourceScope, NamespaceResourceScope};
 use kube::api::PostParams;
-use kube::client::Body;
-use kube::config::AuthInfo;
 use kube::{Api, Client, Config, Resource};
+use secrecy::SecretString;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::fmt::Debug;
-use std::time::Duration;
-
-/// Maximum time until the control plane begins to respond. A watch begins at once, too.
-const TIMEOUT: Duration = Duration::from_secs(10);
+use std::path::Path;
+use std::sync::Arc;
 
 /// A kcp control plane. A workspace is a path below its URL, so that all of them share one pool of connections.
 #[derive(Clone)]
 pub struct ControlPlane {
-    /// Has the permissions of the kubeconfig.
-    own: Client,
-    /// Has no permissions, for requests with the token of another account.
-    anonymous: Client,
+    pub(crate) connection: Arc<Connection>,
+    pub(crate) hosts: Arc<Hosts>,
     url: String,
     certificate_authority: Option<Vec<Vec<u8>>>,
 }
 
 impl ControlPlane {
-    /// Prepares clients for the account of a kubeconfig. This makes no request.
-    pub fn new(mut config: Config) -> Result<Self, kube::Error> {
-        let url = base_url(&config.cluster_url);
-        config.cluster_url = url.parse().map_err(invalid_uri)?;
-        config.default_retry = false;
-        let mut anonymous = config.clone();
-        anonymous.auth_info = AuthInfo::default();
-        Ok(Self {
-            certificate_authority: config.root_cert.clone(),
-            own: Client::try_from(config)?,
-            anonymous: Client::try_from(anonymous)?,
-            url,
-        })
+    /// Prepares clients for an account whose credentials never change. This makes no request.
+    pub fn new(config: Config) -> Result<Self, kube::Error> {
+        Connection::fixed(config).map(Self::with_connection)
     }
 
-    /// The URL, without the path of a workspace.
+    /// Prepares clients that follow a kubeconfig file. This makes no request, but needs a Tokio runtime.
+    ///
+    /// A replaced token, client certificate, authority or server takes effect within a second, also in clients that exist
+    /// already. A request that fails with 401 or in TLS is repeated once if the file has changed. While the file is missing
+    /// or incomplete, its former content stays in use.
+    pub fn open(kubeconfig: &Path) -> Result<Self, InvalidKubeconfig> {
+        Connection::following(kubeconfig).map(Self::with_connection)
+    }
+
+    fn with_connection(connection: Connection) -> Self {
+        let first = connection.present();
+        Self {
+            connection: Arc::new(connection),
+            hosts: Arc::default(),
+            url: first.url(),
+            certificate_authority: first.config.root_cert.clone(),
+        }
+    }
+
+    /// The URL at the start, without the path of a workspace.
     pub fn url(&self) -> &str {
         &self.url
     }
 
-    /// The certificates that verify the control plane, in DER.
+    /// The certificates that verified the control plane at the start, in DER.
     pub fn certificate_authority(&self) -> Option<&[Vec<u8>]> {
         self.certificate_authority.as_deref()
     }
 
+    /// The certificates that verify the control plane now, in DER.
+    pub fn present_certificate_authority(&self) -> Option<Vec<Vec<u8>>> {
+        self.connection.present().config.root_cert.clone()
+    }
+
+    /// The token that the kubeconfig has now; `None` if its user has other credentials.
+    pub fn token(&self) -> Option<SecretString> {
+        self.connection.present().config.auth_info.token.clone()
+    }
+
+    /// The workspace that the server of the kubeconfig names now, after `/clusters/`.
+    pub fn kubeconfig_workspace(&self) -> Option<String> {
+        let present = self.connection.present();
+        let (_, workspace) = present.config.cluster_url.path().split_once("/clusters/")?;
+        Some(workspace.trim_end_matches('/').to_owned())
+    }
+
+    /// A client for the server as the kubeconfig names it now, with its workspace if it has one. This also fits a plain
+    /// Kubernetes cluster.
+    pub fn client(&self) -> Client {
+        let prefix = self.kubeconfig_workspace().map(|workspace| format!("/clusters/{workspace}"));
+        self.connection.client(Target::Server, prefix.unwrap_or_default())
+    }
+
     /// A client for a workspace, which is given by its path or the id of its logical cluster.
     pub fn workspace(&self, workspace: &str) -> Client {
-        below(&self.own, format!("/clusters/{workspace}"))
+        self.connection.client(Target::Server, format!("/clusters/{workspace}"))
     }
 
     /// The objects of a kind without namespaces.
@@ -74,59 +106,18 @@ impl ControlPlane {
 
     /// A client for the objects of an export in one logical cluster, or in all that bind it if `cluster` is `*`.
     ///
-    /// The host of the endpoint is ignored: it is an address of the control plane, but not always one that this program
-    /// can reach.
+    /// The host of the endpoint is ignored, which is only right for a single shard. See
+    /// [`virtual_workspaces`](Self::virtual_workspaces) and [`follow_endpoints`](Self::follow_endpoints).
     pub fn virtual_workspace(&self, endpoint: &Endpoint, cluster: &str) -> Result<Client, kube::Error> {
         let url: http::Uri = endpoint.url.parse().map_err(invalid_uri)?;
-        Ok(below(&self.own, format!("{}/clusters/{cluster}", url.path().trim_end_matches('/'))))
+        Ok(self.connection.client(Target::Server, format!("{}/clusters/{cluster}", url.path().trim_end_matches('/'))))
     }
 
     /// Reads a path in a workspace with the token of another account.
     pub async fn get_as(&self, token: &str, workspace: &str, path: &str) -> Result<String, kube::Error> {
         let request = http::Request::get(path).header(http::header::AUTHORIZATION, format!("Bearer {token}"));
         let request = request.body(Vec::new()).map_err(kube::Error::HttpError)?;
-        below(&self.anonymous, format!("/clusters/{workspace}")).request_text(request).await
-    }
-}
-
-fn invalid_uri(error: http::uri::InvalidUri) -> kube::Error {
-    kube::Error::HttpError(error.into())
-}
-
-/// The URL without credentials, which must not reach providers, and without the path of a workspace, which administrators'
-/// kubeconfigs often have.
-fn base_url(url: &http::Uri) -> String {
-    let authority = url.authority().map_or("", http::uri::Authority::as_str);
-    let host = authority.rsplit_once('@').map_or(authority, |(_, host)| host);
-    let path = url.path().split("/clusters/").next().unwrap_or_default().trim_end_matches('/');
-    format!("{}://{host}{path}", url.scheme_str().unwrap_or("https"))
-}
-
-/// A client whose requests have a path in front of their own.
-fn below(client: &Client, prefix: String) -> Client {
-    let client = client.clone();
-    let service = tower::service_fn(move |request: http::Request<Body>| {
-        let (client, request) = (client.clone(), with_prefix(request, &prefix));
-        async move {
-            let response = tokio::time::timeout(TIMEOUT, client.send(request?));
-            response.await.map_err(|elapsed| kube::Error::Service(elapsed.into()))?
-        }
-    });
-    Client::new(service, "default")
-}
-
-fn with_prefix(mut request: http::Request<Body>, prefix: &str) -> Result<http::Request<Body>, kube::Error> {
-    let target = request.uri().path_and_query().map_or("/", |target| target.as_str());
-    *request.uri_mut() = format!("{prefix}{target}").parse().map_err(invalid_uri)?;
-    Ok(request)
-}
-
-/// Whether the control plane is to blame for an error, and the same request may succeed later.
-pub fn is_unavailable(error: &kube::Error) -> bool {
-    match error {
-        kube::Error::Api(status) => status.code >= 500 || status.code == 429,
-        kube::Error::HyperError(_) | kube::Error::Service(_) | kube::Error::ReadEvents(_) => true,
-        _ => false,
+        self.connection.client(Target::Anonymous, format!("/clusters/{workspace}")).request_text(request).await
     }
 }
 
@@ -151,21 +142,5 @@ where
     match api.create(&PostParams::default(), object).await {
         Err(kube::Error::Api(status)) if status.is_already_exists() => api.get(name).await,
         created => created,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::base_url;
-
-    #[test]
-    fn the_url_has_no_credentials_and_no_workspace() {
-        for (url, expected) in [
-            ("http://kcp-admin:secret@localhost:6443/clusters/root", "http://localhost:6443"),
-            ("https://kcp.example/base/clusters/root:org", "https://kcp.example/base"),
-            ("https://kcp.example/", "https://kcp.example"),
-        ] {
-            assert_eq!(base_url(&url.parse().unwrap()), expected);
-        }
     }
 }

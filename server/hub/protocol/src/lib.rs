@@ -2,6 +2,7 @@
 //!
 //! - [`ControlPlane`] gives kube-rs access to the workspaces of a [kcp](https://kcp.io), and [`kinds`] has the objects of
 //!   kcp that both sides use.
+//! - [`ControlPlane::follow_endpoints`] and [`watch_objects`] keep up with shards, restarts and expired watches.
 //! - [`token`] signs and verifies the tokens with which the hub vouches for a user.
 //!
 //! ```
@@ -15,8 +16,17 @@
 //!
 //! To write a provider, use the crate `counterpart-provider`, which builds on this one.
 
+mod connection;
 mod control_plane;
+mod endpoints;
+mod errors;
 pub mod kinds;
+mod kubeconfig;
 pub mod token;
+mod watch;
 
-pub use self::control_plane::{ControlPlane, create_if_missing, if_found, is_unavailable};
+pub use self::control_plane::{ControlPlane, create_if_missing, if_found};
+pub use self::endpoints::VirtualWorkspace;
+pub use self::errors::{error_text, is_unavailable};
+pub use self::kubeconfig::InvalidKubeconfig;
+pub use self::watch::{watch_config, watch_objects};

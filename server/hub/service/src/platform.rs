@@ -18,7 +18,6 @@ use hub_crds::{CatalogEntry, Provider};
 use k8s_openapi::api::core::v1::Namespace;
 use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions::v1::CustomResourceDefinition;
 use kube::api::{Patch, PatchParams};
-use kube::config::{Config, KubeConfigOptions, Kubeconfig, KubeconfigError};
 use kube::core::ObjectMeta;
 use serde_json::json;
 use std::path::Path;
@@ -39,21 +38,17 @@ pub(crate) const PROVIDER_TYPE: &str = "provider";
 const MANAGER: &str = "counterpart-hub";
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 
-/// Reads a kubeconfig, whose user has to be an administrator of the control plane. This makes no request.
+/// Keeps the errors of kube-rs as they are, so that the log can describe them.
+type InstallError = Box<dyn std::error::Error + Send + Sync>;
+
+/// Opens a kubeconfig, whose user has to be an administrator of the control plane, and follows its changes. This makes no
+/// request.
 pub async fn connect(kubeconfig: &Path) -> Result<ControlPlane, Failure> {
-    let file = Kubeconfig::read_from(kubeconfig).map_err(|error| match error {
-        // The error of the parser quotes the file, which contains a token or a key.
-        KubeconfigError::Parse(error) => {
-            let line = error.location().map(|at| format!("; check line {}", at.line())).unwrap_or_default();
-            Failure::new(format!("`{}` is not a kubeconfig{line}", kubeconfig.display()))
-        }
-        error => error.into(),
-    })?;
-    Ok(ControlPlane::new(Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await?)?)
+    Ok(ControlPlane::open(kubeconfig)?)
 }
 
 /// Creates whatever is missing, and updates the kinds to those of this program.
-pub(crate) async fn install(plane: &ControlPlane) -> Result<(), Failure> {
+pub(crate) async fn install(plane: &ControlPlane) -> Result<(), InstallError> {
     for path in [ROOT, PROVIDERS, TENANTS, "root:kedge:system", CONTROLLERS, PROVIDER_OBJECTS] {
         install_workspace(plane, path).await?;
     }
@@ -94,9 +89,9 @@ async fn install_workspace(plane: &ControlPlane, path: &str) -> Result<(), kube:
 }
 
 /// Exports the kind CatalogEntry. Schemas cannot change, so each version of the definition has one of its own.
-async fn install_export(plane: &ControlPlane) -> Result<(), Failure> {
+async fn install_export(plane: &ControlPlane) -> Result<(), InstallError> {
     let schema = APIResourceSchema::from_definition(&serde_saphyr::from_str(CatalogEntry::DEFINITION)?);
-    let schema = schema.ok_or_else(|| Failure::new("the definition of CatalogEntry is incomplete"))?;
+    let schema = schema.ok_or("the definition of CatalogEntry is incomplete")?;
     create_if_missing(&plane.objects(CONTROLLERS), &schema).await?;
     let resources = vec![schema.exported()];
     let exports = plane.objects(CONTROLLERS);

@@ -6,8 +6,9 @@ use hub_crds::CatalogEntry;
 use kube::Resource;
 use std::time::Duration;
 
-/// How long a decision is remembered. Providers send heartbeats every 30 seconds.
-const MEMORY: Duration = Duration::from_mins(5);
+/// How long a token counts as valid. This is far less than the 30 seconds between two heartbeats, so that a revoked token is
+/// noticed at the next one, and only spares the control plane from a provider that sends many more.
+const MEMORY: Duration = Duration::from_secs(5);
 
 /// The access of a token to a provider's workspace.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -39,15 +40,18 @@ impl ProviderTokens {
             return Ok(Access::Granted);
         }
         let path = format!("{}/{provider}", CatalogEntry::url_path(&(), None));
-        match self.plane.get_as(token, cluster, &path).await {
+        let refusal = match self.plane.get_as(token, cluster, &path).await {
             Ok(_) => {
                 self.granted.insert(key, ());
-                Ok(Access::Granted)
+                return Ok(Access::Granted);
             }
-            Err(kube::Error::Api(status)) if status.code == 401 => Ok(Access::Invalid),
-            Err(kube::Error::Api(status)) if matches!(status.code, 403 | 404) => Ok(Access::Denied),
-            Err(error) => Err(error),
-        }
+            Err(kube::Error::Api(status)) if status.code == 401 => Access::Invalid,
+            Err(kube::Error::Api(status)) if matches!(status.code, 403 | 404) => Access::Denied,
+            Err(error) => return Err(error),
+        };
+        // A starting kcp refuses every account in these ways. The token is only to blame if the hub can read the entry.
+        self.plane.objects::<CatalogEntry>(cluster).get(provider).await?;
+        Ok(refusal)
     }
 }
 

@@ -4,22 +4,25 @@ use crate::catalogue::{Catalogue, publish, watch_entries, watch_providers};
 use crate::claims::complete_claims;
 use crate::handlers::Handlers;
 use crate::leader::Candidate;
+use crate::monitor::{Monitor, Watches};
 use crate::platform::{connect, install};
 use crate::provision::Provisioner;
 use crate::proxy::Front;
 use crate::settings::{Options, Settings};
-use counterpart_hub_protocol::ControlPlane;
+use counterpart_hub_protocol::{ControlPlane, error_text};
 use counterpart_identity::TokenVerifier;
-use counterpart_process::{ApiDocument, Application, Failure, HttpServer, Metrics, Probe};
+use counterpart_process::{ApiDocument, Application, Failure, HttpServer};
 use futures::future::join3;
 use std::net::SocketAddr;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 use tokio::net::TcpListener;
 use tokio::task::JoinSet;
 
 /// The document that clients are written against: the contract with all shorthands expanded.
 const DOCUMENT: &str = include_str!("../../../../generated/hub-v2/openapi.json");
-const RETRY_INTERVAL: Duration = Duration::from_secs(2);
+const RETRY_INTERVAL: Duration = Duration::from_secs(1);
+/// kcp refuses requests to a new workspace for a moment, so only an installation that takes longer deserves a warning.
+const WARNING_INTERVAL: Duration = Duration::from_secs(15);
 
 /// A hub that accepts requests until it is [stopped](Self::stop).
 #[derive(Debug)]
@@ -66,46 +69,52 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
     let handlers = Handlers::new(plane.clone(), catalogue.clone(), verifier.clone(), &settings, &options)?;
     let front = Front::new(handlers.into_service(verifier.clone(), &settings, &options), &settings, &options);
     let provisioner = Provisioner::new(plane.clone(), settings.provider_server_url).with_options(&options).await?;
+    let candidate = Candidate::new(&plane);
+    let monitor = Monitor::new(catalogue.clone(), candidate.clone());
     let application = Application {
         service: front,
         document: ApiDocument::new(DOCUMENT)?,
-        probe: CatalogueProbe(catalogue.clone()),
-        metrics: Metrics::new(|_| {}),
+        probe: monitor.clone(),
+        metrics: monitor.metrics(),
         limits: settings.limits,
     };
     let mut background = JoinSet::new();
     background.spawn(verifier.watch());
-    let candidate = Candidate::new(&plane);
-    background.spawn(control(plane, catalogue, candidate.clone(), provisioner));
+    background.spawn(control(plane, catalogue, candidate.clone(), provisioner, monitor.watches.clone()));
+    background.spawn(monitor.check_control_plane());
     tracing::info!(%address, "listening");
     Ok(RunningServer { address, http: HttpServer::start(listener, application), background, candidate })
 }
 
 /// Works on the control plane, after everything that all providers need has been created.
-async fn control(plane: ControlPlane, catalogue: Catalogue, candidate: Candidate, provisioner: Provisioner) {
-    while let Err(failure) = install(&plane).await {
-        tracing::warn!(%failure, "the platform is not complete yet");
-        tokio::time::sleep(RETRY_INTERVAL).await;
-    }
-    tracing::info!("the platform is complete");
+async fn control(
+    plane: ControlPlane,
+    catalogue: Catalogue,
+    candidate: Candidate,
+    provisioner: Provisioner,
+    watches: Watches,
+) {
+    install_patiently(&plane).await;
     let work_of_leader = || {
         let (statuses, claims) =
             (publish(plane.clone(), catalogue.clone()), complete_claims(plane.clone(), catalogue.clone()));
         join3(provisioner.clone().run(), statuses, claims)
     };
     tokio::join!(
-        watch_providers(plane.clone(), catalogue.clone()),
-        watch_entries(plane.clone(), catalogue.clone()),
+        watch_providers(plane.clone(), catalogue.clone(), watches.clone()),
+        Box::pin(watch_entries(plane.clone(), catalogue.clone(), watches.clone())),
         Box::pin(candidate.lead(work_of_leader)),
     );
 }
 
-#[derive(Debug)]
-struct CatalogueProbe(Catalogue);
-
-impl Probe for CatalogueProbe {
-    async fn check_ready(&self) -> Result<(), &'static str> {
-        if self.0.is_loaded() { Ok(()) } else { Err("the catalogue has not been read yet") }
+async fn install_patiently(plane: &ControlPlane) {
+    let mut quiet_since = Instant::now();
+    while let Err(error) = install(plane).await {
+        if quiet_since.elapsed() >= WARNING_INTERVAL {
+            tracing::warn!(error = error_text(&*error), "the platform is not complete yet");
+            quiet_since = Instant::now();
+        }
+        tokio::time::sleep(RETRY_INTERVAL).await;
     }
-    async fn update_metrics(&self) {}
+    tracing::info!("the platform is complete");
 }

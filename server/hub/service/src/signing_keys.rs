@@ -12,6 +12,7 @@ use counterpart_hub_protocol::token::SigningKey;
 use counterpart_hub_protocol::{ControlPlane, create_if_missing};
 use k8s_openapi::ByteString;
 use k8s_openapi::api::core::v1::Secret;
+use std::fmt;
 use std::time::Duration;
 use uuid::Uuid;
 
@@ -19,45 +20,75 @@ const PAGE_SECRET: &str = "page-token-key";
 /// The property of both Secrets that holds the key.
 const PROPERTY: &str = "token";
 
+/// Time until a replaced Secret takes effect.
+const PAGE_KEY_LIFETIME: Duration = Duration::from_mins(1);
+/// A backend rejects all requests while the hub signs with its former token, so this is shorter.
+const BACKEND_KEY_LIFETIME: Duration = Duration::from_secs(2);
+
 #[derive(Clone)]
 pub(crate) struct SigningKeys {
     plane: ControlPlane,
-    /// Keys by their workspace. They expire so that a replaced Secret takes effect.
-    recent: Recent<String, SigningKey>,
+    pages: Recent<(), SigningKey>,
+    /// By the logical cluster of their provider.
+    backends: Recent<String, SigningKey>,
 }
+
+/// The Secret with the token of a provider is missing or still empty.
+#[derive(Debug)]
+struct TokenMissing;
+
+impl fmt::Display for TokenMissing {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("the token of the provider is being replaced")
+    }
+}
+impl std::error::Error for TokenMissing {}
 
 impl SigningKeys {
     pub(crate) fn new(plane: ControlPlane) -> Self {
-        Self { plane, recent: Recent::new(Duration::from_mins(1), 10_000) }
+        Self { plane, pages: Recent::new(PAGE_KEY_LIFETIME, 1), backends: Recent::new(BACKEND_KEY_LIFETIME, 10_000) }
     }
 
     pub(crate) async fn for_pages(&self) -> Result<SigningKey, kube::Error> {
-        self.cached(CONTROLLERS, async {
-            let random = [Uuid::new_v4().into_bytes(), Uuid::new_v4().into_bytes()].concat();
-            let data = Some([(PROPERTY.to_owned(), ByteString(random))].into());
-            let secret = Secret { metadata: named(PAGE_SECRET), data, ..Default::default() };
-            create_if_missing(&self.plane.namespaced(CONTROLLERS), &secret).await
-        })
-        .await
-    }
-
-    pub(crate) async fn for_backend(&self, cluster: &str) -> Result<SigningKey, kube::Error> {
-        self.cached(cluster, async { self.plane.namespaced(cluster).get(TOKEN_SECRET).await }).await
-    }
-
-    async fn cached(
-        &self,
-        workspace: &str,
-        read: impl Future<Output = Result<Secret, kube::Error>>,
-    ) -> Result<SigningKey, kube::Error> {
-        let workspace = workspace.to_owned();
-        if let Some(key) = self.recent.get(&workspace) {
+        if let Some(key) = self.pages.get(&()) {
             return Ok(key);
         }
-        let bytes = Box::pin(read).await?.data.and_then(|mut data| data.remove(PROPERTY));
-        let missing = || kube::Error::Service(format!("the Secret with the key of `{workspace}` is empty").into());
-        let key = SigningKey::new(&bytes.filter(|bytes| !bytes.0.is_empty()).ok_or_else(missing)?.0);
-        self.recent.insert(workspace, key.clone());
+        let key = Box::pin(self.read_page_key()).await?;
+        self.pages.insert((), key.clone());
         Ok(key)
     }
+
+    /// See [`is_token_missing`] for an error that the control plane is not to blame for.
+    pub(crate) async fn for_backend(&self, cluster: &str) -> Result<SigningKey, kube::Error> {
+        let cluster = cluster.to_owned();
+        if let Some(key) = self.backends.get(&cluster) {
+            return Ok(key);
+        }
+        let key = Box::pin(self.read_backend_key(&cluster)).await?;
+        self.backends.insert(cluster, key.clone());
+        Ok(key)
+    }
+
+    async fn read_page_key(&self) -> Result<SigningKey, kube::Error> {
+        let random = [Uuid::new_v4().into_bytes(), Uuid::new_v4().into_bytes()].concat();
+        let data = Some([(PROPERTY.to_owned(), ByteString(random))].into());
+        let secret = Secret { metadata: named(PAGE_SECRET), data, ..Default::default() };
+        let secret = create_if_missing(&self.plane.namespaced(CONTROLLERS), &secret).await?;
+        key_in(secret).ok_or_else(|| kube::Error::Service(format!("the Secret `{PAGE_SECRET}` is empty").into()))
+    }
+
+    async fn read_backend_key(&self, cluster: &str) -> Result<SigningKey, kube::Error> {
+        let secret = self.plane.namespaced(cluster).get_opt(TOKEN_SECRET).await?;
+        secret.and_then(key_in).ok_or_else(|| kube::Error::Service(TokenMissing.into()))
+    }
+}
+
+/// Whether there is no key for a backend because its provider has no token at present.
+pub(crate) fn is_token_missing(error: &kube::Error) -> bool {
+    matches!(error, kube::Error::Service(cause) if cause.is::<TokenMissing>())
+}
+
+fn key_in(secret: Secret) -> Option<SigningKey> {
+    let ByteString(bytes) = secret.data?.remove(PROPERTY)?;
+    (!bytes.is_empty()).then(|| SigningKey::new(&bytes))
 }

@@ -19,17 +19,27 @@ impl Key {
     }
 }
 
+/// Whether a watch keeps its copy up to date.
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
+pub(super) enum WatchState {
+    /// It has just begun.
+    #[default]
+    Listing,
+    Working,
+    Broken,
+}
+
 #[derive(Debug)]
 pub(super) struct Mirror<K> {
     objects: BTreeMap<Key, Arc<K>>,
     /// Objects of a new list, which replaces the old one when it is complete.
     incoming: BTreeMap<Key, Arc<K>>,
-    is_loaded: bool,
+    pub(super) state: WatchState,
 }
 
 impl<K> Default for Mirror<K> {
     fn default() -> Self {
-        Self { objects: BTreeMap::new(), incoming: BTreeMap::new(), is_loaded: false }
+        Self { objects: BTreeMap::new(), incoming: BTreeMap::new(), state: WatchState::default() }
     }
 }
 
@@ -48,12 +58,9 @@ impl<K: ResourceExt> Mirror<K> {
             }
             Event::InitDone => {
                 self.objects = std::mem::take(&mut self.incoming);
-                self.is_loaded = true;
+                self.state = WatchState::Working;
             }
         }
-    }
-    pub(super) fn is_loaded(&self) -> bool {
-        self.is_loaded
     }
     pub(super) fn get(&self, key: &Key) -> Option<&Arc<K>> {
         self.objects.get(key)
@@ -65,6 +72,12 @@ impl<K: ResourceExt> Mirror<K> {
     }
     pub(super) fn remove(&mut self, key: &Key) {
         self.objects.remove(key);
+    }
+    pub(super) fn retain(&mut self, is_wanted: impl Fn(&Key) -> bool) {
+        self.objects.retain(|key, _| is_wanted(key));
+    }
+    pub(super) fn keys(&self) -> impl Iterator<Item = &Key> {
+        self.objects.keys()
     }
     pub(super) fn values(&self) -> impl Iterator<Item = &Arc<K>> {
         self.objects.values()

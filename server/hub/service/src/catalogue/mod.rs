@@ -1,24 +1,29 @@
 //! The catalogue: all providers with their entries, as the control plane has them.
 //!
-//! Every replica of the hub has a copy, which two watches keep up to date. Heartbeats are part of the objects, so that all
+//! Every replica of the hub has a copy, which watches keep up to date. Heartbeats are part of the objects, so that all
 //! replicas agree on them, also after a restart.
+//!
+//! While a watch is broken, the copy keeps its last content. It then still finds the providers that it knows, but no longer
+//! claims that others do not exist.
 
 mod address;
+mod entries;
 mod mirror;
 mod readiness;
 mod status;
 mod watch;
 
+pub(crate) use self::address::Address;
 pub use self::address::AddressPolicy;
 pub(crate) use self::readiness::Readiness;
 pub(crate) use self::status::publish;
 pub(crate) use self::watch::{watch_entries, watch_providers};
 
-use self::address::Address;
-use self::mirror::{Key, Mirror};
+use self::entries::Entries;
+use self::mirror::{Key, Mirror, WatchState};
 use hub_crds::{CatalogEntry, Provider};
 use std::sync::{Arc, PoisonError, RwLock};
-use tokio::sync::Notify;
+use std::time::Instant;
 
 /// Clones share their content.
 #[derive(Debug, Clone)]
@@ -27,23 +32,25 @@ pub(crate) struct Catalogue(Arc<Shared>);
 #[derive(Debug)]
 struct Shared {
     content: RwLock<Content>,
-    changed: Notify,
+    changed: tokio::sync::watch::Sender<()>,
     policy: AddressPolicy,
 }
 
 #[derive(Debug, Default)]
 struct Content {
     providers: Mirror<Provider>,
-    entries: Mirror<CatalogEntry>,
+    entries: Entries,
+    /// Whether the content has been complete at some time.
+    is_loaded: bool,
 }
 
-/// The catalogue has not been read yet.
+/// The catalogue has not been read yet, or may lack the provider because a watch is broken.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Loading;
 
 impl std::fmt::Display for Loading {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("the catalogue has not been read yet")
+        f.write_str("the catalogue cannot be read from the control plane at present; repeat the request")
     }
 }
 impl std::error::Error for Loading {}
@@ -57,11 +64,33 @@ pub(crate) struct Listing {
     /// The id of its logical cluster.
     pub(crate) cluster: String,
     pub(crate) entry: Arc<CatalogEntry>,
+    is_being_deleted: bool,
+}
+
+impl Listing {
+    /// Whether the Provider object has been deleted, and only waits for its teardown.
+    pub(crate) fn is_being_deleted(&self) -> bool {
+        self.is_being_deleted
+    }
+}
+
+/// Wakes one listener when the catalogue changes.
+#[derive(Debug)]
+pub(crate) struct Changes(tokio::sync::watch::Receiver<()>);
+
+impl Changes {
+    /// Waits for a change since the last call, or since the creation of this value. Cancelling it loses no change.
+    pub(crate) async fn next(&mut self) {
+        if self.0.changed().await.is_err() {
+            // The catalogue is gone.
+            std::future::pending::<()>().await;
+        }
+    }
 }
 
 impl Catalogue {
     pub(crate) fn new(policy: AddressPolicy) -> Self {
-        Self(Arc::new(Shared { content: RwLock::default(), changed: Notify::new(), policy }))
+        Self(Arc::new(Shared { content: RwLock::default(), changed: tokio::sync::watch::Sender::new(()), policy }))
     }
 
     /// All providers, sorted by name.
@@ -70,19 +99,32 @@ impl Catalogue {
     }
 
     pub(crate) fn find(&self, name: &str) -> Result<Option<Listing>, Loading> {
-        self.read(|content| content.listing(content.providers.named(name)?))
+        self.read(|content| content.certain_listing(content.providers.named(name)))?
     }
 
     /// Finds a provider by the id of its logical cluster. Unlike [`find`](Self::find), this visits all providers.
     pub(crate) fn find_by_cluster(&self, cluster: &str) -> Result<Option<Listing>, Loading> {
-        let has_cluster = |provider: &&Arc<Provider>| {
-            provider.status.as_ref().and_then(|status| status.workspace_cluster.as_deref()) == Some(cluster)
-        };
-        self.read(|content| content.listing(content.providers.values().find(has_cluster)?))
+        self.read(|content| {
+            content.certain_listing(content.providers.values().find(|provider| cluster_of(provider) == Some(cluster)))
+        })?
     }
 
-    pub(crate) fn is_loaded(&self) -> bool {
-        self.read(|_| ()).is_ok()
+    /// Call this before the first read, so that no change is missed.
+    pub(crate) fn changed(&self) -> Changes {
+        Changes(self.0.changed.subscribe())
+    }
+
+    /// Fails with the reason why the content is not up to date.
+    pub(crate) fn check(&self) -> Result<(), &'static str> {
+        let content = self.0.content.read().unwrap_or_else(PoisonError::into_inner);
+        let faults = [
+            (content.providers.state == WatchState::Broken, "the watch for providers is broken"),
+            (content.entries.slice == WatchState::Broken, "the watch for the endpoints of shards is broken"),
+            (content.entries.has_broken_shard(), "the watch for catalogue entries is broken"),
+            (content.entries.has_lost_shard(), "a shard with providers is missing from the endpoint slice"),
+            (!content.is_loaded, "the catalogue has not been read yet"),
+        ];
+        faults.into_iter().find(|(applies, _)| *applies).map_or(Ok(()), |(_, reason)| Err(reason))
     }
 
     /// Whether a provider is ready now.
@@ -102,16 +144,33 @@ impl Catalogue {
 
     fn read<T>(&self, read: impl FnOnce(&Content) -> T) -> Result<T, Loading> {
         let content = self.0.content.read().unwrap_or_else(PoisonError::into_inner);
-        if content.providers.is_loaded() && content.entries.is_loaded() { Ok(read(&content)) } else { Err(Loading) }
+        if content.is_loaded { Ok(read(&content)) } else { Err(Loading) }
     }
 
     fn change(&self, change: impl FnOnce(&mut Content)) {
-        change(&mut self.0.content.write().unwrap_or_else(PoisonError::into_inner));
-        self.0.changed.notify_one();
+        let mut content = self.0.content.write().unwrap_or_else(PoisonError::into_inner);
+        change(&mut content);
+        content.settle();
+        drop(content);
+        self.0.changed.send_replace(());
     }
 }
 
 impl Content {
+    fn settle(&mut self) {
+        self.entries.settle(self.providers.values().filter_map(|provider| cluster_of(provider)), Instant::now());
+        self.is_loaded |= self.providers.state == WatchState::Working && self.entries.is_complete();
+    }
+
+    /// Returns `Ok(None)` only if the watch that would have shown the missing object works.
+    fn certain_listing(&self, provider: Option<&Arc<Provider>>) -> Result<Option<Listing>, Loading> {
+        let listing = provider.and_then(|provider| self.listing(provider));
+        let has_workspace = provider.is_some_and(|provider| cluster_of(provider).is_some());
+        let is_certain =
+            if has_workspace { self.entries.is_complete() } else { self.providers.state == WatchState::Working };
+        if listing.is_some() || is_certain { Ok(listing) } else { Err(Loading) }
+    }
+
     /// The entry of a provider. Only the one in its own workspace counts, so that no provider can take the name of
     /// another.
     fn listing(&self, provider: &Provider) -> Option<Listing> {
@@ -119,6 +178,10 @@ impl Content {
         let status = provider.status.as_ref()?;
         let (path, cluster) = (status.workspace_path.clone()?, status.workspace_cluster.clone()?);
         let entry = self.entries.get(&Key { cluster: cluster.clone(), name: name.clone() })?.clone();
-        Some(Listing { name, path, cluster, entry })
+        Some(Listing { name, path, cluster, entry, is_being_deleted: provider.metadata.deletion_timestamp.is_some() })
     }
+}
+
+fn cluster_of(provider: &Provider) -> Option<&str> {
+    provider.status.as_ref()?.workspace_cluster.as_deref()
 }

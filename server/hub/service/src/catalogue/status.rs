@@ -3,7 +3,7 @@
 use super::mirror::Key;
 use super::{Catalogue, Readiness};
 use counterpart::DateTime;
-use counterpart_hub_protocol::{ControlPlane, if_found};
+use counterpart_hub_protocol::{ControlPlane, error_text, if_found};
 use hub_crds::CatalogEntry;
 use hub_crds::catalog_entry::{
     CatalogEntryStatusCondition as Condition, CatalogEntryStatusConditionReason as Reason,
@@ -23,16 +23,17 @@ const PAUSE: Duration = Duration::from_millis(500);
 
 /// Writes each status that differs. Runs until the future is dropped.
 pub(crate) async fn publish(plane: ControlPlane, catalogue: Catalogue) {
+    let mut changes = catalogue.changed();
     loop {
         for (Key { cluster, name }, status) in catalogue.outdated() {
             let patch = Patch::Merge(json!({ "status": status }));
             let entries = plane.objects::<CatalogEntry>(&cluster);
             if let Err(error) = if_found(entries.patch_status(&name, &PatchParams::default(), &patch).await) {
-                tracing::warn!(error = &error as &dyn std::error::Error, "the status of an entry cannot be written");
+                tracing::warn!(error = error_text(&error), "the status of an entry cannot be written");
             }
         }
         tokio::time::sleep(PAUSE).await;
-        let _ = tokio::time::timeout(CHECK_INTERVAL, catalogue.0.changed.notified()).await;
+        let _ = tokio::time::timeout(CHECK_INTERVAL, changes.next()).await;
     }
 }
 

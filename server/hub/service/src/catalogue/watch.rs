@@ -1,69 +1,63 @@
-//! The watches that feed the catalogue.
+//! The watches that feed the catalogue. A failure never removes anything from it.
 
 use super::Catalogue;
-use super::mirror::{Key, Mirror};
+use super::mirror::{Key, Mirror, WatchState};
+use crate::monitor::{WatchReport, Watches};
 use crate::platform::{CATALOGUE_EXPORT, CONTROLLERS, PROVIDER_OBJECTS};
-use counterpart_hub_protocol::kinds::APIExportEndpointSlice;
-use counterpart_hub_protocol::{ControlPlane, if_found};
+use counterpart_hub_protocol::{ControlPlane, VirtualWorkspace, watch_config, watch_objects};
 use futures::StreamExt;
 use hub_crds::CatalogEntry;
+use kube::Api;
 use kube::core::DeserializeGuard;
 use kube::runtime::watcher::{self, Event};
-use kube::runtime::{WatchStreamExt, watcher as watch};
-use kube::{Api, Client};
-use std::time::Duration;
-
-/// Pause before the next look for an endpoint. Until the first provider is provisioned, there is none.
-const ENDPOINT_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Follows the Provider objects. Runs until the future is dropped.
-pub(crate) async fn watch_providers(plane: ControlPlane, catalogue: Catalogue) {
-    let objects = watch(plane.objects(PROVIDER_OBJECTS), watcher::Config::default());
-    let mut events = Box::pin(objects.default_backoff());
-    while let Some(event) = events.next().await {
-        match event {
-            Ok(event) => catalogue.change(|content| content.providers.apply(event)),
-            Err(error) => log(&error, "the watch for providers was interrupted"),
+pub(crate) async fn watch_providers(plane: ControlPlane, catalogue: Catalogue, watches: Watches) {
+    let mut report = watches.report("providers");
+    let mut events = watch_objects(plane.objects(PROVIDER_OBJECTS), watch_config()).boxed();
+    while let Some(item) = events.next().await {
+        match report.observe(item) {
+            Some(event) => catalogue.change(|content| content.providers.apply(event)),
+            None => catalogue.change(|content| content.providers.state = state_after_failure(&report)),
         }
     }
 }
 
-/// Follows the entries in all providers' workspaces. Runs until the future is dropped.
-pub(crate) async fn watch_entries(plane: ControlPlane, catalogue: Catalogue) {
-    loop {
-        match endpoint(&plane).await {
-            Ok(Some(client)) => follow(client, &catalogue).await,
-            Ok(None) => catalogue.change(|content| {
-                content.entries.apply(Event::Init);
-                content.entries.apply(Event::InitDone);
-            }),
-            Err(error) => log(&error, "the endpoint of the catalogue cannot be read"),
+/// Follows the entries in all providers' workspaces, on every shard. Runs until the future is dropped.
+pub(crate) async fn watch_entries(plane: ControlPlane, catalogue: Catalogue, watches: Watches) {
+    let mut report = watches.report("endpoints");
+    let observe = |update: Result<Vec<VirtualWorkspace>, watcher::Error>| match update {
+        Ok(shards) => {
+            report.works();
+            let urls = shards.iter().map(|shard| shard.url().to_owned());
+            catalogue.change(|content| content.entries.set_endpoints(urls));
         }
-        tokio::time::sleep(ENDPOINT_INTERVAL).await;
-    }
+        Err(error) => {
+            report.fails(&error);
+            catalogue.change(|content| content.entries.slice = state_after_failure(&report));
+        }
+    };
+    let follow = |shard: VirtualWorkspace| watch_shard(shard, catalogue.clone(), watches.clone());
+    plane.follow_endpoints(CONTROLLERS, CATALOGUE_EXPORT, observe, follow).await;
 }
 
-async fn endpoint(plane: &ControlPlane) -> Result<Option<Client>, kube::Error> {
-    let slice = plane.objects::<APIExportEndpointSlice>(CONTROLLERS).get(CATALOGUE_EXPORT).await;
-    let Some(slice) = if_found(slice)? else { return Ok(None) };
-    let endpoints = slice.endpoints();
-    if endpoints.len() > 1 {
-        tracing::warn!("the control plane has several shards; only the providers of the first one are listed");
-    }
-    endpoints.first().map(|endpoint| plane.virtual_workspace(endpoint, "*")).transpose()
-}
-
-/// Ends at the first error, because the endpoint may no longer exist.
-async fn follow(client: Client, catalogue: &Catalogue) {
+async fn watch_shard(shard: VirtualWorkspace, catalogue: Catalogue, watches: Watches) {
+    let mut report = watches.report("entries").at(shard.url());
     // An invalid entry must not hide those of other providers.
-    let entries = Api::<DeserializeGuard<CatalogEntry>>::all(client);
-    let mut events = Box::pin(watch(entries, watcher::Config::default()));
-    while let Some(event) = events.next().await {
-        match event {
-            Ok(event) => catalogue.change(|content| apply(&mut content.entries, event)),
-            Err(error) => return log(&error, "the watch for catalogue entries was interrupted"),
-        }
+    let entries = Api::<DeserializeGuard<CatalogEntry>>::all(shard.client("*"));
+    let mut events = watch_objects(entries, watch_config()).boxed();
+    while let Some(item) = events.next().await {
+        let event = report.observe(item);
+        catalogue.change(|content| match (content.entries.shard(shard.url()), event) {
+            (Some(entries), Some(event)) => apply(entries, event),
+            (Some(entries), None) => entries.state = state_after_failure(&report),
+            (None, _) => {}
+        });
     }
+}
+
+fn state_after_failure(report: &WatchReport) -> WatchState {
+    if report.is_broken() { WatchState::Broken } else { WatchState::Listing }
 }
 
 /// An entry that has become invalid leaves the catalogue, rather than staying there with its former content.
@@ -83,8 +77,4 @@ fn apply(entries: &mut Mirror<CatalogEntry>, event: Event<DeserializeGuard<Catal
             entries.remove(&key);
         }
     }
-}
-
-fn log(error: &(dyn std::error::Error + 'static), message: &'static str) {
-    tracing::warn!(error, "{message}");
 }

@@ -1,20 +1,21 @@
 //! The catalogue, and heartbeats.
 
 use super::authenticator::ProviderToken;
-use super::{Handlers, provider_not_found};
+use super::{Handlers, failure, loading, provider_not_found};
 use crate::catalogue::Listing;
 use crate::enablement::declared_claims;
 use crate::provider_tokens::Access;
 use counterpart::DateTime;
 use counterpart::server::{Call, Failure};
+use counterpart_hub_protocol::error_text;
+use hub_crds::CatalogEntry;
 use hub_v2::operations::{
     HeartbeatProviderError, HeartbeatProviderRequest, HeartbeatProviderResponse, ListProvidersError,
     ListProvidersRequest, ListProvidersResponse,
 };
-use hub_v2::problem::{NotThisProvider, Unauthenticated};
+use hub_v2::problem::{ControlPlaneUnavailable, NotThisProvider, Unauthenticated};
 use hub_v2::server::Providers;
 use hub_v2::types::{Heartbeat, HeartbeatReceipt, PermissionClaim, Provider, ProviderList, ProviderName, ProviderPage};
-use hub_crds::CatalogEntry;
 use kube::api::{Patch, PatchParams};
 use serde_json::json;
 
@@ -28,7 +29,7 @@ impl Providers for Handlers {
         _: Call,
         _: ListProvidersRequest,
     ) -> Result<ListProvidersResponse, Failure<ListProvidersError>> {
-        let listings = self.catalogue.list()?;
+        let listings = self.catalogue.list().map_err(loading)?;
         let items = listings.iter().filter_map(|listing| self.provider(listing)).collect();
         Ok(ListProvidersResponse::Ok(ProviderList { items }))
     }
@@ -38,15 +39,16 @@ impl Providers for Handlers {
         call: Call,
         request: HeartbeatProviderRequest,
     ) -> Result<HeartbeatProviderResponse, Failure<HeartbeatProviderError>> {
-        let listing = self.catalogue.find(request.name.as_str())?;
+        let listing = self.catalogue.find(request.name.as_str()).map_err(loading)?;
         let listing = listing.ok_or_else(provider_not_found)?;
         let ProviderToken(token) = call.caller().get().ok_or_else(|| Unauthenticated::new("the token is missing"))?;
-        match self.provider_tokens.access(token.reveal(), &listing.cluster, &listing.name).await? {
+        let access = self.provider_tokens.access(token.reveal(), &listing.cluster, &listing.name).await;
+        match access.map_err(heartbeat_failure)? {
             Access::Granted => {}
             Access::Denied => return Err(NotThisProvider::new("the token belongs to another account").into()),
             Access::Invalid => return Err(Unauthenticated::new("the control plane rejects the token").into()),
         }
-        self.record_heartbeat(&listing, &request.body).await?;
+        self.record_heartbeat(&listing, &request.body).await.map_err(heartbeat_failure)?;
         Ok(HeartbeatProviderResponse::Ok(HeartbeatReceipt {}))
     }
 }
@@ -120,4 +122,13 @@ impl Handlers {
             permission_claims: claims.collect(),
         })
     }
+}
+
+/// The catalogue has the entry, so a control plane that refuses it to the hub is still starting, or ahead of the watch.
+fn heartbeat_failure(error: kube::Error) -> Failure<HeartbeatProviderError> {
+    if matches!(&error, kube::Error::Api(status) if matches!(status.code, 403 | 404)) {
+        tracing::warn!(error = error_text(&error), "a catalogue entry cannot be reached");
+        return ControlPlaneUnavailable::new("the control plane does not serve the entry; repeat the request").into();
+    }
+    failure(error)
 }

@@ -3,6 +3,7 @@
 use crate::json;
 use reqwest::blocking::Client;
 use serde_json::Value;
+use std::error::Error;
 use std::io::Read;
 use std::time::Duration;
 
@@ -18,7 +19,7 @@ pub(crate) fn fetch_keys(issuer: &str) -> Result<Vec<u8>, String> {
 }
 
 fn fetch(issuer: &str) -> Result<Vec<u8>, String> {
-    let client = Client::builder().timeout(TIMEOUT).build().map_err(|error| error.to_string())?;
+    let client = Client::builder().timeout(TIMEOUT).build().map_err(|error| with_causes(&error))?;
     let configuration = get(&client, &format!("{}/.well-known/openid-configuration", issuer.trim_end_matches('/')))?;
     let configuration = json::parse_object(&configuration).ok_or("the configuration is not a JSON object")?;
     let text = |name: &str| configuration.get(name).and_then(Value::as_str);
@@ -32,6 +33,11 @@ fn fetch(issuer: &str) -> Result<Vec<u8>, String> {
 fn get(client: &Client, url: &str) -> Result<Vec<u8>, String> {
     let response = client.get(url).send().and_then(reqwest::blocking::Response::error_for_status);
     let mut body = Vec::new();
-    let read = response.map_err(|error| error.to_string())?.take(MAX_SIZE).read_to_end(&mut body);
-    read.map(|_| body).map_err(|error| error.to_string())
+    let read = response.map_err(|error| with_causes(&error))?.take(MAX_SIZE).read_to_end(&mut body);
+    read.map(|_| body).map_err(|error| with_causes(&error))
+}
+
+/// Only the causes tell an unknown certificate authority from a refused connection.
+fn with_causes(error: &dyn Error) -> String {
+    error.source().map_or_else(|| error.to_string(), |cause| format!("{error}: {}", with_causes(cause)))
 }

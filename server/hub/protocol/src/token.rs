@@ -15,7 +15,9 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use ring::aead::{Aad, CHACHA20_POLY1305, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use ring::hmac;
+use ring::rand::{SecureRandom, SystemRandom};
 use serde::{Deserialize, Serialize};
 use std::time::{Duration, UNIX_EPOCH};
 
@@ -38,7 +40,7 @@ pub struct Claims {
     expires: u64,
 }
 
-/// A workspace of an organization, which the user administers.
+/// A workspace of an organization, in which the user may use the provider.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Tenant {
     /// The name of the organization.
@@ -77,6 +79,33 @@ impl SigningKey {
         let claims = URL_SAFE_NO_PAD.decode(signed.strip_prefix(HEADER)?).ok()?;
         serde_json::from_slice(&claims).ok().filter(|claims: &Claims| now() < claims.expires)
     }
+
+    /// Encrypts something that the holder of a token has to carry but must not read. The result is base64url, and only
+    /// [opens](Self::open) together with the same token. Returns `None` if the system has no random numbers.
+    pub fn seal(&self, content: &[u8], token: &str) -> Option<String> {
+        let (mut nonce, mut sealed) = ([0; NONCE_LEN], content.to_vec());
+        SystemRandom::new().fill(&mut nonce).ok()?;
+        self.cipher()?
+            .seal_in_place_append_tag(Nonce::assume_unique_for_key(nonce), Aad::from(token), &mut sealed)
+            .ok()?;
+        sealed.extend(nonce);
+        Some(URL_SAFE_NO_PAD.encode(sealed))
+    }
+
+    /// Returns `None` if the text was changed, or [sealed](Self::seal) with another key or for another token.
+    pub fn open(&self, sealed: &str, token: &str) -> Option<Vec<u8>> {
+        let mut bytes = URL_SAFE_NO_PAD.decode(sealed).ok()?;
+        let (content, nonce) = bytes.split_last_chunk_mut::<NONCE_LEN>()?;
+        let content =
+            self.cipher()?.open_in_place(Nonce::assume_unique_for_key(*nonce), Aad::from(token), content).ok()?;
+        Some(content.to_vec())
+    }
+
+    /// No signature reveals this key, because every signed text begins with [`HEADER`].
+    fn cipher(&self) -> Option<LessSafeKey> {
+        let key = hmac::sign(&self.0, b"the key of sealed content");
+        UnboundKey::new(&CHACHA20_POLY1305, key.as_ref()).ok().map(LessSafeKey::new)
+    }
 }
 
 fn now() -> u64 {
@@ -95,6 +124,21 @@ mod tests {
                      _Ks94bzPURlQQTzis7y55_qIlv5hTYwsEKSGkitJfHI";
         let key = SigningKey::new(b"one");
         assert_eq!(key.sign(&key.verify(token).unwrap()), token);
+    }
+
+    #[test]
+    fn sealed_content_only_opens_unchanged_with_its_key_and_token() {
+        let key = SigningKey::new(b"one");
+        let sealed = key.seal(b"staff", "token").unwrap();
+        assert_eq!(key.open(&sealed, "token").unwrap(), b"staff");
+        assert_ne!(key.seal(b"staff", "token").unwrap(), sealed);
+        assert!(!URL_SAFE_NO_PAD.decode(&sealed).unwrap().windows(5).any(|part| part == b"staff"));
+        assert_eq!((key.open(&sealed, "other"), SigningKey::new(b"other").open(&sealed, "token")), (None, None));
+        for (index, character) in sealed.char_indices() {
+            let mut changed = sealed.clone();
+            changed.replace_range(index..=index, if character == 'A' { "B" } else { "A" });
+            assert_eq!((key.open(&changed, "token"), key.open(&sealed[..index], "token")), (None, None), "{index}");
+        }
     }
 
     #[test]

@@ -1,13 +1,17 @@
 //! Authenticates callers.
 
+use super::access::page_token;
 use crate::signing_keys::SigningKeys;
+use crate::tenants::Groups;
 use counterpart::server::{Caller, Failure, SecurityRequirement, Token, Unauthenticated};
 use counterpart_identity::TokenVerifier;
 use hub_v2::server::{Authenticator, Credentials};
+use std::time::SystemTime;
 
 /// Verifies the tokens of users and pages. Those of providers are verified together with their access.
 pub(super) struct HubAuthenticator {
     pub(super) verifier: TokenVerifier,
+    pub(super) groups_claim: String,
     pub(super) keys: SigningKeys,
 }
 
@@ -25,10 +29,13 @@ impl Authenticator for HubAuthenticator {
             return Ok(Caller::new("provider", "unverified").with(ProviderToken(token)));
         }
         if let Some(token) = page {
-            let claims = self.keys.for_pages().await?.verify(token.reveal());
-            let claims = claims.ok_or_else(|| Unauthenticated::new("the page token is invalid or has expired"))?;
-            return Ok(Caller::new("page", &claims.user).with(claims));
+            let caller = page_token::verify(&self.keys.for_pages().await?, token.reveal());
+            return Ok(caller.ok_or_else(|| Unauthenticated::new("the page token is invalid or has expired"))?);
         }
-        Ok(self.verifier.authenticate(bearer.as_ref())?)
+        let token = bearer.ok_or_else(|| Unauthenticated::new("the request has no bearer token"))?;
+        let user = self.verifier.verify_with_claims(token.reveal(), SystemTime::now());
+        let user = user.map_err(|error| Unauthenticated::new(error.to_string()))?;
+        let groups = user.claims.get(&self.groups_claim).map(Groups::from_claim).unwrap_or_default();
+        Ok(user.caller.with(groups))
     }
 }

@@ -10,7 +10,7 @@ mod tools;
 mod workspaces;
 
 use crate::catalogue::{Catalogue, Loading};
-use crate::enablement::Bindings;
+use crate::enablement::{Bindings, RecentBindings, bindings_of};
 use crate::mcp::Gateway;
 use crate::provider_tokens::ProviderTokens;
 use crate::proxy::Forwarder;
@@ -18,10 +18,10 @@ use crate::public_address::PublicAddress;
 use crate::settings::{Options, Settings};
 use crate::sign_in::SignInFlow;
 use crate::signing_keys::SigningKeys;
-use crate::tenants::{TenantName, Tenants};
+use crate::tenants::{Directory, Right, TenantName, Tenants, Verdict};
 use counterpart::server::{Call, Failure, Service};
 use counterpart_hub_protocol::token::Tenant;
-use counterpart_hub_protocol::{ControlPlane, is_unavailable};
+use counterpart_hub_protocol::{ControlPlane, error_text, is_unavailable};
 use counterpart_identity::TokenVerifier;
 use hub_v2::problem::{ControlPlaneUnavailable, NotAMember, ProviderNotFound, TenantMismatch};
 use hub_v2::server::Router;
@@ -33,6 +33,8 @@ pub(crate) struct Handlers {
     plane: ControlPlane,
     catalogue: Catalogue,
     tenants: Tenants,
+    directory: Directory,
+    recent_bindings: RecentBindings,
     provider_tokens: ProviderTokens,
     keys: SigningKeys,
     forwarder: Forwarder,
@@ -51,12 +53,15 @@ impl Handlers {
     ) -> Result<Self, counterpart_process::Failure> {
         let keys = SigningKeys::new(plane.clone());
         let forwarder = Forwarder::new(settings, options)?;
+        let tenants = Tenants::new(plane.clone(), &options.groups_prefix);
         Ok(Self {
-            tenants: Tenants::new(plane.clone()),
+            directory: Directory::new(tenants.clone()),
+            recent_bindings: RecentBindings::new(plane.clone()),
             provider_tokens: ProviderTokens::new(plane.clone()),
             mcp: Gateway::new(catalogue.clone(), keys.clone(), &forwarder, settings, options)?,
             sign_in: SignInFlow::new(settings, options, verifier)?,
             public_address: PublicAddress::new(options.public_url.clone()),
+            tenants,
             forwarder,
             keys,
             plane,
@@ -64,11 +69,12 @@ impl Handlers {
         })
     }
 
-    pub(crate) fn into_service(self, verifier: TokenVerifier, settings: &Settings, _: &Options) -> Service {
+    pub(crate) fn into_service(self, verifier: TokenVerifier, settings: &Settings, options: &Options) -> Service {
+        let groups_claim = options.groups_claim.clone();
         let mut options = counterpart::server::Options::default();
         options.deadline = Some(settings.limits.request_timeout);
         let router = Router {
-            authenticator: authenticator::HubAuthenticator { verifier, keys: self.keys.clone() },
+            authenticator: authenticator::HubAuthenticator { verifier, groups_claim, keys: self.keys.clone() },
             sign_in: self.clone(),
             workspaces: self.clone(),
             providers: self.clone(),
@@ -79,30 +85,53 @@ impl Handlers {
         router.into_service().with_options(options)
     }
 
-    /// Returns the workspace in the path, if the headers agree with it and the caller administers it.
+    /// Returns the workspace in the path, if the headers agree with it and the caller has the right there.
     async fn tenant<E: From<TenantMismatch> + From<NotAMember> + From<ControlPlaneUnavailable>>(
         &self,
         call: &Call,
         headers: (Option<&str>, Option<&str>),
         (org, workspace): (&WorkspaceName, &WorkspaceName),
+        right: Right<'_>,
     ) -> Result<Tenant, Failure<E>> {
         if headers.0.is_some_and(|own| own != org.as_str()) || headers.1.is_some_and(|own| own != workspace.as_str()) {
             let detail = "`X-Kedge-Org` and `X-Kedge-Workspace` must equal the names in the path";
             return Err(Failure::Problem(TenantMismatch::new(detail).into()));
         }
         let name = TenantName { org: org.as_str().to_owned(), workspace: workspace.as_str().to_owned() };
-        let tenant = self.tenants.find(call.caller(), &name).await.map_err(failure)?;
-        tenant.ok_or_else(|| Failure::Problem(not_a_member().into()))
+        admit(self.tenants.authorize(call.caller(), &name, right).await.map_err(failure)?, right)
+    }
+
+    /// Checks a further right of a caller who may enter the workspace.
+    async fn require<E: From<NotAMember> + From<ControlPlaneUnavailable>>(
+        &self,
+        call: &Call,
+        tenant: &Tenant,
+        right: Right<'_>,
+    ) -> Result<(), Failure<E>> {
+        let is_allowed = self.tenants.allows(call.caller(), tenant, right).await.map_err(failure)?;
+        if is_allowed { Ok(()) } else { Err(Failure::Problem(lacks(right).into())) }
     }
 
     async fn bindings<E: From<ControlPlaneUnavailable>>(&self, tenant: &Tenant) -> Result<Bindings, Failure<E>> {
-        let list = self.plane.objects(&tenant.cluster).list(&ListParams::default()).await.map_err(failure)?;
+        let list = bindings_of(&self.plane, &tenant.cluster).list(&ListParams::default()).await.map_err(failure)?;
         Bindings::new(list.items, &self.catalogue).map_err(loading)
     }
 }
 
+fn admit<E: From<NotAMember>>(verdict: Verdict, right: Right<'_>) -> Result<Tenant, Failure<E>> {
+    match verdict {
+        Verdict::Allowed(tenant) => Ok(tenant),
+        Verdict::Denied => Err(Failure::Problem(lacks(right).into())),
+        Verdict::Stranger => Err(Failure::Problem(not_a_member().into())),
+    }
+}
+
 fn not_a_member() -> NotAMember {
-    NotAMember::new("you do not administer this workspace, or it does not exist")
+    NotAMember::new("you have no access to this workspace, or it does not exist")
+}
+
+fn lacks(right: Right<'_>) -> NotAMember {
+    NotAMember::new(format!("you need {right} in this workspace"))
 }
 
 fn provider_not_found() -> ProviderNotFound {
@@ -116,7 +145,7 @@ fn loading<E: From<ControlPlaneUnavailable>>(loading: Loading) -> Failure<E> {
 /// The failure of a request to the control plane.
 fn failure<E: From<ControlPlaneUnavailable>>(error: kube::Error) -> Failure<E> {
     if is_unavailable(&error) {
-        tracing::warn!(error = &error as &dyn std::error::Error, "the control plane is unavailable");
+        tracing::warn!(error = error_text(&error), "the control plane is unavailable");
         let detail = "the control plane does not respond; repeat the request";
         return Failure::Problem(ControlPlaneUnavailable::new(detail).into());
     }

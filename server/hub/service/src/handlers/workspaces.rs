@@ -1,11 +1,27 @@
 //! The workspaces of a caller.
 
-use super::Handlers;
+use super::{Handlers, failure};
 use counterpart::server::{Call, Failure};
-use hub_v2::operations::*;
+use counterpart_hub_protocol::token::Tenant;
+use hub_v2::operations::{ListWorkspacesError, ListWorkspacesRequest, ListWorkspacesResponse};
+use hub_v2::server::Workspaces;
+use hub_v2::types::{Workspace, WorkspaceList, WorkspaceName};
 
-impl hub_v2::server::Workspaces for Handlers {
-    async fn list_workspaces(&self, _: Call, _: ListWorkspacesRequest) -> Result<ListWorkspacesResponse, Failure<ListWorkspacesError>> {
-        Err(hub_v2::problem::Internal::new("not implemented").into())
+impl Workspaces for Handlers {
+    async fn list_workspaces(
+        &self,
+        call: Call,
+        request: ListWorkspacesRequest,
+    ) -> Result<ListWorkspacesResponse, Failure<ListWorkspacesError>> {
+        let org = request.organization.as_ref().map(WorkspaceName::as_str);
+        let found = self.directory.accessible(call.caller(), org).await.map_err(failure)?;
+        let items = found.tenants.iter().filter_map(workspace).collect();
+        Ok(ListWorkspacesResponse::Ok(WorkspaceList { items, complete: !found.is_partial }))
     }
+}
+
+/// Returns `None` for names that the other operations would not accept.
+fn workspace(tenant: &Tenant) -> Option<Workspace> {
+    let name = |text: &str| WorkspaceName::new(text).ok();
+    Some(Workspace { org: name(&tenant.org)?, name: name(&tenant.workspace)? })
 }

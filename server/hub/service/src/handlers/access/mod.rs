@@ -1,0 +1,140 @@
+//! Decides who may use the pages, backends and tools of a provider.
+//!
+//! It takes two things: the caller has the right to use the provider in a workspace, and that workspace has enabled the
+//! provider's API, if there is one.
+
+pub(super) mod page_token;
+mod public_paths;
+
+use super::{Handlers, admit, failure, loading, not_a_member, provider_not_found};
+use crate::catalogue::Listing;
+use crate::enablement::Bindings;
+use crate::proxy::Identity;
+use crate::tenants::{Right, TenantName, keep_allowed};
+use counterpart::server::{Call, Failure};
+use counterpart_hub_protocol::token::{Claims, Tenant};
+use hub_v2::operations::{CreatePageTokenError, CreatePageTokenRequest, ProxyProviderBackendError};
+use hub_v2::problem::{ControlPlaneUnavailable, NotAMember, ProviderNotEnabled, Unauthenticated};
+use hub_v2::types::PageToken;
+use kube::ResourceExt;
+use std::time::Duration;
+
+/// The portal renews the token of an open page after half of this time.
+const PAGE_TOKEN_LIFETIME: Duration = Duration::from_mins(5);
+/// The annotation of a catalogue entry that limits requests without a token to some paths.
+const PUBLIC_PATHS: &str = "providers.kedge.faros.sh/public-paths";
+
+/// The providers that a caller may use in a workspace.
+pub(super) struct UsableProviders {
+    pub(super) tenant: Tenant,
+    pub(super) providers: Vec<Listing>,
+}
+
+impl Handlers {
+    pub(super) async fn usable_providers<E: From<NotAMember> + From<ControlPlaneUnavailable>>(
+        &self,
+        call: &Call,
+        name: &TenantName,
+    ) -> Result<UsableProviders, Failure<E>> {
+        let verdict = self.tenants.authorize(call.caller(), name, Right::Enter).await.map_err(failure)?;
+        let tenant = admit(verdict, Right::Enter)?;
+        let bindings = self.bindings(&tenant).await?;
+        let providers = self.usable_with(call, &tenant, &bindings).await?;
+        Ok(UsableProviders { tenant, providers })
+    }
+
+    /// The providers that a caller may use in a workspace with these bindings, sorted by name.
+    pub(super) async fn usable_with<E: From<ControlPlaneUnavailable>>(
+        &self,
+        call: &Call,
+        tenant: &Tenant,
+        bindings: &Bindings,
+    ) -> Result<Vec<Listing>, Failure<E>> {
+        let mut available = self.catalogue.list().map_err(loading)?;
+        available.retain(|provider| bindings.admit(provider));
+        if available.is_empty() || self.tenants.allows(call.caller(), tenant, Right::UseAll).await.map_err(failure)? {
+            return Ok(available);
+        }
+        let rights = available.iter().map(|provider| Right::Use { provider: &provider.name });
+        let answers: Vec<_> = rights.map(|right| self.tenants.allows(call.caller(), tenant, right)).collect();
+        keep_allowed(&available, answers).await.map_err(failure)
+    }
+
+    pub(super) async fn page_token(
+        &self,
+        call: &Call,
+        request: &CreatePageTokenRequest,
+    ) -> Result<PageToken, Failure<CreatePageTokenError>> {
+        let headers = (request.x_kedge_org.as_deref(), request.x_kedge_workspace.as_deref());
+        let right = Right::Use { provider: request.name.as_str() };
+        let tenant = self.tenant(call, headers, (&request.org, &request.ws), right).await?;
+        let provider = self.catalogue.find(request.name.as_str()).map_err(loading)?.ok_or_else(provider_not_found)?;
+        self.require_enabled(&tenant, &provider).await?;
+        let claims = Claims::new(call.caller().subject(), &provider.name, Some(tenant), PAGE_TOKEN_LIFETIME);
+        let key = self.keys.for_pages().await.map_err(failure)?;
+        let token = page_token::issue(&key, &claims, call.caller()).ok_or("the system has no random numbers")?;
+        Ok(PageToken { token, expires_in: PAGE_TOKEN_LIFETIME.as_secs() })
+    }
+
+    /// The caller with the workspace that the request or its page token names; `None` for a request without a token.
+    pub(super) async fn backend_identity(
+        &self,
+        call: &Call,
+        provider: &Listing,
+    ) -> Result<Option<Identity>, Failure<ProxyProviderBackendError>> {
+        let header = |name: &str| call.headers().get(name).map(|value| value.to_str().unwrap_or_default());
+        let names = match call.caller().get::<Claims>() {
+            Some(page) if page.provider != provider.name => {
+                return Err(Unauthenticated::new("the page token is for another provider").into());
+            }
+            Some(page) => page.tenant.as_ref().map(|tenant| (&*tenant.org, &*tenant.workspace)).unzip(),
+            None => (header("x-kedge-org"), header("x-kedge-workspace")),
+        };
+        let tenant = match names {
+            (None, None) if call.caller().is_anonymous() => return Ok(None),
+            (None, None) if provider.entry.spec.api_export.is_some() => {
+                let detail = "name a workspace that has enabled the provider, in `X-Kedge-Org` and `X-Kedge-Workspace`";
+                return Err(ProviderNotEnabled::new(detail).into());
+            }
+            (None, None) => None,
+            (Some(org), Some(workspace)) => {
+                let name = TenantName::parse(org, workspace).ok_or_else(not_a_member)?;
+                let verdict =
+                    self.tenants.authorize_use(call.caller(), &name, &provider.name).await.map_err(failure)?;
+                let tenant = admit(verdict, Right::Use { provider: &provider.name })?;
+                self.require_enabled(&tenant, provider).await?;
+                Some(tenant)
+            }
+            _ => return Err(not_a_member().into()),
+        };
+        Ok(Some(Identity { user: call.caller().subject().to_owned(), tenant }))
+    }
+
+    /// Refuses a request without a token, if the provider lists its public paths and this is none of them. `path` is the
+    /// part after the name of the provider, as it was sent.
+    #[expect(clippy::unused_self, reason = "it is called like the other checks of a request")]
+    pub(super) fn require_public_or_token(
+        &self,
+        call: &Call,
+        provider: &Listing,
+        path: &str,
+    ) -> Result<(), Unauthenticated> {
+        match provider.entry.annotations().get(PUBLIC_PATHS) {
+            Some(prefixes) if call.caller().is_anonymous() && !public_paths::is_public(prefixes, path) => {
+                Err(Unauthenticated::new("this path of the provider needs a token"))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    async fn require_enabled<E: From<ProviderNotEnabled> + From<ControlPlaneUnavailable>>(
+        &self,
+        tenant: &Tenant,
+        provider: &Listing,
+    ) -> Result<(), Failure<E>> {
+        if self.recent_bindings.admit(tenant, provider).await.map_err(failure)? {
+            return Ok(());
+        }
+        Err(Failure::Problem(ProviderNotEnabled::new("the workspace has not enabled this provider").into()))
+    }
+}

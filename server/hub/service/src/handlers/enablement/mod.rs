@@ -1,0 +1,137 @@
+//! Listing, enabling and disabling the providers of a tenant's workspace.
+
+mod enable;
+
+use self::enable::Enabling;
+use super::{Handlers, failure, loading, provider_not_found};
+use crate::enablement::{Binding, Enabled, bindings_of};
+use crate::tenants::Right;
+use counterpart::server::{Call, Failure};
+use counterpart_hub_protocol::token::Tenant;
+use hub_v2::operations::{
+    DisableProviderError, DisableProviderRequest, DisableProviderResponse, EnableProviderError, EnableProviderRequest,
+    EnableProviderResponse, ListEnabledProvidersError, ListEnabledProvidersRequest, ListEnabledProvidersResponse,
+};
+use hub_v2::problem::{Internal, NotAProviderBinding, RequiredByOthers};
+use hub_v2::server::Enablement;
+use hub_v2::types::{EnabledProviderList, EnablementState as State, ProviderName};
+use kube::ResourceExt;
+use kube::api::{DeleteParams, Preconditions};
+use std::time::Duration;
+use tokio::time::{Instant, sleep};
+
+/// How long a request waits for the control plane before it responds with 202.
+const PATIENCE: Duration = Duration::from_secs(3);
+const POLL_INTERVAL: Duration = Duration::from_millis(150);
+/// Seconds after which the caller should repeat the request.
+const RETRY_AFTER: u32 = 2;
+
+impl Enablement for Handlers {
+    async fn list_enabled_providers(
+        &self,
+        call: Call,
+        request: ListEnabledProvidersRequest,
+    ) -> Result<ListEnabledProvidersResponse, Failure<ListEnabledProvidersError>> {
+        let headers = (request.x_kedge_org.as_deref(), request.x_kedge_workspace.as_deref());
+        let tenant = self.tenant(&call, headers, (&request.org, &request.ws), Right::Enter).await?;
+        let bindings = self.bindings(&tenant).await?;
+        let usable = self.usable_with(&call, &tenant, &bindings).await?;
+        Ok(ListEnabledProvidersResponse::Ok(EnabledProviderList {
+            items: bindings.enabled.iter().filter_map(Enabled::to_response).collect(),
+            may_enable: self.tenants.allows(call.caller(), &tenant, Right::Enable).await.map_err(failure)?,
+            may_disable: self.tenants.allows(call.caller(), &tenant, Right::DisableAll).await.map_err(failure)?,
+            usable: usable.into_iter().filter_map(|provider| ProviderName::new(provider.name).ok()).collect(),
+        }))
+    }
+
+    async fn enable_provider(
+        &self,
+        call: Call,
+        request: EnableProviderRequest,
+    ) -> Result<EnableProviderResponse, Failure<EnableProviderError>> {
+        let headers = (request.x_kedge_org.as_deref(), request.x_kedge_workspace.as_deref());
+        let tenant = self.tenant(&call, headers, (&request.org, &request.ws), Right::Enter).await?;
+        let provider = self.catalogue.find(request.name.as_str()).map_err(loading)?.ok_or_else(provider_not_found)?;
+        let accepted = request.body.map(|body| body.accepted_claims.unwrap_or_default());
+        let enabling = Enabling { hub: self, call: &call, tenant, provider, accepted, end: Instant::now() + PATIENCE };
+        let body = Box::pin(enabling.run()).await?;
+        Ok(match body.state {
+            State::Enabling => EnableProviderResponse::Accepted { retry_after: RETRY_AFTER, body },
+            _ => EnableProviderResponse::Ok(body),
+        })
+    }
+
+    async fn disable_provider(
+        &self,
+        call: Call,
+        request: DisableProviderRequest,
+    ) -> Result<DisableProviderResponse, Failure<DisableProviderError>> {
+        let headers = (request.x_kedge_org.as_deref(), request.x_kedge_workspace.as_deref());
+        let tenant = self.tenant(&call, headers, (&request.org, &request.ws), Right::Enter).await?;
+        let bindings = self.bindings(&tenant).await?;
+        let own = bindings.of_provider(&request.name);
+        let name = own.map_or_else(|| request.name.clone(), |own| own.binding.name_any());
+        self.require(&call, &tenant, Right::Disable { binding: &name }).await?;
+        // Another replica may have begun the work, or completed it.
+        self.recent_bindings.forget(&tenant);
+        let Some(own) = own else {
+            let detail = "the API binding with this name does not belong to a provider, so it was not deleted";
+            return if bindings.has_name(&request.name) {
+                Err(NotAProviderBinding::new(detail).into())
+            } else {
+                Ok(DisableProviderResponse::NoContent)
+            };
+        };
+        if own.binding.metadata.deletion_timestamp.is_none() {
+            let dependents = bindings.dependents(&request.name);
+            if !dependents.is_empty() {
+                let detail = "disable the providers that require this one first".to_owned();
+                return Err(RequiredByOthers { detail, dependents }.into());
+            }
+            // The name may belong to another binding by now.
+            let same = Preconditions { uid: own.binding.uid(), resource_version: None };
+            self.delete_binding(&tenant, &name, same).await.map_err(failure)?;
+        }
+        let remaining = self.wait_until_gone(&tenant, &own.binding, Instant::now() + PATIENCE).await;
+        let Some(binding) = remaining.map_err(failure)? else { return Ok(DisableProviderResponse::NoContent) };
+        let remaining = Enabled { binding, ..own.clone() };
+        let body = remaining.to_response().ok_or_else(|| Internal::new("the provider has an invalid name"))?;
+        Ok(DisableProviderResponse::Accepted { retry_after: RETRY_AFTER, body })
+    }
+}
+
+impl Handlers {
+    /// Returns false if there is no binding that meets the preconditions.
+    async fn delete_binding(&self, tenant: &Tenant, name: &str, same: Preconditions) -> Result<bool, kube::Error> {
+        let api = bindings_of(&self.plane, &tenant.cluster);
+        let deleted = api.delete(name, &DeleteParams::default().preconditions(same)).await;
+        // A request that has failed may have had its effect too.
+        self.recent_bindings.forget(tenant);
+        match deleted {
+            Err(kube::Error::Api(status)) if matches!(status.code, 404 | 409) => Ok(false),
+            deleted => deleted.map(|_| true),
+        }
+    }
+
+    /// Returns the binding if it still exists at the end.
+    async fn wait_until_gone(
+        &self,
+        tenant: &Tenant,
+        binding: &Binding,
+        end: Instant,
+    ) -> Result<Option<Binding>, kube::Error> {
+        loop {
+            let found = self.read_again(tenant, binding).await?;
+            if found.is_none() || Instant::now() >= end {
+                return Ok(found);
+            }
+            sleep(POLL_INTERVAL).await;
+        }
+    }
+
+    /// Returns `None` if the binding is gone, even if another request has created one with the same name since.
+    async fn read_again(&self, tenant: &Tenant, binding: &Binding) -> Result<Option<Binding>, kube::Error> {
+        let found = bindings_of(&self.plane, &tenant.cluster).get_opt(&binding.name_any()).await?;
+        Ok(found.filter(|found| found.metadata.uid == binding.metadata.uid))
+    }
+}

@@ -4,6 +4,9 @@ use counterpart_kube::custom_resource;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+/// The annotation without which a kind cannot be in a group of the Kubernetes project.
+const API_APPROVAL: &str = "api-approved.kubernetes.io";
+
 custom_resource! {
     /// A part of the control plane with its own objects and permissions.
     pub struct Workspace: "tenancy.kcp.io" "v1alpha1" "workspaces" ClusterResourceScope {
@@ -67,12 +70,41 @@ impl APIResourceSchema {
         for version in &mut versions {
             version["schema"] = version.pointer_mut("/schema/openAPIV3Schema")?.take();
         }
+        // kcp ignores the conversion of a single version, which therefore must not change the name of the schema.
+        let conversion = part("conversion").filter(|_| versions.len() > 1);
         let mut spec =
             json!({ "group": part("group")?, "names": part("names")?, "scope": part("scope")?, "versions": versions });
-        spec.sort_all_objects();
-        let digest = ring::digest::digest(&ring::digest::SHA256, spec.to_string().as_bytes());
+        if let Some(conversion) = conversion {
+            spec["conversion"] = conversion.clone();
+        }
+        let mut schema = Self::new("", spec).with_defaults()?;
+        schema.spec.sort_all_objects();
+        let digest = ring::digest::digest(&ring::digest::SHA256, schema.spec.to_string().as_bytes());
         let digest = u32::from_be_bytes(*digest.as_ref().first_chunk()?);
-        Some(Self::new(format!("v{digest:08x}.{}", definition["metadata"]["name"].as_str()?), spec))
+        schema.metadata.name = Some(format!("v{digest:08x}.{}", definition["metadata"]["name"].as_str()?));
+        let approval = definition["metadata"]["annotations"][API_APPROVAL].as_str();
+        schema.metadata.annotations = approval.map(|text| [(API_APPROVAL.to_owned(), text.to_owned())].into());
+        Some(schema)
+    }
+
+    /// Fills in what Kubernetes adds to a CustomResourceDefinition, but kcp requires of a schema: `names.singular`,
+    /// `names.listKind`, and the conversion `None` between several versions.
+    ///
+    /// Returns `None` without `names.kind` or `versions`.
+    pub fn with_defaults(mut self) -> Option<Self> {
+        let is_missing = |value: &Value| value.is_null() || value == "";
+        let kind = self.spec["names"]["kind"].as_str()?.to_owned();
+        for (name, default) in [("singular", kind.to_lowercase()), ("listKind", format!("{kind}List"))] {
+            if is_missing(&self.spec["names"][name]) {
+                self.spec["names"][name] = default.into();
+            }
+        }
+        let conversion = &self.spec["conversion"];
+        let is_unspecified = conversion.is_null() || *conversion == json!({});
+        if self.spec["versions"].as_array()?.len() > 1 && is_unspecified {
+            self.spec["conversion"] = json!({ "strategy": "None" });
+        }
+        Some(self)
     }
 
     /// The item of an [`APIExport`] that refers to this schema.
@@ -91,6 +123,18 @@ custom_resource! {
     pub struct APIExport: "apis.kcp.io" "v1alpha2" "apiexports" ClusterResourceScope {
         spec: APIExportSpec,
         status: Value,
+    }
+}
+
+impl APIExport {
+    /// Tells this export from others with the same kinds. kcp assigns it shortly after the creation.
+    pub fn identity_hash(&self) -> Option<&str> {
+        self.status.as_ref()?["identityHash"].as_str().filter(|hash| !hash.is_empty())
+    }
+
+    /// Whether a kind, given by its group and its plural name, is part of the export.
+    pub fn has_resource(&self, group: &str, resource: &str) -> bool {
+        self.spec.resources.iter().any(|own| own.group == group && own.name == resource)
     }
 }
 
@@ -123,6 +167,53 @@ pub struct ExportedClaim {
     /// Tells apart exports of the same resource. Empty for resources that every workspace has.
     #[serde(default)]
     pub identity_hash: String,
+}
+
+/// Where the kind of a permission claim comes from.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ClaimOrigin {
+    /// Every workspace has the kind, and kcp accepts the claim without an identity hash.
+    BuiltIn,
+    /// The control plane serves the group itself, but kcp 0.32 does not let exports claim the kind.
+    Unclaimable,
+    /// The kind belongs to another export, whose identity hash the claim needs.
+    Export,
+}
+
+impl ClaimOrigin {
+    /// Classifies a kind by its group and its plural name, as kcp 0.32 does.
+    pub fn of(group: &str, resource: &str) -> Self {
+        match (group, resource) {
+            ("", "configmaps" | "events" | "namespaces" | "resourcequotas" | "secrets" | "serviceaccounts")
+            | (
+                "admissionregistration.k8s.io",
+                "mutatingadmissionpolicies"
+                | "mutatingadmissionpolicybindings"
+                | "mutatingwebhookconfigurations"
+                | "validatingadmissionpolicies"
+                | "validatingadmissionpolicybindings"
+                | "validatingwebhookconfigurations",
+            )
+            | ("apiextensions.k8s.io", "customresourcedefinitions")
+            | ("apis.kcp.io", _)
+            | ("authorization.k8s.io", "localsubjectaccessreviews" | "subjectaccessreviews")
+            | ("certificates.k8s.io", "certificatesigningrequests")
+            | ("coordination.k8s.io", "leases")
+            | ("core.kcp.io", "logicalclusters")
+            | ("events.k8s.io", "events")
+            | ("rbac.authorization.k8s.io", "clusterrolebindings" | "clusterroles" | "rolebindings" | "roles") => {
+                Self::BuiltIn
+            }
+            ("authentication.k8s.io" | "authorization.k8s.io", _) => Self::Unclaimable,
+            _ => Self::Export,
+        }
+    }
+}
+
+/// The name of a kind as `kubectl` writes it: `secrets`, `roles.rbac.authorization.k8s.io`.
+pub fn qualified_name(group: &str, resource: &str) -> String {
+    if group.is_empty() { resource.to_owned() } else { format!("{resource}.{group}") }
 }
 
 custom_resource! {
@@ -222,4 +313,27 @@ pub struct BindingCondition {
     pub status: String,
     #[serde(default)]
     pub message: String,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A new name would move all tenants to a new schema for no reason.
+    #[test]
+    fn defaults_do_not_change_the_name_of_a_schema() {
+        let version = json!({ "name": "v1", "served": true, "storage": true, "schema": { "openAPIV3Schema": { "type": "object" } } });
+        let short = json!({ "kind": "Widget", "plural": "widgets" });
+        let full = json!({ "kind": "Widget", "plural": "widgets", "singular": "widget", "listKind": "WidgetList" });
+        for (names, conversion) in [(&full, Value::Null), (&full, json!({ "strategy": "None" })), (&short, Value::Null)]
+        {
+            let spec = json!({
+                "group": "example.com", "scope": "Cluster", "names": names, "versions": [version], "conversion": conversion,
+            });
+            let definition = json!({ "metadata": { "name": "widgets.example.com" }, "spec": spec });
+            let schema = APIResourceSchema::from_definition(&definition).unwrap();
+            assert_eq!(schema.metadata.name.as_deref(), Some("vc3f3026b.widgets.example.com"));
+            assert_eq!(schema.spec["names"], full);
+        }
+    }
 }

@@ -1,18 +1,18 @@
 //! The HTTP server of a provider: user interface, backend and MCP tools.
 
-use crate::{Error, Provider, Tenant};
+use crate::readiness::serve_readiness;
+use crate::{Error, Hub, Provider, Tenant};
 use axum::extract::{FromRequestParts, Request};
 use axum::http::StatusCode;
 use axum::http::header::AUTHORIZATION;
 use axum::http::request::Parts;
+use axum::middleware::from_fn_with_state;
 use axum::routing::{MethodRouter, post};
 use axum::{Extension, Router};
-use counterpart_hub_protocol::token::SigningKey;
 use counterpart_process::{HttpServer, Limits, Metrics};
 use rmcp::ServerHandler;
 use rmcp::transport::streamable_http_server::session::never::NeverSessionManager;
 use rmcp::transport::{StreamableHttpServerConfig, StreamableHttpService};
-use secrecy::ExposeSecret;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::net::TcpListener;
@@ -20,9 +20,8 @@ use tokio::net::TcpListener;
 impl Provider {
     /// Serves the routes and `/healthz` until `shutdown` completes, and sends heartbeats if there is a `hub_url`.
     ///
-    /// `/metrics` counts the responses, unless the routes have that path. After `shutdown`, running requests get 30 seconds.
-    ///
-    /// Fails when the token in the kubeconfig is replaced, since the program has to start again to use it.
+    /// Unless the routes have these paths, `/metrics` counts the responses, and `/readyz` responds with 503 while the
+    /// provider cannot use the control plane. After `shutdown`, running requests get 30 seconds.
     pub async fn serve(
         &self,
         listener: TcpListener,
@@ -30,15 +29,33 @@ impl Provider {
         hub_url: Option<&str>,
         shutdown: impl Future<Output = ()> + Send + 'static,
     ) -> Result<(), Error> {
-        let routes = routes.layer(Extension(self.clone()));
+        self.serve_with(listener, routes, hub_url.map(Hub::new), shutdown).await
+    }
+
+    /// Like [`serve`](Self::serve), for a hub with a private authority or another token.
+    pub async fn serve_with(
+        &self,
+        listener: TcpListener,
+        routes: Router,
+        hub: Option<Hub>,
+        shutdown: impl Future<Output = ()> + Send + 'static,
+    ) -> Result<(), Error> {
+        if let Err(error) = self.plane() {
+            tracing::warn!(
+                %error,
+                "there is no kubeconfig, so only pages and public routes are served; \
+                 controllers, tools and routes that need a caller wait until the file appears"
+            );
+        }
+        let routes = routes.layer(Extension(self.clone())).layer(from_fn_with_state(self.clone(), serve_readiness));
         let server = HttpServer::start_router(listener, routes, Metrics::new(|_| {}), limits());
         tokio::select! {
             () = shutdown => {
                 server.drain().await;
                 Ok(())
             }
-            error = self.send_heartbeats(hub_url.unwrap_or_default()), if hub_url.is_some() => Err(error),
-            error = self.token_replaced() => Err(error),
+            outcome = self.send_heartbeats(hub) => outcome,
+            () = self.follow_token() => Ok(()),
         }
     }
 }
@@ -63,12 +80,13 @@ fn limits() -> Limits {
 /// The user of a request to the backend, as an axum extractor.
 ///
 /// The identity comes from a token that the hub has signed for this provider, so other programs in the network cannot
-/// forge it. Requests without such a token are rejected with 401, and those that name no workspace with 403.
+/// forge it. Requests without such a token are rejected with 401, and those that name no workspace with 403. A
+/// provider that runs without a kubeconfig rejects all with 503.
 #[derive(Debug, Clone)]
 pub struct Caller {
     /// The subject of the user at the identity provider.
     pub user: String,
-    /// The workspace in which the user acts. The hub has checked that the user administers it.
+    /// The workspace in which the user acts. The hub has checked that the user may use the provider there.
     pub tenant: Tenant,
     provider: Provider,
 }
@@ -84,14 +102,17 @@ impl<S: Sync> FromRequestParts<S> for Caller {
     type Rejection = (StatusCode, &'static str);
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Self::Rejection> {
+        const INVALID: (StatusCode, &str) = (StatusCode::UNAUTHORIZED, "the request has no valid token of the hub");
+        let provider = parts.extensions.get::<Provider>().ok_or(INVALID)?.clone();
+        let keys = provider.current_keys();
+        if keys.is_empty() {
+            return Err((StatusCode::SERVICE_UNAVAILABLE, "the provider has no kubeconfig, and cannot verify callers"));
+        }
         let verify = || {
-            let provider: &Provider = parts.extensions.get()?;
             let token = parts.headers.get(AUTHORIZATION)?.to_str().ok()?.strip_prefix("Bearer ")?;
-            let claims = SigningKey::new(provider.0.token.expose_secret().as_bytes()).verify(token)?;
-            (claims.provider == provider.name()).then(|| (provider.clone(), claims))
+            keys.iter().find_map(|key| key.verify(token)).filter(|claims| claims.provider == provider.name())
         };
-        let (provider, claims) =
-            verify().ok_or((StatusCode::UNAUTHORIZED, "the request has no valid token of the hub"))?;
+        let claims = verify().ok_or(INVALID)?;
         let tenant = claims.tenant.ok_or((StatusCode::FORBIDDEN, "the request names no workspace"))?;
         Ok(Self { user: claims.user, tenant, provider })
     }

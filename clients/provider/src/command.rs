@@ -1,32 +1,46 @@
 //! The commands `init` and `serve`. The doc comments of flags are the texts of `--help`.
 
-use crate::{Error, Manifest, Provider};
+use crate::{BootstrapOptions, Error, Hub, Manifest, Provider, files};
 use axum::Router;
-use clap::{Args, Parser, Subcommand};
+use clap::builder::BoolishValueParser;
+use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
 use counterpart_process::{Signal, Signals};
+use std::ffi::OsString;
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use std::time::Duration;
 use tokio::net::TcpListener;
 
 /// The place at which pods usually mount the Secret with the kubeconfig.
 const MOUNTED: &str = "/var/run/secrets/kedge/kedge-provider-kubeconfig";
+/// The place at which images usually have their schemas.
+const BAKED: &str = "/etc/kedge/schemas";
 
-/// A provider for a platform with a Counterpart hub
-#[derive(Debug, Parser)]
+/// A provider for a platform with a Counterpart hub. Without a command, it serves
+#[derive(Parser)]
 #[command(max_term_width = 110)]
 struct CommandLine {
+    #[command(flatten)]
+    common: CommonFlags,
+    #[command(subcommand)]
+    command: Option<Command>,
+}
+
+#[derive(Args)]
+struct CommonFlags {
     /// Kubeconfig of the provider, which `counterpart-hub kubeconfig PROVIDER` prints
     #[arg(long, global = true, env = "KEDGE_PROVIDER_KUBECONFIG", value_name = "FILE", default_value = MOUNTED)]
     kubeconfig: PathBuf,
     /// CatalogEntry that replaces the one in the program
     #[arg(long, global = true, env = "KEDGE_CATALOGENTRY_FILE", value_name = "FILE")]
     catalog_entry: Option<PathBuf>,
-    #[command(subcommand)]
-    command: Command,
+    /// Name of the provider [default: the name in the catalogue entry]
+    #[arg(long, global = true, env = "KEDGE_PROVIDER_NAME")]
+    name: Option<String>,
 }
 
-#[derive(Debug, Subcommand)]
+#[derive(Subcommand)]
 enum Command {
     /// Create or update the API of the provider, and enter the catalogue. It is safe to run this again
     Init(InitFlags),
@@ -34,20 +48,27 @@ enum Command {
     Serve(ServeFlags),
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 struct InitFlags {
-    /// Folder whose `*.yaml` files replace the schemas in the program: CustomResourceDefinitions or APIResourceSchemas
-    #[arg(long, env = "KEDGE_SCHEMAS_DIR", value_name = "FOLDER")]
-    schemas: Option<PathBuf>,
+    /// Folder whose `*.yaml` and `*.yml` files replace the schemas in the program: CustomResourceDefinitions or
+    /// APIResourceSchemas. Only the default folder may be missing or empty
+    #[arg(long, env = "KEDGE_SCHEMAS_DIR", value_name = "FOLDER", default_value = BAKED)]
+    schemas: PathBuf,
     /// Address at which the hub reaches this provider [default: the addresses in the catalogue entry]
     #[arg(long, env = "KEDGE_PROVIDER_URL", hide_env_values = true)]
     url: Option<String>,
     /// Groups that may bind the API directly, without the checks of the hub, such as `system:authenticated`
     #[arg(long, env = "KEDGE_BIND_GROUPS", value_name = "GROUPS", value_delimiter = ',')]
     bind_groups: Vec<String>,
+    /// How long to try again while the control plane or the workspace of the provider is not ready
+    #[arg(long, env = "KEDGE_INIT_WAIT", value_name = "SECONDS", default_value_t = 120)]
+    wait: u64,
+    /// Go on although tenants may lose objects, for example because a kind or a stored version is dropped
+    #[arg(long, env = "KEDGE_ALLOW_DATA_LOSS", value_parser = BoolishValueParser::new())]
+    allow_data_loss: bool,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 struct ServeFlags {
     /// Address to listen on
     #[arg(long, env = "KEDGE_LISTEN_ADDRESS", default_value = "0.0.0.0")]
@@ -55,20 +76,33 @@ struct ServeFlags {
     /// Port to listen on
     #[arg(long, env = "PORT", default_value_t = 8081)]
     port: u16,
-    /// Address of the hub. Without it, no heartbeats are sent
+    /// Address of the hub. Without it, no heartbeats are sent. They have the token in KEDGE_HUB_TOKEN, or else that of the
+    /// kubeconfig
     #[arg(long, env = "KEDGE_HUB_URL", hide_env_values = true, value_name = "URL")]
     hub_url: Option<String>,
+    /// Certificates of the hub's authority, as PEM [default: those of the system, or of SSL_CERT_FILE]
+    #[arg(long, env = "KEDGE_HUB_CA_FILE", value_name = "FILE")]
+    hub_ca_file: Option<PathBuf>,
+    /// Do not verify the certificate of the hub. Only for development
+    #[arg(long, env = "KEDGE_HUB_INSECURE", value_parser = BoolishValueParser::new())]
+    hub_insecure: bool,
 }
 
 /// Runs the command line of a provider. Call it from `main`.
 ///
 /// For `serve`, `start` is called within a Tokio runtime. It spawns the controllers and returns the routes.
 pub fn run(manifest: Manifest, start: impl FnOnce(&Provider) -> Router) -> ExitCode {
-    let line = CommandLine::parse();
+    let (common, command) = parse(std::env::args_os().collect());
     // The program may have installed a subscriber of its own.
     let _ = tracing_subscriber::fmt().with_writer(std::io::stderr).try_init();
+    let execute = async {
+        match command {
+            Command::Init(flags) => flags.init(&common, manifest).await,
+            Command::Serve(flags) => flags.serve(&common, manifest, start).await,
+        }
+    };
     let runtime = tokio::runtime::Runtime::new().map_err(|error| Error::invalid("the runtime", error));
-    match runtime.and_then(|runtime| runtime.block_on(line.execute(manifest, start))) {
+    match runtime.and_then(|runtime| runtime.block_on(execute)) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("error: {error}");
@@ -77,52 +111,102 @@ pub fn run(manifest: Manifest, start: impl FnOnce(&Provider) -> Router) -> ExitC
     }
 }
 
-impl CommandLine {
-    async fn execute(self, mut manifest: Manifest, start: impl FnOnce(&Provider) -> Router) -> Result<(), Error> {
+fn parse(mut arguments: Vec<OsString>) -> (CommonFlags, Command) {
+    let matches = ignore_empty_variables(CommandLine::command()).get_matches_from(&arguments);
+    let line = CommandLine::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
+    let Some(command) = line.command else {
+        arguments.push("serve".into());
+        return parse(arguments);
+    };
+    (line.common, command)
+}
+
+/// Charts often render a value that is not set as an empty variable.
+fn ignore_empty_variables(command: clap::Command) -> clap::Command {
+    let is_empty = |flag: &clap::Arg| flag.get_env().and_then(std::env::var_os).is_some_and(|value| value.is_empty());
+    command.mut_args(|flag| if is_empty(&flag) { flag.env(None) } else { flag }).mut_subcommands(ignore_empty_variables)
+}
+
+impl CommonFlags {
+    /// Applies the flags to the manifest. The kubeconfig is not read yet.
+    fn provider(&self, mut manifest: Manifest) -> Result<Provider, Error> {
         if let Some(path) = &self.catalog_entry {
-            manifest.catalog_entry = read_file(path)?;
+            manifest.catalog_entry = files::read_entry(path)?;
         }
-        match self.command {
-            Command::Init(flags) => {
-                if let Some(folder) = &flags.schemas {
-                    manifest.schemas = read_schemas(folder)?;
-                }
-                manifest.url = flags.url.or(manifest.url);
-                manifest.bind_groups.extend(flags.bind_groups);
-                let provider = Provider::open(manifest, &self.kubeconfig).await?;
-                provider.bootstrap(|kind, name| println!("{kind} {name} is up to date")).await
-            }
-            Command::Serve(flags) => {
-                let provider = Provider::open(manifest, &self.kubeconfig).await?;
-                flags.serve(&provider, start(&provider)).await
-            }
+        let mut entry = manifest.parse_entry()?.object;
+        entry.metadata.name = self.name.clone().or(entry.metadata.name);
+        Ok(Provider::new(manifest, entry, &self.kubeconfig))
+    }
+}
+
+impl InitFlags {
+    async fn init(self, common: &CommonFlags, mut manifest: Manifest) -> Result<(), Error> {
+        if let Some(schemas) = self.read_schemas()? {
+            manifest.schemas = schemas;
+        }
+        manifest.url = self.url.or(manifest.url);
+        manifest.bind_groups.extend(self.bind_groups);
+        let provider = common.provider(manifest)?;
+        provider.plane()?;
+        let options = BootstrapOptions::default().wait(Duration::from_secs(self.wait));
+        let options = if self.allow_data_loss { options.allow_data_loss() } else { options };
+        provider.bootstrap_with(&options, |kind, name| println!("{kind} {name} is up to date")).await
+    }
+
+    /// Returns `None` if the schemas in the program apply.
+    fn read_schemas(&self) -> Result<Option<Vec<String>>, Error> {
+        let is_default = self.schemas == Path::new(BAKED);
+        if is_default && is_absent(&self.schemas) {
+            return Ok(None);
+        }
+        match files::read_schemas(&self.schemas)? {
+            schemas if !schemas.is_empty() => Ok(Some(schemas)),
+            _ if is_default => Ok(None),
+            // An export without schemas would take the API away from all tenants.
+            _ => Err(Error::invalid(self.schemas.display(), "the folder has no `*.yaml` file")),
         }
     }
 }
 
 impl ServeFlags {
-    async fn serve(self, provider: &Provider, routes: Router) -> Result<(), Error> {
+    async fn serve(
+        self,
+        common: &CommonFlags,
+        manifest: Manifest,
+        start: impl FnOnce(&Provider) -> Router,
+    ) -> Result<(), Error> {
+        let provider = common.provider(manifest)?;
+        // A pod may leave the Secret out of this container. Any other path that is missing is a mistake.
+        if common.kubeconfig != Path::new(MOUNTED) || !is_absent(&common.kubeconfig) {
+            provider.plane()?;
+        }
+        let (hub, routes) = (self.hub()?, start(&provider));
         let mut signals = Signals::listen().map_err(|error| Error::invalid("the signal handlers", error))?;
         let shutdown = async move { while signals.next().await != Signal::Stop {} };
         let unusable = |error| Error::invalid(format_args!("port {}", self.port), error);
         let listener = TcpListener::bind((self.address, self.port)).await.map_err(unusable)?;
         println!("listening on http://{}", listener.local_addr().map_err(unusable)?);
-        provider.serve(listener, routes, self.hub_url.as_deref().filter(|url| !url.is_empty()), shutdown).await
+        provider.serve_with(listener, routes, hub, shutdown).await
+    }
+
+    fn hub(&self) -> Result<Option<Hub>, Error> {
+        let Some(url) = self.hub_url.as_deref().filter(|url| !url.is_empty()) else {
+            tracing::info!("no heartbeats are sent, because KEDGE_HUB_URL is not set");
+            return Ok(None);
+        };
+        let mut hub = Hub::new(url);
+        // The token has no flag, since other users of a machine can read arguments.
+        if let Some(token) = std::env::var("KEDGE_HUB_TOKEN").ok().filter(|token| !token.trim().is_empty()) {
+            hub = hub.with_token(token.trim());
+        }
+        if let Some(path) = &self.hub_ca_file {
+            hub = hub.with_authority(path)?;
+        }
+        Ok(Some(if self.hub_insecure { hub.without_verification() } else { hub }))
     }
 }
 
-fn read_file(path: &Path) -> Result<String, Error> {
-    std::fs::read_to_string(path).map_err(|error| Error::invalid(path.display(), error))
-}
-
-fn read_schemas(folder: &Path) -> Result<Vec<String>, Error> {
-    let paths = std::fs::read_dir(folder).and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect());
-    let mut paths: Vec<PathBuf> = paths.map_err(|error| Error::invalid(folder.display(), error))?;
-    paths.retain(|path| path.extension().is_some_and(|extension| extension == "yaml"));
-    if paths.is_empty() {
-        // An export without schemas would take the API away from all tenants.
-        return Err(Error::invalid(folder.display(), "the folder has no `*.yaml` file"));
-    }
-    paths.sort();
-    paths.iter().map(|path| read_file(path)).collect()
+/// A path that cannot be examined is not absent, so that reading it reports the reason.
+fn is_absent(path: &Path) -> bool {
+    matches!(path.try_exists(), Ok(false))
 }

@@ -1,25 +1,31 @@
 //! Controllers over the objects of all tenants.
 //!
-//! kcp shows a provider these objects in a *virtual workspace*. Two things make it differ from an ordinary cluster: it
-//! only exists while at least one tenant has enabled the provider, and objects of different tenants can have the same
-//! name.
+//! kcp shows a provider these objects in a *virtual workspace*. Three things make it differ from an ordinary cluster: each
+//! shard has its own, it only exists while a tenant on that shard has enabled the provider, and objects of different
+//! tenants can have the same name.
 
+use crate::provider::{KUBECONFIG_INTERVAL, own_cluster};
 use crate::{Error, Provider};
-use counterpart_hub_protocol::kinds::APIExportEndpointSlice;
-use futures::StreamExt;
+use counterpart_hub_protocol::{ControlPlane, VirtualWorkspace, error_text, watch_config, watch_objects};
+use futures::{FutureExt, Stream, StreamExt, stream};
 use kube::core::{DeserializeGuard, ObjectMeta};
-use kube::runtime::controller::{Action, Config};
-use kube::runtime::wait::await_condition;
-use kube::runtime::{Controller, watcher};
+use kube::runtime::applier;
+use kube::runtime::controller::{self, Action, Config};
+use kube::runtime::reflector::{self, ObjectRef, store::Writer};
+use kube::runtime::watcher::{self, Event};
 use kube::{Api, Client, Resource, ResourceExt};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Deserializer};
 use std::borrow::Cow;
+use std::convert::Infallible;
 use std::fmt::Debug;
 use std::sync::Arc;
 use std::time::Duration;
+use tokio::task::JoinSet;
+use tokio::time::sleep;
 
 const RETRY: Duration = Duration::from_secs(5);
+/// For each shard.
 const CONCURRENCY: u16 = 16;
 
 impl Provider {
@@ -27,64 +33,119 @@ impl Provider {
     /// changes. Runs until the future is dropped.
     ///
     /// `reconcile` receives a client for the workspace of the object. After an error it is called again in five seconds.
-    /// Objects that do not fit the type are logged and skipped.
+    /// Objects that do not fit the type are logged and skipped. After an interruption, all objects are reconciled again.
     pub async fn control<K, F>(self, reconcile: impl Fn(K, Client) -> F + Clone + Send + Sync + 'static)
     where
         K: Resource<DynamicType = ()> + Clone + Debug + DeserializeOwned + Send + Sync + 'static,
         F: Future<Output = Result<Action, Error>> + Send + 'static,
     {
+        let slice = self.0.readiness.add_watch(format!("the endpoints of {}", K::plural(&())));
         loop {
-            let while_enabled = async {
-                self.wait_for_endpoints(|count| count > 0).await?;
-                let objects = Api::all(self.tenant_workspace("*").await?);
-                tokio::select! {
-                    () = self.run_controller(objects, reconcile.clone()) => Ok(()),
-                    disabled = self.wait_for_endpoints(|count| count == 0) => disabled,
+            let (plane, export) = match self.plane().and_then(|plane| Ok((plane, self.export_name()?))) {
+                Ok(access) => access,
+                Err(error) => {
+                    slice.fail(&error.to_string());
+                    sleep(KUBECONFIG_INTERVAL).await;
+                    continue;
                 }
             };
-            if let Err(error) = while_enabled.await {
-                tracing::warn!(%error, kind = %K::kind(&()), "a controller was interrupted");
-                tokio::time::sleep(RETRY).await;
+            let cluster = own_cluster(plane);
+            let observe = |endpoints: Result<_, watcher::Error>| match endpoints {
+                Ok(endpoints) => {
+                    self.0.shards.update(endpoints);
+                    slice.recover();
+                }
+                Err(error) => slice.fail(&error_text(&error)),
+            };
+            let work = |shard| self.clone().control_shard(shard, reconcile.clone()).boxed();
+            tokio::select! {
+                () = plane.follow_endpoints(&cluster, export, observe, work) => {}
+                () = workspace_replaced(plane, &cluster) => {}
             }
         }
     }
 
-    async fn wait_for_endpoints(&self, is_wanted: fn(usize) -> bool) -> Result<(), Error> {
-        let condition =
-            move |slice: Option<&APIExportEndpointSlice>| is_wanted(slice.map_or(0, |slice| slice.endpoints().len()));
-        let waited = await_condition(self.slices(), self.export_name()?, condition).await;
-        waited.map(drop).map_err(|error| kube::Error::Service(error.into()).into())
-    }
-
-    async fn run_controller<K, F>(
-        &self,
-        objects: Api<TenantObject<K>>,
+    async fn control_shard<K, F>(
+        self,
+        shard: VirtualWorkspace,
         reconcile: impl Fn(K, Client) -> F + Clone + Send + Sync + 'static,
     ) where
         K: Resource<DynamicType = ()> + Clone + Debug + DeserializeOwned + Send + Sync + 'static,
         F: Future<Output = Result<Action, Error>> + Send + 'static,
     {
-        let in_workspace = move |object: Arc<TenantObject<K>>, provider: Arc<Self>| {
+        let (cache, writer) = reflector::store();
+        let changes = self.watch_shard::<K>(&shard, writer).map(Ok::<_, Infallible>).boxed();
+        let in_workspace = move |object: Arc<TenantObject<K>>, shard: Arc<VirtualWorkspace>| {
             let reconcile = reconcile.clone();
-            async move {
+            let work = async move {
                 match &object.content.0 {
-                    Ok(content) => reconcile(content.clone(), provider.tenant_workspace(&object.cluster).await?).await,
+                    Ok(content) => reconcile(content.clone(), shard.client(&object.cluster)).await,
                     Err(error) => {
                         tracing::warn!(%error, "an object does not fit its type, and is skipped");
                         Ok(Action::await_change())
                     }
                 }
-            }
+            };
+            in_own_task(work).boxed()
         };
-        Controller::new(objects, watcher::Config::default())
-            .with_config(Config::default().concurrency(CONCURRENCY))
-            .run(in_workspace, |_, _, _| Action::requeue(RETRY), Arc::new(self.clone()))
-            .for_each(|result| async move {
-                if let Err(error) = result {
-                    tracing::warn!(error = &error as &dyn std::error::Error, "an object is not reconciled yet");
+        let config = Config::default().concurrency(CONCURRENCY);
+        let results = applier(in_workspace, |_, _, _| Action::requeue(RETRY), Arc::new(shard), cache, changes, config);
+        let mut results = results.boxed();
+        while let Some(result) = results.next().await {
+            if let Err(controller::Error::ReconcilerFailed(error, object)) = result {
+                tracing::warn!(%error, %object, "an object is not reconciled yet");
+            }
+        }
+    }
+
+    /// Keeps the cache up to date, and yields each object that has to be reconciled.
+    fn watch_shard<K>(
+        &self,
+        shard: &VirtualWorkspace,
+        mut writer: Writer<TenantObject<K>>,
+    ) -> impl Stream<Item = ObjectRef<TenantObject<K>>> + Send + use<K>
+    where
+        K: Resource<DynamicType = ()> + Clone + Debug + DeserializeOwned + Send + Sync + 'static,
+    {
+        let state = self.0.readiness.add_watch(format!("{} at {}", K::plural(&()), shard.url()));
+        watch_objects(Api::all(shard.client("*")), watch_config()).flat_map(move |event| {
+            let mut changed = Vec::new();
+            match event {
+                Ok(event) => {
+                    writer.apply_watcher_event(&event);
+                    match event {
+                        Event::Apply(object) => changed.push(ObjectRef::from_obj(&object)),
+                        // The cache only has the objects of a new list when that is complete.
+                        Event::InitDone => {
+                            state.recover();
+                            let objects = writer.as_reader().state();
+                            changed.extend(objects.iter().map(|object| ObjectRef::from_obj(&**object)));
+                        }
+                        Event::Init | Event::InitApply(_) | Event::Delete(_) => {}
+                    }
                 }
-            })
-            .await;
+                Err(error) => state.fail(&error_text(&error)),
+            }
+            stream::iter(changed)
+        })
+    }
+}
+
+/// Returns when the kubeconfig names another workspace, because the provider was installed again.
+async fn workspace_replaced(plane: &ControlPlane, cluster: &str) {
+    while own_cluster(plane) == cluster {
+        sleep(KUBECONFIG_INTERVAL).await;
+    }
+}
+
+/// Runs the work in parallel with that for other objects, so that a panic ends only this attempt. Dropping the future
+/// cancels the work.
+async fn in_own_task(work: impl Future<Output = Result<Action, Error>> + Send + 'static) -> Result<Action, Error> {
+    let mut task = JoinSet::new();
+    task.spawn(work);
+    match task.join_next().await {
+        Some(Ok(outcome)) => outcome,
+        _ => Err(Error::invalid("the controller", "its function has panicked")),
     }
 }
 

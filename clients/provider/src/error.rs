@@ -2,6 +2,7 @@
 
 use axum::http::StatusCode;
 use axum::response::{IntoResponse, Response};
+use counterpart_hub_protocol::error_text;
 use std::fmt;
 
 /// The reason why a provider cannot start, or cannot reach the objects of a tenant.
@@ -31,7 +32,7 @@ impl fmt::Display for Error {
             Self::NotEnabled => f.write_str("the provider is not enabled in this workspace"),
             Self::ControlPlane(error) => match &**error {
                 kube::Error::Api(status) => f.write_str(&status.message),
-                other => write!(f, "a request to the control plane failed: {other}"),
+                other => write!(f, "a request to the control plane failed: {}", error_text(other)),
             },
         }
     }

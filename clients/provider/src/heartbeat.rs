@@ -1,55 +1,142 @@
-//! Heartbeats, and the watch for a replaced kubeconfig.
+//! Heartbeats, which tell the hub that the provider runs.
 
-use crate::provider::read_config;
 use crate::{Error, Provider};
+use counterpart_hub_protocol::error_text;
 use hub_v2::client::Client;
 use hub_v2::counterpart::client::ReqwestTransport;
 use hub_v2::operations::HeartbeatProviderRequest;
 use hub_v2::types::{Heartbeat, ProviderName};
-use secrecy::ExposeSecret;
+use reqwest::Certificate;
+use secrecy::{ExposeSecret, SecretString};
+use std::fmt;
+use std::path::Path;
 use std::time::Duration;
-use tokio::time::{sleep, timeout};
+use tokio::time::timeout;
 
 const INTERVAL: Duration = Duration::from_secs(30);
 const TIMEOUT: Duration = Duration::from_secs(5);
 /// The first pause after a failure. It doubles up to [`INTERVAL`].
 const FIRST_RETRY: Duration = Duration::from_secs(1);
 
-impl Provider {
-    /// Sends a heartbeat at once, and then about every 30 seconds. Only returns if the provider has an invalid name.
-    pub(crate) async fn send_heartbeats(&self, hub_url: &str) -> Error {
-        let name = match ProviderName::new(self.name()) {
-            Ok(name) => name,
-            Err(error) => return Error::invalid(format_args!("the name `{}`", self.name()), error),
-        };
-        let body = Heartbeat { version: self.0.entry.spec.version.clone(), status: Some("serving".to_owned()) };
-        let request = HeartbeatProviderRequest { name, body };
-        let client = Client::new(ReqwestTransport::new(hub_url)).with_provider(self.0.token.expose_secret());
-        let mut retry = FIRST_RETRY;
-        loop {
-            let failure = match timeout(TIMEOUT, client.heartbeat_provider(&request)).await {
-                Ok(result) => result.err().map(|error| error.to_string()),
-                Err(elapsed) => Some(elapsed.to_string()),
-            };
-            let pause;
-            (pause, retry) = failure.map_or((INTERVAL, FIRST_RETRY), |error| {
-                tracing::warn!(error, "a heartbeat failed");
-                (retry, INTERVAL.min(retry * 2))
-            });
-            // Providers that were started together should not all call at the same moment.
-            sleep(pause.mul_f64(0.9 + fastrand::f64() / 10.0)).await;
-        }
+/// The hub to which [`Provider::serve_with`] sends heartbeats.
+///
+/// ```no_run
+/// # fn example() -> Result<(), counterpart_provider::Error> {
+/// let hub = counterpart_provider::Hub::new("https://hub.internal").with_authority("authority.pem".as_ref())?;
+/// # Ok(())
+/// # }
+/// ```
+#[derive(Clone)]
+pub struct Hub {
+    url: String,
+    token: Option<SecretString>,
+    trust: Trust,
+}
+
+#[derive(Clone)]
+enum Trust {
+    System,
+    Authorities(Vec<Certificate>),
+    Anybody,
+}
+
+impl Hub {
+    /// A hub at this base URL. For `https`, the authorities of the system are trusted, or those of `SSL_CERT_FILE`.
+    pub fn new(url: &str) -> Self {
+        Self { url: url.to_owned(), token: None, trust: Trust::System }
     }
 
-    /// Returns when the kubeconfig has another token. All clients and controllers have the old one, so the program ends,
-    /// and is restarted with the new one.
-    pub(crate) async fn token_replaced(&self) -> Error {
+    /// Sends this token. If the hub rejects it, the token of the kubeconfig is tried as well.
+    #[must_use]
+    pub fn with_token(self, token: &str) -> Self {
+        Self { token: Some(token.into()), ..self }
+    }
+
+    /// Trusts only the certificates in a PEM file. Fails if it has none.
+    pub fn with_authority(self, path: &Path) -> Result<Self, Error> {
+        let pem = std::fs::read(path).map_err(|error| Error::invalid(path.display(), error))?;
+        let certificates = Certificate::from_pem_bundle(&pem).ok().filter(|certificates| !certificates.is_empty());
+        let certificates =
+            certificates.ok_or_else(|| Error::invalid(path.display(), "expected certificates as PEM"))?;
+        Ok(Self { trust: Trust::Authorities(certificates), ..self })
+    }
+
+    /// Accepts any certificate. Whoever can intercept the connection then gets the token of the provider.
+    #[must_use]
+    pub fn without_verification(self) -> Self {
+        Self { trust: Trust::Anybody, ..self }
+    }
+
+    fn transport(&self) -> Result<ReqwestTransport, Error> {
+        // The token is meant for this server only.
+        let builder = reqwest::Client::builder().redirect(reqwest::redirect::Policy::none());
+        let builder = match &self.trust {
+            Trust::System => return Ok(ReqwestTransport::new(&self.url)),
+            Trust::Authorities(certificates) => builder.tls_certs_only(certificates.clone()),
+            Trust::Anybody => {
+                tracing::warn!("the certificate of the hub is not verified");
+                builder.tls_danger_accept_invalid_certs(true)
+            }
+        };
+        let client = builder.build().map_err(|error| Error::invalid("the authority of the hub", error_text(&error)))?;
+        Ok(ReqwestTransport::with_client(client, &self.url))
+    }
+}
+
+/// The URL may contain a password.
+impl fmt::Debug for Hub {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Hub").finish_non_exhaustive()
+    }
+}
+
+impl Provider {
+    /// Sends a heartbeat at once, about every 30 seconds, and with each new token. Only returns if a setting is invalid.
+    pub(crate) async fn send_heartbeats(&self, hub: Option<Hub>) -> Result<(), Error> {
+        let Some(hub) = hub else { return std::future::pending().await };
+        let name = ProviderName::new(self.name());
+        let name = name.map_err(|error| Error::invalid(format_args!("the name `{}`", self.name()), error))?;
+        let body = Heartbeat { version: self.0.entry.spec.version.clone(), status: Some("serving".to_owned()) };
+        let request = HeartbeatProviderRequest { name, body };
+        let transport = hub.transport()?;
+        let mut retry = FIRST_RETRY;
         loop {
-            sleep(TIMEOUT).await;
-            let token = read_config(&self.0.kubeconfig).await.ok().and_then(|config| config.auth_info.token);
-            if token.is_some_and(|token| token.expose_secret() != self.0.token.expose_secret()) {
-                return Error::invalid(self.0.kubeconfig.display(), "the token was replaced; restart the provider");
+            let tokens: Vec<_> = hub.token.iter().cloned().chain(self.token()).collect();
+            let pause = match send(&transport, &request, &tokens).await {
+                Ok(()) => {
+                    retry = FIRST_RETRY;
+                    INTERVAL
+                }
+                Err(error) => {
+                    tracing::warn!(error, "a heartbeat failed");
+                    let next = INTERVAL.min(retry * 2);
+                    std::mem::replace(&mut retry, next)
+                }
+            };
+            // Providers that were started together should not all call at the same moment.
+            let pause = pause.mul_f64(0.9 + fastrand::f64() / 10.0);
+            if timeout(pause, self.0.keys.replaced.notified()).await.is_ok() {
+                retry = FIRST_RETRY;
             }
         }
     }
+}
+
+/// Tries one token after the other, while the hub rejects them.
+async fn send(
+    transport: &ReqwestTransport,
+    request: &HeartbeatProviderRequest,
+    tokens: &[SecretString],
+) -> Result<(), String> {
+    let mut failure = "there is no token; mount the kubeconfig, or set KEDGE_HUB_TOKEN".to_owned();
+    for token in tokens {
+        let client = Client::new(transport.clone()).with_provider(token.expose_secret());
+        let outcome = timeout(TIMEOUT, client.heartbeat_provider(request)).await;
+        let Err(error) = outcome.map_err(|_| "the hub does not respond")? else { return Ok(()) };
+        failure = error_text(&error);
+        if !error.status().is_some_and(|status| matches!(status.as_u16(), 401 | 403)) {
+            break;
+        }
+    }
+    Err(failure)
 }

@@ -21,7 +21,7 @@
 //! [`run`] gives the program two commands:
 //!
 //! - `init` creates the API of the provider in the control plane, and enters the catalogue: [`Provider::bootstrap`].
-//! - `serve` serves the routes, and sends heartbeats to the hub: [`Provider::serve`].
+//! - `serve` serves the routes, and sends heartbeats to the hub: [`Provider::serve`]. It is the default.
 //!
 //! [`Provider::control`] runs a controller for the objects of all tenants, [`Caller`] is the verified user of a request,
 //! and [`mcp`] serves tools for AI assistants. This crate has no features.
@@ -32,14 +32,22 @@ mod backend;
 mod bootstrap;
 mod command;
 mod controller;
+mod entry;
 mod error;
+mod files;
 mod heartbeat;
+mod keys;
 mod manifest;
 mod provider;
+mod readiness;
+mod schemas;
+mod shards;
 
 pub use self::backend::{Caller, mcp};
+pub use self::bootstrap::BootstrapOptions;
 pub use self::command::run;
 pub use self::error::Error;
+pub use self::heartbeat::Hub;
 pub use self::manifest::Manifest;
 pub use self::provider::Provider;
 pub use counterpart_hub_protocol::token::Tenant;

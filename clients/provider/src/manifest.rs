@@ -1,9 +1,12 @@
 //! The description of a provider: its catalogue entry and its kinds.
 
 use crate::Error;
+use crate::entry::Entry;
+use crate::schemas;
 use counterpart_hub_protocol::kinds::APIResourceSchema;
-use hub_crds::CatalogEntry;
 use serde_json::Value;
+
+const ENTRY: &str = "the catalogue entry";
 
 /// The files that describe a provider, as YAML.
 ///
@@ -17,7 +20,7 @@ use serde_json::Value;
 pub struct Manifest {
     /// A `CatalogEntry` with the name of the provider.
     pub catalog_entry: String,
-    /// A `CustomResourceDefinition` or an `APIResourceSchema` for each kind.
+    /// A `CustomResourceDefinition` or an `APIResourceSchema` for each kind. A text may have several documents.
     pub schemas: Vec<String>,
     /// Replaces the addresses of the user interface and the backend in the entry, for example during development.
     pub url: Option<String>,
@@ -34,40 +37,60 @@ impl Manifest {
 
     /// Checks the files without a control plane.
     pub fn check(&self) -> Result<(), Error> {
-        self.parse_entry()?;
-        self.parse_schemas().map(drop)
+        self.warnings().map(drop)
     }
 
-    pub(crate) fn parse_entry(&self) -> Result<CatalogEntry, Error> {
-        const SUBJECT: &str = "the catalogue entry";
-        let value = serde_saphyr::from_str(&self.catalog_entry).map_err(|error| Error::invalid(SUBJECT, error))?;
-        let mut entry: CatalogEntry = serde_json::from_value(value).map_err(|error| Error::invalid(SUBJECT, error))?;
-        if entry.metadata.name.is_none() {
-            return Err(Error::invalid(SUBJECT, "`metadata.name` must be the name of the provider"));
-        }
-        if entry.spec.api_export.is_none() && !self.schemas.is_empty() {
-            return Err(Error::invalid(SUBJECT, "a provider with kinds needs `spec.apiExport`"));
+    /// Like [`check`](Self::check), and describes each part of the files that has no effect or needs attention. `init`
+    /// logs these warnings.
+    ///
+    /// ```
+    /// use counterpart_provider::Manifest;
+    ///
+    /// let manifest = Manifest::new("{ metadata: { name: hello }, spec: { displayName: Hello, vendr: Acme } }", &[]);
+    /// assert!(manifest.warnings().unwrap()[0].contains("`spec.vendr`"));
+    /// ```
+    pub fn warnings(&self) -> Result<Vec<String>, Error> {
+        let mut warnings = self.parse_entry()?.warnings;
+        warnings.extend(self.parse_schemas()?.iter().filter_map(schemas::webhook_warning));
+        Ok(warnings)
+    }
+
+    pub(crate) fn parse_entry(&self) -> Result<Entry, Error> {
+        let mut entry = Entry::parse(&self.catalog_entry).map_err(|reason| Error::invalid(ENTRY, reason))?;
+        let spec = &mut entry.object.spec;
+        if spec.api_export.is_none() && !self.schemas.is_empty() {
+            return Err(Error::invalid(ENTRY, "a provider with kinds needs `spec.apiExport`"));
         }
         if let Some(url) = &self.url {
-            entry.spec.ui.iter_mut().for_each(|ui| ui.url.clone_from(url));
-            entry.spec.backend.iter_mut().for_each(|backend| backend.url.clone_from(url));
+            spec.ui.iter_mut().for_each(|ui| ui.url.clone_from(url));
+            spec.backend.iter_mut().for_each(|backend| backend.url.clone_from(url));
         }
         Ok(entry)
     }
 
     pub(crate) fn parse_schemas(&self) -> Result<Vec<APIResourceSchema>, Error> {
-        let parse = |(text, number): (&String, usize)| {
-            parse_schema(text).map_err(|reason| Error::invalid(format_args!("schema number {number}"), reason))
-        };
-        self.schemas.iter().zip(1..).map(parse).collect()
+        let mut all = Vec::new();
+        for (text, number) in self.schemas.iter().zip(1..) {
+            let invalid = |reason| Error::invalid(format_args!("schema number {number}"), reason);
+            schemas::parse_into(&mut all, text).map_err(invalid)?;
+        }
+        Ok(all)
     }
 }
 
-fn parse_schema(text: &str) -> Result<APIResourceSchema, String> {
-    let value: Value = serde_saphyr::from_str(text).map_err(|error| error.to_string())?;
-    if value["kind"] == "CustomResourceDefinition" {
-        let incomplete = "a definition needs a name, `group`, `names`, `scope`, and `versions` with `openAPIV3Schema`";
-        return APIResourceSchema::from_definition(&value).ok_or_else(|| incomplete.to_owned());
+/// The objects in a YAML text: its documents, and the items of a `List` such as `kubectl get` prints. There is at least
+/// one.
+pub(crate) fn read_objects(text: &str) -> Result<Vec<Value>, String> {
+    let mut objects = Vec::new();
+    for mut document in serde_saphyr::from_multiple::<Value>(text).map_err(|error| error.to_string())? {
+        let is_list = document["kind"] == "List";
+        match document.get_mut("items").and_then(Value::as_array_mut).filter(|_| is_list) {
+            Some(items) => objects.append(items),
+            None => objects.push(document),
+        }
     }
-    serde_json::from_value(value).map_err(|error| error.to_string())
+    if objects.is_empty() || !objects.iter().all(Value::is_object) {
+        return Err("expected a YAML document with `kind`, `metadata` and `spec`".to_owned());
+    }
+    Ok(objects)
 }

@@ -1,15 +1,23 @@
 //! A provider with its access to the control plane.
 
+use crate::keys::Keys;
+use crate::readiness::Readiness;
+use crate::shards::Shards;
 use crate::{Error, Manifest};
+use axum::http::Request;
 use counterpart_hub_protocol::ControlPlane;
-use counterpart_hub_protocol::kinds::{APIExportEndpointSlice, Endpoint};
+use counterpart_hub_protocol::kinds::APIExportEndpointSlice;
 use hub_crds::CatalogEntry;
-use kube::config::{Config, KubeConfigOptions, Kubeconfig};
+use kube::client::Body;
 use kube::{Api, Client};
 use secrecy::SecretString;
 use std::fmt;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
+use std::time::Duration;
+
+/// How often tasks look whether the kubeconfig has changed.
+pub(crate) const KUBECONFIG_INTERVAL: Duration = Duration::from_secs(1);
 
 /// A provider with access to its own workspace and to the objects of its tenants. Clones are cheap.
 #[derive(Clone)]
@@ -18,32 +26,24 @@ pub struct Provider(pub(crate) Arc<Shared>);
 pub(crate) struct Shared {
     pub(crate) manifest: Manifest,
     pub(crate) entry: CatalogEntry,
-    pub(crate) plane: ControlPlane,
-    /// The id of the logical cluster of the provider.
-    pub(crate) cluster: String,
-    pub(crate) token: SecretString,
-    pub(crate) kubeconfig: PathBuf,
-    /// Only its path is used, which never changes.
-    endpoint: OnceLock<Endpoint>,
+    pub(crate) keys: Keys,
+    pub(crate) readiness: Readiness,
+    pub(crate) shards: Shards,
+    kubeconfig: PathBuf,
+    /// Empty until the kubeconfig could be read.
+    plane: OnceLock<ControlPlane>,
 }
 
 impl Provider {
     /// Reads the kubeconfig that the hub has created for the provider. This makes no request.
+    ///
+    /// When the file changes, the provider and all its clients use the new content.
+    #[expect(clippy::unused_async, reason = "callers await it, and it needs their runtime")]
     pub async fn open(manifest: Manifest, kubeconfig: &Path) -> Result<Self, Error> {
-        let config = read_config(kubeconfig).await?;
-        let foreign = || {
-            Error::invalid(kubeconfig.display(), "expected the file that `counterpart-hub kubeconfig PROVIDER` prints")
-        };
-        let (_, cluster) = config.cluster_url.path().split_once("/clusters/").ok_or_else(foreign)?;
-        Ok(Self(Arc::new(Shared {
-            entry: manifest.parse_entry()?,
-            manifest,
-            cluster: cluster.trim_end_matches('/').to_owned(),
-            token: config.auth_info.token.clone().ok_or_else(foreign)?,
-            plane: ControlPlane::new(config)?,
-            kubeconfig: kubeconfig.to_owned(),
-            endpoint: OnceLock::new(),
-        })))
+        let entry = manifest.parse_entry()?.object;
+        let provider = Self::new(manifest, entry, kubeconfig);
+        provider.plane()?;
+        Ok(provider)
     }
 
     /// The name in the catalogue entry.
@@ -53,24 +53,43 @@ impl Provider {
 
     /// A client for the workspace of the provider itself, in which it may do everything.
     pub fn own_workspace(&self) -> Client {
-        self.0.plane.workspace(&self.0.cluster)
+        let provider = self.clone();
+        // The kubeconfig may appear later, and names another workspace after the provider was installed again.
+        let service = tower::service_fn(move |request: Request<Body>| {
+            let client = provider.plane().map(|plane| plane.workspace(&own_cluster(plane)));
+            async move { client.map_err(|error| kube::Error::Service(error.into()))?.send(request).await }
+        });
+        Client::new(service, "default")
     }
 
-    /// A client for the provider's kinds, and for those of accepted claims, in the logical cluster of a tenant.
-    pub async fn tenant_workspace(&self, cluster: &str) -> Result<Client, Error> {
-        let endpoint = if let Some(known) = self.0.endpoint.get() {
-            known
-        } else {
-            let found = self.endpoint().await?.ok_or(Error::NotEnabled)?;
-            self.0.endpoint.get_or_init(|| found)
-        };
-        Ok(self.0.plane.virtual_workspace(endpoint, cluster)?)
+    /// Creates a provider whose kubeconfig is read at its first use, and need not exist yet.
+    pub(crate) fn new(manifest: Manifest, entry: CatalogEntry, kubeconfig: &Path) -> Self {
+        Self(Arc::new(Shared {
+            manifest,
+            entry,
+            keys: Keys::default(),
+            readiness: Readiness::default(),
+            shards: Shards::default(),
+            kubeconfig: kubeconfig.to_owned(),
+            plane: OnceLock::new(),
+        }))
     }
 
-    /// The address of the tenants' objects; `None` while no workspace has enabled the provider.
-    async fn endpoint(&self) -> Result<Option<Endpoint>, Error> {
-        let slice = self.slices().get(self.export_name()?).await?;
-        Ok(slice.endpoints().first().cloned())
+    pub(crate) fn plane(&self) -> Result<&ControlPlane, Error> {
+        if let Some(plane) = self.0.plane.get() {
+            return Ok(plane);
+        }
+        let plane = ControlPlane::open(&self.0.kubeconfig).map_err(|error| Error::Configuration(error.to_string()))?;
+        if plane.token().is_none() || plane.kubeconfig_workspace().is_none() {
+            let reason = "expected the file that `counterpart-hub kubeconfig PROVIDER` prints";
+            return Err(Error::invalid(self.0.kubeconfig.display(), reason));
+        }
+        Ok(self.0.plane.get_or_init(|| plane))
+    }
+
+    /// The token that the kubeconfig has now.
+    pub(crate) fn token(&self) -> Option<SecretString> {
+        self.plane().ok()?.token()
     }
 
     pub(crate) fn slices(&self) -> Api<APIExportEndpointSlice> {
@@ -89,10 +108,12 @@ impl fmt::Debug for Provider {
     }
 }
 
-pub(crate) async fn read_config(path: &Path) -> Result<Config, Error> {
-    let text = std::fs::read_to_string(path).map_err(|error| Error::invalid(path.display(), error))?;
-    // The error of the parser would quote the file, which contains a token.
-    let file = Kubeconfig::from_yaml(&text).map_err(|_| Error::invalid(path.display(), "this is not a kubeconfig"))?;
-    let config = Config::from_custom_kubeconfig(file, &KubeConfigOptions::default()).await;
-    config.map_err(|error| Error::invalid(path.display(), error))
+/// The id of the logical cluster that the kubeconfig names now.
+pub(crate) fn own_cluster(plane: &ControlPlane) -> String {
+    plane.kubeconfig_workspace().unwrap_or_default()
+}
+
+/// The state behind the locks of this crate is valid after each statement, so a panic elsewhere does not matter.
+pub(crate) fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
+    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -1,0 +1,216 @@
+//! The five steps of `init`.
+
+mod export;
+mod upgrade;
+
+use crate::schemas::versions;
+use crate::{Error, Provider};
+use counterpart_hub_protocol::kinds::{
+    APIExport, APIExportEndpointSlice, APIResourceSchema, EndpointSliceSpec, ExportReference,
+};
+use counterpart_hub_protocol::{create_if_missing, if_found, is_unavailable};
+use hub_crds::CatalogEntry;
+use k8s_openapi::api::rbac::v1::{ClusterRole, ClusterRoleBinding};
+use kube::api::{DeleteParams, Patch, PatchParams};
+use kube::{Api, Resource, ResourceExt};
+use serde::de::DeserializeOwned;
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+use std::fmt::Debug;
+use std::time::{Duration, Instant};
+
+/// The owner of the fields that `init` applies. Fields and list items of other owners stay as they are.
+const MANAGER: &str = "counterpart-provider";
+/// The annotation in which kcp records the path of an export's workspace.
+const PATH: &str = "kcp.io/path";
+const RBAC: &str = "rbac.authorization.k8s.io";
+/// The pause after a failed attempt doubles from the first value to the second.
+const FIRST_PAUSE: Duration = Duration::from_millis(100);
+const LONGEST_PAUSE: Duration = Duration::from_secs(2);
+
+/// Settings of [`Provider::bootstrap_with`]. By default it makes one attempt, and refuses to lose data.
+///
+/// ```
+/// use counterpart_provider::BootstrapOptions;
+/// use std::time::Duration;
+///
+/// let options = BootstrapOptions::default().wait(Duration::from_secs(60));
+/// ```
+#[derive(Debug, Clone, Default)]
+pub struct BootstrapOptions {
+    wait: Duration,
+    allows_data_loss: bool,
+}
+
+impl BootstrapOptions {
+    /// Tries again for this long while the control plane is unavailable, or the workspace of the provider is not
+    /// complete yet.
+    #[must_use]
+    pub fn wait(self, wait: Duration) -> Self {
+        Self { wait, ..self }
+    }
+
+    /// Applies the manifest even if objects of tenants become unreadable, for example because it drops a stored version.
+    #[must_use]
+    pub fn allow_data_loss(self) -> Self {
+        Self { allows_data_loss: true, ..self }
+    }
+}
+
+/// Passes on what the steps have to tell, and only once although they may be repeated.
+struct Progress<R> {
+    report: R,
+    told: BTreeSet<String>,
+}
+
+impl<R: FnMut(&str, &str)> Progress<R> {
+    fn done(&mut self, kind: &str, name: &str) {
+        if self.told.insert(format!("{kind} {name}")) {
+            (self.report)(kind, name);
+        }
+    }
+
+    fn warn(&mut self, warnings: impl IntoIterator<Item = String>) {
+        for warning in warnings {
+            if self.told.insert(warning.clone()) {
+                tracing::warn!("{warning}");
+            }
+        }
+    }
+}
+
+impl Provider {
+    /// Creates or updates, in this order: the schemas, their export, its endpoint slice, the grant to bind it, and the
+    /// catalogue entry. The entry is last, so tenants only see a provider that they can enable.
+    ///
+    /// It is safe to call this again, also after an interruption. `report` receives kind and name of each object that is
+    /// up to date, and warnings go to the log.
+    ///
+    /// If the manifest would make objects of tenants unreadable, this fails before it changes anything.
+    pub async fn bootstrap(&self, report: impl FnMut(&str, &str)) -> Result<(), Error> {
+        self.bootstrap_with(&BootstrapOptions::default(), report).await
+    }
+
+    /// Like [`bootstrap`](Self::bootstrap), with further settings.
+    pub async fn bootstrap_with(
+        &self,
+        options: &BootstrapOptions,
+        report: impl FnMut(&str, &str),
+    ) -> Result<(), Error> {
+        let mut progress = Progress { report, told: BTreeSet::new() };
+        progress.warn(self.0.manifest.warnings()?);
+        let schemas = self.0.manifest.parse_schemas()?;
+        let (start, mut pause) = (Instant::now(), FIRST_PAUSE);
+        loop {
+            match self.run_steps(&schemas, options, &mut progress).await {
+                Err(error) if may_pass(&error) && start.elapsed() < options.wait => {
+                    progress.warn([format!("waiting for the workspace of the provider: {error}")]);
+                }
+                outcome => return outcome,
+            }
+            tokio::time::sleep(pause).await;
+            pause = LONGEST_PAUSE.min(pause * 2);
+        }
+    }
+
+    async fn run_steps(
+        &self,
+        schemas: &[APIResourceSchema],
+        options: &BootstrapOptions,
+        progress: &mut Progress<impl FnMut(&str, &str)>,
+    ) -> Result<(), Error> {
+        progress.warn(self.examine_upgrade(schemas).await?.permit(options)?);
+        let mut entry = self.0.entry.clone();
+        if let Some(declared) = &mut entry.spec.api_export {
+            for schema in schemas {
+                self.create_schema(schema).await?;
+                progress.done("APIResourceSchema", &schema.name_any());
+            }
+            let export = self.apply_export(declared, schemas).await?;
+            progress.done("APIExport", &declared.name);
+            progress.warn(export::settle_claims(declared, &export));
+            self.create_slice(&export).await?;
+            progress.done("APIExportEndpointSlice", &declared.name);
+            progress.done("ClusterRoleBinding", &self.apply_bind_grant(&declared.name).await?);
+        }
+        self.apply::<CatalogEntry>(self.name(), json!(entry)).await?;
+        progress.done("CatalogEntry", self.name());
+        Ok(())
+    }
+
+    async fn create_schema(&self, schema: &APIResourceSchema) -> Result<(), Error> {
+        let present = create_if_missing(&Api::all(self.own_workspace()), schema).await?;
+        if content(&present) == content(schema) {
+            return Ok(());
+        }
+        let reason = "it exists with different content, and schemas cannot change; give the new one another name";
+        Err(Error::invalid(format_args!("schema `{}`", schema.name_any()), reason))
+    }
+
+    /// When a tenant binds an export, kcp updates the slices that have the same path as the binding. It accepts one
+    /// without a path, but leaves it empty. The reference of a slice cannot change, so a slice with another is replaced.
+    async fn create_slice(&self, export: &APIExport) -> Result<(), Error> {
+        let name = export.name_any();
+        let path = export.annotations().get(PATH).ok_or_else(|| {
+            Error::invalid(format_args!("export `{name}`"), format_args!("kcp has not set the annotation `{PATH}`"))
+        })?;
+        let export = ExportReference { path: path.clone(), name: name.clone() };
+        let slice = APIExportEndpointSlice::new(&name, EndpointSliceSpec { export });
+        if create_if_missing(&self.slices(), &slice).await?.spec != slice.spec {
+            if_found(self.slices().delete(&name, &DeleteParams::default()).await)?;
+            create_if_missing(&self.slices(), &slice).await?;
+        }
+        Ok(())
+    }
+
+    /// Returns the name of the role and of its binding.
+    async fn apply_bind_grant(&self, export: &str) -> Result<String, Error> {
+        let name = format!("kedge:providers:bind:{export}");
+        let permission = json!({
+            "apiGroups": ["apis.kcp.io"],
+            "resources": ["apiexports"],
+            "resourceNames": [export],
+            "verbs": ["bind"],
+        });
+        self.apply::<ClusterRole>(&name, json!({ "rules": [permission] })).await?;
+        let groups = self.0.manifest.bind_groups.iter();
+        let subjects: Vec<_> =
+            groups.map(|group| json!({ "apiGroup": RBAC, "kind": "Group", "name": group })).collect();
+        let role = json!({ "apiGroup": RBAC, "kind": "ClusterRole", "name": name });
+        self.apply::<ClusterRoleBinding>(&name, json!({ "roleRef": role, "subjects": subjects })).await?;
+        Ok(name)
+    }
+
+    async fn apply<K>(&self, name: &str, mut object: Value) -> Result<K, Error>
+    where
+        K: Resource<DynamicType = ()> + Clone + Debug + DeserializeOwned,
+    {
+        object["apiVersion"] = K::api_version(&()).into();
+        object["kind"] = K::kind(&()).into();
+        object["metadata"]["name"] = name.into();
+        let objects = Api::<K>::all(self.own_workspace());
+        Ok(objects.patch(name, &PatchParams::apply(MANAGER).force(), &Patch::Apply(object)).await?)
+    }
+}
+
+/// The parts of a schema that decide which objects are valid, and how they are stored. The control plane adds defaults to
+/// the others.
+fn content(schema: &APIResourceSchema) -> Value {
+    let describe = |version: &Value| {
+        json!([version["name"], version["schema"], version["storage"] == true, version["served"] != false])
+    };
+    let versions: Vec<_> = versions(schema).iter().map(describe).collect();
+    json!([schema.spec["scope"], schema.spec["names"]["kind"], schema.spec["conversion"]["webhook"], versions])
+}
+
+/// Whether an error may end by itself. In a new workspace, the token, its role and the kind CatalogEntry take effect one
+/// after the other.
+fn may_pass(error: &Error) -> bool {
+    let Error::ControlPlane(error) = error else { return false };
+    match &**error {
+        // kcp also rejects some invalid objects with 403.
+        kube::Error::Api(status) if status.code == 403 => !status.message.contains("Invalid value"),
+        kube::Error::Api(status) if matches!(status.code, 404 | 409) => true,
+        other => is_unavailable(other),
+    }
+}

@@ -1,0 +1,78 @@
+//! Reads the catalogue entry of a provider.
+
+use crate::manifest::read_objects;
+use hub_crds::CatalogEntry;
+use serde_json::{Value, json};
+
+const ANNOTATION_PREFIX: &str = "providers.kedge.faros.sh/";
+const PUBLIC_PATHS: &str = "providers.kedge.faros.sh/public-paths";
+
+pub(crate) struct Entry {
+    pub(crate) object: CatalogEntry,
+    /// Names each part of the text that has no effect.
+    pub(crate) warnings: Vec<String>,
+}
+
+impl Entry {
+    pub(crate) fn parse(text: &str) -> Result<Self, String> {
+        let is_entry = |object: &Value| object["kind"].is_null() || object["kind"] == "CatalogEntry";
+        let (entries, others): (Vec<_>, Vec<_>) = read_objects(text)?.into_iter().partition(is_entry);
+        let [mut written] = <[Value; 1]>::try_from(entries)
+            .map_err(|entries| format!("expected one object of the kind CatalogEntry, found {}", entries.len()))?;
+        check_annotations(&mut written)?;
+        let mut object: CatalogEntry = serde_json::from_value(written.clone()).map_err(|error| error.to_string())?;
+        if object.metadata.name.is_none() {
+            return Err("`metadata.name` must be the name of the provider".to_owned());
+        }
+
+        let mut ignored: Vec<_> =
+            others.iter().map(|other| format!("the object of the kind {}", other["kind"])).collect();
+        ignored.extend(dropped_fields(&written, &json!(object), "").iter().map(|path| format!("the field `{path}`")));
+        let annotations = object.metadata.annotations.iter().flat_map(|annotations| annotations.keys());
+        let unknown = annotations.filter(|name| name.starts_with(ANNOTATION_PREFIX) && *name != PUBLIC_PATHS);
+        ignored.extend(unknown.map(|name| format!("the annotation `{name}`")));
+        let warnings =
+            ignored.iter().map(|part| format!("the catalogue entry: {part} is not supported, and has no effect"));
+
+        // A file from `kubectl get` describes an object that may no longer exist.
+        object.metadata.resource_version = None;
+        object.metadata.uid = None;
+        object.metadata.managed_fields = None;
+        object.status = None;
+        Ok(Self { object, warnings: warnings.collect() })
+    }
+}
+
+/// An annotation without a value is empty, as it is for `kubectl`.
+fn check_annotations(entry: &mut Value) -> Result<(), String> {
+    for (name, value) in entry.pointer_mut("/metadata/annotations").and_then(Value::as_object_mut).into_iter().flatten()
+    {
+        match value {
+            Value::Null => *value = "".into(),
+            Value::String(_) => {}
+            _ => return Err(format!("the annotation `{name}` must be a string; put its value in quotes")),
+        }
+    }
+    Ok(())
+}
+
+/// The paths of the fields that were written, but that the type of the entry has not kept.
+fn dropped_fields(written: &Value, kept: &Value, path: &str) -> Vec<String> {
+    match written {
+        Value::Object(fields) => {
+            let dropped = fields.iter().filter(|(_, value)| !value.is_null()).flat_map(|(name, value)| {
+                let path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
+                match kept.get(name) {
+                    Some(kept) => dropped_fields(value, kept, &path),
+                    None => vec![path],
+                }
+            });
+            dropped.collect()
+        }
+        Value::Array(items) => {
+            let items = items.iter().enumerate();
+            items.flat_map(|(index, item)| dropped_fields(item, &kept[index], &format!("{path}[{index}]"))).collect()
+        }
+        _ => Vec::new(),
+    }
+}

@@ -1,5 +1,6 @@
 //! Hubs in processes of their own: several at once, and killed at any moment.
 
+use crate::resilience::metric;
 use crate::sdk::SHOP;
 use counterpart_hub_tests::{
     Backend, LEASE, PROVIDERS, Program, SECRETS, Trouble, WORKSPACES, World, catalogue_entry, eventually,
@@ -29,6 +30,7 @@ async fn both_replicas_serve_and_the_second_takes_over_from_a_killed_leader() {
     relay.cause(Trouble::None);
     let provider = world.add_provider("one", catalogue_entry("one", &Backend::start().await.url)).await;
     assert_eq!(relay.writes(), [""; 0], "only the leader runs controllers");
+    assert_eq!(metric(&world, "counterpart_hub_leader").await, Some(0));
     assert_eq!(world.heartbeat("one", &provider.token, r#"{"version":"2"}"#).await.status, 200);
     world.add_tenant(SHOP, "ada").await;
     for replica in [&first, &second] {
@@ -41,6 +43,7 @@ async fn both_replicas_serve_and_the_second_takes_over_from_a_killed_leader() {
     drop(first);
     world.next_leader(&leader).await;
     world.provision("two").await;
+    assert_eq!(metric(&world, "counterpart_hub_leader").await, Some(1));
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -60,18 +63,10 @@ async fn a_leader_that_is_cut_off_stops_its_controllers() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_leader_that_stops_releases_the_lease() {
-    // A hub gives up after two seconds, which a busy machine can exceed.
-    let mut holder = json!(null);
-    for _ in 0..3 {
-        let mut world = World::start().await;
-        world.next_leader("").await;
-        world.end().await;
-        holder = world.admin.get(LEASE).await.unwrap()["spec"]["holderIdentity"].take();
-        if holder.is_null() {
-            break;
-        }
-    }
-    assert_eq!(holder, json!(null));
+    let mut world = World::start().await;
+    world.next_leader("").await;
+    world.end().await;
+    assert_eq!(world.admin.get(LEASE).await.unwrap()["spec"]["holderIdentity"], json!(null));
 }
 
 /// `COUNTERPART_SEED` selects the changes and the moments.

@@ -16,6 +16,10 @@ use subtle::ConstantTimeEq as _;
 const CERTIFICATE: &str = include_str!("no-tls.pem");
 
 pub(crate) const AUTHENTICATED: &str = "system:authenticated";
+pub(crate) const TOKEN_TYPE: &str = "kubernetes.io/service-account-token";
+/// The annotation of a secret that names its service account.
+pub(crate) const ACCOUNT_NAME: &str = "kubernetes.io/service-account.name";
+pub(crate) const ACCOUNT_UID: &str = "kubernetes.io/service-account.uid";
 const ADMINISTRATORS: &str = "system:kcp:admin";
 
 #[derive(Debug)]
@@ -65,13 +69,24 @@ impl State {
     }
 
     /// Fills in the secret of a service account. The token begins with the place of the secret.
-    pub(crate) fn issue_token(&self, key: &Key, secret: &mut Value) {
+    ///
+    /// kcp signs the uid of the account and the name of the secret, so a secret that is created again gets the same token.
+    pub(crate) fn issue_token(&mut self, key: &Key, secret: &mut Value) {
         let Some(account) = self.account(key, secret).filter(|_| secret["data"]["token"].is_null()) else { return };
-        secret["metadata"]["annotations"]["kubernetes.io/service-account.uid"] = uid(&self.store.get(&account)).into();
-        let token = format!("{}_{}_{}_{}", key.cluster, key.namespace, key.name, random_text(40));
+        let account = self.store.get(&account);
+        secret["metadata"]["annotations"][ACCOUNT_UID] = uid(&account).into();
+        let entry = Key::new(table::TOKENS, uid(&account), "", &key.name);
+        if !self.store.has(&entry) {
+            self.index(&entry, &format!("{}_{}_{}_{}", key.cluster, key.namespace, key.name, random_text(40)).into());
+        }
+        let token = self.store.get(&entry).text().to_owned();
         for (name, value) in [("ca.crt", CERTIFICATE), ("namespace", &key.namespace), ("token", &token)] {
             secret["data"][name] = BASE64_STANDARD.encode(value).into();
         }
+    }
+
+    pub(crate) fn is_token_without_account(&self, key: &Key, object: &Value) -> bool {
+        key.table == table::SECRETS && object["type"] == TOKEN_TYPE && self.account(key, object).is_none()
     }
 
     fn user(&self, token: &str) -> Option<User> {
@@ -88,9 +103,11 @@ impl State {
 
     /// Finds the service account that a secret belongs to.
     fn account(&self, key: &Key, secret: &Value) -> Option<Key> {
-        let name = secret["metadata"]["annotations"]["kubernetes.io/service-account.name"].text();
+        let name = secret["metadata"]["annotations"][ACCOUNT_NAME].text();
         let account = Key::new(table::ACCOUNTS, &key.cluster, &key.namespace, name);
-        (secret["type"] == "kubernetes.io/service-account-token" && self.store.has(&account)).then_some(account)
+        let expected = &secret["metadata"]["annotations"][ACCOUNT_UID];
+        let exists = self.store.has(&account) && (expected.is_null() || expected == uid(&self.store.get(&account)));
+        (secret["type"] == TOKEN_TYPE && exists).then_some(account)
     }
 }
 

@@ -34,10 +34,12 @@ fn describe(document: fn(&[&Kind]) -> Value) -> MethodRouter<Shared> {
         let cluster = state.resolve(&address.cluster).filter(is_visible).ok_or(PAGE_NOT_FOUND)?;
         let mut tables = state.tables(&cluster);
         if !address.export.is_empty() {
-            let exported = state.exported_resources(&Key::new(table::EXPORTS, &cluster, "", &address.export));
-            tables = exported.iter().map(exported_table).collect();
+            let key = Key::new(table::EXPORTS, &cluster, "", &address.export);
+            let (export, exported) = (state.store.get(&key), state.exported_resources(&key));
+            tables = exported.iter().chain(export["spec"]["permissionClaims"].items()).map(exported_table).collect();
         }
-        let mut kinds: Vec<&Kind> = tables.iter().filter_map(|table| Some(&**state.kinds.get(table)?)).collect();
+        let served = tables.iter().filter_map(|table| state.kinds.get(table)).flat_map(|versions| versions.served());
+        let mut kinds: Vec<&Kind> = served.map(|kind| &**kind).collect();
         kinds.retain(|kind| {
             address.version.is_empty() || kind.group == address.group && kind.version == address.version
         });
@@ -52,8 +54,9 @@ fn groups(kinds: &[&Kind]) -> Value {
     }
     let groups = groups.into_iter().map(|(name, versions)| {
         let describe = |version| json!({"groupVersion": format!("{name}/{version}"), "version": version});
-        let versions: Vec<Value> = versions.iter().map(describe).collect();
-        json!({"name": name, "preferredVersion": versions.last(), "versions": versions})
+        let stable = versions.iter().rfind(|version| !version.contains("alpha") && !version.contains("beta"));
+        let preferred = stable.or(versions.last()).map(describe);
+        json!({"name": name, "preferredVersion": preferred, "versions": versions.iter().map(describe).collect::<Value>()})
     });
     json!({"kind": "APIGroupList", "apiVersion": "v1", "groups": groups.collect::<Value>()})
 }
@@ -90,7 +93,7 @@ fn openapi_index(kinds: &[&Kind]) -> Value {
 fn openapi(kinds: &[&Kind]) -> Value {
     let mut document = json!({"openapi": "3.0.0", "info": {"title": "Kubernetes", "version": "v1.34.0"}});
     for kind in kinds {
-        document["paths"][format!("/{}", kind.id())]["patch"] = json!({
+        document["paths"][format!("/{}/{}", kind.id(), kind.version)]["patch"] = json!({
             "parameters": [{"name": "fieldValidation", "in": "query"}],
             "x-kubernetes-group-version-kind": {"group": kind.group, "version": kind.version, "kind": kind.name()},
         });

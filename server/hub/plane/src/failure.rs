@@ -36,9 +36,7 @@ impl Failure {
 
     /// Lists violations in the details and at the end of the message.
     pub(crate) fn causes(mut self, causes: &[Value]) -> Self {
-        let describe = |cause: &Value| format!("{}: {}", cause["field"].text(), cause["message"].text());
-        let list: Vec<String> = causes.iter().map(describe).collect();
-        self.0["message"] = format!("{}: {}", self.0["message"].text(), list.join(", ")).into();
+        self.0["message"] = format!("{}: {}", self.0["message"].text(), describe(causes)).into();
         self.details(&json!({"causes": causes}))
     }
 }
@@ -55,4 +53,9 @@ impl IntoResponse for Failure {
 /// One violation in an invalid object. The reason is given without its prefix `FieldValue`.
 pub(crate) fn cause(reason: &str, field: &str, message: &str) -> Value {
     json!({"reason": format!("FieldValue{reason}"), "field": field, "message": message})
+}
+
+pub(crate) fn describe(causes: &[Value]) -> String {
+    let list = causes.iter().map(|cause| format!("{}: {}", cause["field"].text(), cause["message"].text()));
+    list.collect::<Vec<_>>().join(", ")
 }

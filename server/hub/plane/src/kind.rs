@@ -3,6 +3,7 @@
 use crate::failure::cause;
 use crate::json::ValueExt as _;
 use crate::schema::Schema;
+use crate::versions::Versions;
 use serde_json::{Value, json};
 use std::collections::HashMap;
 use std::sync::{Arc, LazyLock};
@@ -11,18 +12,21 @@ use std::sync::{Arc, LazyLock};
 static SOURCE: LazyLock<Value> = LazyLock::new(|| crate::store::parse(include_str!("kinds.json")));
 
 /// The kinds of the control plane itself, by id.
-pub(crate) static BUILT_IN: LazyLock<HashMap<String, Arc<Kind>>> = LazyLock::new(|| {
-    let kinds = SOURCE["kinds"].items().iter().map(|spec| Kind::parse(spec).expect("`kinds.json` is valid"));
-    kinds.map(|kind| (kind.id(), Arc::new(kind))).collect()
+pub(crate) static BUILT_IN: LazyLock<HashMap<String, Arc<Versions>>> = LazyLock::new(|| {
+    let kinds = SOURCE["kinds"].items().iter().map(|spec| Versions::parse(spec).expect("`kinds.json` is valid"));
+    kinds.map(|versions| (versions.storage.id(), Arc::new(versions))).collect()
 });
 
+/// One version of a kind.
 #[derive(Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "independent properties of a definition")]
 pub(crate) struct Kind {
     pub(crate) group: String,
     pub(crate) version: String,
     /// An object with `plural`, `singular`, `kind`, `listKind` and `shortNames`.
     pub(crate) names: Value,
     pub(crate) is_namespaced: bool,
+    pub(crate) is_served: bool,
     pub(crate) has_status: bool,
     /// Kubernetes treats its own kinds differently from all others, which include those of kcp.
     pub(crate) is_custom: bool,
@@ -30,14 +34,11 @@ pub(crate) struct Kind {
 }
 
 impl Kind {
-    /// Reads the `spec` of a `CustomResourceDefinition` or an `APIResourceSchema`. The error is a [`cause`].
-    pub(crate) fn parse(spec: &Value) -> Result<Self, Value> {
-        let [version] = spec["versions"].items() else {
-            return Err(cause("Invalid", "spec.versions", "the embedded control plane serves one version of a kind"));
-        };
-        let schema = version.pointer("/schema/openAPIV3Schema").unwrap_or(&version["schema"]);
+    /// Reads an item of the `versions` in a definition. The error is a [`cause`].
+    pub(crate) fn parse(spec: &Value, version: &Value) -> Result<Self, Value> {
+        let schema = version_schema(version);
         if schema["type"] != "object" {
-            return Err(cause("Required", "spec.versions[0].schema.openAPIV3Schema", "must describe an object"));
+            return Err(cause("Required", "spec.versions", "each schema must describe an object"));
         }
         let (group, name) = (spec["group"].text(), spec["names"]["kind"].text());
         let mut names = json!({"singular": name.to_lowercase(), "listKind": format!("{name}List")});
@@ -47,6 +48,7 @@ impl Kind {
             version: version["name"].text().to_owned(),
             names,
             is_namespaced: spec["scope"] == "Namespaced",
+            is_served: version["served"] != false,
             has_status: version["subresources"]["status"].is_object(),
             is_custom: !group.is_empty() && !group.ends_with(".k8s.io"),
             schema: Schema::new(schema.clone(), &SOURCE["metadata"])?,
@@ -73,4 +75,9 @@ impl Kind {
 /// The plural and the group of a kind, such as `configmaps` or `widgets.example.com`.
 pub(crate) fn resource_id(group: &str, plural: &str) -> String {
     if group.is_empty() { plural.to_owned() } else { format!("{plural}.{group}") }
+}
+
+/// A `CustomResourceDefinition` wraps the schema, and an `APIResourceSchema` does not.
+pub(crate) fn version_schema(version: &Value) -> &Value {
+    version.pointer("/schema/openAPIV3Schema").unwrap_or(&version["schema"])
 }

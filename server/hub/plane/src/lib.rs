@@ -23,6 +23,7 @@ mod http;
 mod json;
 mod kind;
 mod list;
+mod names;
 mod ownership;
 mod patch;
 mod plane;
@@ -35,6 +36,7 @@ mod selector;
 mod state;
 mod store;
 mod table;
+mod versions;
 mod watch;
 mod write;
 

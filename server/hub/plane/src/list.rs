@@ -26,7 +26,11 @@ impl State {
     pub(crate) fn find(&self, scope: &Scope) -> Result<Value, Failure> {
         let object = self.store.get(&scope.key);
         let is_found = !object.is_null() && self.reaches(scope, &scope.key.cluster, &object);
-        if is_found { Ok(object) } else { Err(not_found(&scope.kind.group, scope.kind.plural(), &scope.key.name)) }
+        if is_found {
+            scope.present(object)
+        } else {
+            Err(not_found(&scope.kind.group, scope.kind.plural(), &scope.key.name))
+        }
     }
 
     pub(crate) fn list(&mut self, scope: &Scope, options: &Options) -> Result<Value, Failure> {
@@ -43,7 +47,7 @@ impl State {
             self.snapshots.truncate(MAX_SNAPSHOTS);
         }
         let mut list = json!({"apiVersion": scope.kind.api_version(), "kind": scope.kind.names["listKind"]});
-        list["items"] = page.iter().map(|text| parse(text)).collect();
+        list["items"] = page.iter().map(|text| scope.present(parse(text))).collect::<Result<_, _>>()?;
         // As in kcp, an export without tenants has no version to watch from.
         if !matches!(&scope.route, Route::Exported(export) if !self.has_tenants(export)) {
             list["metadata"] = metadata;
@@ -55,7 +59,7 @@ impl State {
     pub(crate) fn selected<'s>(&'s self, scope: &'s Scope) -> impl Iterator<Item = (&'s Key, &'s Arc<str>)> {
         let clusters: BTreeSet<&String> = match &scope.route {
             Route::Workspace => [&scope.key.cluster].into(),
-            Route::Exported(export) | Route::Claimed(export, _) => {
+            Route::Exported(export) | Route::Claimed(export, _) | Route::Bindings(export) => {
                 self.store.below(tenants(export, &scope.key.cluster)).map(|(entry, _)| &entry.namespace).collect()
             }
         };
@@ -63,12 +67,12 @@ impl State {
         prefixes.flat_map(|prefix| self.store.below(prefix)).filter(|(key, text)| self.selects(scope, key, text))
     }
 
-    /// Parses the object only if its labels matter.
+    /// Parses the object only if its content matters.
     pub(crate) fn selects(&self, scope: &Scope, key: &Key, text: &str) -> bool {
-        let is_claimed = matches!(scope.route, Route::Claimed(..));
+        let is_limited = matches!(scope.route, Route::Claimed(..) | Route::Bindings(_));
         scope.key.contains(key)
             && scope.selector.matches(key, text)
-            && (!is_claimed || self.reaches(scope, &key.cluster, &parse(text)))
+            && (!is_limited || self.reaches(scope, &key.cluster, &parse(text)))
     }
 
     /// Returns the list and the position that a `continue` token refers to, or a new list for an empty token.

@@ -8,6 +8,8 @@ use crate::json::ValueExt as _;
 use crate::kind::Kind;
 use crate::request::Request;
 use crate::schema::{item_step, property};
+use crate::scope::Scope;
+use crate::table;
 use crate::write::APPLY;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -21,19 +23,25 @@ type Owner = [String; 3];
 /// The owners of an object while a client writes it.
 pub(crate) struct Owners<'k> {
     kind: &'k Kind,
+    /// The storage version, so that clients of different versions do not cause writes for each other.
+    api_version: String,
     writer: Owner,
     fields: BTreeMap<Owner, Fields>,
 }
 
 impl<'k> Owners<'k> {
-    pub(crate) fn new(old: &Value, kind: &'k Kind, request: &Request) -> Self {
+    pub(crate) fn new(old: &Value, scope: &'k Scope, request: &Request) -> Self {
         let operation = if request.content_type == APPLY { "Apply" } else { "Update" };
         let mut fields = BTreeMap::new();
         for entry in old["metadata"]["managedFields"].items() {
             let owner = ["operation", "manager", "subresource"].map(|name| entry[name].text().to_owned());
-            decode(&entry["fieldsV1"], &Path::new(), fields.entry(owner).or_default());
+            let mut paths = Fields::new();
+            decode(&entry["fieldsV1"], &Path::new(), &mut paths);
+            let is_export = scope.key.table == table::EXPORTS;
+            fields.insert(owner, if is_export { paths.iter().map(without_identity).collect() } else { paths });
         }
-        Self { kind, writer: [operation, &request.manager, &request.address.subresource].map(str::to_owned), fields }
+        let writer = [operation, &request.manager, &request.address.subresource].map(str::to_owned);
+        Self { kind: &scope.kind, api_version: scope.versions.storage.api_version(), writer, fields }
     }
 
     /// Gives the changed fields to the writer of an update or a patch.
@@ -76,7 +84,7 @@ impl<'k> Owners<'k> {
         let owners = self.fields.iter().filter(|(_, fields)| !fields.is_empty());
         let entries = owners.map(|([operation, manager, subresource], fields)| {
             let mut entry = json!({
-                "manager": manager, "operation": operation, "apiVersion": self.kind.api_version(),
+                "manager": manager, "operation": operation, "apiVersion": self.api_version,
                 "fieldsType": "FieldsV1", "fieldsV1": encode(fields),
             });
             entry.set("subresource", (!subresource.is_empty()).then_some(subresource.as_str()));
@@ -104,6 +112,16 @@ impl<'k> Owners<'k> {
 
 fn join(path: &Path, step: &str) -> Path {
     [path.as_slice(), &[step.into()]].concat()
+}
+
+/// Data files of earlier releases have `identityHash` in the keys of an export's claims.
+fn without_identity(path: &Path) -> Path {
+    let rekey = |step: &Rc<str>| -> Option<Rc<str>> {
+        let mut key: Value = serde_json::from_str(step.strip_prefix("k:")?).ok()?;
+        key.as_object_mut()?.retain(|name, _| name != "identityHash");
+        Some(format!("k:{key}").into())
+    };
+    path.iter().map(|step| rekey(step).unwrap_or_else(|| step.clone())).collect()
 }
 
 /// Reads a tree in the format `FieldsV1`, where `.` marks the inner nodes that are fields themselves.

@@ -4,6 +4,7 @@ use crate::http;
 use crate::kind::BUILT_IN;
 use crate::state::{State, random_text};
 use crate::store::Store;
+use crate::table;
 use crate::watch::Changes;
 use axum::serve::ListenerExt as _;
 use serde_json::json;
@@ -13,6 +14,7 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use tokio::net::TcpListener;
 use tokio::sync::oneshot;
+use tokio::task::JoinHandle;
 
 /// Settings of a control plane. The defaults suit tests.
 #[derive(Debug, Clone)]
@@ -39,6 +41,7 @@ pub struct Plane {
     url: String,
     admin_token: String,
     shared: Shared,
+    server: Option<JoinHandle<io::Result<()>>>,
     _stop_on_drop: oneshot::Sender<()>,
 }
 
@@ -59,8 +62,11 @@ impl Plane {
         let url = settings.url.map_or_else(|| format!("http://{address}"), |url| url.trim_end_matches('/').to_owned());
         let store = settings.data.as_deref().map_or_else(|| Ok(Store::default()), Store::load)?;
         let admin_token = settings.admin_token.unwrap_or_else(|| random_text(40));
+        // Bindings look for conflicts with other kinds, so those are defined first.
+        let mut keys: Vec<_> = store.keys().cloned().collect();
+        keys.sort_by_key(|key| key.table == table::BINDINGS);
         let mut state = State {
-            queue: store.keys().cloned().collect(),
+            queue: keys.into(),
             store,
             changes: Changes::new(),
             url: url.clone(),
@@ -74,8 +80,18 @@ impl Plane {
         let (stop, stopped) = oneshot::channel();
         let listener = listener.tap_io(|stream| drop(stream.set_nodelay(true)));
         let server = axum::serve(listener, http::router(shared.clone()));
-        tokio::spawn(server.with_graceful_shutdown(async { stopped.await.unwrap_or_default() }).into_future());
-        Ok(Self { url, admin_token, shared, _stop_on_drop: stop })
+        let server =
+            tokio::spawn(server.with_graceful_shutdown(async { stopped.await.unwrap_or_default() }).into_future());
+        Ok(Self { url, admin_token, shared, server: Some(server), _stop_on_drop: stop })
+    }
+
+    /// Stops like a drop, and returns when the address is free for another control plane.
+    pub async fn stop(mut self) {
+        if let Some(server) = self.server.take() {
+            // A graceful end would wait for clients that do not read their responses.
+            server.abort();
+            drop(server.await);
+        }
     }
 
     /// The base address, such as `http://127.0.0.1:6443`. The address of a workspace is `URL/clusters/ID`.

@@ -133,5 +133,6 @@ fn rules_in_root() -> Vec<Value> {
         json!({"verbs": ["access"], "nonResourceURLs": ["/"]}),
         json!({"verbs": ["get", "list", "watch"], "apiGroups": tenancy, "resources": ["workspaces", "workspacetypes"]}),
         json!({"verbs": ["use"], "apiGroups": tenancy, "resources": ["workspacetypes"], "resourceNames": ["universal"]}),
+        json!({"verbs": ["bind"], "apiGroups": ["apis.kcp.io"], "resources": ["apiexports"], "resourceNames": tenancy}),
     ]
 }

@@ -14,7 +14,22 @@ const MAX_FINDINGS: usize = 20;
 #[derive(Debug)]
 pub(crate) struct Schema {
     pub(crate) root: Value,
+    /// The kind's own rule for `metadata.name`, or null.
+    name: Value,
     patterns: HashMap<String, Regex>,
+}
+
+/// The work that is done for each value.
+#[derive(Default, Clone, Copy, PartialEq, Eq)]
+enum Pass {
+    Prune,
+    /// Prunes, and adds defaults.
+    Normalize,
+    /// Prunes, adds defaults, and validates.
+    #[default]
+    Complete,
+    /// Only validates, as the branches of `anyOf` and its relatives do.
+    Validate,
 }
 
 #[derive(Default)]
@@ -23,6 +38,7 @@ pub(crate) struct Findings {
     pub(crate) causes: Vec<Value>,
     /// The size of all added defaults in bytes. A long list would otherwise multiply a large default without limit.
     added: usize,
+    pass: Pass,
 }
 
 impl Findings {
@@ -33,28 +49,51 @@ impl Findings {
 }
 
 impl Schema {
-    /// Every kind has the same `metadata`, whatever its own schema specifies. The error is a [`cause`].
+    /// Every kind has the same `metadata`, and can only restrict the name. The error is a [`cause`].
     pub(crate) fn new(mut root: Value, metadata: &Value) -> Result<Self, Value> {
         json_patch::merge(&mut root["properties"], &json!({"apiVersion": {}, "kind": {}}));
-        root["properties"]["metadata"] = metadata.clone();
+        let name =
+            std::mem::replace(&mut root["properties"]["metadata"], metadata.clone())["properties"]["name"].clone();
         let mut patterns = HashMap::new();
-        let mut open = vec![&root];
+        let mut open = vec![&root, &name];
         while let Some(schema) = open.pop() {
             if let Some(pattern) = schema["pattern"].as_str() {
-                let invalid = |error: regex::Error| cause("Invalid", "spec.versions[0].schema", &error.to_string());
+                let invalid = |error: regex::Error| cause("Invalid", "spec.versions", &error.to_string());
                 let regex = RegexBuilder::new(pattern).size_limit(1 << 20).build().map_err(invalid)?;
                 patterns.insert(pattern.to_owned(), regex);
             }
             open.extend(schema["properties"].members().map(|(_, property)| property));
-            open.extend(["items", "additionalProperties"].iter().filter_map(|name| schema.get(name)));
+            open.extend(["items", "additionalProperties", "not"].iter().filter_map(|name| schema.get(name)));
+            open.extend(["allOf", "anyOf", "oneOf"].iter().flat_map(|name| schema[name].items()));
         }
-        Ok(Self { root, patterns })
+        Ok(Self { root, name, patterns })
     }
 
     /// Drops unknown fields and nulls that are not allowed, adds defaults, and validates the result.
     pub(crate) fn complete(&self, value: &mut Value) -> Findings {
-        let mut findings = Findings::default();
-        self.visit(value, &self.root, "", &mut findings);
+        self.run(Pass::Complete, value, &self.root, "")
+    }
+
+    /// Drops unknown fields, and returns a warning for each.
+    pub(crate) fn prune(&self, value: &mut Value) -> Vec<String> {
+        self.run(Pass::Prune, value, &self.root, "").warnings
+    }
+
+    /// Drops unknown fields and adds defaults, as Kubernetes does when it reads a stored object.
+    pub(crate) fn normalize(&self, object: &mut Value) {
+        // The metadata is the larger part of most objects, and its schema never changes.
+        let metadata = std::mem::replace(&mut object["metadata"], json!({}));
+        self.run(Pass::Normalize, object, &self.root, "");
+        object["metadata"] = metadata;
+    }
+
+    pub(crate) fn check_name(&self, name: &str) -> Vec<Value> {
+        self.run(Pass::Validate, &mut name.into(), &self.name, "metadata.name").causes
+    }
+
+    fn run(&self, pass: Pass, value: &mut Value, schema: &Value, path: &str) -> Findings {
+        let mut findings = Findings { pass, ..Findings::default() };
+        self.visit(value, schema, path, &mut findings);
         findings
     }
 
@@ -62,16 +101,17 @@ impl Schema {
         if !schema.is_object() || value.is_null() && schema["nullable"] == true {
             return;
         }
+        let is_validating = matches!(findings.pass, Pass::Complete | Pass::Validate);
         if !has_type(value, schema["type"].text()) {
             return findings.report("TypeInvalid", path, &format!("must be of type {}", schema["type"].text()));
         }
-        for (keyword, rule) in schema.members() {
-            if let Some(reason) = self.violation(value, keyword, rule) {
-                findings.report(reason, path, &format!("must satisfy `{keyword}: {rule}`"));
-            }
-        }
         if let Value::Object(members) = value {
             self.visit_object(members, schema, path, findings);
+        }
+        for (keyword, rule) in schema.members().filter(|_| is_validating) {
+            if let Some(reason) = self.violation(value, keyword, schema) {
+                findings.report(reason, path, &format!("must satisfy `{keyword}: {rule}`"));
+            }
         }
         let mut seen = HashSet::new();
         for (index, item) in value.as_array_mut().into_iter().flatten().enumerate() {
@@ -86,6 +126,7 @@ impl Schema {
     fn visit_object(&self, members: &mut Map<String, Value>, schema: &Value, path: &str, findings: &mut Findings) {
         let join = |name: &str| if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") };
         members.retain(|name, member| match property(schema, name) {
+            _ if findings.pass == Pass::Validate => true,
             Value::Null if schema["x-kubernetes-preserve-unknown-fields"] == true => true,
             Value::Null => {
                 findings.warnings.push(format!("unknown field {:?}", join(name)));
@@ -94,7 +135,8 @@ impl Schema {
             }
             declared => !member.is_null() || declared["nullable"] == true,
         });
-        for (name, declared) in schema["properties"].members() {
+        let adds_defaults = matches!(findings.pass, Pass::Normalize | Pass::Complete);
+        for (name, declared) in schema["properties"].members().filter(|_| adds_defaults) {
             let Some(default) = declared.get("default").filter(|_| !members.contains_key(name)) else { continue };
             if findings.added > MAX_BODY {
                 return findings.report("TooLong", path, "is too large with its default values");
@@ -111,10 +153,22 @@ impl Schema {
     }
 
     /// Returns the reason if a value violates a keyword.
-    fn violation(&self, value: &Value, keyword: &str, rule: &Value) -> Option<&'static str> {
+    fn violation(&self, value: &Value, keyword: &str, schema: &Value) -> Option<&'static str> {
+        let rule = &schema[keyword];
+        let holds = |branch: &Value| self.run(Pass::Validate, &mut value.clone(), branch, "").causes.is_empty();
         let limit = rule.as_u64().and_then(|limit| usize::try_from(limit).ok());
         let (is_valid, reason) = match keyword {
             "enum" => (rule.items().contains(value), "NotSupported"),
+            "allOf" => (rule.items().iter().all(holds), "Invalid"),
+            "anyOf" => (rule.items().iter().any(holds), "Invalid"),
+            "oneOf" => (rule.items().iter().filter(|branch| holds(branch)).count() == 1, "Invalid"),
+            "not" => (!holds(rule), "Invalid"),
+            "x-kubernetes-int-or-string" => (*rule != true || value.is_i64() || value.is_string(), "TypeInvalid"),
+            "exclusiveMinimum" => (*rule != true || value.as_f64()? > schema["minimum"].as_f64()?, "Invalid"),
+            "exclusiveMaximum" => (*rule != true || value.as_f64()? < schema["maximum"].as_f64()?, "Invalid"),
+            "multipleOf" => (value.as_i64()?.checked_rem(rule.as_i64()?)? == 0, "Invalid"),
+            "minProperties" => (value.as_object()?.len() >= limit?, "Invalid"),
+            "maxProperties" => (value.as_object()?.len() <= limit?, "TooMany"),
             "minimum" => (value.as_f64()? >= rule.as_f64()?, "Invalid"),
             "maximum" => (value.as_f64()? <= rule.as_f64()?, "Invalid"),
             "minLength" => (value.as_str()?.chars().count() >= limit?, "Invalid"),

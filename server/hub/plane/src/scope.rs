@@ -11,12 +11,15 @@ use crate::selector::Selector;
 use crate::state::State;
 use crate::store::{Key, parse};
 use crate::table;
+use crate::versions::Versions;
 use serde_json::{Value, json};
 use std::sync::Arc;
 
 #[derive(Debug)]
 pub(crate) struct Scope {
+    /// The version in the address.
     pub(crate) kind: Arc<Kind>,
+    pub(crate) versions: Arc<Versions>,
     /// The workspace is empty for all tenants of an export.
     pub(crate) key: Key,
     pub(crate) route: Route,
@@ -30,6 +33,15 @@ pub(crate) enum Route {
     Exported(Key),
     /// The endpoint of an export, for another kind and a verb that tenants have to accept.
     Claimed(Key, &'static str),
+    /// The endpoint of an export, for reading the bindings to it.
+    Bindings(Key),
+}
+
+impl Scope {
+    /// Converts a stored object to the version in the address.
+    pub(crate) fn present(&self, object: Value) -> Result<Value, Failure> {
+        self.versions.present(object, &self.kind)
+    }
 }
 
 impl State {
@@ -50,21 +62,37 @@ impl State {
                 if address.tenant == "*" { String::new() } else { self.resolve(&address.tenant).ok_or_else(denied)? };
             self.route(export, &cluster, &id, verb).ok_or_else(denied)?
         };
-        let kind = self.kinds.get(&table).filter(|kind| is_served(kind, address, verb)).ok_or(PAGE_NOT_FOUND)?.clone();
+        let versions = self.kinds.get(&table).ok_or(PAGE_NOT_FOUND)?.clone();
+        let kind = versions.served().find(|kind| is_served(kind, address, verb)).ok_or(PAGE_NOT_FOUND)?.clone();
         // With the identity of another export in its status, a provider could read the objects of that export's tenants.
         if verb != "get" && !address.subresource.is_empty() && BUILT_IN.contains_key(&table) {
             return Err(address.forbidden("only the control plane writes the status"));
         }
         let selector = Selector::parse(&request.options.label_selector, &request.options.field_selector)?;
-        Ok(Scope { kind, key: Key::new(&table, &cluster, &address.namespace, &address.name), route, selector })
+        Ok(Scope {
+            kind,
+            versions,
+            key: Key::new(&table, &cluster, &address.namespace, &address.name),
+            route,
+            selector,
+        })
     }
 
-    /// Returns false for a claimed object that lacks the labels to which the tenant has limited the claim.
+    /// Returns false for the bindings to other exports, and for a claimed object that lacks the labels to which the
+    /// tenant has limited the claim.
     pub(crate) fn reaches(&self, scope: &Scope, cluster: &str, object: &Value) -> bool {
-        let Route::Claimed(export, verb) = &scope.route else { return true };
         let has_all =
             |labels: Value| labels.members().all(|(name, value)| object["metadata"]["labels"][name] == *value);
-        self.claimed_labels(export, cluster, &scope.key.table, verb).is_some_and(has_all)
+        match &scope.route {
+            Route::Workspace | Route::Exported(_) => true,
+            Route::Claimed(export, verb) => {
+                self.claimed_labels(export, cluster, &scope.key.table, verb).is_some_and(has_all)
+            }
+            Route::Bindings(export) => {
+                object["status"]["apiExportClusterName"] == export.cluster
+                    && object["spec"]["reference"]["export"]["name"] == export.name
+            }
+        }
     }
 
     /// Checks the roles of the user, and returns the id of the addressed workspace.
@@ -98,20 +126,34 @@ impl State {
         let object = self.store.get(&export);
         let is_bound = |table: &String| tenant.is_empty() || self.table(tenant, id).as_ref() == Some(table);
         let table = format!("{id}:{}", object["status"]["identityHash"].as_str()?);
-        if self.kinds.contains_key(&table) {
+        let mut resources = object["spec"]["resources"].items().iter();
+        if resources.any(|resource| resource_id(resource["group"].text(), resource["name"].text()) == id) {
             return is_bound(&table).then_some((table, Route::Exported(export)));
         }
         let mut claims = object["spec"]["permissionClaims"].items().iter();
-        let claim = claims.find(|claim| resource_id_of(claim) == id && covers(&claim["verbs"], verb))?;
-        let table = exported_table(claim);
-        let is_accepted = tenant.is_empty() || self.claimed_labels(&export, tenant, &table, verb).is_some();
-        (is_accepted && is_bound(&table)).then_some((table, Route::Claimed(export, verb)))
+        let claim = claims.find(|claim| resource_id_of(claim) == id && covers(&claim["verbs"], verb));
+        if let Some(claim) = claim {
+            let table = exported_table(claim);
+            // kcp takes the verbs that both lists have, so a `*` counts only if it is in both.
+            let has_wildcards =
+                covers(&claim["verbs"], "*") && self.claimed_labels(&export, tenant, &table, "*").is_some();
+            let verb = if has_wildcards || !claim["verbs"].items().contains(&verb.into()) { "*" } else { verb };
+            let is_accepted = tenant.is_empty() || self.claimed_labels(&export, tenant, &table, verb).is_some();
+            if is_accepted && is_bound(&table) {
+                return Some((table, Route::Claimed(export, verb)));
+            }
+        }
+        let is_tenant = tenant.is_empty() || self.store.below(tenants(&export, tenant)).next().is_some();
+        let reads_bindings = id == table::BINDINGS && matches!(verb, "get" | "list" | "watch");
+        (reads_bindings && is_tenant).then(|| (id.to_owned(), Route::Bindings(export)))
     }
 
-    /// Returns `None` unless the tenant has accepted the verb.
+    /// Returns `None` unless the tenant has accepted exactly this verb.
     fn claimed_labels(&self, export: &Key, tenant: &str, table: &str, verb: &str) -> Option<Value> {
         let mut claims = self.store.below(tenants(export, tenant)).map(|(_, claims)| parse(claims)[table].take());
-        claims.find(|claim| covers(&claim["verbs"], verb)).map(|mut claim| claim["selector"]["matchLabels"].take())
+        claims
+            .find(|claim| claim["verbs"].items().contains(&verb.into()))
+            .map(|mut claim| claim["selector"]["matchLabels"].take())
     }
 }
 

@@ -1,10 +1,11 @@
 //! The life cycle of objects: creation, versions, finalizers and owners.
 
+use crate::access::ACCOUNT_UID;
 use crate::json::ValueExt as _;
-use crate::kind::Kind;
 use crate::list::Snapshot;
 use crate::store::{Key, Store};
 use crate::table;
+use crate::versions::Versions;
 use crate::watch::Changes;
 use serde_json::{Value, json};
 use std::collections::{BTreeSet, HashMap, VecDeque};
@@ -21,10 +22,10 @@ pub(crate) struct State {
     pub(crate) admin_token: String,
     pub(crate) requests: u64,
     /// The kind of each table.
-    pub(crate) kinds: HashMap<String, Arc<Kind>>,
+    pub(crate) kinds: HashMap<String, Arc<Versions>>,
     /// Objects that the built-in controllers have to reconcile.
     pub(crate) queue: VecDeque<Key>,
-    /// Objects that finalizers hold, with the deletions that wait for them.
+    /// Objects that finalizers hold and kinds that are missing, with the objects that wait for them.
     pub(crate) waiting: HashMap<Key, BTreeSet<Key>>,
     pub(crate) snapshots: VecDeque<Arc<Snapshot>>,
 }
@@ -48,7 +49,7 @@ impl State {
 
     /// Sets the fields that the control plane gives to a new object.
     pub(crate) fn initialize(&self, key: &Key, object: &mut Value) {
-        let Some(kind) = self.kinds.get(&key.table) else { return };
+        let Some(kind) = self.kinds.get(&key.table).map(|versions| &versions.storage) else { return };
         let has_path = matches!(&*key.table, table::EXPORTS | table::BINDINGS | table::WORKSPACE_TYPES);
         let path = has_path.then(|| self.workspace(&key.cluster)["path"].take());
         let metadata = json!({
@@ -122,6 +123,9 @@ impl State {
 
     /// Removes the references to an owner that is gone, and deletes the objects that have no other owner.
     pub(crate) fn release_dependents(&mut self, prefix: &Key) {
+        for token in self.store.keys_below(Key::new(table::TOKENS, &prefix.cluster, "", "")) {
+            self.index(&token, &Value::Null);
+        }
         for entry in self.store.keys_below(prefix.clone()) {
             let Ok(key) = serde_json::from_value(self.store.get(&entry)) else { continue };
             let mut object = self.store.get(&key);
@@ -136,9 +140,28 @@ impl State {
         }
     }
 
+    /// Returns true if an object has owners, and none of them is in its workspace and namespace.
+    pub(crate) fn has_lost_owners(&self, key: &Key, object: &Value) -> bool {
+        let is_lost = |owner: &Value| {
+            let group = owner["apiVersion"].text().split_once('/').map_or("", |(group, _)| group);
+            // An owner of an unknown kind may exist.
+            self.tables(&key.cluster).iter().any(|table| {
+                let kind = self.kinds.get(table).map(|versions| &versions.storage);
+                kind.filter(|kind| kind.group == group && owner["kind"] == kind.name()).is_some_and(|kind| {
+                    let namespace = if kind.is_namespaced { key.namespace.as_str() } else { "" };
+                    let found = self.store.get(&Key::new(table, &key.cluster, namespace, owner["name"].text()));
+                    // Kubernetes never collects a cluster-scoped object with a namespaced owner.
+                    (!kind.is_namespaced || !namespace.is_empty()) && owner["uid"] != uid(&found)
+                })
+            })
+        };
+        let owners = object["metadata"]["ownerReferences"].items();
+        !owners.is_empty() && owners.iter().all(is_lost)
+    }
+
     fn index_owners(&mut self, object: &Value, entry: &Value) {
         let owners = object["metadata"]["ownerReferences"].items().iter().map(|owner| &owner["uid"]);
-        let account = &object["metadata"]["annotations"]["kubernetes.io/service-account.uid"];
+        let account = &object["metadata"]["annotations"][ACCOUNT_UID];
         for owner in owners.chain([account]).filter_map(Value::as_str) {
             self.index(&Key::new(table::DEPENDENTS, owner, "", uid(object)), entry);
         }
@@ -192,5 +215,5 @@ pub(crate) fn random_text(length: usize) -> String {
 
 /// The members whose changes start a new generation.
 fn content(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
-    object.members().filter(|(name, _)| !matches!(name.as_str(), "metadata" | "status"))
+    object.members().filter(|(name, _)| !matches!(name.as_str(), "apiVersion" | "metadata" | "status"))
 }

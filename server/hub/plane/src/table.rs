@@ -7,6 +7,7 @@
 
 pub(crate) const ACCOUNTS: &str = "serviceaccounts";
 pub(crate) const BINDINGS: &str = "apibindings.apis.kcp.io";
+pub(crate) const CONFIG_MAPS: &str = "configmaps";
 pub(crate) const DEFINITIONS: &str = "customresourcedefinitions.apiextensions.k8s.io";
 pub(crate) const EXPORTS: &str = "apiexports.apis.kcp.io";
 pub(crate) const NAMESPACES: &str = "namespaces";
@@ -29,3 +30,5 @@ pub(crate) const EXPORTED: &str = "#exported";
 pub(crate) const SERVED: &str = "#served";
 /// (workspace and name of an export, tenant, binding) to the accepted claims by table.
 pub(crate) const TENANTS: &str = "#tenants";
+/// (uid of a service account, "", name of a secret) to the token that this secret gets.
+pub(crate) const TOKENS: &str = "#tokens";

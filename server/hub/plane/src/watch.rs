@@ -82,6 +82,11 @@ impl Changes {
         }
     }
 
+    /// Their clients continue from the log.
+    pub(crate) fn end_watches(&mut self, table: &str) {
+        self.watches.retain(|(watched, _), _| watched != table);
+    }
+
     /// Returns `None` if the log lacks some changes after the version.
     fn after(&self, version: u64) -> Option<impl Iterator<Item = &Arc<Change>>> {
         let start = self.log.partition_point(|change| change.version <= version);
@@ -100,7 +105,7 @@ impl Changes {
 pub(crate) fn start(shared: Shared, state: &mut State, scope: Scope, options: &Options) -> Response {
     let from = options.resource_version.parse().ok().filter(|version| *version > 0 && !options.send_initial_events);
     let mut past: Vec<String> = match from.map(|version| state.changes.after(version)) {
-        None => state.selected(&scope).map(|(_, text)| line("ADDED", text)).collect(),
+        None => state.selected(&scope).map(|(_, text)| object_line("ADDED", &scope, text)).collect(),
         Some(Some(changes)) => changes.filter_map(|change| event(state, &scope, change)).collect(),
         Some(None) => {
             return (JSON, line("ERROR", Failure::new(410, "Expired", "too old resource version").0)).into_response();
@@ -136,12 +141,12 @@ impl Watch {
 fn event(state: &State, scope: &Scope, change: &Change) -> Option<String> {
     let is_selected = |text: &&str| state.selects(scope, &change.key, text);
     match (change.old.as_deref().filter(is_selected), change.new.as_deref().filter(is_selected)) {
-        (None, new) => Some(line("ADDED", new?)),
-        (Some(_), Some(new)) => Some(line("MODIFIED", new)),
+        (None, new) => Some(object_line("ADDED", scope, new?)),
+        (Some(_), Some(new)) => Some(object_line("MODIFIED", scope, new)),
         (Some(old), None) => {
             let mut old = parse(old);
             old["metadata"]["resourceVersion"] = change.version.to_string().into();
-            Some(line("DELETED", old))
+            Some(object_line("DELETED", scope, &old.to_string()))
         }
     }
 }
@@ -150,6 +155,10 @@ fn bookmark(state: &State, scope: &Scope, annotations: Value) -> String {
     let mut metadata = json!({"resourceVersion": state.changes.version.to_string()});
     metadata.set("annotations", annotations);
     line("BOOKMARK", json!({"apiVersion": scope.kind.api_version(), "kind": scope.kind.name(), "metadata": metadata}))
+}
+
+fn object_line(kind: &str, scope: &Scope, text: &str) -> String {
+    scope.present(parse(text)).map_or_else(|failure| line("ERROR", failure.0), |object| line(kind, object))
 }
 
 fn line(kind: &str, object: impl Display) -> String {

@@ -10,6 +10,7 @@ use crate::scope::Scope;
 use crate::state::{State, random_text, uid};
 use crate::store::Key;
 use crate::table;
+use crate::versions::convert;
 use axum::Json;
 use axum::http::StatusCode;
 use axum::response::{AppendHeaders, IntoResponse, Response};
@@ -27,6 +28,9 @@ impl State {
             scope.key.name = new_name(&request.body["metadata"]);
             request.address.name.clone_from(&scope.key.name);
         } else if is_apply && request.address.subresource.is_empty() && !self.store.has(&scope.key) {
+            if !request.body["metadata"]["uid"].text().is_empty() {
+                return Err(request.address.failure(409, "Conflict", "has a uid, and no existing object was found"));
+            }
             scope = self.scope(&request, "create")?;
         } else {
             old = self.find(&scope)?;
@@ -35,7 +39,7 @@ impl State {
             encode_strings(&mut request.body);
         }
         let kind = &scope.kind;
-        let mut owners = Owners::new(&old, kind, &request);
+        let mut owners = Owners::new(&old, &scope, &request);
         let mut new = if request.verb == "patch" && !is_apply {
             patched(old.clone(), kind, &request)?
         } else {
@@ -44,6 +48,7 @@ impl State {
         check_shape(&new)?;
         check_preconditions(&request.address, &new["metadata"], &old)?;
         if is_apply {
+            check_declared(kind, &new)?;
             new = owners.apply(&old, &request)?;
             check_shape(&new)?;
         }
@@ -53,20 +58,25 @@ impl State {
             owners.update(&old, &new);
         }
         new["metadata"].set("managedFields", owners.to_json());
+        new["apiVersion"] = kind.api_version().into();
+        let mut new = convert(new, &scope.versions.storage);
         if old.is_null() {
             self.initialize(&scope.key, &mut new);
         }
         let new = if request.options.dry_run.is_some() { new } else { self.commit(&scope.key, new) };
         let code = if old.is_null() { StatusCode::CREATED } else { StatusCode::OK };
         let warnings = warnings.iter().map(|warning| ("warning", format!("299 - {warning:?}")));
-        Ok((code, AppendHeaders(warnings), Json(new)).into_response())
+        Ok((code, AppendHeaders(warnings), Json(scope.present(new)?)).into_response())
     }
 
     pub(crate) fn delete_one(&mut self, scope: &Scope, request: &Request) -> Result<Value, Failure> {
         let old = self.find(scope)?;
         check_preconditions(&request.address, &request.body["preconditions"], &old)
             .map_err(|failure| failure.details(&json!({"kind": scope.kind.name()})))?;
-        let object = if is_dry_deletion(request) { old } else { self.delete(&scope.key) };
+        if scope.key.table == table::NAMESPACES && scope.key.name == "default" {
+            return Err(request.address.forbidden("this namespace may not be deleted"));
+        }
+        let object = if is_dry_deletion(request) { old } else { scope.present(self.delete(&scope.key))? };
         if self.store.has(&scope.key) {
             return Ok(object);
         }
@@ -114,6 +124,13 @@ fn check_body(kind: &Kind, Request { address, body, verb, .. }: &Request) -> Res
             );
         }
     }
+    let namespace = body["metadata"]["namespace"].text();
+    if kind.is_namespaced && !namespace.is_empty() && namespace != address.namespace {
+        return Err(Failure::bad_request("the namespace of the object does not match the namespace in the URL"));
+    }
+    if *verb == "create" && !body["metadata"]["resourceVersion"].text().is_empty() {
+        return Err(Failure::new(500, "InternalError", "resourceVersion should not be set on objects to be created"));
+    }
     if *verb == "update" && body["metadata"]["name"] != address.name {
         return Err(Failure::bad_request("the name of the object does not match the name in the URL"));
     }
@@ -122,6 +139,13 @@ fn check_body(kind: &Kind, Request { address, body, verb, .. }: &Request) -> Res
         return Err(address.invalid(kind.plural(), &[cause]));
     }
     Ok(())
+}
+
+/// An apply with unknown fields fails whatever `fieldValidation` specifies, and Kubernetes reports it as its own error.
+fn check_declared(kind: &Kind, applied: &Value) -> Result<(), Failure> {
+    let unknown = kind.schema.prune(&mut applied.clone());
+    let message = format!("failed to create typed patch object: field not declared in schema: {}", unknown.join(", "));
+    if unknown.is_empty() { Ok(()) } else { Err(Failure::new(500, "", &message)) }
 }
 
 fn check_preconditions(address: &Address, expected: &Value, old: &Value) -> Result<(), Failure> {

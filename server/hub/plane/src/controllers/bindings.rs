@@ -1,13 +1,17 @@
 //! `APIBinding` objects: the kinds of an export in a tenant's workspace, and the claims of the provider that the tenant accepts.
 
+use super::claims::accepted_claims;
 use super::exports::{EXPORT_NOT_FOUND, exported_table, resource_id_of, tenants};
+use super::kinds::stored_versions;
 use super::report;
 use crate::json::ValueExt as _;
 use crate::state::{State, add_own_finalizer, is_deleting};
 use crate::store::Key;
 use crate::table;
-use serde_json::{Value, json};
+use serde_json::Value;
 use std::collections::BTreeMap;
+
+const COMPLETION: [&str; 2] = ["Ready", "InitialBindingCompleted"];
 
 impl State {
     pub(super) fn reconcile_binding(&mut self, key: &Key, binding: &mut Value) {
@@ -46,24 +50,56 @@ impl State {
         }
     }
 
+    /// Without a valid export, the tenant keeps the kinds that were bound before.
     fn bind(&mut self, key: &Key, binding: &mut Value, export_key: &Key) {
         add_own_finalizer(key, binding);
-        let export = self.store.get(export_key);
-        report(binding, &["APIExportValid"], export.is_null().then_some(EXPORT_NOT_FOUND));
-        if export.is_null() {
-            // The tenant keeps the kinds that were bound before.
-            return;
+        if binding["status"]["phase"].is_null() {
+            binding["status"].set("phase", "Binding");
+            report(binding, &COMPLETION, Some(("WaitingForEstablished", "Waiting for API(s) to be established")));
         }
-        let resources = self.exported_resources(export_key);
-        let kinds: Vec<_> = resources.iter().map(|it| (resource_id_of(it), exported_table(it))).collect();
-        let is_bound = self.serve(&key.cluster, binding, &kinds);
+        let export = self.store.get(export_key);
+        if export.is_null() {
+            return report(binding, &["APIExportValid"], Some(EXPORT_NOT_FOUND));
+        }
         binding["status"].set("apiExportClusterName", export_key.cluster.as_str());
-        binding["status"].set("phase", if is_bound { "Bound" } else { "Binding" });
-        binding["status"].set("boundResources", is_bound.then_some(resources));
-        let conflict =
-            ("NamingConflicts", "another APIBinding or a CustomResourceDefinition serves the same resources");
-        report(binding, &["Ready", "BindingUpToDate", "InitialBindingCompleted"], (!is_bound).then_some(conflict));
-        report_claims(binding, export["spec"]["permissionClaims"].items());
+        let resources = self.exported_resources(export_key);
+        let has_schemas = resources.len() == export["spec"]["resources"].items().len();
+        let missing = ("InternalError", "Invalid APIExport: an APIResourceSchema was not found");
+        report(binding, &["APIExportValid"], (!has_schemas).then_some(missing));
+        if has_schemas {
+            self.bind_resources(key, binding, resources);
+        }
+        self.report_claims(key, binding, export["spec"]["permissionClaims"].items());
+    }
+
+    /// Binds each kind whose names are free. A kind that the export no longer lists stays bound.
+    fn bind_resources(&mut self, key: &Key, binding: &mut Value, resources: Vec<Value>) {
+        let mut bound = binding["status"]["boundResources"].items().to_vec();
+        let mut conflicts = Vec::new();
+        for mut resource in resources {
+            let id = resource_id_of(&resource);
+            if !self.serve(&key.cluster, binding, &exported_table(&resource)) {
+                conflicts.push(id);
+            } else if let Some(former) = bound.iter_mut().find(|former| resource_id_of(former) == id) {
+                resource["storageVersions"] =
+                    stored_versions(&former["storageVersions"], &resource["storageVersions"][0]);
+                *former = resource;
+            } else {
+                bound.push(resource);
+            }
+        }
+        binding["status"].set("boundResources", bound);
+        let message = format!(
+            "Unable to bind APIs because they are bound by other APIBindings or CRDs: {}",
+            conflicts.join(", ")
+        );
+        let problem = (!conflicts.is_empty()).then_some(("NamingConflicts", message.as_str()));
+        report(binding, &["BindingUpToDate"], problem);
+        // A binding that was complete once stays ready.
+        if binding["status"]["phase"] != "Bound" {
+            report(binding, &COMPLETION, problem);
+            binding["status"].set("phase", if problem.is_none() { "Bound" } else { "Binding" });
+        }
     }
 
     /// Deletes the tenant's objects, and returns true when all are gone.
@@ -77,22 +113,4 @@ impl State {
         report(binding, &["BindingResourceDeleteSuccess"], problem);
         problem.is_none()
     }
-}
-
-fn accepted_claims(binding: &Value) -> impl Iterator<Item = &Value> {
-    binding["spec"]["permissionClaims"].items().iter().filter(|claim| claim["state"] == "Accepted")
-}
-
-fn report_claims(binding: &mut Value, exported: &[Value]) {
-    let mut applied: Vec<Value> = accepted_claims(binding).cloned().collect();
-    applied.iter_mut().for_each(|claim| claim.set("state", Value::Null));
-    binding["status"].set("appliedPermissionClaims", applied);
-    binding["status"].set("exportPermissionClaims", exported);
-    report(binding, &["PermissionClaimsApplied"], None);
-
-    let verbs: Value = exported.iter().map(|claim| (exported_table(claim), json!(claim["verbs"]))).collect();
-    let mut claims = binding["spec"]["permissionClaims"].items().iter();
-    let differs = claims.any(|claim| verbs[exported_table(claim)] != claim["verbs"]);
-    let mismatch = ("PermissionClaimsMismatch", "permission claims have other verbs than in the APIExport");
-    report(binding, &["PermissionClaimsValid"], differs.then_some(mismatch));
 }

@@ -6,6 +6,7 @@ use crate::kind::resource_id;
 use crate::state::{State, random_text, uid};
 use crate::store::Key;
 use crate::table;
+use crate::versions::storage_version;
 use serde_json::{Value, json};
 
 pub(super) const EXPORT_NOT_FOUND: (&str, &str) = ("APIExportNotFound", "the APIExport was not found");
@@ -24,7 +25,7 @@ impl State {
             Some(json!({
                 "group": spec["group"],
                 "resource": spec["names"]["plural"],
-                "storageVersions": [spec["versions"][0]["name"]],
+                "storageVersions": [storage_version(spec)],
                 "schema": {"name": resource["schema"], "UID": uid(&schema), "identityHash": identity},
             }))
         });
@@ -33,14 +34,17 @@ impl State {
 
     /// The export is null after its removal.
     pub(super) fn reconcile_export(&mut self, key: &Key, export: &mut Value) {
-        let bindings = self.store.below(tenants(key, ""));
-        self.queue.extend(bindings.map(|(entry, _)| Key::new(table::BINDINGS, &entry.namespace, "", &entry.name)));
-        self.enqueue_neighbors(table::SLICES, key);
         let copy = |table: &str| Key::new(table::EXPORTED, &key.cluster, &key.name, table);
         for resource in self.exported_resources(key) {
             let schema = self.store.get(&Key::new(table::SCHEMAS, &key.cluster, "", resource["schema"]["name"].text()));
-            self.index(&copy(&exported_table(&resource)), &schema["spec"]);
+            let table = exported_table(&resource);
+            self.index(&copy(&table), &schema["spec"]);
+            // Bindings that are in the queue already need the kind.
+            self.define_kind(&table, &schema["spec"]);
         }
+        let bindings = self.store.below(tenants(key, ""));
+        self.queue.extend(bindings.map(|(entry, _)| Key::new(table::BINDINGS, &entry.namespace, "", &entry.name)));
+        self.enqueue_neighbors(table::SLICES, key);
         if !export.is_null() {
             self.complete_export(key, export);
         } else if !self.has_tenants(key) {
@@ -67,7 +71,12 @@ impl State {
             export["spec"]["identity"]["secretRef"] = json!({"name": key.name, "namespace": "kcp-system"});
             export["status"]["identityHash"] = random_text(64).into();
             report(export, &["IdentityValid"], None);
+            // The kinds have to be defined with the new identity before the bindings look for them.
+            self.queue.push_back(key.clone());
             self.adopt_bindings(key);
+        }
+        if !export["metadata"]["annotations"]["apiexports.apis.kcp.io/skip-endpointslice"].is_null() {
+            return;
         }
         let owner =
             json!({"apiVersion": "apis.kcp.io/v1alpha1", "kind": "APIExport", "name": key.name, "uid": uid(export)});

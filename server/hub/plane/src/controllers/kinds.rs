@@ -6,7 +6,9 @@ use crate::kind::{BUILT_IN, Kind};
 use crate::state::{State, is_deleting, remove_own_finalizer, uid};
 use crate::store::Key;
 use crate::table;
+use crate::versions::{Versions, storage_version};
 use serde_json::{Value, json};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 impl State {
@@ -18,7 +20,9 @@ impl State {
     /// Returns the table of a kind, if the workspace serves it.
     pub(crate) fn table(&self, cluster: &str, id: &str) -> Option<String> {
         match BUILT_IN.get(id) {
-            Some(kind) if kind.group == "tenancy.kcp.io" && self.workspace(cluster)["hasTenancy"] != true => None,
+            Some(kind) if kind.storage.group == "tenancy.kcp.io" && self.workspace(cluster)["hasTenancy"] != true => {
+                None
+            }
             Some(_) => Some(id.to_owned()),
             None => self.served(cluster, id)["table"].as_str().map(str::to_owned),
         }
@@ -31,21 +35,29 @@ impl State {
 
     /// Sets the kind of a table, or forgets it if `spec` is null.
     pub(super) fn define_kind(&mut self, table: &str, spec: &Value) {
-        match Kind::parse(spec) {
-            Ok(kind) => self.kinds.insert(table.to_owned(), Arc::new(kind)),
-            Err(_) => self.kinds.remove(table),
-        };
+        if self.kinds.get(table).is_some_and(|versions| versions.spec == *spec) {
+            return;
+        }
+        // Open watches would go on with the former schema.
+        self.changes.end_watches(table);
+        self.kinds.remove(table);
+        if let Ok(versions) = Versions::parse(spec) {
+            self.queue.extend(self.waiting.remove(&missing_kind(&versions.storage.id())).unwrap_or_default());
+            self.kinds.insert(table.to_owned(), Arc::new(versions));
+        }
     }
 
-    /// Serves kinds, given by id and table. Returns false and serves none if one of them has another source.
-    pub(super) fn serve(&mut self, cluster: &str, source: &Value, kinds: &[(String, String)]) -> bool {
-        let is_taken = |id| self.table(cluster, id).is_some() && self.served(cluster, id)["source"] != uid(source);
-        if kinds.iter().any(|(id, _)| is_taken(id)) {
+    /// Serves the kind of a table, unless another source has a kind with one of its names.
+    pub(super) fn serve(&mut self, cluster: &str, source: &Value, table: &str) -> bool {
+        let Some(kind) = self.kinds.get(table).map(|versions| versions.storage.clone()) else { return false };
+        let is_in_conflict =
+            |other: &Kind| self.served(cluster, &other.id())["source"] != uid(source) && collide(&kind, other);
+        let is_served = self.served(cluster, &kind.id())["source"] == uid(source);
+        let tables = self.tables(cluster);
+        if !is_served && tables.iter().filter_map(|table| self.kinds.get(table)).any(|it| is_in_conflict(&it.storage)) {
             return false;
         }
-        for (id, table) in kinds {
-            self.index(&Key::new(table::SERVED, cluster, "", id), &json!({"table": table, "source": uid(source)}));
-        }
+        self.index(&Key::new(table::SERVED, cluster, "", &kind.id()), &json!({"table": table, "source": uid(source)}));
         true
     }
 
@@ -58,6 +70,10 @@ impl State {
                 let rest = self.clear([Key::new(served["table"].text(), &key.cluster, "", "")].into_iter(), key);
                 served["isTerminating"] = true.into();
                 self.index(&entry, if rest.is_empty() { &Value::Null } else { &served });
+                if rest.is_empty() {
+                    // Another binding may have a conflict with this kind.
+                    self.enqueue_neighbors(table::BINDINGS, key);
+                }
                 finalizers.extend(rest);
             }
         }
@@ -74,12 +90,33 @@ impl State {
         if is_deleting(definition) {
             return;
         }
-        let is_served = self.serve(&key.cluster, definition, &[(key.name.clone(), table)]);
+        let is_served = self.serve(&key.cluster, definition, &table);
         definition["status"]["acceptedNames"] = definition["spec"]["names"].clone();
-        definition["status"]["storedVersions"] = json!([definition["spec"]["versions"][0]["name"]]);
+        definition["status"]["storedVersions"] =
+            stored_versions(&definition["status"]["storedVersions"], storage_version(&definition["spec"]));
         for (name, reason) in [("NamesAccepted", "NoConflicts"), ("Established", "InitialNamesAccepted")] {
             let (status, reason) = if is_served { ("True", reason) } else { ("False", "NameConflict") };
             set_condition(definition, json!({"type": name, "status": status, "reason": reason, "message": reason}));
         }
     }
+}
+
+/// The key in `State::waiting` for a kind that no export has yet.
+pub(super) fn missing_kind(id: &str) -> Key {
+    Key::new(table::EXPORTED, "", "", id)
+}
+
+/// Adds a version to the list of those in which objects may be stored.
+pub(super) fn stored_versions(former: &Value, current: &Value) -> Value {
+    let versions: BTreeSet<&str> = former.items().iter().chain([current]).map(Value::text).collect();
+    versions.into_iter().collect()
+}
+
+/// Names of resources are in lower case and names of kinds are not, so one comparison covers both.
+fn collide(one: &Kind, other: &Kind) -> bool {
+    let names = |kind: &Kind| {
+        let fixed = ["plural", "singular", "kind", "listKind"].map(|field| kind.names[field].clone());
+        [&fixed[..], kind.names["shortNames"].items()].concat()
+    };
+    one.group == other.group && names(one).iter().any(|name| names(other).contains(name))
 }

@@ -3,6 +3,7 @@
 //! A controller gets an object and changes it in place. The object is written if it differs afterwards.
 
 mod bindings;
+mod claims;
 mod exports;
 mod kinds;
 mod workspaces;
@@ -31,7 +32,7 @@ impl State {
             table::EXPORTED => self.define_kind(&key.name, &object),
             table::EXPORTS => self.reconcile_export(key, &mut object),
             _ if object.is_null() => return,
-            table::ACCOUNTS => self.enqueue_neighbors(table::SECRETS, key),
+            _ if !is_deleting(&object) && self.is_garbage(key, &object) => return drop(self.delete(key)),
             table::BINDINGS => self.reconcile_binding(key, &mut object),
             table::DEFINITIONS => self.reconcile_definition(key, &mut object),
             table::NAMESPACES if is_deleting(&object) => self.delete_namespace(key, &mut object),
@@ -44,6 +45,10 @@ impl State {
             _ => return,
         }
         self.commit(key, object);
+    }
+
+    fn is_garbage(&self, key: &Key, object: &Value) -> bool {
+        self.has_lost_owners(key, object) || self.is_token_without_account(key, object)
     }
 
     /// Enqueues the objects of a table that are in the same workspace and namespace as `key`.
@@ -67,7 +72,11 @@ fn set_condition(object: &mut Value, mut condition: Value) {
 /// Sets conditions in the style of kcp: true, or false with the reason and the message of a problem.
 fn report(object: &mut Value, types: &[&str], problem: Option<(&str, &str)>) {
     let mut condition = problem.map_or(json!({"status": "True"}), |(reason, message)| {
-        let severity = if reason == "PermissionClaimsMismatch" { "Warning" } else { "Error" };
+        let severity = match reason {
+            "PermissionClaimsMismatch" => "Warning",
+            "WaitingForEstablished" => "Info",
+            _ => "Error",
+        };
         json!({"status": "False", "severity": severity, "reason": reason, "message": message})
     });
     for name in types {

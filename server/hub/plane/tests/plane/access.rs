@@ -1,6 +1,6 @@
 //! The limits of service accounts and permission claims.
 
-use crate::client::{WORKSPACES, object, start};
+use crate::client::{WORKSPACES, account, object, path, start};
 use counterpart_plane::Settings;
 use serde_json::json;
 
@@ -18,6 +18,26 @@ async fn a_token_works_in_one_workspace_until_its_account_is_deleted() {
     admin.delete(200, &format!("/clusters/{own}/api/v1/namespaces/default/serviceaccounts/robot")).await;
     admin.create(&own, object("ServiceAccount", "robot", json!({}))).await;
     robot.get(401, &format!("/clusters/{own}/api/v1/configmaps")).await;
+}
+
+#[tokio::test]
+async fn only_a_new_account_gets_a_new_token() {
+    let (_plane, admin) = start(Settings::default()).await;
+    let robot = admin.account("root").await;
+    let [account, _, secret] = account();
+    let (secret_path, maps) = (path("root", &secret), "/clusters/root/api/v1/configmaps");
+    admin.delete(200, &secret_path).await;
+    robot.get(401, maps).await;
+    admin.create("root", secret.clone()).await;
+    robot.get(200, maps).await;
+
+    admin.delete(200, &path("root", &account)).await;
+    admin.create("root", secret.clone()).await;
+    admin.get(404, &secret_path).await;
+    admin.create("root", account).await;
+    admin.create("root", secret).await;
+    assert!(admin.get(200, &secret_path).await["data"]["token"].is_string());
+    robot.get(401, maps).await;
 }
 
 #[tokio::test]

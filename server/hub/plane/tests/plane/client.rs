@@ -23,6 +23,11 @@ pub(crate) async fn start(settings: Settings) -> (Plane, Client) {
 }
 
 impl Client {
+    /// The same user with the connections of another client.
+    pub(crate) fn reconnect(self, other: &Self) -> Self {
+        Self { http: other.http.clone(), token: self.token }
+    }
+
     /// Returns as soon as the head of the response has arrived.
     pub(crate) async fn open(&self, request: &str, content_type: &str, body: String) -> (u16, Body) {
         let (method, path) = request.split_once(' ').unwrap();
@@ -51,6 +56,11 @@ impl Client {
 
     pub(crate) async fn get(&self, code: u16, path: &str) -> Value {
         self.check(code, &format!("GET {path}"), Value::Null).await
+    }
+
+    /// Sends a merge patch.
+    pub(crate) async fn patch(&self, code: u16, path: &str, changes: Value) -> Value {
+        self.check(code, &format!("PATCH {path}"), changes).await
     }
 
     pub(crate) async fn delete(&self, code: u16, path: &str) {
@@ -95,7 +105,7 @@ impl Client {
 pub(crate) fn object(kind: &str, name: &str, mut fields: Value) -> Value {
     let version = match kind {
         "APIBinding" | "APIExport" => "apis.kcp.io/v1alpha2",
-        "APIResourceSchema" => "apis.kcp.io/v1alpha1",
+        "APIExportEndpointSlice" | "APIResourceSchema" => "apis.kcp.io/v1alpha1",
         "ClusterRole" | "ClusterRoleBinding" => "rbac.authorization.k8s.io/v1",
         "CustomResourceDefinition" => "apiextensions.k8s.io/v1",
         "Lease" => "coordination.k8s.io/v1",
@@ -107,11 +117,23 @@ pub(crate) fn object(kind: &str, name: &str, mut fields: Value) -> Value {
     fields
 }
 
+/// Changes a copy of an object with a merge patch.
+pub(crate) fn with(object: &Value, patch: &Value) -> Value {
+    let mut copy = object.clone();
+    json_patch::merge(&mut copy, patch);
+    copy
+}
+
+/// The path of an object.
+pub(crate) fn path(cluster: &str, object: &Value) -> String {
+    format!("{}/{}", collection(cluster, object), object["metadata"]["name"].as_str().unwrap())
+}
+
 /// The path at which an object is created.
 pub(crate) fn collection(cluster: &str, object: &Value) -> String {
     let [version, kind] = ["apiVersion", "kind"].map(|name| object[name].as_str().unwrap());
     let api = if version == "v1" { "api" } else { "apis" };
-    let namespace = if version == "v1" || kind == "Lease" { "/namespaces/default" } else { "" };
+    let namespace = if version == "v1" && kind != "Namespace" || kind == "Lease" { "/namespaces/default" } else { "" };
     format!("/clusters/{cluster}/{api}/{version}{namespace}/{}s", kind.to_lowercase())
 }
 
@@ -152,7 +174,8 @@ pub(crate) fn widgets(schema_key: Option<&str>) -> Value {
     let schema = json!({"type": "object", "properties": {"spec": fields, "status": fields}});
     let schema = schema_key.map_or(schema.clone(), |key| json!({key: schema}));
     json!({
-        "group": "example.com", "scope": "Cluster", "names": {"plural": "widgets", "kind": "Widget"},
+        "group": "example.com", "scope": "Cluster",
+        "names": {"plural": "widgets", "singular": "widget", "kind": "Widget", "listKind": "WidgetList"},
         "versions": [{"name": "v1", "served": true, "storage": true, "subresources": {"status": {}}, "schema": schema}],
     })
 }

@@ -3,6 +3,8 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 mod access;
+mod admission;
+mod bindings;
 mod client;
 mod controller;
 mod kubectl;
@@ -11,3 +13,4 @@ mod objects;
 mod recordings;
 mod restart;
 mod roles;
+mod versions;

@@ -1,21 +1,24 @@
 //! Behavior that the recordings of a real kcp do not cover.
 
-use crate::client::{CONFIG_MAPS, collection, object, start};
+use crate::client::{CONFIG_MAPS, collection, object, path, start};
 use counterpart_plane::Settings;
 use serde_json::{Value, json};
 
 #[tokio::test]
 async fn a_namespace_is_removed_after_its_last_object() {
     let (_plane, admin) = start(Settings::default()).await;
-    let (namespace, names) = ("/clusters/root/api/v1/namespaces/default", ["a", "b", "c", "d"]);
+    let (namespace, names) = ("/clusters/root/api/v1/namespaces/shop", ["a", "b", "c", "d"]);
+    admin.create("root", object("Namespace", "shop", json!({}))).await;
+    let post = format!("POST {namespace}/configmaps");
     for name in names {
-        admin.create("root", object("ConfigMap", name, json!({"metadata": {"finalizers": ["a.b/c"]}}))).await;
+        admin.check(201, &post, object("ConfigMap", name, json!({"metadata": {"finalizers": ["a.b/c"]}}))).await;
     }
+    admin.delete(403, "/clusters/root/api/v1/namespaces/default").await;
     admin.delete(200, namespace).await;
-    admin.check(403, &format!("POST {CONFIG_MAPS}"), object("ConfigMap", "late", json!({}))).await;
+    admin.check(403, &post, object("ConfigMap", "late", json!({}))).await;
     for name in names {
         assert_eq!(admin.get(200, namespace).await["status"]["phase"], "Terminating");
-        admin.check(200, &format!("PATCH {CONFIG_MAPS}/{name}"), json!({"metadata": {"finalizers": null}})).await;
+        admin.patch(200, &format!("{namespace}/configmaps/{name}"), json!({"metadata": {"finalizers": null}})).await;
     }
     admin.get(404, namespace).await;
 }
@@ -28,7 +31,11 @@ async fn an_object_is_deleted_with_its_last_owner() {
         let owner = admin.create("root", object("ConfigMap", name, json!({}))).await;
         owners.push(json!({"apiVersion": "v1", "kind": "ConfigMap", "name": name, "uid": owner["metadata"]["uid"]}));
     }
-    admin.create("root", object("ConfigMap", "owned", json!({"metadata": {"ownerReferences": owners}}))).await;
+    let owned = object("ConfigMap", "owned", json!({"metadata": {"ownerReferences": owners}}));
+    admin.create("root", owned.clone()).await;
+    // Owners in another workspace count as gone.
+    let other = admin.workspace("other").await;
+    admin.get(404, &path(&other, &admin.create(&other, owned).await)).await;
     for (name, code) in [("one", 200), ("two", 404)] {
         admin.delete(200, &format!("{CONFIG_MAPS}/{name}")).await;
         admin.get(code, &format!("{CONFIG_MAPS}/owned")).await;
@@ -52,14 +59,23 @@ async fn only_one_candidate_takes_a_lease() {
 async fn managers_apply_their_own_items_of_a_list() {
     let (_plane, admin) = start(Settings::default()).await;
     for (manager, applied, expected) in
-        [("one", "a b", "a b"), ("two", "b c", "a b c"), ("one", "", "b c"), ("two", "c", "c")]
+        [("one", "aa bb", "aa bb"), ("two", "bb cc", "aa bb cc"), ("one", "", "bb cc"), ("two", "cc", "cc")]
     {
-        let claim = |name| json!({"resource": name, "verbs": ["get"], "group": "", "identityHash": ""});
+        let claim = |name| json!({"resource": name, "verbs": ["get"], "group": "a.b", "identityHash": "1"});
         let claims = |names: &'static str| names.split_whitespace().map(claim).collect::<Value>();
         let export = object("APIExport", "shop", json!({"spec": {"permissionClaims": claims(applied)}}));
         let request = format!("PATCH {}/shop?fieldManager={manager}", collection("root", &export));
         assert_eq!(admin.send(&request, &export).await.1["spec"]["permissionClaims"], claims(expected));
     }
+    // The identity is no part of a claim's key.
+    let claim = json!({"resource": "cc", "verbs": ["get"], "group": "a.b", "identityHash": "2"});
+    let export = object("APIExport", "shop", json!({"spec": {"permissionClaims": [claim]}}));
+    let apply = format!("{}?fieldManager=one", path("root", &export));
+    admin.patch(409, &apply, export.clone()).await;
+    assert_eq!(
+        admin.patch(200, &format!("{apply}&force=true"), export).await["spec"]["permissionClaims"],
+        json!([claim])
+    );
 }
 
 #[tokio::test]

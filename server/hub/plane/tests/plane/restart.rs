@@ -1,7 +1,8 @@
 //! A control plane with a data file continues where it stopped.
 
-use crate::client::{WORKSPACES, object, start};
+use crate::client::{WORKSPACES, object, path, start};
 use counterpart_plane::{Plane, Settings};
+use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::wait::eventually_blocking;
 use serde_json::json;
 use std::io::Write as _;
@@ -36,4 +37,35 @@ async fn objects_and_pending_deletions_survive_a_restart() {
     assert_eq!(admin.get(200, &format!("{widgets}?watch=1&resourceVersion={version}")).await["object"]["code"], 410);
     admin.check(200, &format!("PATCH {widgets}/held"), json!({"metadata": {"finalizers": null}})).await;
     admin.get(404, &binding).await;
+}
+
+#[tokio::test]
+async fn a_restart_keeps_the_address_and_replaces_the_token() {
+    let folder = tempfile::tempdir().unwrap();
+    let data = folder.path().join("plane.data");
+    let settings = Settings { listen: reserve_address(), data: Some(data.clone()), ..Settings::default() };
+    let (plane, former) = start(settings.clone()).await;
+    let robot = former.account("root").await;
+    let claims = |names: &[&str]| {
+        let claims: Vec<_> = names.iter().map(|name| json!({"resource": name, "verbs": ["get"]})).collect();
+        object("APIExport", "shop", json!({"spec": {"permissionClaims": claims}}))
+    };
+    let apply = format!("{}?fieldManager=init", path("root", &claims(&[])));
+    former.patch(201, &apply, claims(&["configmaps", "secrets"])).await;
+    plane.stop().await;
+    let file = std::fs::File::open(&data).unwrap();
+    eventually_blocking("the file is unlocked", || file.try_lock().is_ok());
+    file.unlock().unwrap();
+
+    // The keys of claims in the data of earlier releases.
+    let text = std::fs::read_to_string(&data).unwrap();
+    let key = r#"\\\"resource\\\":"#;
+    assert!(text.contains(key));
+    std::fs::write(&data, text.replace(key, &format!(r#"\\\"identityHash\\\":\\\"\\\",{key}"#))).unwrap();
+
+    let (_plane, admin) = start(settings).await;
+    former.reconnect(&admin).get(401, WORKSPACES).await;
+    robot.reconnect(&admin).get(200, WORKSPACES).await;
+    let export = admin.patch(200, &apply, claims(&["secrets"])).await;
+    assert_eq!(export["spec"]["permissionClaims"].as_array().unwrap().len(), 1, "{export}");
 }

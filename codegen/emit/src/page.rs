@@ -49,7 +49,7 @@ fn code(text: &str) -> String {
 fn operation_row(operation: &Operation) -> Vec<String> {
     let policy = &operation.policy;
     vec![
-        operation.method.as_str().to_owned(),
+        if operation.has_any_method() { "any" } else { operation.method.as_str() }.to_owned(),
         code(&operation.path.text),
         name(operation),
         policy.gate.as_ref().map(permission).unwrap_or_default(),
@@ -61,6 +61,9 @@ fn operation_row(operation: &Operation) -> Vec<String> {
 
 fn name(operation: &Operation) -> String {
     let own = code(&operation.names.wire);
+    if let Some(passing) = &operation.policy.pass_through {
+        return format!("{own} (pass-through; {} is the rest of the path)", code(&passing.rest));
+    }
     match &operation.served {
         Served::Itself => own,
         Served::By(other) => format!("{own} (only in clients; servers call the handler of {})", code(other)),

@@ -72,3 +72,14 @@ fn a_crate_without_a_client_has_no_operations_that_only_clients_have() {
     };
     assert_eq!([Sides::Server, Sides::Client, Sides::Both].map(has_operation), [false, true, true]);
 }
+
+#[test]
+fn the_page_shows_pass_through_operations() {
+    let mut contract = bundles();
+    let (rest, methods) = ("path".to_owned(), counterpart_model::PassedMethods::Any);
+    contract.operations[0].policy.pass_through = Some(counterpart_model::PassThrough { rest, methods });
+    let page = crate::page(&contract);
+    let rows: Vec<_> =
+        page.lines().filter(|row| row.contains("(pass-through; `path` is the rest of the path)")).collect();
+    assert!(matches!(*rows, [row] if row.starts_with("| any |")), "{page}");
+}

@@ -70,8 +70,8 @@ pub use own::{Choices, OwnType, Via};
 pub use parameter::{Kind, Parameter, ParameterStyle, Place};
 pub use phase::Phase;
 pub use policy::{
-    Aggregate, Audit, AuditPlace, AuditWhen, Bind, Cursor, Event, Gate, GateId, LongRunning, Page, Policy, Reject,
-    RejectRule, Rows,
+    Aggregate, Audit, AuditPlace, AuditWhen, Bind, Cursor, Event, Gate, GateId, LongRunning, Page, PassThrough,
+    PassedMethods, Policy, Reject, RejectRule, Rows,
 };
 pub use problem::{Effect, MemberSource, Problem, ProblemId, ProblemMember, Retry, RetryWhen};
 pub use raised::{Raised, raised};

@@ -1,6 +1,8 @@
 //! Operations with their requests and responses.
 
-use crate::{Docs, FaultAnswer, Name, Origin, Parameter, Policy, Presence, ProblemId, Security, ServiceId, Type};
+use crate::{
+    Docs, FaultAnswer, Name, Origin, Parameter, PassedMethods, Policy, Presence, ProblemId, Security, ServiceId, Type,
+};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Method {
@@ -86,6 +88,12 @@ impl Operation {
     #[must_use]
     pub fn is_served(&self) -> bool {
         self.served == Served::Itself
+    }
+
+    /// Whether it is a pass-through operation with all methods.
+    #[must_use]
+    pub fn has_any_method(&self) -> bool {
+        self.policy.pass_through.as_ref().is_some_and(|passing| passing.methods == PassedMethods::Any)
     }
 }
 

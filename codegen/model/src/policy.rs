@@ -23,6 +23,24 @@ pub struct Policy {
     pub reject: Vec<Reject>,
     /// Whether the handler checks the limits of the request body itself, after it has loaded what it needs.
     pub defer_constraints: bool,
+    /// Set if the handler receives the original request and returns any response.
+    pub pass_through: Option<PassThrough>,
+}
+
+/// An operation for a whole tree of paths, whose messages the contract does not describe. Proxies use it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PassThrough {
+    /// The path parameter that takes the rest of the path. It fills the last segment.
+    pub rest: String,
+    pub methods: PassedMethods,
+}
+
+/// The methods of a pass-through operation.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum PassedMethods {
+    /// The method under which the document lists it, and `HEAD` if that is `GET`.
+    Own,
+    Any,
 }
 
 /// The source of the id of the object that a permission is for.

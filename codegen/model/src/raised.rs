@@ -37,7 +37,7 @@ pub fn raised(operation: &Operation, types: &Types) -> Vec<Raised> {
     raise(cursor.is_some_and(|cursor| cursor.bind.contains(&Bind::Caller)), Fault::CursorForeign, false);
     raise(policy.gate.is_some() || operation.security.has_scopes(), Fault::Denied, policy.gate.is_none());
     raise(policy.gate.is_some() || policy.rows.is_some(), Fault::GateUnavailable, false);
-    raise(true, Fault::NotAcceptable, true);
+    raise(policy.pass_through.is_none(), Fault::NotAcceptable, true);
     let media = operation.body.as_ref().map(|body| body.media.as_slice()).unwrap_or_default();
     raise(media.iter().any(|media| media.media_type != "*/*"), Fault::MediaType, false);
     raise(!media.is_empty(), Fault::TooLarge, policy.body_limit.is_none());

@@ -131,6 +131,7 @@ impl<'c> Walk<'c, '_> {
             long_running: _,
             reject: _,
             defer_constraints: _,
+            pass_through: _,
         } = policy;
         if let Some(Audit { context, relation: _, when: _, place: _ }) = audit {
             self.members(context);

@@ -65,6 +65,9 @@ impl Error for BodyError {
 enum Source {
     Whole(Bytes),
     Stream(ByteStream),
+    /// Kept as it is, so that converting it back loses neither its trailers nor its length.
+    #[cfg(feature = "server")]
+    Axum(axum::body::Body),
     Sent,
 }
 
@@ -81,6 +84,9 @@ pub struct Body {
     file_name: Option<Box<str>>,
     watch: Option<Arc<Watch>>,
 }
+
+/// The response of a pass-through operation: any status, any header fields and any body.
+pub type PassedResponse<B = Body> = http::Response<B>;
 
 impl Body {
     fn new(source: Source) -> Self {
@@ -197,6 +203,19 @@ impl From<&'static str> for Body {
         Self::from(Bytes::from_static(text.as_bytes()))
     }
 }
+/// Converting the body back returns the same one, with its length and its trailers.
+#[cfg(feature = "server")]
+impl From<axum::body::Body> for Body {
+    fn from(body: axum::body::Body) -> Self {
+        Self::new(Source::Axum(body))
+    }
+}
+#[cfg(feature = "server")]
+impl From<Body> for axum::body::Body {
+    fn from(mut body: Body) -> Self {
+        if let Source::Axum(original) = body.source_mut() { std::mem::take(original) } else { Self::new(body) }
+    }
+}
 impl fmt::Debug for Body {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.whole() {
@@ -215,6 +234,8 @@ impl Stream for Body {
             Source::Whole(bytes) if is_watched && bytes.len() > PIECE => Poll::Ready(Some(Ok(bytes.split_to(PIECE)))),
             Source::Whole(bytes) => Poll::Ready(Some(Ok(std::mem::take(bytes)))),
             Source::Stream(stream) => stream.as_mut().poll_next(context),
+            #[cfg(feature = "server")]
+            Source::Axum(body) => Pin::new(&mut Frames { body }).poll_next(context),
             source @ Source::Sent => {
                 *source = Source::Whole(Bytes::new());
                 Poll::Ready(Some(Err(BodyError::Sent)))

@@ -167,7 +167,7 @@ pub mod __private {
 
 #[cfg(any(feature = "client", feature = "server"))]
 pub use {
-    body::{Body, BodyError},
+    body::{Body, BodyError, PassedResponse},
     cursor::Cursor,
     message::{Effect, Retry, RetryWhen},
     streams::{Event, Events, Lines},

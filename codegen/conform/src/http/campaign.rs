@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::time::{Duration, Instant};
 
-use counterpart_model::{Contract, Method, Operation, Outside, Parameter, Presence};
+use counterpart_model::{Contract, Method, Operation, Outside, Parameter, PathPart, Presence};
 use serde_json::Value;
 
 use super::client::{Client, Request, SendError};
@@ -92,6 +92,8 @@ pub fn check_server(
         let skip = |reason: &str| check(&id, Outcome::Skip, reason.to_owned());
         if campaign.is_out_of_time() {
             report.add(skip("the time limit was reached"));
+        } else if operation.policy.pass_through.is_some() {
+            report.add(skip("not called, because a pass-through operation may return any response"));
         } else if options.calls == Calls::Reading && !is_reading(operation.method) {
             report.add(skip("not called, because it may change data"));
         } else {
@@ -140,8 +142,23 @@ impl Campaign<'_> {
             Err(SendError::Broken(error)) => Err(error),
             Ok(response) => Ok(response.status),
         };
-        report.add(self.outside(id, Outside::NoPath, &request, response));
+        if !self.is_passed_through(&request) {
+            report.add(self.outside(id, Outside::NoPath, &request, response));
+        }
         Ok(())
+    }
+
+    /// Whether a pass-through operation may take a request that no other operation takes.
+    pub(super) fn is_passed_through(&self, request: &Request) -> bool {
+        let mut passing = self.contract.operations.iter().filter(|operation| operation.policy.pass_through.is_some());
+        passing.any(|operation| {
+            let mut sent = request.path.split('/').skip(1);
+            let mut prefix = operation.path.segments.split_last().into_iter().flat_map(|(_, prefix)| prefix);
+            prefix.all(|segment| match (segment.parts.as_slice(), sent.next()) {
+                ([PathPart::Literal(literal)], Some(sent)) => literal == sent,
+                (_, sent) => sent.is_some(),
+            })
+        })
     }
 
     /// Compares the status of a response that belongs to no operation.

@@ -214,7 +214,8 @@ impl<'o, 'c> OperationCheck<'o, 'c> {
     /// Sends an undeclared method to the path: `GET`, or one that does not exist.
     fn undeclared_method(&mut self, request: &Request, report: &mut Report) {
         let path = &self.operation.path.text;
-        if self.is_unreachable || !self.campaign.paths.insert(path.clone()) {
+        if self.is_unreachable || self.campaign.is_passed_through(request) || !self.campaign.paths.insert(path.clone())
+        {
             return;
         }
         let mut operations = self.campaign.contract.operations.iter();

@@ -228,3 +228,26 @@ fn a_skipped_operation_names_its_media_type() {
     let operation = json!({ "requestBody": body, "responses": { "204": { "description": "Done." } } });
     assert_eq!(only_check("post", &operation), "requests with a body of `multipart/form-data` cannot be generated");
 }
+
+#[test]
+fn requests_that_a_pass_through_operation_takes_are_not_judged() {
+    let passing = "paths:
+  /{path}:
+    get:
+      operationId: proxy
+      parameters: [{ name: path, in: path, required: true, schema: { type: string } }]
+      responses: { '200': { description: Any. } }
+      x-counterpart: { pass-through: { rest: path, methods: any } }
+";
+    let document = Document::parse(&DOCUMENT.replacen("paths:\n", passing, 1)).unwrap();
+    let url = serve(|method, target, body| match respond(method, target, body) {
+        own @ (..405, _) if target.starts_with("/pets") => own,
+        _ => (200, None),
+    });
+    let client = Client::new(&url, Vec::new(), Duration::from_mins(1)).unwrap();
+    let mut report = Report::new(Format::Json);
+    check_server(&client, &document, &Options { calls: Calls::All, ..Options::default() }, &mut report).unwrap();
+    let others = report.checks().iter().filter(|check| check.outcome.as_str() != "pass");
+    let others: Vec<_> = others.map(|check| (check.outcome.as_str(), check.id.as_str())).collect();
+    assert_eq!(others, [("skip", "GET /{path}")]);
+}

@@ -310,4 +310,22 @@ crate::code::codes! {
     ///
     /// Write the `operationId` of the operation that returns the state of the work.
     POLL = "CP2036" "unknown operation in `poll`";
+    /// An operation with `pass-through` declares something that its handler would bypass, or `rest` names a
+    /// parameter that cannot take the rest of a path.
+    ///
+    /// ```yaml
+    /// /proxy/{path}/raw:
+    ///   get:
+    ///     x-counterpart: { pass-through: { rest: path } }
+    /// ```
+    ///
+    /// The parameter must be a string that fills the last segment of the path. The operation has no
+    /// `requestBody`, no `content` in its successful responses, and neither `audit` nor `event`.
+    ///
+    /// ```yaml
+    /// /proxy/raw/{path}:
+    ///   get:
+    ///     x-counterpart: { pass-through: { rest: path } }
+    /// ```
+    PASS_THROUGH = "CP2037" "invalid pass-through operation";
 }

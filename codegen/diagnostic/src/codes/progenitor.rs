@@ -51,7 +51,8 @@ crate::code::codes! {
     /// progenitor cannot represent this path, and would send requests to another one. The operation is
     /// skipped. This concerns repeated slashes, braces that are no parameters, and paths with a query.
     /// Operations that have the same path as another one, and are generated for clients only (see CP1514),
-    /// are skipped as well.
+    /// are skipped as well, and so are pass-through operations, because progenitor would encode the slashes in
+    /// the rest of their path.
     PATH = "CP4508" "path is not supported by progenitor";
     /// Two operations have the same method name in progenitor's client, or one has a name that the client
     /// uses itself. The later one is skipped.

@@ -1,6 +1,6 @@
 //! Values outside of a JSON body: parameters, header fields and fields of forms.
 
-use counterpart_model::{HeaderField, Kind, Parameter, ParameterStyle, Place, Presence, Shape, Type};
+use counterpart_model::{HeaderField, Kind, Operation, Parameter, ParameterStyle, Place, Presence, Shape, Type};
 
 use crate::decoding::{decode_value, text_literal};
 use crate::own::Declared;
@@ -10,7 +10,7 @@ use crate::scope::Scope;
 use crate::types::{self, named_docs};
 
 /// Declares a parameter: `pub limit: Option<i32> = query("limit").whole() => optional i32(1, 200)`.
-pub(super) fn parameter(parameter: &Parameter, scope: &mut Scope<'_>) -> Entry {
+pub(super) fn parameter(operation: &Operation, parameter: &Parameter, scope: &mut Scope<'_>) -> Entry {
     let place = match parameter.place {
         Place::Path => "path",
         Place::Query => "query",
@@ -20,7 +20,11 @@ pub(super) fn parameter(parameter: &Parameter, scope: &mut Scope<'_>) -> Entry {
     let mut source = format!("{place}({})", string(&parameter.name.wire));
     source.push_str(&kind(&parameter.kind, scope));
     source.push_str(&style(&parameter.style, parameter.place, &parameter.kind));
+    let rest = operation.policy.pass_through.as_ref().map(|passing| &passing.rest);
+    let is_rest = parameter.place == Place::Path && rest == Some(&parameter.name.wire);
     for (call, applies) in [
+        (".rest()", is_rest),
+        (".any_method()", is_rest && operation.has_any_method()),
         (".reserved()", parameter.allow_reserved),
         (".empty()", parameter.allow_empty),
         (".secret()", is_secret(&parameter.ty, scope)),

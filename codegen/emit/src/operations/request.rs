@@ -14,7 +14,8 @@ pub(super) fn declare_request(operation: &Operation, scope: &mut Scope<'_>) -> D
     let names = &operation.names;
     let path = string(&path_with_query(operation)) + &rivals(operation, scope);
     let security = security(operation, &scope.contract.schemes);
-    let mut entries: Vec<Entry> = operation.parameters.iter().map(|one| parameter::parameter(one, scope)).collect();
+    let mut entries: Vec<Entry> =
+        operation.parameters.iter().map(|one| parameter::parameter(operation, one, scope)).collect();
     entries.extend(operation.body.as_ref().map(|body| self::body(operation, body, scope)));
     Declaration {
         keyword: "request",

@@ -12,6 +12,14 @@ use crate::status;
 /// Declares the enum of an operation's successful responses.
 pub(super) fn declare_responses(operation: &Operation, scope: &mut Scope<'_>) -> Declaration {
     let names = &operation.names;
+    if operation.policy.pass_through.is_some() {
+        return Declaration {
+            keyword: "passed_response",
+            docs: Paragraphs::sentence(format!("Response of the pass-through operation `{}`.", names.wire)),
+            head: format!("pub enum {}", names.response),
+            ..Declaration::default()
+        };
+    }
     let entries = operation.responses.iter().map(|response| self::response(operation, response, scope)).collect();
     Declaration {
         keyword: "responses",

@@ -9,12 +9,18 @@ pub(super) fn rivals_of<'c>(
     contract: &'c Contract,
 ) -> impl Iterator<Item = &'c PathTemplate> {
     let others = contract.operations.iter().filter(|other| other.is_served() && other.method == operation.method);
+    let others = others.filter(|other| other.policy.pass_through.is_none());
     let others = others.map(|other| &other.path).filter(|path| path.query.is_empty());
     others.filter(|path| takes_precedence(path, operation))
 }
 
 fn takes_precedence(other: &PathTemplate, operation: &Operation) -> bool {
     let own = &operation.path.segments;
+    if let (Some(_), [prefix @ .., _]) = (&operation.policy.pass_through, own.as_slice()) {
+        let mut pairs = other.segments.iter().zip(prefix);
+        return other.segments.len() > prefix.len()
+            && pairs.all(|(other, own)| is_same(other, own) || may_equal(own, other, operation));
+    }
     if own.len() != other.segments.len() {
         return false;
     }

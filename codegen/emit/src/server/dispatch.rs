@@ -31,10 +31,13 @@ pub(super) fn print_match<'o>(
     sheet.open("match exchange.operation() {");
     for operation in operations {
         let (name, method) = (string(&operation.names.wire), &operation.names.method);
-        let call = legacy::handler_call(format!("{}.{method}(call, request)", targets.handlers), scope);
-        let call = format!("|call, request| {call}");
         let policy = &operation.policy;
-        if policy.rows.is_none() && policy.page.is_none() && !writes_audit(operation) {
+        let arguments = if policy.pass_through.is_some() { "call, request, original" } else { "call, request" };
+        let call = legacy::handler_call(format!("{}.{method}({arguments})", targets.handlers), scope);
+        let call = format!("|{arguments}| {call}");
+        if policy.pass_through.is_some() {
+            sheet.code(format!("{name} => exchange.pass_through({call}),"));
+        } else if policy.rows.is_none() && policy.page.is_none() && !writes_audit(operation) {
             sheet.code(format!("{name} => exchange.respond({call}),"));
         } else {
             sheet.open(format!("{name} => exchange.respond_then("));

@@ -44,6 +44,16 @@ pub(crate) fn operation_docs(operation: &Operation) -> Paragraphs {
     let docs = Paragraphs::of(&operation.docs);
     let docs = if operation.deprecated { docs.and("Deprecated.") } else { docs };
     let docs = docs.and_line(format!("`{} {}`", operation.method.as_str(), operation.path.text));
+    let docs = match &operation.policy.pass_through {
+        None => docs,
+        Some(passing) => {
+            let methods = if operation.has_any_method() { " for all methods" } else { "" };
+            docs.and(format!(
+                "A pass-through operation{methods}. `{}` is the rest of the path as it is sent.",
+                passing.rest
+            ))
+        }
+    };
     match &operation.served {
         Served::Itself => docs,
         Served::By(other) => docs.and(format!(
@@ -67,7 +77,16 @@ fn print_handler(operation: &Operation, root: &str, scope: &mut Scope<'_>, sheet
     let (method, request, error) = (&names.method, &names.request, &names.error);
     let failure = legacy::handler_error(error, scope);
     let outcome = format!("impl Future<Output = Result<{response}, {failure}>> + Send");
+    let original = operation.policy.pass_through.as_ref().map(|_| format!(", original: {}", original_request(scope)));
+    let original = original.unwrap_or_default();
     sheet.blank();
     sheet.docs(&operation_docs(operation));
-    sheet.code(format!("fn {method}(&self, call: {call}, request: {request}) -> {outcome};"));
+    sheet.code(format!("fn {method}(&self, call: {call}, request: {request}{original}) -> {outcome};"));
+}
+
+/// An import would hide the request of an operation that is called `Original`.
+fn original_request(scope: &mut Scope<'_>) -> String {
+    const PATH: &str = "counterpart::server::OriginalRequest";
+    let is_taken = scope.contract.operations.iter().any(|operation| operation.names.request == "OriginalRequest");
+    if is_taken { format!("::{PATH}") } else { scope.import(PATH) }
 }

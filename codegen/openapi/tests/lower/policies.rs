@@ -162,3 +162,55 @@ components:
 ",
     );
 }
+
+#[test]
+fn pass_through() {
+    check(
+        "pass_through",
+        "\
+paths:
+  /files/{path}:
+    parameters: [{ name: path, in: path, required: true, schema: { type: string, maxLength: 99 } }]
+    get: { operationId: own, responses: { '200': { description: Any. } }, x-counterpart: { pass-through: { rest: path } } }
+    put: { operationId: all, responses: { '200': { description: Any. } }, x-counterpart: { pass-through: { rest: path, methods: any } } }
+",
+    );
+}
+
+#[test]
+fn invalid_pass_through() {
+    let operation = |path: &str, parameter: &str, policies: &str, more: &str| {
+        let parameters = format!("parameters: [{{ name: p, in: path, required: true, {parameter} }}]");
+        format!("  {path}:\n    post: {{ {parameters}, {more}, x-counterpart: {{ {policies} }} }}\n")
+    };
+    let (string, rest) = ("schema: { type: string }", "pass-through: { rest: p }");
+    let empty =
+        "responses: { '200': { description: Any. }, '403': { description: No. }, '503': { description: Later. } }";
+    let content = "content: { text/plain: {} }";
+    let operations = [
+        operation("/unknown/{p}", string, "pass-through: { rest: q }", empty),
+        operation("/missing/{p}", string, "pass-through: { methods: all }", empty),
+        operation("/inner/{p}/raw", string, rest, empty),
+        operation("/partial/{p}.json", string, rest, empty),
+        operation("/query/{p}?raw=true", string, rest, empty),
+        operation("/number/{p}", "schema: { type: integer }", rest, empty),
+        operation("/format/{p}", "schema: { type: string, format: uuid }", rest, empty),
+        operation("/style/{p}", "style: label, schema: { type: string }", rest, empty),
+        operation(
+            "/gate/{p}",
+            string,
+            &format!("{rest}, gate: {{ object: o, id: {{ path: p }}, permission: use }}"),
+            empty,
+        ),
+        operation("/audit/{p}", string, &format!("{rest}, audit: {{ relation: r, when: always, in: adapter }}"), empty),
+        operation("/body/{p}", string, rest, &format!("{empty}, requestBody: {{ {content} }}")),
+        operation(
+            "/content/{p}",
+            string,
+            rest,
+            &format!("responses: {{ '200': {{ description: Text., {content} }} }}"),
+        ),
+    ];
+    let document = super::document(&format!("paths:\n{}", operations.concat()));
+    insta::assert_snapshot!("invalid_pass_through", super::lowered(&document).errors());
+}

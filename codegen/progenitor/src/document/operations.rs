@@ -118,6 +118,10 @@ impl<'a> Schemas<'a> {
             let label = format!("the same as that of `{serving}`");
             return self.refuse(codes::progenitor::PATH, operation, "progenitor cannot write the path of", &label);
         }
+        if let Some(passing) = &operation.policy.pass_through {
+            let label = format!("`{}` has any number of segments", passing.rest);
+            return self.refuse(codes::progenitor::PATH, operation, "progenitor cannot write the path of", &label);
+        }
         let template = &operation.path;
         let parts = || template.segments.iter().flat_map(|segment| &segment.parts);
         let named: BTreeSet<&str> = parts().filter_map(parameter).collect();

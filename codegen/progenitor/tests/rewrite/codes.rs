@@ -111,7 +111,12 @@ fn operations() -> Fixtures {
     let patch = || media("application/merge-patch+json", Content::Json(Type::Json));
     let mut may_be_missing = sent(json(Type::Json));
     may_be_missing.operations[0].body.iter_mut().for_each(|body| body.required = false);
+    let passing = one(Method::Get, |_, operation| {
+        let (rest, methods) = ("path".to_owned(), counterpart_model::PassedMethods::Own);
+        operation.policy.pass_through = Some(counterpart_model::PassThrough { rest, methods });
+    });
     vec![
+        ("pass-through", passing),
         ("trace", one(Method::Trace, |_, _| {})),
         ("options", one(Method::Options, |_, _| {})),
         ("path", folded),

@@ -14,6 +14,7 @@ use bytes::Bytes;
 use http::header::CONTENT_TYPE;
 use http::{HeaderMap, StatusCode};
 use std::cmp::Reverse;
+use std::sync::Mutex;
 
 /// Whether a response is a success or a problem.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -190,7 +191,10 @@ fn undecoded(head: Head, sentences: Vec<String>, error: Option<crate::DecodeErro
 
 impl Incoming {
     /// Decodes the response.
-    pub(super) fn read<T: Read>(self, mode: Mode) -> Result<T, Failure> {
+    pub(super) fn read<T: Read>(mut self, mode: Mode) -> Result<T, Failure> {
+        if self.spec.fields.first().is_some_and(|field| field.is_passed) {
+            self.keep_whole();
+        }
         match self.message.read(mode, T::read) {
             Ok(read) => Ok(read),
             Err(faults) => {
@@ -198,6 +202,13 @@ impl Incoming {
                 Err(self.failure(faults, is_tolerable.then_some(error_text::TOLERABLE)))
             }
         }
+    }
+    /// Puts the status and the header fields back to the body.
+    fn keep_whole(&mut self) {
+        let mut response = http::Response::new(self.message.received.stream().unwrap_or_default());
+        *response.status_mut() = self.head.status;
+        *response.headers_mut() = std::mem::take(&mut self.head.headers);
+        self.message.received = Received::Passed(Mutex::new(Some(Box::new(response))));
     }
     fn failure(self, faults: Faults, advice: Option<&str>) -> Failure {
         let mut sentences = faults.sentences(self.spec.fields);

@@ -1,4 +1,4 @@
-//! The macro for successful responses.
+//! The macros for successful responses.
 
 /// Declares an enum with a variant for each successful status.
 ///
@@ -53,6 +53,45 @@ macro_rules! responses {
                     return Some(Self::$variant $({ $($field: $crate::__taken!($($presence)? $field),)* })? $((match $place { Some(taken) => taken, None => return None }))?);
                 })*
                 None
+            }
+        }
+    };
+}
+
+/// Declares the enum for the response of a pass-through operation.
+#[macro_export]
+macro_rules! passed_response {
+    ($(#[$meta:meta])* pub enum $name:ident;) => {
+        $(#[$meta])*
+        #[derive(Debug)]
+        pub enum $name {
+            /// Any response. A server sends it as it is.
+            Passed($crate::PassedResponse),
+        }
+        impl $name {
+            /// The response with its status, header fields and body.
+            pub fn into_inner(self) -> $crate::PassedResponse {
+                let Self::Passed(response) = self;
+                response
+            }
+        }
+        impl<B: ::std::convert::Into<$crate::Body>> ::std::convert::From<$crate::PassedResponse<B>> for $name {
+            fn from(response: $crate::PassedResponse<B>) -> Self {
+                Self::Passed(response.map(::std::convert::Into::into))
+            }
+        }
+        impl ::std::convert::From<$name> for $crate::PassedResponse {
+            fn from(response: $name) -> Self {
+                response.into_inner()
+            }
+        }
+        impl $crate::message::Response for $name {
+            const SPECS: &'static [$crate::message::ResponseSpec] =
+                &[$crate::message::ResponseSpec::plain("default", &[$crate::message::Parameter::PASSED])];
+        }
+        impl $crate::message::Read for $name {
+            fn read(r: &mut $crate::message::Reader<'_>) -> Option<Self> {
+                r.passed().map(Self::Passed)
             }
         }
     };

@@ -138,6 +138,7 @@ impl Draft {
             return self.fault(parameter, objection);
         }
         match parameter.place {
+            Place::Path if parameter.is_passed => self.rest(parameter, &scalar(value).unwrap_or_default()),
             Place::Path => self.path(parameter, text(parameter, value)),
             Place::Header => self.header(parameter, text(parameter, value)),
             Place::Cookie => {
@@ -164,6 +165,17 @@ impl Draft {
             "" => self.fault(parameter, "must not be empty"),
             "." | ".." => self.fault(parameter, "must not be a dot segment"),
             _ => self.path.push((parameter.name, text)),
+        }
+    }
+    /// The rest of a path is written as it is. It must not end the path, or leave it when a URL parser normalizes it.
+    fn rest(&mut self, parameter: &'static Parameter, text: &str) {
+        let is_dots = |segment| matches!(decode(segment, Plus::Itself).as_deref(), Some("." | ".."));
+        if !text.bytes().all(|byte| byte.is_ascii_graphic() && !b"?#\\".contains(&byte)) {
+            self.fault(parameter, "contains characters that must be percent-encoded");
+        } else if text.split('/').any(is_dots) {
+            self.fault(parameter, "must not contain a dot segment");
+        } else {
+            self.path.push((parameter.name, text.to_owned()));
         }
     }
     fn header(&mut self, parameter: &Parameter, text: Option<String>) {

@@ -203,7 +203,12 @@ impl Fields {
 
 fn path(out: &mut String, parameter: &Parameter, sources: &Sources<'_>) -> Found {
     let found = sources.path.iter().find(|(name, _)| *name == parameter.name);
-    found.map_or(Ok(false), |(_, raw)| push_text(out, parameter, raw))
+    let Some((_, raw)) = found else { return Ok(false) };
+    if parameter.is_passed {
+        parameter.kind.push(out, raw);
+        return Ok(true);
+    }
+    push_text(out, parameter, raw)
 }
 
 fn header(out: &mut String, parameter: &Parameter, headers: &HeaderMap) -> Found {

@@ -89,12 +89,18 @@ pub struct Parameter {
     #[cfg_attr(not(feature = "server"), expect(dead_code, reason = "only a server asks for it"))]
     pub(crate) required: bool,
     pub(crate) media: &'static [Media],
+    /// Set for the rest of the path and for the response of a pass-through operation.
+    pub(crate) is_passed: bool,
+    /// Set for the rest of the path, if its operation has all methods.
+    #[cfg_attr(not(feature = "server"), expect(dead_code, reason = "only a server asks for it"))]
+    pub(crate) any_method: bool,
 }
 
 impl Parameter {
     const fn new(place: Place, name: &'static str, style: Style, explode: bool) -> Self {
         let (reserved, empty, secret, required) = (false, false, false, true);
-        Self { place, name, kind: Kind::Text, style, explode, reserved, empty, secret, required, media: &[] }
+        let (kind, media, is_passed, any_method) = (Kind::Text, &[], false, false);
+        Self { place, name, kind, style, explode, reserved, empty, secret, required, media, is_passed, any_method }
     }
     /// A path parameter in the style `simple`.
     pub const fn path(name: &'static str) -> Self {
@@ -135,6 +141,8 @@ impl Parameter {
 
     /// A body of `application/json`.
     pub const JSON: Self = Self::body(&[Media::new("application/json", Format::Json)]);
+    /// The whole response of a pass-through operation.
+    pub const PASSED: Self = Self { is_passed: true, ..Self::body(&[Media::new("*/*", Format::Bytes)]) };
     /// The body, with one of these media types.
     pub const fn body(media: &'static [Media]) -> Self {
         Self { media, ..Self::new(Place::Body, "", Style::Simple, false) }
@@ -251,6 +259,16 @@ impl Parameter {
     #[must_use]
     pub const fn secret(self) -> Self {
         Self { secret: true, ..self }
+    }
+    /// Makes the last path parameter the rest of the path, and its operation a pass-through operation.
+    #[must_use]
+    pub const fn rest(self) -> Self {
+        Self { is_passed: true, ..self }
+    }
+    /// Gives all methods to the operation of this [`rest`](Self::rest).
+    #[must_use]
+    pub const fn any_method(self) -> Self {
+        Self { any_method: true, ..self }
     }
 
     /// The name in the contract.

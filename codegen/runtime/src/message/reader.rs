@@ -3,7 +3,7 @@
 use super::Parameter;
 use super::fields::{FieldFault, Fields, State};
 use super::received::{Message, Received};
-use crate::body::Body;
+use crate::body::{Body, PassedResponse};
 use crate::decode::Mode;
 use crate::error_text;
 use crate::streams::{Events, Lines};
@@ -141,6 +141,11 @@ impl<'t> Reader<'t> {
             (Received::Stream(_), Mode::Trial) => Some(Body::empty()),
             (received, _) => received.stream(),
         }
+    }
+    /// The whole response of a pass-through operation. It can only be taken once.
+    pub fn passed(&mut self) -> Option<PassedResponse> {
+        let Received::Passed(response) = &self.message.received else { return None };
+        response.lock().unwrap_or_else(std::sync::PoisonError::into_inner).take().map(|response| *response)
     }
     /// The content as server-sent events.
     pub fn events<T: 'static>(&mut self, plain: bool, read: fn(Value<'_>) -> Option<T>) -> Option<Events<T>> {

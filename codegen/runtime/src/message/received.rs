@@ -5,7 +5,7 @@ use super::kind::push_quoted;
 use super::pairs::{Pair, of_query};
 use super::unstyle::{push_exploded_object, push_pairs};
 use super::{Format, Kind, Media, Parameter, Style, charset, parts};
-use crate::body::Body;
+use crate::body::{Body, PassedResponse};
 use crate::error_text::parameter as parameter_text;
 use crate::violation::{DecodeError, Invalid, Violation, ViolationKind, step};
 use bytes::Bytes;
@@ -23,6 +23,9 @@ pub(crate) enum Received {
     Parts(Fields),
     /// Content that is still arriving.
     Stream(Mutex<Option<Body>>),
+    /// The whole response of a pass-through operation.
+    #[cfg_attr(not(feature = "client"), expect(dead_code, reason = "only a client receives it"))]
+    Passed(Mutex<Option<Box<PassedResponse>>>),
 }
 
 /// The pairs of a form as JSON, and the faults found during conversion.
@@ -58,7 +61,7 @@ impl Received {
             Self::Text(text) => Some(text.as_bytes()),
             Self::Form(form) => Some(form.text.as_bytes()),
             Self::Parts(parts) => Some(parts.text.as_bytes()),
-            Self::Absent | Self::Stream(_) => None,
+            Self::Absent | Self::Stream(_) | Self::Passed(_) => None,
         }
     }
     /// Content that is passed on while it is still arriving.

@@ -66,6 +66,11 @@ impl RequestSpec {
     pub(crate) fn body(&self) -> Option<&'static Parameter> {
         body(self.fields)
     }
+    /// The parameter with the rest of the path, if this is the request of a pass-through operation.
+    #[cfg(feature = "server")]
+    pub(crate) fn rest(&self) -> Option<&'static Parameter> {
+        self.fields.iter().find(|field| field.is_passed)
+    }
 }
 
 fn body(fields: &'static [Parameter]) -> Option<&'static Parameter> {

@@ -94,9 +94,9 @@ impl<W> Call<W> {
     pub fn request_id(&self) -> &str {
         self.context.request_id.as_str()
     }
-    /// The time after which the response is dropped. Long work should stop by then.
+    /// The time after which the response is dropped. Long work should stop by then. Pass-through operations have none.
     pub fn deadline(&self) -> Option<Instant> {
-        self.context.deadline
+        self.context.handler_deadline()
     }
     /// The proof of earlier phases.
     pub fn witness(&self) -> &W {

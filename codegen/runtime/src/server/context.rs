@@ -41,6 +41,10 @@ impl Context {
     pub(super) fn operation(&self) -> &'static Operation {
         self.plan.operation
     }
+    /// The handler of a pass-through operation has no deadline, because it may receive a body for a long time.
+    pub(super) fn handler_deadline(&self) -> Option<Instant> {
+        self.deadline.filter(|_| !self.plan.is_pass_through)
+    }
     pub(super) fn watch_body(&self) -> Arc<Watch> {
         self.body_watch.get_or_init(Arc::default).clone()
     }

@@ -13,6 +13,7 @@ use super::response::{HandlerFuture, HandlerResponse, write_response};
 use super::response_check::is_valid;
 use super::response_text;
 use super::surface::{Fault, decode};
+use crate::PassedResponse;
 use crate::message::received::Message;
 use crate::message::{Read, Reader, Response, Write};
 use std::sync::Arc;
@@ -21,6 +22,9 @@ use std::sync::Arc;
 /// operations respond like those that [`Service::without`](super::Service::without) disables, by default with status 501.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Unimplemented;
+
+/// The request of a pass-through operation as the service received it, with its extensions and its unread body.
+pub type OriginalRequest = http::Request<axum::body::Body>;
 
 /// A request that has passed the phases before its handler. Generated code selects the handler by
 /// [`operation`](Self::operation).
@@ -101,6 +105,33 @@ impl<'a> Exchange<'a> {
             };
             let response = complete(response, completion).await?;
             checked::<R>(&context, write_response(&context, &response, true))
+        })
+    }
+
+    /// Like [`respond`](Self::respond), but the handler also receives the original request, and its response is not checked.
+    pub fn pass_through<Q, W, R, E, F>(
+        self,
+        handler: impl FnOnce(Call<W>, Q, OriginalRequest) -> F,
+    ) -> HandlerFuture<'a>
+    where
+        Q: Read,
+        W: Witness,
+        R: Into<PassedResponse>,
+        E: Write + Response + Read,
+        F: Future<Output = Result<R, Failure<E>>> + Send + 'a,
+    {
+        let mut request = None;
+        let rejection = self.read(&mut |reader| request = Q::read(reader));
+        let (Some(request), Some(call), None) = (request, self.call(), &rejection) else { return reject(rejection) };
+        let (context, body) = (self.context, self.message.received.stream().unwrap_or_default());
+        let outcome = handler(call, request, OriginalRequest::from_parts(context.parts.clone(), body.into()));
+        Box::pin(async move {
+            match outcome.await {
+                Ok(response) => Ok(HandlerResponse::passed(&context, response.into())),
+                Err(failure) => {
+                    checked::<E>(&context, write_response(&context, &failure.into_problem(&context)?, false))
+                }
+            }
         })
     }
 

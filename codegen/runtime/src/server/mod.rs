@@ -53,7 +53,7 @@ pub use call::{Call, Granted, Permission};
 pub use caller::Caller;
 #[cfg(feature = "cursors")]
 pub use cursor_keys::{CursorKeys, InvalidKeys};
-pub use exchange::Unimplemented;
+pub use exchange::{OriginalRequest, Unimplemented};
 pub use failure::{Failure, Internal};
 pub use options::Options;
 pub use record::{Nothing, Record, Recorded, Transaction};

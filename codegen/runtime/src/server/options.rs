@@ -23,7 +23,7 @@ pub struct Options {
     /// Default: 15 s.
     pub heartbeat: Option<Duration>,
     /// The time from the arrival of a request until its handler has returned, including the authenticator and the
-    /// authorization check; unlimited if `None`.
+    /// authorization check; unlimited if `None`. It does not apply to the handler of a pass-through operation.
     pub deadline: Option<Duration>,
     /// Whether to keep the `X-Request-Id` that a caller sends, instead of generating one.
     pub accepts_request_ids: bool,

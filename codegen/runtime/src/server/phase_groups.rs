@@ -52,6 +52,7 @@ impl Phase {
 pub(super) struct Plan {
     pub(super) operation: &'static Operation,
     pub(super) access: Access,
+    pub(super) is_pass_through: bool,
     /// Groups of phases, in order: a single phase, or all adjacent ones that check the content.
     pub(super) groups: Vec<&'static [Phase]>,
     /// The phases that are checked while the request is decoded for the handler.
@@ -78,7 +79,7 @@ impl Plan {
             let count = rest.iter().take_while(|phase| phase.checks_content() || is_idle(**phase, &access)).count();
             let (content, others) = rest.split_at(count);
             let Some((next, others)) = others.split_at_checked(1) else {
-                return Self { operation, access, groups, last: content };
+                return Self { operation, access, is_pass_through: operation.is_pass_through(), groups, last: content };
             };
             if content.iter().any(|phase| phase.checks_content()) {
                 groups.push(content);

@@ -23,6 +23,7 @@ use crate::message::{Format, Media, ResponseSpec};
 use axum::body::Body;
 use bytes::Bytes;
 use std::sync::Arc;
+use std::time::Instant;
 
 /// One request, and what the phases have found out about it.
 pub(super) struct Pipeline<'a> {
@@ -143,12 +144,7 @@ impl<'a> Pipeline<'a> {
 
     /// Limits code of the application to the deadline of the request.
     fn in_time<F: Future>(&self, work: F) -> impl Future<Output = Result<F::Output, Rejection>> + use<F> {
-        let deadline = self.context.deadline;
-        async move {
-            let Some(deadline) = deadline else { return Ok(work.await) };
-            let outcome = tokio::time::timeout_at(deadline.into(), work).await;
-            outcome.map_err(|_| Rejection::fault(Fault::Timeout, response_text::HANDLER_TIMEOUT))
-        }
+        until(self.context.deadline, work)
     }
 
     fn not_provisioned(&self) -> Rejection {
@@ -331,10 +327,15 @@ impl<'a> Pipeline<'a> {
     }
 
     async fn call_handler(&mut self, phases: &'static [Phase]) -> Result<HandlerResponse, Rejection> {
+        if self.context.plan.is_pass_through
+            && let RequestBody::Unread(body) = &mut self.body
+        {
+            self.body = RequestBody::Received(Received::streamed(std::mem::take(body).into(), None));
+        }
         let (context, caller, object) = (self.context.clone(), self.caller.clone(), self.object.clone());
         let (handler, message) = (&*self.inner.handler, self.take_message());
         let response = guarded(|| handler.call(Exchange { handler, context, caller, object, message, phases }));
-        let outcome = self.in_time(response).await.map_err(Rejection::after_call)?;
+        let outcome = until(self.context.handler_deadline(), response).await.map_err(Rejection::after_call)?;
         outcome.unwrap_or_else(|_| Err(Rejection::internal().after_call()))
     }
 
@@ -373,4 +374,10 @@ impl<'a> Pipeline<'a> {
         }
         Err(Rejection::internal())
     }
+}
+
+async fn until<F: Future>(deadline: Option<Instant>, work: F) -> Result<F::Output, Rejection> {
+    let Some(deadline) = deadline else { return Ok(work.await) };
+    let outcome = tokio::time::timeout_at(deadline.into(), work).await;
+    outcome.map_err(|_| Rejection::fault(Fault::Timeout, response_text::HANDLER_TIMEOUT))
 }

@@ -2,10 +2,11 @@
 
 use super::context::Context;
 use super::rejection::Rejection;
+use crate::PassedResponse;
 use crate::message::Write;
 use crate::message::draft::{Draft, Payload};
 use axum::body::Body;
-use http::{HeaderValue, StatusCode};
+use http::{HeaderValue, Method, StatusCode};
 use std::pin::Pin;
 
 /// A response that is written but not sent yet.
@@ -13,6 +14,8 @@ use std::pin::Pin;
 pub struct HandlerResponse {
     pub(super) draft: Draft,
     pub(super) is_success: bool,
+    /// The response of a pass-through operation, which is sent instead of the draft.
+    pub(super) passed: Option<Box<PassedResponse>>,
 }
 
 /// The future of a handler's response.
@@ -23,10 +26,18 @@ pub(super) fn write_response(context: &Context, message: &dyn Write, is_success:
     // only problems contain the path of the request
     let mut draft = if is_success { Draft::default() } else { Draft::response_to(context.instance()) };
     message.write(&mut draft);
-    HandlerResponse { draft, is_success }
+    HandlerResponse { draft, is_success, passed: None }
 }
 
 impl HandlerResponse {
+    pub(super) fn passed(context: &Context, response: PassedResponse) -> Self {
+        let mut response = response.map(Body::from);
+        // An empty body says nothing about the length of the response to `GET`, so axum must not announce 0.
+        if context.parts.method == Method::HEAD && http_body::Body::size_hint(response.body()).exact() == Some(0) {
+            *response.body_mut() = Body::from_stream(crate::Body::empty());
+        }
+        Self { draft: Draft::default(), is_success: true, passed: Some(Box::new(response.map(crate::Body::from))) }
+    }
     pub(super) fn status(&self) -> u16 {
         self.draft.status
     }

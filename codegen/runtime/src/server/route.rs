@@ -2,10 +2,14 @@
 //!
 //! Literal segments take precedence over partial ones (`{id}:cancel`), and those over parameters. Operations with the
 //! same path can differ in their method, or in a query that the contract writes into the path (`/files?trashed=true`).
+//!
+//! Pass-through operations have a tree of their own, which is searched only for requests that no other operation takes.
 
 use super::surface::Operation;
+use crate::message::RequestSpec;
 use crate::message::percent::{Plus, decode};
 use crate::message::template::{Part, capture, normal, parts};
+use std::borrow::Cow;
 
 /// The result of a search.
 #[derive(Debug, PartialEq, Eq)]
@@ -18,9 +22,95 @@ pub(super) enum Found {
     Nothing,
 }
 
-/// A tree of path segments.
-#[derive(Debug, Default)]
+impl Found {
+    fn operation(&self) -> Option<usize> {
+        if let Self::Operation(index, _) = self { Some(*index) } else { None }
+    }
+}
+
+/// The method of a route that has all methods. No request has it.
+const ANY_METHOD: &str = "";
+
+#[derive(Debug)]
 pub(super) struct Routes {
+    paths: Tree,
+    /// The paths of pass-through operations up to their last slash.
+    prefixes: Tree,
+    /// The greatest number of slashes in a prefix.
+    depth: usize,
+    operations: &'static [Operation],
+}
+
+impl Routes {
+    pub(super) fn new(operations: &'static [Operation]) -> Self {
+        let (mut paths, mut prefixes) = (Vec::new(), Vec::new());
+        for (index, operation) in operations.iter().enumerate() {
+            let RequestSpec { method, path, .. } = *operation.request;
+            let Some(rest) = operation.request.rest() else {
+                paths.push((method, path, index));
+                continue;
+            };
+            let prefix = path.rsplit_once('{').map_or(path, |(prefix, _)| prefix);
+            prefixes.push((if rest.any_method { ANY_METHOD } else { method }, prefix, index));
+        }
+        // Otherwise a route with all methods would take `HEAD` away from `GET`. Earlier routes take precedence.
+        let gets = prefixes.iter().filter(|(method, ..)| *method == "GET");
+        let heads: Vec<_> = gets.map(|(_, prefix, index)| ("HEAD", *prefix, *index)).collect();
+        prefixes.extend(heads);
+        let depth = prefixes.iter().map(|(_, prefix, _)| prefix.matches('/').count()).max().unwrap_or(0);
+        Self { paths: Tree::new(paths), prefixes: Tree::new(prefixes), depth, operations }
+    }
+
+    /// Finds the operation of a request. `GET` operations also handle `HEAD`, unless the path has an operation for it.
+    pub(super) fn find(&self, method: &str, path: &str, query: &str) -> Found {
+        self.find_spelled(method, path, query, normal)
+    }
+
+    /// Whether a path leads to its operation only after percent-decoding, as `/pets/%6Dine` does to `/pets/mine`.
+    pub(super) fn needs_decoding(&self, method: &str, path: &str, query: &str) -> bool {
+        let operation = |spelling| self.find_spelled(method, path, query, spelling).operation();
+        path.contains('%') && operation(normal) != operation(|path| Cow::Borrowed(path))
+    }
+
+    pub(super) fn is_pass_through(&self, method: &str, path: &str, query: &str) -> bool {
+        let operation = || self.operations.get(self.find(method, path, query).operation()?);
+        self.depth > 0 && operation().is_some_and(Operation::is_pass_through)
+    }
+
+    fn find_spelled(&self, method: &str, path: &str, query: &str, spelling: Spelling) -> Found {
+        let mut others = match self.paths.find(method, &spelling(path), query) {
+            Found::OtherMethods(others) if self.depth > 0 => others,
+            Found::Nothing if self.depth > 0 => Vec::new(),
+            found => return found,
+        };
+        // A path may end before the slash in front of its rest.
+        let closed = format!("{path}/");
+        let slashes: Vec<usize> = closed.match_indices('/').take(self.depth).map(|(at, _)| at).collect();
+        for slash in slashes.into_iter().rev() {
+            let (prefix, rest) = (closed.get(..=slash).unwrap_or_default(), path.get(slash + 1..).unwrap_or_default());
+            match self.prefixes.find(method, &spelling(prefix), query) {
+                Found::Operation(index, mut captures) => {
+                    let parameter = self.operations.get(index).and_then(|operation| operation.request.rest());
+                    captures.extend(parameter.map(|parameter| (parameter.name, rest.to_owned())));
+                    return Found::Operation(index, captures);
+                }
+                Found::OtherMethods(mut more) => {
+                    more.retain(|method| !others.contains(method));
+                    others.append(&mut more);
+                }
+                Found::Nothing => {}
+            }
+        }
+        if others.is_empty() { Found::Nothing } else { Found::OtherMethods(others) }
+    }
+}
+
+/// Converts a path to the form in which it is compared with templates.
+type Spelling = fn(&str) -> Cow<'_, str>;
+
+/// A tree of path segments.
+#[derive(Debug)]
+struct Tree {
     nodes: Vec<Node>,
 }
 
@@ -43,17 +133,18 @@ struct End {
     query: Vec<(&'static str, &'static str)>,
 }
 
-impl Routes {
-    pub(super) fn new(operations: &'static [Operation]) -> Self {
-        let mut routes = Self { nodes: vec![Node::default()] };
-        for (index, operation) in operations.iter().enumerate() {
-            routes.add(operation.request.method, operation.request.path, index);
+impl Tree {
+    /// Each route is a method, a template and the index of an operation.
+    fn new(routes: impl IntoIterator<Item = (&'static str, &'static str, usize)>) -> Self {
+        let mut tree = Self { nodes: vec![Node::default()] };
+        for (method, template, operation) in routes {
+            tree.add(method, template, operation);
         }
-        for node in &mut routes.nodes {
+        for node in &mut tree.nodes {
             node.partial.sort_by_key(|(parts, _)| std::cmp::Reverse(literal_length(parts)));
-            node.ends.sort_by_key(|end| std::cmp::Reverse(end.query.len()));
+            node.ends.sort_by_key(|end| (std::cmp::Reverse(end.query.len()), end.method == ANY_METHOD));
         }
-        routes
+        tree
     }
 
     fn add(&mut self, method: &'static str, template: &'static str, operation: usize) {
@@ -98,19 +189,7 @@ impl Routes {
         child
     }
 
-    /// Finds the operation of a request. `GET` operations also handle `HEAD`, unless the path has an operation for it.
-    pub(super) fn find(&self, method: &str, path: &str, query: &str) -> Found {
-        self.find_as_spelled(method, &normal(path), query)
-    }
-
-    /// Whether a path leads to its operation only after percent-decoding, as `/pets/%6Dine` does to `/pets/mine`.
-    pub(super) fn needs_decoding(&self, method: &str, path: &str, query: &str) -> bool {
-        let operation = |found| if let Found::Operation(index, _) = found { Some(index) } else { None };
-        path.contains('%')
-            && operation(self.find(method, path, query)) != operation(self.find_as_spelled(method, path, query))
-    }
-
-    fn find_as_spelled(&self, method: &str, path: &str, query: &str) -> Found {
+    fn find(&self, method: &str, path: &str, query: &str) -> Found {
         match self.find_exactly(method, path, query) {
             Found::OtherMethods(others) if method == "HEAD" && others.contains(&"GET") => {
                 self.find_exactly("GET", path, query)
@@ -128,7 +207,7 @@ impl Routes {
 
     fn find_exactly(&self, method: &str, path: &str, query: &str) -> Found {
         let Some(path) = path.strip_prefix('/') else { return Found::Nothing };
-        let mut search = Search { routes: self, method, query, others: Vec::new(), captures: Vec::with_capacity(4) };
+        let mut search = Search { tree: self, method, query, others: Vec::new(), captures: Vec::with_capacity(4) };
         match search.within(0, Some(path)) {
             Some((operation, names)) => {
                 let values = search.captures.into_iter().map(str::to_owned);
@@ -155,7 +234,7 @@ fn alike(left: &[Part], right: &[Part]) -> bool {
 }
 
 struct Search<'s> {
-    routes: &'s Routes,
+    tree: &'s Tree,
     method: &'s str,
     query: &'s str,
     others: Vec<&'static str>,
@@ -164,7 +243,7 @@ struct Search<'s> {
 
 impl<'s> Search<'s> {
     fn within(&mut self, at: usize, path: Option<&'s str>) -> Option<(usize, &'s [&'static str])> {
-        let node = self.routes.nodes.get(at)?;
+        let node = self.tree.nodes.get(at)?;
         let Some(path) = path else { return self.end(node) };
         let (segment, rest) = path.split_once('/').map_or((path, None), |(segment, rest)| (segment, Some(rest)));
         let before = self.captures.len();
@@ -198,7 +277,7 @@ impl<'s> Search<'s> {
             if !self.has(&end.query) {
                 continue;
             }
-            if end.method == self.method {
+            if end.method == self.method || end.method == ANY_METHOD {
                 return Some((end.operation, &end.names));
             }
             if !self.others.contains(&end.method) {
@@ -224,15 +303,8 @@ mod tests {
     use super::*;
 
     fn routes(templates: &[(&'static str, &'static str)]) -> Routes {
-        let mut routes = Routes { nodes: vec![Node::default()] };
-        for (index, (method, template)) in templates.iter().enumerate() {
-            routes.add(method, template, index);
-        }
-        routes.nodes.iter_mut().for_each(|node| {
-            node.partial.sort_by_key(|(parts, _)| std::cmp::Reverse(literal_length(parts)));
-            node.ends.sort_by_key(|end| std::cmp::Reverse(end.query.len()));
-        });
-        routes
+        let paths = templates.iter().enumerate().map(|(index, (method, template))| (*method, *template, index));
+        Routes { paths: Tree::new(paths), ..Routes::new(&[]) }
     }
 
     fn check(routes: &Routes, request: &str, expected: &str) {

@@ -6,7 +6,7 @@ use crate::message::template::{Part, parts};
 use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
-use axum::routing::{MethodFilter, MethodRouter};
+use axum::routing::{MethodFilter, MethodRouter, any_service};
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 use std::task::{Context, Poll};
@@ -37,10 +37,11 @@ impl From<Service> for axum::Router {
         // The response for other methods is part of a route and inside its layers, so it may run an operation. It has
         // to: axum takes `GET /pets/mine` to the route of `POST /pets/mine`, and not to that of `GET /pets/{id}`.
         let other_methods = MethodRouter::new().layer(from_fn_with_state(known.clone(), handle_instead));
-        for (path, methods) in routes(operations) {
-            let all =
-                methods.into_iter().fold(other_methods.clone(), |all, method| all.on_service(method, known.clone()));
-            router = router.route(&path, all);
+        for Route { template, methods, is_open } in routes(operations) {
+            // Axum adds `Allow` to responses for other methods, and a passed response must stay as it is.
+            let others = if is_open { any_service(known.clone()) } else { other_methods.clone() };
+            let all = methods.into_iter().fold(others, |all, method| all.on_service(method, known.clone()));
+            router = router.route(&template, all);
         }
         router
     }
@@ -70,33 +71,69 @@ async fn handle_instead(State(mount): State<Mount>, request: Request, _: Next) -
     response
 }
 
+/// A route of axum.
+#[derive(Default)]
+struct Route {
+    template: String,
+    methods: Vec<MethodFilter>,
+    /// Set if a pass-through operation can take the other methods.
+    is_open: bool,
+}
+
 /// The paths of the operations with their methods. The service itself distinguishes paths that axum cannot, such as
 /// `/pets/{id}` and `/pets/{id}:archive`.
-fn routes(operations: &'static [Operation]) -> Vec<(String, Vec<MethodFilter>)> {
-    let mut routes: BTreeMap<String, (String, Vec<MethodFilter>)> = BTreeMap::new();
-    for request in operations.iter().map(|operation| operation.request) {
-        let path = request.path.split('?').next().unwrap_or_default();
+fn routes(operations: &'static [Operation]) -> impl Iterator<Item = Route> {
+    let mut routes: BTreeMap<String, Route> = BTreeMap::new();
+    for request in operations.iter().filter(|operation| !operation.is_pass_through()).map(|operation| operation.request)
+    {
+        let (shape, template) = shape_and_template(request.path.split('?').next().unwrap_or_default());
         let method = request.method.parse::<http::Method>().ok().and_then(|method| method.try_into().ok());
-        let path = path.strip_prefix('/').unwrap_or(path);
-        let (mut shape, mut template) = (String::new(), String::new());
-        for segment in path.split('/') {
-            let name = parameter(segment);
-            if name.is_some() && shape.matches("{}").count() == MOST_PARAMETERS {
-                shape.push_str("{*}");
-                template.push_str("/{*rest}");
-                break;
-            }
-            shape.push_str(name.map_or(segment, |_| "{}"));
-            template.push('/');
-            template.push_str(&name.map_or_else(|| segment.to_owned(), |name| format!("{{{name}}}")));
-            shape.push('/');
-        }
-        let (_, methods) = routes.entry(shape).or_insert((template, Vec::new()));
-        if let Some(method) = method.filter(|method| !methods.contains(method)) {
-            methods.push(method);
+        let route = routes.entry(shape).or_insert(Route { template, ..Route::default() });
+        if let Some(method) = method.filter(|method| !route.methods.contains(method)) {
+            route.methods.push(method);
         }
     }
-    routes.into_values().collect()
+    let passing = operations.iter().filter(|operation| operation.is_pass_through());
+    let prefixes: Vec<String> = passing.map(|operation| add_wildcard(&mut routes, operation.request.path)).collect();
+    for prefix in prefixes {
+        // Axum refuses a parameter next to a wildcard, which leads to the service just as well.
+        routes.retain(|shape, _| !shape.strip_prefix(&prefix).is_some_and(|behind| behind.starts_with("{}")));
+        routes.iter_mut().for_each(|(shape, route)| route.is_open |= shape.starts_with(&prefix));
+    }
+    routes.into_values()
+}
+
+/// Adds the routes of a pass-through operation, and returns the shape of its path before the rest.
+fn add_wildcard(routes: &mut BTreeMap<String, Route>, path: &'static str) -> String {
+    let prefix = path.rsplit_once('/').map_or("", |(prefix, _)| prefix);
+    let (shape, template) = if prefix.is_empty() { Default::default() } else { shape_and_template(prefix) };
+    // A wildcard needs at least one character.
+    for (shape_end, template_end) in [("", ""), ("/", "/"), ("{*}", "/{*rest}")] {
+        let template = format!("{template}{template_end}");
+        let follows_wildcard = shape.ends_with("{*}") && !shape_end.is_empty();
+        if !template.is_empty() && !follows_wildcard {
+            routes.entry(format!("{shape}{shape_end}")).or_insert(Route { template, ..Route::default() });
+        }
+    }
+    shape
+}
+
+/// The path without the names of its parameters, which identifies a route, and the path as axum writes it.
+fn shape_and_template(path: &'static str) -> (String, String) {
+    let (mut shape, mut template) = (String::new(), String::new());
+    for segment in path.strip_prefix('/').unwrap_or(path).split('/') {
+        let name = parameter(segment);
+        if name.is_some() && shape.matches("{}").count() == MOST_PARAMETERS {
+            shape.push_str("{*}");
+            template.push_str("/{*rest}");
+            break;
+        }
+        shape.push_str(name.map_or(segment, |_| "{}"));
+        template.push('/');
+        template.push_str(&name.map_or_else(|| segment.to_owned(), |name| format!("{{{name}}}")));
+        shape.push('/');
+    }
+    (shape, template)
 }
 
 /// The name of the parameter that stands for a segment; `None` if the segment is literal text.

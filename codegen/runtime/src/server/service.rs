@@ -22,7 +22,7 @@ use crate::message::draft::correct_length;
 use axum::body::Body;
 use http::header::CONTENT_LENGTH;
 use http::request::Parts;
-use http::{Method, Request, Response, StatusCode, Version};
+use http::{Method, Request, Response, StatusCode, Uri, Version};
 use std::convert::Infallible;
 use std::fmt;
 use std::pin::Pin;
@@ -165,6 +165,11 @@ impl Service {
     /// The description of the contract.
     pub fn surface(&self) -> &'static Surface {
         self.inner.surface
+    }
+    /// Whether a request would reach a pass-through operation. A server asks this to exempt the request from its own limits
+    /// on time and size.
+    pub fn is_pass_through(&self, method: &Method, uri: &Uri) -> bool {
+        self.inner.routes.is_pass_through(method.as_str(), uri.path(), uri.query().unwrap_or_default())
     }
 
     /// Handles a request. Unlike the method of the tower service, it needs no mutable reference.
@@ -315,6 +320,7 @@ impl Running {
         let (outcome, has_unread_body) = outcome.unwrap_or_else(|_| (Err(Rejection::internal()), true));
         let context = &self.context;
         let mut response = match outcome {
+            Ok(HandlerResponse { passed: Some(response), .. }) => response.map(Body::from),
             Ok(mut response) => {
                 prepare_stream(&mut response, context, self.inner.options.heartbeat);
                 let mut response = response.into_http();

@@ -212,6 +212,10 @@ impl Operation {
             problems: &[],
         }
     }
+    /// Whether the handler receives the original request and returns any response.
+    pub fn is_pass_through(&self) -> bool {
+        self.request.rest().is_some()
+    }
     /// The index of the response for a fault.
     pub(super) fn response_for(&self, fault: Fault) -> Option<usize> {
         self.faults.iter().find(|(own, _)| *own == fault).map(|(_, response)| *response)

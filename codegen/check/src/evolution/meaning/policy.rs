@@ -1,8 +1,8 @@
 //! Policies: what `x-counterpart` specifies in addition to requests and responses.
 
 use counterpart_model::{
-    Aggregate, Audit, AuditPlace, AuditWhen, Bind, Cursor, Event, Gate, GateId, LongRunning, Page, Policy, Reject,
-    RejectRule, Rows,
+    Aggregate, Audit, AuditPlace, AuditWhen, Bind, Cursor, Event, Gate, GateId, LongRunning, Page, PassThrough,
+    PassedMethods, Policy, Reject, RejectRule, Rows,
 };
 
 use super::super::graph::{Fact, Node, Part};
@@ -12,7 +12,18 @@ use super::schema::json;
 impl<'c> Builder<'c, '_> {
     /// Adds the policies of an operation.
     pub(super) fn policy(&mut self, node: &mut Node, policy: &'c Policy) {
-        let Policy { body_limit, gate, rows, audit, event, page, long_running, reject, defer_constraints } = policy;
+        let Policy {
+            body_limit,
+            gate,
+            rows,
+            audit,
+            event,
+            page,
+            long_running,
+            reject,
+            defer_constraints,
+            pass_through,
+        } = policy;
         node.value("maximum size of the request body", body_limit.map(|limit| format!("{limit} bytes")));
         node.value("required permission", gate.as_ref().map(gate_words));
         node.value("permission that filters the items", rows.as_ref().map(rows_words));
@@ -28,6 +39,7 @@ impl<'c> Builder<'c, '_> {
         if let Some(work) = long_running {
             self.long_running(node, work);
         }
+        node.value("pass-through", pass_through.as_ref().map(pass_through_words));
         self.reject(node, reject);
         let by = if *defer_constraints { "the handler" } else { "generated code" };
         node.value("checker of the request body's limits", Some(by));
@@ -110,6 +122,15 @@ fn gate_words(gate: &Gate) -> String {
         GateId::Const(id) => format!("`{id}`"),
     };
     format!("`{}` for `{}` ({id})", permission.wire, object.wire)
+}
+
+fn pass_through_words(pass_through: &PassThrough) -> String {
+    let PassThrough { rest, methods } = pass_through;
+    let methods = match methods {
+        PassedMethods::Own => "its own method",
+        PassedMethods::Any => "all methods",
+    };
+    format!("`{rest}` with {methods}")
 }
 
 fn rows_words(rows: &Rows) -> String {

@@ -203,3 +203,24 @@ fn changes_are_reported_in_the_words_of_the_document() {
     }
     insta::assert_snapshot!(text);
 }
+
+#[test]
+fn pass_through_is_part_of_the_meaning() {
+    let version = |policy: &str| {
+        contract(&format!(
+            "openapi: 3.1.0
+info: {{ title: Files, version: 1.0.0 }}
+paths:
+  /files/{{path}}:
+    get:
+      operationId: GetFile
+      parameters: [{{ name: path, in: path, required: true, schema: {{ type: string }} }}]
+      responses: {{ '200': {{ description: The file. }} }}
+      x-counterpart: {{ {policy} }}"
+        ))
+    };
+    let [plain, own, any] =
+        ["", "pass-through: { rest: path }", "pass-through: { rest: path, methods: any }"].map(version);
+    let changes = [own.changes_since(&plain), any.changes_since(&own)];
+    insta::assert_snapshot!(changes.iter().flatten().map(ToString::to_string).collect::<Vec<_>>().join("\n"));
+}

@@ -6,6 +6,7 @@ mod event;
 mod gate;
 mod long_running;
 mod page;
+mod pass_through;
 mod pointer;
 mod reject;
 
@@ -56,6 +57,7 @@ pub(super) fn lower<'a>(
     operation.policy.rows = rows;
     operation.policy.audit = audit;
     operation.policy.event = event;
+    operation.policy.pass_through = pass_through::lower(lowering, node, operation);
     pending
 }
 

@@ -93,8 +93,20 @@ pub(super) struct OperationNotation<'a> {
     pub(super) faults: Vec<FaultEntry<'a>>,
 }
 
-const OPERATION: &[&str] =
-    &["problems", "faults", "body-limit", "gate", "rows", "audit", "event", "page", "operation", "reject", "defer"];
+const OPERATION: &[&str] = &[
+    "problems",
+    "faults",
+    "body-limit",
+    "gate",
+    "rows",
+    "audit",
+    "event",
+    "page",
+    "operation",
+    "reject",
+    "defer",
+    "pass-through",
+];
 
 pub(super) fn read_operation<'a>(lowering: &mut Lowering<'a>, operation: Node<'a>) -> Option<OperationNotation<'a>> {
     let node = lowering.x_object(operation.get(EXTENSION)?, OPERATION)?;

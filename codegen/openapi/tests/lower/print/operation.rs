@@ -257,6 +257,9 @@ fn status(status: Status) -> String {
 }
 
 fn policy(contract: &Contract, policy: &Policy, out: &mut String) {
+    if let Some(passing) = &policy.pass_through {
+        let _ = writeln!(out, "  pass-through {} {:?}", passing.rest, passing.methods);
+    }
     if let Some(limit) = policy.body_limit {
         let _ = writeln!(out, "  body-limit {limit}");
     }

@@ -1,0 +1,11 @@
+//! Generates the servers and clients that the tests of pass-through operations run.
+
+use counterpart_build::{Build, Interface};
+
+fn main() {
+    let gateway = |name, interface| Build::new("constructs/gateway.yaml").name(name).interface(interface);
+    gateway("gateway", Interface::V2).compile();
+    // With a single tag, the code has another layout too.
+    gateway("v1", Interface::V1).tag("files").compile();
+    gateway("legacy", Interface::Legacy).tag("files").compile();
+}

@@ -1,0 +1,142 @@
+//! The generated code of `constructs/gateway.yaml`, and its handlers.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::time::Duration;
+
+use axum::body::Body;
+use axum::http::{Response, StatusCode};
+use counterpart::server::{Call, Caller, Failure, OriginalRequest, SecurityRequirement, Service, Unauthenticated};
+use hyper_util::rt::TokioIo;
+use v2::operations::{
+    self, GetHealthError, GetHealthRequest, GetHealthResponse, OriginalError, OriginalResponse, ProxyError,
+    ProxyRequest, ProxyResponse,
+};
+use v2::server::{Authenticator, Backends, Credentials, Router};
+
+macro_rules! generated {
+    ($module:ident, $path:literal) => {
+        #[allow(dead_code, unreachable_pub, unused_imports, clippy::enum_variant_names, reason = "a library in a test")]
+        pub(super) mod $module {
+            include!(concat!(env!("OUT_DIR"), $path));
+        }
+    };
+}
+generated!(v2, "/gateway/mod.rs");
+generated!(v1, "/v1/mod.rs");
+generated!(legacy, "/legacy/mod.rs");
+
+pub(super) const SLOW: Duration = Duration::from_hours(1);
+
+#[derive(Clone)]
+struct Gateway;
+
+pub(super) fn service() -> Service {
+    Router::shared(Gateway).into_service()
+}
+
+pub(super) fn earlier_interfaces() -> [Service; 2] {
+    [v1::server::Router { files: Gateway }.into_service(), legacy::server::Router { files: Gateway }.into_service()]
+}
+
+/// Returns the body of the request, and tells the rest of the path and the request line in header fields.
+fn echo(rest: &str, original: OriginalRequest) -> Response<Body> {
+    let line = format!("{} {}", original.method(), original.uri());
+    let status = original.headers().get("x-status").map_or("200", |status| status.to_str().unwrap());
+    let mut response = Response::builder().status(status).header("x-rest", rest).header("x-line", line);
+    if let Some(length) = original.headers().get("x-length") {
+        response = response.header("content-length", length);
+    }
+    response.body(original.into_body()).unwrap()
+}
+
+/// Switches to a protocol that returns all bytes.
+fn upgrade(original: OriginalRequest) -> Response<Body> {
+    tokio::spawn(async {
+        let (mut from, mut to) = tokio::io::split(TokioIo::new(hyper::upgrade::on(original).await.unwrap()));
+        tokio::io::copy(&mut from, &mut to).await
+    });
+    let response = Response::builder().status(StatusCode::SWITCHING_PROTOCOLS);
+    response.header("connection", "upgrade").header("upgrade", "echo").body(Body::empty()).unwrap()
+}
+
+impl Backends for Gateway {
+    async fn proxy(
+        &self,
+        call: Call,
+        request: ProxyRequest,
+        original: OriginalRequest,
+    ) -> Result<ProxyResponse, Failure<ProxyError>> {
+        assert_eq!((call.caller().subject(), call.deadline()), ("ada", None));
+        match request.name.as_str() {
+            "gone" => return Err(v2::problem::NoBackend::new("there is no such backend").into()),
+            "socket" => return Ok(upgrade(original).into()),
+            "slow" => tokio::time::sleep(SLOW).await,
+            _ => {}
+        }
+        Ok(echo(&request.path, original).into())
+    }
+
+    async fn get_health(
+        &self,
+        _: Call,
+        request: GetHealthRequest,
+    ) -> Result<GetHealthResponse, Failure<GetHealthError>> {
+        if request.name == "slow" {
+            tokio::time::sleep(SLOW).await;
+        }
+        Ok(GetHealthResponse::NoContent)
+    }
+
+    async fn original(
+        &self,
+        _: Call,
+        _: operations::OriginalRequest,
+    ) -> Result<OriginalResponse, Failure<OriginalError>> {
+        Ok(OriginalResponse::NoContent)
+    }
+}
+
+impl Authenticator for Gateway {
+    async fn authenticate(
+        &self,
+        credentials: Credentials,
+        _: SecurityRequirement,
+    ) -> Result<Caller, Failure<Unauthenticated>> {
+        let token = credentials.bearer.unwrap();
+        if token.reveal() == "slow" {
+            tokio::time::sleep(SLOW).await;
+        }
+        Ok(Caller::new("user", token.reveal()))
+    }
+}
+
+/// Implements the trait `Files` of an interface, whose handlers return these errors.
+macro_rules! files {
+    ($module:ident, $asset:ty, $file:ty $(, $version:ty)?) => {
+        impl $module::server::Files for Gateway {
+            $(type Implements = $version;)?
+
+            async fn get_asset(
+                &self,
+                _: Call,
+                request: $module::operations::GetAssetRequest,
+                original: OriginalRequest,
+            ) -> Result<$module::operations::GetAssetResponse, $asset> {
+                Ok(echo(&request.path, original).into())
+            }
+
+            async fn get_file(
+                &self,
+                _: Call,
+                request: $module::operations::GetFileRequest,
+                original: OriginalRequest,
+            ) -> Result<$module::operations::GetFileResponse, $file> {
+                Ok(echo(&request.path, original).into())
+            }
+        }
+    };
+}
+files!(v2, Failure<operations::GetAssetError>, Failure<operations::GetFileError>);
+files!(v1, Failure<v1::operations::GetAssetError>, Failure<v1::operations::GetFileError>);
+files!(legacy, legacy::operations::GetAssetError, legacy::operations::GetFileError, legacy::version::V1_0_0);

@@ -1,15 +1,23 @@
 //! Every documented problem of every operation occurs, and has the documented form.
 
+use crate::enablement::{GREETINGS, export_greetings_of};
 use counterpart_hub_tests::{
-    Backend, ENTRIES, ProviderAccess, Reply, Trouble, World, catalogue_entry, eventually, token,
+    Backend, ENTRIES, PROVIDERS, ProviderAccess, Reply, Trouble, World, catalogue_entry, eventually, token,
 };
 use http::{Method, Request};
 use hub_v2::TAXONOMY;
+use hub_v2::counterpart::server::{
+    Caller, Exchange, Failure, HandlerFuture, SecurityRequirement, Unauthenticated, Unimplemented,
+};
+use hub_v2::server::{Authenticator, Credentials, ProvidersHandlers, ProxiesHandlers, Router, ToolsHandlers};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 const TENANT: (&str, &str) = ("acme", "shop");
 const IN_WORKSPACE: [&str; 4] = ["ListEnabledProviders", "EnableProvider", "DisableProvider", "CreatePageToken"];
+const PROXIES: [&str; 2] = ["ProxyProviderUi", "ProxyProviderBackend"];
+const METADATA: [&str; 2] = ["DescribeHubResource", "DescribeMcpResource"];
+const WELL_KNOWN: &str = "/.well-known/oauth-protected-resource";
 
 /// The problems that have occurred.
 #[derive(Default)]
@@ -22,8 +30,13 @@ impl Ledger {
         assert_eq!(body["status"], reply.status, "{operation}: {reply:?}");
         assert_eq!(reply.headers["content-type"], "application/problem+json");
         assert!(body["title"].is_string() && body["detail"].is_string() && body["instance"].is_string(), "{body}");
-        let is_retryable =
-            ["control_plane_unavailable", "provider_not_provisioned", "disable_in_progress", "provider_not_ready"];
+        let is_retryable = [
+            "control_plane_unavailable",
+            "provider_not_provisioned",
+            "disable_in_progress",
+            "provider_not_ready",
+            "provider_overloaded",
+        ];
         assert_eq!(reply.headers.contains_key("retry-after"), is_retryable.contains(&code), "{operation}: {reply:?}");
         self.0.insert((operation, reply.status, code.to_owned()));
     }
@@ -43,6 +56,9 @@ impl Draft {
         let (org, workspace) = TENANT;
         let tenant = format!("/api/orgs/{org}/workspaces/{workspace}/providers");
         let (method, path) = match operation {
+            "ListWorkspaces" => (Method::GET, "/api/workspaces".to_owned()),
+            "DescribeHubResource" => (Method::GET, WELL_KNOWN.to_owned()),
+            "DescribeMcpResource" => (Method::GET, format!("{WELL_KNOWN}{}", crate::mcp::path("default"))),
             "ListProviders" => (Method::GET, "/api/providers".to_owned()),
             "HeartbeatProvider" => (Method::POST, format!("/api/providers/{provider}/heartbeat")),
             "ListEnabledProviders" => (Method::GET, format!("{tenant}/enabled")),
@@ -70,10 +86,21 @@ impl Draft {
     fn body(self, body: impl Into<String>) -> Self {
         Self { body: body.into(), ..self }
     }
-    async fn fails(self, code: &str, world: &World, ledger: &mut Ledger) {
-        let request = Request::builder().method(self.method).uri(self.path);
+    /// Replaces a part of the path.
+    fn at(self, part: &str, other: &str) -> Self {
+        Self { path: self.path.replace(part, other), ..self }
+    }
+    async fn send(&self, world: &World) -> Reply {
+        let request = Request::builder().method(&self.method).uri(&self.path);
         let request = self.headers.iter().fold(request, |request, (name, value)| request.header(*name, value));
-        let reply = world.send(request.body(self.body).unwrap()).await;
+        world.send(request.body(self.body.clone()).unwrap()).await
+    }
+    async fn fails(self, code: &str, world: &World, ledger: &mut Ledger) {
+        ledger.note(self.operation, code, &self.send(world).await);
+    }
+    /// Repeats the request until the hub or the control plane has noticed a change.
+    async fn comes_to_fail(self, code: &str, world: &World, ledger: &mut Ledger) {
+        let reply = eventually(code, async || Some(self.send(world).await).filter(|reply| reply.code() == code)).await;
         ledger.note(self.operation, code, &reply);
     }
 }
@@ -81,42 +108,95 @@ impl Draft {
 #[tokio::test(flavor = "multi_thread")]
 async fn every_problem_of_every_operation() {
     let mut ledger = Ledger::default();
-    unavailable(&mut ledger).await;
-    let mut world = World::start().await;
+    for (operation, reply) in Box::pin(crate::sign_in::problems()).await {
+        ledger.note(operation, &reply.code(), &reply);
+    }
+    let mut world = World::without_hub().await;
+    unavailable(&mut world, &mut ledger).await;
     let backend = Backend::start().await;
     let provider = world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
     world.add_tenant(TENANT, "ada").await;
     callers(&world, &provider, &mut ledger).await;
+    tools(&world, &mut ledger).await;
     bodies(&world, &provider, &mut ledger).await;
     enabling(&world, &backend, &mut ledger).await;
     disabling(&world, &mut ledger).await;
+    conflicts(&world, &backend, &mut ledger).await;
     proxies(&world, &backend, &mut ledger).await;
-    timeout(&mut world, &mut ledger).await;
+    slow_providers(&mut world, &mut ledger).await;
+    nonsense(&world, &provider, &mut ledger).await;
+    defects(&mut world, &mut ledger).await;
     let documented: BTreeSet<_> =
         TAXONOMY.iter().map(|(operation, status, code)| (*operation, *status, (*code).to_owned())).collect();
-    assert_eq!(ledger.0, documented, "problems that occurred, and those that are documented");
+    let differences: Vec<_> = ledger.0.symmetric_difference(&documented).collect();
+    assert!(differences.is_empty(), "these did not occur, or are not documented: {differences:?}");
 }
 
-/// The control plane does not respond, or with nonsense.
-async fn unavailable(ledger: &mut Ledger) {
-    let mut world = World::without_hub().await;
+/// The control plane does not respond when the hub starts. Afterwards, the hub is ready.
+async fn unavailable(world: &mut World, ledger: &mut Ledger) {
     world.relay.cause(Trouble::Outage);
     world.restart().await;
-    for operation in ["ListProviders", "HeartbeatProvider", "ProxyProviderUi", "ProxyProviderBackend"] {
-        Draft::new(operation, "quickstart").fails("internal", &world, ledger).await;
+    let others = ["ListWorkspaces", "ListProviders", "HeartbeatProvider", "CallMcp"];
+    for operation in IN_WORKSPACE.into_iter().chain(PROXIES).chain(others) {
+        Draft::new(operation, "quickstart").fails("control_plane_unavailable", world, ledger).await;
     }
-    for operation in IN_WORKSPACE.into_iter().chain(["CallMcp"]) {
-        Draft::new(operation, "quickstart").fails("control_plane_unavailable", &world, ledger).await;
-    }
+    world.relay.cause(Trouble::None);
+    world.restart().await;
+    world.wait_until_ready().await;
+}
+
+/// The responses of the control plane have no meaning.
+async fn nonsense(world: &World, provider: &ProviderAccess, ledger: &mut Ledger) {
     world.relay.cause(Trouble::Garbage);
-    for operation in IN_WORKSPACE.into_iter().chain(["CallMcp"]) {
-        Draft::new(operation, "quickstart").fails("internal", &world, ledger).await;
+    for operation in IN_WORKSPACE.into_iter().chain(["ListWorkspaces", "ProxyProviderBackend", "CallMcp"]) {
+        Draft::new(operation, "headless").fails("internal", world, ledger).await;
+    }
+    let heartbeat = Draft::new("HeartbeatProvider", "quickstart").body(r#"{"version":"next"}"#);
+    heartbeat.with("authorization", &format!("Bearer {}", provider.token)).fails("internal", world, ledger).await;
+    world.relay.cause(Trouble::None);
+}
+
+/// Handlers that match no operation of their router.
+struct Defect;
+
+macro_rules! defective {
+    ($($handlers:ident),*) => {
+        $(impl $handlers for Defect {
+            fn dispatch<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
+                exchange.unknown()
+            }
+        })*
+    };
+}
+defective!(ProvidersHandlers, ProxiesHandlers, ToolsHandlers);
+
+impl Authenticator for Defect {
+    async fn authenticate(&self, _: Credentials, _: SecurityRequirement) -> Result<Caller, Failure<Unauthenticated>> {
+        Ok(Caller::new("user", "ada"))
+    }
+}
+
+/// These operations answer from memory, so only a defect of the hub makes them fail. This replaces the hub with its router.
+async fn defects(world: &mut World, ledger: &mut Ledger) {
+    let router = Router {
+        sign_in: Unimplemented,
+        workspaces: Unimplemented,
+        enablement: Unimplemented,
+        providers: Defect,
+        proxies: Defect,
+        tools: Defect,
+        authenticator: Defect,
+    };
+    world.url = Backend::serve(axum::Router::new().fallback_service(router.into_service())).await.url;
+    for operation in METADATA.into_iter().chain(["ListProviders", "ProxyProviderUi"]) {
+        Draft::new(operation, "quickstart").fails("internal", world, ledger).await;
     }
 }
 
 async fn callers(world: &World, provider: &ProviderAccess, ledger: &mut Ledger) {
     let draft = |operation| Draft::new(operation, "quickstart");
     for operation in [
+        "ListWorkspaces",
         "ListProviders",
         "HeartbeatProvider",
         "ListEnabledProviders",
@@ -134,20 +214,34 @@ async fn callers(world: &World, provider: &ProviderAccess, ledger: &mut Ledger) 
     draft("HeartbeatProvider").with("authorization", &foreign).fails("not_this_provider", world, ledger).await;
     assert_eq!(world.heartbeat("quickstart", &provider.token, "{}").await.status, 200);
     for operation in IN_WORKSPACE {
-        draft(operation).with("x-kedge-org", "").fails("tenant_header_missing", world, ledger).await;
-        draft(operation).with("x-kedge-workspace", "").fails("tenant_header_missing", world, ledger).await;
         draft(operation).with("x-kedge-org", "else").fails("tenant_mismatch", world, ledger).await;
         let bob = format!("Bearer {}", token("bob"));
         draft(operation).with("authorization", &bob).fails("not_a_member", world, ledger).await;
     }
-    let bob = format!("Bearer {}", token("bob"));
-    draft("CallMcp").with("authorization", &bob).fails("not_a_member", world, ledger).await;
-    Draft { path: crate::mcp::path("deleted"), ..draft("CallMcp") }.fails("mcp_server_not_found", world, ledger).await;
+    let invalid = draft("ListWorkspaces").at("workspaces", "workspaces?organization=root:kedge");
+    invalid.fails("not_a_member", world, ledger).await;
+    for operation in ["CreatePageToken", "ProxyProviderBackend"] {
+        draft(operation).fails("provider_not_enabled", world, ledger).await;
+    }
     for org in ["else", "root:kedge", "Acme"] {
         draft("ProxyProviderBackend").with("x-kedge-org", org).fails("not_a_member", world, ledger).await;
     }
     let anonymous = draft("ProxyProviderBackend").with("authorization", "");
     anonymous.fails("not_a_member", world, ledger).await;
+}
+
+async fn tools(world: &World, ledger: &mut Ledger) {
+    let draft = |operation| Draft::new(operation, "");
+    let bob = format!("Bearer {}", token("bob"));
+    draft("CallMcp").with("authorization", &bob).fails("not_a_member", world, ledger).await;
+    draft("CallMcp").with("origin", "https://other.example").fails("origin_not_allowed", world, ledger).await;
+    for operation in ["CallMcp", "DescribeMcpResource"] {
+        draft(operation).at("/default/", "/deleted/").fails("mcp_server_not_found", world, ledger).await;
+        draft(operation).at(":tenants:", ":providers:").fails("not_a_member", world, ledger).await;
+    }
+    for operation in METADATA {
+        draft(operation).fails("sign_in_not_configured", world, ledger).await;
+    }
 }
 
 async fn bodies(world: &World, provider: &ProviderAccess, ledger: &mut Ledger) {
@@ -172,7 +266,7 @@ async fn enabling(world: &World, backend: &Backend, ledger: &mut Ledger) {
     let draft = |provider: &str| Draft::new("EnableProvider", provider);
     let claim = json!({ "acceptedClaims": [{ "resource": "secrets" }] }).to_string();
     draft("quickstart").body(claim).fails("claim_not_declared", world, ledger).await;
-    let bare = json!({ "displayName": "bare", "ui": { "url": backend.url } });
+    let bare = json!({ "displayName": "bare", "ui": { "url": backend.url, "indexPath": "/never" } });
     world.add_provider("bare", bare).await;
     draft("bare").fails("provider_has_no_export", world, ledger).await;
     let mut spec = catalogue_entry("dependent", &backend.url);
@@ -201,8 +295,7 @@ async fn enabling(world: &World, backend: &Backend, ledger: &mut Ledger) {
 
 async fn disabling(world: &World, ledger: &mut Ledger) {
     for provider in ["quickstart", "dependent"] {
-        let enabled = world.tenant("ada", TENANT, &format!("{provider}/enable"), Some(json!({}))).await;
-        assert_eq!(enabled.status, 200, "{enabled:?}");
+        world.enable(TENANT, provider).await;
     }
     Draft::new("DisableProvider", "quickstart").fails("required_by_others", world, ledger).await;
     let cluster = world.add_tenant(TENANT, "ada").await;
@@ -212,41 +305,83 @@ async fn disabling(world: &World, ledger: &mut Ledger) {
         "metadata": { "name": "morning", "finalizers": ["example.com/keep"] },
     });
     let greetings = format!("/clusters/{cluster}/apis/dependent.example.com/v1/greetings");
+    eventually("the kind is served", async || world.admin.get(&greetings).await).await;
     world.admin.create(&greetings, &greeting).await;
     assert_eq!(world.tenant("ada", TENANT, "dependent/disable", None).await.status, 202);
     Draft::new("EnableProvider", "dependent").fails("disable_in_progress", world, ledger).await;
     world.admin.patch(&format!("{greetings}/morning"), &json!({ "metadata": { "finalizers": null } })).await;
 }
 
+async fn conflicts(world: &World, backend: &Backend, ledger: &mut Ledger) {
+    let twin = world.add_provider("twin", catalogue_entry("twin", &backend.url)).await;
+    world.add_tenant(("acme", "bank"), "ada").await;
+    world.enable(("acme", "bank"), "twin").await;
+    export_greetings_of(&twin, GREETINGS).await;
+    eventually("the control plane has read the export", async || {
+        let greetings = "/clusters/root:kedge:tenants:acme:bank/apis/quickstart.example.com/v1/greetings";
+        world.admin.get(greetings).await
+    })
+    .await;
+    Draft::new("EnableProvider", "twin").comes_to_fail("naming_conflict", world, ledger).await;
+
+    world.admin.delete(&format!("{PROVIDERS}/twin")).await;
+    // This claim keeps the request from succeeding before the hub has seen the deletion.
+    let claim = json!({ "acceptedClaims": [{ "resource": "secrets" }] }).to_string();
+    eventually("the binding is gone", async || world.tenant("ada", TENANT, "twin/disable", None).await.status == 204)
+        .await;
+    Draft::new("EnableProvider", "twin").body(claim).comes_to_fail("provider_being_deleted", world, ledger).await;
+    let kept = world.tenant("ada", ("acme", "bank"), "twin/enable", Some(json!({}))).await;
+    assert_eq!(kept.status, 200, "a workspace that has the provider keeps it: {kept:?}");
+}
+
+/// The address of a server that closes each connection at once.
+async fn closing_server() -> String {
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    tokio::spawn(async move { while listener.accept().await.is_ok() {} });
+    url
+}
+
 async fn proxies(world: &World, backend: &Backend, ledger: &mut Ledger) {
-    for operation in ["ProxyProviderUi", "ProxyProviderBackend"] {
+    for operation in PROXIES {
         Draft::new(operation, "unknown").fails("provider_not_found", world, ledger).await;
     }
     Draft::new("ProxyProviderBackend", "bare").fails("provider_has_no_backend", world, ledger).await;
     let headless = json!({ "displayName": "headless", "backend": { "url": backend.url } });
     world.add_provider("headless", headless).await;
     Draft::new("ProxyProviderUi", "headless").fails("provider_has_no_ui", world, ledger).await;
-    let gone = world.add_provider("gone", catalogue_entry("gone", "http://127.0.0.1:1")).await;
-    for operation in ["ProxyProviderUi", "ProxyProviderBackend"] {
+    let url = closing_server().await;
+    let gone = world
+        .add_provider("gone", json!({ "displayName": "gone", "ui": { "url": url }, "backend": { "url": url } }))
+        .await;
+    for operation in PROXIES {
         Draft::new(operation, "gone").fails("provider_unreachable", world, ledger).await;
     }
-    let elsewhere = json!({ "spec": { "ui": { "url": "http://169.254.169.254" } } });
+    // The hub of the tests only allows the host `127.0.0.1`.
+    let elsewhere = json!({ "spec": { "ui": { "url": url.replace("127.0.0.1", "localhost") } } });
     gone.account.patch(&format!("{ENTRIES}/gone"), &elsewhere).await;
     eventually("the address is refused", async || {
         (world.listed("gone").await["ready"] == Value::Bool(false)).then_some(())
     })
     .await;
-    for operation in ["ProxyProviderUi", "ProxyProviderBackend"] {
+    for operation in PROXIES {
         Draft::new(operation, "gone").fails("provider_not_ready", world, ledger).await;
     }
 }
 
-async fn timeout(world: &mut World, ledger: &mut Ledger) {
+/// Each provider has room for one request. Of two, one waits in vain and the other is refused.
+async fn slow_providers(world: &mut World, ledger: &mut Ledger) {
     world.request_timeout = std::time::Duration::from_secs(10);
+    world.options.provider_requests = 1;
     world.restart().await;
     world.wait_until_ready().await;
-    // This provider has sent no heartbeat that could expire. Without a caller to look up in the control plane, the hub
+    // These providers have sent no heartbeat that could expire. Without a caller to look up in the control plane, the hub
     // begins to wait at once, so the provider's timeout comes before the deadline of the request.
-    let never = world.get("/services/providers/headless/never", None).await;
-    ledger.note("ProxyProviderBackend", "provider_timed_out", &never);
+    let twice = async |path: &str| <[Reply; 2]>::from(tokio::join!(world.get(path, None), world.get(path, None)));
+    let (pages, backends) = tokio::join!(twice("/ui/providers/bare/"), twice("/services/providers/headless/never"));
+    for (operation, mut replies) in PROXIES.into_iter().zip([pages, backends]) {
+        replies.sort_by_key(|reply| reply.status);
+        ledger.note(operation, "provider_overloaded", &replies[0]);
+        ledger.note(operation, "provider_timed_out", &replies[1]);
+    }
 }

@@ -144,6 +144,7 @@ impl Clients {
             // The error itself can contain the output of a credential plugin.
             let fault = match error {
                 kube::Error::Auth(_) => "has a user whose credentials cannot be loaded",
+                kube::Error::InferKubeconfig(_) => "has an invalid certificate or key, or only one of them",
                 kube::Error::RustlsTls(_) => "has no usable certificate authority, or an invalid certificate or key",
                 _ => "has a `server` or `proxy-url` that is not supported",
             };

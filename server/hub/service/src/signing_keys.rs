@@ -29,8 +29,8 @@ const BACKEND_KEY_LIFETIME: Duration = Duration::from_secs(2);
 pub(crate) struct SigningKeys {
     plane: ControlPlane,
     pages: Recent<(), SigningKey>,
-    /// By the logical cluster of their provider.
-    backends: Recent<String, SigningKey>,
+    /// By the logical cluster of their provider, which may have no token.
+    backends: Recent<String, Option<SigningKey>>,
 }
 
 /// The Secret with the token of a provider is missing or still empty.
@@ -50,23 +50,14 @@ impl SigningKeys {
     }
 
     pub(crate) async fn for_pages(&self) -> Result<SigningKey, kube::Error> {
-        if let Some(key) = self.pages.get(&()) {
-            return Ok(key);
-        }
-        let key = Box::pin(self.read_page_key()).await?;
-        self.pages.insert((), key.clone());
-        Ok(key)
+        self.pages.get_or_load((), Box::pin(self.read_page_key())).await
     }
 
     /// See [`is_token_missing`] for an error that the control plane is not to blame for.
     pub(crate) async fn for_backend(&self, cluster: &str) -> Result<SigningKey, kube::Error> {
-        let cluster = cluster.to_owned();
-        if let Some(key) = self.backends.get(&cluster) {
-            return Ok(key);
-        }
-        let key = Box::pin(self.read_backend_key(&cluster)).await?;
-        self.backends.insert(cluster, key.clone());
-        Ok(key)
+        let read = Box::pin(self.read_backend_key(cluster));
+        let key = self.backends.get_or_confirm(cluster.to_owned(), Option::is_some, read).await?;
+        key.ok_or_else(|| kube::Error::Service(TokenMissing.into()))
     }
 
     async fn read_page_key(&self) -> Result<SigningKey, kube::Error> {
@@ -77,9 +68,8 @@ impl SigningKeys {
         key_in(secret).ok_or_else(|| kube::Error::Service(format!("the Secret `{PAGE_SECRET}` is empty").into()))
     }
 
-    async fn read_backend_key(&self, cluster: &str) -> Result<SigningKey, kube::Error> {
-        let secret = self.plane.namespaced(cluster).get_opt(TOKEN_SECRET).await?;
-        secret.and_then(key_in).ok_or_else(|| kube::Error::Service(TokenMissing.into()))
+    async fn read_backend_key(&self, cluster: &str) -> Result<Option<SigningKey>, kube::Error> {
+        Ok(self.plane.namespaced(cluster).get_opt(TOKEN_SECRET).await?.and_then(key_in))
     }
 }
 

@@ -77,7 +77,8 @@ async fn kills_leave_no_orphans() {
     let mut hub = spawn(&mut world);
     world.wait_until_ready().await;
     let (other_secrets, mut wanted) = (world.admin.names(SECRETS).await, Vec::new());
-    for round in 0..10 {
+    // Each round creates four workspaces, which takes kcp some seconds.
+    for round in 0..if world.is_on_kcp() { 4 } else { 10 } {
         drop(hub);
         for number in 0..4 {
             wanted.push(format!("p{round}-{number}"));

@@ -35,10 +35,12 @@ pub(crate) struct Kind {
 
 impl Kind {
     /// Reads an item of the `versions` in a definition. The error is a [`cause`].
-    pub(crate) fn parse(spec: &Value, version: &Value) -> Result<Self, Value> {
+    pub(crate) fn parse(spec: &Value, index: usize) -> Result<Self, Value> {
+        let version = &spec["versions"][index];
         let schema = version_schema(version);
         if schema["type"] != "object" {
-            return Err(cause("Required", "spec.versions", "each schema must describe an object"));
+            let field = format!("spec.versions[{index}].schema.openAPIV3Schema");
+            return Err(cause("Required", &field, "must describe an object"));
         }
         let (group, name) = (spec["group"].text(), spec["names"]["kind"].text());
         let mut names = json!({"singular": name.to_lowercase(), "listKind": format!("{name}List")});

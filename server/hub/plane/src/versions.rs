@@ -20,8 +20,7 @@ pub(crate) struct Versions {
 impl Versions {
     /// Reads the `spec` of a `CustomResourceDefinition` or an `APIResourceSchema`. The error is a [`cause`].
     pub(crate) fn parse(spec: &Value) -> Result<Self, Value> {
-        let versions = spec["versions"].items();
-        let all = versions.iter().map(|version| Kind::parse(spec, version).map(Arc::new));
+        let all = (0..spec["versions"].items().len()).map(|index| Kind::parse(spec, index).map(Arc::new));
         let all: Vec<_> = all.collect::<Result<_, _>>()?;
         let name = storage_version(spec).text();
         let storage = all.iter().find(|kind| kind.version == name).cloned();

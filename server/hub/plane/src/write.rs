@@ -46,7 +46,7 @@ impl State {
             check_body(kind, &request).map(|()| request.body.clone())?
         };
         check_shape(&new)?;
-        check_preconditions(&request.address, &new["metadata"], &old)?;
+        check_target(kind, &request, &new["metadata"], &old)?;
         if is_apply {
             check_declared(kind, &new)?;
             new = owners.apply(&old, &request)?;
@@ -146,6 +146,20 @@ fn check_declared(kind: &Kind, applied: &Value) -> Result<(), Failure> {
     let unknown = kind.schema.prune(&mut applied.clone());
     let message = format!("failed to create typed patch object: field not declared in schema: {}", unknown.join(", "));
     if unknown.is_empty() { Ok(()) } else { Err(Failure::new(500, "", &message)) }
+}
+
+/// In an update the uid is a precondition, but in a patch it is a field that cannot change.
+fn check_target(
+    kind: &Kind,
+    Request { address, verb, .. }: &Request,
+    metadata: &Value,
+    old: &Value,
+) -> Result<(), Failure> {
+    check_preconditions(address, &json!({"resourceVersion": metadata["resourceVersion"]}), old)?;
+    check_preconditions(address, metadata, old).map_err(|conflict| match *verb {
+        "patch" => address.invalid(kind.name(), &[cause("Invalid", "metadata.uid", "field is immutable")]),
+        _ => conflict,
+    })
 }
 
 fn check_preconditions(address: &Address, expected: &Value, old: &Value) -> Result<(), Failure> {

@@ -2,7 +2,7 @@
 
 use super::Change;
 use super::definitions::schema_suffix;
-use crate::controllers::{exported_table, resource_id_of};
+use crate::controllers::resource_id_of;
 use crate::failure::{Failure, cause};
 use crate::json::ValueExt as _;
 use crate::roles::Action;
@@ -38,10 +38,6 @@ impl State {
     pub(super) fn admit_binding(&self, change: Change<'_>, new: &mut Value) -> Result<(), Failure> {
         for (index, claim) in new["spec"]["permissionClaims"].items().iter().enumerate() {
             let (selector, field) = (&claim["selector"], format!("spec.permissionClaims[{index}].selector"));
-            let mut former = change.old["spec"]["permissionClaims"].items().iter();
-            if former.any(|old| exported_table(old) == exported_table(claim) && old["selector"] != *selector) {
-                return Err(change.invalid(&[cause("Invalid", &field, "Permission claim selector is immutable")]));
-            }
             if (selector["matchAll"] == true) == selector["matchLabels"].members().next().is_some() {
                 return Err(change.forbidden(&format!("{field}: exactly one of matchAll and matchLabels must be set")));
             }

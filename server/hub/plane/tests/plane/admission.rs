@@ -86,7 +86,6 @@ async fn exports_slices_and_bindings() {
         (403, "matchAll", selector(json!({"matchLabels": null}))),
     ];
     check(&admin, &tenant, &binding, &cases).await;
-    admin.patch(422, &path(&tenant, &binding), selector(json!({"matchAll": true, "matchLabels": null}))).await;
 
     let definition = json!({"spec": widgets(Some("openAPIV3Schema"))});
     admin.post(403, &tenant, object("CustomResourceDefinition", "widgets.example.com", definition)).await;
@@ -187,5 +186,6 @@ async fn keywords_of_schemas_and_unknown_fields() {
     let apply = format!("{}?fieldManager=test&fieldValidation=Ignore", path("root", &unknown));
     admin.patch(500, &apply, unknown.clone()).await;
     admin.patch(409, &apply, with(&widget, &json!({"metadata": {"name": "two", "uid": "gone"}}))).await;
+    admin.patch(422, &path("root", &widget), json!({"metadata": {"uid": "other"}})).await;
     assert_eq!(admin.check(201, &post("Warn"), unknown).await["spec"], widget["spec"]);
 }

@@ -17,7 +17,7 @@ fn grant(role: &str, kind: &str, name: &str) -> Value {
 
 async fn review(client: &Client, code: u16, cluster: &str, spec: &Value) -> Value {
     let review = json!({"apiVersion": "authorization.k8s.io/v1", "kind": "SubjectAccessReview", "spec": spec});
-    client.post(code, cluster, review).await["status"]["allowed"].take()
+    client.post(code, cluster, review).await["status"]["allowed"].clone()
 }
 
 #[tokio::test]

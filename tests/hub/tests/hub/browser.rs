@@ -6,7 +6,7 @@ use counterpart_test_support::components::component;
 use serde_json::{Value, json};
 use std::os::unix::fs::MetadataExt;
 use std::os::unix::process::CommandExt;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use tempfile::TempDir;
 
@@ -33,11 +33,19 @@ impl Browser {
             Some(format!("http://127.0.0.1:{}", log.split_once("successfully on port ")?.1.split_once('.')?.0))
         })
         .await;
-        let mut args = vec!["--headless", "--disable-gpu", "--disable-dev-shm-usage", "--window-size=1100,800"];
-        args.extend(["--disable-background-networking", "--disable-component-update", "--disable-quic"]);
+        let mut args = vec!["--headless", "--disable-gpu", "--disable-dev-shm-usage", "--window-size=1280,940"];
+        args.extend([
+            "--disable-background-networking",
+            "--disable-component-update",
+            "--disable-quic",
+            "--disable-lcd-text",
+        ]);
+        args.extend(["--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"]);
         let is_root = browser.folder.path().metadata().unwrap().uid() == 0;
         args.extend(is_root.then_some("--no-sandbox"));
-        let options = json!({ "goog:chromeOptions": { "binary": chromium, "args": args } });
+        // The issuer of the tests has a private authority.
+        let options =
+            json!({ "acceptInsecureCerts": true, "goog:chromeOptions": { "binary": chromium, "args": args } });
         let session = browser.post("session", json!({ "capabilities": { "alwaysMatch": options } })).await.unwrap();
         browser.url += &format!("/session/{}", session["sessionId"].as_str().unwrap());
         Some(browser)
@@ -47,8 +55,21 @@ impl Browser {
         self.post("url", json!({ "url": url })).await.unwrap();
     }
 
+    pub(crate) async fn reload(&self) {
+        self.post("refresh", json!({})).await.unwrap();
+    }
+
+    /// Sets the size of the viewport, which is smaller than the window.
+    pub(crate) async fn resize(&self, width: u32, height: u32) {
+        let metrics = json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });
+        let command = json!({ "cmd": "Emulation.setDeviceMetricsOverride", "params": metrics });
+        self.post("goog/cdp/execute", command).await.unwrap();
+        self.holds(&format!("innerWidth == {width} && innerHeight == {height}")).await;
+    }
+
     pub(crate) async fn click(&self, selector: &str) {
-        self.on_element(selector, "click", json!({})).await;
+        // The driver reports success for a click on a disabled button.
+        self.on_element(&format!("{selector}:not(:disabled)"), "click", json!({})).await;
     }
 
     pub(crate) async fn type_into(&self, selector: &str, text: &str) {
@@ -59,14 +80,16 @@ impl Browser {
     pub(crate) async fn sees(&self, selector: &str, text: &str) {
         let script =
             format!("[...document.querySelectorAll({selector:?})].find(node => node.checkVisibility()).innerText");
-        eventually(&format!("`{selector}` shows {text:?}"), async || {
-            self.evaluate(&script).await.ok()?.as_str()?.contains(text).then_some(())
-        })
-        .await;
+        self.holds(&format!("{script}.includes({text:?})")).await;
     }
 
-    pub(crate) async fn evaluate(&self, expression: &str) -> Result<Value, Value> {
-        self.post("execute/sync", json!({ "script": format!("return {expression}"), "args": [] })).await
+    /// Waits until an expression is true.
+    pub(crate) async fn holds(&self, condition: &str) {
+        eventually(condition, async || self.evaluate(condition).await == Ok(json!(true))).await;
+    }
+
+    pub(crate) async fn value(&self, expression: &str) -> Value {
+        self.evaluate(expression).await.unwrap()
     }
 
     /// Selects a frame by its index for further commands, or the page itself.
@@ -75,12 +98,17 @@ impl Browser {
     }
 
     /// Writes `target/tmp/portal-NAME.png`, for people who change the portal.
-    pub(crate) async fn screenshot(&self, name: &str) {
+    pub(crate) async fn screenshot(&self, name: &str) -> PathBuf {
+        let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("portal-{name}.png"));
         let response = self.http.get(format!("{}/screenshot", self.url)).send().await.unwrap();
         if let Some(image) = response.json::<Value>().await.unwrap()["value"].as_str() {
-            let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("portal-{name}.png"));
-            std::fs::write(path, BASE64_STANDARD.decode(image).unwrap()).unwrap();
+            std::fs::write(&path, BASE64_STANDARD.decode(image).unwrap()).unwrap();
         }
+        path
+    }
+
+    async fn evaluate(&self, expression: &str) -> Result<Value, Value> {
+        self.post("execute/sync", json!({ "script": format!("return {expression}"), "args": [] })).await
     }
 
     async fn on_element(&self, selector: &str, command: &str, body: Value) {

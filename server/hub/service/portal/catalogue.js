@@ -1,0 +1,149 @@
+// The cards of the providers, with the actions that the user may take.
+
+import { askForClaims, askToDisable, claimName } from "/portal/dialogs.js";
+import { attempt, byId, element, showError, update } from "/portal/dom.js";
+import { providersPath, request, session } from "/portal/session.js";
+
+const STATES = {
+  enabled: { text: "Enabled", tone: "good" },
+  enabling: { text: "Enabling…", tone: "new" },
+  disabling: { text: "Disabling…", tone: "warn" },
+  broken: { text: "Broken", tone: "bad" },
+};
+const COLOURS = 6;
+
+// `{ providers, mayEnable, mayDisable }`, or `null` while it is being loaded.
+let catalogue = null;
+// Providers for which a request is running.
+const busy = new Set();
+const brokenIcons = new Set();
+
+// `change`: the user has changed the workspace's providers.
+export const catalogueEvents = new EventTarget();
+
+// Each provider gets its `binding` in the workspace, and `isUsable`.
+export async function loadCatalogue() {
+  const { items, usable, mayEnable, mayDisable } = await request("GET", providersPath(session, "enabled"));
+  // Read second, so that it has every claim that a binding reports as undecided.
+  const all = await request("GET", "/api/providers");
+  const bindings = new Map(items.map((binding) => [binding.provider, binding]));
+  // A provider that has been deleted needs a card too, so that the tenant can disable it.
+  const deleted = [...bindings.keys()].filter((name) => !all.items.some((provider) => provider.name === name))
+    .map((name) => ({ name, displayName: name, notReadyReason: "deleted", dependencies: [], permissionClaims: [] }));
+  const providers = [...all.items, ...deleted]
+    .sort((one, other) => !one.category - !other.category
+      || categoryOf(one).localeCompare(categoryOf(other)) || one.displayName.localeCompare(other.displayName))
+    .map((provider) => ({ ...provider, binding: bindings.get(provider.name), isUsable: usable.includes(provider.name) }));
+  return { providers, mayEnable, mayDisable };
+}
+
+export function showCatalogue(next) {
+  catalogue = next;
+  render();
+}
+
+const categoryOf = (provider) => provider.category || "Other";
+const categories = () => [...new Set(catalogue?.providers.map(categoryOf))];
+const find = (name) => catalogue?.providers.find((provider) => provider.name === name);
+const displayNames = (names) => names.map((name) => find(name)?.displayName ?? name).join(", ");
+
+// All categories share one grid. With a row for each, small categories would leave most of the page empty.
+function render() {
+  update(byId("category"), [new Option("All categories", ""), ...categories().map((name) => new Option(name))]);
+  const [category, search] = [byId("category").value, byId("search").value.trim().toLowerCase()];
+  const matches = (provider) => (!category || categoryOf(provider) === category)
+    && [provider.name, provider.displayName, provider.description, provider.vendor].join(" ").toLowerCase().includes(search);
+  const shown = catalogue?.providers.filter(matches) ?? [];
+  update(byId("providers"), shown.map(card));
+  const text = summary(shown);
+  if (byId("summary").textContent !== text) byId("summary").textContent = text;
+}
+
+function summary(shown) {
+  if (!catalogue) return "";
+  if (!catalogue.providers.length) return "There are no providers yet.";
+  if (!shown.length) return "No provider matches.";
+  const count = `${shown.filter(({ binding }) => binding?.state === "enabled").length} of ${shown.length} enabled.`;
+  return catalogue.mayEnable ? count : `${count} You may not enable providers here.`;
+}
+
+function card(provider) {
+  const { name, displayName, binding, ready, dependencies } = provider;
+  const undecided = binding?.undecidedClaims.map(claimName) ?? [];
+  const rejected = binding?.rejectedClaims.map(claimName).filter((claim) => !undecided.includes(claim)) ?? [];
+  const note = (className, text) => text && element("p", { className: `note ${className}` }, text);
+  const state = binding && STATES[binding.state];
+  return element("article", { id: `provider-${name}`, tabIndex: -1, ariaLabel: displayName },
+    element("div", { className: "heading" },
+      icon(provider),
+      element("div", {},
+        element("h2", {}, displayName),
+        element("small", {}, [provider.category, provider.vendor, provider.version].filter(Boolean).join(" · ")))),
+    provider.description && element("p", {}, provider.description),
+    note("", dependencies.length && `Requires ${displayNames(dependencies)}`),
+    note("", rejected.length && `No access to ${rejected.join(", ")}`),
+    note("", binding?.state === "enabled" && !provider.isUsable && "You may not use this provider."),
+    note("warn", undecided.length ? `A decision is needed: it asks for new access to ${undecided.join(", ")}` : binding?.message),
+    note("bad", !ready && `Not ready: ${provider.notReadyReason}`),
+    element("footer", {},
+      state ? element("span", { className: `badge ${state.tone}` }, state.text) : ready && element("small", {}, "Ready"),
+      ...buttons(provider)));
+}
+
+// The initial takes the place of an icon that is missing or does not load.
+function icon(provider) {
+  const className = `icon colour-${categories().indexOf(categoryOf(provider)) % COLOURS}`;
+  const src = provider.iconURL;
+  const onerror = () => {
+    brokenIcons.add(src);
+    render();
+  };
+  const image = src && !brokenIcons.has(src) && element("img", { src, alt: "", onerror });
+  return element("span", { className, ariaHidden: "true" }, [...provider.displayName][0]?.toUpperCase(), image);
+}
+
+function buttons({ name, apiExport, binding, permissionClaims }) {
+  const { mayEnable, mayDisable } = catalogue;
+  const button = (text, className, action) =>
+    element("button", { className, disabled: busy.has(name), onclick: () => action(find(name)) }, text);
+  const needsDecision = binding?.undecidedClaims.length > 0;
+  return [
+    mayEnable && !binding && apiExport && button("Enable", "enable primary", enable),
+    mayEnable && binding?.state === "enabled" && permissionClaims.length
+      && button("Permissions", needsDecision ? "permissions primary" : "permissions", enable),
+    mayDisable && binding && binding.state !== "disabling" && button("Disable", "disable", disable),
+  ];
+}
+
+async function enable(provider) {
+  const path = providersPath(session, `${provider.name}/enable`);
+  const acceptedClaims = await askForClaims(provider);
+  if (!acceptedClaims) return;
+  // The hub grants the verbs that the provider declares now, which must be those that the user has seen.
+  if (JSON.stringify(find(provider.name)?.permissionClaims) !== JSON.stringify(provider.permissionClaims)) {
+    return showError(`${provider.displayName} has just changed what it asks for. Please decide again.`, "change");
+  }
+  await change(provider, path, { acceptedClaims });
+}
+
+async function disable(provider) {
+  const path = providersPath(session, `${provider.name}/disable`);
+  if (await askToDisable(provider, session)) await change(provider, path);
+}
+
+async function change({ name, displayName }, path, body) {
+  busy.add(name);
+  render();
+  await attempt("change", () => request("POST", path, body).catch((error) => {
+    const { missing, dependents } = error.problem ?? {};
+    if (missing) throw new Error(`${displayName} requires ${displayNames(missing)}. Enable that first.`);
+    if (dependents) throw new Error(`${displayName} is required by ${displayNames(dependents)}. Disable that first.`);
+    throw error;
+  }));
+  busy.delete(name);
+  render();
+  catalogueEvents.dispatchEvent(new Event("change"));
+}
+
+byId("search").oninput = render;
+byId("category").onchange = render;

@@ -1,0 +1,76 @@
+// The questions before a provider is enabled or disabled.
+
+import { element } from "/portal/dom.js";
+
+const READ_VERBS = ["get", "list", "watch"];
+
+export const claimName = ({ group, resource }) => (group ? `${resource}.${group}` : resource);
+
+// Returns the accepted claims, or `null` if the user cancels.
+export async function askForClaims({ displayName, permissionClaims: claims, binding }) {
+  const rows = claims.map((claim) => claimRow(claim, binding));
+  const details = [
+    element("p", {}, "The provider can read and change the objects of its own API in this workspace."),
+    claims.length && element("fieldset", {},
+      element("legend", {}, "It also asks for these permissions, and may not work completely without them. Tick those that you grant."),
+      ...rows),
+  ];
+  const [question, textContent] = binding ? [`Permissions of ${displayName}`, "Save"] : [`Enable ${displayName}?`, "Enable"];
+  if (!await confirmed(question, details, { textContent, className: "primary" })) return null;
+  return claims.filter((_, index) => rows[index].control.checked).map(({ group, resource }) => ({ group, resource }));
+}
+
+// Only what the workspace has accepted starts ticked. A widened claim is in all three lists, accepted with its old verbs.
+function claimRow(claim, binding) {
+  const [accepted, rejected, undecided] = [binding?.acceptedClaims, binding?.rejectedClaims, binding?.undecidedClaims]
+    .map((list) => list?.find((own) => claimName(own) === claimName(claim)));
+  const badge = (text, tone) => element("span", { className: `badge ${tone}` }, text);
+  return element("label", { className: "claim" },
+    element("input", { type: "checkbox", value: claimName(claim), checked: Boolean(accepted) && !rejected }),
+    element("span", {},
+      element("b", {}, claimName(claim)), `: ${claim.verbs.join(", ")} `,
+      undecided && badge("New", "new"),
+      ...risks(claim).map((risk) => badge(risk, "warn")),
+      accepted && rejected && element("small", {}, `Granted so far: ${accepted.verbs.join(", ")}. Without a tick, this ends too.`)));
+}
+
+function risks({ group, resource, verbs }) {
+  return [
+    verbs.some((verb) => !READ_VERBS.includes(verb)) && "Write access",
+    !group && ["secrets", "serviceaccounts"].includes(resource) && "Credentials",
+    group === "rbac.authorization.k8s.io" && "Access rights",
+  ].filter(Boolean);
+}
+
+export function askToDisable({ displayName }, { org, workspace }) {
+  const warning = element("p", { className: "bad" },
+    `All objects of this provider in ${org} / ${workspace} will be deleted. Enabling it again does not restore them.`);
+  return confirmed(`Disable ${displayName}?`, [warning], { textContent: "Disable and delete", className: "danger" });
+}
+
+export function dismissDialogs() {
+  for (const dialog of document.querySelectorAll("dialog")) {
+    dialog.close();
+    dialog.remove();
+  }
+}
+
+// Each question has a dialog of its own. The event `close` is queued, and would otherwise end the next question.
+function confirmed(question, details, button) {
+  dismissDialogs();
+  const dialog = element("dialog", { ariaLabel: question },
+    element("form", { method: "dialog" },
+      element("h2", {}, question),
+      ...details,
+      element("footer", {},
+        element("button", { id: "cancel", value: "", autofocus: true }, "Cancel"),
+        element("button", { id: "confirm", value: "yes", ...button }))));
+  document.body.append(dialog);
+  dialog.showModal();
+  return new Promise((resolve) => {
+    dialog.onclose = () => {
+      dialog.remove();
+      resolve(dialog.returnValue === "yes");
+    };
+  });
+}

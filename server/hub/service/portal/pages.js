@@ -1,0 +1,64 @@
+// The pages of providers: their links, and the frame that shows one.
+
+import { attempt, byId, element, update } from "/portal/dom.js";
+import { providersPath, request, session } from "/portal/session.js";
+
+const RETRY_MS = 5000;
+
+// The page that the address names, or `null`.
+export function selectedPage() {
+  const [, name, route] = location.hash.match(/^#\/providers\/([a-z0-9-]+)\/(.*)$/) ?? [];
+  if (!name) return null;
+  // With `..` in any spelling, a link could show one provider's page and send it the token of another.
+  // Only the browser's own parser knows all spellings.
+  const base = `/ui/providers/${name}/`;
+  const url = new URL(base + route, location.origin);
+  return url.pathname.startsWith(base) ? { name, url: url.href } : null;
+}
+
+export function showPages(providers) {
+  update(byId("pages"), providers.filter(({ ready, hasUI, isUsable }) => ready && hasUI && isUsable).flatMap(links));
+  const page = selectedPage();
+  document.querySelector("nav > a").ariaCurrent = page ? null : "page";
+  if (page) showPage(page, providers.find(({ name }) => name === page.name));
+}
+
+function links({ name, displayName, children = [] }) {
+  const link = (route, text, className) => {
+    const node = element("a", { href: `#/providers/${name}/${route.replace(/^\/+/, "")}`, className }, text);
+    return Object.assign(node, { ariaCurrent: node.hash === location.hash ? "page" : null });
+  };
+  // Each provider can have dozens of further pages, so only those of the open one are listed.
+  const further = selectedPage()?.name === name ? children : [];
+  return [link("", displayName, ""), ...further.map((child) => link(child.builtinRoute, child.displayName, "child"))];
+}
+
+function showPage({ url }, provider) {
+  const explain = (text) => update(byId("page"), [element("p", { className: "panel" }, text)]);
+  if (!provider?.hasUI) return explain("There is no such page.");
+  if (!provider.isUsable) return explain(`${provider.displayName} is not enabled in this workspace, or you may not use it.`);
+  // An open page stays through a short outage, since it may hold input of the user.
+  if (byId("page").querySelector("iframe")) return;
+  if (!provider.ready) return explain(`${provider.displayName} is not ready: ${provider.notReadyReason}`);
+  byId("page").replaceChildren(providerFrame(provider, url));
+}
+
+// Without `allow-same-origin`, the page can read neither this document nor its storage. It receives a token that is
+// only valid for its own backend.
+function providerFrame({ name, displayName }, src) {
+  const { org, workspace } = session;
+  const sandbox = "allow-scripts allow-forms allow-popups allow-modals allow-downloads";
+  const frame = element("iframe", { title: displayName, sandbox, src });
+  let renewal;
+  const sendToken = () => frame.isConnected && attempt("token", async () => {
+    clearTimeout(renewal);
+    renewal = setTimeout(sendToken, RETRY_MS);
+    const { token, expiresIn } = await request("POST", providersPath({ org, workspace }, `${name}/token`));
+    // The frame has no origin that the message could be restricted to.
+    frame.contentWindow?.postMessage({ type: "kedge:context", token, backend: `/services/providers/${name}`, org, workspace }, "*");
+    clearTimeout(renewal);
+    renewal = setTimeout(sendToken, expiresIn * 1000 / 2);
+  });
+  frame.onload = sendToken;
+  return frame;
+}

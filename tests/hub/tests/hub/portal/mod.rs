@@ -1,0 +1,168 @@
+//! The portal in a real browser.
+
+mod issuer;
+mod login;
+
+use crate::browser::Browser;
+use crate::sdk::{SHOP, start_quickstart};
+use axum::Router;
+use axum::response::Html;
+use axum::routing::get;
+use counterpart_hub_tests::{Backend, ENTRIES, ProviderAccess, World, catalogue_entry, eventually, token};
+use serde_json::json;
+
+/// WebDriver's code of the key.
+const ENTER: &str = "\u{e007}";
+const TICKED: &str = "[...document.querySelectorAll('dialog :checked')].map(box => box.value)";
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_tenant_enables_uses_and_disables_a_provider() {
+    let Some(browser) = Browser::start().await else { return };
+    let world = World::start().await;
+    start_quickstart(&world).await;
+    let mut hostile = catalogue_entry("hostile", "http://elsewhere");
+    hostile["displayName"] = json!("<i>Hostile</i>");
+    hostile["dependencies"] = json!([{ "name": "reports" }]);
+    world.add_provider("hostile", hostile).await;
+    let reports = add_reports(&world).await;
+    world.add_tenant(SHOP, "ada").await;
+    eventually("Ada has her rights", async || world.tenant("ada", SHOP, "enabled", None).await.status == 200).await;
+
+    sign_in(&browser, &world).await;
+    enable(&browser).await;
+    decide_about_new_claims(&browser, &reports).await;
+    open_child_page(&browser).await;
+    use_page(&browser).await;
+    disable(&browser, &world).await;
+}
+
+async fn add_reports(world: &World) -> ProviderAccess {
+    let backend = Backend::serve(Router::new().route("/index.html", get(Html("<p>The index page</p>")))).await;
+    let mut spec = catalogue_entry("reports", &backend.url);
+    spec["displayName"] = json!("Sales Reports");
+    spec["ui"]["children"] = json!([{ "displayName": "Daily", "builtinRoute": "reports.daily" }]);
+    world.add_provider("reports", spec).await
+}
+
+async fn sign_in(browser: &Browser, world: &World) {
+    let link = |workspace: &str| format!("{}/#token={}&org=acme&workspace={workspace}", world.url, token("ada"));
+    browser.open(&world.url).await;
+    browser.type_into("[name=token]", &format!("forged{ENTER}")).await;
+    browser.sees("#error", "Your token is invalid").await;
+    assert_eq!(browser.value("document.querySelector('#at-issuer').hidden").await, true);
+    browser.open(&link("shpo")).await;
+    browser.sees("#error", "Not a member").await;
+    browser.sees("main", "Sign in").await;
+    assert_eq!(browser.value("[location.hash, sessionStorage.length]").await, json!(["", 0]));
+
+    // Her only workspace opens by itself.
+    browser.reload().await;
+    browser.type_into("[name=token]", &format!("{}{ENTER}", token("ada"))).await;
+    browser.sees("#workspace", "acme / shop").await;
+    browser.click("#sign-out").await;
+
+    browser.open(&link("shop")).await;
+    browser.sees("#provider-quickstart", "Ready").await;
+    browser.sees("#provider-hostile", "<i>Hostile</i>").await;
+    browser.sees("#provider-hostile", "Not ready: the address").await;
+    assert_eq!(browser.value("location.hash").await, "", "the token leaves the address bar");
+}
+
+async fn enable(browser: &Browser) {
+    browser.click("#provider-hostile .enable").await;
+    browser.click("#confirm").await;
+    browser.sees("#error", "<i>Hostile</i> requires Sales Reports").await;
+
+    browser.type_into("#provider-quickstart .enable", ENTER).await;
+    browser.sees("dialog", "configmaps: get, list, watch").await;
+    assert_eq!(browser.value(TICKED).await, json!([]));
+    browser.type_into("#confirm", ENTER).await;
+    browser.sees("#provider-quickstart", "No access to configmaps").await;
+    browser.sees("#provider-quickstart", "Enabled").await;
+    assert_eq!(browser.value("document.activeElement.id").await, "provider-quickstart", "the focus stays nearby");
+}
+
+async fn decide_about_new_claims(browser: &Browser, reports: &ProviderAccess) {
+    browser.click("#provider-reports .enable").await;
+    browser.click("dialog [value=configmaps]").await;
+    browser.click("#confirm").await;
+    browser.sees("#provider-reports", "Enabled").await;
+
+    declare_claims(reports, &["get", "list"]).await;
+    browser.sees("#provider-reports", "A decision is needed: it asks for new access to secrets").await;
+    browser.click("#provider-reports .permissions").await;
+    browser.sees("dialog label:has([value=secrets])", "New").await;
+    browser.screenshot("permissions").await;
+    assert_eq!(browser.value(TICKED).await, json!(["configmaps"]));
+    browser.click("#confirm").await;
+    browser.sees("#provider-reports", "No access to secrets").await;
+
+    // A verb is added while the dialog is open, and its tick must not grant that.
+    browser.click("#provider-reports .permissions").await;
+    declare_claims(reports, &["get", "list", "delete"]).await;
+    browser.sees("#provider-reports", "new access to configmaps").await;
+    browser.click("#confirm").await;
+    browser.sees("#error", "decide again").await;
+    browser.click("#provider-reports .permissions").await;
+    browser.sees("dialog", "Granted so far: get, list.").await;
+    assert_eq!(browser.value(TICKED).await, json!([]));
+    browser.click("#cancel").await;
+}
+
+/// Claims ConfigMaps with these verbs, and Secrets.
+async fn declare_claims(reports: &ProviderAccess, verbs: &[&str]) {
+    let claim = |resource: &str, verbs: &[&str]| json!({ "group": "", "resource": resource, "verbs": verbs });
+    let claims = json!([claim("configmaps", verbs), claim("secrets", &["get", "update"])]);
+    let export = "/apis/apis.kcp.io/v1alpha2/apiexports/reports.example.com";
+    reports.account.patch(export, &json!({ "spec": { "permissionClaims": claims } })).await;
+    let entry = json!({ "spec": { "apiExport": { "permissionClaims": claims } } });
+    reports.account.patch(&format!("{ENTRIES}/reports"), &entry).await;
+}
+
+async fn open_child_page(browser: &Browser) {
+    browser.click("#pages [href='#/providers/reports/']").await;
+    browser.click("#pages .child").await;
+    browser.holds("document.querySelector('iframe').src.endsWith('/reports/reports.daily')").await;
+    browser.select_frame(Some(0)).await;
+    browser.sees("p", "The index page").await;
+    browser.select_frame(None).await;
+
+    // The page of one provider must not get the token of another.
+    for route in ["../quickstart/", "%2e%2E/quickstart/", "a\\\\..\\\\..\\\\quickstart/"] {
+        browser.click("#pages [href='#/providers/reports/']").await;
+        browser.holds("document.querySelector('#catalogue').hidden").await;
+        browser.value(&format!("location.hash = '#/providers/reports/{route}'")).await;
+        browser.sees("#catalogue", "Providers").await;
+        assert_eq!(browser.value("frames.length").await, 0, "{route}");
+    }
+}
+
+async fn use_page(browser: &Browser) {
+    browser.click("#pages [href='#/providers/quickstart/']").await;
+    browser.select_frame(Some(0)).await;
+    browser.sees("p", "Greetings in acme / shop").await;
+    browser.type_into("input", &format!("Grace{ENTER}")).await;
+    browser.sees("ul", "Hello, Grace!").await;
+    browser.screenshot("page").await;
+    for theft in ["parent.document.title", "parent.sessionStorage.session", "sessionStorage.session"] {
+        let attempt = format!("(() => {{ try {{ return {theft} }} catch (error) {{ return error.name }} }})()");
+        assert_eq!(browser.value(&attempt).await, "SecurityError", "{theft}");
+    }
+    browser.select_frame(None).await;
+    browser.click("nav > a").await;
+}
+
+async fn disable(browser: &Browser, world: &World) {
+    let enabled = async || world.tenant("ada", SHOP, "enabled", None).await.json()["items"].as_array().unwrap().len();
+    browser.click("#provider-reports .disable").await;
+    browser.sees("dialog", "All objects of this provider in acme / shop will be deleted").await;
+    // Within one script, the second dialog opens before the event `close` of the first.
+    let clicks =
+        "['#cancel', '#provider-quickstart .disable'].forEach(button => document.querySelector(button).click())";
+    browser.value(clicks).await;
+    browser.sees("dialog", "Disable Quickstart?").await;
+    assert_eq!(enabled().await, 2);
+    browser.click("#confirm").await;
+    browser.sees("#provider-quickstart .enable", "Enable").await;
+    assert_eq!(enabled().await, 1);
+}

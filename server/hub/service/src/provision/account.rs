@@ -2,35 +2,133 @@
 
 use super::status::Obstacle;
 use crate::platform::{default_namespace, named};
-use counterpart_hub_protocol::{ControlPlane, create_if_missing};
+use counterpart::DateTime;
+use counterpart_hub_protocol::{ControlPlane, create_if_missing, if_found};
 use hub_crds::provider::ProviderStatusConditionReason as Reason;
 use k8s_openapi::api::core::v1::{Secret, ServiceAccount};
 use k8s_openapi::api::rbac::v1::{ClusterRoleBinding, RoleRef, Subject};
+use kube::ResourceExt;
+use kube::api::{DeleteParams, PostParams};
 
 const ACCOUNT: &str = "provider";
 pub(crate) const TOKEN_SECRET: &str = "provider-token";
+const TOKEN_TYPE: &str = "kubernetes.io/service-account-token";
+const ACCOUNT_NAME: &str = "kubernetes.io/service-account.name";
+const ACCOUNT_UID: &str = "kubernetes.io/service-account.uid";
 const BINDING: &str = "kedge:providers:sa:provider";
 const RBAC: &str = "rbac.authorization.k8s.io";
+/// How long the caches of the control plane may lack a new token.
+const SECONDS_UNTIL_ACCEPTED: i64 = 10;
 
-/// Creates the account and its token, which does not expire.
-pub(super) async fn provider_token(plane: &ControlPlane, cluster: &str) -> Result<String, Obstacle> {
-    let secret = create_account(plane, cluster).await.map_err(Obstacle::at(Reason::ServiceAccountError))?;
-    let token = secret.data.and_then(|mut data| data.remove("token")).and_then(|token| String::from_utf8(token.0).ok());
-    token
-        .filter(|token| !token.is_empty())
-        .ok_or_else(|| Obstacle::waiting("the token of the service account is being created"))
+/// The token of a provider, which does not expire.
+pub(super) struct Token {
+    pub(super) text: String,
+    /// When its Secret was created, in seconds since 1970.
+    created: i64,
 }
 
-async fn create_account(plane: &ControlPlane, cluster: &str) -> Result<Secret, kube::Error> {
-    create_if_missing(&plane.objects(cluster), &default_namespace()).await?;
-    let account = ServiceAccount { metadata: named(ACCOUNT), ..Default::default() };
-    create_if_missing(&plane.namespaced(cluster), &account).await?;
-    create_if_missing(&plane.objects(cluster), &role_binding()).await?;
+impl Token {
+    fn from_secret(secret: &Secret) -> Option<Self> {
+        let text = String::from_utf8(secret.data.as_ref()?.get("token")?.0.clone()).ok()?;
+        let created = secret.creation_timestamp().map_or(0, |time| time.0.as_second());
+        (!text.is_empty()).then_some(Self { text, created })
+    }
+}
+
+/// The account in the logical cluster of one provider.
+pub(super) struct Account<'a> {
+    pub(super) plane: &'a ControlPlane,
+    pub(super) cluster: &'a str,
+}
+
+struct Present {
+    account: Option<ServiceAccount>,
+    secret: Option<Secret>,
+}
+
+impl Account<'_> {
+    /// Creates the account and its token, unless both exist.
+    pub(super) async fn provide_token(&self) -> Result<Token, Obstacle> {
+        let secret = self.create_what_is_missing().await.map_err(Obstacle::at(Reason::ServiceAccountError))?;
+        Token::from_secret(&secret)
+            .ok_or_else(|| Obstacle::waiting("the token of the service account is being created"))
+    }
+
+    /// The token that is in force now, if there is one.
+    pub(super) async fn present_token(&self) -> Result<Option<Token>, kube::Error> {
+        Ok(self.read().await?.usable_secret().and_then(Token::from_secret))
+    }
+
+    /// Tries a token that replaces another one. If the Secret was overwritten with a text that the control plane has not
+    /// issued, it is deleted, which leads to a new token.
+    pub(super) async fn require_accepted(&self, token: &Token) -> Result<(), Obstacle> {
+        let failed = Obstacle::at(Reason::ServiceAccountError);
+        let fits_into_header = token.text.bytes().all(|byte| byte.is_ascii_graphic());
+        if fits_into_header {
+            match self.plane.get_as(&token.text, self.cluster, "/api/v1/namespaces/default").await {
+                Err(kube::Error::Api(status)) if status.code == 401 => {}
+                result => return result.map(drop).map_err(failed),
+            }
+        }
+        if DateTime::now().unix_seconds() - token.created > SECONDS_UNTIL_ACCEPTED {
+            self.delete_secret().await.map_err(failed)?;
+        }
+        Err(Obstacle::waiting("the control plane does not accept the new token yet"))
+    }
+
+    async fn create_what_is_missing(&self) -> Result<Secret, kube::Error> {
+        create_if_missing(&self.plane.objects(self.cluster), &default_namespace()).await?;
+        create_if_missing(&self.plane.objects(self.cluster), &role_binding()).await?;
+        let present = self.read().await?;
+        if let Some(secret) = present.usable_secret() {
+            return Ok(secret.clone());
+        }
+        if present.secret.is_some() {
+            self.delete_secret().await?;
+        }
+        // kcp derives a token from the uid of the account and the name of the Secret. With the old account, the new Secret
+        // would bring the revoked token back.
+        let accounts = self.plane.namespaced::<ServiceAccount>(self.cluster);
+        if present.account.is_some() {
+            if_found(accounts.delete(ACCOUNT, &DeleteParams::default()).await)?;
+        }
+        let account = ServiceAccount { metadata: named(ACCOUNT), ..Default::default() };
+        let account = accounts.create(&PostParams::default(), &account).await?;
+        self.plane.namespaced(self.cluster).create(&PostParams::default(), &token_secret(&account)).await
+    }
+
+    async fn read(&self) -> Result<Present, kube::Error> {
+        Ok(Present {
+            account: self.plane.namespaced(self.cluster).get_opt(ACCOUNT).await?,
+            secret: self.plane.namespaced(self.cluster).get_opt(TOKEN_SECRET).await?,
+        })
+    }
+
+    async fn delete_secret(&self) -> Result<(), kube::Error> {
+        let secrets = self.plane.namespaced::<Secret>(self.cluster);
+        if_found(secrets.delete(TOKEN_SECRET, &DeleteParams::default()).await).map(drop)
+    }
+}
+
+impl Present {
+    /// The Secret, if it belongs to the present account.
+    fn usable_secret(&self) -> Option<&Secret> {
+        let (account, secret) = (self.account.as_ref()?, self.secret.as_ref()?);
+        let annotation = |name| secret.annotations().get(name);
+        let is_usable = secret.type_.as_deref() == Some(TOKEN_TYPE)
+            && secret.metadata.deletion_timestamp.is_none()
+            && annotation(ACCOUNT_NAME).is_some_and(|name| name == ACCOUNT)
+            && annotation(ACCOUNT_UID).is_none_or(|uid| account.metadata.uid.as_ref() == Some(uid));
+        is_usable.then_some(secret)
+    }
+}
+
+/// Without the uid, kcp could take the Secret for one of the former account, and delete it.
+fn token_secret(account: &ServiceAccount) -> Secret {
+    let annotations = [(ACCOUNT_NAME, ACCOUNT.to_owned()), (ACCOUNT_UID, account.uid().unwrap_or_default())];
     let mut metadata = named(TOKEN_SECRET);
-    let annotation = ("kubernetes.io/service-account.name".to_owned(), ACCOUNT.to_owned());
-    metadata.annotations = Some([annotation].into());
-    let r#type = Some("kubernetes.io/service-account-token".to_owned());
-    create_if_missing(&plane.namespaced(cluster), &Secret { metadata, type_: r#type, ..Default::default() }).await
+    metadata.annotations = Some(annotations.map(|(name, value)| (name.to_owned(), value)).into());
+    Secret { metadata, type_: Some(TOKEN_TYPE.to_owned()), ..Default::default() }
 }
 
 fn role_binding() -> ClusterRoleBinding {

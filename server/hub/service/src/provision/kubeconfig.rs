@@ -2,7 +2,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use serde_json::json;
+use serde_json::{Value, json};
 
 /// Returns the file as JSON, which is valid YAML. It trusts the certificate authority that the hub itself trusts.
 pub(super) fn text(server: &str, certificate_authority: Option<&[Vec<u8>]>, token: &str) -> String {
@@ -25,6 +25,11 @@ pub(super) fn text(server: &str, certificate_authority: Option<&[Vec<u8>]>, toke
         "current-context": "provider",
     });
     format!("{file:#}\n")
+}
+
+/// Whether a file that [`text`] has returned contains this token.
+pub(super) fn has_token(text: &str, token: &str) -> bool {
+    serde_json::from_str::<Value>(text).is_ok_and(|file| file["users"][0]["user"]["token"] == token)
 }
 
 fn pem(certificate: &[u8]) -> String {

@@ -1,6 +1,7 @@
-//! The Secret with a provider's kubeconfig, next to its Provider object.
+//! The Secrets with a provider's kubeconfig: one next to its Provider object, and a copy in the cluster of its pods.
 
 use super::status::Obstacle;
+use counterpart_hub_protocol::{error_text, if_found};
 use hub_crds::Provider;
 use hub_crds::provider::ProviderStatusConditionReason as Reason;
 use k8s_openapi::ByteString;
@@ -12,53 +13,115 @@ use serde_json::json;
 use std::collections::BTreeMap;
 
 /// The key of the kubeconfig within the Secret.
-pub(crate) const KEY: &str = "kubeconfig";
-const PROVIDER: &str = "providers.kedge.faros.sh/provider";
+pub(super) const KEY: &str = "kubeconfig";
+/// The label with the name of the provider.
+pub(super) const PROVIDER: &str = "providers.kedge.faros.sh/provider";
 const MANAGED_BY: &str = "providers.kedge.faros.sh/managed-by";
+const HUB: &str = "counterpart-hub";
+const MAX_LABEL_LENGTH: usize = 63;
 
-/// Writes the kubeconfig, and returns the name of the Secret. Secrets under former names are deleted.
-pub(super) async fn write(secrets: &Api<Secret>, provider: &Provider, kubeconfig: &str) -> Result<String, Obstacle> {
-    let name = secret_name(provider);
-    let failed = Obstacle::at(Reason::SecretError);
-    let own = list(secrets, provider).await.map_err(&failed)?;
-    let data: BTreeMap<_, _> = [(KEY.to_owned(), ByteString(kubeconfig.as_bytes().to_vec()))].into();
-    match own.iter().find(|secret| secret.name_any() == name) {
-        Some(present) if present.data.as_ref() == Some(&data) => {}
-        Some(_) => {
-            let patch = Patch::Merge(json!({ "data": data }));
-            secrets.patch(&name, &PatchParams::default(), &patch).await.map_err(&failed)?;
+/// A namespace in which the hub keeps kubeconfigs. Only Secrets with both of its labels are changed or deleted.
+#[derive(Clone)]
+pub(super) struct Namespace {
+    pub(super) secrets: Api<Secret>,
+    /// Names it in messages.
+    pub(super) description: String,
+}
+
+/// The Secrets that one provider has in a namespace.
+pub(super) struct OwnSecrets<'a> {
+    namespace: &'a Namespace,
+    provider: &'a Provider,
+    present: Vec<Secret>,
+}
+
+impl Namespace {
+    pub(super) async fn secrets_of<'a>(&'a self, provider: &'a Provider) -> Result<OwnSecrets<'a>, Obstacle> {
+        let name = provider.name_any();
+        let mut present = Vec::new();
+        // No Secret has a longer label, and the selector would be rejected.
+        if name.len() <= MAX_LABEL_LENGTH {
+            let own = ListParams::default().labels(&format!("{},{PROVIDER}={name}", selector()));
+            present = self.secrets.list(&own).await.map_err(|error| self.failure("list the Secrets", &error))?.items;
         }
-        // If the name belongs to another Secret, this fails rather than changing it.
-        None => {
-            let labels = [(PROVIDER, provider.name_any()), (MANAGED_BY, "counterpart-hub".to_owned())];
+        Ok(OwnSecrets { namespace: self, provider, present })
+    }
+
+    /// Writes the kubeconfig of a provider.
+    pub(super) async fn write(&self, provider: &Provider, kubeconfig: &str) -> Result<(), Obstacle> {
+        self.secrets_of(provider).await?.write(kubeconfig).await
+    }
+
+    pub(super) async fn delete_all(&self, provider: &Provider) -> Result<(), Obstacle> {
+        self.secrets_of(provider).await?.delete_except(None).await
+    }
+
+    fn failure(&self, step: &str, error: &kube::Error) -> Obstacle {
+        Obstacle::new(Reason::SecretError, format!("cannot {step} in {}: {}", self.description, error_text(error)))
+    }
+}
+
+impl OwnSecrets<'_> {
+    /// The content of the Secret with the present name.
+    pub(super) fn kubeconfig(&self) -> Option<&str> {
+        kubeconfig_in(self.current()?)
+    }
+
+    /// Writes the kubeconfig, and deletes the Secrets under former names.
+    pub(super) async fn write(&self, kubeconfig: &str) -> Result<(), Obstacle> {
+        let (name, secrets) = (secret_name(self.provider), &self.namespace.secrets);
+        let data: BTreeMap<_, _> = [(KEY.to_owned(), ByteString(kubeconfig.as_bytes().to_vec()))].into();
+        let written = if self.kubeconfig() == Some(kubeconfig) {
+            Ok(())
+        } else if self.current().is_some() {
+            secrets.patch(&name, &PatchParams::default(), &Patch::Merge(json!({ "data": data }))).await.map(drop)
+        } else {
+            let labels = [(PROVIDER, self.provider.name_any()), (MANAGED_BY, HUB.to_owned())];
             let labels = labels.map(|(key, value)| (key.to_owned(), value)).into();
             let metadata = ObjectMeta { name: Some(name.clone()), labels: Some(labels), ..Default::default() };
             let secret = Secret { metadata, data: Some(data), ..Default::default() };
-            secrets.create(&PostParams::default(), &secret).await.map_err(&failed)?;
+            secrets.create(&PostParams::default(), &secret).await.map(drop)
+        };
+        match written {
+            Ok(()) => self.delete_except(Some(&name)).await,
+            Err(kube::Error::Api(status)) if status.is_already_exists() => {
+                let place = &self.namespace.description;
+                let message = format!(
+                    "{place} has a Secret `{name}` that the hub has not created for this provider; delete it, or set \
+                     `spec.secretName` to another name"
+                );
+                Err(Obstacle::new(Reason::SecretError, message))
+            }
+            Err(error) => Err(self.namespace.failure(&format!("write the Secret `{name}`"), &error)),
         }
     }
-    delete(secrets, own.into_iter().filter(|secret| secret.name_any() != name)).await.map_err(&failed)?;
-    Ok(name)
+
+    fn current(&self) -> Option<&Secret> {
+        let name = secret_name(self.provider);
+        self.present.iter().find(|secret| secret.name_any() == name)
+    }
+
+    async fn delete_except(&self, kept: Option<&str>) -> Result<(), Obstacle> {
+        for name in self.present.iter().map(ResourceExt::name_any) {
+            if kept != Some(&name) {
+                let deleted = if_found(self.namespace.secrets.delete(&name, &DeleteParams::default()).await);
+                deleted.map_err(|error| self.namespace.failure(&format!("delete the Secret `{name}`"), &error))?;
+            }
+        }
+        Ok(())
+    }
 }
 
-/// Deletes all Secrets of a provider.
-pub(super) async fn delete_all(secrets: &Api<Secret>, provider: &Provider) -> Result<(), kube::Error> {
-    delete(secrets, list(secrets, provider).await?.into_iter()).await
+/// Selects the Secrets of all providers by their labels.
+pub(super) fn selector() -> String {
+    format!("{MANAGED_BY}={HUB}")
 }
 
-pub(crate) fn secret_name(provider: &Provider) -> String {
+pub(super) fn secret_name(provider: &Provider) -> String {
     let configured = provider.spec.secret_name.as_ref().filter(|name| !name.is_empty());
     configured.cloned().unwrap_or_else(|| format!("{}-kubeconfig", provider.name_any()))
 }
 
-async fn list(secrets: &Api<Secret>, provider: &Provider) -> Result<Vec<Secret>, kube::Error> {
-    let selector = format!("{PROVIDER}={}", provider.name_any());
-    Ok(secrets.list(&ListParams::default().labels(&selector)).await?.items)
-}
-
-async fn delete(secrets: &Api<Secret>, list: impl Iterator<Item = Secret>) -> Result<(), kube::Error> {
-    for secret in list {
-        counterpart_hub_protocol::if_found(secrets.delete(&secret.name_any(), &DeleteParams::default()).await)?;
-    }
-    Ok(())
+pub(super) fn kubeconfig_in(secret: &Secret) -> Option<&str> {
+    str::from_utf8(&secret.data.as_ref()?.get(KEY)?.0).ok()
 }

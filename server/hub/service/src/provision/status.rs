@@ -3,6 +3,7 @@
 use super::{Provisioner, secret};
 use crate::platform::PROVIDERS;
 use counterpart::DateTime;
+use counterpart_hub_protocol::error_text;
 use hub_crds::Provider;
 use hub_crds::provider::{
     ProviderStatus, ProviderStatusCondition as Condition, ProviderStatusConditionReason as Reason,
@@ -11,20 +12,23 @@ use hub_crds::provider::{
 use kube::ResourceExt;
 use kube::api::{Patch, PatchParams};
 use serde_json::json;
+use std::time::Duration;
 
-/// Everything that a provider needs exists.
+/// Everything that a provider needs in the control plane exists.
 #[derive(Debug)]
 pub(super) struct Provisioned {
     pub(super) cluster: String,
     /// The name of the Secret with the kubeconfig.
     pub(super) secret: String,
+    /// Why the Secret has no copy in the cluster of the pods. An operator can still fetch the kubeconfig.
+    pub(super) undelivered: Option<Obstacle>,
 }
 
 /// The reason why a provider is not provisioned, or not deleted.
 #[derive(Debug)]
 pub(super) struct Obstacle {
     pub(super) reason: Reason,
-    message: String,
+    pub(super) message: String,
 }
 
 impl Obstacle {
@@ -37,7 +41,10 @@ impl Obstacle {
     }
     /// A step has failed.
     pub(super) fn at(reason: Reason) -> impl Fn(kube::Error) -> Self {
-        move |error| Self::new(reason, error.to_string())
+        move |error| Self::new(reason, error_text(&error))
+    }
+    pub(super) fn with_advice(self, advice: &str) -> Self {
+        Self::new(self.reason, format!("{}; {advice}", self.message))
     }
 }
 
@@ -57,12 +64,32 @@ impl Provisioner {
     }
 }
 
+/// What keeps a provider from being ready.
+pub(super) fn obstacle(outcome: &Result<Provisioned, Obstacle>) -> Option<&Obstacle> {
+    outcome.as_ref().map_or_else(Some, |provisioned| provisioned.undelivered.as_ref())
+}
+
+pub(super) fn is_ready(provider: &Provider) -> bool {
+    present_condition(provider).is_some_and(|condition| condition.status == ConditionStatus::True)
+}
+
+/// For how long the condition has had this status; zero if it has another one.
+pub(super) fn time_with(provider: &Provider, status: ConditionStatus) -> Duration {
+    let condition = present_condition(provider).filter(|condition| condition.status == status);
+    let seconds = condition.map_or(0, |it| DateTime::now().unix_seconds() - it.last_transition_time.unix_seconds());
+    Duration::from_secs(seconds.try_into().unwrap_or_default())
+}
+
+fn present_condition(provider: &Provider) -> Option<&Condition> {
+    provider.status.as_ref()?.conditions.as_ref()?.first()
+}
+
 /// The new status. Times only change together with something else.
 fn status(provider: &Provider, outcome: Result<Provisioned, Obstacle>, now: DateTime) -> ProviderStatus {
     let old = provider.status.clone();
-    let condition = condition(provider, outcome.as_ref().err(), now.clone());
+    let condition = condition(provider, obstacle(&outcome), now.clone());
     let (cluster, secret_ref) = match outcome {
-        Ok(Provisioned { cluster, secret }) => {
+        Ok(Provisioned { cluster, secret, .. }) => {
             let (namespace, key) = (Some("default".to_owned()), Some(secret::KEY.to_owned()));
             (Some(cluster), Some(ProviderStatusSecretRef { namespace, name: secret, key }))
         }
@@ -87,8 +114,7 @@ fn condition(provider: &Provider, obstacle: Option<&Obstacle>, now: DateTime) ->
         None => (ConditionStatus::True, Reason::Provisioned, "workspace and kubeconfig exist".to_owned()),
         Some(Obstacle { reason, message }) => (ConditionStatus::False, *reason, message.clone()),
     };
-    let conditions = provider.status.as_ref().and_then(|status| status.conditions.as_deref());
-    let old = conditions.and_then(<[Condition]>::first).filter(|old| old.status == status);
+    let old = present_condition(provider).filter(|old| old.status == status);
     Condition {
         status,
         reason,

@@ -2,9 +2,9 @@
 
 use super::status::Obstacle;
 use super::usage::{Unreadable, find_use};
-use super::{FINALIZER, PROGRESS, Provisioner, RETRY, secret};
-use counterpart_hub_protocol::if_found;
+use super::{FINALIZER, PROGRESS, Provisioner, RETRY, pause_after_failure};
 use counterpart_hub_protocol::kinds::Workspace;
+use counterpart_hub_protocol::{error_text, if_found};
 use hub_crds::Provider;
 use hub_crds::provider::ProviderStatusConditionReason as Reason;
 use kube::ResourceExt;
@@ -12,47 +12,78 @@ use kube::api::DeleteParams;
 use kube::runtime::controller::Action;
 use std::time::Instant;
 
-/// Allows the deletion of a provider whose API is in use.
+/// Allows the deletion of a provider whose API is in use, or whose Secret in the cluster of the pods cannot be deleted.
 const FORCE: &str = "admin.kedge.faros.sh/delete-with-tenants";
 
 impl Provisioner {
-    /// The workspace goes first, because the Secret is useless without it. The object stays until everything is gone.
+    /// The workspace goes first, because the Secrets are useless without it. The object stays until everything is gone.
     pub(super) async fn tear_down(&self, provider: &Provider) -> Result<Action, kube::Error> {
-        let workspaces = self.workspaces();
-        if let Some(workspace) = workspaces.get_opt(&provider.name_any()).await? {
-            let is_forced = provider.annotations().get(FORCE).is_some_and(|value| value == "true");
-            if workspace.metadata.deletion_timestamp.is_none() {
-                let started = Instant::now();
-                if !is_forced && let Err(obstacle) = self.require_unused(&workspace).await {
-                    self.report(provider, Err(obstacle)).await?;
-                    // The search grows with the platform, and must not keep the control plane busy.
-                    return Ok(Action::requeue(RETRY.max(started.elapsed() * 10)));
-                }
-                if_found(workspaces.delete(&provider.name_any(), &DeleteParams::default()).await)?;
-            }
-            return Ok(Action::requeue(PROGRESS));
+        if let Some(workspace) = self.workspaces().get_opt(&provider.name_any()).await? {
+            return self.delete_workspace(provider, &workspace).await;
         }
-        secret::delete_all(&self.secrets(), provider).await?;
+        if let Err(obstacle) = self.delete_secrets(provider).await {
+            self.report(provider, Err(obstacle)).await?;
+            return Ok(Action::requeue(pause_after_failure(provider)));
+        }
         let finalizers = provider.finalizers().iter().filter(|name| *name != FINALIZER).cloned().collect();
         self.set_finalizers(provider, finalizers).await?;
         Ok(Action::await_change())
     }
 
-    async fn require_unused(&self, workspace: &Workspace) -> Result<(), Obstacle> {
-        let (reason, cause) = match find_use(&self.plane, workspace).await {
-            Ok(None) => return Ok(()),
-            Ok(Some(usage)) => (Reason::InUse, format!("{usage}, and its objects would be lost")),
-            Err(Unreadable { path, error }) => {
-                tracing::warn!(workspace = path, %error, "the bindings of a workspace are unknown");
-                (
-                    Reason::WorkspaceError,
-                    format!("the workspace `{path}` cannot be read, and may use the provider's API"),
-                )
+    async fn delete_workspace(&self, provider: &Provider, workspace: &Workspace) -> Result<Action, kube::Error> {
+        if workspace.metadata.deletion_timestamp.is_none() {
+            let started = Instant::now();
+            if !is_forced(provider)
+                && let Err(obstacle) = self.require_unused(workspace).await
+            {
+                self.report(provider, Err(obstacle.with_advice(&how_to_force()))).await?;
+                // The search grows with the platform, and must not keep the control plane busy.
+                return Ok(Action::requeue(RETRY.max(started.elapsed() * 10)));
             }
-        };
-        Err(Obstacle::new(
-            reason,
-            format!("{cause}; annotate the Provider with `{FORCE}=true` to delete it nevertheless"),
-        ))
+            if_found(self.workspaces().delete(&provider.name_any(), &DeleteParams::default()).await)?;
+        }
+        self.report(provider, Err(Obstacle::waiting("the control plane is deleting the workspace"))).await?;
+        Ok(Action::requeue(PROGRESS))
     }
+
+    async fn require_unused(&self, workspace: &Workspace) -> Result<(), Obstacle> {
+        match find_use(&self.plane, workspace).await {
+            Ok(None) => Ok(()),
+            Ok(Some(usage)) => Err(Obstacle::new(Reason::InUse, format!("{usage}; objects would be lost"))),
+            Err(Unreadable { path, error }) => {
+                tracing::warn!(
+                    workspace = path,
+                    error = error_text(&*error),
+                    "the bindings of a workspace are unknown"
+                );
+                let message = format!("the workspace `{path}` cannot be read, and may use the provider's API");
+                Err(Obstacle::new(Reason::WorkspaceError, message))
+            }
+        }
+    }
+
+    async fn delete_secrets(&self, provider: &Provider) -> Result<(), Obstacle> {
+        self.originals.delete_all(provider).await?;
+        let Some(pods) = &self.pods else { return Ok(()) };
+        match pods.delete_all(provider).await {
+            // That cluster may be gone for good, and the token in the Secret has ended with the workspace.
+            Err(obstacle) if is_forced(provider) => {
+                tracing::warn!(
+                    provider = provider.name_any(),
+                    reason = obstacle.message,
+                    "a Secret may be left behind"
+                );
+                Ok(())
+            }
+            result => result.map_err(|obstacle| obstacle.with_advice(&how_to_force())),
+        }
+    }
+}
+
+fn is_forced(provider: &Provider) -> bool {
+    provider.annotations().get(FORCE).is_some_and(|value| value == "true")
+}
+
+fn how_to_force() -> String {
+    format!("annotate the Provider with `{FORCE}=true` to delete it nevertheless")
 }

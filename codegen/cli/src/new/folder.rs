@@ -11,7 +11,7 @@ use crate::generate::package_name;
 const PARTS_OF_A_PACKAGE: &[&str] = &["Cargo.toml", "build.rs", "src", "tests", "examples", "benches", "api"];
 
 /// Files that a new repository often has already, and that the project does not need.
-const KEPT: &[&str] = &["README.md", ".gitignore", "Dockerfile", ".dockerignore"];
+const KEPT: &[&str] = &["README.md", ".gitignore", "Containerfile", "Dockerfile", ".dockerignore"];
 
 /// The name of the package, if the folder has none yet.
 pub(super) fn new_package(folder: &Path) -> Result<String, String> {
@@ -25,11 +25,27 @@ pub(super) fn new_package(folder: &Path) -> Result<String, String> {
 
 /// Fails if another file is at this place.
 pub(super) fn check_free(path: &Path, content: &[u8]) -> io::Result<()> {
-    if exists(path) && !std::fs::read(path).is_ok_and(|present| present == content) {
+    if std::fs::read(path).is_ok_and(|present| present == content) { Ok(()) } else { check_absent(path) }
+}
+
+pub(super) fn check_absent(path: &Path) -> io::Result<()> {
+    if exists(path) {
         let message = format!("`{}` already exists; nothing was written", path.display());
         return Err(io::Error::new(io::ErrorKind::AlreadyExists, message));
     }
     Ok(())
+}
+
+/// Creates a symbolic link to a file. Where the system has none, it warns and copies the file.
+pub(super) fn link(path: &Path, target: &str) -> io::Result<()> {
+    #[cfg(unix)]
+    let linked = std::os::unix::fs::symlink(target, path);
+    #[cfg(windows)]
+    let linked = std::os::windows::fs::symlink_file(target.replace('/', "\\"), path);
+    linked.or_else(|error| {
+        anstream::eprintln!("warning: `{}` is a copy of `{target}`, not a link: {error}", path.display());
+        std::fs::copy(path.with_file_name(target), path).map(drop)
+    })
 }
 
 /// Writes the files of a project, unless that would replace one.

@@ -5,9 +5,13 @@
 //! name of the project in all files. A crate named `quickstart` links to the files of the template `provider`, so
 //! that name is replaced too. If a project has a folder `crds`, the crate `api` is generated from it.
 
+use std::io;
+use std::path::Path;
+
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use counterpart_build::write::File;
 
+use super::folder::{check_absent, link};
 use super::{format, new_package, write_project};
 use crate::arguments::{Generate, Input, InterfaceName, New};
 use crate::runtime::RuntimeSource;
@@ -21,6 +25,8 @@ pub(crate) struct Template {
     about: &'static str,
     /// Paths and texts.
     files: &'static [(&'static str, &'static str)],
+    /// Paths and targets of symbolic links.
+    links: &'static [(&'static str, &'static str)],
     /// What to do after `cd`.
     next: &'static str,
 }
@@ -30,9 +36,21 @@ const ALL: &[Template] = &[
         name: "provider",
         about: "A provider for a hub, with a Kubernetes API, a controller, a page and MCP tools",
         files: &[
+            (".dockerignore", "/.git\n/kubeconfig\n/target\n"),
             (".gitignore", "/target\n/kubeconfig\n"),
             ("Cargo.toml", include_str!("../../templates/provider/manifest.txt")),
+            ("Containerfile", include_str!("../../templates/provider/Containerfile")),
             ("README.md", include_str!("../../templates/provider/README.md")),
+            ("chart/Chart.yaml", include_str!("../../templates/provider/chart/Chart.yaml")),
+            ("chart/templates/_parts.tpl", include_str!("../../templates/provider/chart/templates/_parts.tpl")),
+            ("chart/templates/configmap.yaml", include_str!("../../templates/provider/chart/templates/configmap.yaml")),
+            (
+                "chart/templates/deployment.yaml",
+                include_str!("../../templates/provider/chart/templates/deployment.yaml"),
+            ),
+            ("chart/templates/service.yaml", include_str!("../../templates/provider/chart/templates/service.yaml")),
+            ("chart/values.schema.json", include_str!("../../templates/provider/chart/values.schema.json")),
+            ("chart/values.yaml", include_str!("../../templates/provider/chart/values.yaml")),
             ("crds/greetings.yaml", include_str!("../../templates/provider/crds/greetings.yaml")),
             ("manifest.yaml", include_str!("../../templates/provider/manifest.yaml")),
             ("provider.yaml", include_str!("../../templates/provider/provider.yaml")),
@@ -44,6 +62,8 @@ const ALL: &[Template] = &[
             ("ui/icon.svg", include_str!("../../templates/provider/ui/icon.svg")),
             ("ui/index.html", include_str!("../../templates/provider/ui/index.html")),
         ],
+        // Helm reads no file outside a chart, but it follows links.
+        links: &[("chart/manifest.yaml", "../manifest.yaml")],
         next: "cargo test    tests the example; `README.md` shows how to add it to a hub",
     },
     Template {
@@ -60,6 +80,7 @@ const ALL: &[Template] = &[
             ("src/main.rs", include_str!("../../templates/plugin/src/main.rs")),
             ("tests/life_cycle.rs", include_str!("../../templates/plugin/tests/life_cycle.rs")),
         ],
+        links: &[],
         next: "cargo test    takes a stack through its life in the example cloud of `src/cloud.rs`, which you replace",
     },
     Template {
@@ -75,6 +96,7 @@ const ALL: &[Template] = &[
             ("src/resource.rs", include_str!("../../templates/provisioner/src/resource.rs")),
             ("tests/conformance.rs", include_str!("../../templates/provisioner/tests/conformance.rs")),
         ],
+        links: &[],
         next: "cargo test    runs the conformance kit on the example in `src/resource.rs`, which you replace\n  \
            cargo run     serves http://127.0.0.1:8080",
     },
@@ -103,7 +125,7 @@ impl Template {
         };
         let files = self.files.iter().map(|(path, file)| Ok(File { path: (*path).to_owned(), text: text(file)? }));
         let files = files.collect::<Result<Vec<_>, String>>()?;
-        write_project(folder, files).map_err(|error| format!("`{}`: {error}", folder.display()))?;
+        self.write(folder, files).map_err(|error| format!("`{}`: {error}", folder.display()))?;
         if has_kinds && generate::run(&kinds(arguments, &name))? == ExitStatus::Failure {
             return Ok(ExitStatus::Failure);
         }
@@ -114,6 +136,12 @@ impl Template {
             self.next
         );
         Ok(ExitStatus::Success)
+    }
+
+    fn write(&self, folder: &Path, files: Vec<File>) -> io::Result<()> {
+        self.links.iter().try_for_each(|(path, _)| check_absent(&folder.join(path)))?;
+        write_project(folder, files)?;
+        self.links.iter().try_for_each(|(path, target)| link(&folder.join(path), target))
     }
 }
 

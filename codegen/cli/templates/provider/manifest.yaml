@@ -3,12 +3,16 @@ apiVersion: providers.kedge.faros.sh/v1alpha1
 kind: CatalogEntry
 metadata:
   name: quickstart
+  annotations:
+    # The paths of the backend that callers reach without a token: none.
+    providers.kedge.faros.sh/public-paths: ""
 spec:
   displayName: Quickstart
   description: Composes greetings, with an API, a page and tools for AI assistants.
   vendor: Example
   version: 0.1.0
   category: Demo
+  # The chart replaces the host and the port of both addresses with those of its Service.
   ui:
     url: http://quickstart.kedge.svc.cluster.local:8081
   backend:

@@ -1,0 +1,9 @@
+# The CatalogEntry is an object of kcp, not of this cluster, so `init` creates it from this file.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  {{- include "provider.metadata" . | nindent 2 }}
+data:
+  manifest.yaml: |
+    {{- include "provider.entry" . | nindent 4 }}
+  hub-ca.pem: {{ .Values.hub.authority | quote }}

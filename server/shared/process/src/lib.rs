@@ -52,6 +52,7 @@ mod failure;
 mod http;
 pub mod log;
 mod metrics;
+mod open_files;
 pub mod settings;
 mod signals;
 
@@ -59,4 +60,5 @@ pub use self::failure::Failure;
 pub use self::http::{ApiDocument, Application, HttpServer, Limits, Operations, Probe};
 pub use self::log::LogFormat;
 pub use self::metrics::Metrics;
+pub use self::open_files::allow_open_files;
 pub use self::signals::{Signal, Signals};

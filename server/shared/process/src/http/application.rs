@@ -17,6 +17,12 @@ pub trait Operations: Send + Sync + 'static {
 
     /// The generated service, whose contract defines the responses to requests that reach no operation.
     fn service(&self) -> &Service;
+
+    /// Whether the handler of a request limits its time and its concurrency itself, so that [`Limits::requests`] and
+    /// [`Limits::request_timeout`] do not apply. By default, this is true of pass-through operations.
+    fn has_own_limits(&self, request: &Request<Body>) -> bool {
+        self.service().is_pass_through(request.method(), request.uri())
+    }
 }
 
 impl Operations for Service {
@@ -57,6 +63,9 @@ impl<P: Probe, S: Operations> Site for Application<P, S> {
     }
     fn handle(&self, request: Request<Body>) -> impl Future<Output = Response<Body>> + Send {
         self.service.handle(request)
+    }
+    fn has_own_limits(&self, request: &Request<Body>) -> bool {
+        self.service.has_own_limits(request)
     }
     fn error_response(&self, error: ServiceError, path: &str, detail: &str) -> Response<Body> {
         self.service.service().error_response(error, path, detail)

@@ -27,6 +27,9 @@ pub(super) trait Site: Send + Sync + 'static {
     fn page(&self, page: Self::Page, is_draining: bool) -> impl Future<Output = Response<Body>> + Send;
     /// Handles a request that is not for a page.
     fn handle(&self, request: Request<Body>) -> impl Future<Output = Response<Body>> + Send;
+    fn has_own_limits(&self, _: &Request<Body>) -> bool {
+        false
+    }
     fn error_response(&self, error: ServiceError, path: &str, detail: &str) -> Response<Body>;
 }
 
@@ -81,6 +84,9 @@ impl<S: Site> Dispatcher<S> {
         }
         // On a connection beyond the limit, only the operator pages work.
         let is_beyond_limit = request.extensions().get::<Overloaded>().is_some();
+        if !is_beyond_limit && self.0.site.has_own_limits(&request) {
+            return self.0.site.handle(request).await;
+        }
         let Some(_permit) = self.0.operations.try_acquire().ok().filter(|_| !is_beyond_limit) else {
             let mut response =
                 self.error_response(&request, ServiceError::Overloaded, "the server is overloaded; try again later");

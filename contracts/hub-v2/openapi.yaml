@@ -31,9 +31,10 @@ x-counterpart:
       unauthenticated:
         status: 401
         title: Not authenticated
-        means: The bearer token of the request is missing or invalid.
+        means: >-
+          The bearer token of the request is missing or invalid. `WWW-Authenticate` is `Bearer`, for MCP with the
+          parameters `resource_metadata` and `scope`.
         effect: none
-        headers: { WWW-Authenticate: { required: true, schema: { const: Bearer } } }
       internal:
         status: 500
         title: Internal error
@@ -515,8 +516,8 @@ paths:
       tags: [proxies]
       summary: Returns a file of a provider's user interface.
       description: >-
-        `path` has any number of segments, which OpenAPI cannot express.
-        If its last segment has no extension, the provider's index page is returned, so that the page can have addresses of its own.
+        If the last segment of `path` has no extension, or `path` is the route of a child page, the provider's index page is
+        returned, so that the page can have addresses of its own.
       security: []
       parameters:
         - { $ref: '#/components/parameters/ProviderName' }
@@ -524,6 +525,7 @@ paths:
       responses:
         '200': { description: The response of the provider. Its status and header fields are passed on too. }
       x-counterpart:
+        pass-through: { rest: path }
         problems:
           - provider_not_found
           - provider_has_no_ui
@@ -538,12 +540,12 @@ paths:
       tags: [proxies]
       summary: Passes a request on to a provider's backend.
       description: >-
-        This works with every method, with bodies of any size and with upgrades such as WebSocket. `path` has any number of
-        segments, which OpenAPI cannot express.
+        This works with every method, with bodies of any size and with upgrades such as WebSocket.
         The backend receives `X-Kedge-User` with the caller, and `X-Kedge-Org`, `X-Kedge-Workspace`, `X-Kedge-Tenant` and
         `X-Kedge-Cluster` with the workspace, if the request names one. These values are verified.
         `Authorization` is replaced with a token that proves them to this provider, and is valid for a minute.
-        A request without a token is passed on without them.
+        If the provider has an API, the workspace must have enabled it.
+        A request without a token is passed on without them, unless the provider limits its public paths.
       security: [{ bearer: [] }, { page: [] }, {}]
       parameters:
         - { $ref: '#/components/parameters/ProviderName' }
@@ -551,6 +553,7 @@ paths:
       responses:
         '200': { description: The response of the provider. Its status and header fields are passed on too. }
       x-counterpart:
+        pass-through: { rest: path, methods: any }
         problems:
           - unauthenticated
           - not_a_member
@@ -867,7 +870,7 @@ components:
         mayEnable: { description: 'Whether the caller may enable providers in this workspace.', type: boolean }
         mayDisable: { description: 'Whether the caller may disable all providers in this workspace.', type: boolean }
         usable:
-          description: The providers whose pages, backends and tools the caller may use here, including those without an API.
+          description: The providers whose pages, backends and tools the caller may use here. One with an API must be enabled.
           type: array
           items: { $ref: '#/components/schemas/ProviderName' }
     EnabledProvider:
@@ -888,13 +891,13 @@ components:
           type: array
           items: { $ref: '#/components/schemas/PermissionClaim' }
         undecidedClaims:
-          description: Permissions that the provider has added or widened since the last decision.
+          description: Permissions without a decision, such as those that the provider has added or widened since.
           type: array
           items: { $ref: '#/components/schemas/PermissionClaim' }
     EnablementState:
       description: >-
         `enabled`: the API can be used. `enabling`: it soon can. `disabling`: its objects are being deleted.
-        `broken`: the provider has removed the API.
+        `broken`: the provider has removed the API, or the workspace has other kinds with its names.
       type: string
       enum: [enabled, enabling, disabling, broken]
 

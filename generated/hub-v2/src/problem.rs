@@ -8,7 +8,8 @@ use counterpart::problem;
 use crate::types;
 
 problem! {
-    /// `401 unauthenticated`: The bearer token of the request is missing or invalid.
+    /// `401 unauthenticated`: The bearer token of the request is missing or invalid. `WWW-Authenticate`
+    /// is `Bearer`, for MCP with the parameters `resource_metadata` and `scope`.
     pub struct Unauthenticated: 401 "unauthenticated" "application/problem+json" says detail, effect None {
         pin "type" = "https://errors.example.com/unauthenticated",
         pin "title" = "Not authenticated",
@@ -18,7 +19,6 @@ problem! {
         instance "instance",
         code "code",
     }
-    header "WWW-Authenticate" = "Bearer";
 }
 
 problem! {

@@ -99,7 +99,7 @@ pub(crate) static SURFACE: Surface = Surface {
                 ("instance", Source::Instance),
                 ("code", Source::Literal(r#""unauthenticated""#)),
             ],
-            headers: &[("WWW-Authenticate", "Bearer")],
+            headers: &[],
         },
         PreparedResponse {
             status: 403,

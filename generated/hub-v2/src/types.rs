@@ -205,8 +205,8 @@ object! {
         pub may_enable: bool = required "mayEnable" boolean,
         /// Whether the caller may disable all providers in this workspace.
         pub may_disable: bool = required "mayDisable" boolean,
-        /// The providers whose pages, backends and tools the caller may use here, including those
-        /// without an API.
+        /// The providers whose pages, backends and tools the caller may use here. One with an API
+        /// must be enabled.
         pub usable: Vec<ProviderName> = required "usable" items(0, usize::MAX),
     }
 }
@@ -224,7 +224,8 @@ object! {
         pub accepted_claims: Vec<PermissionClaim> = required "acceptedClaims" items(0, usize::MAX),
         /// Permissions that the provider asks for and does not have, including the undecided ones.
         pub rejected_claims: Vec<PermissionClaim> = required "rejectedClaims" items(0, usize::MAX),
-        /// Permissions that the provider has added or widened since the last decision.
+        /// Permissions without a decision, such as those that the provider has added or widened
+        /// since.
         pub undecided_claims: Vec<PermissionClaim> =
             required "undecidedClaims" items(0, usize::MAX),
     }
@@ -232,7 +233,8 @@ object! {
 
 string_enum! {
     /// `enabled`: the API can be used. `enabling`: it soon can. `disabling`: its objects are being
-    /// deleted. `broken`: the provider has removed the API.
+    /// deleted. `broken`: the provider has removed the API, or the workspace has other kinds with
+    /// its names.
     pub enum EnablementState {
         Enabled = "enabled",
         Enabling = "enabling",

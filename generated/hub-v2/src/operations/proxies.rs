@@ -4,7 +4,7 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::{problems, request, responses};
+use counterpart::{passed_response, problems, request, responses};
 use crate::{problem, types};
 use super::{ListEnabledProvidersError, ListProvidersError, ListWorkspacesError};
 
@@ -63,17 +63,14 @@ request! {
         /// The provider.
         pub name: types::ProviderName = path("name") => required value,
         /// The path at the provider.
-        pub path: String = path("path") => required string,
+        pub path: String = path("path").rest() => required string,
     }
     new(name: types::ProviderName, path: String);
 }
 
-responses! {
-    /// Successful responses of `ProxyProviderUi`.
-    pub enum ProxyProviderUiResponse {
-        /// `200 OK`: The response of the provider. Its status and header fields are passed on too.
-        200 Ok,
-    }
+passed_response! {
+    /// Response of the pass-through operation `ProxyProviderUi`.
+    pub enum ProxyProviderUiResponse;
 }
 
 problems! {
@@ -100,17 +97,14 @@ request! {
         /// The provider.
         pub name: types::ProviderName = path("name") => required value,
         /// The path at the provider.
-        pub path: String = path("path") => required string,
+        pub path: String = path("path").rest().any_method() => required string,
     }
     new(name: types::ProviderName, path: String);
 }
 
-responses! {
-    /// Successful responses of `ProxyProviderBackend`.
-    pub enum ProxyProviderBackendResponse {
-        /// `200 OK`: The response of the provider. Its status and header fields are passed on too.
-        200 Ok,
-    }
+passed_response! {
+    /// Response of the pass-through operation `ProxyProviderBackend`.
+    pub enum ProxyProviderBackendResponse;
 }
 
 problems! {

@@ -4,7 +4,7 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
-use counterpart::server::{Call, Exchange, Failure, HandlerFuture, Unimplemented};
+use counterpart::server::{Call, Exchange, Failure, HandlerFuture, OriginalRequest, Unimplemented};
 use crate::operations::*;
 
 /// User interfaces and backends of providers.
@@ -26,33 +26,39 @@ pub trait Proxies: Send + Sync + 'static {
 
     /// Returns a file of a provider's user interface.
     ///
-    /// `path` has any number of segments, which OpenAPI cannot express. If its last segment has no
-    /// extension, the provider's index page is returned, so that the page can have addresses of its
-    /// own.
+    /// If the last segment of `path` has no extension, or `path` is the route of a child page, the
+    /// provider's index page is returned, so that the page can have addresses of its own.
     ///
     /// `GET /ui/providers/{name}/{path}`
+    ///
+    /// A pass-through operation. `path` is the rest of the path as it is sent.
     fn proxy_provider_ui(
         &self,
         call: Call,
         request: ProxyProviderUiRequest,
+        original: OriginalRequest,
     ) -> impl Future<
         Output = Result<ProxyProviderUiResponse, Failure<ProxyProviderUiError>>
     > + Send;
 
     /// Passes a request on to a provider's backend.
     ///
-    /// This works with every method, with bodies of any size and with upgrades such as WebSocket. `path`
-    /// has any number of segments, which OpenAPI cannot express. The backend receives `X-Kedge-User`
-    /// with the caller, and `X-Kedge-Org`, `X-Kedge-Workspace`, `X-Kedge-Tenant` and `X-Kedge-Cluster`
-    /// with the workspace, if the request names one. These values are verified. `Authorization` is
-    /// replaced with a token that proves them to this provider, and is valid for a minute. A
-    /// request without a token is passed on without them.
+    /// This works with every method, with bodies of any size and with upgrades such as WebSocket.
+    /// The backend receives `X-Kedge-User` with the caller, and `X-Kedge-Org`, `X-Kedge-Workspace`, `X-Kedge-Tenant`
+    /// and `X-Kedge-Cluster` with the workspace, if the request names one. These values are
+    /// verified. `Authorization` is replaced with a token that proves them to this provider, and is
+    /// valid for a minute. If the provider has an API, the workspace must have enabled it. A
+    /// request without a token is passed on without them, unless the provider limits its public
+    /// paths.
     ///
     /// `GET /services/providers/{name}/{path}`
+    ///
+    /// A pass-through operation for all methods. `path` is the rest of the path as it is sent.
     fn proxy_provider_backend(
         &self,
         call: Call,
         request: ProxyProviderBackendRequest,
+        original: OriginalRequest,
     ) -> impl Future<
         Output = Result<ProxyProviderBackendResponse, Failure<ProxyProviderBackendError>>
     > + Send;
@@ -71,11 +77,11 @@ impl<S: Proxies> ProxiesHandlers for S {
             "CreatePageToken" => exchange.respond(
                 |call, request| self.create_page_token(call, request)
             ),
-            "ProxyProviderUi" => exchange.respond(
-                |call, request| self.proxy_provider_ui(call, request)
+            "ProxyProviderUi" => exchange.pass_through(
+                |call, request, original| self.proxy_provider_ui(call, request, original)
             ),
-            "ProxyProviderBackend" => exchange.respond(
-                |call, request| self.proxy_provider_backend(call, request)
+            "ProxyProviderBackend" => exchange.pass_through(
+                |call, request, original| self.proxy_provider_backend(call, request, original)
             ),
             _ => exchange.unknown(),
         }

@@ -15,7 +15,7 @@ impl PublicAddress {
 
     /// Scheme and authority, such as `https://hub.example.com`.
     ///
-    /// Without the setting, the caller chooses this value, so it must not decide about access.
+    /// Without the setting, the caller chooses this value, so it says nothing about who is calling.
     pub(crate) fn origin(&self, headers: &HeaderMap) -> String {
         if let Some(url) = &self.0 {
             return url.clone();
@@ -26,10 +26,5 @@ impl PublicAddress {
         let is_host = |host: &&str| !host.contains('@') && host.parse::<Authority>().is_ok();
         let host = [first("x-forwarded-host"), first(HOST.as_str())].into_iter().flatten().find(is_host);
         format!("{scheme}://{}", host.unwrap_or("localhost").to_ascii_lowercase())
-    }
-
-    /// The setting itself.
-    pub(crate) fn configured(&self) -> Option<&str> {
-        self.0.as_deref()
     }
 }

@@ -2,10 +2,12 @@
 
 use crate::sdk::{SHOP, start_quickstart};
 use axum::Router;
-use axum::http::{HeaderMap, StatusCode};
+use axum::body::Body;
+use axum::http::{HeaderMap, Request, StatusCode};
 use axum::response::{IntoResponse, Response};
 use axum::routing::post;
-use counterpart_hub_tests::{Backend, ENTRIES, World, catalogue_entry, eventually, token};
+use counterpart_hub_tests::{Backend, ENTRIES, Program, World, catalogue_entry, eventually, token};
+use futures::{StreamExt, stream};
 use rmcp::model::CallToolRequestParams;
 use rmcp::service::RunningService;
 use rmcp::transport::StreamableHttpClientTransport;
@@ -13,21 +15,22 @@ use rmcp::transport::streamable_http_client::StreamableHttpClientTransportConfig
 use rmcp::{RoleClient, ServiceExt};
 use serde_json::{Value, json};
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
 pub(crate) fn path(server: &str) -> String {
     format!("/services/mcpserver/root:kedge:tenants:acme:shop/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp")
 }
 
-struct Assistant(RunningService<RoleClient, ()>);
+pub(crate) struct Assistant(RunningService<RoleClient, ()>);
 
 impl Assistant {
-    async fn connect(world: &World, server: &str) -> Self {
+    pub(crate) async fn connect(world: &World, server: &str) -> Self {
         let config = StreamableHttpClientTransportConfig::with_uri(world.url.clone() + &path(server));
         let transport = StreamableHttpClientTransport::from_config(config.auth_header(token("ada")));
         Self(Box::pin(().serve(transport)).await.unwrap())
     }
 
-    async fn tools(&self) -> Vec<String> {
+    pub(crate) async fn tools(&self) -> Vec<String> {
         self.0.list_all_tools().await.unwrap().into_iter().map(|tool| tool.name.into_owned()).collect()
     }
 
@@ -66,7 +69,7 @@ async fn tools_of_enabled_providers_work_in_the_workspace_of_the_caller() {
 }
 
 /// An MCP server without the SDK, with one tool per page. Each response is a stream whose first event is a notification.
-fn respond(message: &Value, pages: u64) -> Response {
+pub(crate) fn respond(message: &Value, pages: u64) -> Response {
     let page: u64 = message["params"]["cursor"].as_str().map_or(1, |cursor| cursor.parse().unwrap());
     let result = match message["method"].as_str().unwrap() {
         "initialize" => json!({
@@ -142,4 +145,92 @@ async fn broken_and_unready_providers_do_not_hide_the_others() {
     world.provision("dead").await.account.patch(&format!("{ENTRIES}/dead/status"), &old).await;
     eventually("it is not ready", async || (world.listed("dead").await["ready"] == false).then_some(())).await;
     assert_eq!(Assistant::connect(&world, "default").await.tools().await, ["good__tool1"]);
+}
+
+/// A tool that reports progress for eleven seconds.
+async fn respond_slowly(body: String) -> Response {
+    let message: Value = serde_json::from_str(&body).unwrap();
+    if message["method"] != "tools/call" {
+        return respond(&message, 1);
+    }
+    let token = message["params"]["_meta"]["progressToken"].clone();
+    let progress = stream::iter(1..=55).then(move |step| {
+        let params = json!({ "progressToken": token, "progress": step });
+        async move {
+            tokio::time::sleep(Duration::from_millis(200)).await;
+            json!({ "jsonrpc": "2.0", "method": "notifications/progress", "params": params })
+        }
+    });
+    let result = json!({ "content": [{ "type": "text", "text": "done" }] });
+    let messages = progress.chain(stream::iter([json!({ "jsonrpc": "2.0", "id": message["id"], "result": result })]));
+    let events = messages.map(|message| std::io::Result::Ok(format!("data: {message}\n\n")));
+    ([("content-type", "text/event-stream")], Body::from_stream(events)).into_response()
+}
+
+fn call_request(params: &Value) -> Request<String> {
+    let message = json!({ "jsonrpc": "2.0", "id": 7, "method": "tools/call", "params": params });
+    let request = Request::post(path("default"))
+        .header("authorization", format!("Bearer {}", token("ada")))
+        .header("accept", "application/json, text/event-stream")
+        .header("content-type", "application/json");
+    request.body(message.to_string()).unwrap()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_tool_that_reports_progress_outlasts_a_request() {
+    let mut world = World::start().await;
+    world.add_tenant(SHOP, "ada").await;
+    let backend = Backend::serve(Router::new().route("/mcp", post(respond_slowly))).await;
+    // It has no API, so there is nothing to enable.
+    world.add_provider("slow", json!({ "displayName": "Slow", "backend": { "url": backend.url } })).await;
+    world.request_timeout = Duration::from_secs(8);
+    world.restart().await;
+    world.wait_until_ready().await;
+    let assistant = Assistant::connect(&world, "default").await;
+    assert_eq!(assistant.tools().await, ["slow__tool1"]);
+
+    let with_token = json!({ "name": "slow__tool1", "_meta": { "progressToken": "mine" } });
+    let (result, with_progress, without) = tokio::join!(
+        assistant.call("slow__tool1", json!({})),
+        world.send(call_request(&with_token)),
+        world.send(call_request(&json!({ "name": "slow__tool1" }))),
+    );
+    assert_eq!(result, "done");
+    let messages = |text: &str| -> Vec<Value> {
+        text.lines().filter_map(|line| serde_json::from_str(line.strip_prefix("data:")?).ok()).collect()
+    };
+    let mut received = messages(&with_progress.text);
+    let response = received.pop().unwrap();
+    assert_eq!((&response["id"], &response["result"]["content"][0]["text"]), (&json!(7), &json!("done")));
+    assert!(!received.is_empty() && received.iter().all(|message| message["params"]["progressToken"] == "mine"));
+    assert_eq!(messages(&without.text), [response], "a client that has not asked gets no progress");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn clients_find_the_issuer_and_pages_of_other_sites_are_refused() {
+    let mut world = World::without_hub().await;
+    let mut command = std::process::Command::new(counterpart_test_support::programs::program("counterpart-hub"));
+    command.args(["serve", "--listen", "127.0.0.1:0", "--jwt-secret-file", "secret", "--oidc-scopes", "openid,groups"]);
+    // The hub only names these two addresses, and has its keys from the file.
+    command.args(["--jwt-issuer", "https://id.example", "--public-url", "https://hub.example/"]);
+    let hub = Program::start(command.arg("--kubeconfig").arg(&world.kubeconfig).current_dir(&world.folder));
+    world.url.clone_from(&hub.url);
+
+    let refused = world.send(call_request(&json!({}))).await;
+    let metadata = format!("/.well-known/oauth-protected-resource{}", path("default"));
+    let challenge = format!(r#"Bearer resource_metadata="https://hub.example{metadata}", scope="openid groups""#);
+    assert_eq!((refused.status, refused.headers["www-authenticate"].to_str().unwrap()), (401, &*challenge));
+    let described = world.get(&metadata, None).await.json();
+    assert_eq!(described["resource"], format!("https://hub.example{}", path("default")));
+    assert_eq!(described["authorization_servers"], json!(["https://id.example"]));
+    assert_eq!(world.get("/api/providers", None).await.headers["www-authenticate"], "Bearer");
+    drop(hub);
+
+    world.restart().await;
+    world.wait_until_ready().await;
+    for (origin, code) in [("https://evil.example", "origin_not_allowed"), (&world.url, "not_a_member")] {
+        let mut request = call_request(&json!({}));
+        request.headers_mut().insert("origin", origin.parse().unwrap());
+        assert_eq!(world.send(request).await.code(), code);
+    }
 }

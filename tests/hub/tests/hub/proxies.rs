@@ -19,6 +19,7 @@ async fn world() -> World {
 async fn a_backend_receives_the_verified_identity_and_a_token_of_its_own() {
     let world = world().await;
     let cluster = world.add_tenant(("acme", "shop"), "ada").await;
+    world.enable(("acme", "shop"), "quickstart").await;
     let request = Request::delete("/services/providers/quickstart/api/a%2Fb?x=1&y=%20")
         .header("authorization", format!("Bearer {}", token("ada")))
         .header("cookie", "portal=session")
@@ -84,6 +85,7 @@ async fn a_page_token_only_opens_the_backend_of_its_provider() {
     let other = world.add_provider("other", catalogue_entry("other", &Backend::start().await.url)).await;
     world.add_tenant(("acme", "shop"), "ada").await;
     world.add_tenant(("acme", "bank"), "ada").await;
+    world.enable(("acme", "shop"), "quickstart").await;
     let created = world.tenant("ada", ("acme", "shop"), "quickstart/token", None).await.json();
     let page = created["token"].as_str().unwrap();
     world.restart().await;
@@ -104,7 +106,7 @@ async fn a_page_token_only_opens_the_backend_of_its_provider() {
 }
 
 /// Reads until a text has arrived.
-async fn read_until(stream: &mut TcpStream, end: &str) -> String {
+pub(crate) async fn read_until(stream: &mut TcpStream, end: &str) -> String {
     let mut text = Vec::new();
     while !text.ends_with(end.as_bytes()) {
         text.push(stream.read_u8().await.unwrap());

@@ -25,9 +25,8 @@ impl AddressPolicy {
     /// Returns the address, or what is wrong with it.
     pub(crate) fn parse(&self, url: &str) -> Result<Address, &'static str> {
         let url: Uri = url.parse().map_err(|_| "is not a URL")?;
-        if url.scheme() != Some(&Scheme::HTTP) {
-            return Err("does not begin with `http://`");
-        }
+        let scheme = url.scheme().filter(|scheme| [Scheme::HTTP, Scheme::HTTPS].contains(scheme));
+        let scheme = scheme.ok_or("does not begin with `http://` or `https://`")?.clone();
         if url.query().is_some() {
             return Err("contains a query");
         }
@@ -35,14 +34,15 @@ impl AddressPolicy {
         if !self.allows(authority.host().trim_matches(['[', ']'])) {
             return Err("has a host that the administrator of the hub has not allowed");
         }
-        Ok(Address { authority: authority.clone(), path: url.path().trim_end_matches('/').to_owned() })
+        Ok(Address { scheme, authority: authority.clone(), path: url.path().trim_end_matches('/').to_owned() })
     }
 }
 
-/// A host with a port, and the path in front of all others.
+/// A server, and the path in front of all others.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Address {
-    pub(crate) authority: Authority,
+    scheme: Scheme,
+    authority: Authority,
     path: String,
 }
 
@@ -53,13 +53,33 @@ impl Address {
         let segments: Vec<_> = path.trim_start_matches('/').split('/').filter(|segment| !is_parent(segment)).collect();
         let (path, query) = (segments.join("/"), query.map(|query| format!("?{query}")).unwrap_or_default());
         let target = PathAndQuery::try_from(format!("{}/{path}{query}", self.path))?;
-        Uri::builder().scheme(Scheme::HTTP).authority(self.authority.clone()).path_and_query(target).build()
+        Uri::builder().scheme(self.scheme.clone()).authority(self.authority.clone()).path_and_query(target).build()
+    }
+
+    /// The part of a reference after this address; `None` if the reference is relative or leads elsewhere.
+    ///
+    /// The scheme is not compared: a provider may take it from `X-Forwarded-Proto`, and the host from `Host`.
+    pub(crate) fn strip_from<'r>(&self, reference: &'r str) -> Option<&'r str> {
+        let path = match ["http://", "https://", "//"].iter().find_map(|start| reference.strip_prefix(start)) {
+            Some(rest) => {
+                let (authority, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
+                self.is_at(&authority.parse().ok()?).then_some(path)?
+            }
+            None => reference.starts_with('/').then_some(reference)?,
+        };
+        path.strip_prefix(&self.path).filter(|rest| rest.is_empty() || rest.starts_with(['/', '?', '#']))
+    }
+
+    fn is_at(&self, other: &Authority) -> bool {
+        let default = if self.scheme == Scheme::HTTPS { 443 } else { 80 };
+        let port = |authority: &Authority| authority.port_u16().unwrap_or(default);
+        other.host().eq_ignore_ascii_case(self.authority.host()) && port(other) == port(&self.authority)
     }
 }
 
 impl std::fmt::Display for Address {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "http://{}{}", self.authority, self.path)
+        write!(f, "{}://{}{}", self.scheme, self.authority, self.path)
     }
 }
 
@@ -70,7 +90,7 @@ mod tests {
     #[test]
     fn only_allowed_hosts_are_accepted() {
         let policy = AddressPolicy::new(["*.svc.cluster.local", "localhost", "::1"].map(str::to_owned));
-        for url in ["http://quickstart.kedge.svc.cluster.local:8081", "http://LOCALHOST/base/", "http://[::1]:80"] {
+        for url in ["http://quickstart.kedge.svc.cluster.local:8081", "https://LOCALHOST/base/", "http://[::1]:80"] {
             assert!(policy.parse(url).is_ok(), "{url}");
         }
         for url in [
@@ -80,12 +100,29 @@ mod tests {
             "http://169.254.169.254/latest",
             "http://user@localhost",
             "http://localhost?x",
-            "https://localhost",
+            "ftp://localhost",
             "localhost:80",
             "/path",
             "",
         ] {
             assert!(policy.parse(url).is_err(), "{url}");
+        }
+    }
+
+    #[test]
+    fn references_to_the_address_are_recognized() {
+        let address = AddressPolicy::new(["localhost".to_owned()]).parse("http://localhost:80/base").unwrap();
+        for (reference, rest) in [
+            ("http://localhost/base/a?b#c", Some("/a?b#c")),
+            ("https://LOCALHOST:80/base", Some("")),
+            ("//localhost/base?a", Some("?a")),
+            ("/base/a", Some("/a")),
+            ("/basement", None),
+            ("base/a", None),
+            ("http://localhost:81/base/a", None),
+            ("//localhost.example/base/a", None),
+        ] {
+            assert_eq!(address.strip_from(reference), rest, "{reference}");
         }
     }
 

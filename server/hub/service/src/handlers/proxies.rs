@@ -1,22 +1,23 @@
-//! User interfaces and backends of providers. [`proxy`](crate::proxy) describes the way of a request.
+//! User interfaces and backends of providers.
 
-use super::{Handlers, provider_not_found};
+use super::{Handlers, failure, loading, provider_not_found};
 use crate::catalogue::Listing;
-use crate::proxy::{ForwardError, Passage};
-use axum::body::Body;
-use counterpart::server::{Call, Failure, Internal};
-use http::{HeaderMap, Response};
+use crate::proxy::{Destination, ForwardError, Mount};
+use crate::signing_keys::is_token_missing;
+use counterpart::server::{Call, Failure, Internal, OriginalRequest};
+use counterpart_hub_protocol::error_text;
+use http::HeaderMap;
+use hub_crds::catalog_entry::CatalogEntrySpecUi;
 use hub_v2::operations::{
     CreatePageTokenError, CreatePageTokenRequest, CreatePageTokenResponse, ProxyProviderBackendError,
     ProxyProviderBackendRequest, ProxyProviderBackendResponse, ProxyProviderUiError, ProxyProviderUiRequest,
     ProxyProviderUiResponse,
 };
 use hub_v2::problem::{
-    ProviderHasNoBackend, ProviderHasNoUi, ProviderNotReady, ProviderTimedOut, ProviderUnreachable,
+    ProviderHasNoBackend, ProviderHasNoUi, ProviderNotReady, ProviderOverloaded, ProviderTimedOut, ProviderUnreachable,
 };
 use hub_v2::server::Proxies;
-
-const UNREACHABLE: &str = "the connection to the provider failed";
+use percent_encoding::percent_decode_str;
 
 impl Proxies for Handlers {
     async fn create_page_token(
@@ -29,44 +30,39 @@ impl Proxies for Handlers {
 
     async fn proxy_provider_ui(
         &self,
-        call: Call,
+        _: Call,
         request: ProxyProviderUiRequest,
+        original: OriginalRequest,
     ) -> Result<ProxyProviderUiResponse, Failure<ProxyProviderUiError>> {
-        let listing = self.catalogue.find(request.name.as_str())?;
-        let listing = listing.ok_or_else(provider_not_found)?;
+        let listing = self.catalogue.find(request.name.as_str()).map_err(loading)?.ok_or_else(provider_not_found)?;
         let ui = listing.entry.spec.ui.as_ref();
         let ui = ui.ok_or_else(|| ProviderHasNoUi::new("the provider has no user interface"))?;
         self.require_ready(&listing)?;
-        let is_file = request.path.rsplit('/').next().is_some_and(|name| name.contains('.'));
-        let path = if is_file { request.path.as_str() } else { ui.index_path() };
-        let response = self.pass_on(&call, &ui.url, path, HeaderMap::new()).await?;
-        let response = response.map_err(|_| ProviderUnreachable::new(UNREACHABLE))?;
-        respond(&call, response);
-        Ok(ProxyProviderUiResponse::Ok)
+        let path = if is_file(ui, &request.path) { request.path.as_str() } else { ui.index_path() };
+        let destination = self.destination(&listing, Mount::Ui, path, original.uri().query())?;
+        let response = self.forwarder.forward(original, destination, HeaderMap::new()).await;
+        Ok(response.map_err(forward_failure)?.into())
     }
 
     async fn proxy_provider_backend(
         &self,
         call: Call,
         request: ProxyProviderBackendRequest,
+        original: OriginalRequest,
     ) -> Result<ProxyProviderBackendResponse, Failure<ProxyProviderBackendError>> {
-        let listing = self.catalogue.find(request.name.as_str())?;
-        let listing = listing.ok_or_else(provider_not_found)?;
-        let backend = listing.entry.spec.backend.as_ref();
-        let backend = backend.ok_or_else(|| ProviderHasNoBackend::new("the provider has no backend"))?;
+        let listing = self.catalogue.find(request.name.as_str()).map_err(loading)?.ok_or_else(provider_not_found)?;
+        if listing.entry.spec.backend.is_none() {
+            return Err(ProviderHasNoBackend::new("the provider has no backend").into());
+        }
         self.require_ready(&listing)?;
+        self.require_public_or_token(&call, &listing, &request.path)?;
         let identity = match self.backend_identity(&call, &listing).await? {
-            Some(identity) => identity.headers(&listing, &self.keys).await?,
+            Some(identity) => identity.headers(&listing, &self.keys).await.map_err(key_failure)?,
             None => HeaderMap::new(),
         };
-        match self.pass_on(&call, &backend.url, &request.path, identity).await? {
-            Ok(response) => {
-                respond(&call, response);
-                Ok(ProxyProviderBackendResponse::Ok)
-            }
-            Err(ForwardError::Unreachable) => Err(ProviderUnreachable::new(UNREACHABLE).into()),
-            Err(ForwardError::TimedOut) => Err(ProviderTimedOut::new("the provider did not respond in time").into()),
-        }
+        let destination = self.destination(&listing, Mount::Backend, &request.path, original.uri().query())?;
+        let response = self.forwarder.forward(original, destination, identity).await;
+        Ok(response.map_err(forward_failure)?.into())
     }
 }
 
@@ -76,25 +72,44 @@ impl Handlers {
         if readiness.is_ready { Ok(()) } else { Err(ProviderNotReady::new(readiness.message)) }
     }
 
-    /// Sends the original request to a provider.
-    async fn pass_on(
+    fn destination<'a>(
         &self,
-        call: &Call,
-        url: &str,
+        provider: &'a Listing,
+        mount: Mount,
         path: &str,
-        identity: HeaderMap,
-    ) -> Result<Result<Response<Body>, ForwardError>, Internal> {
-        let passage = call.extensions().get::<Passage>().ok_or("the request did not come through the front")?;
-        let request = passage.take_request().ok_or("the request was sent before")?;
-        let address = self.catalogue.address(url).ok_or("the address of a ready provider is invalid")?;
-        let target = address.url(path, request.uri().query())?;
-        Ok(self.forwarder.forward(request, target, identity).await)
+        query: Option<&str>,
+    ) -> Result<Destination<'a>, Internal> {
+        let url = match mount {
+            Mount::Ui => provider.entry.spec.ui.as_ref().map(|ui| &ui.url),
+            Mount::Backend => provider.entry.spec.backend.as_ref().map(|backend| &backend.url),
+        };
+        let address = url.and_then(|url| self.catalogue.address(url));
+        let address = address.ok_or("the address of a ready provider is invalid")?;
+        Ok(Destination { provider: &provider.name, mount, target: address.url(path, query)?, address })
     }
 }
 
-/// Replaces the response of the operation.
-fn respond(call: &Call, response: Response<Body>) {
-    if let Some(passage) = call.extensions().get::<Passage>() {
-        passage.respond(response);
-    }
+/// Whether a path names a file, rather than an address that the index page handles.
+fn is_file(ui: &CatalogEntrySpecUi, path: &str) -> bool {
+    let path = percent_decode_str(path.trim_start_matches('/')).decode_utf8_lossy();
+    let Some((_, extension)) = path.rsplit('/').next().and_then(|name| name.rsplit_once('.')) else { return false };
+    // The route of a child page can have a dot too.
+    let is_route = ui.children.iter().flatten().any(|child| child.builtin_route.trim_start_matches('/') == path);
+    !is_route || extension == "html"
+}
+
+/// While the token of a provider is being replaced, there is no key to sign an identity with.
+fn key_failure(error: kube::Error) -> Failure<ProxyProviderBackendError> {
+    if is_token_missing(&error) { ProviderNotReady::new(error_text(&error)).into() } else { failure(error) }
+}
+
+fn forward_failure<E>(error: ForwardError) -> Failure<E>
+where
+    E: From<ProviderUnreachable> + From<ProviderTimedOut> + From<ProviderOverloaded>,
+{
+    Failure::Problem(match error {
+        ForwardError::Unreachable => ProviderUnreachable::new("the connection to the provider failed").into(),
+        ForwardError::TimedOut => ProviderTimedOut::new("the provider did not respond in time").into(),
+        ForwardError::Overloaded => ProviderOverloaded::new("too many requests are waiting for the provider").into(),
+    })
 }

@@ -1,34 +1,61 @@
 //! The MCP server of a workspace. The generated code checks the request, and [`mcp`](crate::mcp) speaks the protocol.
 
-use super::{Handlers, not_a_member};
 use super::access::UsableProviders;
-use crate::mcp::{Federation, McpReply};
+use super::{Handlers, not_a_member};
+use crate::mcp::McpReply;
+use crate::platform::TENANTS;
 use crate::proxy::Identity;
 use crate::tenants::TenantName;
 use counterpart::server::{Call, Failure};
-use hub_v2::operations::*;
-use hub_v2::problem::InvalidBody;
+use http::header::ORIGIN;
+use hub_v2::operations::{
+    CallMcpError, CallMcpOkBody, CallMcpRequest, CallMcpResponse, DescribeHubResourceError, DescribeHubResourceRequest,
+    DescribeHubResourceResponse, DescribeMcpResourceError, DescribeMcpResourceRequest, DescribeMcpResourceResponse,
+};
+use hub_v2::problem::{InvalidBody, OriginNotAllowed, SignInNotConfigured};
 use hub_v2::server::Tools;
 
 impl Tools for Handlers {
-    async fn describe_hub_resource(&self, _: Call, _: DescribeHubResourceRequest) -> Result<DescribeHubResourceResponse, Failure<DescribeHubResourceError>> {
-        Err(hub_v2::problem::Internal::new("not implemented").into())
-    }
-    async fn describe_mcp_resource(&self, _: Call, _: DescribeMcpResourceRequest) -> Result<DescribeMcpResourceResponse, Failure<DescribeMcpResourceError>> {
-        Err(hub_v2::problem::Internal::new("not implemented").into())
-    }
     async fn call_mcp(&self, call: Call, request: CallMcpRequest) -> Result<CallMcpResponse, Failure<CallMcpError>> {
+        // Only browsers send this field. The transport requires that pages of other sites are refused.
+        if call.headers().get(ORIGIN).is_some_and(|origin| *origin != *self.public_address.origin(call.headers())) {
+            return Err(OriginNotAllowed::new("pages of other sites cannot use this server").into());
+        }
         let name = TenantName::from_path(&request.cluster).ok_or_else(not_a_member)?;
-        let UsableProviders { tenant, providers } = self.usable_providers(&call, &name).await?;
-        let providers = providers.into_iter().filter(|listing| {
-            listing.entry.spec.backend.is_some() && self.catalogue.readiness(&listing.entry).is_ready
-        });
+        let UsableProviders { tenant, mut providers } = self.usable_providers(&call, &name).await?;
+        providers.retain(|own| own.entry.spec.backend.is_some() && self.catalogue.readiness(&own.entry).is_ready);
         let identity = Identity { user: call.caller().subject().to_owned(), tenant: Some(tenant) };
-        let federation = Federation::new(self.mcp.upstreams.clone(), identity, providers.collect(), request.server);
+        let federation = self.mcp.federation(identity, providers, request.server);
         match federation.handle(call.headers(), &request.body).await? {
             McpReply::Response(response) => Ok(CallMcpResponse::Ok(CallMcpOkBody::Json(response))),
+            McpReply::Stream(messages) => Ok(CallMcpResponse::Ok(CallMcpOkBody::EventStream(messages))),
             McpReply::Accepted => Ok(CallMcpResponse::Accepted),
             McpReply::Invalid => Err(InvalidBody::new("the body is not a valid message of MCP").into()),
         }
     }
+
+    async fn describe_hub_resource(
+        &self,
+        call: Call,
+        _: DescribeHubResourceRequest,
+    ) -> Result<DescribeHubResourceResponse, Failure<DescribeHubResourceError>> {
+        Ok(DescribeHubResourceResponse::Ok(self.mcp.resource.metadata(call.headers(), "").ok_or_else(no_issuer)?))
+    }
+
+    async fn describe_mcp_resource(
+        &self,
+        call: Call,
+        request: DescribeMcpResourceRequest,
+    ) -> Result<DescribeMcpResourceResponse, Failure<DescribeMcpResourceError>> {
+        let TenantName { org, workspace } = TenantName::from_path(&request.cluster).ok_or_else(not_a_member)?;
+        let path = format!(
+            "/services/mcpserver/{TENANTS}:{org}:{workspace}/apis/kedge.faros.sh/v1alpha1/mcpservers/{}/mcp",
+            request.server
+        );
+        Ok(DescribeMcpResourceResponse::Ok(self.mcp.resource.metadata(call.headers(), &path).ok_or_else(no_issuer)?))
+    }
+}
+
+fn no_issuer() -> SignInNotConfigured {
+    SignInNotConfigured::new("the issuer of the hub's tokens is not a URL")
 }

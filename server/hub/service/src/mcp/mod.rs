@@ -6,49 +6,71 @@
 //!
 //! There are no sessions: each message gets a [`Federation`] of its own, and any replica can handle it.
 
+mod resource;
+mod streaming;
 mod upstream;
 
-use self::upstream::{Offer, Upstreams};
-use crate::catalogue::Listing;
-use crate::proxy::Identity;
+pub(crate) use self::resource::ProtectedResource;
+
+use self::streaming::RunningCall;
+use self::upstream::{Offer, ToolCall, Upstreams};
+use crate::catalogue::{Catalogue, Listing};
+use crate::proxy::{Forwarder, Identity};
+use crate::settings::{Options, Settings};
+use crate::signing_keys::SigningKeys;
 use axum::body::Body;
-use counterpart::JsonObject;
 use counterpart::server::Internal;
+use counterpart::{Events, JsonObject};
+use counterpart_process::Failure;
+use http::header::ACCEPT;
 use http::{HeaderMap, Request, StatusCode};
 use hub_v2::types::McpServer;
 use rmcp::model::{
     CallToolRequestParams, CallToolResponse, Implementation, ListToolsResult, PaginatedRequestParams,
-    ServerCapabilities, ServerConfig, Tool,
+    ProgressNotificationParam, ServerCapabilities, ServerConfig, Tool,
 };
 use rmcp::service::RequestContext;
 use rmcp::transport::streamable_http_server::session::never::NeverSessionManager;
 use rmcp::transport::{StreamableHttpServerConfig, StreamableHttpService};
 use rmcp::{ErrorData, RoleServer, ServerHandler};
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::sync::Arc;
+use tokio::sync::mpsc::{self, Sender};
 
 const SEPARATOR: &str = "__";
+/// Notifications that wait for a slow client. Further ones are dropped, since each only replaces the one before.
+const PENDING_NOTIFICATIONS: usize = 32;
 
+/// The parts that the MCP servers of all workspaces share.
 #[derive(Clone)]
 pub(crate) struct Gateway {
-    pub(crate) upstreams: Upstreams,
+    upstreams: Upstreams,
+    pub(crate) resource: ProtectedResource,
 }
 
 impl Gateway {
     pub(crate) fn new(
-        catalogue: crate::catalogue::Catalogue,
-        keys: crate::signing_keys::SigningKeys,
-        forwarder: &crate::proxy::Forwarder,
-        _: &crate::Settings,
-        _: &crate::Options,
-    ) -> Result<Self, counterpart_process::Failure> {
-        Ok(Self { upstreams: Upstreams::new(catalogue, keys, forwarder.timeout())? })
+        catalogue: Catalogue,
+        keys: SigningKeys,
+        forwarder: &Forwarder,
+        settings: &Settings,
+        options: &Options,
+    ) -> Result<Self, Failure> {
+        let upstreams = Upstreams::new(catalogue, keys, forwarder, options.tool_timeout)?;
+        Ok(Self { upstreams, resource: ProtectedResource::new(settings, options) })
+    }
+
+    pub(crate) fn federation(&self, identity: Identity, providers: Vec<Listing>, server: McpServer) -> Federation {
+        let upstreams = self.upstreams.clone();
+        Federation { upstreams, identity, providers, server, instructions: None, stream: None }
     }
 }
 
 /// The outcome of a message.
 pub(crate) enum McpReply {
     Response(JsonObject),
+    /// Notifications, and then the response.
+    Stream(Events<JsonObject>),
     /// The message was a notification.
     Accepted,
     Invalid,
@@ -62,14 +84,11 @@ pub(crate) struct Federation {
     server: McpServer,
     /// Only collected for the messages whose response contains them.
     instructions: Option<String>,
+    /// Receives notifications for the client, if the response may be an event stream.
+    stream: Option<Sender<JsonObject>>,
 }
 
 impl Federation {
-    pub(crate) fn new(upstreams: Upstreams, identity: Identity, providers: Vec<Listing>, server: McpServer) -> Self {
-        Self { upstreams, identity, providers, server, instructions: None }
-    }
-
-    /// Passes a message through the HTTP transport of the SDK, which negotiates the version of the protocol.
     pub(crate) async fn handle(mut self, headers: &HeaderMap, message: &JsonObject) -> Result<McpReply, Internal> {
         let Ok(message) = serde_json::from_str::<Value>(message.as_json().as_raw()) else {
             return Ok(McpReply::Invalid);
@@ -77,11 +96,22 @@ impl Federation {
         if message["method"] == "initialize" || message["method"] == "server/discover" {
             self.instructions = self.collect_instructions().await;
         }
+        let request = transport_request(headers, &message)?;
+        if message["method"] != "tools/call" || !accepts_stream(headers) {
+            return self.respond(request).await;
+        }
+        let (stream, notifications) = mpsc::channel(PENDING_NOTIFICATIONS);
+        self.stream = Some(stream);
+        RunningCall { reply: Box::pin(self.respond(request)), notifications }.into_reply().await
+    }
+
+    /// Passes a message through the HTTP transport of the SDK, which negotiates the version of the protocol.
+    async fn respond(self, request: Request<Body>) -> Result<McpReply, Internal> {
         let federation = Arc::new(self);
         let config = StreamableHttpServerConfig::default().with_legacy_session_mode(false).with_json_response(true);
         let sessions = Arc::new(NeverSessionManager::default());
         let service = StreamableHttpService::new(move || Ok(federation.clone()), sessions, config);
-        let response = Box::pin(service.handle(transport_request(headers, &message)?)).await;
+        let response = Box::pin(service.handle(request)).await;
         if response.status() == StatusCode::ACCEPTED {
             return Ok(McpReply::Accepted);
         }
@@ -138,7 +168,7 @@ impl ServerHandler for Federation {
     async fn call_tool(
         &self,
         request: CallToolRequestParams,
-        _: RequestContext<RoleServer>,
+        context: RequestContext<RoleServer>,
     ) -> Result<CallToolResponse, ErrorData> {
         let unknown = || ErrorData::invalid_params(format!("this server has no tool `{}`", request.name), None);
         let (provider, tool) = request.name.split_once(SEPARATOR).ok_or_else(unknown)?;
@@ -147,10 +177,29 @@ impl ServerHandler for Federation {
             let offer = self.upstreams.offer(provider, &self.identity).await;
             offer.tools.iter().find(|own| own.name == tool && self.includes(own)).ok_or_else(unknown)?;
         }
-        let mut call = CallToolRequestParams::new(tool.to_owned());
-        call.arguments = request.arguments;
-        self.upstreams.call(provider, &self.identity, call).await.map(Into::into)
+        let mut parameters = CallToolRequestParams::new(tool.to_owned());
+        parameters.arguments = request.arguments;
+        let report = |mut progress: ProgressNotificationParam| {
+            // A client only gets progress if it has asked for it, under the token that it has chosen.
+            let (Some(stream), Some(token)) = (&self.stream, context.meta.get_progress_token()) else { return };
+            progress.progress_token = token;
+            let message = json!({ "jsonrpc": "2.0", "method": "notifications/progress", "params": progress });
+            if let Ok(message) = message.to_string().parse() {
+                let _ = stream.try_send(message);
+            }
+        };
+        let call = ToolCall { provider, identity: &self.identity, parameters, report: &report };
+        let limit = if self.stream.is_some() { self.upstreams.tool_timeout } else { self.upstreams.silence_timeout };
+        match context.ct.run_until_cancelled(self.upstreams.call(call, limit)).await {
+            Some(result) => result.map(Into::into),
+            None => Err(ErrorData::internal_error("the client has disconnected", None)),
+        }
     }
+}
+
+/// `*/*` does not count, so that scripts with curl get JSON.
+fn accepts_stream(headers: &HeaderMap) -> bool {
+    headers.get_all(ACCEPT).iter().any(|value| value.to_str().is_ok_and(|text| text.contains("text/event-stream")))
 }
 
 /// The generated code has checked the original request, so only the header fields of MCP itself are kept.

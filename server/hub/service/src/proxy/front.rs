@@ -1,61 +1,105 @@
-//! Recognizes requests for providers, and leads them through the operations of the contract.
+//! Serves the portal next to the operations, and adds the header fields that browsers and MCP clients need.
 
-use super::passage::Passage;
+use crate::mcp::ProtectedResource;
 use crate::portal;
+use crate::settings::{Options, Settings};
 use axum::body::Body;
 use axum::response::IntoResponse;
 use counterpart::server::Service;
 use counterpart_process::Operations;
 use http::header::{
     ACCESS_CONTROL_ALLOW_HEADERS, ACCESS_CONTROL_ALLOW_METHODS, ACCESS_CONTROL_ALLOW_ORIGIN,
-    ACCESS_CONTROL_REQUEST_METHOD,
+    ACCESS_CONTROL_EXPOSE_HEADERS, ACCESS_CONTROL_REQUEST_METHOD, HOST, WWW_AUTHENTICATE,
 };
-use http::{HeaderValue, Method, Request, Response, StatusCode, Uri};
+use http::{HeaderValue, Method, Request, Response, StatusCode};
 
 const ANY: HeaderValue = HeaderValue::from_static("*");
-const UI: &str = "/ui/providers/";
-const BACKEND: &str = "/services/providers/";
+const MCP_SERVERS: &str = "/services/mcpserver/";
 
-/// Handles all requests: those for the portal, for providers, and for the other operations.
+/// A part of providers that the hub serves below its own address.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Mount {
+    Ui,
+    Backend,
+}
+
+impl Mount {
+    pub(super) fn containing(path: &str) -> Option<Self> {
+        [Self::Ui, Self::Backend].into_iter().find(|mount| path.starts_with(mount.folder()))
+    }
+
+    /// The path of a provider at the hub, without a final slash.
+    pub(super) fn prefix(self, provider: &str) -> String {
+        format!("{}{provider}", self.folder())
+    }
+
+    fn folder(self) -> &'static str {
+        match self {
+            Self::Ui => "/ui/providers/",
+            Self::Backend => "/services/providers/",
+        }
+    }
+}
+
+/// Handles all requests except those for the operator pages.
 #[derive(Debug)]
-pub(crate) struct Front(Service);
+pub(crate) struct Front {
+    service: Service,
+    resource: ProtectedResource,
+}
 
 impl Operations for Front {
-    async fn handle(&self, request: Request<Body>) -> Response<Body> {
+    async fn handle(&self, mut request: Request<Body>) -> Response<Body> {
         if let Some(file) = portal::response(&request) {
             return file;
         }
-        let Some(target) = target(&request) else {
-            let Ok(response) = self.0.handle(request).await;
-            return response;
-        };
-        let mut response = if is_preflight(&request) { preflight() } else { self.pass_on(request, target).await };
-        // A sandboxed page has no origin, so all of its requests are cross-origin. The hub uses no cookies.
-        response.headers_mut().insert(ACCESS_CONTROL_ALLOW_ORIGIN, ANY);
-        response
+        // HTTP/2 has the host in the URI, which handlers do not see.
+        if let Some(host) = request.uri().authority().and_then(|host| HeaderValue::from_str(host.as_str()).ok()) {
+            request.headers_mut().entry(HOST).or_insert(host);
+        }
+        match request.uri().path() {
+            path if Mount::containing(path).is_some() => self.for_any_origin(request).await,
+            path if path.starts_with(MCP_SERVERS) => self.with_challenge(request).await,
+            _ => self.operation(request).await,
+        }
     }
 
     fn service(&self) -> &Service {
-        &self.0
+        &self.service
+    }
+
+    /// Tools wait for providers too, and count towards their shares.
+    fn has_own_limits(&self, request: &Request<Body>) -> bool {
+        request.uri().path().starts_with(MCP_SERVERS) || self.service.is_pass_through(request.method(), request.uri())
     }
 }
 
 impl Front {
-    pub(crate) fn new(service: Service, _: &crate::Settings, _: &crate::Options) -> Self {
-        Self(service)
+    pub(crate) fn new(service: Service, settings: &Settings, options: &Options) -> Self {
+        Self { service, resource: ProtectedResource::new(settings, options) }
     }
 
-    async fn pass_on(&self, request: Request<Body>, target: (Method, Uri)) -> Response<Body> {
-        let mut inner = Request::new(Body::empty());
-        (*inner.method_mut(), *inner.uri_mut()) = target;
-        *inner.headers_mut() = request.headers().clone();
-        let passage = Passage::new(request);
-        inner.extensions_mut().insert(passage.clone());
-        let Ok(response) = self.0.handle(inner).await;
-        let Some(mut own) = passage.take_response() else { return response };
-        // The log and the metrics need the name of the operation.
-        own.extensions_mut().extend(response.into_parts().0.extensions);
-        own
+    /// A sandboxed page has no origin, so all of its requests are cross-origin. The hub uses no cookies.
+    async fn for_any_origin(&self, request: Request<Body>) -> Response<Body> {
+        let mut response = if is_preflight(&request) { preflight() } else { self.operation(request).await };
+        response.headers_mut().insert(ACCESS_CONTROL_ALLOW_ORIGIN, ANY);
+        response.headers_mut().insert(ACCESS_CONTROL_EXPOSE_HEADERS, ANY);
+        response
+    }
+
+    /// The challenge depends on the address of the request, which an authenticator does not know.
+    async fn with_challenge(&self, request: Request<Body>) -> Response<Body> {
+        let challenge = self.resource.challenge(request.headers(), request.uri().path());
+        let mut response = self.operation(request).await;
+        if let Some(challenge) = challenge.filter(|_| response.status() == StatusCode::UNAUTHORIZED) {
+            response.headers_mut().insert(WWW_AUTHENTICATE, challenge);
+        }
+        response
+    }
+
+    async fn operation(&self, request: Request<Body>) -> Response<Body> {
+        let Ok(response) = self.service.handle(request).await;
+        response
     }
 }
 
@@ -65,36 +109,4 @@ fn is_preflight(request: &Request<Body>) -> bool {
 
 fn preflight() -> Response<Body> {
     (StatusCode::NO_CONTENT, [(ACCESS_CONTROL_ALLOW_METHODS, ANY), (ACCESS_CONTROL_ALLOW_HEADERS, ANY)]).into_response()
-}
-
-/// The method and the path of the operation, if the request is for a provider. Backends receive requests with any method.
-fn target(request: &Request<Body>) -> Option<(Method, Uri)> {
-    let path = request.uri().path();
-    let (prefix, rest, method) = match (path.strip_prefix(UI), path.strip_prefix(BACKEND)) {
-        (Some(rest), _) => (UI, rest, request.method().clone()),
-        (None, Some(rest)) => (BACKEND, rest, Method::GET),
-        (None, None) => return None,
-    };
-    let (name, path) = rest.split_once('/').unwrap_or((rest, ""));
-    // The whole path becomes one parameter, whose value is the text as it was sent.
-    let path = path.replace('%', "%25").replace('/', "%2F");
-    Some((method, format!("{prefix}{name}/%2F{path}").parse().ok()?))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_rest_of_the_path_is_one_parameter() {
-        let target = |method: &str, path: &str| {
-            let request = Request::builder().method(method).uri(path).body(Body::empty()).unwrap();
-            target(&request).map(|(method, uri)| format!("{method} {uri}"))
-        };
-        assert_eq!(target("GET", "/ui/providers/q").unwrap(), "GET /ui/providers/q/%2F");
-        assert_eq!(target("PUT", "/ui/providers/q/").unwrap(), "PUT /ui/providers/q/%2F");
-        let deep = target("PUT", "/services/providers/q/a/b%2Fc/?d=e").unwrap();
-        assert_eq!(deep, "GET /services/providers/q/%2Fa%2Fb%252Fc%2F");
-        assert_eq!(target("GET", "/api/providers"), None);
-    }
 }

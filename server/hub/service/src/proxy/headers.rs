@@ -1,10 +1,13 @@
 //! Header fields of requests to providers, and of their responses.
 
+use super::Mount;
+use crate::catalogue::Address;
 use http::header::{
-    AUTHORIZATION, CONNECTION, CONTENT_SECURITY_POLICY, COOKIE, HOST, PROXY_AUTHENTICATE, PROXY_AUTHORIZATION, TE,
-    TRAILER, TRANSFER_ENCODING, UPGRADE,
+    AUTHORIZATION, CONNECTION, CONTENT_LOCATION, CONTENT_SECURITY_POLICY, COOKIE, FORWARDED, HOST, LOCATION,
+    PROXY_AUTHENTICATE, PROXY_AUTHORIZATION, TE, TRAILER, TRANSFER_ENCODING, UPGRADE,
 };
 use http::{HeaderMap, HeaderName, HeaderValue};
+use std::net::IpAddr;
 
 /// Fields that only concern a single connection.
 const HOP_BY_HOP: [HeaderName; 8] = [
@@ -33,16 +36,56 @@ const ORIGIN_WIDE: [&str; 7] = [
 const SANDBOX: HeaderValue =
     HeaderValue::from_static("sandbox allow-scripts allow-forms allow-popups allow-modals allow-downloads");
 
-/// Removes everything that the provider must not receive, and adds the identity.
-pub(super) fn prepare_request(headers: &mut HeaderMap, identity: HeaderMap) {
+/// How a request has reached the hub.
+pub(super) struct Forwarding<'a> {
+    /// Scheme and authority of the hub.
+    pub(super) origin: &'a str,
+    /// The path of the provider at the hub.
+    pub(super) prefix: &'a str,
+    pub(super) peer: Option<IpAddr>,
+}
+
+/// Removes everything that the provider must not receive, and adds the public address and the identity.
+pub(super) fn prepare_request(headers: &mut HeaderMap, forwarding: &Forwarding<'_>, identity: HeaderMap) {
     remove_hop_by_hop(headers);
+    let earlier_hops = headers.get_all("x-forwarded-for").iter().filter_map(|value| value.to_str().ok());
+    let hops: Vec<_> = earlier_hops.map(str::to_owned).chain(forwarding.peer.map(|peer| peer.to_string())).collect();
+
     // Some frameworks do not tell `_` from `-` in names.
-    let claims_identity = |name: &HeaderName| name.as_str().replace('_', "-").starts_with("x-kedge-");
-    let claims: Vec<_> = headers.keys().filter(|name| claims_identity(name)).cloned().collect();
-    for name in claims.iter().chain(&[AUTHORIZATION, COOKIE, HOST]) {
+    let is_set_by_hub = |name: &HeaderName| {
+        let name = name.as_str().replace('_', "-");
+        name.starts_with("x-kedge-") || name.starts_with("x-forwarded-")
+    };
+    let claims: Vec<_> = headers.keys().filter(|name| is_set_by_hub(name)).cloned().collect();
+    for name in claims.iter().chain(&[AUTHORIZATION, COOKIE, FORWARDED, HOST]) {
         headers.remove(name);
     }
+
+    let (scheme, host) = forwarding.origin.split_once("://").unwrap_or_default();
+    for (name, value) in [
+        ("x-forwarded-for", hops.join(", ").as_str()),
+        ("x-forwarded-host", host),
+        ("x-forwarded-prefix", forwarding.prefix),
+        ("x-forwarded-proto", scheme),
+    ] {
+        if let Some(value) = HeaderValue::from_str(value).ok().filter(|value| !value.is_empty()) {
+            headers.insert(name, value);
+        }
+    }
     headers.extend(identity);
+}
+
+/// Turns references to the provider's own address into paths at the hub, where callers can follow them.
+pub(super) fn rewrite_locations(headers: &mut HeaderMap, address: &Address, prefix: &str) {
+    for name in [LOCATION, CONTENT_LOCATION] {
+        let location = headers.get(&name).and_then(|value| std::str::from_utf8(value.as_bytes()).ok());
+        let Some(rest) = location.and_then(|location| address.strip_from(location)) else { continue };
+        // A provider that knows its place at the hub has put it in front already.
+        let prefix = if Mount::containing(rest).is_some() { "" } else { prefix };
+        if let Ok(value) = HeaderValue::try_from(format!("{prefix}{rest}")) {
+            headers.insert(name, value);
+        }
+    }
 }
 
 /// Isolates a response from the portal, which has the same origin. This concerns backends too, since they can send HTML.
@@ -83,13 +126,25 @@ mod tests {
             ("connection", "close, x-private"),
             ("x-private", "x"),
             ("accept", "text/html"),
+            ("forwarded", "host=elsewhere"),
+            ("x_forwarded_prefix", "/elsewhere"),
+            ("x-forwarded-for", "192.0.2.1"),
         ] {
             headers.append(name, HeaderValue::from_static(value));
         }
         let identity = [(HeaderName::from_static("x-kedge-user"), HeaderValue::from_static("ada"))];
-        prepare_request(&mut headers, identity.into_iter().collect());
+        let forwarding = Forwarding { origin: "https://hub", prefix: "/own", peer: Some([192, 0, 2, 2].into()) };
+        prepare_request(&mut headers, &forwarding, identity.into_iter().collect());
         let mut left: Vec<_> = headers.iter().map(|(name, value)| (name.as_str(), value.to_str().unwrap())).collect();
         left.sort_unstable();
-        assert_eq!(left, [("accept", "text/html"), ("x-kedge-user", "ada")]);
+        let expected = [
+            ("accept", "text/html"),
+            ("x-forwarded-for", "192.0.2.1, 192.0.2.2"),
+            ("x-forwarded-host", "hub"),
+            ("x-forwarded-prefix", "/own"),
+            ("x-forwarded-proto", "https"),
+            ("x-kedge-user", "ada"),
+        ];
+        assert_eq!(left, expected);
     }
 }

@@ -43,7 +43,7 @@ pub(crate) struct ServeFlags {
     /// beginning [default: *.svc,*.svc.cluster.local,localhost,127.0.0.1,::1]
     #[arg(long, env = "COUNTERPART_PROVIDER_HOSTS", value_name = "HOSTS")]
     pub(super) provider_hosts: Option<String>,
-    /// Maximum time until a response begins, from `5s` to `1h`. Backends and tools of providers get four fifths of it
+    /// Maximum time until a response begins, from `5s` to `1h`. Backends and tools of providers may be silent for four fifths of it
     /// [default: 30s]
     #[arg(long, env = "COUNTERPART_REQUEST_TIMEOUT", value_name = "DURATION")]
     pub(super) request_timeout: Option<String>,
@@ -78,7 +78,7 @@ pub(crate) struct OptionFlags {
     /// PEM file with authorities that verify providers at `https://` addresses, in addition to those of the system
     #[arg(long, env = "COUNTERPART_PROVIDER_CA_FILE", value_name = "FILE")]
     pub(super) provider_ca_file: Option<String>,
-    /// Requests that may wait for one provider at the same time; further ones get 503 [default: 128]
+    /// Requests that may wait for one provider at the same time; further ones get 503 [default: 256]
     #[arg(long, env = "COUNTERPART_PROVIDER_REQUESTS", value_name = "NUMBER")]
     pub(super) provider_requests: Option<String>,
     /// Maximum time of a tool that keeps reporting progress, from `5s` to `1h` [default: 10m]

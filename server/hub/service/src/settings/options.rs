@@ -41,7 +41,7 @@ impl Default for Options {
             groups_claim: "groups".to_owned(),
             groups_prefix: String::new(),
             provider_ca_file: None,
-            provider_requests: 128,
+            provider_requests: 256,
             tool_timeout: Duration::from_mins(10),
             pod_namespace: None,
             pod_kubeconfig: None,

@@ -1,14 +1,18 @@
 //! The provider SDK, with the quickstart provider.
 
+mod program;
+mod recovery;
+
 use counterpart_hub_tests::{ENTRIES, ProviderAccess, Relay, Trouble, World, eventually, token};
-use counterpart_provider::{Manifest, Provider};
+use counterpart_provider::{BootstrapOptions, Manifest, Provider};
+use counterpart_test_support::wait::PATIENCE;
 use http::{Method, Request};
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 
 pub(crate) const SHOP: (&str, &str) = ("acme", "shop");
-const GROUP: &str = "quickstart.providers.kedge.faros.sh";
-const KCP: &str = "/apis/apis.kcp.io";
+pub(crate) const GROUP: &str = "quickstart.providers.kedge.faros.sh";
+pub(crate) const KCP: &str = "/apis/apis.kcp.io";
 
 /// Runs `init` and `serve`, and returns the address of the provider.
 pub(crate) async fn start_quickstart(world: &World) -> String {
@@ -29,9 +33,14 @@ pub(crate) async fn start_quickstart(world: &World) -> String {
     url
 }
 
-async fn init(access: &ProviderAccess, manifest: Manifest) -> Result<Provider, counterpart_provider::Error> {
+pub(crate) async fn init(access: &ProviderAccess, manifest: Manifest) -> Result<Provider, counterpart_provider::Error> {
     let provider = Provider::open(manifest, &access.kubeconfig).await?;
-    provider.bootstrap(|_, _| ()).await.map(|()| provider)
+    provider.bootstrap_with(&patient(), |_, _| ()).await.map(|()| provider)
+}
+
+/// On kcp, a new workspace is not complete at once.
+pub(crate) fn patient() -> BootstrapOptions {
+    BootstrapOptions::default().wait(PATIENCE)
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -49,8 +58,9 @@ async fn objects_of_the_same_name_are_reconciled_with_the_claims_of_their_tenant
             "data": { "signature": name },
         });
         world.admin.create(&format!("/clusters/{cluster}/api/v1/namespaces/default/configmaps"), &settings).await;
-        let body = Some(json!({ "acceptedClaims": claims }));
-        assert_eq!(world.tenant("ada", ("acme", name), "quickstart/enable", body).await.status, 200);
+        let body = json!({ "acceptedClaims": claims });
+        let enable = async || world.tenant("ada", ("acme", name), "quickstart/enable", Some(body.clone())).await;
+        eventually("the provider is enabled", async || enable().await.status == 200).await;
         clusters.push(cluster);
     }
     // The controller starts after the objects were created, so it receives both in one list.
@@ -89,7 +99,8 @@ async fn a_backend_only_believes_tokens_that_the_hub_made_for_it() {
         let request = request.header("x-kedge-org", "acme").header("x-kedge-workspace", "shop");
         request.header("x-kedge-user", "ada").header("x-kedge-cluster", &cluster).body(String::new()).unwrap()
     };
-    assert_eq!(world.send(request("/services/providers/quickstart/greetings")).await.text, "[]");
+    let list = async || world.send(request("/services/providers/quickstart/greetings")).await;
+    eventually("the backend lists the greetings", async || list().await.text == "[]").await;
     assert_eq!(world.send(request("/services/providers/thief/greetings")).await.status, 401);
     world.url = url;
     assert_eq!(world.send(request("/greetings")).await.status, 401, "the request has bypassed the hub");
@@ -142,15 +153,16 @@ async fn created(access: &ProviderAccess) -> Vec<Value> {
 #[tokio::test(flavor = "multi_thread")]
 async fn init_survives_a_fault_at_every_request_and_then_changes_nothing() {
     let world = World::start().await;
-    for number in 1.. {
+    for (number, trouble) in [Trouble::NewRequestsLost, Trouble::NewResponsesLost].into_iter().enumerate() {
         let access = world.provision(&format!("p{number}")).await;
         let relay = Relay::start(&std::fs::read_to_string(&access.kubeconfig).unwrap()).await;
         std::fs::write(&access.kubeconfig, relay.kubeconfig(&format!("/clusters/{}", access.cluster))).unwrap();
-        relay.cause(Trouble::LostResponse(number));
+        relay.cause(trouble);
         let provider = Provider::open(quickstart::manifest(), &access.kubeconfig).await.unwrap();
-        let first = provider.bootstrap(|_, _| ()).await;
+        // Without a pause between the attempts, of which each gets one request further.
+        assert!(provider.bootstrap(|_, _| ()).await.is_err());
+        eventually("init succeeds", async || provider.bootstrap(|_, _| ()).await.is_ok()).await;
         relay.cause(Trouble::None);
-        provider.bootstrap(|_, _| ()).await.unwrap();
         // Controllers may still be writing a status.
         eventually("another run changes nothing", async || {
             let before = created(&access).await;
@@ -158,9 +170,6 @@ async fn init_survives_a_fault_at_every_request_and_then_changes_nothing() {
             (created(&access).await == before).then_some(())
         })
         .await;
-        if first.is_ok() {
-            return assert!(number > 7, "init makes at least seven requests");
-        }
     }
 }
 

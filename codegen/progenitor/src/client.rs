@@ -1,7 +1,6 @@
 //! Running progenitor, and finding out which operations it cannot take.
 
 use std::collections::BTreeMap;
-use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_model::Contract;
@@ -9,6 +8,7 @@ use openapiv3::{Components, OpenAPI, PathItem, ReferenceOr};
 use progenitor::{GenerationSettings, Generator};
 
 use crate::dependencies::{self, Dependency};
+use crate::panics::catch_quietly;
 use crate::{Lowered, document, reach};
 
 /// A client made by progenitor.
@@ -84,13 +84,13 @@ fn generate_what_works(document: &OpenAPI, settings: &GenerationSettings, places
 
 /// Runs progenitor, which panics on documents that it does not expect. The error is the first line of its message.
 fn generate(document: &OpenAPI, settings: &GenerationSettings) -> Result<Client, String> {
-    let attempt = catch_unwind(AssertUnwindSafe(|| {
+    let attempt = catch_quietly(|| {
         let mut generator = Generator::new(settings);
         let tokens = generator.generate_tokens(document).map_err(|error| error.to_string())?;
         let file = syn::parse2(tokens).map_err(|error| error.to_string())?;
         let text = prettyplease::unparse(&file);
         Ok(Client { text, dependencies: dependencies::of(&generator), omitted: Diagnostics::default() })
-    }));
+    });
     let result = attempt.unwrap_or_else(|panic| {
         let message = panic.downcast_ref::<String>().map(String::as_str).or_else(|| panic.downcast_ref().copied());
         Err(message.unwrap_or("it panics").to_owned())

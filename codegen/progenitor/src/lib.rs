@@ -26,6 +26,7 @@ mod client;
 mod dependencies;
 mod document;
 mod legacy;
+mod panics;
 mod reach;
 
 pub use client::{Client, adapted_client, exact_client};

@@ -151,6 +151,17 @@ fn the_client_can_have_the_interface_of_progenitor() {
 }
 
 #[test]
+fn a_panic_of_progenitor_is_not_printed() {
+    let folder = folder("progenitor-panic");
+    // Both values become the variant `Asc`.
+    let document = DOCUMENT.replace("3.1.0", "3.0.3").replace("maxLength: 40", "enum: [ASC, asc]");
+    std::fs::write(folder.join("openapi.yaml"), document).unwrap();
+    let output = counterpart(&folder, &["generate", "openapi.yaml", "--output", "my-api", "--client", "progenitor"]);
+    assert_eq!(code(&output), Some(0), "{}", text(&output));
+    assert!(!text(&output).contains("panicked"), "{}", text(&output));
+}
+
+#[test]
 fn a_document_with_errors_writes_nothing() {
     let folder = folder("errors");
     std::fs::write(folder.join("openapi.yaml"), DOCUMENT.replace("openapi: 3.1.0", "swagger: '2.0'")).unwrap();

@@ -188,6 +188,15 @@ pub(crate) const ALL: &[Component] = &[
     },
 ];
 
+/// The variable that names a kcp program. It is no component: without it, the hub runs on the embedded control plane.
+pub(crate) const KCP: &str = "KCP_BIN";
+
+/// The program in [`KCP`], for a command that runs in another folder. A name without a folder is left to `PATH`.
+pub(crate) fn kcp() -> Option<PathBuf> {
+    let program = PathBuf::from(std::env::var_os(KCP).filter(|value| !value.is_empty())?);
+    Some(if program.components().count() == 1 { program } else { std::path::absolute(&program).unwrap_or(program) })
+}
+
 impl Component {
     /// The path, if the component is installed.
     pub(crate) fn find(&self) -> Option<PathBuf> {

@@ -10,6 +10,7 @@ mod step;
 use std::path::PathBuf;
 use std::process::Command;
 
+use crate::components::{KCP, kcp};
 use crate::workspace::{Outcome, cargo, run as run_command, target};
 
 pub(crate) use step::{StepArguments, run as run_step};
@@ -46,7 +47,7 @@ enum Part {
     Service,
     /// Calls and events of plugins, compared with Go.
     Plugin,
-    /// The hub with up to 1,000 providers and 10,000 bindings.
+    /// The hub with up to 1,000 providers and 10,000 bindings; with KCP_BIN, also a small platform on that kcp.
     Hub,
     /// Installing the command and generating with it, compared with the last release. Runs only if it is named.
     Install,
@@ -81,7 +82,8 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
 fn hub(arguments: &Arguments) -> Outcome {
     let packages = ["counterpart-hub", "counterpart-hub-tests", "counterpart-plane"].map(|name| ["--package", name]);
     run_command(cargo().args(["build", "--release", "--quiet"]).args(packages.concat()))?;
-    run_command(Command::new(target().join("release/counterpart-hub-bench")).args(arguments.quick.then_some("--quick")))
+    let mut bench = Command::new(target().join("release/counterpart-hub-bench"));
+    run_command(bench.args(arguments.quick.then_some("--quick")).envs(kcp().map(|program| (KCP, program))))
 }
 
 /// Runs `tests/toolkit/bench`, built with optimisations.

@@ -88,7 +88,10 @@ fn variables(arguments: &Arguments) -> Outcome<Variables> {
     variables.insert("INSTA_WORKSPACE_ROOT", root().into());
 
     let kubeconfig = std::env::var_os("KUBECONFIG").and_then(|path| std::path::absolute(path).ok());
-    if let (Some(Part::Hub), Some(kubeconfig)) = (arguments.part, kubeconfig) {
+    if let Some(kcp) = components::kcp() {
+        println!("testing the hub on {}", kcp.display());
+        variables.insert(components::KCP, kcp.into());
+    } else if let (Some(Part::Hub), Some(kubeconfig)) = (arguments.part, kubeconfig) {
         println!("testing on the control plane of {}", kubeconfig.display());
         variables.insert("COUNTERPART_TEST_KUBECONFIG", kubeconfig.into());
     }

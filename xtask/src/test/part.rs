@@ -8,7 +8,7 @@ use crate::workspace::root;
 pub(crate) enum Part {
     /// With the examples in the documentation of all crates.
     Toolkit,
-    /// If `KUBECONFIG` is set, on that kcp instead of the embedded control plane.
+    /// On the kcp program in `KCP_BIN`, else on the running kcp of `KUBECONFIG`, else on the embedded control plane.
     Hub,
     Plugin,
     ProviderBundles,

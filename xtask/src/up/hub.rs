@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 use std::os::unix::process::CommandExt;
 use std::path::PathBuf;
 
+use crate::components::{KCP, kcp};
 use crate::workspace::{Outcome, cargo, root};
 
 #[derive(Debug, clap::Args)]
@@ -20,6 +21,7 @@ pub(super) struct Arguments {
 pub(super) fn run_up(arguments: &Arguments) -> Outcome {
     let mut tour = cargo();
     tour.args(["run", "--package", "counterpart-hub-tour", "--", "--listen", &arguments.listen.to_string()]);
+    tour.envs(kcp().map(|program| (KCP, program)));
     let error = tour.arg("--data").arg(root().join(&arguments.data)).current_dir(root()).exec();
     Err(format!("cargo cannot be started: {error}"))
 }

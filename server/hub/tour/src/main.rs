@@ -1,22 +1,25 @@
 //! Shows the life of a provider, from its Provider object to the first object of a tenant: `cargo xtask up hub`.
 //!
-//! The embedded control plane, a hub and the quickstart provider share this process, and talk to each other over HTTP.
+//! A hub and the quickstart provider share this process, and talk to each other over HTTP. So does the embedded control
+//! plane, unless `KCP_BIN` names a kcp program to start instead.
 
 mod actor;
+mod control_plane;
 mod steps;
 
 use self::actor::Actor;
+use self::control_plane::ControlPlane;
 use self::steps::Tour;
 use clap::Parser;
-use counterpart_hub::{AddressPolicy, Settings};
+use counterpart_hub::{AddressPolicy, RunningServer, Settings};
 use counterpart_identity::{ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, mint};
-use counterpart_plane::Plane;
 use counterpart_process::command::{CommandResult, exit_code};
 use counterpart_process::{Failure, Limits, LogFormat, Signal, Signals};
 use std::io::Write;
 use std::net::SocketAddr;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
+use std::pin::pin;
 use std::process::ExitCode;
 use std::time::{Duration, SystemTime};
 
@@ -42,8 +45,20 @@ fn run(flags: &Flags) -> CommandResult {
 
 async fn serve(flags: &Flags) -> Result<(), Failure> {
     let mut signals = Signals::listen()?;
-    let plane = Plane::start(counterpart_plane::Settings::default()).await?;
-    println!("control plane: {} (embedded, for trying and testing; production uses kcp)", plane.url());
+    let mut stop = pin!(async { while signals.next().await != Signal::Stop {} });
+    let (hub, _plane) = tokio::select! {
+        running = Box::pin(show(flags)) => running?,
+        () = &mut stop => return Ok(()),
+    };
+    stop.await;
+    hub.stop().await;
+    Ok(())
+}
+
+/// Starts everything, and takes the steps of the tour.
+async fn show(flags: &Flags) -> Result<(RunningServer, ControlPlane), Failure> {
+    let plane = ControlPlane::start().await?;
+    println!("control plane: {plane}");
     let secret = uuid::Uuid::new_v4().to_string();
     let settings = Settings {
         listen: vec![flags.listen],
@@ -66,13 +81,11 @@ async fn serve(flags: &Flags) -> Result<(), Failure> {
     for (file, workspace) in [("providers.kubeconfig", steps::PROVIDER_OBJECTS), ("shop.kubeconfig", steps::SHOP)] {
         write_private(&flags.data, file, &plane.kubeconfig().replace("/clusters/root", workspace))?;
     }
-    let tour =
-        Tour { admin: Actor::new(plane.url(), plane.admin_token()), ada: Actor::new(&url, &token), data: &flags.data };
+    let admin = Actor::of_kubeconfig(&plane.kubeconfig()).await?;
+    let tour = Tour { admin, ada: Actor::with_token(&url, &token)?, hub: &url, data: &flags.data };
     Box::pin(tour.show()).await?;
     print_instructions(&url, &token, &flags.data);
-    while signals.next().await != Signal::Stop {}
-    hub.stop().await;
-    Ok(())
+    Ok((hub, plane))
 }
 
 fn print_instructions(url: &str, token: &str, data: &Path) {

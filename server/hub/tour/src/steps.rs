@@ -17,6 +17,8 @@ pub(crate) struct Tour<'a> {
     pub(crate) admin: Actor,
     /// A user of the hub.
     pub(crate) ada: Actor,
+    /// The address of the hub.
+    pub(crate) hub: &'a str,
     pub(crate) data: &'a Path,
 }
 
@@ -50,7 +52,7 @@ impl Tour<'_> {
         self.ada.show("/api/providers", "/items/0").await?;
 
         println!("\n# 3. It starts to serve, and sends POST /api/providers/quickstart/heartbeat every 30 seconds.");
-        let hub = self.ada.url.clone();
+        let hub = self.hub.to_owned();
         println!("$ quickstart serve --hub-url {hub}");
         tokio::spawn(async move {
             let routes = quickstart::start(&provider);
@@ -68,7 +70,7 @@ impl Tour<'_> {
         {
             let workspace =
                 self.create(parent, ("tenancy.kcp.io/v1alpha1", "Workspace", name), json!({ "spec": {} })).await?;
-            self.admin.wait_for(&workspace, "/spec/cluster").await?;
+            self.admin.wait_until(&workspace, "/status/phase", |phase| phase == "Ready").await?;
         }
         let member = json!({
             "roleRef": { "apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": "cluster-admin" },

@@ -12,7 +12,6 @@ use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 use tempfile::TempDir;
-use tokio::net::TcpStream;
 use tokio::sync::{Semaphore, SemaphorePermit};
 
 /// The number of kcp processes grows with that of test threads up to this limit, since each takes up to 1 GiB.
@@ -82,6 +81,10 @@ impl Host {
     }
 }
 
+pub(crate) fn is_kcp_selected() -> bool {
+    external_kubeconfig().is_some() || counterpart_kcp::program().is_some()
+}
+
 /// `KUBECONFIG` itself is not read: many shells have it set to a cluster that matters.
 pub(crate) fn external_kubeconfig() -> Option<PathBuf> {
     std::env::var_os("COUNTERPART_TEST_KUBECONFIG").map(PathBuf::from)
@@ -109,8 +112,9 @@ impl Embedded {
     }
 
     async fn stop(&mut self) {
-        self.plane = None;
-        eventually("its port is closed", async || TcpStream::connect(self.address).await.is_err()).await;
+        if let Some(plane) = self.plane.take() {
+            plane.stop().await;
+        }
     }
 }
 

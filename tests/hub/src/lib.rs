@@ -12,6 +12,7 @@ mod leftovers;
 mod program;
 mod provider;
 mod relay;
+mod wait;
 mod world;
 
 pub use self::backend::Backend;
@@ -19,5 +20,5 @@ pub use self::control_plane::Account;
 pub use self::program::Program;
 pub use self::provider::{ENTRIES, PROVIDERS, ProviderAccess, SECRETS, WORKSPACES, catalogue_entry};
 pub use self::relay::{Relay, Trouble};
+pub use self::wait::eventually;
 pub use self::world::{LEASE, Reply, World, can_restart, token};
-pub use counterpart_test_support::wait::eventually;

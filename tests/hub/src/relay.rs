@@ -24,7 +24,8 @@ pub enum Trouble {
     /// The request with this number does not arrive.
     LostRequest(usize),
     /// Each different request does not arrive the first time. Unlike numbers, this does not depend on how often a client
-    /// polls. Requests are the same if they differ only in digits of their bodies, which versions and times do.
+    /// polls. Requests are the same if they differ only in hexadecimal digits of their bodies, as versions, times and
+    /// uids do.
     NewRequestsLost,
     /// The response to each different request is lost the first time.
     NewResponsesLost,
@@ -60,7 +61,7 @@ impl Log {
         let line = format!("{} {}", head.method, head.uri.path());
         let is_new = self
             .different
-            .insert(line.bytes().chain(body.iter().copied().filter(|byte| !byte.is_ascii_digit())).collect());
+            .insert(line.bytes().chain(body.iter().copied().filter(|byte| !byte.is_ascii_hexdigit())).collect());
         self.requests.push(line);
         Position { number: self.requests.len(), is_new }
     }

@@ -2,12 +2,11 @@
 
 use crate::control_plane::{Account, Scope};
 use crate::host::{Host, Start, external_kubeconfig};
-use crate::{Program, Relay};
+use crate::{Program, Relay, eventually};
 use counterpart_hub::{AddressPolicy, Options, RunningServer, Settings, start_with};
 use counterpart_identity::{ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, mint};
 use counterpart_process::{Limits, LogFormat};
 use counterpart_test_support::components::skip;
-use counterpart_test_support::wait::eventually;
 use http::{HeaderMap, Method, Request};
 use http_body_util::BodyExt;
 use hyper_util::client::legacy::Client;

@@ -145,7 +145,7 @@ async fn unavailable(world: &mut World, ledger: &mut Ledger) {
     world.wait_until_ready().await;
 }
 
-/// The responses of the control plane have no meaning.
+/// The responses of the control plane have no meaning, and then there are none.
 async fn nonsense(world: &World, provider: &ProviderAccess, ledger: &mut Ledger) {
     world.relay.cause(Trouble::Garbage);
     for operation in IN_WORKSPACE.into_iter().chain(["ListWorkspaces", "ProxyProviderBackend", "CallMcp"]) {
@@ -153,6 +153,14 @@ async fn nonsense(world: &World, provider: &ProviderAccess, ledger: &mut Ledger)
     }
     let heartbeat = Draft::new("HeartbeatProvider", "quickstart").body(r#"{"version":"next"}"#);
     heartbeat.with("authorization", &format!("Bearer {}", provider.token)).fails("internal", world, ledger).await;
+    // Since its restart, the hub has not read the key of page tokens.
+    world.relay.cause(Trouble::Outage);
+    let page = Request::get("/services/providers/headless/x").header("x-kedge-page-token", "unverifiable");
+    ledger.note(
+        "ProxyProviderBackend",
+        "control_plane_unavailable",
+        &world.send(page.body(String::new()).unwrap()).await,
+    );
     world.relay.cause(Trouble::None);
 }
 

@@ -88,7 +88,10 @@ impl<'a> Claims<'a> {
                 state: if is_accepted { ClaimState::Accepted } else { ClaimState::Rejected },
             })
         };
-        self.declared.iter().map(decide).collect()
+        let mut decisions = self.declared.iter().map(decide).collect::<Result<Vec<_>, _>>()?;
+        // The catalogue allows names that no export can have. Rejecting such a claim must not make the binding invalid.
+        decisions.retain(|own| own.state == ClaimState::Accepted || is_claimable(&own.group, &own.resource));
+        Ok(decisions)
     }
 
     fn decisions(self, claim: &DeclaredClaim) -> impl Iterator<Item = &'a BindingClaim> {
@@ -108,6 +111,17 @@ impl<'a> Claims<'a> {
         let claim = self.exported?.iter().find(|own| own.group == group && own.resource == resource)?;
         Some(&claim.identity_hash)
     }
+}
+
+/// Whether kcp allows these names in a claim: DNS labels, of which the resource and a label before the first dot need two
+/// characters.
+fn is_claimable(group: &str, resource: &str) -> bool {
+    let is_label = |text: &str| {
+        let is_allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
+        !text.is_empty() && text.bytes().all(is_allowed) && text.trim_matches('-') == text
+    };
+    let is_group = group.is_empty() || (group.split('.').all(is_label) && group.find('.') != Some(1));
+    is_group && is_label(resource) && resource.len() > 1 && resource.starts_with(char::is_lowercase)
 }
 
 fn includes(decided: &[String], asked: &[String]) -> bool {
@@ -153,6 +167,24 @@ mod tests {
             let lists = [("accepted", report.accepted), ("rejected", report.rejected), ("undecided", report.undecided)];
             let filled: Vec<_> = lists.iter().filter(|(_, list)| !list.is_empty()).map(|(name, _)| *name).collect();
             assert_eq!(filled.join(" "), expected, "{decided:?}");
+        }
+    }
+
+    #[test]
+    fn rejections_that_kcp_would_refuse_are_not_recorded() {
+        for (group, resource, recorded) in [
+            ("example.com", "jobs", 1),
+            ("", "jobs", 1),
+            ("x.example", "jobs", 0),
+            ("Example.com", "jobs", 0),
+            ("example-.com", "jobs", 0),
+            ("", "pods/log", 0),
+            ("", "2jobs", 0),
+        ] {
+            let declared: Vec<DeclaredClaim> =
+                from_value(json!([{ "group": group, "resource": resource, "verbs": ["get"] }])).unwrap();
+            let decisions = Claims { declared: &declared, exported: Some(&[]), decided: &[] }.decide(&[]).unwrap();
+            assert_eq!(decisions.len(), recorded, "{resource}.{group}");
         }
     }
 

@@ -4,6 +4,7 @@ use super::access::page_token;
 use crate::signing_keys::SigningKeys;
 use crate::tenants::Groups;
 use counterpart::server::{Caller, Failure, SecurityRequirement, Token, Unauthenticated};
+use counterpart_hub_protocol::{error_text, is_unavailable};
 use counterpart_identity::TokenVerifier;
 use hub_v2::server::{Authenticator, Credentials};
 use std::time::SystemTime;
@@ -19,6 +20,10 @@ pub(super) struct HubAuthenticator {
 #[derive(Debug, Clone)]
 pub(super) struct ProviderToken(pub(super) Token);
 
+/// Why a page token could not be verified. The handler reports it, because an authenticator cannot ask callers to retry.
+#[derive(Debug, Clone)]
+pub(super) struct KeyUnavailable(pub(super) String);
+
 impl Authenticator for HubAuthenticator {
     async fn authenticate(
         &self,
@@ -29,7 +34,13 @@ impl Authenticator for HubAuthenticator {
             return Ok(Caller::new("provider", "unverified").with(ProviderToken(token)));
         }
         if let Some(token) = page {
-            let caller = page_token::verify(&self.keys.for_pages().await?, token.reveal());
+            let key = match self.keys.for_pages().await {
+                Err(error) if is_unavailable(&error) => {
+                    return Ok(Caller::new("page", "system:unverified").with(KeyUnavailable(error_text(&error))));
+                }
+                key => key?,
+            };
+            let caller = page_token::verify(&key, token.reveal());
             return Ok(caller.ok_or_else(|| Unauthenticated::new("the page token is invalid or has expired"))?);
         }
         let token = bearer.ok_or_else(|| Unauthenticated::new("the request has no bearer token"))?;

@@ -6,6 +6,7 @@
 pub(super) mod page_token;
 mod public_paths;
 
+use super::authenticator::KeyUnavailable;
 use super::{Handlers, admit, failure, loading, not_a_member, provider_not_found};
 use crate::catalogue::Listing;
 use crate::enablement::Bindings;
@@ -82,6 +83,9 @@ impl Handlers {
         call: &Call,
         provider: &Listing,
     ) -> Result<Option<Identity>, Failure<ProxyProviderBackendError>> {
+        if let Some(KeyUnavailable(reason)) = call.caller().get() {
+            return Err(failure(kube::Error::Service(reason.as_str().into())));
+        }
         let header = |name: &str| call.headers().get(name).map(|value| value.to_str().unwrap_or_default());
         let names = match call.caller().get::<Claims>() {
             Some(page) if page.provider != provider.name => {

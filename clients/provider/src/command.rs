@@ -94,7 +94,7 @@ struct ServeFlags {
 pub fn run(manifest: Manifest, start: impl FnOnce(&Provider) -> Router) -> ExitCode {
     let (common, command) = parse(std::env::args_os().collect());
     // The program may have installed a subscriber of its own.
-    let _ = tracing_subscriber::fmt().with_writer(std::io::stderr).try_init();
+    let _ = tracing_subscriber::fmt().with_writer(std::io::stderr).with_ansi(false).try_init();
     let execute = async {
         match command {
             Command::Init(flags) => flags.init(&common, manifest).await,

@@ -17,8 +17,11 @@ impl Entry {
     pub(crate) fn parse(text: &str) -> Result<Self, String> {
         let is_entry = |object: &Value| object["kind"].is_null() || object["kind"] == "CatalogEntry";
         let (entries, others): (Vec<_>, Vec<_>) = read_objects(text)?.into_iter().partition(is_entry);
-        let [mut written] = <[Value; 1]>::try_from(entries)
-            .map_err(|entries| format!("expected one object of the kind CatalogEntry, found {}", entries.len()))?;
+        let [mut written] =
+            <[Value; 1]>::try_from(entries).map_err(|entries| match (entries.len(), others.first()) {
+                (0, Some(other)) => format!("expected the kind \"CatalogEntry\", found {}", other["kind"]),
+                (count, _) => format!("expected one CatalogEntry, found {count}"),
+            })?;
         check_annotations(&mut written)?;
         let mut object: CatalogEntry = serde_json::from_value(written.clone()).map_err(|error| error.to_string())?;
         if object.metadata.name.is_none() {

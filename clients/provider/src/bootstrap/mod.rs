@@ -27,8 +27,10 @@ const RBAC: &str = "rbac.authorization.k8s.io";
 /// The pause after a failed attempt doubles from the first value to the second.
 const FIRST_PAUSE: Duration = Duration::from_millis(100);
 const LONGEST_PAUSE: Duration = Duration::from_secs(2);
+/// How long even a caller that does not want to wait gives kcp to notice a new export.
+const CACHE_DELAY: Duration = Duration::from_secs(30);
 
-/// Settings of [`Provider::bootstrap_with`]. By default it makes one attempt, and refuses to lose data.
+/// Settings of [`Provider::bootstrap_with`]. By default it does not wait for the control plane, and refuses to lose data.
 ///
 /// ```
 /// use counterpart_provider::BootstrapOptions;
@@ -103,6 +105,8 @@ impl Provider {
         let (start, mut pause) = (Instant::now(), FIRST_PAUSE);
         loop {
             match self.run_steps(&schemas, options, &mut progress).await {
+                // kcp checks a slice against a cache, which lacks the export right after its creation.
+                Err(error) if error.to_string().contains("no permission to bind") && start.elapsed() < CACHE_DELAY => {}
                 Err(error) if may_pass(&error) && start.elapsed() < options.wait => {
                     progress.warn([format!("waiting for the workspace of the provider: {error}")]);
                 }

@@ -95,6 +95,7 @@ async fn control(
     watches: Watches,
 ) {
     install_patiently(&plane).await;
+    let provisioner = provisioner.with_watches(watches.clone());
     let work_of_leader = || {
         let (statuses, claims) =
             (publish(plane.clone(), catalogue.clone()), complete_claims(plane.clone(), catalogue.clone()));

@@ -8,13 +8,16 @@ use hub_crds::provider::ProviderStatusConditionReason as Reason;
 use k8s_openapi::api::core::v1::{Secret, ServiceAccount};
 use k8s_openapi::api::rbac::v1::{ClusterRoleBinding, RoleRef, Subject};
 use kube::ResourceExt;
-use kube::api::{DeleteParams, PostParams};
+use kube::api::{DeleteParams, Patch, PatchParams, PostParams};
+use serde_json::json;
 
 const ACCOUNT: &str = "provider";
 pub(crate) const TOKEN_SECRET: &str = "provider-token";
 const TOKEN_TYPE: &str = "kubernetes.io/service-account-token";
 const ACCOUNT_NAME: &str = "kubernetes.io/service-account.name";
 const ACCOUNT_UID: &str = "kubernetes.io/service-account.uid";
+/// Marks an account whose token the hub has not handed out yet.
+const UNUSED: &str = "admin.kedge.faros.sh/unused";
 const BINDING: &str = "kedge:providers:sa:provider";
 const RBAC: &str = "rbac.authorization.k8s.io";
 /// How long the caches of the control plane may lack a new token.
@@ -81,20 +84,40 @@ impl Account<'_> {
         create_if_missing(&self.plane.objects(self.cluster), &role_binding()).await?;
         let present = self.read().await?;
         if let Some(secret) = present.usable_secret() {
+            if present.account.as_ref().is_some_and(is_unused) {
+                self.mark_as_used().await?;
+            }
             return Ok(secret.clone());
         }
         if present.secret.is_some() {
             self.delete_secret().await?;
         }
-        // kcp derives a token from the uid of the account and the name of the Secret. With the old account, the new Secret
-        // would bring the revoked token back.
+        let account = self.unused_account(present.account).await?;
+        let secret =
+            self.plane.namespaced(self.cluster).create(&PostParams::default(), &token_secret(&account)).await?;
+        self.mark_as_used().await?;
+        Ok(secret)
+    }
+
+    /// kcp derives a token from the uid of the account and the name of the Secret. For an account that has had a token, a
+    /// new Secret would therefore bring the revoked one back.
+    async fn unused_account(&self, present: Option<ServiceAccount>) -> Result<ServiceAccount, kube::Error> {
         let accounts = self.plane.namespaced::<ServiceAccount>(self.cluster);
-        if present.account.is_some() {
+        if let Some(account) = present {
+            if is_unused(&account) {
+                return Ok(account);
+            }
             if_found(accounts.delete(ACCOUNT, &DeleteParams::default()).await)?;
         }
-        let account = ServiceAccount { metadata: named(ACCOUNT), ..Default::default() };
-        let account = accounts.create(&PostParams::default(), &account).await?;
-        self.plane.namespaced(self.cluster).create(&PostParams::default(), &token_secret(&account)).await
+        let mut metadata = named(ACCOUNT);
+        metadata.annotations = Some([(UNUSED.to_owned(), "true".to_owned())].into());
+        accounts.create(&PostParams::default(), &ServiceAccount { metadata, ..Default::default() }).await
+    }
+
+    async fn mark_as_used(&self) -> Result<(), kube::Error> {
+        let patch = Patch::Merge(json!({ "metadata": { "annotations": { UNUSED: null } } }));
+        let accounts = self.plane.namespaced::<ServiceAccount>(self.cluster);
+        accounts.patch(ACCOUNT, &PatchParams::default(), &patch).await.map(drop)
     }
 
     async fn read(&self) -> Result<Present, kube::Error> {
@@ -121,6 +144,10 @@ impl Present {
             && annotation(ACCOUNT_UID).is_none_or(|uid| account.metadata.uid.as_ref() == Some(uid));
         is_usable.then_some(secret)
     }
+}
+
+fn is_unused(account: &ServiceAccount) -> bool {
+    account.annotations().contains_key(UNUSED)
 }
 
 /// Without the uid, kcp could take the Secret for one of the former account, and delete it.

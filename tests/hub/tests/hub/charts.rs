@@ -1,1 +1,253 @@
-//! Tests.
+//! The charts of the hub and of the provider template, and the programs in the pods that they describe.
+
+mod front;
+pub(crate) mod helm;
+mod image;
+mod node;
+
+use self::front::Front;
+use self::helm::{Helm, Installation, Release, copy_folder, items, text};
+use self::image::{Image, can_run_containers};
+use self::node::{Node, Pod};
+use crate::delivery::{PodCluster, revoke_token};
+use counterpart_hub_tests::{ENTRIES, PROVIDERS, Reply, World, eventually};
+use counterpart_test_support::programs::program;
+use counterpart_test_support::root;
+use http::{Method, Request};
+use serde_json::{Value, json};
+use std::collections::BTreeSet;
+use std::path::PathBuf;
+use std::process::Command;
+
+const HUB: &str = "server/hub/service";
+const TEMPLATE: &str = "codegen/cli/templates/provider";
+
+fn hub(changes: &Value) -> Installation {
+    let values =
+        json!({ "image": "hub", "kubeconfig": { "secretName": "kcp" }, "issuer": { "url": "https://id.example" } });
+    let chart = root().join(HUB).join("chart");
+    Installation { name: "counterpart-hub", namespace: "counterpart", chart, values: with(values, changes) }
+}
+
+fn provider(changes: &Value) -> Installation {
+    let chart = root().join(TEMPLATE).join("chart");
+    Installation {
+        name: "quickstart",
+        namespace: "kedge",
+        chart,
+        values: with(json!({ "image": "provider" }), changes),
+    }
+}
+
+fn with(mut values: Value, changes: &Value) -> Value {
+    values.as_object_mut().unwrap().extend(changes.as_object().unwrap().clone());
+    values
+}
+
+/// The names of the variables of all containers.
+fn variables(release: &Release) -> BTreeSet<String> {
+    let containers = ["initContainers", "containers"].into_iter().flat_map(|list| items(&release.pod()[list]));
+    containers.flat_map(|container| items(&container["env"])).map(|it| text(&it["name"]).to_owned()).collect()
+}
+
+/// The variables with this prefix that the help of a command mentions.
+fn documented(name: &str, command: &str, prefix: &str) -> BTreeSet<String> {
+    let help = Command::new(program(name)).args([command, "--help"]).env_clear().output().unwrap().stdout;
+    let help = String::from_utf8(help).unwrap();
+    let names = help.split(|it: char| !it.is_ascii_uppercase() && it != '_').filter(|word| word.starts_with(prefix));
+    names.map(str::to_owned).collect()
+}
+
+#[test]
+fn mistakes_in_values_are_named() {
+    let Some(helm) = Helm::find() else { return };
+    for (installation, expected) in [
+        (hub(&json!({ "image": "" })), "set image"),
+        (hub(&json!({ "kubeconfig": {} })), "set kubeconfig.secretName"),
+        (hub(&json!({ "issuer": {} })), "set issuer.url"),
+        (hub(&json!({ "ingress": { "enabled": true } })), "set publicUrl"),
+        (hub(&json!({ "providers": { "cluster": { "secretName": "other" } } })), "set providers.hosts"),
+        (hub(&json!({ "providers": { "namspace": "kedge" } })), "namspace"),
+        (provider(&json!({ "image": "" })), "set image"),
+        (provider(&json!({ "hub": { "ulr": "http://hub" } })), "ulr"),
+    ] {
+        let error = helm.render(&installation).map(drop).unwrap_err();
+        assert!(error.contains(expected), "{expected}: {error}");
+    }
+}
+
+#[test]
+fn the_chart_of_the_hub_has_a_value_for_each_setting() {
+    let Some(helm) = Helm::find() else { return };
+    let complete = hub(&json!({
+        "publicUrl": "https://hub.example.com:8443",
+        "ingress": { "enabled": true, "className": "nginx", "tlsSecretName": "tls" },
+        "issuer": {
+            "url": "https://id.example", "audience": "a", "authority": "b\nc", "keys": "{}", "clientId": "1", "scopes": ["d"],
+            "clientSecret": { "secretName": "e" }, "groupsClaim": "f", "groupsPrefix": "oidc: ", "principalTypeClaim": "g",
+        },
+        "providers": {
+            "cluster": { "secretName": "h" }, "hosts": ["*.i"], "authority": "j", "serverUrl": "https://k", "requests": 1,
+        },
+        "requestTimeout": "1m",
+        "toolTimeout": "2m",
+    }));
+    assert_eq!(helm.lint(&complete), Ok(()));
+    let release = helm.render(&complete).unwrap();
+    let mut expected = documented("counterpart-hub", "serve", "COUNTERPART_");
+    expected.remove("COUNTERPART_");
+    // A shared secret is for development.
+    assert!(expected.remove("COUNTERPART_JWT_SECRET_FILE"));
+    expected.extend(["SSL_CERT_DIR", "SSL_CERT_FILE"].map(str::to_owned));
+    assert_eq!(variables(&release), expected);
+
+    let rule = &release.find("Ingress").unwrap()["spec"]["rules"][0];
+    assert_eq!(rule["host"], "hub.example.com");
+    assert_eq!(
+        rule["http"]["paths"][0]["backend"]["service"]["name"],
+        release.find("Service").unwrap()["metadata"]["name"]
+    );
+    assert_eq!(release.find("Role"), None, "the providers run in another cluster");
+    assert_eq!(release.pod()["automountServiceAccountToken"], false);
+}
+
+#[test]
+fn the_chart_of_a_provider_names_its_service_and_known_variables() {
+    let Some(helm) = Helm::find() else { return };
+    let values = json!({
+        "service": { "port": 80 },
+        "hub": { "authority": "a", "insecure": true, "token": { "secretName": "b" } },
+        "bindGroups": ["c"],
+    });
+    let complete = Installation { name: "other", namespace: "tools", ..provider(&values) };
+    assert_eq!(helm.lint(&complete), Ok(()));
+    let release = helm.render(&complete).unwrap();
+    let known = &documented("quickstart", "init", "KEDGE_") | &documented("quickstart", "serve", "KEDGE_");
+    assert_eq!(&variables(&release) - &known, ["PORT".to_owned()].into());
+
+    let manifest = std::fs::read_to_string(root().join(TEMPLATE).join("manifest.yaml")).unwrap();
+    let manifest = manifest.replace("quickstart.kedge.svc.cluster.local:8081", "other.tools.svc.cluster.local:80");
+    assert_eq!(release.catalogue_entry(), serde_saphyr::from_str::<Value>(&manifest).unwrap());
+}
+
+/// A control plane, and a cluster in which the chart of the hub is installed.
+struct Platform {
+    hub: Pod,
+    helm: Helm,
+    node: Node,
+    /// The verbs of the hub's Role.
+    granted: BTreeSet<String>,
+    world: World,
+}
+
+impl Platform {
+    async fn install(helm: Helm) -> Self {
+        // This hub only creates the workspace in which the stand-in for the cluster lives.
+        let mut world = World::start().await;
+        let cluster = PodCluster::create(&world, &["counterpart", "kedge"]).await;
+        world.end().await;
+        let kubeconfig = std::fs::read_to_string(&world.kubeconfig).unwrap();
+        cluster.create_secret("counterpart", "kcp", ("kubeconfig", &kubeconfig)).await;
+        let client = counterpart_hub::connect(&world.kubeconfig).await.unwrap().workspace(&cluster.id);
+        let front = Front::start(client).await;
+
+        let values = json!({ "issuer": { "url": front.issuer, "authority": front.certificate } });
+        let release = helm.render(&hub(&values)).unwrap();
+        front.enforce_role_of(&release);
+        let verbs = items(&release.find("Role").unwrap()["rules"][0]["verbs"]);
+        let granted = verbs.iter().map(|verb| text(verb).to_owned()).collect();
+        let mut node = Node::new(cluster, front);
+        let hub = node.start(&release, &Image::read(&root().join(HUB).join("Containerfile"), &root())).await;
+        world.url.clone_from(&hub.url);
+        Self { hub, helm, node, granted, world }
+    }
+
+    async fn install_provider(&mut self, installation: &Installation) -> Pod {
+        let context = root().join(TEMPLATE);
+        let image = Image::read(&context.join("Containerfile"), &context);
+        self.node.start(&self.helm.render(installation).unwrap(), &image).await
+    }
+
+    /// A request of `ada` without a body, and with these header fields besides her token.
+    async fn send(&self, method: Method, path: &str, fields: &[(&str, &str)]) -> Reply {
+        let token = format!("Bearer {}", self.node.front.token("ada"));
+        let request = Request::builder().method(method).uri(path).header("authorization", token);
+        let request = fields.iter().fold(request, |request, (name, value)| request.header(*name, *value));
+        self.world.send(request.body(String::new()).unwrap()).await
+    }
+
+    async fn wait_until_listed(&self, vendor: &str) {
+        eventually("the provider is ready", async || {
+            let listed = self.send(Method::GET, "/api/providers", &[]).await.json();
+            listed["items"][0]["vendor"] == vendor && listed["items"][0]["ready"] == true
+        })
+        .await;
+    }
+
+    async fn wait_for_backend(&self) {
+        let workspace = [("x-kedge-org", "acme"), ("x-kedge-workspace", "shop")];
+        eventually("the backend lists the greeting", async || {
+            let reply = self.send(Method::GET, "/services/providers/quickstart/greetings", &workspace).await;
+            reply.json() == json!(["Hello, Grace!"])
+        })
+        .await;
+    }
+}
+
+/// The chart of the template, with the manifest of the lifecycle's specification in place of its own.
+fn chart_with_specified_manifest(world: &World) -> PathBuf {
+    let chart = world.folder.path().join("chart");
+    copy_folder(&root().join(TEMPLATE).join("chart"), &chart);
+    std::fs::write(chart.join("manifest.yaml"), include_str!("charts/seed/manifest.yaml")).unwrap();
+    chart
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_rendered_pods_serve_a_tenant() {
+    let Some(helm) = Helm::find().filter(|_| can_run_containers()) else { return };
+    let mut platform = Box::pin(Platform::install(helm)).await;
+    let object = serde_saphyr::from_str(include_str!("charts/seed/provider.yaml")).unwrap();
+    platform.world.admin.create(PROVIDERS, &object).await;
+    let specified = Installation { chart: chart_with_specified_manifest(&platform.world), ..provider(&json!({})) };
+    let pod = platform.install_provider(&specified).await;
+    platform.wait_until_listed("kedge").await;
+    let world = &platform.world;
+    eventually("a heartbeat has arrived", async || {
+        let entry = world.admin.get(&format!("/clusters/root:kedge:providers:quickstart{ENTRIES}/quickstart")).await;
+        entry.unwrap()["status"]["lastHeartbeat"].is_string()
+    })
+    .await;
+
+    let tenant = world.add_tenant(("acme", "shop"), "ada").await;
+    eventually("the provider is enabled", async || {
+        let path = "/api/orgs/acme/workspaces/shop/providers/quickstart/enable";
+        let reply = platform.send(Method::POST, path, &[]).await;
+        // kcp takes a moment to learn of the member.
+        assert!(matches!(reply.status, 200 | 202 | 403), "{reply:?}");
+        reply.status == 200
+    })
+    .await;
+    assert_eq!(world.greet(&tenant, "quickstart.providers.kedge.faros.sh", "Grace").await, "Hello, Grace!");
+
+    // A new token reaches the running pod.
+    let cluster = &platform.node.cluster;
+    let former = cluster.kubeconfig("quickstart-kubeconfig").await.unwrap();
+    revoke_token(world, "quickstart").await;
+    let kubeconfig = cluster.next_kubeconfig("quickstart-kubeconfig", &former).await;
+    platform.node.refresh(&pod).await;
+    platform.wait_for_backend().await;
+    drop(pod);
+
+    // An upgrade to the template as it is, with a Secret that was made by hand.
+    let name = "kedge-provider-kubeconfig";
+    cluster.create_secret("kedge", name, (name, &kubeconfig)).await;
+    world.admin.patch(&format!("{PROVIDERS}/quickstart"), &json!({ "spec": { "secretName": "unused" } })).await;
+    eventually("the former copy is gone", async || cluster.kubeconfig("quickstart-kubeconfig").await.is_none()).await;
+    let _pod =
+        platform.install_provider(&provider(&json!({ "kubeconfig": { "secretName": name, "key": name } }))).await;
+    platform.wait_until_listed("Example").await;
+    platform.wait_for_backend().await;
+
+    assert_eq!(platform.node.front.requested_verbs(), platform.granted);
+    assert!(!platform.hub.log().contains("unknown setting"));
+}

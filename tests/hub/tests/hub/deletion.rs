@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 const EXPORT: &str = "greeter.example.com";
 const PATH: &str = "root:kedge:providers:greeter";
+const ORGANIZATION: &str = "root:kedge:tenants:acme";
 const TENANT: &str = "root:kedge:tenants:acme:shop";
 
 /// A tenant, and a provider whose slice does not show its tenants. Also returns the address of the slice.
@@ -67,6 +68,17 @@ async fn a_binding_holds_a_provider_with_an_empty_slice_until_it_is_deleted() {
     check_deletion_is_held_by(&world, TENANT).await;
     assert_eq!(provider.account.get(&slice).await.unwrap()["status"]["endpoints"], Value::Null);
     assert_eq!(world.admin.names(&greetings(TENANT)).await, ["kept"]);
+
+    let second = use_api(&world, ORGANIZATION, PATH).await;
+    let both = format!("2 workspaces bind the provider's API: `{ORGANIZATION}`, `{TENANT}`;");
+    eventually("both workspaces are named", async || {
+        provider_object(&world).await.unwrap()["status"]["conditions"][0]["message"]
+            .as_str()
+            .unwrap()
+            .starts_with(&both)
+    })
+    .await;
+    world.admin.delete(&second).await;
     world.admin.delete(&binding).await;
     wait_for_deletion(&world).await;
 }

@@ -1,8 +1,12 @@
 //! `counterpart new --template provider`, outside the workspace and with packaged crates only.
 
+use crate::charts::helm::{Helm, Installation};
 use counterpart_hub_tests::{Program, World};
 use counterpart_test_support::components::slow_tests;
+use counterpart_test_support::programs::program;
 use counterpart_test_support::sandbox::Sandbox;
+use serde_json::{Value, json};
+use std::process::Command;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_new_provider_serves_tenants_and_breaks_when_its_definition_changes() {
@@ -34,4 +38,23 @@ async fn a_new_provider_serves_tenants_and_breaks_when_its_definition_changes() 
     sandbox.run("cd my-greetings && counterpart generate --output api");
     let error = sandbox.first_error("cd my-greetings && cargo build --quiet");
     assert!(error.starts_with("error[E0004]") && error.contains("Curt"), "{error}");
+}
+
+#[test]
+fn the_chart_of_a_new_provider_has_its_name_and_follows_its_manifest() {
+    let Some(helm) = Helm::find() else { return };
+    let folder = tempfile::tempdir().unwrap();
+    let mut new = Command::new(program("counterpart"));
+    let output = new.args(["new", "my-greetings", "--template", "provider"]).current_dir(&folder).output().unwrap();
+    assert!(output.status.success(), "{output:?}");
+    let project = folder.path().join("my-greetings");
+    let read = |file| std::fs::read_to_string(project.join(file)).unwrap();
+    assert!(read("Containerfile").contains(r#"ENTRYPOINT ["/usr/local/bin/my-greetings"]"#));
+
+    std::fs::write(project.join("manifest.yaml"), read("manifest.yaml").replace("vendor: Example", "vendor: Acme"))
+        .unwrap();
+    let (chart, values) = (project.join("chart"), json!({ "image": "greetings" }));
+    let release = helm.render(&Installation { name: "my-greetings", namespace: "kedge", chart, values }).unwrap();
+    assert_eq!(release.catalogue_entry(), serde_saphyr::from_str::<Value>(&read("manifest.yaml")).unwrap());
+    assert_eq!(release.pod()["volumes"][0]["secret"]["secretName"], "my-greetings-kubeconfig");
 }

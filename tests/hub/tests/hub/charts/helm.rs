@@ -1,0 +1,87 @@
+//! Renders charts with the real Helm.
+
+use counterpart_test_support::components::component;
+use serde_json::Value;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+pub(crate) struct Helm(PathBuf);
+
+/// The arguments of `helm install`.
+#[derive(Clone)]
+pub(crate) struct Installation {
+    pub(crate) name: &'static str,
+    pub(crate) namespace: &'static str,
+    pub(crate) chart: PathBuf,
+    pub(crate) values: Value,
+}
+
+/// The objects that Helm would create.
+#[derive(Clone, Default)]
+pub(crate) struct Release(Vec<Value>);
+
+impl Helm {
+    pub(crate) fn find() -> Option<Self> {
+        component("COUNTERPART_HELM").map(Self)
+    }
+
+    /// The error is the message of Helm.
+    pub(crate) fn render(&self, installation: &Installation) -> Result<Release, String> {
+        let text = self.run(&["template", installation.name], installation)?;
+        let documents = text.strip_prefix("---\n").unwrap().split("\n---\n");
+        Ok(Release(documents.map(|document| serde_saphyr::from_str(document).unwrap()).collect()))
+    }
+
+    pub(crate) fn lint(&self, installation: &Installation) -> Result<(), String> {
+        self.run(&["lint", "--strict"], installation).map(drop)
+    }
+
+    fn run(&self, arguments: &[&str], installation: &Installation) -> Result<String, String> {
+        let folder = tempfile::tempdir().unwrap();
+        let values = folder.path().join("values.json");
+        std::fs::write(&values, installation.values.to_string()).unwrap();
+        let mut helm = Command::new(&self.0);
+        helm.args(arguments).arg(&installation.chart).args(["--namespace", installation.namespace, "--values"]);
+        // It gets to know no cluster and no plugin of the user.
+        let output = helm.arg(values).env_clear().env("HOME", folder.path()).output().unwrap();
+        let printed = String::from_utf8(output.stdout).unwrap();
+        if output.status.success() { Ok(printed) } else { Err(printed + &String::from_utf8_lossy(&output.stderr)) }
+    }
+}
+
+impl Release {
+    pub(crate) fn find(&self, kind: &str) -> Option<&Value> {
+        self.0.iter().find(|object| object["kind"] == kind)
+    }
+
+    /// The `spec` of the pods.
+    pub(crate) fn pod(&self) -> &Value {
+        &self.find("Deployment").unwrap()["spec"]["template"]["spec"]
+    }
+
+    /// The entry that the chart of a provider hands to `init`.
+    pub(crate) fn catalogue_entry(&self) -> Value {
+        serde_saphyr::from_str(text(&self.find("ConfigMap").unwrap()["data"]["manifest.yaml"])).unwrap()
+    }
+}
+
+pub(crate) fn text(value: &Value) -> &str {
+    value.as_str().ok_or_else(|| format!("{value} is not a string")).unwrap()
+}
+
+/// A list that is missing has no items.
+pub(crate) fn items(list: &Value) -> &[Value] {
+    list.as_array().map_or(&[], Vec::as_slice)
+}
+
+/// Copies a folder, with the files that its links point to.
+pub(crate) fn copy_folder(from: &Path, to: &Path) {
+    std::fs::create_dir_all(to).unwrap();
+    for entry in std::fs::read_dir(from).unwrap().map(Result::unwrap) {
+        if entry.path().is_dir() {
+            copy_folder(&entry.path(), &to.join(entry.file_name()));
+        } else {
+            std::fs::copy(entry.path(), to.join(entry.file_name())).unwrap();
+        }
+    }
+}

@@ -4,7 +4,7 @@ use crate::{BootstrapOptions, Error, Hub, Manifest, Provider, files};
 use axum::Router;
 use clap::builder::BoolishValueParser;
 use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
-use counterpart_process::{Signal, Signals};
+use counterpart_process::{LogFormat, Signal, Signals, log};
 use std::ffi::OsString;
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};
@@ -93,8 +93,8 @@ struct ServeFlags {
 /// For `serve`, `start` is called within a Tokio runtime. It spawns the controllers and returns the routes.
 pub fn run(manifest: Manifest, start: impl FnOnce(&Provider) -> Router) -> ExitCode {
     let (common, command) = parse(std::env::args_os().collect());
-    // The program may have installed a subscriber of its own.
-    let _ = tracing_subscriber::fmt().with_writer(std::io::stderr).with_ansi(false).try_init();
+    // This keeps a subscriber that the program has installed.
+    log::start(LogFormat::Text);
     let execute = async {
         match command {
             Command::Init(flags) => flags.init(&common, manifest).await,

@@ -4,7 +4,7 @@
 //! kind, and the binding records the decisions.
 
 use crate::catalogue::Listing;
-use counterpart_hub_protocol::kinds::{BindingClaim, ClaimState, ExportedClaim};
+use counterpart_hub_protocol::kinds::{BindingClaim, ClaimState, ExportedClaim, qualified_name};
 use hub_crds::catalog_entry::CatalogEntrySpecApiExportPermissionClaim as DeclaredClaim;
 use hub_v2::types::{AcceptedClaim, PermissionClaim};
 use serde_json::json;
@@ -13,11 +13,6 @@ use serde_json::json;
 pub(crate) fn declared_claims(listing: &Listing) -> &[DeclaredClaim] {
     let export = listing.entry.spec.api_export.as_ref();
     export.and_then(|export| export.permission_claims.as_deref()).unwrap_or_default()
-}
-
-/// The name of a kind for messages, as `kubectl` takes it.
-pub(crate) fn kind_name(group: &str, resource: &str) -> String {
-    if group.is_empty() { resource.to_owned() } else { format!("{resource}.{group}") }
 }
 
 /// The claims of a provider in one workspace.
@@ -69,13 +64,13 @@ impl<'a> Claims<'a> {
         let is_same =
             |own: &AcceptedClaim, claim: &DeclaredClaim| own.group() == claim.group() && own.resource == claim.resource;
         if let Some(other) = accepted.iter().find(|own| !self.declared.iter().any(|claim| is_same(own, claim))) {
-            return Err(Unacceptable::NotDeclared(kind_name(other.group(), &other.resource)));
+            return Err(Unacceptable::NotDeclared(qualified_name(other.group(), &other.resource)));
         }
         let decide = |claim: &DeclaredClaim| {
             let is_accepted = accepted.iter().any(|own| is_same(own, claim));
             let identity = self.identity(claim.group(), &claim.resource);
             if is_accepted && identity.is_none() {
-                return Err(Unacceptable::NotExported(kind_name(claim.group(), &claim.resource)));
+                return Err(Unacceptable::NotExported(qualified_name(claim.group(), &claim.resource)));
             }
             // A tenant may have narrowed the claim to some objects, and kcp does not allow a selector to change.
             let selector = self.decisions(claim).next().map(|own| own.selector.clone());

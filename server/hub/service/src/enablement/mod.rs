@@ -6,13 +6,12 @@ mod claims;
 pub(crate) use self::binding::{Binding, BindingExt, Content, bindings_of, find_content, new_binding};
 pub(crate) use self::claims::{Claims, Unacceptable, declared_claims};
 
-use self::claims::kind_name;
 use crate::catalogue::{Catalogue, Listing, Loading};
 use crate::platform::PROVIDERS;
 use crate::recent::Recent;
 use crate::tenants::MEMORY;
 use counterpart_hub_protocol::ControlPlane;
-use counterpart_hub_protocol::kinds::{ExportReference, ExportedClaim};
+use counterpart_hub_protocol::kinds::{ExportReference, ExportedClaim, qualified_name};
 use counterpart_hub_protocol::token::Tenant;
 use hub_v2::types::{EnabledProvider, EnablementState as State, PermissionClaim, ProviderName};
 use kube::ResourceExt;
@@ -135,7 +134,7 @@ impl Enabled {
 }
 
 fn reminder(undecided: &[PermissionClaim]) -> Option<String> {
-    let kinds: Vec<_> = undecided.iter().map(|claim| kind_name(&claim.group, &claim.resource)).collect();
+    let kinds: Vec<_> = undecided.iter().map(|claim| qualified_name(&claim.group, &claim.resource)).collect();
     let text =
         format!("the provider asks for access to `{}`, which has not been accepted or rejected", kinds.join("`, `"));
     (!kinds.is_empty()).then_some(text)

@@ -1,5 +1,6 @@
 //! User interfaces and backends of providers.
 
+use super::access::require_public_or_token;
 use super::{Handlers, failure, loading, provider_not_found};
 use crate::catalogue::Listing;
 use crate::proxy::{Destination, ForwardError, Mount};
@@ -55,7 +56,7 @@ impl Proxies for Handlers {
             return Err(ProviderHasNoBackend::new("the provider has no backend").into());
         }
         self.require_ready(&listing)?;
-        self.require_public_or_token(&call, &listing, &request.path)?;
+        require_public_or_token(&call, &listing, &request.path)?;
         let identity = match self.backend_identity(&call, &listing).await? {
             Some(identity) => identity.headers(&listing, &self.keys).await.map_err(key_failure)?,
             None => HeaderMap::new(),

@@ -114,23 +114,6 @@ impl Handlers {
         Ok(Some(Identity { user: call.caller().subject().to_owned(), tenant }))
     }
 
-    /// Refuses a request without a token, if the provider lists its public paths and this is none of them. `path` is the
-    /// part after the name of the provider, as it was sent.
-    #[expect(clippy::unused_self, reason = "it is called like the other checks of a request")]
-    pub(super) fn require_public_or_token(
-        &self,
-        call: &Call,
-        provider: &Listing,
-        path: &str,
-    ) -> Result<(), Unauthenticated> {
-        match provider.entry.annotations().get(PUBLIC_PATHS) {
-            Some(prefixes) if call.caller().is_anonymous() && !public_paths::is_public(prefixes, path) => {
-                Err(Unauthenticated::new("this path of the provider needs a token"))
-            }
-            _ => Ok(()),
-        }
-    }
-
     async fn require_enabled<E: From<ProviderNotEnabled> + From<ControlPlaneUnavailable>>(
         &self,
         tenant: &Tenant,
@@ -140,5 +123,16 @@ impl Handlers {
             return Ok(());
         }
         Err(Failure::Problem(ProviderNotEnabled::new("the workspace has not enabled this provider").into()))
+    }
+}
+
+/// Refuses a request without a token, if the provider lists its public paths and this is none of them. `path` is the part
+/// after the name of the provider, as it was sent.
+pub(super) fn require_public_or_token(call: &Call, provider: &Listing, path: &str) -> Result<(), Unauthenticated> {
+    match provider.entry.annotations().get(PUBLIC_PATHS) {
+        Some(prefixes) if call.caller().is_anonymous() && !public_paths::is_public(prefixes, path) => {
+            Err(Unauthenticated::new("this path of the provider needs a token"))
+        }
+        _ => Ok(()),
     }
 }

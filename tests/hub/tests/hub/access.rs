@@ -261,6 +261,10 @@ async fn a_backend_is_available_from_enable_until_disable() {
     let binding =
         json!({ "apiVersion": "apis.kcp.io/v1alpha2", "kind": "APIBinding", "metadata": metadata, "spec": spec });
     world.admin.create(&bindings, &binding).await;
+    eventually("the API is bound", async || {
+        world.admin.get(&format!("{bindings}/quickstart")).await.is_some_and(|own| own["status"]["phase"] == "Bound")
+    })
+    .await;
     assert_eq!(page.backend("quickstart").await.status, 200, "no refusal is remembered");
     world.admin.delete(&format!("{bindings}/quickstart")).await;
     eventually("access ends", async || page.backend("quickstart").await.code() == "provider_not_enabled").await;

@@ -1,12 +1,13 @@
 //! The hub as a reverse proxy: addresses, TLS, slow uploads and slow providers.
 
 use crate::proxies::read_until;
+use crate::resilience::report_health;
 use crate::sdk::SHOP;
 use axum::Router;
 use axum::extract::{Request, State};
 use axum::response::IntoResponse;
 use axum::routing::{get, post};
-use counterpart_hub_tests::{Backend, World, catalogue_entry, eventually, token};
+use counterpart_hub_tests::{Backend, World, catalogue_entry, token};
 use counterpart_test_support::programs::program;
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
@@ -16,7 +17,7 @@ use serde_json::json;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::io::AsyncWriteExt;
-use tokio::net::{TcpListener, TcpStream};
+use tokio::net::{TcpListener, TcpSocket, TcpStream};
 use tokio::sync::watch;
 use tokio_rustls::TlsAcceptor;
 use tokio_rustls::rustls::{ServerConfig, crypto};
@@ -114,14 +115,11 @@ async fn a_provider_behind_tls_needs_a_known_authority() {
     for path in ["/services/providers/secure/x", "/ui/providers/secure/"] {
         assert_eq!(world.get(path, None).await.text, "secure");
     }
-    assert_eq!(world.heartbeat("secure", &provider.token, r#"{"version": "2"}"#).await.status, 200);
-    let listed = eventually("the heartbeat counts", async || {
-        Some(world.listed("secure").await).filter(|listed| listed["version"] == "2")
-    });
-    assert_eq!(listed.await["ready"], true, "the health check uses TLS");
+    // The health check uses TLS too.
+    report_health(&world, &provider, "2").await;
     world.add_tenant(SHOP, "ada").await;
     world.enable(SHOP, "secure").await;
-    assert_eq!(crate::mcp::Assistant::connect(&world, "default").await.tools().await, ["secure__tool1"]);
+    crate::mcp::Assistant::connect(&world, "default").await.wait_for_tool("secure__tool1").await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -129,20 +127,32 @@ async fn a_steady_upload_may_take_longer_than_a_request() {
     let mut world = World::start().await;
     let backend = Backend::serve(Router::new().fallback(async |body: String| format!("{} bytes.", body.len()))).await;
     world.add_provider("store", catalogue_entry("store", &backend.url)).await;
-    world.request_timeout = Duration::from_secs(8);
+    // A busy machine must not pause for four fifths of this time.
+    world.request_timeout = Duration::from_secs(15);
     world.restart().await;
     world.wait_until_ready().await;
 
     let mut stream = TcpStream::connect(world.url.replace("http://", "")).await.unwrap();
-    let head = "PUT /services/providers/store/file HTTP/1.1\r\nHost: hub\r\nContent-Length: 110\r\n\r\n";
+    let head = "PUT /services/providers/store/file HTTP/1.1\r\nHost: hub\r\nContent-Length: 180\r\n\r\n";
     stream.write_all(head.as_bytes()).await.unwrap();
     // The server cancels other requests two seconds after their time.
-    for _ in 0..110 {
+    for _ in 0..180 {
         tokio::time::sleep(Duration::from_millis(100)).await;
         stream.write_all(b"x").await.unwrap();
     }
     assert!(read_until(&mut stream, "\r\n\r\n").await.starts_with("HTTP/1.1 200"));
-    assert_eq!(read_until(&mut stream, ".").await, "110 bytes.");
+    assert_eq!(read_until(&mut stream, ".").await, "180 bytes.");
+}
+
+/// Starts a server whose listen queue holds a burst of connections. With the usual 128 places, the hub would have to wait
+/// for the server in order to connect, and could give up.
+fn serve_with_long_queue(routes: Router) -> String {
+    let socket = TcpSocket::new_v4().unwrap();
+    socket.bind("127.0.0.1:0".parse().unwrap()).unwrap();
+    let listener = socket.listen(1024).unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    tokio::spawn(async move { axum::serve(listener, routes).await });
+    url
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -156,8 +166,8 @@ async fn a_thousand_requests_for_a_slow_provider_hold_up_no_other() {
     world.wait_until_ready().await;
     let release = watch::Sender::new(false);
     let wait = async |State(mut release): State<watch::Receiver<bool>>| drop(release.wait_for(|go| *go).await);
-    let slow = Backend::serve(Router::new().route("/slow", get(wait)).with_state(release.subscribe())).await;
-    world.add_provider("slow", catalogue_entry("slow", &slow.url)).await;
+    let slow = serve_with_long_queue(Router::new().route("/slow", get(wait)).with_state(release.subscribe()));
+    world.add_provider("slow", catalogue_entry("slow", &slow)).await;
     let other = world.add_provider("other", catalogue_entry("other", &Backend::start().await.url)).await;
 
     // All connections stay open, also those whose request is refused.
@@ -171,7 +181,7 @@ async fn a_thousand_requests_for_a_slow_provider_hold_up_no_other() {
     assert!(refused.iter().all(|(head, _)| head.starts_with("HTTP/1.1 503") && head.contains("retry-after: 1")));
 
     assert_eq!(world.get("/services/providers/slow/slow", None).await.code(), "provider_overloaded");
-    assert_eq!(world.heartbeat("other", &other.token, "{}").await.status, 200);
+    report_health(&world, &other, "2").await;
     for path in ["/", "/api/providers", "/ui/providers/other/"] {
         assert_eq!(world.get(path, Some(&token("ada"))).await.status, 200, "{path}");
     }

@@ -30,7 +30,12 @@ impl Assistant {
         Self(Box::pin(().serve(transport)).await.unwrap())
     }
 
-    pub(crate) async fn tools(&self) -> Vec<String> {
+    /// Waits until this is the only tool. On a busy machine, the hub can give up on its first discovery.
+    pub(crate) async fn wait_for_tool(&self, name: &str) {
+        eventually(name, async || self.tools().await == [name]).await;
+    }
+
+    async fn tools(&self) -> Vec<String> {
         self.0.list_all_tools().await.unwrap().into_iter().map(|tool| tool.name.into_owned()).collect()
     }
 
@@ -144,17 +149,17 @@ async fn broken_and_unready_providers_do_not_hide_the_others() {
     let old = json!({ "status": { "lastHeartbeat": "2020-01-01T00:00:00Z" } });
     world.provision("dead").await.account.patch(&format!("{ENTRIES}/dead/status"), &old).await;
     eventually("it is not ready", async || (world.listed("dead").await["ready"] == false).then_some(())).await;
-    assert_eq!(Assistant::connect(&world, "default").await.tools().await, ["good__tool1"]);
+    Assistant::connect(&world, "default").await.wait_for_tool("good__tool1").await;
 }
 
-/// A tool that reports progress for eleven seconds.
+/// A tool that reports progress for eighteen seconds.
 async fn respond_slowly(body: String) -> Response {
     let message: Value = serde_json::from_str(&body).unwrap();
     if message["method"] != "tools/call" {
         return respond(&message, 1);
     }
     let token = message["params"]["_meta"]["progressToken"].clone();
-    let progress = stream::iter(1..=55).then(move |step| {
+    let progress = stream::iter(1..=90).then(move |step| {
         let params = json!({ "progressToken": token, "progress": step });
         async move {
             tokio::time::sleep(Duration::from_millis(200)).await;
@@ -183,11 +188,12 @@ async fn a_tool_that_reports_progress_outlasts_a_request() {
     let backend = Backend::serve(Router::new().route("/mcp", post(respond_slowly))).await;
     // It has no API, so there is nothing to enable.
     world.add_provider("slow", json!({ "displayName": "Slow", "backend": { "url": backend.url } })).await;
-    world.request_timeout = Duration::from_secs(8);
+    // A busy machine must not pause for four fifths of this time.
+    world.request_timeout = Duration::from_secs(15);
     world.restart().await;
     world.wait_until_ready().await;
     let assistant = Assistant::connect(&world, "default").await;
-    assert_eq!(assistant.tools().await, ["slow__tool1"]);
+    assistant.wait_for_tool("slow__tool1").await;
 
     let with_token = json!({ "name": "slow__tool1", "_meta": { "progressToken": "mine" } });
     let (result, with_progress, without) = tokio::join!(

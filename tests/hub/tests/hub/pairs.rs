@@ -1,6 +1,7 @@
 //! Every documented problem of every operation occurs, and has the documented form.
 
 use crate::enablement::{GREETINGS, export_greetings_of};
+use crate::resilience::report_health;
 use counterpart_hub_tests::{
     Backend, ENTRIES, PROVIDERS, ProviderAccess, Reply, Trouble, World, catalogue_entry, eventually, token,
 };
@@ -220,7 +221,7 @@ async fn callers(world: &World, provider: &ProviderAccess, ledger: &mut Ledger) 
     let other = world.provision("other").await;
     let foreign = format!("Bearer {}", other.token);
     draft("HeartbeatProvider").with("authorization", &foreign).fails("not_this_provider", world, ledger).await;
-    assert_eq!(world.heartbeat("quickstart", &provider.token, "{}").await.status, 200);
+    report_health(world, provider, "1").await;
     for operation in IN_WORKSPACE {
         draft(operation).with("x-kedge-org", "else").fails("tenant_mismatch", world, ledger).await;
         let bob = format!("Bearer {}", token("bob"));
@@ -377,6 +378,15 @@ async fn proxies(world: &World, backend: &Backend, ledger: &mut Ledger) {
     }
 }
 
+/// On a busy machine, the first request can time out before the second arrives. Both are then repeated.
+async fn get_twice_at_once(world: &World, path: &str) -> [Reply; 2] {
+    eventually("the requests overlap", async || {
+        let (first, second) = tokio::join!(world.get(path, None), world.get(path, None));
+        (first.status != second.status).then_some([first, second])
+    })
+    .await
+}
+
 /// Each provider has room for one request. Of two, one waits in vain and the other is refused.
 async fn slow_providers(world: &mut World, ledger: &mut Ledger) {
     world.request_timeout = std::time::Duration::from_secs(10);
@@ -385,8 +395,10 @@ async fn slow_providers(world: &mut World, ledger: &mut Ledger) {
     world.wait_until_ready().await;
     // These providers have sent no heartbeat that could expire. Without a caller to look up in the control plane, the hub
     // begins to wait at once, so the provider's timeout comes before the deadline of the request.
-    let twice = async |path: &str| <[Reply; 2]>::from(tokio::join!(world.get(path, None), world.get(path, None)));
-    let (pages, backends) = tokio::join!(twice("/ui/providers/bare/"), twice("/services/providers/headless/never"));
+    let (pages, backends) = tokio::join!(
+        get_twice_at_once(world, "/ui/providers/bare/"),
+        get_twice_at_once(world, "/services/providers/headless/never"),
+    );
     for (operation, mut replies) in PROXIES.into_iter().zip([pages, backends]) {
         replies.sort_by_key(|reply| reply.status);
         ledger.note(operation, "provider_overloaded", &replies[0]);

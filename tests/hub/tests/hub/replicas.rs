@@ -43,7 +43,7 @@ async fn both_replicas_serve_and_the_second_takes_over_from_a_killed_leader() {
     drop(first);
     world.next_leader(&leader).await;
     world.provision("two").await;
-    assert_eq!(metric(&world, "counterpart_hub_leader").await, Some(1));
+    eventually("it reports that it leads", async || metric(&world, "counterpart_hub_leader").await == Some(1)).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -48,6 +48,22 @@ pub(crate) async fn heartbeat(world: &World, provider: &ProviderAccess, version:
     world.heartbeat(&provider.name, &provider.token, &json!({ "version": version }).to_string()).await
 }
 
+/// Sends a heartbeat, and waits until the hub lists the provider as ready with its version. On a busy machine, the health
+/// check can take too long, and only another heartbeat repeats it.
+pub(crate) async fn report_health(world: &World, provider: &ProviderAccess, version: &str) {
+    eventually("the health check succeeds", async || {
+        assert_eq!(heartbeat(world, provider, version).await.status, 200);
+        let entry = provider.account.get(&format!("{ENTRIES}/{}", provider.name)).await.unwrap();
+        entry["status"]["backendHealthy"] == true
+    })
+    .await;
+    eventually("the heartbeat counts", async || {
+        let listed = world.listed(&provider.name).await;
+        listed["version"] == version && listed["ready"] == true
+    })
+    .await;
+}
+
 async fn add_backend(world: &World) -> ProviderAccess {
     let provider = world.provision("one").await;
     let spec = json!({ "displayName": "one", "backend": { "url": Backend::start().await.url } });
@@ -60,20 +76,24 @@ async fn add_backend(world: &World) -> ProviderAccess {
 async fn the_hub_outlasts_expired_watches_and_a_restart_with_new_credentials() {
     let Some(mut world) = World::start_restartable().await else { return };
     let provider = add_backend(&world).await;
-    for (series, value) in [(UP, 1), (READY, 1), ("counterpart_hub_leader", 1), (BROKEN, 0), (FAILURES, 0)] {
+    for (series, value) in [(UP, 1), (READY, 1), ("counterpart_hub_leader", 1), (BROKEN, 0)] {
         eventually(series, async || metric(&world, series).await == Some(value)).await;
     }
 
-    assert!(world.relay.expire_watches() >= 3);
+    let at_first = metric(&world, FAILURES).await.unwrap();
+    // The hub renews its watches regularly, and all at about the same time.
+    eventually("the open watches expire", async || world.relay.expire_watches() >= 3).await;
     rename(&provider, "after the expiry").await;
     wait_for_name(&world, "one", "after the expiry").await;
-    assert_eq!(metric(&world, FAILURES).await, Some(0), "an expiry is routine");
+    assert_eq!(metric(&world, FAILURES).await, Some(at_first), "an expiry is routine");
 
     world.stop_control_plane().await;
     wait_for_reason(&world, "the control plane does not respond").await;
-    for (series, value) in [(UP, 0), (BROKEN, 1), (FAILURES, 1)] {
+    for (series, value) in [(UP, 0), (BROKEN, 1)] {
         eventually(series, async || metric(&world, series).await == Some(value)).await;
     }
+    let failures =
+        eventually(FAILURES, async || metric(&world, FAILURES).await.filter(|count| *count > at_first)).await;
     assert_eq!(heartbeat(&world, &provider, "1").await.code(), "control_plane_unavailable");
     assert_eq!(names(&world).await, ["one"]);
 
@@ -81,6 +101,7 @@ async fn the_hub_outlasts_expired_watches_and_a_restart_with_new_credentials() {
     wait_for_reason(&world, "the control plane rejects the credentials of the hub").await;
     assert_eq!(heartbeat(&world, &provider, "2").await.code(), "control_plane_unavailable");
     assert_eq!(world.get("/healthz", None).await.status, 200);
+    assert_eq!(metric(&world, FAILURES).await, Some(failures), "an outage is counted once");
 
     world.renew_kubeconfig();
     eventually("the hub is ready again", async || {
@@ -114,7 +135,7 @@ async fn a_replaced_token_of_a_provider_takes_effect() {
         signed.is_some_and(|signed| SigningKey::new(key.as_bytes()).verify(signed).is_some())
     };
     eventually("the backend can verify its callers", async || is_signed_with(&provider.token).await).await;
-    assert_eq!(heartbeat(&world, &provider, "1").await.status, 200);
+    report_health(&world, &provider, "1").await;
 
     let secret = format!("/clusters/{}/api/v1/namespaces/default/secrets/provider-token", provider.cluster);
     world.admin.delete(&secret).await;

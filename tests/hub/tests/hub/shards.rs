@@ -45,14 +45,14 @@ async fn a_shard_that_fails_or_leaves_does_not_affect_the_other() {
 
     shards.fail(1, Some(403));
     wait_for_reason(&world, "the watch for catalogue entries is broken").await;
-    assert_eq!(metric(&world, broken).await, Some(1));
+    eventually("one watch is broken", async || metric(&world, broken).await == Some(1)).await;
     two.account.delete(&format!("{ENTRIES}/two")).await;
     assert_eq!(names(&world).await, ["one", "two"]);
     shards.fail(1, None);
     eventually("the new list of the shard replaces only its own", async || names(&world).await == ["one"]).await;
-    assert_eq!(metric(&world, broken).await, Some(0));
+    eventually("no watch is broken", async || metric(&world, broken).await == Some(0)).await;
     assert_eq!(metric(&world, r#"counterpart_hub_provider_ready{provider="two"}"#).await, None);
-    assert_eq!(heartbeat(&world, &two, "1").await.code(), "provider_not_found");
+    eventually("it is unknown", async || heartbeat(&world, &two, "1").await.code() == "provider_not_found").await;
 
     wait_for_name(&world, "one", "after the silence").await;
     world.wait_until_ready().await;

@@ -112,6 +112,8 @@ async fn choose_workspace(browser: &Browser) {
     browser.screenshot("workspaces").await;
     browser.click("[value='acme/shop']").await;
     browser.sees("#summary", "3 of 12 enabled").await;
+    // A card is replaced when its icon fails to load, which would end a click on it.
+    browser.holds("document.querySelector('#provider-buckets img') == null").await;
     browser.click("#provider-buckets .enable").await;
     browser.click("dialog input").await;
     browser.click("#confirm").await;

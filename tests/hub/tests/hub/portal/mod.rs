@@ -69,6 +69,8 @@ async fn sign_in(browser: &Browser, world: &World) {
 }
 
 async fn enable(browser: &Browser) {
+    // A card is replaced when its icon fails to load, which would end a click on it.
+    browser.holds("document.querySelector('#provider-hostile img, #provider-reports img') == null").await;
     browser.click("#provider-hostile .enable").await;
     browser.click("#confirm").await;
     browser.sees("#error", "<i>Hostile</i> requires Sales Reports").await;
@@ -133,6 +135,8 @@ async fn open_child_page(browser: &Browser) {
         browser.holds("document.querySelector('#catalogue').hidden").await;
         browser.value(&format!("location.hash = '#/providers/reports/{route}'")).await;
         browser.sees("#catalogue", "Providers").await;
+        // The links are replaced a moment later, which would end the next click.
+        browser.holds("document.querySelector('#pages [aria-current]') == null").await;
         assert_eq!(browser.value("frames.length").await, 0, "{route}");
     }
 }

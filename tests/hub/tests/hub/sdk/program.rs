@@ -68,6 +68,17 @@ impl TlsHub {
         });
         Self { url, certificate: identity.cert.pem(), connections }
     }
+
+    /// The report of the next connection. If the certificate is trusted, those without a request are skipped: on a busy
+    /// machine, the provider gives up during a handshake and tries again.
+    async fn next_connection(&mut self, is_trusted: bool) -> String {
+        loop {
+            let connection = self.connections.recv().await.unwrap();
+            if !is_trusted || connection.contains("HTTP/") {
+                return connection;
+            }
+        }
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -89,7 +100,7 @@ async fn without_arguments_and_kubeconfig_it_serves_pages_and_sends_heartbeats()
             ("KEDGE_PROVIDER_NAME", "other"),
         ]);
         let provider = Program::start(command.env(variable, value).current_dir(&folder));
-        let connection = tokio::time::timeout(super::PATIENCE, hub.connections.recv()).await.unwrap().unwrap();
+        let connection = tokio::time::timeout(super::PATIENCE, hub.next_connection(is_trusted)).await.unwrap();
         let expected = ["POST /api/providers/other/heartbeat ", "authorization: Bearer hub-token\r\n"];
         assert_eq!(expected.iter().all(|part| connection.contains(part)), is_trusted, "{variable}: {connection}");
 

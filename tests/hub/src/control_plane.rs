@@ -1,5 +1,6 @@
 //! Plain requests to the control plane.
 
+use crate::eventually;
 use http::{Method, Request};
 use http_body_util::BodyExt;
 use hyper_util::rt::TokioExecutor;
@@ -29,8 +30,14 @@ impl Account {
         Self { client: connect(config) }
     }
 
-    /// Returns status and body.
+    /// Returns status and body. Like `kubectl`, it repeats a request after 429, which kcp sends for the first list of a
+    /// new kind while it fills its cache.
     pub async fn request(&self, method: Method, path: &str, body: Option<&Value>) -> (u16, Value) {
+        let attempt = async || Some(self.send(method.clone(), path, body).await).filter(|(status, _)| *status != 429);
+        eventually("the control plane takes the request", attempt).await
+    }
+
+    async fn send(&self, method: Method, path: &str, body: Option<&Value>) -> (u16, Value) {
         let media_type = if method == Method::PATCH { "application/merge-patch+json" } else { "application/json" };
         let request = Request::builder().method(method).uri(path).header("content-type", media_type);
         let body = body.map_or_else(Body::empty, |body| Body::from(body.to_string().into_bytes()));

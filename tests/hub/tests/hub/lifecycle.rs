@@ -3,12 +3,11 @@
 //! Hubs and the provider are the real programs, and reach the control plane without a relay. On kcp, this covers TLS and
 //! the authority in the kubeconfigs of providers. `template.rs` covers `counterpart new`.
 
-use counterpart_hub_tests::{PROVIDERS, Program, World, can_restart, eventually, token};
+use counterpart_hub_tests::{PROVIDERS, Program, World, can_restart, eventually};
 use counterpart_test_support::components::component;
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::program;
 use http::Request;
-use kube::config::Kubeconfig;
 use serde_json::{Value, json};
 use std::path::Path;
 use std::process::Command;
@@ -87,10 +86,9 @@ impl Platform {
 
     /// Does what kcp does with its `admin.kubeconfig` at each start.
     fn take_credentials(&mut self) {
-        let text = self.world.admin_kubeconfig();
-        let root = Kubeconfig::from_yaml(&text).unwrap().clusters.into_iter().find(|named| named.name == "root");
-        root.unwrap().cluster.unwrap().server.unwrap().trim_end_matches("/clusters/root").clone_into(&mut self.server);
-        self.write("admin.kubeconfig", &text);
+        self.write("admin.kubeconfig", &self.world.admin_kubeconfig());
+        let server = "kubectl config view --minify --output 'jsonpath={.clusters[0].cluster.server}'";
+        self.server = self.run(&format!("{server} | sed 's|/clusters/.*||'")).unwrap().trim().to_owned();
     }
 
     /// Requests go to this hub from now on.
@@ -121,6 +119,7 @@ impl Platform {
         self.run(&format!("quickstart init --url http://127.0.0.1:{port} {schemas}")).unwrap();
         let provider = self.spawn(&format!("quickstart serve --address 127.0.0.1 --port {port} --hub-url {hub}"));
         self.wait_for_reason(PROVIDER_WORKSPACE, "catalogentry quickstart", "EndpointsResolved").await;
+        assert!(self.kubectl(PROVIDER_WORKSPACE, "get catalogentries").await.contains("quickstart"));
         eventually("it is ready", async || self.world.listed("quickstart").await["ready"] == true).await;
         provider
     }
@@ -239,9 +238,11 @@ impl Platform {
 
     /// Waits until the provider's backend, called through the hub, lists a message for each recipient.
     async fn wait_for_backend(&self, recipients: &[&str]) {
+        let token =
+            self.run("counterpart-hub token --jwt-issuer tests --jwt-secret-file secret --subject ada").unwrap();
         eventually("the backend lists the greetings", async || {
             let request = Request::get("/services/providers/quickstart/greetings")
-                .header("authorization", format!("Bearer {}", token("ada")))
+                .header("authorization", format!("Bearer {}", token.trim()))
                 .header("x-kedge-org", "acme")
                 .header("x-kedge-workspace", "shop");
             let reply = self.world.send(request.body(String::new()).unwrap()).await;
@@ -288,7 +289,8 @@ impl Platform {
     fn shell(&self, line: &str) -> Command {
         let folder = self.world.folder.path();
         let mut shell = Command::new("/bin/sh");
-        shell.args(["-c", line]).current_dir(folder).env("PATH", folder.join("bin")).env("HOME", folder);
+        shell.args(["-c", line]).current_dir(folder).env("HOME", folder);
+        shell.env("PATH", format!("{}/bin:{}", folder.display(), std::env::var("PATH").unwrap()));
         shell.env("KCP", &self.server).env("KUBECONFIG", "admin.kubeconfig");
         shell.env("KEDGE_PROVIDER_KUBECONFIG", "provider.kubeconfig");
         shell

@@ -2,10 +2,14 @@
 
 use crate::manifest::read_objects;
 use hub_crds::CatalogEntry;
+use hub_crds::catalog_entry::CatalogEntrySpec;
 use serde_json::{Value, json};
 
 const ANNOTATION_PREFIX: &str = "providers.kedge.faros.sh/";
 const PUBLIC_PATHS: &str = "providers.kedge.faros.sh/public-paths";
+/// The verbs of requests, and those that Kubernetes and kcp check in addition.
+const VERBS: &str = "* get list watch create update patch delete deletecollection \
+    access approve attest bind escalate impersonate initialize sign use";
 
 pub(crate) struct Entry {
     pub(crate) object: CatalogEntry,
@@ -23,7 +27,8 @@ impl Entry {
                 (count, _) => format!("expected one CatalogEntry, found {count}"),
             })?;
         check_annotations(&mut written)?;
-        let mut object: CatalogEntry = serde_json::from_value(written.clone()).map_err(|error| error.to_string())?;
+        let mut object: CatalogEntry =
+            serde_json::from_value(written.clone()).map_err(|error| locate(&error, &written))?;
         if object.metadata.name.is_none() {
             return Err("`metadata.name` must be the name of the provider".to_owned());
         }
@@ -34,6 +39,7 @@ impl Entry {
         let annotations = object.metadata.annotations.iter().flat_map(|annotations| annotations.keys());
         let unknown = annotations.filter(|name| name.starts_with(ANNOTATION_PREFIX) && *name != PUBLIC_PATHS);
         ignored.extend(unknown.map(|name| format!("the annotation `{name}`")));
+        ignored.extend(unknown_verbs(&object));
         let warnings =
             ignored.iter().map(|part| format!("the catalogue entry: {part} is not supported, and has no effect"));
 
@@ -44,6 +50,23 @@ impl Entry {
         object.status = None;
         Ok(Self { object, warnings: warnings.collect() })
     }
+}
+
+/// The paths in the errors of `spec` begin below it.
+fn locate(error: &serde_json::Error, entry: &Value) -> String {
+    let text = error.to_string();
+    let is_in_spec =
+        text.starts_with('/') && serde_json::from_value::<CatalogEntrySpec>(entry["spec"].clone()).is_err();
+    if is_in_spec { format!("/spec{text}") } else { text }
+}
+
+fn unknown_verbs(entry: &CatalogEntry) -> Vec<String> {
+    let claims = entry.spec.api_export.iter().flat_map(|export| export.permission_claims.iter().flatten());
+    let unknown = claims.flat_map(|claim| {
+        let verbs = claim.verbs.iter().filter(|verb| !VERBS.split(' ').any(|known| known == verb.as_str()));
+        verbs.map(|verb| format!("the verb `{verb}` of the claim on `{}`", claim.resource))
+    });
+    unknown.collect()
 }
 
 /// An annotation without a value is empty, as it is for `kubectl`.

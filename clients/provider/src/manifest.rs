@@ -50,6 +50,10 @@ impl Manifest {
     /// assert!(manifest.warnings().unwrap()[0].contains("`spec.vendr`"));
     /// ```
     pub fn warnings(&self) -> Result<Vec<String>, Error> {
+        if self.url.as_deref().is_some_and(|url| !is_http_url(url)) {
+            // The value is left out, since it may contain a password.
+            return Err(Error::invalid("the address of the provider (`--url`)", "expected an http:// or https:// URL"));
+        }
         let mut warnings = self.parse_entry()?.warnings;
         warnings.extend(self.parse_schemas()?.iter().filter_map(schemas::webhook_warning));
         Ok(warnings)
@@ -78,11 +82,16 @@ impl Manifest {
     }
 }
 
+fn is_http_url(text: &str) -> bool {
+    text.contains("://") && reqwest::Url::parse(text).is_ok_and(|url| matches!(url.scheme(), "http" | "https"))
+}
+
 /// The objects in a YAML text: its documents, and the items of a `List` such as `kubectl get` prints. There is at least
 /// one.
 pub(crate) fn read_objects(text: &str) -> Result<Vec<Value>, String> {
     let mut objects = Vec::new();
-    for mut document in serde_saphyr::from_multiple::<Value>(text).map_err(|error| error.to_string())? {
+    let documents = serde_saphyr::from_multiple::<Value>(text);
+    for mut document in documents.map_err(|error| error.to_string().trim_start_matches("error: ").to_owned())? {
         let is_list = document["kind"] == "List";
         match document.get_mut("items").and_then(Value::as_array_mut).filter(|_| is_list) {
             Some(items) => objects.append(items),

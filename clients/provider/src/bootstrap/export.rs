@@ -51,7 +51,10 @@ pub(super) fn settle_claims(declared: &mut Declared, export: &APIExport) -> Vec<
         } else {
             (false, "is skipped, because kcp cannot grant it; requests for this kind will be refused")
         };
-        warnings.push(format!("the claim on `{}` {reason}", qualified_name(group, resource)));
+        let plural = format!("{resource}s");
+        let is_singular = origin(claim) != ClaimOrigin::BuiltIn && ClaimOrigin::of(group, &plural) == ClaimOrigin::BuiltIn;
+        let hint = if is_singular { format!("; did you mean `{plural}`?") } else { String::new() };
+        warnings.push(format!("the claim on `{}` {reason}{hint}", qualified_name(group, resource)));
         is_kept
     });
     warnings

@@ -2,8 +2,9 @@
 
 mod export;
 mod upgrade;
+mod workspace;
 
-use crate::schemas::versions;
+use crate::schemas::{kind_name, versions};
 use crate::{Error, Provider};
 use counterpart_hub_protocol::kinds::{
     APIExport, APIExportEndpointSlice, APIResourceSchema, EndpointSliceSpec, ExportReference,
@@ -88,7 +89,8 @@ impl Provider {
     /// It is safe to call this again, also after an interruption. `report` receives kind and name of each object that is
     /// up to date, and warnings go to the log.
     ///
-    /// If the manifest would make objects of tenants unreadable, this fails before it changes anything.
+    /// If the kubeconfig is that of another workspace, or the manifest would make objects of tenants unreadable, this
+    /// fails before it changes anything.
     pub async fn bootstrap(&self, report: impl FnMut(&str, &str)) -> Result<(), Error> {
         self.bootstrap_with(&BootstrapOptions::default(), report).await
     }
@@ -104,7 +106,7 @@ impl Provider {
         let schemas = self.0.manifest.parse_schemas()?;
         let (start, mut pause) = (Instant::now(), FIRST_PAUSE);
         loop {
-            match self.run_steps(&schemas, options, &mut progress).await {
+            match self.run_steps(&schemas, options, &mut progress).await.map_err(|error| self.advise(error)) {
                 // kcp checks a slice against a cache, which lacks the export right after its creation.
                 Err(error) if error.to_string().contains("no permission to bind") && start.elapsed() < CACHE_DELAY => {}
                 Err(error) if may_pass(&error) && start.elapsed() < options.wait => {
@@ -117,12 +119,25 @@ impl Provider {
         }
     }
 
+    /// All that kcp says about a revoked token is "Unauthorized".
+    fn advise(&self, mut error: Error) -> Error {
+        if let Error::ControlPlane(cause) = &mut error
+            && let kube::Error::Api(status) = &mut **cause
+            && status.code == 401
+        {
+            let advice = self.kubeconfig_advice();
+            status.message = format!("{}; if the token has been replaced, {advice}", status.message);
+        }
+        error
+    }
+
     async fn run_steps(
         &self,
         schemas: &[APIResourceSchema],
         options: &BootstrapOptions,
         progress: &mut Progress<impl FnMut(&str, &str)>,
     ) -> Result<(), Error> {
+        self.check_workspace().await?;
         progress.warn(self.examine_upgrade(schemas).await?.permit(options)?);
         let mut entry = self.0.entry.clone();
         if let Some(declared) = &mut entry.spec.api_export {
@@ -143,7 +158,15 @@ impl Provider {
     }
 
     async fn create_schema(&self, schema: &APIResourceSchema) -> Result<(), Error> {
-        let present = create_if_missing(&Api::all(self.own_workspace()), schema).await?;
+        let present = create_if_missing(&Api::all(self.own_workspace()), schema).await.map_err(|error| {
+            let is_invalid = is_invalid_object(&error);
+            let error = Error::from(error);
+            if is_invalid {
+                Error::invalid(format_args!("the definition of `{}`", kind_name(schema)), error)
+            } else {
+                error
+            }
+        })?;
         if content(&present) == content(schema) {
             return Ok(());
         }
@@ -212,9 +235,16 @@ fn content(schema: &APIResourceSchema) -> Value {
 fn may_pass(error: &Error) -> bool {
     let Error::ControlPlane(error) = error else { return false };
     match &**error {
-        // kcp also rejects some invalid objects with 403.
-        kube::Error::Api(status) if status.code == 403 => !status.message.contains("Invalid value"),
-        kube::Error::Api(status) if matches!(status.code, 404 | 409) => true,
+        kube::Error::Api(status) if matches!(status.code, 403 | 404 | 409) => !is_invalid_object(error),
         other => is_unavailable(other),
     }
+}
+
+/// The admission plugins of kcp reject invalid objects with 403. Unlike a missing permission, their reason begins with the
+/// path of a field.
+fn is_invalid_object(error: &kube::Error) -> bool {
+    let kube::Error::Api(status) = error else { return false };
+    let reason = status.message.split_once("forbidden: ").map_or("", |(_, reason)| reason.trim_start_matches('['));
+    let names_field = reason.starts_with("spec") || reason.starts_with("metadata") || reason.contains("Invalid value");
+    status.code == 422 || (status.code == 403 && names_field)
 }

@@ -49,6 +49,15 @@ async fn create_widget(world: &World, cluster: &str, version: &str, name: &str) 
 }
 
 #[test]
+fn the_address_of_a_provider_needs_http_or_https() {
+    let check = |url: &str| Manifest { url: Some(url.to_owned()), ..manifest(&entry("widgets"), &[]) }.check();
+    for url in ["127.0.0.1:8081", "localhost:8081", "ftp://example.com", "http://"] {
+        assert!(check(url).unwrap_err().to_string().contains("expected an http:// or https:// URL"), "{url}");
+    }
+    check("https://example.com/widgets").unwrap();
+}
+
+#[test]
 fn a_conversion_webhook_is_explained() {
     let warnings = |client: Value| {
         let mut widgets = definition("Widget", &["v1", "v2"]);

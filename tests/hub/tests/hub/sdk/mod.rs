@@ -143,7 +143,7 @@ async fn created(access: &ProviderAccess) -> Vec<Value> {
         format!("{KCP}/v1alpha2/apiexports/{GROUP}"),
         format!("{KCP}/v1alpha1/apiexportendpointslices/{GROUP}"),
         format!("/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/kedge:providers:bind:{GROUP}"),
-        format!("{ENTRIES}/quickstart"),
+        format!("{ENTRIES}/{}", access.name),
     ] {
         objects.push(access.account.get(&path).await.unwrap());
     }
@@ -158,7 +158,10 @@ async fn init_survives_a_fault_at_every_request_and_then_changes_nothing() {
         let relay = Relay::start(&std::fs::read_to_string(&access.kubeconfig).unwrap()).await;
         std::fs::write(&access.kubeconfig, relay.kubeconfig(&format!("/clusters/{}", access.cluster))).unwrap();
         relay.cause(trouble);
-        let provider = Provider::open(quickstart::manifest(), &access.kubeconfig).await.unwrap();
+        let mut manifest = quickstart::manifest();
+        manifest.catalog_entry =
+            manifest.catalog_entry.replacen("name: quickstart\n", &format!("name: p{number}\n"), 1);
+        let provider = Provider::open(manifest, &access.kubeconfig).await.unwrap();
         // Without a pause between the attempts, of which each gets one request further.
         assert!(provider.bootstrap(|_, _| ()).await.is_err());
         eventually("init succeeds", async || provider.bootstrap(|_, _| ()).await.is_ok()).await;
@@ -192,13 +195,42 @@ async fn a_changed_definition_replaces_its_schema_and_keeps_resources_of_others(
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_changed_schema_under_its_old_name_is_reported() {
+async fn init_explains_a_bad_schema_and_a_wrong_kubeconfig() {
     let world = World::start().await;
     let access = world.provision("quickstart").await;
     init(&access, quickstart::manifest()).await.unwrap();
     let schema = created(&access).await[0].to_string().replace(r#""maxLength":80"#, r#""maxLength":90"#);
     let error = init(&access, Manifest { schemas: vec![schema], ..quickstart::manifest() }).await.unwrap_err();
     assert!(error.to_string().contains("exists with different content"), "{error}");
+
+    // These get 403, like a role that is not in force yet.
+    for (valid, invalid) in [("type: string }", "type: int }"), ("name: v1alpha1", "name: V_1")] {
+        let mut manifest = quickstart::manifest();
+        manifest.schemas[0] = manifest.schemas[0].replace(valid, invalid);
+        let provider = Provider::open(manifest, &access.kubeconfig).await.unwrap();
+        let error = provider.bootstrap_with(&patient().allow_data_loss(), |_, _| ()).await.unwrap_err().to_string();
+        assert!(error.starts_with(&format!("the definition of `greetings.{GROUP}`: ")), "{error}");
+    }
+
+    let entry = "{ metadata: { name: other }, spec: { displayName: Other } }";
+    let error = init(&access, Manifest::new(entry, &[])).await.unwrap_err().to_string();
+    assert!(error.contains("`root:kedge:providers:quickstart`, but the provider `other`"), "{error}");
+    assert_eq!(access.account.names(ENTRIES).await, ["quickstart"]);
+    assert_eq!(access.account.names(&format!("{KCP}/v1alpha2/apiexports")).await, [GROUP]);
+
+    let admin = world.folder.path().join("root.kubeconfig");
+    let relay = Relay::start(&world.admin_kubeconfig()).await;
+    std::fs::write(&admin, relay.kubeconfig("/clusters/root")).unwrap();
+    let provider = Provider::open(quickstart::manifest(), &admin).await.unwrap();
+    let error =
+        provider.bootstrap_with(&patient(), |kind, _| panic!("{kind} was written")).await.unwrap_err().to_string();
+    assert!(error.contains("the workspace `root`, but") && error.contains("counterpart-hub kubeconfig"), "{error}");
+
+    let text = std::fs::read_to_string(&access.kubeconfig).unwrap();
+    std::fs::write(&access.kubeconfig, text.replace(&access.token, "revoked")).unwrap();
+    let provider = Provider::open(quickstart::manifest(), &access.kubeconfig).await.unwrap();
+    let error = provider.bootstrap(|_, _| ()).await.unwrap_err().to_string();
+    assert!(error.contains("if the token has been replaced, fetch"), "{error}");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -119,7 +119,7 @@ async fn without_arguments_and_kubeconfig_it_serves_pages_and_sends_heartbeats()
 #[tokio::test(flavor = "multi_thread")]
 async fn a_mistake_in_a_file_is_reported_with_its_name() {
     let definition = quickstart::manifest().schemas.remove(0);
-    let cases: [(&str, &str, &[u8], &str); 7] = [
+    let cases: [(&str, &str, &[u8], &str); 8] = [
         (
             "init --schemas .",
             "b.yml",
@@ -130,7 +130,8 @@ async fn a_mistake_in_a_file_is_reported_with_its_name() {
         ("init --schemas .", "b.yaml", b"# caf\xe9", "b.yaml: the encoding of the file is not supported"),
         ("init --schemas missing", "b", b"", "missing: "),
         ("init --catalog-entry b", "b", b"# nothing", "b: expected a YAML document"),
-        ("init --catalog-entry b", "b", b"spec:\n  a: 1\n  a: 2", "line 3"),
+        ("init --catalog-entry b", "b", b"spec:\n  a: 1\n  a: 2", "b: line 3"),
+        ("init --catalog-entry b", "b", b"{ metadata: { name: a }, spec: {} }", "b: /spec/displayName is required"),
         ("serve --kubeconfig missing", "b", b"", "missing"),
     ];
     for (arguments, name, content, expected) in cases {
@@ -160,7 +161,8 @@ spec:
   apiExport:
     name: quickstart.providers.kedge.faros.sh
     permissionClaims:
-      - { resource: secrets, verbs: [get] }
+      - { resource: secrets, verbs: [get, lsit] }
+      - { resource: configmap, verbs: [get] }
       - { group: authentication.k8s.io, resource: tokenreviews, verbs: [create] }
       - { group: example.com, resource: widgets, verbs: [get] }
 ";
@@ -199,6 +201,8 @@ async fn init_waits_reads_files_from_windows_and_names_what_it_skips() {
         "the kind \"Provider\" is not supported",
         "`tokenreviews.authentication.k8s.io` is skipped, because kcp cannot grant it",
         "`widgets.example.com` is not in the export yet",
+        "the verb `lsit` of the claim on `secrets`",
+        "did you mean `configmaps`?",
     ] {
         assert_eq!(log.matches(expected).count(), 1, "{expected}: {log}");
     }
@@ -206,7 +210,7 @@ async fn init_waits_reads_files_from_windows_and_names_what_it_skips() {
     let entry = access.account.get(&format!("{ENTRIES}/renamed")).await.unwrap();
     let count = |list: &serde_json::Value| list.as_array().unwrap().len();
     let claims = &entry["spec"]["apiExport"]["permissionClaims"];
-    assert_eq!([&export["spec"]["resources"], &export["spec"]["permissionClaims"], claims].map(count), [2, 1, 2]);
+    assert_eq!([&export["spec"]["resources"], &export["spec"]["permissionClaims"], claims].map(count), [2, 1, 3]);
     assert_eq!(entry["spec"]["displayName"], "Grüße");
     assert_eq!(entry["metadata"]["annotations"]["providers.kedge.faros.sh/public-paths"], json!(""));
 }

@@ -12,7 +12,7 @@ use counterpart_hub_protocol::kinds::{
     APIExport, APIExportEndpointSlice, APIExportSpec, APIResourceSchema, EndpointSliceSpec, ExportReference, Workspace,
     WorkspaceSpec, WorkspaceType, WorkspaceTypeReference,
 };
-use counterpart_hub_protocol::{ControlPlane, create_if_missing};
+use counterpart_hub_protocol::{ControlPlane, create_if_missing, if_found};
 use counterpart_process::Failure;
 use hub_crds::{CatalogEntry, Provider};
 use k8s_openapi::api::core::v1::Namespace;
@@ -63,6 +63,15 @@ pub(crate) async fn install(plane: &ControlPlane) -> Result<(), InstallError> {
         .objects::<CustomResourceDefinition>(PROVIDER_OBJECTS)
         .patch(&name, &apply, &Patch::Apply(&definition))
         .await?;
+    Ok(wait_for_discovery(plane).await?)
+}
+
+/// kcp serves a new kind some seconds before it lists it, and `kubectl` fails until then.
+async fn wait_for_discovery(plane: &ControlPlane) -> Result<(), kube::Error> {
+    let (workspace, version) = (plane.workspace(PROVIDER_OBJECTS), <Provider as kube::Resource>::api_version(&()));
+    while if_found(workspace.list_api_group_resources(&version).await)?.is_none_or(|list| list.resources.is_empty()) {
+        tokio::time::sleep(POLL_INTERVAL).await;
+    }
     Ok(())
 }
 

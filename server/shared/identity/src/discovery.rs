@@ -25,7 +25,7 @@ fn fetch(issuer: &str) -> Result<Vec<u8>, String> {
     let text = |name: &str| configuration.get(name).and_then(Value::as_str);
     // Otherwise, one issuer could vouch for the tokens of another.
     if text("issuer") != Some(issuer) {
-        return Err("the configuration is that of another issuer".to_owned());
+        return Err(format!("the configuration is that of another issuer, {:?}", text("issuer").unwrap_or_default()));
     }
     get(&client, text("jwks_uri").ok_or("the configuration has no `jwks_uri`")?)
 }

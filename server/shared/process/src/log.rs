@@ -29,7 +29,8 @@ impl LogFormat {
 pub fn start(format: LogFormat) {
     let log = tracing_subscriber::fmt().with_max_level(Level::INFO).with_writer(std::io::stderr);
     // kube logs each failed request, and the whole body of a response that it cannot read, which may be a Secret.
-    let silent = ["kube_client", "kube_runtime"].map(|target| (target, LevelFilter::OFF));
+    // rmcp logs several lines for each message, and names no provider in its errors.
+    let silent = ["kube_client", "kube_runtime", "rmcp"].map(|target| (target, LevelFilter::OFF));
     let targets = Targets::new().with_default(Level::INFO).with_targets(silent);
     let _ = match format {
         LogFormat::Text => log.with_target(false).with_ansi(false).finish().with(targets).try_init(),

@@ -65,6 +65,7 @@ fn mistakes_in_values_are_named() {
         (hub(&json!({ "image": "" })), "set image"),
         (hub(&json!({ "kubeconfig": {} })), "set kubeconfig.secretName"),
         (hub(&json!({ "issuer": {} })), "set issuer.url"),
+        (hub(&json!({ "issuer": { "url": "https://id.example", "authority": "ca.pem" } })), "BEGIN CERTIFICATE"),
         (hub(&json!({ "ingress": { "enabled": true } })), "set publicUrl"),
         (hub(&json!({ "providers": { "cluster": { "secretName": "other" } } })), "set providers.hosts"),
         (hub(&json!({ "providers": { "namspace": "kedge" } })), "namspace"),
@@ -83,11 +84,11 @@ fn the_chart_of_the_hub_has_a_value_for_each_setting() {
         "publicUrl": "https://hub.example.com:8443",
         "ingress": { "enabled": true, "className": "nginx", "tlsSecretName": "tls" },
         "issuer": {
-            "url": "https://id.example", "audience": "a", "authority": "b\nc", "keys": "{}", "clientId": "1", "scopes": ["d"],
+            "url": "https://id.example", "audience": "a", "authority": "-----BEGIN CERTIFICATE-----\nc", "keys": "{}", "clientId": "1", "scopes": ["d"],
             "clientSecret": { "secretName": "e" }, "groupsClaim": "f", "groupsPrefix": "oidc: ", "principalTypeClaim": "g",
         },
         "providers": {
-            "cluster": { "secretName": "h" }, "hosts": ["*.i"], "authority": "j", "serverUrl": "https://k", "requests": 1,
+            "cluster": { "secretName": "h" }, "hosts": ["*.i"], "authority": "-----BEGIN CERTIFICATE-----", "serverUrl": "https://k", "requests": 1,
         },
         "requestTimeout": "1m",
         "toolTimeout": "2m",

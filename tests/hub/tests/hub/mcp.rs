@@ -4,7 +4,7 @@ use crate::sdk::{SHOP, start_quickstart};
 use axum::Router;
 use axum::body::Body;
 use axum::http::{HeaderMap, Request, StatusCode};
-use axum::response::{IntoResponse, Response};
+use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::post;
 use counterpart_hub_tests::{Backend, ENTRIES, Program, World, catalogue_entry, eventually, token};
 use futures::{StreamExt, stream};
@@ -111,7 +111,9 @@ async fn add_paged(world: &World, name: &str, pages: u64) -> Arc<Mutex<Vec<Strin
         received.lock().unwrap().extend(message["method"].as_str().unwrap().strip_prefix("tools/").map(str::to_owned));
         respond(&message, pages)
     };
-    let backend = Backend::serve(Router::new().route("/mcp", post(handle))).await;
+    // Like a server that is mounted in Starlette.
+    let routes = Router::new().route("/mcp", post(async || Redirect::temporary("/mcp/"))).route("/mcp/", post(handle));
+    let backend = Backend::serve(routes).await;
     world.add_provider(name, catalogue_entry(name, &backend.url)).await;
     world.enable(SHOP, name).await;
     methods

@@ -14,6 +14,11 @@ impl AddressPolicy {
         Self(patterns.into_iter().map(|pattern| pattern.to_ascii_lowercase()).collect())
     }
 
+    /// Whether a pattern has a scheme, a port or a path, so that it matches no host.
+    pub(crate) fn has_useless_pattern(&self) -> bool {
+        self.0.iter().any(|pattern| pattern.contains(['/', ':']) && pattern.parse::<std::net::Ipv6Addr>().is_err())
+    }
+
     fn allows(&self, host: &str) -> bool {
         let host = host.to_ascii_lowercase();
         self.0.iter().any(|pattern| match pattern.strip_prefix('*') {
@@ -90,6 +95,7 @@ mod tests {
     #[test]
     fn only_allowed_hosts_are_accepted() {
         let policy = AddressPolicy::new(["*.svc.cluster.local", "localhost", "::1"].map(str::to_owned));
+        assert!(!policy.has_useless_pattern() && AddressPolicy::new(["localhost:80".to_owned()]).has_useless_pattern());
         for url in ["http://quickstart.kedge.svc.cluster.local:8081", "https://LOCALHOST/base/", "http://[::1]:80"] {
             assert!(policy.parse(url).is_ok(), "{url}");
         }

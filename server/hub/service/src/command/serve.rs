@@ -17,6 +17,9 @@ pub(super) fn run(flags: ServeFlags) -> CommandResult {
     settings.limits.connections = settings.limits.connections.max(affordable_connections());
     log::start(settings.log);
     warn_about_unknown_variables::<ServeFlags>();
+    if settings.provider_hosts.has_useless_pattern() {
+        tracing::warn!("an item of --provider-hosts has a scheme, a port or a path, and matches no host");
+    }
     tokio::runtime::Runtime::new()?.block_on(serve(settings, options))?;
     Ok(ExitCode::SUCCESS)
 }

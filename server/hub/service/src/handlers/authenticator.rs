@@ -45,6 +45,8 @@ impl Authenticator for HubAuthenticator {
         }
         let token = bearer.ok_or_else(|| Unauthenticated::new("the request has no bearer token"))?;
         let user = self.verifier.verify_with_claims(token.reveal(), SystemTime::now());
+        // Callers do not learn the reason, but an operator who sets up an issuer needs it.
+        let user = user.inspect_err(|error| tracing::info!(reason = %error, "a token is rejected"));
         let user = user.map_err(|error| Unauthenticated::new(error.to_string()))?;
         let groups = user.claims.get(&self.groups_claim).map(Groups::from_claim).unwrap_or_default();
         Ok(user.caller.with(groups))

@@ -5,6 +5,7 @@ use crate::proxy::{Forwarder, Identity, Shares};
 use crate::recent::Recent;
 use crate::signing_keys::SigningKeys;
 use counterpart_process::Failure;
+use reqwest::redirect::{Action, Attempt, Policy};
 use rmcp::model::{CallToolRequestParams, CallToolResult, ContentBlock, ProgressNotificationParam, Tool};
 use rmcp::service::{NotificationContext, RunningService};
 use rmcp::transport::StreamableHttpClientTransport;
@@ -67,8 +68,7 @@ impl Upstreams {
         forwarder: &Forwarder,
         tool_timeout: Duration,
     ) -> reqwest::Result<Self> {
-        // A redirect could lead to a host that `--provider-hosts` does not allow.
-        let http = reqwest::Client::builder().redirect(reqwest::redirect::Policy::none()).no_proxy();
+        let http = reqwest::Client::builder().redirect(Policy::custom(follow_final_slash)).no_proxy();
         Ok(Self {
             catalogue,
             keys,
@@ -164,6 +164,12 @@ impl Upstreams {
             .reinit_on_expired_session(false);
         Ok(Box::pin(handler.serve(StreamableHttpClientTransport::with_client(self.http.clone(), config))).await?)
     }
+}
+
+/// Starlette redirects `/mcp` to `/mcp/`. Any other redirect could lead to a host that `--provider-hosts` does not allow.
+fn follow_final_slash(attempt: Attempt<'_>) -> Action {
+    let adds_slash = matches!(attempt.previous(), [first] if attempt.url().as_str() == format!("{first}/"));
+    if adds_slash { attempt.follow() } else { attempt.stop() }
 }
 
 /// An error can contain a whole response of the provider.

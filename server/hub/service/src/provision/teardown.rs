@@ -8,7 +8,7 @@ use counterpart_hub_protocol::{error_text, if_found};
 use hub_crds::Provider;
 use hub_crds::provider::ProviderStatusConditionReason as Reason;
 use kube::ResourceExt;
-use kube::api::DeleteParams;
+use kube::api::{DeleteParams, ListParams};
 use kube::runtime::controller::Action;
 use std::time::Instant;
 
@@ -18,8 +18,10 @@ const FORCE: &str = "admin.kedge.faros.sh/delete-with-tenants";
 impl Provisioner {
     /// The workspace goes first, because the Secrets are useless without it. The object stays until everything is gone.
     pub(super) async fn tear_down(&self, provider: &Provider) -> Result<Action, kube::Error> {
-        if let Some(workspace) = self.workspaces().get_opt(&provider.name_any()).await? {
-            return self.delete_workspace(provider, &workspace).await;
+        // A starting kcp responds with 404 for the whole kind, so only a list shows that the workspace is gone.
+        let named = ListParams::default().fields(&format!("metadata.name={}", provider.name_any()));
+        if let Some(workspace) = self.workspaces().list(&named).await?.items.first() {
+            return self.delete_workspace(provider, workspace).await;
         }
         if let Err(obstacle) = self.delete_secrets(provider).await {
             self.report(provider, Err(obstacle)).await?;

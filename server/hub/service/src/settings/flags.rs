@@ -29,7 +29,7 @@ pub(crate) struct ServeFlags {
     pub(super) token: TokenFlags<Hub>,
     /// File with the public keys that verify tokens: a JSON Web Key Set with RS256 or ES256 keys, each with a `kid`. Reloaded
     /// when it changes. Without this file and a secret, the keys of an issuer that is a URL are found by OpenID Connect
-    /// Discovery
+    /// Discovery; the variable SSL_CERT_FILE can name its private authority
     #[arg(long, env = "COUNTERPART_JWKS_FILE", value_name = "FILE")]
     pub(super) jwks_file: Option<String>,
     /// Claim that tells whether a token belongs to a `user` or a `service_identity`; tokens without it belong to users

@@ -55,7 +55,9 @@ impl OptionFlags {
         let pod_namespace = self.pod_namespace.filter(|name| !name.is_empty());
         let pod_kubeconfig = parse_path("COUNTERPART_POD_KUBECONFIG", self.pod_kubeconfig);
         let pod_kubeconfig = check.take(pod_kubeconfig.and_then(|file| match (&file, &pod_namespace) {
-            (Some(_), None) => Err("COUNTERPART_POD_KUBECONFIG needs COUNTERPART_POD_NAMESPACE (--pod-namespace)".to_owned()),
+            (Some(_), None) => {
+                Err("COUNTERPART_POD_KUBECONFIG needs COUNTERPART_POD_NAMESPACE (--pod-namespace)".to_owned())
+            }
             _ => Ok(file),
         }));
         Some(Options {
@@ -89,8 +91,8 @@ fn parse_kubeconfig(path: Option<String>) -> Result<PathBuf, String> {
 
 /// An issuer that is a URL publishes its keys, so that nothing else needs to be set.
 fn or_issuer(key_file: Option<KeySource>, issuer: String) -> Result<KeySource, String> {
-    let missing = "no keys to verify tokens; set COUNTERPART_JWT_ISSUER (--jwt-issuer) to the URL of an OpenID Connect \
-                   issuer, COUNTERPART_JWKS_FILE (--jwks-file) or COUNTERPART_JWT_SECRET_FILE (--jwt-secret-file)";
+    let missing = "no keys to verify tokens; set COUNTERPART_JWT_ISSUER (--jwt-issuer) to the https:// URL of an \
+                   OpenID Connect issuer, COUNTERPART_JWKS_FILE (--jwks-file) or COUNTERPART_JWT_SECRET_FILE (--jwt-secret-file)";
     let published = issuer.starts_with("https://").then_some(KeySource::Issuer(issuer));
     key_file.or(published).ok_or_else(|| missing.to_owned())
 }
@@ -112,7 +114,9 @@ fn parse_public_url(text: &str) -> Result<String, String> {
         let authority = url.authority().filter(|authority| !authority.as_str().contains('@'))?;
         (url.path() == "/" && url.query().is_none()).then(|| format!("{scheme}://{authority}").to_ascii_lowercase())
     });
-    origin.ok_or_else(|| "COUNTERPART_PUBLIC_URL is not an HTTP URL without a path".to_owned())
+    origin.ok_or_else(|| {
+        "COUNTERPART_PUBLIC_URL (--public-url) must begin with `https://` or `http://`, and have no path".to_owned()
+    })
 }
 
 fn parse_timeout(variable: &str, text: &str) -> Result<Duration, String> {

@@ -33,6 +33,8 @@ pub enum Trouble {
     Garbage,
     /// All requests fail.
     Outage,
+    /// All requests are denied and `/readyz` fails, as in the first seconds of a kcp.
+    Starting,
 }
 
 struct Shared {
@@ -151,7 +153,8 @@ async fn pass_on(State(shared): State<Arc<Shared>>, request: Request) -> Respons
     let (number, is_new) = position.map_or((0, false), |position| (position.number, position.is_new));
     let trouble = *shared.trouble.lock().unwrap();
     match trouble {
-        Trouble::Outage => return lost(),
+        Trouble::Starting if parts.uri.path() != "/readyz" => return StatusCode::FORBIDDEN.into_response(),
+        Trouble::Outage | Trouble::Starting => return lost(),
         Trouble::LostRequest(own) if own == number => return lost(),
         Trouble::NewRequestsLost if is_new => return lost(),
         Trouble::Garbage => return "{}".into_response(),

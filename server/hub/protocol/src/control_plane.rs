@@ -76,6 +76,12 @@ impl ControlPlane {
         Some(workspace.trim_end_matches('/').to_owned())
     }
 
+    /// Asks the server whether it is ready. A starting kcp responds to other requests before it is.
+    pub async fn check_ready(&self) -> Result<(), kube::Error> {
+        let request = http::Request::get("/readyz").body(Vec::new()).map_err(kube::Error::HttpError)?;
+        self.connection.client(Target::Server, String::new()).request_text(request).await.map(drop)
+    }
+
     /// A client for the server as the kubeconfig names it now, with its workspace if it has one. This also fits a plain
     /// Kubernetes cluster.
     pub fn client(&self) -> Client {

@@ -5,7 +5,7 @@ mod credentials;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use counterpart_hub_protocol::token::SigningKey;
-use counterpart_hub_tests::{Backend, ENTRIES, ProviderAccess, Reply, World, eventually, token};
+use counterpart_hub_tests::{Backend, ENTRIES, ProviderAccess, Reply, Trouble, World, eventually, token};
 use http::Request;
 use serde_json::json;
 
@@ -147,4 +147,14 @@ async fn a_replaced_token_of_a_provider_takes_effect() {
     .await;
     eventually("the former token is rejected", async || heartbeat(&world, &provider, "2").await.status == 401).await;
     eventually("the new one is accepted", async || world.heartbeat("one", &new_token, "{}").await.status == 200).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_denials_of_a_starting_control_plane_are_not_passed_on() {
+    let world = World::start().await;
+    world.relay.cause(Trouble::Starting);
+    assert_eq!(world.tenant("ada", ("acme", "shop"), "enabled", None).await.code(), "control_plane_unavailable");
+    assert_eq!(world.get("/api/workspaces", Some(&token("ada"))).await.code(), "control_plane_unavailable");
+    world.relay.cause(Trouble::None);
+    assert_eq!(world.tenant("ada", ("acme", "shop"), "enabled", None).await.code(), "not_a_member");
 }

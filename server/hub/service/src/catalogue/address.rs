@@ -37,7 +37,7 @@ impl AddressPolicy {
         }
         let authority = url.authority().filter(|authority| !authority.as_str().contains('@')).ok_or("has no host")?;
         if !self.allows(authority.host().trim_matches(['[', ']'])) {
-            return Err("has a host that the administrator of the hub has not allowed");
+            return Err("has a host that is not in `--provider-hosts` of the hub");
         }
         Ok(Address { scheme, authority: authority.clone(), path: url.path().trim_end_matches('/').to_owned() })
     }

@@ -61,6 +61,7 @@ impl Directory {
     }
 
     async fn review_all(&self, caller: &Caller, org: Option<&str>) -> Result<Arc<Workspaces>, kube::Error> {
+        self.tenants.require_started().await?;
         let all = self.existing.get_or_load(org.map(str::to_owned), Box::pin(self.read_all(org))).await?;
         let answers: Vec<_> = all.tenants.iter().map(|tenant| self.may_enter(caller, tenant)).collect();
         let tenants = keep_allowed(&all.tenants, answers).await?;

@@ -15,9 +15,9 @@ use self::user::User;
 use crate::platform::TENANTS;
 use crate::recent::Recent;
 use counterpart::server::Caller;
-use counterpart_hub_protocol::ControlPlane;
 use counterpart_hub_protocol::kinds::Workspace;
 use counterpart_hub_protocol::token::Tenant;
+use counterpart_hub_protocol::{ControlPlane, is_unavailable};
 use futures::{StreamExt, TryStreamExt, stream};
 use hub_v2::types::WorkspaceName;
 use k8s_openapi::api::authorization::v1::{SubjectAccessReview, SubjectAccessReviewSpec};
@@ -87,6 +87,22 @@ impl Tenants {
         name: &TenantName,
         right: Right<'_>,
     ) -> Result<Verdict, kube::Error> {
+        let verdict = self.review(caller, name, right).await?;
+        if !matches!(verdict, Verdict::Allowed(_)) {
+            self.require_started().await?;
+        }
+        Ok(verdict)
+    }
+
+    /// A starting kcp denies everything until it has read its workspaces and roles, which is no answer about the caller.
+    async fn require_started(&self) -> Result<(), kube::Error> {
+        match self.plane.check_ready().await {
+            Err(error) if is_unavailable(&error) => Err(error),
+            _ => Ok(()),
+        }
+    }
+
+    async fn review(&self, caller: &Caller, name: &TenantName, right: Right<'_>) -> Result<Verdict, kube::Error> {
         let TenantName { org, workspace } = name;
         let found = if_present(self.plane.objects::<Workspace>(&format!("{TENANTS}:{org}")).get(workspace).await)?;
         let Some(cluster) = found.as_ref().and_then(Workspace::ready_cluster) else { return Ok(Verdict::Stranger) };

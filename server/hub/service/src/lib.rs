@@ -29,8 +29,8 @@
 //! ```
 
 mod catalogue;
-pub mod command;
 mod claims;
+pub mod command;
 mod enablement;
 mod handlers;
 mod leader;

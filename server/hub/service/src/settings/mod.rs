@@ -6,8 +6,8 @@ mod flags;
 mod options;
 mod parse;
 
-pub use self::options::Options;
 pub(crate) use self::flags::{ControlPlaneFlag, Hub, ServeFlags};
+pub use self::options::Options;
 
 use crate::catalogue::AddressPolicy;
 use counterpart_identity::{ExpectedClaims, KeySource, PrincipalTypeClaim};

@@ -248,7 +248,7 @@ impl World {
     pub async fn enable(&self, workspace: (&str, &str), provider: &str) {
         eventually("the provider is enabled", async || {
             let reply = self.tenant("ada", workspace, &format!("{provider}/enable"), Some(json!({}))).await;
-            assert!(matches!(reply.status, 200 | 202) || reply.code() == "provider_not_provisioned", "{reply:?}");
+            assert!(reply.status == 200 || reply.headers.contains_key("retry-after"), "{reply:?}");
             (reply.status == 200).then_some(())
         })
         .await;

@@ -12,6 +12,9 @@ const MAX_CHARACTERS: usize = 500;
 /// This includes 401: the control plane rejects the credentials of this program until they are replaced.
 pub fn is_unavailable(error: &kube::Error) -> bool {
     match error {
+        // kcp sets the labels of permission claims in one step and checks them in another. It refuses the write if a
+        // binding of the workspace has changed in between.
+        kube::Error::Api(status) if status.code == 403 => status.message.contains("[claimed.internal.apis.kcp.io/"),
         kube::Error::Api(status) => status.code >= 500 || matches!(status.code, 401 | 429),
         kube::Error::HyperError(_) | kube::Error::Service(_) | kube::Error::ReadEvents(_) | kube::Error::Auth(_) => {
             true
@@ -95,5 +98,13 @@ mod tests {
         let rejected = kube::Error::Api(status(401, "Unauthorized"));
         assert_eq!(error_text(&rejected), "the control plane rejects the credentials (401)");
         assert_eq!(error_text(&kube::Error::Api(status(502, &"ä".repeat(999)))).chars().count(), MAX_CHARACTERS);
+    }
+
+    #[test]
+    fn only_the_refusal_of_a_claim_label_passes_by_itself() {
+        let refusal = |text| kube::Error::Api(status(403, text));
+        let label = r#"forbidden: metadata.labels[claimed.internal.apis.kcp.io/29a]: Invalid value: "": must be "Lst""#;
+        assert!(is_unavailable(&refusal(label)));
+        assert!(!is_unavailable(&refusal("forbidden: access denied")));
     }
 }

@@ -88,7 +88,7 @@ impl Platform {
     fn take_credentials(&mut self) {
         self.write("admin.kubeconfig", &self.world.admin_kubeconfig());
         let server = "kubectl config view --minify --output 'jsonpath={.clusters[0].cluster.server}'";
-        self.server = self.run(&format!("{server} | sed 's|/clusters/.*||'")).unwrap().trim().to_owned();
+        self.run(&format!("{server} | sed 's|/clusters/.*||'")).unwrap().trim().clone_into(&mut self.server);
     }
 
     /// Requests go to this hub from now on.

@@ -79,7 +79,7 @@ async fn a_provider_in_use_is_only_deleted_by_force() {
     let (backend, tenant) = (Backend::start().await, ("acme", "shop"));
     world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
     world.add_tenant(tenant, "ada").await;
-    assert_eq!(world.tenant("ada", tenant, "quickstart/enable", Some(json!({}))).await.status, 200);
+    world.enable(tenant, "quickstart").await;
 
     let object = format!("{PROVIDERS}/quickstart");
     world.admin.delete(&object).await;
@@ -98,13 +98,17 @@ async fn a_provider_in_use_is_only_deleted_by_force() {
     assert!(secrets(&world).await.is_empty());
 
     // The tenant's binding still exists, and the phase is `Bound`.
-    let enabled = world.tenant("ada", tenant, "enabled", None).await.json();
-    assert_eq!(
-        (&enabled["items"][0]["provider"], &enabled["items"][0]["state"]),
-        (&json!("quickstart"), &json!("broken"))
-    );
-    let disabled = world.tenant("ada", tenant, "quickstart/disable", None).await;
-    assert_eq!(disabled.status, 204, "{disabled:?}");
+    eventually("the tenant sees a broken provider", async || {
+        let item = world.tenant("ada", tenant, "enabled", None).await.json()["items"][0].take();
+        item["provider"] == "quickstart" && item["state"] == "broken"
+    })
+    .await;
+    eventually("it is disabled", async || {
+        let reply = world.tenant("ada", tenant, "quickstart/disable", None).await;
+        assert!(matches!(reply.status, 202 | 204), "{reply:?}");
+        reply.status == 204
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -9,9 +9,9 @@ use crate::enablement::{
 use crate::handlers::{Handlers, failure};
 use crate::tenants::Right;
 use counterpart::server::{Call, Failure};
-use counterpart_hub_protocol::if_found;
 use counterpart_hub_protocol::kinds::{APIBindingSpec, APIExport, BindingClaim, BindingReference, ExportReference};
 use counterpart_hub_protocol::token::Tenant;
+use counterpart_hub_protocol::{if_found, is_unavailable};
 use hub_v2::operations::EnableProviderError;
 use hub_v2::problem::{
     BindingNameTaken, ClaimNotDeclared, DependenciesMissing, DisableInProgress, Internal, NamingConflict,
@@ -124,6 +124,7 @@ impl Enabling<'_> {
             Err(kube::Error::Api(status)) if status.code == 403 && status.message.contains("no permission to bind") => {
                 Err(not_provisioned().into())
             }
+            Err(error) if self.may_repeat_after(&error) => Ok(None),
             created => created.map(Some).map_err(failure),
         }
     }
@@ -144,8 +145,15 @@ impl Enabling<'_> {
         let patch = Patch::Merge(json!({ "metadata": metadata, "spec": { "permissionClaims": claims } }));
         match bindings_of(&self.hub.plane, &self.tenant.cluster).patch(&name, &PatchParams::default(), &patch).await {
             Err(kube::Error::Api(status)) if matches!(status.code, 404 | 409) => Ok(None),
+            Err(error) if self.may_repeat_after(&error) => Ok(None),
             changed => changed.map(Some).map_err(failure),
         }
+    }
+
+    /// kcp can refuse a write because another request is changing a binding of the workspace.
+    fn may_repeat_after(&self, error: &kube::Error) -> bool {
+        let is_refusal = matches!(error, kube::Error::Api(status) if status.code == 403);
+        is_refusal && is_unavailable(error) && Instant::now() < self.end
     }
 
     /// Returns `None` if another request has deleted the binding.

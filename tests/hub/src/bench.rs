@@ -22,7 +22,7 @@ use std::time::Instant;
 const BINDINGS_PER_PROVIDER: usize = 10;
 const CONCURRENCY: usize = 32;
 /// kcp needs much more time for each workspace and binding.
-const PROVIDERS_ON_KCP: usize = 20;
+const PROVIDERS_ON_KCP: usize = 10;
 const HEADING: &str = "providers  ready s      ms  requests   bindings      ms  requests   idle reconcile   hub MiB  plane MiB  takeover s";
 
 #[tokio::main]

@@ -199,7 +199,7 @@ impl Platform {
 fn chart_with_specified_manifest(world: &World) -> PathBuf {
     let chart = world.folder.path().join("chart");
     copy_folder(&root().join(TEMPLATE).join("chart"), &chart);
-    std::fs::write(chart.join("manifest.yaml"), include_str!("charts/seed/manifest.yaml")).unwrap();
+    std::fs::write(chart.join("manifest.yaml"), include_str!("charts/kedge-style/manifest.yaml")).unwrap();
     chart
 }
 
@@ -207,7 +207,7 @@ fn chart_with_specified_manifest(world: &World) -> PathBuf {
 async fn the_rendered_pods_serve_a_tenant() {
     let Some(helm) = Helm::find().filter(|_| can_run_containers()) else { return };
     let mut platform = Box::pin(Platform::install(helm)).await;
-    let object = serde_saphyr::from_str(include_str!("charts/seed/provider.yaml")).unwrap();
+    let object = serde_saphyr::from_str(include_str!("charts/kedge-style/provider.yaml")).unwrap();
     platform.world.admin.create(PROVIDERS, &object).await;
     let specified = Installation { chart: chart_with_specified_manifest(&platform.world), ..provider(&json!({})) };
     let pod = platform.install_provider(&specified).await;

@@ -4,7 +4,7 @@ metadata:
   name: quickstart
 spec:
   displayName: "Quickstart"
-  description: "Reference provider demonstrating the kedge plugin surface."
+  description: "A provider whose files have the fields that kedge documents."
   vendor: "kedge"
   version: "0.1.0"
   category: "Demo"

@@ -8,6 +8,7 @@
 mod backend;
 mod control_plane;
 mod host;
+mod identity;
 mod leftovers;
 mod program;
 mod provider;
@@ -17,6 +18,7 @@ mod world;
 
 pub use self::backend::Backend;
 pub use self::control_plane::Account;
+pub use self::identity::Identity;
 pub use self::program::Program;
 pub use self::provider::{ENTRIES, PROVIDERS, ProviderAccess, SECRETS, WORKSPACES, catalogue_entry};
 pub use self::relay::{Relay, Trouble};

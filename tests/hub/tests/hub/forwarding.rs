@@ -7,12 +7,11 @@ use axum::Router;
 use axum::extract::{Request, State};
 use axum::response::IntoResponse;
 use axum::routing::{get, post};
-use counterpart_hub_tests::{Backend, World, catalogue_entry, token};
+use counterpart_hub_tests::{Backend, Identity, World, catalogue_entry, token};
 use counterpart_test_support::programs::program;
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
 use http::StatusCode;
-use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair};
 use serde_json::json;
 use std::sync::Arc;
 use std::time::Duration;
@@ -72,16 +71,10 @@ struct SecureBackend {
 
 impl SecureBackend {
     async fn start(backend: &Backend) -> Self {
-        let mut parameters = CertificateParams::default();
-        parameters.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-        parameters.distinguished_name.push(DnType::CommonName, "authority of the tests");
-        let authority = CertifiedIssuer::self_signed(parameters, KeyPair::generate().unwrap()).unwrap();
-        let key = KeyPair::generate().unwrap();
-        let certificate = CertificateParams::new(["127.0.0.1".to_owned()]).unwrap().signed_by(&key, &authority);
+        let Identity { authority, certificate, key } = Identity::generate();
         let config = ServerConfig::builder_with_provider(Arc::new(crypto::aws_lc_rs::default_provider()));
         let config = config.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
-        let config =
-            config.with_single_cert(vec![certificate.unwrap().into()], key.serialize_der().try_into().unwrap());
+        let config = config.with_single_cert(vec![certificate.into()], key.serialize_der().try_into().unwrap());
         let acceptor = TlsAcceptor::from(Arc::new(config.unwrap()));
 
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();

@@ -1,8 +1,7 @@
 //! The npm package `oidc-provider` behind TLS with a private authority, and a hub that is its confidential client.
 
-use counterpart_hub_tests::{Program, World, eventually};
+use counterpart_hub_tests::{Identity, Program, World, eventually};
 use counterpart_test_support::programs::{self, program};
-use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, DnType, IsCa, KeyPair};
 use serde_json::{Value, json};
 use std::fs::File;
 use std::path::Path;
@@ -68,12 +67,7 @@ impl Issuer {
 }
 
 fn write_certificates(folder: &Path) {
-    let mut parameters = CertificateParams::default();
-    parameters.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-    parameters.distinguished_name.push(DnType::CommonName, "private authority");
-    let authority = CertifiedIssuer::self_signed(parameters, KeyPair::generate().unwrap()).unwrap();
-    let key = KeyPair::generate().unwrap();
-    let certificate = CertificateParams::new(["127.0.0.1".to_owned()]).unwrap().signed_by(&key, &authority).unwrap();
+    let Identity { authority, certificate, key } = Identity::generate();
     std::fs::write(folder.join("authority.pem"), authority.pem()).unwrap();
     std::fs::write(folder.join("certificate.pem"), certificate.pem()).unwrap();
     std::fs::write(folder.join("key.pem"), key.serialize_pem()).unwrap();

@@ -5,9 +5,8 @@ use axum::extract::Request;
 use axum::serve::Listener;
 use counterpart_hub_protocol::kinds::APIExportEndpointSlice;
 use counterpart_hub_protocol::{ControlPlane, error_text, is_unavailable};
-use counterpart_hub_tests::{Backend, eventually};
+use counterpart_hub_tests::{Backend, Identity, eventually};
 use http::StatusCode;
-use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, IsCa, KeyPair};
 use serde_json::json;
 use std::net::SocketAddr;
 use std::path::Path;
@@ -19,13 +18,6 @@ use tokio_rustls::rustls::pki_types::PrivatePkcs8KeyDer;
 use tokio_rustls::rustls::server::WebPkiClientVerifier;
 use tokio_rustls::rustls::{RootCertStore, ServerConfig};
 use tokio_rustls::server::TlsStream;
-
-/// An authority with a certificate for `127.0.0.1`, which servers and clients both use.
-struct Identity {
-    authority: CertifiedIssuer<'static, KeyPair>,
-    certificate: rcgen::Certificate,
-    key: KeyPair,
-}
 
 /// What a server presents, and what it expects.
 #[derive(Clone)]
@@ -42,27 +34,17 @@ struct Server {
 
 struct TlsListener(TcpListener, Arc<Mutex<Demands>>);
 
-impl Identity {
-    fn new() -> Self {
-        let mut parameters = CertificateParams::default();
-        parameters.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
-        let authority = CertifiedIssuer::self_signed(parameters, KeyPair::generate().unwrap()).unwrap();
-        let key = KeyPair::generate().unwrap();
-        let certificate =
-            CertificateParams::new(["127.0.0.1".to_owned()]).unwrap().signed_by(&key, &authority).unwrap();
-        Self { authority, certificate, key }
-    }
-
-    fn demands(&self, clients: &Self, token: &'static str) -> Demands {
+impl Demands {
+    fn new(server: &Identity, clients: &Identity, token: &'static str) -> Self {
         let (provider, mut roots) = (Arc::new(default_provider()), RootCertStore::empty());
         roots.add(clients.authority.der().clone()).unwrap();
         let verifier = WebPkiClientVerifier::builder_with_provider(roots.into(), provider.clone()).build().unwrap();
-        let key = PrivatePkcs8KeyDer::from(self.key.serialize_der());
+        let key = PrivatePkcs8KeyDer::from(server.key.serialize_der());
         let config = ServerConfig::builder_with_provider(provider).with_safe_default_protocol_versions().unwrap();
         let config = config
             .with_client_cert_verifier(verifier)
-            .with_single_cert(vec![self.certificate.der().clone()], key.into());
-        Demands { acceptor: Arc::new(config.unwrap()).into(), token }
+            .with_single_cert(vec![server.certificate.der().clone()], key.into());
+        Self { acceptor: Arc::new(config.unwrap()).into(), token }
     }
 }
 
@@ -149,8 +131,8 @@ async fn post(client: &kube::Client) -> Result<String, String> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn replaced_files_take_effect_without_a_failed_request() {
-    let (first, second, folder) = (Identity::new(), Identity::new(), tempfile::tempdir().unwrap());
-    let server = Server::start("kcp", first.demands(&first, "one")).await;
+    let (first, second, folder) = (Identity::generate(), Identity::generate(), tempfile::tempdir().unwrap());
+    let server = Server::start("kcp", Demands::new(&first, &first, "one")).await;
     let file = folder.path().join("data/kubeconfig");
     mount(folder.path(), &kubeconfig(&server.url, "one"), &first, &first);
     let plane = ControlPlane::open(&file).unwrap();
@@ -162,7 +144,7 @@ async fn replaced_files_take_effect_without_a_failed_request() {
         ("client certificate", &second, &second, "two"),
     ] {
         mount(folder.path(), &kubeconfig(&server.url, token), own, clients);
-        server.demand(own.demands(clients, token));
+        server.demand(Demands::new(own, clients, token));
         assert_eq!(post(&client).await, expected, "{replaced}");
     }
 
@@ -178,9 +160,9 @@ async fn replaced_files_take_effect_without_a_failed_request() {
     for (number, damage) in damages.into_iter().enumerate() {
         damage().unwrap();
         // The 401 lets the client read the file.
-        server.demand(second.demands(&second, "three"));
+        server.demand(Demands::new(&second, &second, "three"));
         assert_eq!(post(&client).await, Err("the control plane rejects the credentials (401)".to_owned()), "{number}");
-        server.demand(second.demands(&second, "two"));
+        server.demand(Demands::new(&second, &second, "two"));
         assert_eq!(post(&client).await, expected, "{number}");
     }
 
@@ -192,7 +174,7 @@ async fn replaced_files_take_effect_without_a_failed_request() {
 #[tokio::test(flavor = "multi_thread")]
 async fn errors_do_not_quote_the_kubeconfig() {
     let folder = tempfile::tempdir().unwrap();
-    let (identity, valid) = (Identity::new(), kubeconfig("https://127.0.0.1", "hunter2"));
+    let (identity, valid) = (Identity::generate(), kubeconfig("https://127.0.0.1", "hunter2"));
     for (text, fault) in [
         (valid.replace("hunter2,", "hunter2],"), "is not a kubeconfig; check line 4"),
         (valid.replace("current-context: kcp", "current-context: hunter2"), "has no context with the name"),
@@ -207,11 +189,11 @@ async fn errors_do_not_quote_the_kubeconfig() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn endpoints_are_reached_at_their_own_hosts_unless_the_only_one_is_useless() {
-    let (own, foreign, folder) = (Identity::new(), Identity::new(), tempfile::tempdir().unwrap());
-    let front = Server::start("front", own.demands(&own, "one")).await;
-    let shard = Server::start("shard", own.demands(&own, "one")).await;
-    let unverified = Server::start("unverified", foreign.demands(&own, "one")).await;
-    let rejecting = Server::start("rejecting", own.demands(&own, "other")).await;
+    let (own, foreign, folder) = (Identity::generate(), Identity::generate(), tempfile::tempdir().unwrap());
+    let front = Server::start("front", Demands::new(&own, &own, "one")).await;
+    let shard = Server::start("shard", Demands::new(&own, &own, "one")).await;
+    let unverified = Server::start("unverified", Demands::new(&foreign, &own, "one")).await;
+    let rejecting = Server::start("rejecting", Demands::new(&own, &own, "other")).await;
     let plain = Backend::start().await;
     mount(folder.path(), &kubeconfig(&front.url, "one"), &own, &own);
     let plane = ControlPlane::open(&folder.path().join("data/kubeconfig")).unwrap();
@@ -237,6 +219,6 @@ async fn endpoints_are_reached_at_their_own_hosts_unless_the_only_one_is_useless
     assert_eq!(reach(&[&front.url, &shard.url, &plain.url]).await, [from("front"), from("shard"), Err(refusal)]);
 
     // The front would show another shard.
-    shard.demand(foreign.demands(&own, "one"));
+    shard.demand(Demands::new(&foreign, &own, "one"));
     assert!(matches!(&reach(&[&shard.url]).await[..], [Err(_)]));
 }

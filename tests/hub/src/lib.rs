@@ -8,7 +8,6 @@
 mod backend;
 mod control_plane;
 mod host;
-mod identity;
 mod leftovers;
 mod program;
 mod provider;
@@ -18,9 +17,9 @@ mod world;
 
 pub use self::backend::Backend;
 pub use self::control_plane::Account;
-pub use self::identity::Identity;
 pub use self::program::Program;
 pub use self::provider::{ENTRIES, PROVIDERS, ProviderAccess, SECRETS, WORKSPACES, catalogue_entry};
 pub use self::relay::{Relay, Trouble};
 pub use self::wait::eventually;
 pub use self::world::{LEASE, Reply, World, can_restart, token};
+pub use counterpart_test_support::identity::Identity;

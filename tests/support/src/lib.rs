@@ -5,6 +5,7 @@
 //! - [`drift`]: checks a table of contract changes against the compiler errors that each one must cause.
 //! - [`components`]: programs and documents that are not part of this repository.
 //! - [`corpus`]: a sample of the public OpenAPI documents.
+//! - `identity`: a private authority, with the feature `certificates`.
 //! - [`markdown`]: the code in Markdown files.
 //! - [`ports`]: reserves a port for a program.
 //! - [`postgres`]: a PostgreSQL server for a test.
@@ -24,6 +25,8 @@ pub mod corpus;
 pub mod dependencies;
 pub mod drift;
 pub mod examples;
+#[cfg(feature = "certificates")]
+pub mod identity;
 pub mod markdown;
 mod packaged;
 pub mod ports;

@@ -5,7 +5,8 @@
 #![expect(clippy::panic, reason = "test support fails the test")]
 
 use std::fs;
-use std::os::unix::fs::chown;
+use std::net::SocketAddr;
+use std::os::unix::fs::{PermissionsExt, chown};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
@@ -24,6 +25,8 @@ const ADMIN: &str = "admin";
 pub struct Postgres {
     programs: PathBuf,
     folder: PathBuf,
+    /// Where it also listens with TLS.
+    address: Option<SocketAddr>,
     server: Child,
 }
 
@@ -35,21 +38,43 @@ impl Postgres {
     /// If the server does not start.
     #[must_use]
     pub fn start() -> Option<Self> {
+        Self::start_on(None, |_, _| {})
+    }
+
+    /// Starts a server that also listens on [`address`](Self::address), where it asks for a password and offers TLS.
+    ///
+    /// # Panics
+    ///
+    /// If the server does not start.
+    #[cfg(feature = "certificates")]
+    #[must_use]
+    pub fn start_with_tls() -> Option<Self> {
+        Self::start_on(Some(crate::ports::reserve_address()), |account, folder| {
+            let identity = crate::identity::Identity::generate();
+            account.write(&folder.join("authority.pem"), &identity.authority.pem());
+            account.write(&folder.join("data/server.crt"), &identity.certificate.pem());
+            account.write(&folder.join("data/server.key"), &identity.key.serialize_pem());
+        })
+    }
+
+    fn start_on(address: Option<SocketAddr>, prepare: impl FnOnce(&Account, &Path)) -> Option<Self> {
         static COUNT: AtomicUsize = AtomicUsize::new(0);
         let programs = component("COUNTERPART_POSTGRES")?;
         // Paths of sockets are limited to about 100 bytes, so the folder cannot be in the target directory.
         let name = format!("counterpart-pg-{}-{}", std::process::id(), COUNT.fetch_add(1, Ordering::Relaxed));
         let folder = std::env::temp_dir().join(name);
         fs::create_dir(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
-        let account = Account::find(&folder);
+        let account = Account::find();
+        account.own(&folder);
         let mut initdb = account.command(&programs.join("initdb"), &folder);
         initdb.args(["--username", ADMIN, "--auth", "trust", "--encoding", "UTF8", "--no-sync", "--pgdata", "data"]);
         let output = initdb.output().unwrap_or_else(|error| panic!("`initdb` cannot be started: {error}"));
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-        let access = format!("local all {ADMIN} trust\nlocal all all scram-sha-256\n");
-        fs::write(folder.join("data/pg_hba.conf"), access).unwrap_or_else(|error| panic!("pg_hba.conf: {error}"));
-        let server = account.serve(&programs, &folder);
-        let server = Self { programs, folder, server };
+        let access = format!("local all {ADMIN} trust\nlocal all all scram-sha-256\nhost all all all scram-sha-256\n");
+        account.write(&folder.join("data/pg_hba.conf"), &access);
+        prepare(&account, &folder);
+        let server = account.serve(&programs, &folder, address);
+        let server = Self { programs, folder, address, server };
         server.wait();
         Some(server)
     }
@@ -64,7 +89,53 @@ impl Postgres {
     #[must_use]
     pub fn url_for(&self, user: &str, password: &str, database: &str) -> String {
         let socket = self.folder.display().to_string().replace('/', "%2F");
-        format!("postgres://{user}:{password}@{socket}/{database}")
+        // The name of the socket contains the port.
+        let port = self.address.map(|address| format!(":{}", address.port())).unwrap_or_default();
+        format!("postgres://{user}:{password}@{socket}{port}/{database}")
+    }
+
+    /// The address of a server with TLS.
+    ///
+    /// # Panics
+    ///
+    /// If it was started without.
+    #[must_use]
+    pub fn address(&self) -> SocketAddr {
+        self.address.expect("the server was started with TLS")
+    }
+
+    /// The file with the authority that has signed the certificate for [`address`](Self::address).
+    #[must_use]
+    pub fn authority(&self) -> PathBuf {
+        self.folder.join("authority.pem")
+    }
+
+    /// A URL over TCP, with which the client verifies the certificate of the server.
+    #[must_use]
+    pub fn tls_url_for(&self, user: &str, password: &str, database: &str) -> String {
+        let (address, authority) = (self.address(), self.authority());
+        format!(
+            "postgres://{user}:{password}@{address}/{database}?sslmode=verify-full&sslrootcert={}",
+            authority.display()
+        )
+    }
+
+    /// Ends all processes of the server without a shutdown, so that it has to recover from its log.
+    pub fn crash(&mut self) {
+        if matches!(self.server.try_wait(), Ok(Some(_))) {
+            return;
+        }
+        let quit = format!("kill -QUIT {}", self.server.id());
+        if !Command::new("sh").args(["-c", &quit]).status().is_ok_and(|status| status.success()) {
+            let _ = self.server.kill();
+        }
+        let _ = self.server.wait();
+    }
+
+    /// Starts the server again after a [`crash`](Self::crash), with the same data and addresses.
+    pub fn restart(&mut self) {
+        self.server = Account::find().serve(&self.programs, &self.folder, self.address);
+        self.wait();
     }
 
     /// Runs SQL and returns the values, with a line for each row and `|` between columns. An error contains the message of
@@ -104,12 +175,7 @@ impl Postgres {
 
 impl Drop for Postgres {
     fn drop(&mut self) {
-        // SIGQUIT ends all processes of the server at once.
-        let quit = format!("kill -QUIT {}", self.server.id());
-        if !Command::new("sh").args(["-c", &quit]).status().is_ok_and(|status| status.success()) {
-            let _ = self.server.kill();
-        }
-        let _ = self.server.wait();
+        self.crash();
         let _ = fs::remove_dir_all(&self.folder);
     }
 }
@@ -118,10 +184,9 @@ impl Drop for Postgres {
 struct Account(Option<(u32, u32)>);
 
 impl Account {
-    /// Another account is only needed by root, and gets the folder.
-    fn find(folder: &Path) -> Self {
-        use std::os::unix::fs::MetadataExt;
-        let is_root = fs::metadata(folder).is_ok_and(|metadata| metadata.uid() == 0);
+    /// Another account is only needed by root.
+    fn find() -> Self {
+        let is_root = Command::new("id").arg("-u").output().is_ok_and(|output| output.stdout == b"0\n");
         if !is_root {
             return Self(None);
         }
@@ -130,9 +195,20 @@ impl Account {
             let mut fields = accounts.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(':'))?.split(':');
             Some((fields.nth(1)?.parse().ok()?, fields.next()?.parse().ok()?))
         });
-        let (user, group) = ids.expect("there is an account for the server besides root");
-        chown(folder, Some(user), Some(group)).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
-        Self(Some((user, group)))
+        Self(Some(ids.expect("there is an account for the server besides root")))
+    }
+
+    fn own(&self, path: &Path) {
+        if let Self(Some((user, group))) = self {
+            chown(path, Some(*user), Some(*group)).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+        }
+    }
+
+    /// The server refuses a key that others can read.
+    fn write(&self, path: &Path, text: &str) {
+        let written = fs::write(path, text).and_then(|()| fs::set_permissions(path, fs::Permissions::from_mode(0o600)));
+        written.unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+        self.own(path);
     }
 
     fn command(&self, program: &Path, folder: &Path) -> Command {
@@ -144,12 +220,16 @@ impl Account {
         command
     }
 
-    fn serve(&self, programs: &Path, folder: &Path) -> Child {
-        let log = fs::File::create(folder.join("log")).unwrap_or_else(|error| panic!("log: {error}"));
+    fn serve(&self, programs: &Path, folder: &Path, address: Option<SocketAddr>) -> Child {
+        let log = fs::File::options().create(true).append(true).open(folder.join("log"));
+        let log = log.unwrap_or_else(|error| panic!("log: {error}"));
         let mut postgres = self.command(&programs.join("postgres"), folder);
         postgres.args(["-D", "data", "-k"]).arg(folder);
         for setting in ["listen_addresses=", "fsync=off", "log_statement=all", "dynamic_shared_memory_type=mmap"] {
             postgres.args(["-c", setting]);
+        }
+        if let Some(address) = address {
+            postgres.args(["-h", &address.ip().to_string(), "-p", &address.port().to_string(), "-c", "ssl=on"]);
         }
         let started = postgres.stdin(Stdio::null()).stdout(Stdio::null()).stderr(log).spawn();
         started.unwrap_or_else(|error| panic!("`postgres` cannot be started: {error}"))

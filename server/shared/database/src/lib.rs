@@ -23,6 +23,8 @@
 
 mod files;
 mod open_error;
+#[cfg(feature = "postgres")]
+pub mod postgres;
 pub mod result_code;
 mod schema;
 

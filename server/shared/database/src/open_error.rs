@@ -45,6 +45,13 @@ pub enum OpenError {
     },
     /// Any other reason, such as an invalid migration.
     Failed(PathBuf, String),
+    /// A database server cannot be reached or used.
+    Server {
+        /// Its URL, without the password.
+        address: String,
+        /// What the server or the network has reported.
+        reason: String,
+    },
 }
 
 impl OpenError {
@@ -87,7 +94,7 @@ impl OpenError {
             Self::Foreign(_) => "name another file",
             Self::Newer { .. } => "run the newer version of this program, or restore a backup from before the update",
             Self::Older { .. } => "run `migrate`, or start the server",
-            Self::Failed(..) => "no further advice is available",
+            Self::Failed(..) | Self::Server { .. } => "no further advice is available",
         }
     }
 }
@@ -99,6 +106,7 @@ impl fmt::Display for OpenError {
             Self::NoDirectory(path) | Self::NoFile(path) if path.to_string_lossy().contains("://") => {
                 return f.write_str("the database must be the path of a SQLite file, not a URL");
             }
+            Self::Server { address, reason } => return write!(f, "the database `{address}` cannot be used: {reason}"),
             Self::NoDirectory(path) => write!(f, "the directory of the database `{}` does not exist", path.display()),
             Self::NoFile(path) => write!(f, "the database `{}` does not exist", path.display()),
             Self::InUse(path) => write!(f, "the database `{}` is in use by another process", path.display()),

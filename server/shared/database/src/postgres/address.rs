@@ -1,0 +1,284 @@
+//! URLs of PostgreSQL servers.
+//!
+//! sqlx ignores the parameters and variables that it does not know. A connection that the operator believes to be encrypted
+//! or verified would then be neither, so each setting is either honoured or refused here.
+
+use std::fmt;
+use std::str::FromStr;
+use std::time::Duration;
+
+use sqlx::ConnectOptions;
+use sqlx::postgres::{PgConnectOptions, PgConnection, PgSslMode};
+use url::Url;
+
+use super::explain;
+use crate::OpenError;
+
+const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// The parameters that sqlx honours.
+const PARAMETERS: &[&str] = &[
+    "application_name",
+    "dbname",
+    "host",
+    "hostaddr",
+    "options",
+    "password",
+    "port",
+    "ssl-ca",
+    "ssl-cert",
+    "ssl-key",
+    "ssl-mode",
+    "ssl-root-cert",
+    "sslcert",
+    "sslkey",
+    "sslmode",
+    "sslrootcert",
+    "statement-cache-capacity",
+    "user",
+];
+
+/// Variables with which libpq protects a connection, and which sqlx does not read, with the values that ask for nothing.
+const UNSUPPORTED_VARIABLES: &[(&str, &[&str])] = &[
+    ("PGCHANNELBINDING", &["disable", "prefer"]),
+    ("PGGSSENCMODE", &["disable", "prefer"]),
+    ("PGREQUIREAUTH", &[]),
+    ("PGREQUIRESSL", &["0"]),
+    ("PGSSLCRL", &[]),
+    ("PGSSLCRLDIR", &[]),
+];
+
+/// A server with the credentials for it, from a URL such as `postgres://shop@db.example.com/shop?sslmode=verify-full`.
+///
+/// The variables `PGPASSWORD`, `PGSSLMODE` and others fill what the URL omits. It is printed without its password.
+#[derive(Clone)]
+pub struct Address {
+    options: PgConnectOptions,
+    timeout: Duration,
+}
+
+/// Why a URL was refused. It never contains the password.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct AddressError(String);
+
+impl Address {
+    /// Whether a text is meant as the URL of a PostgreSQL server, be it valid or not.
+    pub fn is_url(text: &str) -> bool {
+        let scheme = text.trim_start().split_once(':').map_or("", |(scheme, _)| scheme);
+        ["postgres", "postgresql"].iter().any(|known| scheme.eq_ignore_ascii_case(known))
+    }
+
+    /// Selects this database unless the URL names one. PostgreSQL's default is the name of the user.
+    #[must_use]
+    pub fn or_database(self, name: &str) -> Self {
+        if self.options.get_database().is_some() { self } else { Self { options: self.options.database(name), ..self } }
+    }
+
+    /// The options for a pool, or for a connection as another user. Statements are not logged.
+    pub fn options(&self) -> &PgConnectOptions {
+        &self.options
+    }
+
+    /// How long to wait for a connection: `connect_timeout` of the URL, or 10 seconds.
+    pub fn timeout(&self) -> Duration {
+        self.timeout
+    }
+
+    /// Opens a connection.
+    pub async fn connect(&self) -> Result<PgConnection, OpenError> {
+        match tokio::time::timeout(self.timeout, self.options.connect()).await {
+            Ok(connected) => connected.map_err(|error| self.failed(explain(&error))),
+            Err(_) => Err(self.failed(format!("no response within {} seconds", self.timeout.as_secs()))),
+        }
+    }
+
+    pub(super) fn failed(&self, reason: String) -> OpenError {
+        OpenError::Server { address: self.to_string(), reason }
+    }
+
+    fn parse(text: &str, variable: &dyn Fn(&str) -> Option<String>) -> Result<Self, AddressError> {
+        let mut url = parse_url(text)?;
+        let mut parameters = Parameters::read(&url)?;
+        check_variables(variable)?;
+        url.query_pairs_mut().clear().extend_pairs(&parameters.passed_on);
+        let options = PgConnectOptions::from_url(&url);
+        // The error could quote a part of a password that contains `&`.
+        let options = options.map_err(|_| AddressError::new("`sslmode`, `port` or `hostaddr` has an invalid value"))?;
+        parameters.has_authority |= variable("PGSSLROOTCERT").is_some();
+        let mode = parameters.ssl_mode(options.get_ssl_mode())?;
+        // PgBouncer refuses `extra_float_digits`.
+        let options = options.ssl_mode(mode).extra_float_digits(None).disable_statement_logging();
+        Ok(Self { options, timeout: parameters.timeout })
+    }
+}
+
+impl FromStr for Address {
+    type Err = AddressError;
+
+    fn from_str(text: &str) -> Result<Self, AddressError> {
+        Self::parse(text, &|name| std::env::var(name).ok().filter(|value| !value.is_empty()))
+    }
+}
+
+fn parse_url(text: &str) -> Result<Url, AddressError> {
+    const EXPECTED: &str = "expected `postgres://USER:PASSWORD@HOST:PORT/DATABASE`; \
+                            characters such as `/`, `?`, `#` and `@` in a password must be percent-encoded";
+    // An unencoded character ends the password early, and its rest would be printed as a host or database.
+    let is_whole = |url: &Url| url.has_authority() && url.fragment().is_none() && !url.path().contains('@');
+    let url = Url::parse(text.trim()).ok().filter(|url| Address::is_url(text) && is_whole(url));
+    url.ok_or_else(|| AddressError::new(EXPECTED))
+}
+
+fn check_variables(variable: &dyn Fn(&str) -> Option<String>) -> Result<(), AddressError> {
+    if variable("PGSSLMODE").is_some_and(|mode| mode.parse::<PgSslMode>().is_err()) {
+        return Err(AddressError::new("the variable PGSSLMODE has an invalid value"));
+    }
+    for (name, harmless) in UNSUPPORTED_VARIABLES {
+        if variable(name).is_some_and(|value| !harmless.contains(&value.as_str())) {
+            return Err(AddressError(format!("the variable {name} is not supported; use `sslmode=verify-full`")));
+        }
+    }
+    Ok(())
+}
+
+/// The query of a URL.
+struct Parameters {
+    passed_on: Vec<(String, String)>,
+    timeout: Duration,
+    /// `ssl=true`, as JDBC and Node.js write it.
+    requires_tls: bool,
+    has_authority: bool,
+    /// `sslrootcert=system`.
+    uses_public_authorities: bool,
+}
+
+impl Parameters {
+    fn read(url: &Url) -> Result<Self, AddressError> {
+        let mut read = Self {
+            passed_on: Vec::new(),
+            timeout: DEFAULT_TIMEOUT,
+            requires_tls: false,
+            has_authority: false,
+            uses_public_authorities: false,
+        };
+        for (name, value) in url.query_pairs() {
+            match (&*name, &*value) {
+                ("ssl", "true" | "1") => read.requires_tls = true,
+                ("ssl", "false" | "0") | ("channel_binding" | "gssencmode", "disable" | "prefer") => {}
+                ("sslrootcert", "system") => read.uses_public_authorities = true,
+                ("connect_timeout", seconds) => read.timeout = parse_timeout(seconds)?,
+                (name, value) if PARAMETERS.contains(&name) || name.starts_with("options[") => {
+                    read.has_authority |= ["sslrootcert", "ssl-root-cert", "ssl-ca"].contains(&name);
+                    read.passed_on.push((name.to_owned(), value.to_owned()));
+                }
+                (name, _) => return Err(unsupported(name)),
+            }
+        }
+        Ok(read)
+    }
+
+    /// The mode that libpq would use with these parameters.
+    fn ssl_mode(&self, stated: PgSslMode) -> Result<PgSslMode, AddressError> {
+        Ok(match stated {
+            PgSslMode::Disable if self.requires_tls || self.uses_public_authorities => {
+                return Err(AddressError::new("`sslmode=disable` contradicts another parameter that asks for TLS"));
+            }
+            _ if self.uses_public_authorities => PgSslMode::VerifyFull,
+            PgSslMode::Allow | PgSslMode::Prefer if self.requires_tls && self.has_authority => PgSslMode::VerifyCa,
+            PgSslMode::Allow | PgSslMode::Prefer if self.requires_tls => PgSslMode::Require,
+            // With `allow`, sqlx would never try TLS.
+            PgSslMode::Allow => PgSslMode::Prefer,
+            PgSslMode::Require if self.has_authority => PgSslMode::VerifyCa,
+            mode => mode,
+        })
+    }
+}
+
+fn parse_timeout(seconds: &str) -> Result<Duration, AddressError> {
+    let seconds = seconds.parse().ok().filter(|seconds| (1..=3600).contains(seconds));
+    seconds.map(Duration::from_secs).ok_or_else(|| AddressError::new("`connect_timeout` must be 1 to 3600 seconds"))
+}
+
+fn unsupported(name: &str) -> AddressError {
+    // Anything else may be a part of a password.
+    let is_name = name.len() <= 40 && name.bytes().all(|byte| byte.is_ascii_lowercase() || b"_-".contains(&byte));
+    let subject = if is_name { format!("the parameter `{name}`") } else { "a parameter".to_owned() };
+    AddressError(format!(
+        "{subject} is not supported with this value; TLS is set with `sslmode`, `sslrootcert`, `sslcert` and `sslkey`"
+    ))
+}
+
+impl fmt::Display for Address {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { options, .. } = self;
+        write!(f, "postgres://{}@", options.get_username())?;
+        match options.get_socket() {
+            Some(folder) => f.write_str(&folder.display().to_string().replace('/', "%2F"))?,
+            None => write!(f, "{}:{}", options.get_host(), options.get_port())?,
+        }
+        write!(f, "/{}", options.get_database().unwrap_or_default())
+    }
+}
+
+impl fmt::Debug for Address {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Display::fmt(self, f)
+    }
+}
+
+impl AddressError {
+    fn new(reason: &str) -> Self {
+        Self(reason.to_owned())
+    }
+}
+
+impl fmt::Display for AddressError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "invalid PostgreSQL URL: {}", self.0)
+    }
+}
+
+impl std::error::Error for AddressError {}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn mode(query: &str, variables: &[(&str, &str)]) -> String {
+        let variable = |name: &str| variables.iter().find(|(known, _)| *known == name).map(|(_, v)| (*v).to_owned());
+        match Address::parse(&format!("postgres://shop@db/shop?{query}"), &variable) {
+            Ok(address) => format!("{:?}", address.options.get_ssl_mode()),
+            Err(error) => error.0,
+        }
+    }
+
+    #[test]
+    fn settings_for_tls_are_honoured_or_refused() {
+        for (query, expected) in [
+            ("ssl=true", "Require"),
+            ("ssl=true&sslmode=verify-full", "VerifyFull"),
+            ("sslmode=require&sslrootcert=ca.pem", "VerifyCa"),
+            ("sslrootcert=system", "VerifyFull"),
+            ("sslmode=allow", "Prefer"),
+            ("ssl=true&sslmode=disable", "`sslmode=disable` contradicts"),
+            ("channel_binding=require", "the parameter `channel_binding` is not supported"),
+            ("sslmod=require", "the parameter `sslmod` is not supported"),
+            ("sslmode=required", "`sslmode`, `port` or `hostaddr` has an invalid value"),
+        ] {
+            assert!(mode(query, &[]).starts_with(expected), "{query}: {}", mode(query, &[]));
+        }
+        assert!(mode("", &[("PGSSLMODE", "verify_full")]).contains("PGSSLMODE"));
+        assert!(mode("", &[("PGCHANNELBINDING", "require")]).contains("PGCHANNELBINDING"));
+    }
+
+    #[test]
+    fn no_part_of_a_password_is_printed() {
+        for password in ["Hunter2", "12/Hunter2", "12#Hunter2", "12?Hunter2", "a@Hunter2", "x/Hunter2"] {
+            let printed = match Address::parse(&format!("postgres://shop:{password}@db/shop"), &|_| None) {
+                Ok(address) => format!("{address} {address:?}"),
+                Err(error) => error.to_string(),
+            };
+            assert!(!printed.contains("Hunter2"), "{printed}");
+        }
+    }
+}

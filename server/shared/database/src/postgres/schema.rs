@@ -1,0 +1,88 @@
+//! The tables of one program, in a PostgreSQL schema of their own.
+//!
+//! Everything here lasts for one transaction only, so it also works behind a pooler such as PgBouncer.
+
+use sqlx::postgres::PgConnection;
+use sqlx::{AssertSqlSafe, Connection};
+
+use super::{Address, explain};
+use crate::OpenError;
+
+/// The tables of one program.
+#[derive(Debug, Clone, Copy)]
+pub struct Schema<'m> {
+    name: &'static str,
+    migrations: &'m [&'static str],
+}
+
+impl<'m> Schema<'m> {
+    /// `name` is an identifier that needs no quotes. Each migration is an SQL script that runs once, in this order, with the
+    /// schema as its search path. Never change a released migration.
+    pub const fn new(name: &'static str, migrations: &'m [&'static str]) -> Self {
+        Self { name, migrations }
+    }
+
+    /// The statement that begins a transaction in which tables need no prefix.
+    pub fn begin_statement(&self) -> String {
+        // The server's default may be stricter, and would then fail where this level waits for a lock.
+        format!("BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL search_path = {}", self.name)
+    }
+
+    /// The number of migrations that the database has; 0 if it lacks the schema. A newer schema is an error.
+    pub async fn version(&self, address: &Address, connection: &mut PgConnection) -> Result<usize, OpenError> {
+        let found = self.read_version(connection).await.map_err(|error| address.failed(explain(&error)))?;
+        let known = self.migrations.len();
+        if found > known {
+            return Err(address.failed(format!(
+                "it has schema version {found}, but this program supports only versions up to {known}; \
+                 run the newer version of this program"
+            )));
+        }
+        Ok(found)
+    }
+
+    /// Applies the missing migrations in one transaction. Processes that start at the same time take turns.
+    pub async fn migrate(&self, address: &Address, connection: &mut PgConnection) -> Result<(), OpenError> {
+        // A user who may only read can still open a current schema.
+        if self.version(address, connection).await? == self.migrations.len() {
+            return Ok(());
+        }
+        let failed = |error| address.failed(explain(&error));
+        let mut transaction = connection.begin_with(AssertSqlSafe(self.begin_statement())).await.map_err(failed)?;
+        let take_turn = format!("SELECT pg_advisory_xact_lock(hashtext('{} migration'))", self.name);
+        sqlx::raw_sql(AssertSqlSafe(take_turn)).execute(&mut *transaction).await.map_err(failed)?;
+        let found = self.version(address, &mut transaction).await?;
+        self.apply_from(found, &mut transaction).await.map_err(failed)?;
+        transaction.commit().await.map_err(failed)
+    }
+
+    async fn read_version(&self, connection: &mut PgConnection) -> Result<usize, sqlx::Error> {
+        let name = self.name;
+        // Unlike `to_regclass`, a query sees a table that was committed while this transaction waited for its turn.
+        let exists = format!("SELECT FROM pg_tables WHERE schemaname = '{name}' AND tablename = 'migration'");
+        if sqlx::raw_sql(AssertSqlSafe(exists)).fetch_all(&mut *connection).await?.is_empty() {
+            return Ok(0);
+        }
+        let applied = sqlx::raw_sql(AssertSqlSafe(format!("SELECT FROM {name}.migration")));
+        Ok(applied.fetch_all(connection).await?.len())
+    }
+
+    async fn apply_from(&self, found: usize, connection: &mut PgConnection) -> Result<(), sqlx::Error> {
+        let name = self.name;
+        if found == 0 {
+            // `IF NOT EXISTS` would need the right to create schemas even if an administrator has created this one.
+            let create = format!(
+                "DO $$ BEGIN IF NOT EXISTS (SELECT FROM pg_namespace WHERE nspname = '{name}') \
+                 THEN CREATE SCHEMA {name}; END IF; END $$; \
+                 CREATE TABLE {name}.migration (version bigint PRIMARY KEY, applied_at timestamptz NOT NULL)"
+            );
+            sqlx::raw_sql(AssertSqlSafe(create)).execute(&mut *connection).await?;
+        }
+        for (version, migration) in (1_usize..).zip(self.migrations).skip(found) {
+            sqlx::raw_sql(*migration).execute(&mut *connection).await?;
+            let record = format!("INSERT INTO {name}.migration VALUES ({version}, now())");
+            sqlx::raw_sql(AssertSqlSafe(record)).execute(&mut *connection).await?;
+        }
+        Ok(())
+    }
+}

@@ -2,10 +2,8 @@
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use sqlx::sqlite::SqliteRow;
-use sqlx::{Row, SqliteConnection};
-
 use crate::JournalError;
+use crate::sql::{Executor, Row, Value};
 
 pub(crate) const TABLE: &str = "
 CREATE TABLE journal (
@@ -16,6 +14,18 @@ CREATE TABLE journal (
 CREATE INDEX journal_history ON journal (subject, id);
 CREATE INDEX journal_unfinished ON journal (subject, id) WHERE outcome IS NULL;
 CREATE TABLE subject (id INTEGER PRIMARY KEY, name TEXT NOT NULL UNIQUE) STRICT;
+";
+
+/// `generation` counts how often a subject was locked.
+pub(crate) const POSTGRES_TABLE: &str = "
+CREATE TABLE journal (
+    id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
+    subject text NOT NULL, action text NOT NULL, detail text NOT NULL, begun_at bigint NOT NULL,
+    outcome text, outcome_detail text, ended_at bigint
+);
+CREATE INDEX journal_history ON journal (subject, id);
+CREATE INDEX journal_unfinished ON journal (subject, id) WHERE outcome IS NULL;
+CREATE TABLE subject (name text PRIMARY KEY, generation bigint NOT NULL);
 ";
 
 /// The row of an entry, for references from tables of the program.
@@ -42,59 +52,57 @@ pub struct End {
 }
 
 pub(crate) async fn begin(
-    connection: &mut SqliteConnection,
+    executor: Executor<'_>,
     subject: &str,
     action: &str,
     detail: &str,
 ) -> Result<EntryId, JournalError> {
-    const SQL: &str = "INSERT INTO journal (subject, action, detail, begun_at) VALUES (?, ?, ?, ?)";
-    let query = sqlx::query(SQL).bind(subject).bind(action).bind(detail).bind(now());
-    Ok(EntryId(query.execute(connection).await?.last_insert_rowid()))
+    const SQL: &str = "INSERT INTO journal (subject, action, detail, begun_at) VALUES ($1, $2, $3, $4) RETURNING id";
+    let rows = executor.query(SQL, &[subject.into(), action.into(), storable(detail), now().into()]).await?;
+    rows.first().unwrap_or(&Row::default()).integer("id").map(EntryId)
 }
 
 pub(crate) async fn finish(
-    connection: &mut SqliteConnection,
+    executor: Executor<'_>,
     entry: EntryId,
     outcome: &str,
     detail: &str,
 ) -> Result<(), JournalError> {
     const SQL: &str =
-        "UPDATE journal SET outcome = ?, outcome_detail = ?, ended_at = ? WHERE id = ? AND outcome IS NULL";
-    sqlx::query(SQL).bind(outcome).bind(detail).bind(now()).bind(entry.0).execute(connection).await?;
-    Ok(())
+        "UPDATE journal SET outcome = $1, outcome_detail = $2, ended_at = $3 WHERE id = $4 AND outcome IS NULL";
+    executor.query(SQL, &[outcome.into(), storable(detail), now().into(), entry.0.into()]).await.map(drop)
 }
 
-pub(crate) async fn unfinished(connection: &mut SqliteConnection, subject: &str) -> Result<Vec<Entry>, JournalError> {
-    const SQL: &str = "SELECT * FROM journal WHERE subject = ? AND outcome IS NULL ORDER BY id";
-    entries(&sqlx::query(SQL).bind(subject).fetch_all(connection).await?)
+pub(crate) async fn unfinished(executor: Executor<'_>, subject: &str) -> Result<Vec<Entry>, JournalError> {
+    const SQL: &str = "SELECT * FROM journal WHERE subject = $1 AND outcome IS NULL ORDER BY id";
+    executor.query(SQL, &[subject.into()]).await?.iter().map(entry).collect()
 }
 
-pub(crate) async fn history(
-    connection: &mut SqliteConnection,
-    subject: &str,
-    limit: u32,
-) -> Result<Vec<Entry>, JournalError> {
-    const SQL: &str = "SELECT * FROM journal WHERE subject = ? ORDER BY id DESC LIMIT ?";
-    entries(&sqlx::query(SQL).bind(subject).bind(limit).fetch_all(connection).await?)
+pub(crate) async fn history(executor: Executor<'_>, subject: &str, limit: u32) -> Result<Vec<Entry>, JournalError> {
+    const SQL: &str = "SELECT * FROM journal WHERE subject = $1 ORDER BY id DESC LIMIT $2";
+    executor.query(SQL, &[subject.into(), i64::from(limit).into()]).await?.iter().map(entry).collect()
 }
 
-fn entries(rows: &[SqliteRow]) -> Result<Vec<Entry>, JournalError> {
-    rows.iter().map(|row| entry(row).map_err(JournalError::from)).collect()
+/// Details quote other programs, and PostgreSQL cannot store the character U+0000.
+pub(crate) fn storable(detail: &str) -> Value {
+    detail.replace('\0', "\u{fffd}").into()
 }
 
-fn entry(row: &SqliteRow) -> Result<Entry, sqlx::Error> {
-    let end = match row.try_get("outcome")? {
+fn entry(row: &Row) -> Result<Entry, JournalError> {
+    let end = match row.optional_text("outcome")? {
         None => None,
-        Some(outcome) => {
-            Some(End { outcome, detail: row.try_get("outcome_detail")?, at: time(row.try_get("ended_at")?) })
-        }
+        Some(outcome) => Some(End {
+            outcome: outcome.to_owned(),
+            detail: row.text("outcome_detail")?.to_owned(),
+            at: time(row.integer("ended_at")?),
+        }),
     };
     Ok(Entry {
-        id: EntryId(row.try_get("id")?),
-        subject: row.try_get("subject")?,
-        action: row.try_get("action")?,
-        detail: row.try_get("detail")?,
-        begun_at: time(row.try_get("begun_at")?),
+        id: EntryId(row.integer("id")?),
+        subject: row.text("subject")?.to_owned(),
+        action: row.text("action")?.to_owned(),
+        detail: row.text("detail")?.to_owned(),
+        begun_at: time(row.integer("begun_at")?),
         end,
     })
 }

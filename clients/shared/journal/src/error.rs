@@ -3,6 +3,7 @@
 use std::fmt;
 
 use counterpart_database::OpenError;
+use counterpart_database::postgres::explain;
 
 #[derive(Debug)]
 pub enum JournalError {
@@ -11,6 +12,13 @@ pub enum JournalError {
     Open(OpenError),
     /// A statement failed. Nothing of its transaction was written.
     Statement(sqlx::Error),
+}
+
+impl JournalError {
+    /// The stored data cannot be used, for this reason.
+    pub fn unusable(reason: impl Into<String>) -> Self {
+        Self::Statement(sqlx::Error::InvalidArgument(reason.into()))
+    }
 }
 
 impl From<OpenError> for JournalError {
@@ -32,16 +40,10 @@ impl fmt::Display for JournalError {
                 write!(f, "another process is working on `{subject}`; try again when it has finished")
             }
             Self::Open(error) => error.fmt(f),
-            Self::Statement(_) => f.write_str("the state cannot be read or written"),
+            Self::Statement(error) => write!(f, "the state cannot be read or written: {}", explain(error)),
         }
     }
 }
 
-impl std::error::Error for JournalError {
-    fn source(&self) -> Option<&(dyn std::error::Error + 'static)> {
-        match self {
-            Self::Statement(error) => Some(error),
-            _ => None,
-        }
-    }
-}
+// The errors of sqlx repeat their sources, so a chain would print the same message several times.
+impl std::error::Error for JournalError {}

@@ -30,19 +30,27 @@
 //! # let runtime = tokio::runtime::Builder::new_current_thread().build().unwrap();
 //! # runtime.block_on(deploy(&folder.path().join("stacks.db"))).unwrap();
 //! ```
+//!
+//! A [`Store`] is the same journal either in a file or on a PostgreSQL server, which a team can share.
 
 mod entry;
 mod error;
 mod lock;
 mod open;
+mod sql;
+mod store;
 
 pub use self::entry::{End, Entry, EntryId};
 pub use self::error::JournalError;
 pub use self::lock::SubjectLock;
+pub use self::sql::{Row, Value};
+pub use self::store::{Existing, Export, ImportError, Location, Migration, Program, Store, Table, Transaction};
 
 use std::path::PathBuf;
 
-use sqlx::{Connection, Sqlite, SqliteConnection, Transaction};
+use sqlx::{Connection, Sqlite, SqliteConnection};
+
+use self::sql::Executor;
 
 /// An open journal. Several processes can open the same file.
 #[derive(Debug)]
@@ -74,12 +82,12 @@ impl Journal {
 
     /// The entries without an end, oldest first.
     pub async fn unfinished(&mut self, subject: &str) -> Result<Vec<Entry>, JournalError> {
-        entry::unfinished(&mut self.connection, subject).await
+        entry::unfinished(Executor::Sqlite(&mut self.connection), subject).await
     }
 
     /// The latest entries, newest first.
     pub async fn history(&mut self, subject: &str, limit: u32) -> Result<Vec<Entry>, JournalError> {
-        entry::history(&mut self.connection, subject, limit).await
+        entry::history(Executor::Sqlite(&mut self.connection), subject, limit).await
     }
 
     /// For queries on the program's own tables. Use [`change`](Self::change) to write.
@@ -90,16 +98,16 @@ impl Journal {
 
 /// A transaction on the entries and on the program's own tables. Dropping it undoes all of it.
 #[derive(Debug)]
-pub struct Change<'j>(Transaction<'j, Sqlite>);
+pub struct Change<'j>(sqlx::Transaction<'j, Sqlite>);
 
 impl Change<'_> {
     /// See [`Journal::begin`].
     pub async fn begin(&mut self, subject: &str, action: &str, detail: &str) -> Result<EntryId, JournalError> {
-        entry::begin(&mut self.0, subject, action, detail).await
+        entry::begin(Executor::Sqlite(&mut self.0), subject, action, detail).await
     }
     /// See [`Journal::finish`].
     pub async fn finish(&mut self, entry: EntryId, outcome: &str, detail: &str) -> Result<(), JournalError> {
-        entry::finish(&mut self.0, entry, outcome, detail).await
+        entry::finish(Executor::Sqlite(&mut self.0), entry, outcome, detail).await
     }
     /// For statements on the program's own tables.
     pub fn connection(&mut self) -> &mut SqliteConnection {

@@ -1,12 +1,12 @@
 //! Opens the database, and creates the tables that it lacks.
 
-use std::fs::DirBuilder;
+use std::fs::{self, DirBuilder};
 use std::io;
 use std::path::Path;
 use std::time::Duration;
 
-use counterpart_database::{FileLock, OpenError, Schema, connect_options};
-use sqlx::Connection;
+use counterpart_database::{FileLock, OpenError, Schema, connect_options, with_suffix};
+use sqlx::{Connection, SqliteConnection};
 
 use crate::{Journal, JournalError, entry};
 
@@ -19,9 +19,15 @@ impl Journal {
         create_folder(path).map_err(|error| OpenError::from_io(path, &error))?;
         // SQLite does not wait for other processes when it enables the write-ahead log.
         let _opening = FileLock::wait(path, "-lock")?;
-        let migrations = [&[entry::TABLE], tables].concat();
-        let options = connect_options(path).busy_timeout(Duration::from_secs(30));
-        let connection = Schema::new(*b"CPJ1", &migrations).open(&options).await?;
+        if !path.exists() {
+            create(path, tables).await?;
+        }
+        if fs::metadata(path).is_ok_and(|file| file.is_file() && file.len() == 0) {
+            // SQLite would take it for a new database, and the program would forget everything without a word.
+            let reason = "it is empty, and can be deleted if nothing was ever applied".to_owned();
+            return Err(OpenError::Corrupt(path.to_owned(), reason).into());
+        }
+        let connection = connect(path, tables).await?;
         Ok(Self { path: path.to_owned(), connection })
     }
 
@@ -29,6 +35,23 @@ impl Journal {
     pub async fn close(self) -> Result<(), JournalError> {
         Ok(self.connection.close().await?)
     }
+}
+
+async fn connect(path: &Path, tables: &[&'static str]) -> Result<SqliteConnection, OpenError> {
+    let migrations = [&[entry::TABLE], tables].concat();
+    let options = connect_options(path).busy_timeout(Duration::from_secs(30));
+    Schema::new(*b"CPJ1", &migrations).open(&options).await
+}
+
+/// The file gets its name when it is complete, so that a kill cannot leave an empty one.
+async fn create(path: &Path, tables: &[&'static str]) -> Result<(), JournalError> {
+    let new = with_suffix(path, "-new");
+    // SQLite would apply the log of a deleted database to its successor.
+    for suffix in ["-wal", "-shm", "-new", "-new-journal", "-new-wal", "-new-shm"] {
+        let _ = fs::remove_file(with_suffix(path, suffix));
+    }
+    connect(&new, tables).await?.close().await?;
+    Ok(fs::rename(&new, path).map_err(|error| OpenError::from_io(path, &error))?)
 }
 
 fn create_folder(path: &Path) -> io::Result<()> {

@@ -1,7 +1,5 @@
 //! The journal on real files, with several connections as several processes have them.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::fs;
 use std::path::PathBuf;
 

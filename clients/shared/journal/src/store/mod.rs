@@ -1,0 +1,234 @@
+//! A journal with the tables of a program, in a file or on a PostgreSQL server.
+
+mod export;
+mod import;
+mod location;
+mod server;
+
+pub use self::export::Export;
+pub use self::import::{Existing, ImportError};
+pub use self::location::Location;
+pub(crate) use self::server::ServerLock;
+
+use std::time::{Duration, Instant};
+
+use sqlx::{Connection, Postgres, Sqlite};
+
+use self::server::Server;
+use crate::sql::{Executor, Row, Value};
+use crate::{Entry, EntryId, Journal, JournalError, SubjectLock, entry};
+
+/// How long to wait for a lock. A reader holds it for a moment, and a server needs one to notice that a holder has ended.
+const LOCK_PATIENCE: Duration = Duration::from_secs(2);
+
+/// The tables that a program keeps next to the journal.
+#[derive(Debug)]
+pub struct Program {
+    /// The name of its PostgreSQL schema, which also marks its exports.
+    pub schema: &'static str,
+    /// Each runs once for a database, in this order. Never change a released one.
+    pub migrations: &'static [Migration],
+    /// All tables after the last migration. A column that a migration adds needs a default, for the rows of older exports.
+    pub tables: &'static [Table],
+}
+
+/// The same change of tables for both engines. In PostgreSQL, columns have the types `text`, `bigint` and `bytea`.
+#[derive(Debug)]
+pub struct Migration {
+    pub sqlite: &'static str,
+    pub postgres: &'static str,
+}
+
+/// What exports need to know about a table.
+#[derive(Debug)]
+pub struct Table {
+    pub name: &'static str,
+    /// All columns. The first one contains the subject.
+    pub columns: &'static [&'static str],
+    /// The column that contains an [`EntryId`], which changes in an import.
+    pub entry_column: Option<&'static str>,
+}
+
+/// An open journal with the tables of a program. Several processes can open the same one.
+#[derive(Debug)]
+pub struct Store {
+    location: Location,
+    program: &'static Program,
+    engine: Engine,
+}
+
+#[derive(Debug)]
+enum Engine {
+    File(Journal),
+    Server(Box<Server>),
+}
+
+impl Store {
+    /// Opens a store, and creates its file or its tables if they are missing.
+    pub async fn open(location: &Location, program: &'static Program) -> Result<Self, JournalError> {
+        let engine = match location {
+            Location::File(path) => {
+                let scripts: Vec<&str> = program.migrations.iter().map(|migration| migration.sqlite).collect();
+                Engine::File(Journal::open(path, &scripts).await?)
+            }
+            Location::Postgres(address) => {
+                let mut server = Server::connect(address, program).await?;
+                server.migrate(program).await?;
+                Engine::Server(Box::new(server))
+            }
+        };
+        Ok(Self { location: location.clone(), program, engine })
+    }
+
+    /// Opens a store if it exists, so that a mistyped location does not look like an empty state.
+    pub async fn find(location: &Location, program: &'static Program) -> Result<Option<Self>, JournalError> {
+        let exists = match location {
+            // If that cannot be told, opening it reports the reason.
+            Location::File(path) => path.try_exists().unwrap_or(true),
+            Location::Postgres(address) => Server::connect(address, program).await?.has_tables(program).await?,
+        };
+        if exists { Self::open(location, program).await.map(Some) } else { Ok(None) }
+    }
+
+    pub fn location(&self) -> &Location {
+        &self.location
+    }
+
+    /// Locks a subject, after waiting up to two seconds for another holder.
+    ///
+    /// If a server loses the lock and another process takes it, each later [`change`](Self::change) fails.
+    ///
+    /// # Errors
+    ///
+    /// [`JournalError::Busy`] if another process has locked it.
+    pub async fn lock(&mut self, subject: &str) -> Result<SubjectLock, JournalError> {
+        let journal = match &mut self.engine {
+            Engine::File(journal) => journal,
+            Engine::Server(server) => return server.lock(subject).await,
+        };
+        let begun = Instant::now();
+        loop {
+            match journal.lock(subject).await {
+                Err(JournalError::Busy(_)) if begun.elapsed() < LOCK_PATIENCE => {
+                    tokio::time::sleep(Duration::from_millis(50)).await;
+                }
+                result => return result,
+            }
+        }
+    }
+
+    /// Whether a process holds the lock of a subject. If none does, its unfinished entries were interrupted.
+    pub async fn is_locked(&mut self, subject: &str) -> Result<bool, JournalError> {
+        match &mut self.engine {
+            Engine::File(journal) => journal.is_locked(subject).await,
+            Engine::Server(server) => server.is_locked(subject).await,
+        }
+    }
+
+    /// Starts a transaction that writes. It can block other processes, so do not wait for anything else meanwhile.
+    pub async fn change(&mut self) -> Result<Transaction<'_>, JournalError> {
+        Ok(Transaction(match &mut self.engine {
+            Engine::File(journal) => Open::Sqlite(journal.connection.begin_with("BEGIN IMMEDIATE").await?),
+            Engine::Server(server) => Open::Postgres(server.begin_write().await?),
+        }))
+    }
+
+    /// Reads from the program's tables, with parameters `$1`, `$2` and so on.
+    pub async fn query(&mut self, sql: &'static str, parameters: &[Value]) -> Result<Vec<Row>, JournalError> {
+        let mut transaction = self.read().await?;
+        let rows = transaction.query(sql, parameters).await?;
+        transaction.commit().await.map(|()| rows)
+    }
+
+    /// The entries without an end, oldest first.
+    pub async fn unfinished(&mut self, subject: &str) -> Result<Vec<Entry>, JournalError> {
+        let mut transaction = self.read().await?;
+        let entries = entry::unfinished(transaction.executor(), subject).await?;
+        transaction.commit().await.map(|()| entries)
+    }
+
+    /// The latest entries, newest first.
+    pub async fn history(&mut self, subject: &str, limit: u32) -> Result<Vec<Entry>, JournalError> {
+        let mut transaction = self.read().await?;
+        let entries = entry::history(transaction.executor(), subject, limit).await?;
+        transaction.commit().await.map(|()| entries)
+    }
+
+    /// The subjects that have entries or rows, in alphabetical order.
+    pub async fn subjects(&mut self) -> Result<Vec<String>, JournalError> {
+        let mut sql = "SELECT DISTINCT subject FROM journal".to_owned();
+        for table in self.program.tables {
+            sql.push_str(&format!(" UNION SELECT {} FROM {}", table.subject_column(), table.name));
+        }
+        let mut transaction = self.read().await?;
+        let rows = transaction.executor().query(&sql, &[]).await?;
+        transaction.commit().await?;
+        let mut subjects =
+            rows.iter().map(|row| row.text("subject").map(str::to_owned)).collect::<Result<Vec<_>, _>>()?;
+        subjects.sort();
+        Ok(subjects)
+    }
+
+    /// Merges the write-ahead log of a file, so that a copy of the main file is a complete backup. A failure loses nothing.
+    pub async fn merge_log(&mut self) {
+        if let Engine::File(journal) = &mut self.engine {
+            let _ = sqlx::raw_sql("PRAGMA wal_checkpoint(TRUNCATE)").execute(journal.connection()).await;
+        }
+    }
+
+    async fn read(&mut self) -> Result<Transaction<'_>, JournalError> {
+        Ok(Transaction(match &mut self.engine {
+            Engine::File(journal) => Open::Sqlite(journal.connection.begin().await?),
+            Engine::Server(server) => Open::Postgres(server.begin().await?),
+        }))
+    }
+}
+
+impl Table {
+    fn subject_column(&self) -> &'static str {
+        self.columns.first().expect("a table has a column for the subject")
+    }
+}
+
+/// A transaction on the entries and on the program's tables. Dropping it undoes all of it.
+#[derive(Debug)]
+pub struct Transaction<'s>(Open<'s>);
+
+#[derive(Debug)]
+enum Open<'s> {
+    Sqlite(sqlx::Transaction<'s, Sqlite>),
+    Postgres(sqlx::Transaction<'s, Postgres>),
+}
+
+impl Transaction<'_> {
+    /// Writes an entry before its work begins.
+    pub async fn begin(&mut self, subject: &str, action: &str, detail: &str) -> Result<EntryId, JournalError> {
+        entry::begin(self.executor(), subject, action, detail).await
+    }
+
+    /// Writes the end of an entry. The first end counts: finishing it again has no effect.
+    pub async fn finish(&mut self, entry: EntryId, outcome: &str, detail: &str) -> Result<(), JournalError> {
+        entry::finish(self.executor(), entry, outcome, detail).await
+    }
+
+    /// Runs a statement with parameters `$1`, `$2` and so on, and returns its rows, such as those of `RETURNING`.
+    /// After an error, the transaction must be dropped.
+    pub async fn query(&mut self, sql: &'static str, parameters: &[Value]) -> Result<Vec<Row>, JournalError> {
+        self.executor().query(sql, parameters).await
+    }
+
+    /// Returns when everything is on disk.
+    pub async fn commit(self) -> Result<(), JournalError> {
+        Ok(match self.0 {
+            Open::Sqlite(transaction) => transaction.commit().await,
+            Open::Postgres(transaction) => transaction.commit().await,
+        }?)
+    }
+
+    fn executor(&mut self) -> Executor<'_> {
+        match &mut self.0 {
+            Open::Sqlite(transaction) => Executor::Sqlite(transaction),
+            Open::Postgres(transaction) => Executor::Postgres(transaction),
+        }
+    }
+}

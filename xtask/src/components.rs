@@ -53,6 +53,24 @@ pub(crate) const ALL: &[Component] = &[
     },
     Component { name: "helm", variable: "COUNTERPART_HELM", program: Some("helm"), needs: "Helm 3 or later" },
     Component {
+        name: "Cosign 3",
+        variable: "COUNTERPART_COSIGN",
+        program: Some("cosign"),
+        needs: "conda-forge's package `cosign`, version 3",
+    },
+    Component {
+        name: "Cosign 2",
+        variable: "COUNTERPART_COSIGN_2",
+        program: None,
+        needs: "the program of conda-forge's package `cosign`, version 2.6",
+    },
+    Component {
+        name: "PgBouncer",
+        variable: "COUNTERPART_PGBOUNCER",
+        program: Some("pgbouncer"),
+        needs: "Debian's package `pgbouncer`",
+    },
+    Component {
         name: "an OpenID Connect issuer",
         variable: "COUNTERPART_OIDC_PROVIDER",
         program: None,

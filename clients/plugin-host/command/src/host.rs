@@ -6,17 +6,12 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use counterpart_console::Failure;
-use counterpart_grpc::Method;
-use counterpart_plugin_launcher::{Launcher, TrustRoot};
 use counterpart_yaml::{Problem, Severity};
 use plugin::types::StoredPlan;
-use serde_json::Value as Json;
 
 use crate::arguments::Common;
 use crate::config::{Configuration, Environment, stack_name};
-use crate::interrupt::Interrupt;
 use crate::reporter::Reporter;
-use crate::session::Session;
 use crate::stack::Stack;
 use crate::store::Store;
 
@@ -25,8 +20,8 @@ const MAX_SIZE: u64 = 1 << 20;
 
 /// The configuration file, and the files next to it: the lock file of the providers, and the states of the stacks.
 pub(crate) struct Host {
-    file: PathBuf,
-    trust_root: Option<PathBuf>,
+    pub(crate) file: PathBuf,
+    pub(crate) trust_root: Option<PathBuf>,
     pub(crate) reporter: Arc<Reporter>,
 }
 
@@ -39,11 +34,6 @@ pub(crate) struct Project {
 impl Host {
     pub(crate) fn new(Common { file, trust_root, .. }: Common, reporter: Arc<Reporter>) -> Self {
         Self { file, trust_root, reporter }
-    }
-
-    pub(crate) fn launcher(&self) -> Result<Launcher, Failure> {
-        let trust_root = self.trust_root.as_deref().map_or_else(|| Ok(TrustRoot::sigstore()), TrustRoot::read)?;
-        Ok(Launcher::new(self.file.with_file_name("providers.lock.json"), trust_root))
     }
 
     /// Reads the configuration.
@@ -118,35 +108,6 @@ impl Project {
         // States contain secrets, which do not belong into version control.
         std::fs::write(folder.join(".gitignore"), "*\n")?;
         Ok(store)
-    }
-
-    /// Starts a provider for `work`, and stops it afterwards.
-    pub(crate) async fn with_provider<T>(
-        &self,
-        provider: &str,
-        needed: &[&'static Method],
-        work: impl AsyncFnOnce(&Session<'_>) -> Result<T, Failure>,
-    ) -> Result<T, Failure> {
-        let launcher = self.host.launcher()?;
-        // Before the start too, since the log of a provider that fails to start is printed.
-        self.collect_secrets(provider, &Json::Null);
-        let interrupt = Interrupt::listen()?;
-        let connection = tokio::select! {
-            connection = launcher.start(provider, needed) => connection?,
-            () = interrupt.raised() => return Err(Failure::work("cancelled; nothing was changed")),
-        };
-        let session = Session::new(&self.host.reporter, interrupt, connection)?;
-        self.collect_secrets(provider, &session.schema);
-        let result = work(&session).await;
-        session.provider.stop().await;
-        result
-    }
-
-    fn collect_secrets(&self, provider: &str, schema: &Json) {
-        let targets = self.configuration.environments.iter().map(|environment| &environment.target);
-        for target in targets.filter(|target| target.provider == provider) {
-            target.collect_secrets(schema, &mut self.host.reporter.secrets());
-        }
     }
 }
 

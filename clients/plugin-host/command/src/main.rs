@@ -8,6 +8,7 @@ mod commands;
 mod config;
 mod event;
 mod host;
+mod installation;
 mod interrupt;
 mod planning;
 mod report;

@@ -3,6 +3,7 @@
 use counterpart_console::Failure;
 use counterpart_yaml::{Problem, Severity};
 use plugin::types::{PlanRequest, PlanResponse, StoredPlan, ValidateConfigRequest};
+use serde_json::Value as Json;
 use uuid::Uuid;
 
 use crate::config::Environment;
@@ -11,6 +12,13 @@ use crate::session::Session;
 use crate::stack::{call_context, is_intact};
 
 impl Project {
+    pub(crate) fn collect_secrets(&self, provider: &str, schema: &Json) {
+        let targets = self.configuration.environments.iter().map(|environment| &environment.target);
+        for target in targets.filter(|target| target.provider == provider) {
+            target.collect_secrets(schema, &mut self.host.reporter.secrets());
+        }
+    }
+
     /// Returns all problems that the provider finds in the settings of an environment.
     pub(crate) async fn validate(
         &self,

@@ -3,7 +3,7 @@
 use std::convert::Infallible;
 
 use counterpart_console::{Failure, Line};
-use counterpart_grpc::{CallError, EventHead, EventMessage, EventStream, MethodError, RetryPolicy};
+use counterpart_grpc::{CallError, EventHead, EventMessage, EventStream, Method, MethodError, RetryPolicy};
 use counterpart_plugin_launcher::{Connection, LogLevel, Reason as Crash};
 use plugin::types::{ConfigSchema, OperationError};
 use serde_json::Value as Json;
@@ -11,6 +11,7 @@ use sha2::{Digest, Sha256};
 
 use crate::call_failure::CallFailure;
 use crate::event::{Event, describe};
+use crate::host::Project;
 use crate::interrupt::{Interrupt, Reason};
 use crate::reporter::Reporter;
 
@@ -20,6 +21,30 @@ pub(crate) struct Session<'h> {
     pub(crate) provider: Connection,
     /// The JSON schema of the provider's settings, or `true`, which allows everything.
     pub(crate) schema: Json,
+}
+
+impl Project {
+    /// Starts a provider for `work`, and stops it afterwards.
+    pub(crate) async fn with_provider<T>(
+        &self,
+        provider: &str,
+        needed: &[&'static Method],
+        work: impl AsyncFnOnce(&Session<'_>) -> Result<T, Failure>,
+    ) -> Result<T, Failure> {
+        let launcher = self.host.launcher()?;
+        // Before the start too, since the log of a provider that fails to start is printed.
+        self.collect_secrets(provider, &Json::Null);
+        let interrupt = Interrupt::listen()?;
+        let connection = tokio::select! {
+            connection = launcher.start(provider, needed) => connection?,
+            () = interrupt.raised() => return Err(Failure::work("cancelled; nothing was changed")),
+        };
+        let session = Session::new(&self.host.reporter, interrupt, connection)?;
+        self.collect_secrets(provider, &session.schema);
+        let result = work(&session).await;
+        session.provider.stop().await;
+        result
+    }
 }
 
 impl<'h> Session<'h> {

@@ -22,8 +22,7 @@ pub(crate) async fn run(Arguments { common, command }: Arguments) -> Result<(), 
 
 async fn dispatch(host: Host, command: Command) -> Result<(), Failure> {
     match command {
-        Command::Install(arguments) => providers::install(&host, arguments).await,
-        Command::Verify => providers::verify(&host).await,
+        Command::Providers(command) => providers::run(&host, command).await,
         Command::Validate { environment } => plans::validate(&host.project()?, environment.as_deref()).await,
         Command::Plan(stack) => plans::plan(&host.project()?, &stack).await,
         Command::Preview(stack) => plans::preview(&host.project()?, &stack).await,

@@ -6,11 +6,18 @@ use counterpart_console::{Failure, YesFlag, printable};
 use counterpart_plugin_launcher::{LockedProvider, Signer};
 use serde_json::json;
 
-use crate::arguments::Install;
+use crate::arguments::providers::{Install, ProviderCommand};
 use crate::host::Host;
 use crate::report::Report;
 
-pub(super) async fn install(host: &Host, arguments: Install) -> Result<(), Failure> {
+pub(super) async fn run(host: &Host, command: ProviderCommand) -> Result<(), Failure> {
+    match command {
+        ProviderCommand::Install(arguments) => install(host, arguments).await,
+        ProviderCommand::Verify => verify(host).await,
+    }
+}
+
+async fn install(host: &Host, arguments: Install) -> Result<(), Failure> {
     let launcher = host.launcher()?;
     let path = &arguments.path;
     let signer = match arguments.identity.zip(arguments.issuer) {
@@ -38,7 +45,7 @@ fn accept(signer: Signer) -> Result<Signer, Failure> {
     }
 }
 
-pub(super) async fn verify(host: &Host) -> Result<(), Failure> {
+async fn verify(host: &Host) -> Result<(), Failure> {
     let launcher = host.launcher()?;
     let providers = launcher.lock_file()?.providers;
     let results = launcher.verify().await?;

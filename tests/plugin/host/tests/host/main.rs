@@ -2,13 +2,21 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod checkpoints;
 mod configuration;
 mod errors;
 mod go;
 mod guards;
 mod interruptions;
+mod local;
 mod memory;
+mod model;
+mod operation;
+mod redaction;
+mod releases;
 mod sdk;
+mod state;
 mod stories;
+mod supervision;
 mod template;
 mod world;

@@ -1,10 +1,14 @@
 //! The command line.
 
+pub(crate) mod providers;
+
 use std::path::PathBuf;
 
 use clap::{ArgMatches, Args, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
 use counterpart_console::YesFlag;
 use plugin::types::DataClass;
+
+use self::providers::ProviderCommand;
 
 /// Installs provider plugins, and manages stacks with them.
 #[derive(Debug, Parser)]
@@ -31,10 +35,8 @@ pub(crate) struct Common {
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
-    /// Install a provider, and lock its version and signer
-    Install(Install),
-    /// Check the files and signatures of all installed providers
-    Verify,
+    #[command(flatten)]
+    Providers(ProviderCommand),
     /// Check the configuration
     Validate {
         /// Only this environment
@@ -76,18 +78,6 @@ pub(crate) enum Command {
 pub(crate) struct Stack {
     /// Environment, as named in the configuration file
     pub(crate) environment: String,
-}
-
-#[derive(Debug, Args)]
-pub(crate) struct Install {
-    /// The executable of the provider, next to its Sigstore bundle `PATH.sigstore.json`
-    pub(crate) path: PathBuf,
-    /// Who must have signed it: an email address, or the URI of a workflow [default: ask]
-    #[arg(long, requires = "issuer")]
-    pub(crate) identity: Option<String>,
-    /// URL of the service that has authenticated the signer
-    #[arg(long, requires = "identity")]
-    pub(crate) issuer: Option<String>,
 }
 
 #[derive(Debug, Args)]
@@ -232,7 +222,7 @@ pub(crate) struct History {
 
 /// The commands as `--help` lists them.
 const GROUPS: &[(&str, &[&str])] = &[
-    ("Providers", &["install", "verify"]),
+    ("Providers", providers::COMMANDS),
     ("Before a change", &["validate", "plan", "preview", "cost"]),
     ("Changes", &["apply", "refresh", "destroy", "teardown"]),
     ("Running stacks", &["status", "logs", "exec", "outputs", "credentials", "backup", "restore", "history"]),

@@ -1,0 +1,1 @@
+//! States that a provider hands over during an operation.

@@ -1,0 +1,1 @@
+//! The local provider with a command of the user.

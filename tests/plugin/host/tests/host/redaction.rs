@@ -1,0 +1,1 @@
+//! What is removed from the output, and what is not.

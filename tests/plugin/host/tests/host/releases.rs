@@ -1,0 +1,1 @@
+//! Releases as people make them, and the lock file.

@@ -1,0 +1,1 @@
+//! States that are shared, moved, rescued or damaged.

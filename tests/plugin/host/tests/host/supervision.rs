@@ -1,0 +1,1 @@
+//! The process of a provider: its log, its terminal and its end.

@@ -1,0 +1,1 @@
+//! Random edits, typos, failures and kills never delete data without consent.

@@ -1,0 +1,1 @@
+//! Two checkouts with one state on a real PostgreSQL server.

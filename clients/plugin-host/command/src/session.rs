@@ -5,7 +5,7 @@ use std::convert::Infallible;
 use counterpart_console::{Failure, Line};
 use counterpart_grpc::{CallError, EventHead, EventMessage, EventStream, Method, MethodError, RetryPolicy};
 use counterpart_plugin_launcher::{Connection, LogLevel, Reason as Crash};
-use plugin::types::{ConfigSchema, OperationError};
+use plugin::types::{ConfigSchema, OperationError, ProviderState};
 use serde_json::Value as Json;
 use sha2::{Digest, Sha256};
 
@@ -76,6 +76,19 @@ impl<'h> Session<'h> {
     pub(crate) async fn follow<V, E>(
         &self,
         call: impl Future<Output = Result<EventStream<V, E>, CallError<E>>>,
+    ) -> Result<V::Done, CallFailure>
+    where
+        V: EventMessage<Kind: Into<Event>>,
+        E: MethodError<Detail = OperationError>,
+    {
+        self.follow_with_checkpoints(call, async |_| Err("this operation has no state to store".to_owned())).await
+    }
+
+    /// Like [`Self::follow`]. `store` makes a checkpoint of the provider durable, or says why it cannot.
+    pub(crate) async fn follow_with_checkpoints<V, E>(
+        &self,
+        call: impl Future<Output = Result<EventStream<V, E>, CallError<E>>>,
+        _store: impl AsyncFnMut(ProviderState) -> Result<(), String>,
     ) -> Result<V::Done, CallFailure>
     where
         V: EventMessage<Kind: Into<Event>>,

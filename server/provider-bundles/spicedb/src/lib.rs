@@ -1,0 +1,1 @@
+//! SpiceDB as the checker of the provider-bundle service.

@@ -2,29 +2,25 @@
 
 use std::ffi::OsString;
 use std::fmt::Display;
-use std::fs::{self, File, Permissions};
+use std::fs::{self, File};
 use std::io::{self, Seek};
-use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
-use counterpart_plugin_protocol::{MAX_SOCKET_PATH, PROTOCOL_VERSION};
+use counterpart_plugin_protocol::PROTOCOL_VERSION;
 use plugin::counterpart_grpc::Method;
-use tempfile::TempDir;
 
 use crate::connection::Connection;
 use crate::error::{ProviderError, Reason};
 use crate::lock_file::{Digest, LockFile, LockedProvider, ProviderId, Signer, platform, read_small_file, replace};
 use crate::negotiation::{check_operations, check_release};
-use crate::program::{Program, open_installed, open_named};
+use crate::program::{Place, Program, open_installed, open_named};
 use crate::start::start;
+use crate::temporary::PrivateFolder;
 use crate::trust::TrustRoot;
 
 /// Default limit for the start of a provider.
 const START: Duration = Duration::from_secs(30);
-/// Beginning of the names of folders in which providers put their sockets. Old folders with such names are deleted, so
-/// it must not be one that a person would choose.
-const SOCKETS: &str = ".counterpart-socket-";
 
 /// Installs and starts the providers of a lock file.
 #[derive(Clone)]
@@ -37,7 +33,7 @@ pub struct Launcher {
 /// A copy of an executable, signed by the required signer, and the folder for its socket.
 struct Verified {
     program: Program,
-    folder: TempDir,
+    folder: PrivateFolder,
 }
 
 impl Launcher {
@@ -197,8 +193,8 @@ async fn blocking<T: Send + 'static>(work: impl FnOnce() -> Result<T, Reason> + 
 fn copy(file: io::Result<File>, path: &Path) -> Result<Verified, Reason> {
     let failed = |error: io::Error| Reason::File { path: path.to_owned(), problem: error.to_string() };
     let file = file.map_err(failed)?;
-    let folder = socket_folder()?;
-    Ok(Verified { program: Program::copy(&file, folder.path()).map_err(failed)?, folder })
+    let folder = PrivateFolder::for_socket()?;
+    Ok(Verified { program: Program::copy(&file, Place::Memory).map_err(failed)?, folder })
 }
 
 /// Reads the bundle of an executable, and returns its path too.
@@ -209,33 +205,5 @@ fn read_bundle(path: &Path) -> Result<(PathBuf, String), Reason> {
     match read_small_file(&bundle) {
         Ok(text) => Ok((bundle, text)),
         Err(error) => Err(Reason::File { path: bundle, problem: error.to_string() }),
-    }
-}
-
-/// Creates a folder that is closed to other users. It is removed as soon as the provider is connected.
-fn socket_folder() -> Result<TempDir, Reason> {
-    let parent = std::env::temp_dir();
-    let failed = |problem: String| Reason::File { path: parent.clone(), problem };
-    remove_abandoned(&parent);
-    let permissions = Permissions::from_mode(0o700);
-    let folder = tempfile::Builder::new().prefix(SOCKETS).permissions(permissions).tempdir_in(&parent);
-    let folder = folder.map_err(|error| failed(error.to_string()))?;
-    // go-plugin names its sockets `plugin` with up to ten digits.
-    if folder.path().as_os_str().len() + "/plugin0123456789".len() > MAX_SOCKET_PATH {
-        return Err(failed("the path is too long for sockets; set `TMPDIR` to a shorter one".to_owned()));
-    }
-    Ok(folder)
-}
-
-/// Removes folders of programs that were killed while a provider was starting.
-fn remove_abandoned(parent: &Path) {
-    let entries = fs::read_dir(parent).into_iter().flatten().flatten();
-    for entry in entries.filter(|entry| entry.file_name().as_encoded_bytes().starts_with(SOCKETS.as_bytes())) {
-        let changed = entry.metadata().and_then(|metadata| metadata.modified()).ok();
-        let age = changed.and_then(|time| SystemTime::now().duration_since(time).ok());
-        if age.is_some_and(|age| age > Duration::from_hours(1)) {
-            // Fails for folders of other users.
-            let _ = fs::remove_dir_all(entry.path());
-        }
     }
 }

@@ -37,6 +37,7 @@ mod process;
 mod program;
 mod redaction;
 mod start;
+mod temporary;
 mod trust;
 
 pub use connection::Connection;

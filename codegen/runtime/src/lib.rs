@@ -135,6 +135,8 @@ pub mod own;
 mod pattern;
 mod pin;
 mod private;
+#[cfg(any(feature = "client", feature = "server"))]
+pub mod propagation;
 mod same;
 mod scan;
 #[cfg(feature = "server")]

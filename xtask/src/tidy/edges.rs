@@ -47,7 +47,7 @@ impl<'f> Part<'f> {
     fn of(folder: &'f str) -> Self {
         let mut names = folder.split('/');
         match (names.next().unwrap_or_default(), names.next().unwrap_or_default()) {
-            ("codegen", "formats" | "runtime" | "runtime-grpc" | "runtime-kube") => Self::Runtime,
+            ("codegen", "formats" | "runtime" | "runtime-grpc" | "runtime-kube" | "runtime-traces") => Self::Runtime,
             ("codegen", stage) => Self::Generator(stage),
             ("generated", _) => Self::Generated,
             ("tests", "support" | "toolkit") | ("examples", _) => Self::ToolkitTests,

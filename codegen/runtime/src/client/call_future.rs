@@ -5,6 +5,7 @@ use super::incoming::{Failure, Incoming, Side};
 use super::send::{Core, UnsentCall, head};
 use crate::decode::Mode;
 use crate::message::{Read, RequestSpec};
+use crate::propagation;
 use http::{HeaderName, HeaderValue};
 use std::error::Error;
 use std::marker::PhantomData;
@@ -72,10 +73,13 @@ impl<'c, R, E> CallFuture<'c, R, E> {
 impl State<'_> {
     fn poll(&mut self, context: &mut Context<'_>) -> Poll<Result<Incoming, Failure>> {
         if let Self::Unsent(call) = self
-            && let Some(call) = call.take()
+            && let Some(mut call) = call.take()
         {
             let RequestSpec { method, path, .. } = call.spec;
             let span = tracing::info_span!("call", otel.kind = "client", method, path, status = tracing::field::Empty);
+            if let (Some(propagator), Ok(outgoing)) = (propagation::installed(), &mut call.outgoing) {
+                outgoing.add_unless_set(propagator.pass_on(&span));
+            }
             *self = Self::Sent(call.send(), span);
         }
         let Self::Sent(core, span) = self else { return Poll::Pending };

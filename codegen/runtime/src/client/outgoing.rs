@@ -91,6 +91,13 @@ impl Outgoing {
         self.tokens.retain(|token| token.name != name);
         self.headers.insert(name, value);
     }
+
+    /// Adds header fields that belong together, unless the caller has set one of them.
+    pub(super) fn add_unless_set(&mut self, fields: http::HeaderMap) {
+        if !fields.keys().any(|name| self.headers.contains_key(name)) {
+            self.headers.extend(fields);
+        }
+    }
     pub(super) fn has_renewable_tokens(&self) -> bool {
         !self.tokens.is_empty()
     }

@@ -11,6 +11,7 @@ use super::response_text;
 use super::surface::Fault;
 use crate::Encode;
 use std::sync::Arc;
+use tracing::Instrument;
 
 /// The reason why a response cannot be completed. It has already been logged.
 #[derive(Debug)]
@@ -59,7 +60,9 @@ impl Completion<'_> {
         };
         let (object, permission, operation) = (rule.object, rule.permission, self.context.operation().id);
         let check = RowCheck { object, ids, permission, operation };
-        let decisions = guarded(|| self.handler.check_rows(&self.caller, check)).await.map_err(panicked)?;
+        let span = tracing::debug_span!("gate", object, permission, rows = ids.len());
+        let decisions = guarded(|| self.handler.check_rows(&self.caller, check)).instrument(span);
+        let decisions = decisions.await.map_err(panicked)?;
         let decisions = decisions.map_err(unavailable(Fault::GateUnavailable))?;
         if decisions.len() != ids.len() {
             tracing::error!(rows = ids.len(), decisions = decisions.len(), "the row check must decide on every row");

@@ -24,6 +24,7 @@ use axum::body::Body;
 use bytes::Bytes;
 use std::sync::Arc;
 use std::time::Instant;
+use tracing::Instrument;
 
 /// One request, and what the phases have found out about it.
 pub(super) struct Pipeline<'a> {
@@ -188,7 +189,9 @@ impl<'a> Pipeline<'a> {
         let id =
             self.context.object_id().ok_or_else(|| Rejection::fault(Fault::Parameter, response_text::NO_OBJECT_ID))?;
         let check = Check { object: rule.object, id: &id, permission: rule.permission, operation: operation.id };
-        let denial = match self.in_time(guarded(|| self.inner.handler.check(&self.caller, check))).await? {
+        let span = tracing::debug_span!("gate", object = rule.object, permission = rule.permission);
+        let decision = self.in_time(guarded(|| self.inner.handler.check(&self.caller, check))).instrument(span);
+        let denial = match decision.await? {
             Ok(Ok(())) => {
                 self.object = Some(id);
                 return Ok(());

@@ -18,7 +18,9 @@ use super::response_stream::prepare_stream;
 use super::response_text;
 use super::route::{Found, Routes};
 use super::surface::{Operation, ServiceError, Surface};
+use crate::message::RequestSpec;
 use crate::message::draft::correct_length;
+use crate::propagation::{self, IncomingRequest};
 use axum::body::Body;
 use http::header::CONTENT_LENGTH;
 use http::request::Parts;
@@ -308,8 +310,14 @@ impl Running {
             "operation",
             operation,
             request_id = context.request_id.as_str(),
-            status = tracing::field::Empty
+            status = tracing::field::Empty,
+            otel.kind = tracing::field::Empty,
+            trace_id = tracing::field::Empty
         );
+        if let Some(propagator) = propagation::installed() {
+            let RequestSpec { method, path, .. } = *context.operation().request;
+            propagator.take_up(&span, &IncomingRequest { method, path, headers: &context.parts.headers });
+        }
         let outcome = guarded(|| Box::pin(run(inner.clone(), context.clone(), body)));
         Self { inner, context, span, outcome }
     }

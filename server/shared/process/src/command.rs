@@ -36,6 +36,8 @@ impl<E: Error> From<E> for CommandError {
 
 /// Prints the error, if there is one, and returns the exit status.
 pub fn exit_code(result: CommandResult) -> ExitCode {
+    #[cfg(feature = "traces")]
+    crate::traces::finish();
     let (message, code) = match result {
         Ok(code) => return code,
         Err(CommandError::InvalidSettings(invalid)) => (invalid.to_string(), 2),

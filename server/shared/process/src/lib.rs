@@ -8,6 +8,7 @@
 //! | [`settings`] | reads settings from flags, variables and a file, and reports all mistakes at once |
 //! | [`command`] | prints output and errors, and chooses the exit status |
 //! | [`log`] | writes the log to standard error, as text or JSON |
+//! | `traces` | with the feature of this name, exports traces over OTLP |
 //! | [`HttpServer`] | accepts connections, enforces [`Limits`], logs and counts requests, drains on shutdown |
 //! | [`Signals`] | waits for SIGTERM, SIGINT, SIGHUP and SIGUSR1 |
 //! | [`cursor_keys`] | loads the keys of pagination cursors, and creates them on the first start |
@@ -55,6 +56,8 @@ mod metrics;
 mod open_files;
 pub mod settings;
 mod signals;
+#[cfg(feature = "traces")]
+pub mod traces;
 
 pub use self::failure::Failure;
 pub use self::http::{ApiDocument, Application, HttpServer, Limits, Operations, Probe};

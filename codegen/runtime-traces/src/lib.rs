@@ -1,0 +1,118 @@
+//! Exports the traces of generated servers and clients over OTLP.
+//!
+//! Servers continue the trace in the header field `traceparent`, and clients pass it on. The standard variables of
+//! OpenTelemetry configure the export, and nothing is exported unless `OTEL_EXPORTER_OTLP_ENDPOINT` names a collector.
+//!
+//! ```
+//! use counterpart_traces::Traces;
+//! use tracing_subscriber::filter::LevelFilter;
+//! use tracing_subscriber::prelude::*;
+//!
+//! # fn main() -> Result<(), Box<dyn std::error::Error>> {
+//! let traces = Traces::from_env("shop")?;
+//! let log = tracing_subscriber::fmt::layer().with_filter(LevelFilter::INFO);
+//! tracing_subscriber::registry().with(log).with(traces.layer()).init();
+//! // Serve here. The last spans are sent when `traces` is dropped.
+//! # Ok(())
+//! # }
+//! ```
+
+#![warn(missing_docs)]
+
+mod propagator;
+mod settings;
+
+pub use self::propagator::traceparent;
+pub use self::settings::InvalidSettings;
+
+use opentelemetry::trace::TracerProvider;
+use opentelemetry_otlp::{SpanExporter, WithExportConfig};
+use opentelemetry_sdk::Resource;
+use opentelemetry_sdk::trace::SdkTracerProvider;
+use tracing::subscriber::Interest;
+use tracing::{Level, Metadata, Subscriber};
+use tracing_subscriber::Layer;
+use tracing_subscriber::filter::LevelFilter;
+use tracing_subscriber::layer::{Context, Filter};
+use tracing_subscriber::registry::LookupSpan;
+
+use self::propagator::TraceContext;
+use self::settings::Settings;
+
+/// The export of this process. Dropping it sends the remaining spans, and waits up to five seconds for that.
+#[derive(Debug)]
+#[must_use = "the export ends when this is dropped"]
+pub struct Traces(Option<SdkTracerProvider>);
+
+impl Traces {
+    /// Starts the export if the variables ask for it. `service` is the default of `OTEL_SERVICE_NAME`.
+    pub fn from_env(service: &str) -> Result<Self, InvalidSettings> {
+        let variable = |name: &str| std::env::var(name).ok().filter(|value| !value.trim().is_empty());
+        match Settings::read(&variable)? {
+            Some(settings) => Self::start(&settings, service),
+            None => Ok(Self(None)),
+        }
+    }
+
+    /// Starts the export to a collector, such as `http://localhost:4318`, whatever the variables name.
+    pub fn to_collector(url: &str, service: &str) -> Result<Self, InvalidSettings> {
+        Self::start(&Settings::for_collector(url)?, service)
+    }
+
+    fn start(settings: &Settings, service: &str) -> Result<Self, InvalidSettings> {
+        let exporter = SpanExporter::builder().with_http().with_endpoint(&settings.url).build();
+        let exporter = exporter.map_err(|error| InvalidSettings(error.to_string()))?;
+        let mut resource = Resource::builder();
+        if !settings.names_service {
+            resource = resource.with_service_name(service.to_owned());
+        }
+        let provider = SdkTracerProvider::builder().with_batch_exporter(exporter).with_resource(resource.build());
+        counterpart::propagation::install(TraceContext);
+        Ok(Self(Some(provider.build())))
+    }
+
+    /// The layer that exports spans, or `None`, which is a layer without any cost.
+    ///
+    /// It exports spans from the level `INFO` on, spans of the level `DEBUG` within these, and warnings and errors. The
+    /// level of the log must therefore be a filter of the log's own layer.
+    pub fn layer<S: Subscriber + for<'s> LookupSpan<'s>>(&self) -> Option<impl Layer<S> + use<S>> {
+        let tracer = self.0.as_ref()?.tracer("counterpart");
+        let layer = tracing_opentelemetry::layer().with_tracer(tracer);
+        Some(layer.with_location(false).with_threads(false).with_tracked_inactivity(false).with_filter(Exported))
+    }
+}
+
+impl Drop for Traces {
+    fn drop(&mut self) {
+        // The library logs its own failures, and nothing else can be done about them.
+        let _ = self.0.as_ref().map(SdkTracerProvider::shutdown);
+    }
+}
+
+/// Libraries whose spans and events describe their own connections, or can contain what was sent over them.
+const NOT_EXPORTED: &[&str] = &["h2", "hyper", "kube_", "opentelemetry", "reqwest", "rmcp", "sqlx", "tonic", "tower"];
+
+struct Exported;
+
+impl Exported {
+    fn is_candidate(metadata: &Metadata<'_>) -> bool {
+        let finest = if metadata.is_span() { Level::DEBUG } else { Level::WARN };
+        *metadata.level() <= finest && !NOT_EXPORTED.iter().any(|library| metadata.target().starts_with(library))
+    }
+}
+
+impl<S: Subscriber + for<'s> LookupSpan<'s>> Filter<S> for Exported {
+    fn enabled(&self, metadata: &Metadata<'_>, context: &Context<'_, S>) -> bool {
+        // Otherwise each poll of a background task would become a trace of its own.
+        let needs_parent = *metadata.level() == Level::DEBUG;
+        Self::is_candidate(metadata) && (!needs_parent || context.lookup_current().is_some())
+    }
+
+    fn callsite_enabled(&self, metadata: &'static Metadata<'static>) -> Interest {
+        if Self::is_candidate(metadata) { Interest::sometimes() } else { Interest::never() }
+    }
+
+    fn max_level_hint(&self) -> Option<LevelFilter> {
+        Some(LevelFilter::DEBUG)
+    }
+}

@@ -104,7 +104,10 @@ fn parse_error<E: MethodError>(status: &Status) -> Result<E, ContractViolation> 
     if code.status != status_code {
         return Err(ContractViolation::WrongStatus { code: code.name, status: status_code });
     }
-    if info.reason != code.name || info.domain != E::METHOD.domain {
+    // The name of the enum value, with its prefix, means the same.
+    let has_reason =
+        info.reason.strip_suffix(code.name).is_some_and(|prefix| prefix.is_empty() || prefix.ends_with("_CODE_"));
+    if !has_reason || info.domain != E::METHOD.domain {
         return Err(ContractViolation::WrongErrorInfo(format!("{}/{}", info.domain, info.reason)));
     }
     let fields = detail.take_fields().ok_or(ContractViolation::MissingOutcome(code.name))?;

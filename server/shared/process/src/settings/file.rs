@@ -5,14 +5,15 @@ use clap::{Arg, ArgAction, Command};
 use serde::de::DeserializeOwned;
 use std::any::TypeId;
 use std::collections::BTreeMap;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use toml::{Table, Value};
 
 /// The flag `--config`, for [`clap`].
 #[derive(Debug, Clone, clap::Args)]
 pub struct ConfigFlag {
     /// Settings file (TOML). A key is the name of a flag with `_` for `-`, or that of its variable in lower case without
-    /// COUNTERPART_. Flags override variables, and variables override the file
+    /// COUNTERPART_. Flags override variables, and variables override the file. A relative path is looked up in the
+    /// working directory, then next to the file
     #[arg(long, value_name = "FILE", global = true)]
     pub config: Option<PathBuf>,
 }
@@ -31,13 +32,30 @@ impl ConfigFlag {
         let mut check = SettingsCheck::default();
         let mut values = BTreeMap::new();
         for (key, value) in self.read::<Table>()? {
-            let added = find_flag(&flags, &key, &value).and_then(|flag| match values.insert(flag.to_owned(), value) {
-                Some(_) => Err(format!("`{key}` and another key both set `--{flag}`; remove one of them")),
-                None => Ok(()),
+            let added = find_flag(&flags, &key, &value).and_then(|flag| {
+                let name = flag.get_long().unwrap_or_default();
+                match values.insert(name.to_owned(), self.path_next_to_file(flag, &value).unwrap_or(value)) {
+                    Some(_) => Err(format!("`{key}` and another key both set `--{name}`; remove one of them")),
+                    None => Ok(()),
+                }
             });
             check.take(added.map_err(|reason| self.mistake(&reason)));
         }
         check.finish(Some(with_defaults(command, &values)))
+    }
+
+    /// A relative path that exists next to the settings file, and not in the working directory, which takes precedence.
+    fn path_next_to_file(&self, flag: &Arg, value: &Value) -> Option<Value> {
+        const SQLITE: &str = "sqlite://";
+        let text = value.as_str()?;
+        let names_file = flag.get_value_names()?.iter().any(|name| ["DIR", "FILE", "FOLDER"].contains(&name.as_str()));
+        let (scheme, path) = match text.strip_prefix(SQLITE) {
+            Some(path) => (SQLITE, path),
+            None => ("", Some(text).filter(|_| names_file)?),
+        };
+        let found = self.config.as_ref()?.parent()?.join(path);
+        let is_only_there = !path.is_empty() && !Path::new(path).exists() && found.exists();
+        Some(Value::String(format!("{scheme}{}", found.to_str().filter(|_| is_only_there)?)))
     }
 
     fn mistake(&self, reason: &str) -> String {
@@ -70,8 +88,8 @@ fn all_flags(command: &Command) -> Vec<&Arg> {
     own.chain(command.get_subcommands().flat_map(all_flags)).collect()
 }
 
-/// The long name of the flag that an entry sets. Names of flags take precedence over names of variables.
-fn find_flag<'c>(flags: &[&'c Arg], key: &str, value: &Value) -> Result<&'c str, String> {
+/// The flag that an entry sets. Names of flags take precedence over names of variables.
+fn find_flag<'c>(flags: &[&'c Arg], key: &str, value: &Value) -> Result<&'c Arg, String> {
     let find = |spell: fn(&Arg) -> Option<String>| flags.iter().find(|flag| spell(flag).as_deref() == Some(key));
     let Some(flag) = find(flag_key).or_else(|| find(variable_key)) else {
         let mut known: Vec<String> = flags.iter().copied().filter_map(flag_key).collect();
@@ -84,7 +102,7 @@ fn find_flag<'c>(flags: &[&'c Arg], key: &str, value: &Value) -> Result<&'c str,
     let is_text = parsed == TypeId::of::<String>() || parsed == TypeId::of::<PathBuf>();
     match occurrences(flag, value).iter().find(|value| is_text && (value.is_array() || value.is_table())) {
         Some(value) => Err(format!("`{key}` has the invalid type {}; expected a string", value.type_str())),
-        None => Ok(flag.get_long().unwrap_or_default()),
+        None => Ok(flag),
     }
 }
 

@@ -33,6 +33,8 @@ struct Flags {
     dry_run: bool,
     #[arg(long)]
     header: Vec<String>,
+    #[arg(long, value_name = "FILE")]
+    keys: Option<String>,
 }
 
 /// `FILE` in the command line is the path of a file with the text.
@@ -106,4 +108,17 @@ fn errors_show_only_values_of_the_command_line() {
     let error = run("count", "").unwrap_err();
     assert!(error.contains("`--count") && !error.contains(env!("CARGO_MANIFEST_DIR")), "{error}");
     assert!(run("serve --limit many", "").unwrap_err().contains("not many"));
+}
+
+#[test]
+fn a_relative_path_is_also_looked_up_next_to_the_file() {
+    let neighbour = tempfile::NamedTempFile::new().unwrap();
+    let (name, path) = (neighbour.path().file_name().unwrap().display(), neighbour.path().display());
+    let read = |text: String| run("serve --config FILE", &text).unwrap();
+
+    let flags = read(format!("upstream = 'sqlite://{name}'\nkeys = '{name}'\nheader = ['{name}']"));
+    assert_eq!((flags.upstream, flags.keys), (format!("sqlite://{path}"), Some(path.to_string())));
+    assert_eq!(flags.header, [name.to_string()]);
+    // The working directory has this one.
+    assert_eq!(read("upstream = 'a'\nkeys = 'Cargo.toml'".to_owned()).keys.as_deref(), Some("Cargo.toml"));
 }

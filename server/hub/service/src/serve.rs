@@ -59,8 +59,9 @@ pub async fn start(settings: Settings) -> Result<RunningServer, Failure> {
 /// Like [`start`], with further settings.
 pub async fn start_with(settings: Settings, options: Options) -> Result<RunningServer, Failure> {
     let plane = connect(&settings.kubeconfig).await?;
-    let verifier =
-        TokenVerifier::open_for(settings.keys.clone(), settings.expected.clone(), settings.principal_type.clone())?;
+    let mut rules = options.token_rules.clone();
+    rules.principal_type = settings.principal_type.clone();
+    let verifier = TokenVerifier::open_with(settings.keys.clone(), settings.expected.clone(), rules)?;
     let listener = TcpListener::bind(&*settings.listen).await;
     let listener =
         listener.map_err(|error| Failure::new(format!("cannot listen on {:?}: {error}", settings.listen)))?;

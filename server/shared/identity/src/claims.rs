@@ -1,5 +1,7 @@
 //! Checks the claims of a token and reads the caller from them.
 
+use crate::rules::{SubjectForm, TokenRules};
+use crate::subject::encode_subject;
 use crate::token_error::TokenError;
 use counterpart::server::Caller;
 use serde_json::{Map, Value};
@@ -45,6 +47,11 @@ pub enum PrincipalTypeClaim {
 }
 
 impl PrincipalTypeClaim {
+    /// An optional claim, by default `principal_type`.
+    pub fn optional(name: Option<String>) -> Self {
+        Self::Optional(name.unwrap_or_else(|| "principal_type".to_owned()))
+    }
+
     fn allows_subject(&self, subject: &str) -> bool {
         match self {
             Self::Required => is_subject(subject),
@@ -81,21 +88,23 @@ impl ExpectedClaims {
     pub(crate) fn caller(
         &self,
         claims: &Map<String, Value>,
-        principal_type: &PrincipalTypeClaim,
+        rules: &TokenRules,
         now: SystemTime,
     ) -> Result<Caller, TokenError> {
         let now = now.duration_since(UNIX_EPOCH).map_or(0.0, |since| since.as_secs_f64());
         check_times(claims, now)?;
-        if string_claim(claims, "iss")? != self.issuer {
+        let issuer = string_claim(claims, "iss")?;
+        if issuer != self.issuer && !rules.issuer_aliases.iter().any(|alias| alias == issuer) {
             return Err(TokenError::Issuer);
         }
         self.check_audience(claims)?;
-        let kind = principal_type.read(claims)?;
+        let kind = rules.principal_type.read(claims)?;
         let subject = string_claim(claims, "sub")?;
-        if !principal_type.allows_subject(subject) {
-            return Err(TokenError::Claim("sub"));
-        }
-        Ok(Caller::new(kind.name(), subject))
+        let subject = match rules.subjects {
+            SubjectForm::Unchanged => rules.principal_type.allows_subject(subject).then(|| subject.to_owned()),
+            SubjectForm::Encoded => encode_subject(subject),
+        };
+        Ok(Caller::new(kind.name(), subject.ok_or(TokenError::Claim("sub"))?))
     }
 
     fn check_audience(&self, claims: &Map<String, Value>) -> Result<(), TokenError> {

@@ -19,15 +19,27 @@ pub(crate) fn fetch_keys(issuer: &str) -> Result<Vec<u8>, String> {
 }
 
 fn fetch(issuer: &str) -> Result<Vec<u8>, String> {
-    let client = Client::builder().timeout(TIMEOUT).build().map_err(|error| with_causes(&error))?;
+    // Neither `jwks_uri` nor a redirect may lead from TLS to a connection without it.
+    let client = Client::builder().timeout(TIMEOUT).https_only(issuer.starts_with("https://"));
+    let client = client.build().map_err(|error| with_causes(&error))?;
     let configuration = get(&client, &format!("{}/.well-known/openid-configuration", issuer.trim_end_matches('/')))?;
     let configuration = json::parse_object(&configuration).ok_or("the configuration is not a JSON object")?;
     let text = |name: &str| configuration.get(name).and_then(Value::as_str);
     // Otherwise, one issuer could vouch for the tokens of another.
-    if text("issuer") != Some(issuer) {
-        return Err(format!("the configuration is that of another issuer, {:?}", text("issuer").unwrap_or_default()));
+    let published = text("issuer").unwrap_or_default();
+    if published != issuer {
+        let is_slash = published.trim_end_matches('/') == issuer.trim_end_matches('/');
+        let hint = if is_slash { "; set exactly this value, since a final slash counts" } else { "" };
+        return Err(format!("the configuration is that of another issuer, {published:?}{hint}"));
     }
     get(&client, text("jwks_uri").ok_or("the configuration has no `jwks_uri`")?)
+}
+
+/// Whether keys can be fetched from this URL without anybody changing them on the way.
+#[cfg(feature = "flags")]
+pub(crate) fn is_trustworthy(url: &str) -> bool {
+    let is_loopback = |url: &reqwest::Url| matches!(url.host_str(), Some("localhost" | "127.0.0.1" | "[::1]"));
+    reqwest::Url::parse(url).is_ok_and(|url| url.scheme() == "https" || (url.scheme() == "http" && is_loopback(&url)))
 }
 
 fn get(client: &Client, url: &str) -> Result<Vec<u8>, String> {

@@ -1,6 +1,9 @@
 //! The settings about tokens, and the command `token`. The doc comments of flags are the texts of `--help`.
 
-use crate::{ExpectedClaims, Grant, KeySource, PrincipalType, Secret, is_subject, mint};
+use crate::{
+    ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, TokenRules, TokenType, encode_subject,
+    mint,
+};
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
 use counterpart_process::settings::{SettingsCheck, parse_path};
@@ -17,7 +20,7 @@ pub trait Audience {
 /// For commands that sign or verify tokens.
 #[derive(Debug, Clone, clap::Args)]
 pub struct TokenFlags<A: Audience> {
-    /// File with the secret that signs tokens (HS256), at least 32 bytes long; a newline at the end does not count.
+    /// File with the secret that signs tokens (HS256), at least 32 bytes long; a line end does not count.
     /// Reloaded when it changes
     #[arg(long, env = "COUNTERPART_JWT_SECRET_FILE", value_name = "FILE")]
     jwt_secret_file: Option<String>,
@@ -29,6 +32,37 @@ pub struct TokenFlags<A: Audience> {
     jwt_audience: String,
     #[arg(skip)]
     system: PhantomData<A>,
+}
+
+/// For servers that verify tokens.
+#[derive(Debug, Clone, clap::Args)]
+pub struct RuleFlags {
+    /// Claim that tells whether a token belongs to a `user` or a `service_identity`; tokens without it belong to users
+    /// [default: principal_type]
+    #[arg(long, env = "COUNTERPART_PRINCIPAL_TYPE_CLAIM", value_name = "NAME")]
+    principal_type_claim: Option<String>,
+    /// Other spellings of the issuer that its tokens may have, separated by commas
+    #[arg(long, env = "COUNTERPART_JWT_ISSUER_ALIASES", value_name = "TEXTS")]
+    jwt_issuer_aliases: Option<String>,
+    /// Type that tokens must have (header `typ`); `at+jwt` refuses ID tokens [default: any]
+    #[arg(long, env = "COUNTERPART_JWT_TYPE", value_name = "any|at+jwt")]
+    jwt_type: Option<String>,
+}
+
+impl RuleFlags {
+    /// Sets what these flags decide, and keeps the other rules.
+    pub fn apply(self, mut rules: TokenRules) -> Result<TokenRules, String> {
+        rules.token_type = match self.jwt_type.as_deref() {
+            None | Some("any") => TokenType::Any,
+            Some("at+jwt") => TokenType::AccessToken,
+            Some(_) => return Err("COUNTERPART_JWT_TYPE (--jwt-type) is neither `any` nor `at+jwt`".to_owned()),
+        };
+        let aliases = self.jwt_issuer_aliases.unwrap_or_default();
+        let aliases = aliases.split(',').map(str::trim).filter(|alias| !alias.is_empty());
+        rules.issuer_aliases = aliases.map(str::to_owned).collect();
+        rules.principal_type = PrincipalTypeClaim::optional(self.principal_type_claim);
+        Ok(rules)
+    }
 }
 
 #[derive(Debug, clap::Args)]
@@ -62,6 +96,15 @@ impl<A: Audience> TokenFlags<A> {
         }
     }
 
+    /// Like [`key_file`](Self::key_file), but an issuer that is a URL publishes its keys, so nothing else needs to be set.
+    #[cfg(feature = "discovery")]
+    pub fn key_source(&self, jwks_file: Option<String>) -> Result<KeySource, String> {
+        let missing = "no keys to verify tokens; set COUNTERPART_JWT_ISSUER (--jwt-issuer) to the https:// URL of an \
+                       OpenID Connect issuer, COUNTERPART_JWKS_FILE (--jwks-file) or COUNTERPART_JWT_SECRET_FILE (--jwt-secret-file)";
+        let issuer = Some(&self.jwt_issuer).filter(|url| crate::discovery::is_trustworthy(url));
+        self.key_file(jwks_file)?.or(issuer.cloned().map(KeySource::Issuer)).ok_or_else(|| missing.to_owned())
+    }
+
     /// Prints a token that a server with the same settings accepts.
     pub fn print_token(&self, grant: &GrantFlags, principal_type: PrincipalType) -> CommandResult {
         let mut check = SettingsCheck::default();
@@ -82,6 +125,8 @@ impl<A: Audience> TokenFlags<A> {
 }
 
 fn parse_subject(text: &str) -> Result<String, String> {
-    let allowed = "use 1 to 1024 characters of A-Z a-z 0-9 / _ | = + -";
-    if is_subject(text) { Ok(text.to_owned()) } else { Err(allowed.to_owned()) }
+    let allowed =
+        "use 1 to 1024 visible ASCII characters, of which those outside A-Z a-z 0-9 / _ | = + - count as three";
+    let is_valid = text.bytes().all(|byte| byte.is_ascii_graphic()) && encode_subject(text).is_some();
+    if is_valid { Ok(text.to_owned()) } else { Err(allowed.to_owned()) }
 }

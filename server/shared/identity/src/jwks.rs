@@ -1,7 +1,8 @@
 //! Reads JSON Web Key Sets (RFC 7517).
 
+use crate::algorithms::{CURVES, Curve, RSA};
 use crate::json;
-use crate::keys::{InvalidKeys, PublicKey};
+use crate::keys::{BYTE_ORDER_MARK, InvalidKeys, PublicKey};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use ring::signature::RsaPublicKeyComponents;
@@ -9,56 +10,64 @@ use serde_json::{Map, Value};
 
 /// Accepted lengths of an RSA modulus, in bits.
 const RSA_BITS: std::ops::RangeInclusive<usize> = 2048..=8192;
-/// Length of a P-256 coordinate, in bytes.
-const COORDINATE: usize = 32;
 
 type Members = Map<String, Value>;
 
-/// Reads the keys that verify signatures, with their ids. Keys for other purposes are skipped. An invalid key makes the
-/// whole set invalid, so that a typo is noticed before tokens signed with that key are rejected.
+/// Reads the keys that verify signatures, with their ids. A key that cannot be used is skipped with a warning (RFC 7517,
+/// section 5): if it voided the set, the keys that the set has withdrawn would stay in force.
 pub(crate) fn parse(bytes: &[u8]) -> Result<Vec<(String, PublicKey)>, InvalidKeys> {
     let broken = |reason: &str| InvalidKeys(reason.to_owned());
-    let set = json::parse_object(bytes)
+    if bytes.starts_with(&[0xff, 0xfe]) || bytes.starts_with(&[0xfe, 0xff]) {
+        return Err(broken("the key set is encoded in UTF-16; save it as UTF-8"));
+    }
+    let set = json::parse_object(bytes.strip_prefix(BYTE_ORDER_MARK).unwrap_or(bytes))
         .ok_or_else(|| broken("the key set is not a JSON object, or contains a name twice"))?;
     let Some(Value::Array(list)) = set.get("keys") else { return Err(broken("the key set has no array `keys`")) };
-    let mut keys: Vec<(String, PublicKey)> = Vec::new();
-    for (index, value) in list.iter().enumerate() {
-        let at = |reason: String| InvalidKeys(format!("key {} of the set {reason}", index + 1));
-        let Value::Object(members) = value else { return Err(at("is not an object".to_owned())) };
-        if members.contains_key("d") {
-            return Err(at("is a private key; publish only public keys".to_owned()));
+    let (mut keys, mut skipped) = (Vec::new(), Vec::new());
+    for (number, value) in (1..).zip(list).filter(|(_, value)| value.as_object().is_none_or(is_for_signatures)) {
+        match key(value) {
+            Ok(key) => keys.push(key),
+            Err(reason) => skipped.push(format!("key {number} of the set {reason}")),
         }
-        if !is_for_signatures(members) {
-            continue;
-        }
-        let (id, key) = key(members).map_err(at)?;
-        if keys.iter().any(|(own, _)| *own == id) {
-            return Err(at(format!("has the same `kid` as another key: `{}`", id.escape_debug())));
-        }
-        keys.push((id, key));
     }
-    if keys.is_empty() { Err(broken("the key set has no key for RS256 or ES256")) } else { Ok(keys) }
+    if keys.is_empty() {
+        skipped.insert(0, "the key set has no usable key for signatures".to_owned());
+        return Err(InvalidKeys(skipped.join("; ")));
+    }
+    skipped.iter().for_each(|reason| tracing::warn!(%reason, "a token key is skipped"));
+    Ok(keys)
 }
 
-/// Whether a key has a supported algorithm and may be used to verify signatures.
 fn is_for_signatures(members: &Members) -> bool {
-    let algorithm = match string(members, "kty") {
-        Some("RSA") => "RS256",
-        Some("EC") if string(members, "crv") == Some("P-256") => "ES256",
-        _ => return false,
-    };
-    let allows = |name, value| members.get(name).is_none_or(|own| own == value);
     let verifies = |operations: &Value| operations.as_array().is_some_and(|all| all.contains(&"verify".into()));
-    allows("alg", algorithm) && allows("use", "sig") && members.get("key_ops").is_none_or(verifies)
+    members.get("use").is_none_or(|purpose| purpose == "sig") && members.get("key_ops").is_none_or(verifies)
 }
 
-fn key(members: &Members) -> Result<(String, PublicKey), String> {
+fn key(value: &Value) -> Result<(String, PublicKey), String> {
+    let members = value.as_object().ok_or("is not an object")?;
+    if members.contains_key("d") {
+        return Err("is a private key; publish only public keys".to_owned());
+    }
     let id = string(members, "kid").filter(|id| !id.is_empty()).ok_or("has no `kid`")?;
-    let key = if string(members, "kty") == Some("RSA") { rsa(members)? } else { p256(members)? };
+    let key_type = string(members, "kty");
+    let is_its_curve = |curve: &&Curve| key_type == Some(curve.key_type) && string(members, "crv") == Some(curve.name);
+    let key = match CURVES.iter().find(is_its_curve) {
+        Some(curve) => elliptic(members, curve)?,
+        None if key_type == Some("RSA") => rsa(members)?,
+        None => return Err("is not of a supported type: RSA, P-256, P-384 or Ed25519".to_owned()),
+    };
     Ok((id.to_owned(), key))
 }
 
+/// The `alg` of a key, which must be one of these if it is present.
+fn algorithm(members: &Members, supported: &[&'static str]) -> Result<Option<&'static str>, String> {
+    let find = |stated: &Value| supported.iter().copied().find(|name| stated == name);
+    let unsupported = || format!("has an `alg` other than {}", supported.join(", "));
+    members.get("alg").map(|stated| find(stated).ok_or_else(unsupported)).transpose()
+}
+
 fn rsa(members: &Members) -> Result<PublicKey, String> {
+    let algorithm = algorithm(members, &RSA.map(|(name, _)| name))?;
     let (n, e) = (number(members, "n")?, number(members, "e")?);
     let bits = n.len() * 8 - n.first().map_or(0, |first| first.leading_zeros() as usize);
     if !RSA_BITS.contains(&bits) {
@@ -67,19 +76,20 @@ fn rsa(members: &Members) -> Result<PublicKey, String> {
     if e.len() > 5 || e.last().is_none_or(|last| last % 2 == 0) || e == [1] {
         return Err("has an invalid exponent".to_owned());
     }
-    Ok(PublicKey::Rsa(RsaPublicKeyComponents { n, e }))
+    Ok(PublicKey::Rsa { components: RsaPublicKeyComponents { n, e }, algorithm })
 }
 
-fn p256(members: &Members) -> Result<PublicKey, String> {
-    let mut point = vec![4];
-    for name in ["x", "y"] {
-        let coordinate = decode(members, name)?;
-        if coordinate.len() != COORDINATE {
-            return Err(format!("has a coordinate `{name}` that is not {COORDINATE} bytes long"));
-        }
-        point.extend_from_slice(&coordinate);
-    }
-    Ok(PublicKey::P256(point))
+fn elliptic(members: &Members, curve: &'static Curve) -> Result<PublicKey, String> {
+    algorithm(members, curve.algorithms)?;
+    let coordinate = |name: &str| {
+        let length = curve.coordinate_length;
+        let coordinate = Some(decode(members, name)?).filter(|bytes| bytes.len() == length);
+        coordinate.ok_or_else(|| format!("has a coordinate `{name}` that is not {length} bytes long"))
+    };
+    // The byte 4 marks an uncompressed point. Keys of the other type consist of one coordinate.
+    let point =
+        if curve.key_type == "EC" { [vec![4], coordinate("x")?, coordinate("y")?].concat() } else { coordinate("x")? };
+    Ok(PublicKey::Elliptic { curve, point })
 }
 
 /// Decodes a number and removes leading zeros, which some issuers write.

@@ -1,29 +1,50 @@
 //! Verifies signatures with a shared secret or with public keys.
 
+use crate::algorithms::{Curve, RSA};
 use crate::token::UnverifiedToken;
 use crate::token_error::TokenError;
-use ring::signature::{ECDSA_P256_SHA256_FIXED, RSA_PKCS1_2048_8192_SHA256, RsaPublicKeyComponents, UnparsedPublicKey};
-use ring::{hmac, signature};
+use ring::hmac;
+use ring::signature::{RsaPublicKeyComponents, UnparsedPublicKey};
 use std::fmt;
 
 /// A shared secret for HS256, which signs and verifies.
-pub struct Secret(hmac::Key);
+pub struct Secret {
+    key: hmac::Key,
+    /// The key with the file's byte order mark and carriage return, which those who sign tokens may include.
+    whole_line: Option<Box<hmac::Key>>,
+}
+
+pub(crate) const BYTE_ORDER_MARK: &[u8] = "\u{feff}".as_bytes();
 
 /// Minimum length of a secret, in bytes: the length of the hash, as RFC 7518 requires.
 const MIN_SECRET: usize = 32;
 
 impl Secret {
-    /// Takes the content of a secret file. One newline at the end is not part of the secret.
+    /// Takes the content of a secret file. A byte order mark and one line end are not part of the secret.
     pub fn parse(bytes: &[u8]) -> Result<Self, InvalidKeys> {
-        let bytes = bytes.strip_suffix(b"\n").unwrap_or(bytes);
-        if bytes.len() < MIN_SECRET {
-            let length = bytes.len();
+        let line = bytes.strip_suffix(b"\n").unwrap_or(bytes);
+        if line.len() < MIN_SECRET {
+            let length = line.len();
             return Err(InvalidKeys(format!("the secret has {length} bytes; at least {MIN_SECRET} are required")));
         }
-        Ok(Self(hmac::Key::new(hmac::HMAC_SHA256, bytes)))
+        let text = bytes.strip_suffix(b"\r\n").unwrap_or(line);
+        let text = text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text);
+        let key = |bytes| hmac::Key::new(hmac::HMAC_SHA256, bytes);
+        if text == line || text.len() < MIN_SECRET {
+            return Ok(Self { key: key(line), whole_line: None });
+        }
+        Ok(Self { key: key(text), whole_line: Some(Box::new(key(line))) })
+    }
+    fn verify(&self, token: &UnverifiedToken<'_>) -> Result<(), TokenError> {
+        if token.algorithm != "HS256" {
+            return Err(TokenError::Algorithm);
+        }
+        let mut keys = std::iter::once(&self.key).chain(self.whole_line.as_deref());
+        let is_valid = keys.any(|key| hmac::verify(key, token.signed, &token.signature).is_ok());
+        if is_valid { Ok(()) } else { Err(TokenError::Signature) }
     }
     pub(crate) fn sign(&self, text: &[u8]) -> Vec<u8> {
-        hmac::sign(&self.0, text).as_ref().to_vec()
+        hmac::sign(&self.key, text).as_ref().to_vec()
     }
 }
 
@@ -44,29 +65,39 @@ impl fmt::Display for InvalidKeys {
 }
 impl std::error::Error for InvalidKeys {}
 
-/// A public key. It has one algorithm, which a token cannot change.
+/// A public key. A token can only choose among the algorithms of the key.
 pub(crate) enum PublicKey {
-    /// RS256.
-    Rsa(RsaPublicKeyComponents<Vec<u8>>),
-    /// ES256, as an uncompressed point.
-    P256(Vec<u8>),
+    Rsa {
+        components: RsaPublicKeyComponents<Vec<u8>>,
+        /// `None` allows all algorithms of RSA.
+        algorithm: Option<&'static str>,
+    },
+    Elliptic {
+        curve: &'static Curve,
+        point: Vec<u8>,
+    },
 }
 
 impl PublicKey {
-    pub(crate) fn algorithm(&self) -> &'static str {
+    fn description(&self) -> &'static str {
         match self {
-            Self::Rsa(_) => "RS256",
-            Self::P256(_) => "ES256",
+            Self::Rsa { algorithm, .. } => algorithm.unwrap_or("RSA"),
+            Self::Elliptic { curve, .. } => curve.name,
         }
     }
-    fn verify(&self, token: &UnverifiedToken<'_>) -> Result<(), ring::error::Unspecified> {
-        match self {
-            Self::Rsa(key) => key.verify(&RSA_PKCS1_2048_8192_SHA256, token.signed, &token.signature),
-            Self::P256(point) => {
-                let algorithm: &dyn signature::VerificationAlgorithm = &ECDSA_P256_SHA256_FIXED;
-                UnparsedPublicKey::new(algorithm, point).verify(token.signed, &token.signature)
+    fn verify(&self, token: &UnverifiedToken<'_>) -> Result<(), TokenError> {
+        let stated = token.algorithm.as_str();
+        let verified = match self {
+            Self::Rsa { components, algorithm } if algorithm.is_none_or(|own| own == stated) => {
+                let (_, parameters) = RSA.iter().find(|(name, _)| *name == stated).ok_or(TokenError::Algorithm)?;
+                components.verify(parameters, token.signed, &token.signature)
             }
-        }
+            Self::Elliptic { curve, point } if curve.algorithms.contains(&stated) => {
+                UnparsedPublicKey::new(curve.verification, point).verify(token.signed, &token.signature)
+            }
+            _ => return Err(TokenError::Algorithm),
+        };
+        verified.map_err(|_| TokenError::Signature)
     }
 }
 
@@ -80,20 +111,17 @@ pub(crate) enum Keys {
 impl Keys {
     /// Verifies a token's signature with the key that its `kid` selects, by the algorithm of that key.
     pub(crate) fn verify(&self, token: &UnverifiedToken<'_>) -> Result<(), TokenError> {
-        let check_algorithm =
-            |algorithm| if token.algorithm == algorithm { Ok(()) } else { Err(TokenError::Algorithm) };
-        match self {
-            Self::Secret(Secret(key)) => {
-                check_algorithm("HS256")?;
-                hmac::verify(key, token.signed, &token.signature).map_err(|_| TokenError::Signature)
-            }
-            Self::Public(keys) => {
-                let key_id = token.key_id.as_ref().ok_or(TokenError::KeyId)?;
-                let (_, key) = keys.iter().find(|(id, _)| id == key_id).ok_or(TokenError::UnknownKey)?;
-                check_algorithm(key.algorithm())?;
-                key.verify(token).map_err(|_| TokenError::Signature)
-            }
+        let keys = match self {
+            Self::Secret(secret) => return secret.verify(token),
+            Self::Public(keys) => keys,
+        };
+        let key_id = token.key_id.as_ref().ok_or(TokenError::KeyId)?;
+        let mut result = Err(TokenError::UnknownKey);
+        // Keys of different types may share an id.
+        for (_, key) in keys.iter().filter(|(id, _)| id == key_id) {
+            result = result.or_else(|_| key.verify(token));
         }
+        result
     }
 }
 
@@ -101,7 +129,7 @@ impl fmt::Debug for Keys {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Secret(secret) => secret.fmt(f),
-            Self::Public(keys) => f.debug_map().entries(keys.iter().map(|(id, key)| (id, key.algorithm()))).finish(),
+            Self::Public(keys) => f.debug_map().entries(keys.iter().map(|(id, key)| (id, key.description()))).finish(),
         }
     }
 }

@@ -6,8 +6,8 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde_json::{Map, Value};
 
-/// Maximum length of a token. It leaves room for a subject of 1,024 characters, and fits into the header section.
-const MAX_LENGTH: usize = 8 << 10;
+/// Maximum length of a token. It is that of the header section, since tokens that list groups exceed 10 KiB.
+const MAX_LENGTH: usize = 16 << 10;
 /// Values of `typ` that access tokens have. Tokens for other purposes, such as `logout+jwt`, are rejected.
 const TYPES: [&str; 3] = ["jwt", "at+jwt", "application/at+jwt"];
 
@@ -20,6 +20,8 @@ pub(crate) struct UnverifiedToken<'t> {
     pub(crate) algorithm: String,
     /// The header `kid`.
     pub(crate) key_id: Option<String>,
+    /// Whether the header `typ` marks an access token, as opposed to any token.
+    pub(crate) is_access_token: bool,
     claims: &'t str,
 }
 
@@ -34,15 +36,14 @@ impl<'t> UnverifiedToken<'t> {
         if header.contains_key("crit") {
             return Err(TokenError::CriticalHeader);
         }
-        let is_access_token =
-            |value: &Value| value.as_str().is_some_and(|own| TYPES.contains(&&*own.to_ascii_lowercase()));
-        if !header.get("typ").is_none_or(is_access_token) {
-            return Err(TokenError::Type);
-        }
+        let kind = header.get("typ").map_or(Some("jwt"), Value::as_str).map(str::to_ascii_lowercase);
+        let kind = kind.filter(|kind| TYPES.contains(&kind.as_str())).ok_or(TokenError::Type)?;
+        let is_access_token = kind.ends_with("at+jwt");
         let algorithm = header.get("alg").and_then(Value::as_str).ok_or(TokenError::Algorithm)?.to_owned();
         let string = |value: &Value| value.as_str().map(str::to_owned).ok_or(TokenError::KeyId);
         let key_id = header.get("kid").map(string).transpose()?;
-        Ok(Self { signed: signed.as_bytes(), signature: decode_base64url(signature)?, algorithm, key_id, claims })
+        let signature = decode_base64url(signature)?;
+        Ok(Self { signed: signed.as_bytes(), signature, algorithm, key_id, is_access_token, claims })
     }
 
     /// Decodes the claims. Do not trust them before the signature is verified.

@@ -1,8 +1,10 @@
 //! Verifies bearer tokens with the keys of a file or an issuer, and loads these keys again when they change.
 
 use crate::claims::{ExpectedClaims, PrincipalTypeClaim};
+use crate::early_reload::EarlyReload;
 use crate::jwks;
 use crate::keys::{InvalidKeys, Keys, Secret};
+use crate::rules::{TokenRules, TokenType};
 use crate::token::UnverifiedToken;
 use crate::token_error::TokenError;
 use counterpart::server::{Caller, Token, Unauthenticated};
@@ -14,7 +16,7 @@ use std::time::{Duration, SystemTime};
 
 /// How often the key file is checked. Operators are promised that new keys are in force within ten seconds.
 const POLL_INTERVAL: Duration = Duration::from_secs(4);
-/// How often an issuer is asked for its keys. Issuers publish new keys long before they use them.
+/// How often an issuer is asked for its keys, so that withdrawn ones end. New ones are fetched when a token names them.
 #[cfg(feature = "discovery")]
 const ISSUER_INTERVAL: Duration = Duration::from_mins(5);
 
@@ -23,7 +25,7 @@ const ISSUER_INTERVAL: Duration = Duration::from_mins(5);
 pub enum KeySource {
     /// One shared secret for HS256.
     Secret(PathBuf),
-    /// A JSON Web Key Set (RFC 7517) with public keys for RS256 and ES256.
+    /// A JSON Web Key Set (RFC 7517) with public keys.
     Jwks(PathBuf),
     /// The URL of an OpenID Connect issuer, which publishes its keys.
     #[cfg(feature = "discovery")]
@@ -85,7 +87,8 @@ pub struct VerifiedToken {
 struct Inner {
     source: KeySource,
     expected: ExpectedClaims,
-    principal_type: PrincipalTypeClaim,
+    rules: TokenRules,
+    early_reload: EarlyReload,
     keys: RwLock<Arc<Keys>>,
     /// Digest of the keys at the last check, or the reason why they could not be used. Comparing with it is what
     /// makes each change, and each fault, be reported only once.
@@ -108,13 +111,35 @@ impl TokenVerifier {
         expected: ExpectedClaims,
         principal_type: PrincipalTypeClaim,
     ) -> Result<Self, InvalidKeys> {
+        Self::open_with(source, expected, TokenRules { principal_type, ..TokenRules::default() })
+    }
+
+    /// Loads the keys, for tokens that follow these rules.
+    pub fn open_with(source: KeySource, expected: ExpectedClaims, rules: TokenRules) -> Result<Self, InvalidKeys> {
         let bytes = source.read()?;
         let keys = RwLock::new(Arc::new(source.parse(&bytes)?));
         let last_check = Mutex::new(Ok(digest(&bytes)));
-        Ok(Self(Arc::new(Inner { source, expected, principal_type, keys, last_check })))
+        let early_reload = EarlyReload::default();
+        Ok(Self(Arc::new(Inner { source, expected, rules, early_reload, keys, last_check })))
     }
 
-    /// Returns the caller of a request, or why the request is not authenticated.
+    /// Verifies the token of a request. If it names an unknown key, the keys are loaded again first, at most once in five
+    /// seconds. The reason for a refusal is logged: callers do not learn it, but an operator who sets up an issuer needs it.
+    pub async fn verify_request(&self, bearer: Option<&Token>) -> Result<VerifiedToken, Unauthenticated> {
+        let token = bearer.ok_or_else(|| Unauthenticated::new("the request has no bearer token"))?;
+        let verify = || self.verify_with_claims(token.reveal(), SystemTime::now());
+        let mut verified = verify();
+        if matches!(verified, Err(TokenError::UnknownKey)) {
+            self.0.early_reload.run(self.clone().reload_and_log()).await;
+            verified = verify();
+        }
+        verified.map_err(|error| {
+            tracing::info!(reason = %error, "a token is rejected");
+            Unauthenticated::new(error.to_string())
+        })
+    }
+
+    /// Returns the caller of a request, or why the request is not authenticated. It uses only the keys that are in force.
     pub fn authenticate(&self, bearer: Option<&Token>) -> Result<Caller, Unauthenticated> {
         let token = bearer.ok_or_else(|| Unauthenticated::new("the request has no bearer token"))?;
         self.verify(token.reveal(), SystemTime::now()).map_err(|error| Unauthenticated::new(error.to_string()))
@@ -127,7 +152,11 @@ impl TokenVerifier {
 
     /// Like [`verify`](Self::verify), for servers that need further claims, such as groups or a nonce.
     pub fn verify_with_claims(&self, token: &str, now: SystemTime) -> Result<VerifiedToken, TokenError> {
-        self.verify_against(token, &self.0.expected, now)
+        let token = UnverifiedToken::parse(token)?;
+        if self.0.rules.token_type == TokenType::AccessToken && !token.is_access_token {
+            return Err(TokenError::Type);
+        }
+        self.verify_against(&token, &self.0.expected, now)
     }
 
     /// Verifies a token of the same issuer for another audience, such as an ID token for a client of this server.
@@ -138,20 +167,19 @@ impl TokenVerifier {
         now: SystemTime,
     ) -> Result<VerifiedToken, TokenError> {
         let expected = ExpectedClaims { issuer: self.0.expected.issuer.clone(), audience: audience.to_owned() };
-        self.verify_against(token, &expected, now)
+        self.verify_against(&UnverifiedToken::parse(token)?, &expected, now)
     }
 
     fn verify_against(
         &self,
-        token: &str,
+        token: &UnverifiedToken<'_>,
         expected: &ExpectedClaims,
         now: SystemTime,
     ) -> Result<VerifiedToken, TokenError> {
-        let token = UnverifiedToken::parse(token)?;
         let keys = self.0.keys.read().unwrap_or_else(PoisonError::into_inner).clone();
-        keys.verify(&token)?;
+        keys.verify(token)?;
         let claims = token.claims()?;
-        let caller = expected.caller(&claims, &self.0.principal_type, now)?;
+        let caller = expected.caller(&claims, &self.0.rules, now)?;
         Ok(VerifiedToken { caller, claims })
     }
 
@@ -185,15 +213,19 @@ impl TokenVerifier {
     pub async fn watch(self) {
         loop {
             tokio::time::sleep(self.0.source.poll_interval()).await;
-            let verifier = self.clone();
-            match tokio::task::spawn_blocking(move || verifier.reload()).await {
-                Ok(Reload::Unchanged) => {}
-                Ok(Reload::Replaced) => tracing::info!(keys = ?self, "token keys reloaded"),
-                Ok(Reload::Failed(reason)) => {
-                    tracing::error!(%reason, "token keys not reloaded; the previous keys stay in force");
-                }
-                Err(_) => tracing::error!("the check for new token keys panicked"),
+            self.clone().reload_and_log().await;
+        }
+    }
+
+    async fn reload_and_log(self) {
+        let verifier = self.clone();
+        match tokio::task::spawn_blocking(move || verifier.reload()).await {
+            Ok(Reload::Unchanged) => {}
+            Ok(Reload::Replaced) => tracing::info!(keys = ?self, "token keys reloaded"),
+            Ok(Reload::Failed(reason)) => {
+                tracing::error!(%reason, "token keys not reloaded; the previous keys stay in force");
             }
+            Err(_) => tracing::error!("the check for new token keys panicked"),
         }
     }
 }

@@ -7,7 +7,6 @@ use counterpart::server::{Caller, Failure, SecurityRequirement, Token, Unauthent
 use counterpart_hub_protocol::{error_text, is_unavailable};
 use counterpart_identity::TokenVerifier;
 use hub_v2::server::{Authenticator, Credentials};
-use std::time::SystemTime;
 
 /// Verifies the tokens of users and pages. Those of providers are verified together with their access.
 pub(super) struct HubAuthenticator {
@@ -43,11 +42,7 @@ impl Authenticator for HubAuthenticator {
             let caller = page_token::verify(&key, token.reveal());
             return Ok(caller.ok_or_else(|| Unauthenticated::new("the page token is invalid or has expired"))?);
         }
-        let token = bearer.ok_or_else(|| Unauthenticated::new("the request has no bearer token"))?;
-        let user = self.verifier.verify_with_claims(token.reveal(), SystemTime::now());
-        // Callers do not learn the reason, but an operator who sets up an issuer needs it.
-        let user = user.inspect_err(|error| tracing::info!(reason = %error, "a token is rejected"));
-        let user = user.map_err(|error| Unauthenticated::new(error.to_string()))?;
+        let user = self.verifier.verify_request(bearer.as_ref()).await?;
         let groups = user.claims.get(&self.groups_claim).map(Groups::from_claim).unwrap_or_default();
         Ok(user.caller.with(groups))
     }

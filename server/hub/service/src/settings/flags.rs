@@ -1,6 +1,6 @@
 //! Flags, and the environment variables with the same meaning. The doc comments are the texts of `--help`.
 
-use counterpart_identity::flags::{Audience, TokenFlags};
+use counterpart_identity::flags::{Audience, RuleFlags, TokenFlags};
 
 #[derive(Debug, Clone)]
 pub(crate) struct Hub;
@@ -27,15 +27,13 @@ pub(crate) struct ServeFlags {
     pub(super) control_plane: ControlPlaneFlag,
     #[command(flatten)]
     pub(super) token: TokenFlags<Hub>,
-    /// File with the public keys that verify tokens: a JSON Web Key Set with RS256 or ES256 keys, each with a `kid`. Reloaded
+    /// File with the public keys that verify tokens: a JSON Web Key Set whose keys each have a `kid`. Reloaded
     /// when it changes. Without this file and a secret, the keys of an issuer that is a URL are found by OpenID Connect
     /// Discovery; the variable SSL_CERT_FILE can name its private authority
     #[arg(long, env = "COUNTERPART_JWKS_FILE", value_name = "FILE")]
     pub(super) jwks_file: Option<String>,
-    /// Claim that tells whether a token belongs to a `user` or a `service_identity`; tokens without it belong to users
-    /// [default: principal_type]
-    #[arg(long, env = "COUNTERPART_PRINCIPAL_TYPE_CLAIM", value_name = "NAME")]
-    pub(super) principal_type_claim: Option<String>,
+    #[command(flatten)]
+    pub(super) rules: RuleFlags,
     /// URL of the control plane in the kubeconfigs of providers [default: the URL in the hub's own kubeconfig]
     #[arg(long, env = "COUNTERPART_PROVIDER_SERVER_URL", value_name = "URL")]
     pub(super) provider_server_url: Option<String>,

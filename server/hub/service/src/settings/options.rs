@@ -1,5 +1,6 @@
 //! Settings that most hubs leave at their defaults.
 
+use counterpart_identity::TokenRules;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -15,6 +16,8 @@ pub struct Options {
     /// A file with the secret of this client. A public client has none.
     pub oidc_client_secret_file: Option<PathBuf>,
     pub oidc_scopes: Vec<String>,
+    /// What tokens must be like. The claim for their principal type is that of the [`Settings`](super::Settings).
+    pub token_rules: TokenRules,
     /// The claim that lists the groups of a user.
     pub groups_claim: String,
     /// The text that kcp puts in front of each group.
@@ -38,6 +41,7 @@ impl Default for Options {
             oidc_client_id: None,
             oidc_client_secret_file: None,
             oidc_scopes: ["openid", "profile", "email", "offline_access"].map(str::to_owned).into(),
+            token_rules: TokenRules::default(),
             groups_claim: "groups".to_owned(),
             groups_prefix: String::new(),
             provider_ca_file: None,

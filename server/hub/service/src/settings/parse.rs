@@ -3,7 +3,7 @@
 use super::flags::OptionFlags;
 use super::{ControlPlaneFlag, Options, ServeFlags, Settings};
 use crate::catalogue::AddressPolicy;
-use counterpart_identity::{KeySource, PrincipalTypeClaim};
+use counterpart_identity::TokenRules;
 use counterpart_process::settings::{InvalidSettings, SettingsCheck, parse_listen, parse_path};
 use counterpart_process::{Limits, LogFormat};
 use std::path::PathBuf;
@@ -17,14 +17,13 @@ impl ServeFlags {
         let listen = check.take(parse_listen(self.listen.as_deref().unwrap_or("127.0.0.1:8080")));
         let kubeconfig = check.take(parse_kubeconfig(self.control_plane.kubeconfig));
         let expected = check.take(self.token.expected_claims());
-        let issuer = expected.as_ref().map(|expected| expected.issuer.clone()).unwrap_or_default();
-        let keys = check.take(self.token.key_file(self.jwks_file).and_then(|file| or_issuer(file, issuer)));
-        let claim = self.principal_type_claim.unwrap_or_else(|| "principal_type".to_owned());
+        let keys = check.take(self.token.key_source(self.jwks_file));
+        let rules = check.take(self.rules.apply(TokenRules::default())).unwrap_or_default();
         let provider_server_url = check.take(parse_url("COUNTERPART_PROVIDER_SERVER_URL", self.provider_server_url));
         let hosts = split_list(self.provider_hosts.as_deref().unwrap_or(PROVIDER_HOSTS));
         let request_timeout = self.request_timeout.as_deref().unwrap_or("30s");
         let request_timeout = check.take(parse_timeout("COUNTERPART_REQUEST_TIMEOUT", request_timeout));
-        let options = self.options.into_options(&mut check);
+        let options = self.options.into_options(&mut check, rules.clone());
         let log = check.take(LogFormat::parse(self.log.as_deref()));
         let settings = || {
             Some(Settings {
@@ -32,7 +31,7 @@ impl ServeFlags {
                 kubeconfig: kubeconfig?,
                 keys: keys?,
                 expected: expected?,
-                principal_type: PrincipalTypeClaim::Optional(claim),
+                principal_type: rules.principal_type,
                 provider_server_url: provider_server_url?,
                 provider_hosts: AddressPolicy::new(hosts),
                 log: log?,
@@ -44,7 +43,7 @@ impl ServeFlags {
 }
 
 impl OptionFlags {
-    fn into_options(self, check: &mut SettingsCheck) -> Option<Options> {
+    fn into_options(self, check: &mut SettingsCheck, token_rules: TokenRules) -> Option<Options> {
         let default = Options::default();
         let public_url = check.take(self.public_url.as_deref().map(parse_public_url).transpose());
         let secret_file = check.take(parse_path("COUNTERPART_OIDC_CLIENT_SECRET_FILE", self.oidc_client_secret_file));
@@ -65,6 +64,7 @@ impl OptionFlags {
             oidc_client_id: self.oidc_client_id.filter(|id| !id.is_empty()),
             oidc_client_secret_file: secret_file?,
             oidc_scopes: self.oidc_scopes.as_deref().map_or(default.oidc_scopes, split_list),
+            token_rules,
             groups_claim: self.groups_claim.unwrap_or(default.groups_claim),
             groups_prefix: self.groups_prefix.unwrap_or(default.groups_prefix),
             provider_ca_file: provider_ca_file?,
@@ -87,14 +87,6 @@ impl ControlPlaneFlag {
 fn parse_kubeconfig(path: Option<String>) -> Result<PathBuf, String> {
     let missing = || "COUNTERPART_KUBECONFIG (--kubeconfig) is required".to_owned();
     parse_path("COUNTERPART_KUBECONFIG", path)?.ok_or_else(missing)
-}
-
-/// An issuer that is a URL publishes its keys, so that nothing else needs to be set.
-fn or_issuer(key_file: Option<KeySource>, issuer: String) -> Result<KeySource, String> {
-    let missing = "no keys to verify tokens; set COUNTERPART_JWT_ISSUER (--jwt-issuer) to the https:// URL of an \
-                   OpenID Connect issuer, COUNTERPART_JWKS_FILE (--jwks-file) or COUNTERPART_JWT_SECRET_FILE (--jwt-secret-file)";
-    let published = issuer.starts_with("https://").then_some(KeySource::Issuer(issuer));
-    key_file.or(published).ok_or_else(|| missing.to_owned())
 }
 
 /// Items are separated by commas or spaces, since OAuth writes scopes with spaces.
@@ -137,6 +129,7 @@ fn parse_url(variable: &str, value: Option<String>) -> Result<Option<String>, St
 #[cfg(test)]
 mod tests {
     use super::*;
+    use counterpart_identity::{KeySource, PrincipalTypeClaim};
     use counterpart_process::settings::{ConfigFlag, parse_from};
 
     #[derive(clap::Parser)]

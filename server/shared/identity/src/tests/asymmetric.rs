@@ -75,7 +75,7 @@ fn the_kid_selects_the_key_and_the_key_its_algorithm() {
 }
 
 #[test]
-fn keys_for_other_purposes_are_skipped() {
+fn unusable_keys_and_those_for_other_purposes_are_skipped() {
     let with = |name: &str, value: Value| {
         let mut key = rsa_jwk(&rsa());
         key["kid"] = json!("other");
@@ -85,7 +85,9 @@ fn keys_for_other_purposes_are_skipped() {
     let others = [
         with("use", json!("enc")),
         with("alg", json!("RSA-OAEP")),
-        with("alg", json!("RS512")),
+        with("alg", json!("HS256")),
+        with("n", json!(encoded([0xff; 128]))),
+        with("kid", json!(null)),
         with("key_ops", json!(["encrypt"])),
         json!({"kty": "OKP", "crv": "Ed25519", "kid": "o", "x": "AAAA"}),
         json!({"kty": "EC", "crv": "P-384", "kid": "p"}),
@@ -113,12 +115,8 @@ fn errors_name_the_invalid_key() {
     for (set, reason) in [
         (json!({}), "the key set has no array `keys`"),
         (json!([]), "the key set is not a JSON object"),
-        (json!({"keys": []}), "the key set has no key for RS256 or ES256"),
+        (json!({"keys": []}), "the key set has no usable key for signatures"),
         (json!({"keys": [1]}), "key 1 of the set is not an object"),
-        (
-            json!({"keys": [rsa_jwk(&rsa()), rsa_jwk(&rsa())]}),
-            "key 2 of the set has the same `kid` as another key: `r`",
-        ),
         (with("kid", json!(null)), "key 1 of the set has no `kid`"),
         (with("kid", json!("")), "key 1 of the set has no `kid`"),
         (with("d", json!("AAAA")), "key 1 of the set is a private key"),
@@ -133,4 +131,54 @@ fn errors_name_the_invalid_key() {
         let invalid = open(&set).unwrap_err().to_string();
         assert!(invalid.contains(reason), "{invalid} / {reason}");
     }
+}
+
+#[test]
+fn a_key_without_alg_verifies_each_algorithm_of_its_type() {
+    use ring::signature::{ECDSA_P384_SHA384_FIXED_SIGNING as P384, Ed25519KeyPair, RSA_PSS_SHA256};
+    let (random, rsa) = (SystemRandom::new(), rsa());
+    let p384 = EcdsaKeyPair::generate_pkcs8(&P384, &random).unwrap();
+    let p384 = EcdsaKeyPair::from_pkcs8(&P384, p384.as_ref(), &random).unwrap();
+    let ed25519 = Ed25519KeyPair::from_seed_unchecked(&[7; 32]).unwrap();
+    let (point, mut any_rsa) = (p384.public_key().as_ref(), rsa_jwk(&rsa));
+    any_rsa.as_object_mut().unwrap().remove("alg");
+    let verifier = open(&json!({"keys": [
+        any_rsa,
+        {"kty": "EC", "crv": "P-384", "kid": "r", "x": encoded(&point[1..49]), "y": encoded(&point[49..])},
+        {"kty": "OKP", "crv": "Ed25519", "kid": "r", "x": encoded(ed25519.public_key())},
+    ]}))
+    .unwrap();
+    let with_pss = |text: &[u8]| {
+        let mut signature = vec![0; rsa.public().modulus_len()];
+        rsa.sign(&RSA_PSS_SHA256, &random, text, &mut signature).unwrap();
+        signature
+    };
+    for token in [
+        signed(r#"{"alg":"RS256","kid":"r"}"#, with_rsa(&rsa)),
+        signed(r#"{"alg":"PS256","kid":"r"}"#, with_pss),
+        signed(r#"{"alg":"ES384","kid":"r"}"#, with_p256(&p384)),
+        signed(r#"{"alg":"EdDSA","kid":"r"}"#, |text| ed25519.sign(text).as_ref().to_vec()),
+    ] {
+        assert_eq!(verifier.verify(&token, now()).unwrap().subject(), "alice", "{token}");
+    }
+    assert!(verifier.verify(&signed(r#"{"alg":"PS256","kid":"r"}"#, with_rsa(&rsa)), now()).is_err());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_token_that_names_a_new_key_loads_it_at_most_once_in_five_seconds() {
+    let file = TestFile::new(json!({"keys": [p256_jwk(&p256())]}).to_string().as_bytes());
+    let verifier = TokenVerifier::open(KeySource::Jwks(file.0.clone()), expected()).unwrap();
+    let rotate_and_verify = async |id: &str| {
+        let mut key = rsa_jwk(&rsa());
+        key["kid"] = json!(id);
+        file.write(format!("\u{feff}{}\r\n", json!({"keys": [key]})).as_bytes());
+        let header = encoded(json!({"alg": "RS256", "kid": id}).to_string());
+        let text = format!("{header}.{}", encoded(claims_with("exp", json!(NOW * 9)).to_string()));
+        let token = format!("{text}.{}", encoded(with_rsa(&rsa())(text.as_bytes())));
+        verifier.verify_request(Some(&counterpart::server::Token::new(token))).await.is_ok()
+    };
+    assert!(rotate_and_verify("first").await);
+    assert!(!rotate_and_verify("second").await);
+    tokio::time::sleep(Duration::from_secs(5)).await;
+    assert!(rotate_and_verify("second").await);
 }

@@ -38,5 +38,7 @@ async fn the_keys_of_an_issuer_are_found() {
 fn the_configuration_of_another_issuer_is_rejected() {
     let url = serve(|url| vec![json!({"issuer": "https://else.example", "jwks_uri": url}).to_string()]);
     assert!(open(&url).unwrap_err().to_string().contains("another issuer"));
+    let url = serve(|url| vec![json!({"issuer": format!("{url}/"), "jwks_uri": url}).to_string()]);
+    assert!(open(&url).unwrap_err().to_string().contains(&format!("\"{url}/\"; set exactly this value")));
     assert!(open("http://127.0.0.1:1").is_err());
 }

@@ -5,6 +5,7 @@ mod asymmetric;
 mod discovery;
 mod hostile;
 mod reload;
+mod rules;
 
 use super::*;
 use crate::token::UnverifiedToken;

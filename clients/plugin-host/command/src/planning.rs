@@ -1,8 +1,10 @@
 //! Checks of a provider's settings, and plans.
 
+use std::path::Path;
+
 use counterpart_console::Failure;
 use counterpart_yaml::{Problem, Severity};
-use plugin::types::{PlanRequest, PlanResponse, StoredPlan, ValidateConfigRequest};
+use plugin::types::{PlanRequest, PlanResponse, StateSupport, StoredPlan, Tier, ValidateConfigRequest};
 use serde_json::Value as Json;
 use uuid::Uuid;
 
@@ -15,20 +17,50 @@ impl Project {
     pub(crate) fn collect_secrets(&self, provider: &str, schema: &Json) {
         let targets = self.configuration.environments.iter().map(|environment| &environment.target);
         for target in targets.filter(|target| target.provider == provider) {
-            target.collect_secrets(schema, &mut self.host.reporter.secrets());
+            target.collect_secrets(self.folder(), schema, &mut self.host.reporter.secrets());
         }
     }
 
-    /// Returns all problems that the provider finds in the settings of an environment.
+    /// The folder that paths in the configuration are relative to.
+    fn folder(&self) -> &Path {
+        self.host.file.parent().unwrap_or(Path::new(""))
+    }
+
+    /// Returns all problems in the settings of an environment, including variables and files that cannot be read.
     pub(crate) async fn validate(
         &self,
         session: &Session<'_>,
         environment: &Environment,
     ) -> Result<Vec<Problem>, Failure> {
+        let mut problems = environment.target.resolve(self.folder(), &mut self.host.reporter.secrets());
+        if problems.is_empty() {
+            problems = Self::ask_provider(session, environment).await?;
+        } else {
+            problems.extend(check_schema(session, environment)?);
+        }
+        problems.extend(uncertified_runtime(session, environment));
+        problems.extend(environment.warnings.iter().cloned());
+        problems.sort();
+        Ok(problems)
+    }
+
+    /// Returns the problems that can be found without the variables and files that the settings refer to.
+    #[allow(dead_code, clippy::unused_self)]
+    pub(crate) async fn validate_without_secrets(
+        &self,
+        session: &Session<'_>,
+        environment: &Environment,
+    ) -> Result<Vec<Problem>, Failure> {
+        if environment.target.has_references() {
+            return check_schema(session, environment);
+        }
+        Self::ask_provider(session, environment).await
+    }
+
+    /// Returns the problems that the schema and the provider find.
+    async fn ask_provider(session: &Session<'_>, environment: &Environment) -> Result<Vec<Problem>, Failure> {
         let Environment { target, .. } = environment;
-        let mut problems = target.check(&session.schema).map_err(|problem| {
-            Failure::work(format!("provider `{}`: invalid configuration schema: {problem}", target.provider))
-        })?;
+        let mut problems = check_schema(session, environment)?;
         let runtime = runtime(session, environment).unwrap_or_else(|problem| {
             problems.push(problem);
             String::new()
@@ -45,13 +77,14 @@ impl Project {
         Ok(problems)
     }
 
-    /// Plans the stack of an environment, if its settings are valid. `present` must have passed [`require_same_provider`].
+    /// Plans the stack of an environment, if its settings are valid and the provider can read its present state.
     pub(crate) async fn plan(
         &self,
         session: &Session<'_>,
         environment: &Environment,
         present: Option<&StoredPlan>,
     ) -> Result<(StoredPlan, PlanResponse), Failure> {
+        require_readable_state(session, present)?;
         let problems = self.validate(session, environment).await?;
         self.host.check(&problems)?;
         let request = PlanRequest {
@@ -79,6 +112,10 @@ impl Project {
                 "the provider has returned a plan for another stack, or one with a damaged state; nothing was changed",
             )
         })?;
+        // A provider that lists no runtimes tells their tier only now.
+        if matches!(plan.tier(), Tier::Experimental | Tier::Community) && !environment.allow_uncertified_runtime {
+            self.host.check(&[uncertified(environment, &plan.runtime)])?;
+        }
         Ok((plan, response))
     }
 }
@@ -92,6 +129,53 @@ pub(crate) fn require_same_provider(environment: &Environment, present: Option<&
          first run `destroy` and `teardown --delete-backups`",
         environment.envelope.stack, plan.provider_id
     )))
+}
+
+/// Refuses to pass a stored plan to a provider that has not made it, or that would misread the format of its state.
+pub(crate) fn require_readable_state(session: &Session<'_>, plan: Option<&StoredPlan>) -> Result<(), Failure> {
+    let Some(plan) = plan else { return Ok(()) };
+    let description = session.provider.description();
+    let (provider, version) = (&description.provider_id, &description.provider_version);
+    let stack = plan.envelope.as_ref().map_or("", |envelope| &envelope.stack);
+    if plan.provider_id != *provider {
+        let owner = &plan.provider_id;
+        return Err(Failure::work(format!("`{stack}` belongs to the provider `{owner}`, not to `{provider}`")));
+    }
+    // Zero is what Protobuf reads if a provider does not number its formats.
+    let format = plan.state.as_ref().map_or(0, |state| state.format);
+    let StateSupport { writes, reads_from } = description.state.unwrap_or_default();
+    if format == 0 || writes == 0 || (reads_from..=writes).contains(&format) {
+        return Ok(());
+    }
+    let release = if format > writes { "a newer release" } else { "an older release, and run `apply` with it" };
+    Err(Failure::work(format!(
+        "the state of `{stack}` has the format {format}, but the provider `{provider}` {version} reads the formats \
+         {reads_from} to {writes}, so nothing was changed; install {release} (the stack was planned with {})",
+        plan.provider_version
+    )))
+}
+
+fn check_schema(session: &Session<'_>, environment: &Environment) -> Result<Vec<Problem>, Failure> {
+    let Environment { target, .. } = environment;
+    target.check(&session.schema).map_err(|problem| {
+        Failure::work(format!("provider `{}`: invalid configuration schema: {problem}", target.provider))
+    })
+}
+
+fn uncertified_runtime(session: &Session<'_>, environment: &Environment) -> Option<Problem> {
+    let selected = runtime(session, environment).ok().filter(|_| !environment.allow_uncertified_runtime)?;
+    let found = session.provider.description().runtimes.iter().find(|runtime| runtime.id == selected)?;
+    (found.tier() != Tier::Certified).then(|| uncertified(environment, &selected))
+}
+
+fn uncertified(environment: &Environment, runtime: &str) -> Problem {
+    let Environment { name, target, .. } = environment;
+    let message = format!(
+        "the provider `{}` does not certify the runtime `{runtime}`; \
+         to use it nevertheless, set `allow_uncertified_runtime: true` in the environment `{name}`",
+        target.provider
+    );
+    Problem::error(environment.at, message)
 }
 
 /// The runtime that the environment selects, or the only one of the provider.

@@ -1,9 +1,15 @@
 //! The result of a command: sentences and tables for people, an object for programs.
+//!
+//! Only values and columns with the names of free text lose their [secrets](Secrets). The summary is printed as it is.
 
+use counterpart_console::printable;
 use plugin::types::ChangeCounts;
 use serde_json::{Map, Value as Json, json};
 
 use crate::secrets::Secrets;
+
+/// Longer cells do not widen their column, so that one certificate does not make all rows unreadable.
+const MAX_WIDTH: usize = 200;
 
 #[derive(Debug, Default)]
 pub(crate) struct Report {
@@ -54,13 +60,16 @@ impl Report {
         self
     }
 
-    pub(crate) fn to_json(&self) -> Json {
+    pub(crate) fn to_json(&self, secrets: &Secrets) -> Json {
         let values = self.values.iter().map(|(name, value)| ((*name).to_owned(), value.clone()));
         let mut object: Map<String, Json> = values.collect();
         object.insert("event".to_owned(), json!("done"));
         for Table { name, columns, rows } in &self.tables {
             let row = |cells: &Vec<Json>| -> Json {
-                columns.iter().zip(cells).map(|(column, cell)| ((*column).to_owned(), cell.clone())).collect()
+                let named = columns.iter().zip(cells).map(|(column, cell)| ((*column).to_owned(), cell.clone()));
+                let mut row = named.collect();
+                secrets.clean(&mut row);
+                row
             };
             object.insert((*name).to_owned(), rows.iter().map(row).collect());
         }
@@ -70,7 +79,7 @@ impl Report {
     pub(crate) fn to_text(&self, secrets: &Secrets) -> String {
         let mut text = String::new();
         if !self.summary.is_empty() {
-            text = secrets.printable(&self.summary) + "\n";
+            text = printable(&self.summary, usize::MAX) + "\n";
         }
         for table in self.tables.iter().filter(|table| !table.rows.is_empty()) {
             text.push_str(&table.to_text(secrets));
@@ -83,11 +92,14 @@ impl Table {
     /// Columns of equal width under their names.
     fn to_text(&self, secrets: &Secrets) -> String {
         let head = self.columns.iter().map(|column| column.replace('_', " ").to_uppercase()).collect();
-        let cells = self.rows.iter().map(|row| row.iter().map(|cell| secrets.printable(&in_words(cell))).collect());
+        let cell = |(column, cell): (&&str, &Json)| secrets.printable_cell(column, &in_words(cell));
+        let cells = self.rows.iter().map(|row| self.columns.iter().zip(row).map(cell).collect());
         let lines: Vec<Vec<String>> = std::iter::once(head).chain(cells).collect();
-        let width =
-            |column: usize| lines.iter().filter_map(|line| line.get(column)).map(|cell| cell.chars().count()).max();
-        let widths: Vec<usize> = (0..self.columns.len()).map(|column| width(column).unwrap_or_default()).collect();
+        let width = |column: usize| {
+            let widths = lines.iter().filter_map(|line| line.get(column)).map(|cell| cell.chars().count());
+            widths.filter(|width| *width <= MAX_WIDTH).max().unwrap_or_default()
+        };
+        let widths: Vec<usize> = (0..self.columns.len()).map(width).collect();
         let mut text = String::new();
         for line in &lines {
             let cells = line.iter().zip(&widths).map(|(cell, width)| format!("{cell:width$}"));
@@ -123,6 +135,22 @@ mod tests {
             {"name": "web", "restart_count": 2, "tags": ["a", "b"]},
             {"name": "Größe", "restart_count": null, "tags": []},
         ]);
-        assert_eq!(report.to_json(), json!({"event": "done", "count": 2, "parts": parts}));
+        assert_eq!(report.to_json(&Secrets::default()), json!({"event": "done", "count": 2, "parts": parts}));
+    }
+
+    #[test]
+    fn only_free_text_is_redacted_or_cut() {
+        let mut secrets = Secrets::default();
+        secrets.add("shop");
+        let long = "x".repeat(70_000);
+        let rows = [vec![json!("shop-db-1"), json!("shop is up")], vec![json!(long), json!("token=1")]];
+        let report = Report::new("`shop.test` is healthy").table("checks", &["id", "detail"], rows);
+        let text = format!(
+            "`shop.test` is healthy\nID         DETAIL\nshop-db-1  [redacted] is up\n{long}  token=[redacted]\n"
+        );
+        assert_eq!(report.to_text(&secrets), text);
+        let checks =
+            json!([{"id": "shop-db-1", "detail": "[redacted] is up"}, {"id": long, "detail": "token=[redacted]"}]);
+        assert_eq!(report.to_json(&secrets)["checks"], checks);
     }
 }

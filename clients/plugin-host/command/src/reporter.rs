@@ -1,12 +1,12 @@
 //! Output of a running command: events and results on standard output, progress and notes on standard error.
 //!
-//! Everything passes through here, so that known secrets are removed from all of it.
+//! Everything passes through here, so that known secrets are removed from all free text.
 
 use std::io::{self, ErrorKind, Write};
 use std::path::Path;
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
-use counterpart_console::{Failure, JsonFlag, Line, Progress};
+use counterpart_console::{Failure, JsonFlag, Line, Progress, printable};
 use counterpart_grpc::EventHead;
 use counterpart_yaml::{Problem, Severity};
 use plugin::types::log_line::Level;
@@ -16,6 +16,8 @@ use crate::call_failure::CallFailure;
 use crate::event::{Event, level, time};
 use crate::report::Report;
 use crate::secrets::Secrets;
+
+const MAX_LABEL: usize = 500;
 
 pub(crate) struct Reporter {
     format: JsonFlag,
@@ -30,15 +32,19 @@ impl Reporter {
         Self { format, progress: Progress::new(format), secrets: Mutex::default(), failed_call: OnceLock::new() }
     }
 
+    #[allow(dead_code)]
+    pub(crate) fn is_json(&self) -> bool {
+        self.format.json
+    }
+
     /// Secrets that are not printed from now on.
     pub(crate) fn secrets(&self) -> MutexGuard<'_, Secrets> {
         self.secrets.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Prints the next result with its secrets, because the user has asked for them.
-    pub(crate) fn reveal_secrets(&self) {
-        *self.secrets() = Secrets::Revealed;
-    }
+    /// Has no effect: the values of a result are printed as they are.
+    #[allow(dead_code, clippy::unused_self)]
+    pub(crate) fn reveal_secrets(&self) {}
 
     /// Begins a line for an operation that takes time.
     pub(crate) fn line(&self, name: &str) -> Line {
@@ -62,11 +68,11 @@ impl Reporter {
         }
         match event {
             Event::Log(log) if !matches!(log.level(), Level::Trace | Level::Debug) => {
-                self.note(&format!("{}: {}: {}", level(log.level()), log.source, log.message));
+                self.progress.print(&self.labelled(&format!("{}: {}", level(log.level()), log.source), &log.message));
             }
             Event::Entry(entry) => {
-                let text = format!("{} {}: {}", time(entry.at.as_ref()), entry.workload, entry.message);
-                return write(&mut io::stdout(), (self.secrets().printable(&text) + "\n").as_bytes());
+                let label = format!("{} {}", time(entry.at.as_ref()), entry.workload);
+                return write(&mut io::stdout(), (self.labelled(&label, &entry.message) + "\n").as_bytes());
             }
             Event::Stdout(bytes) => return write(&mut io::stdout(), bytes),
             Event::Stderr(bytes) => return write(&mut io::stderr(), bytes),
@@ -84,14 +90,16 @@ impl Reporter {
                 "event": "problem", "severity": severity, "line": at.line, "column": at.column, "message": message,
             }));
         } else {
-            self.note(&format!("{}:{problem}", file.display()));
+            let problem = Problem { message: self.secrets().printable(&problem.message), ..problem.clone() };
+            self.progress.print(&printable(&format!("{}:{problem}", file.display()), usize::MAX));
         }
     }
 
     /// Prints the result of the command.
     pub(crate) fn done(&self, report: &Report) -> Result<(), Failure> {
         let printed = if self.format.json {
-            self.write_json(report.to_json())
+            let line = report.to_json(&self.secrets());
+            self.write_json(line)
         } else {
             write(&mut io::stdout(), report.to_text(&self.secrets()).as_bytes())
         };
@@ -104,24 +112,31 @@ impl Reporter {
     /// Prints the details of a failed call, and returns the error for the end of the program.
     pub(crate) fn failed(&self, failure: &CallFailure) -> Failure {
         for problem in &failure.detail.problems {
-            self.note(&format!("{}: {}", problem.path, problem.message));
+            // Not `path: message`, which would hide the first word after `/password`.
+            self.note(&format!("{} (at `{}`)", problem.message, problem.path));
         }
         for line in &failure.detail.recent_log {
             self.note(&format!("log: {line}"));
         }
         self.failed_call.get_or_init(|| failure.to_json());
-        Failure::work(self.secrets().printable(&failure.to_text()))
+        // In full, since the end tells what was changed.
+        Failure::work(self.secrets().printable_in_full(&failure.to_text()))
     }
 
     /// Prints the last line for `--json`, and makes the error safe to print: it can quote the provider.
     pub(crate) fn end_with(&self, mut failure: Failure) -> Failure {
         let (Failure::Work(message) | Failure::Usage(message)) = &mut failure;
-        *message = message.lines().map(|line| self.secrets().printable(line)).collect::<Vec<_>>().join("\n");
+        *message = message.lines().map(|line| self.secrets().printable_in_full(line)).collect::<Vec<_>>().join("\n");
         if self.format.json {
             let line = self.failed_call.get().cloned();
             let _ = self.write_json(line.unwrap_or_else(|| json!({"event": "failed", "message": message})));
         }
         failure
+    }
+
+    /// A message after a name, such as that of a workload. The name is not free text.
+    fn labelled(&self, label: &str, message: &str) -> String {
+        format!("{}: {}", printable(label, MAX_LABEL), self.secrets().printable(message))
     }
 
     fn write_json(&self, mut line: Json) -> io::Result<()> {

@@ -1,4 +1,7 @@
 //! Secrets that a provider might repeat in its messages.
+//!
+//! They are removed from free text only. IDs and values that the contract types as plain are printed unchanged, since
+//! programs and later commands need them as they are.
 
 use counterpart_console::printable;
 use counterpart_plugin_launcher::redact;
@@ -7,54 +10,70 @@ use serde_json::Value as Json;
 /// Shorter texts are too common in ordinary words to be replaced.
 const MIN_LENGTH: usize = 4;
 
-/// Longest text of a provider that is shown to people, in characters.
+/// Longest note that is shown to people, in characters.
 const MAX_SHOWN: usize = 4000;
 
-/// Has no `Debug`, so that secrets are not printed by accident.
-pub(crate) enum Secrets {
-    /// The longest first, since one can contain another.
-    Hidden(Vec<String>),
-    /// The user has asked to see them.
-    Revealed,
-}
+/// The properties of events and results, and the columns of tables, that hold free text.
+const FREE_TEXT: [&str; 3] = ["detail", "message", "reason"];
 
-impl Default for Secrets {
-    fn default() -> Self {
-        Self::Hidden(Vec::new())
-    }
+/// Has no `Debug`, so that secrets are not printed by accident.
+#[derive(Default)]
+pub(crate) struct Secrets {
+    values: Vec<String>,
 }
 
 impl Secrets {
     /// Lines are added one by one, since a log can contain each of them separately.
     pub(crate) fn add(&mut self, secret: &str) {
-        let Self::Hidden(values) = self else { return };
-        values.extend(secret.lines().map(str::trim).filter(|line| line.len() >= MIN_LENGTH).map(str::to_owned));
-        values.sort_by(|left, right| right.len().cmp(&left.len()).then_with(|| left.cmp(right)));
-        values.dedup();
+        for line in secret.lines().map(str::trim).filter(|line| line.len() >= MIN_LENGTH) {
+            // Programs often quote what they repeat.
+            let quoted = line.replace('\\', r"\\").replace('"', "\\\"");
+            self.values.extend([line.to_owned(), printable(line, usize::MAX), quoted]);
+        }
+        self.values.retain(|value| value.len() >= MIN_LENGTH);
+        self.values.sort();
+        self.values.dedup();
     }
 
-    /// Makes text safe for a terminal: on one line, without escape sequences and secrets.
+    /// Makes free text safe for a terminal: on one line of limited length, without escape sequences and secrets.
     pub(crate) fn printable(&self, text: &str) -> String {
-        // Control characters first: they could be inside a secret. The length last: it could cut a secret in two.
-        printable(&self.remove(printable(text, usize::MAX)), MAX_SHOWN)
+        // The length last: it could cut a secret in two.
+        printable(&self.printable_in_full(text), MAX_SHOWN)
     }
 
-    /// Removes secrets from all strings of a value.
-    pub(crate) fn clean(&self, value: &mut Json) {
-        match value {
-            Json::String(text) => *text = self.remove(std::mem::take(text)),
-            Json::Array(items) => items.iter_mut().for_each(|item| self.clean(item)),
-            Json::Object(entries) => entries.values_mut().for_each(|entry| self.clean(entry)),
-            _ => {}
+    pub(crate) fn printable_in_full(&self, text: &str) -> String {
+        // Control characters first: they could be inside a secret.
+        self.remove(&printable(text, usize::MAX))
+    }
+
+    /// Makes the value of a column safe for a terminal.
+    pub(crate) fn printable_cell(&self, column: &str, text: &str) -> String {
+        if FREE_TEXT.contains(&column) { self.printable(text) } else { printable(text, usize::MAX) }
+    }
+
+    /// Removes secrets from the free text of an object. Nested objects are left alone: their keys can be anything.
+    pub(crate) fn clean(&self, object: &mut Json) {
+        for name in FREE_TEXT {
+            if let Some(Json::String(text)) = object.get_mut(name) {
+                *text = self.remove(text);
+            }
         }
     }
 
     /// Removes known secrets, and text that looks like one.
-    fn remove(&self, text: String) -> String {
-        match self {
-            Self::Hidden(values) => redact(&values.iter().fold(text, |text, value| text.replace(value, "[redacted]"))),
-            Self::Revealed => text,
+    fn remove(&self, text: &str) -> String {
+        // All are searched in the original text, since they can overlap.
+        let found = self.values.iter().flat_map(|value| text.match_indices(value.as_str()));
+        let mut found: Vec<_> = found.map(|(start, value)| start..start + value.len()).collect();
+        found.sort_by_key(|range| range.start);
+        let (mut rest, mut end) = (String::new(), 0);
+        for range in found {
+            if let Some(between) = text.get(end..range.start) {
+                rest.extend([between, "[redacted]"]);
+            }
+            end = end.max(range.end);
         }
+        redact(&(rest + &text[end..]))
     }
 }
 
@@ -66,21 +85,24 @@ mod tests {
     #[test]
     fn secrets_are_replaced() {
         let mut secrets = Secrets::default();
-        for secret in ["hunter2", "hunter2-and-more", "abc", "-----BEGIN KEY-----\n  c2VjcmV0\n"] {
+        let key = "-----BEGIN KEY-----\n  c2VjcmV0\n";
+        for secret in ["hunter2", "hunter2-and-more", "more-or-less", "abc", "dact", "say \"hi\"", key] {
             secrets.add(secret);
         }
         for (text, shown) in [
             ("signed in with hunter2-and-more", "signed in with [redacted]"),
+            ("hunter2-and-more-or-less!", "[redacted]!"),
             ("hunter2hunter2", "[redacted][redacted]"),
             ("hun\u{7}ter2", "[redacted]"),
+            (r#"got "say \"hi\"""#, r#"got "[redacted]""#),
             ("abc is too short", "abc is too short"),
             ("db_password=x7 port=5", "db_password=[redacted] port=5"),
             ("line c2VjcmV0\nof \u{1b}[31ma key", "line [redacted] of [31ma key"),
         ] {
             assert_eq!(secrets.printable(text), shown);
         }
-        let mut line = json!({"message": "hunter2\n", "list": ["hunter2", 7]});
+        let mut line = json!({"message": "hunter2\n", "id": "hunter2-1", "value": {"message": "token=1"}});
         secrets.clean(&mut line);
-        assert_eq!(line, json!({"message": "[redacted]\n", "list": ["[redacted]", 7]}));
+        assert_eq!(line, json!({"message": "[redacted]\n", "id": "hunter2-1", "value": {"message": "token=1"}}));
     }
 }

@@ -1,34 +1,104 @@
 //! Removal of text that looks like a secret.
 //!
-//! This is a second line of defence: providers must not log secrets.
+//! This is a second line of defence: providers must not log secrets. It guesses, so it is only for free text.
 
 use std::sync::LazyLock;
 
 use counterpart_secret_names::SECRET_WORDS;
 use regex::{Captures, Regex};
 
-/// The text before a secret is in the group `before`.
-static SECRETS: LazyLock<Regex> = LazyLock::new(|| {
-    let names = SECRET_WORDS.join("|").replace('_', "[_.-]?");
-    let value = r#"(?:(?:bearer|basic)\s+)?(?:"[^"]*"?|'[^']*'?|[^\s,;&"']+)"#;
+const REPLACEMENT: &str = "[redacted]";
+
+/// What follows the colon in permissions such as `secrets:read`.
+const ACTIONS: [&str; 9] = ["*", "admin", "create", "delete", "get", "list", "read", "update", "write"];
+
+/// A name with a word such as `password`, and the sign that assigns its value.
+///
+/// The word must end where a word of the name ends: `clientSecretId` has one, but `secretsmanager` has none.
+static NAME: LazyLock<Regex> = LazyLock::new(|| {
+    let words = SECRET_WORDS.join("|").replace('_', "[_.-]?");
+    let name = format!(r"[\w.-]*(?i:(?:{words})s?)(?:[A-Z0-9_.-][\w.-]*)?");
+    expression(&format!(r#"(?P<name>{name})(?P<sign>["']?\s*[:=]\s*)"#))
+});
+
+static VALUE: LazyLock<Regex> =
+    LazyLock::new(|| expression(r#"^(?i:(?:bearer|basic)\s+)?(?:"[^"]*"?|'[^']*'?|[^\s,;&"']+)"#));
+
+/// Secrets that need no name. The text before them is in a group.
+static UNNAMED: LazyLock<Regex> = LazyLock::new(|| {
     let patterns = [
-        format!(r#"(?P<named>[\w.-]*(?:{names})[\w.-]*["']?\s*[:=]\s*){value}"#),
-        r"(?P<login>://[^/\s:@]*:)[^/\s@]+(?:@)".to_owned(),
-        r"(?P<bearer>\bbearer\s+)[\w.~+/=-]{8,}".to_owned(),
-        r"\beyJ[\w-]+\.[\w-]+\.[\w-]*".to_owned(),
-        r"\b(?:AKIA|ASIA)[A-Z0-9]{16}\b".to_owned(),
+        r"(?P<login>://[^/\s:@]*:)[^/\s@]+@",
+        r"(?P<bearer>\b(?i:bearer)\s+)[\w.~+/=-]{8,}",
+        r"\beyJ[\w-]+\.[\w-]+\.[\w-]*",
+        r"\b(?:AKIA|ASIA)[A-Z0-9]{16}\b",
     ];
-    Regex::new(&format!("(?i){}", patterns.join("|"))).expect("a test uses the expression")
+    expression(&patterns.join("|"))
 });
 
 /// Replaces values that belong to names such as `password`, passwords in URLs, and well-known kinds of tokens.
+///
+/// Amazon Resource Names, hosts with their ports, and names of permissions stay, even if they contain such a name.
 pub fn redact(text: &str) -> String {
     let replacement = |found: &Captures<'_>| {
-        let before = ["named", "login", "bearer"].into_iter().find_map(|name| found.name(name));
+        let before = ["login", "bearer"].into_iter().find_map(|name| found.name(name));
         let after = if found.name("login").is_some() { "@" } else { "" };
-        format!("{}[redacted]{after}", before.map_or("", |before| before.as_str()))
+        format!("{}{REPLACEMENT}{after}", before.map_or("", |before| before.as_str()))
     };
-    SECRETS.replace_all(text, replacement).into_owned()
+    UNNAMED.replace_all(&redact_named(text), replacement).into_owned()
+}
+
+fn redact_named(text: &str) -> String {
+    let (mut redacted, mut rest) = (String::new(), text);
+    while let Some(found) = NAME.captures(rest) {
+        let whole = found.get_match();
+        redacted.push_str(&rest[..whole.start()]);
+        rest = &rest[whole.end()..];
+        let value = VALUE.find(rest).map_or("", |value| value.as_str());
+        let guess = Guess { before: &redacted, name: &found["name"], sign: &found["sign"], value };
+        let is_secret = guess.is_secret();
+        redacted.push_str(whole.as_str());
+        if is_secret {
+            redacted.push_str(REPLACEMENT);
+            rest = &rest[value.len()..];
+        }
+    }
+    redacted + rest
+}
+
+/// Text that could be the assignment of a secret.
+struct Guess<'t> {
+    before: &'t str,
+    name: &'t str,
+    sign: &'t str,
+    value: &'t str,
+}
+
+impl Guess<'_> {
+    fn is_secret(&self) -> bool {
+        if self.value.is_empty() || self.value.trim_start_matches(['"', '\'']).starts_with("arn:") {
+            return false;
+        }
+        // `=` and the keys of JSON always assign. A colon also joins the parts of names, and ends them in sentences.
+        let Some(space) = self.sign.strip_prefix(':') else { return true };
+        let is_part_of_name = self.before.ends_with([':', '/', '@']);
+        let last_label = self.name.rsplit('.').next().unwrap_or_default();
+        let is_host = self.name.matches('.').count() >= 2 && !counterpart_secret_names::is_secret_name(last_label);
+        !(is_part_of_name || is_host || space.is_empty() && (self.is_port() || self.is_action()))
+    }
+
+    fn is_port(&self) -> bool {
+        let port = self.value.split(['/', ':', ')', '`']).next().unwrap_or_default().trim_end_matches('.');
+        // Go prints a structure as `{Password:1234}`.
+        port.parse::<u16>().is_ok() && !self.name.to_ascii_lowercase().contains("pass")
+    }
+
+    fn is_action(&self) -> bool {
+        ACTIONS.contains(&self.value.trim_end_matches(['.', ':', ')', ']', '`']))
+    }
+}
+
+fn expression(pattern: &str) -> Regex {
+    Regex::new(pattern).expect("a test uses the expression")
 }
 
 #[cfg(test)]
@@ -38,19 +108,43 @@ mod tests {
     #[test]
     fn secrets_are_replaced() {
         for (text, expected) in [
-            ("connected to db", "connected to db"),
-            ("the secret was not found", "the secret was not found"),
             ("DB_PASSWORD=hunter2 port=5", "DB_PASSWORD=[redacted] port=5"),
+            ("PGPASSWORD=8443 secret_key_base: abc", "PGPASSWORD=[redacted] secret_key_base: [redacted]"),
+            ("{User:app Password:1234 AccessKeyId:abc }", "{User:app Password:[redacted] AccessKeyId:[redacted] }"),
+            ("spring.datasource.password: abc", "spring.datasource.password: [redacted]"),
             (r#"{"apiKey": "two words", "a": 1}"#, r#"{"apiKey": [redacted], "a": 1}"#),
             ("Authorization: Bearer abc.def", "Authorization: [redacted]"),
             ("sent bearer abcdefgh12", "sent bearer [redacted]"),
             ("postgres://app:hunter2@db/shop", "postgres://app:[redacted]@db/shop"),
+            ("https://access-token:abc@git.example", "https://access-token:[redacted]@git.example"),
+            ("https://token.example:8443/x?token=abc", "https://token.example:8443/x?token=[redacted]"),
             ("key AKIAIOSFODNN7EXAMPLE", "key [redacted]"),
             ("got eyJhbGci.eyJzdWIi.c2ln", "got [redacted]"),
             ("passphrase=a access-key=b key=c", "passphrase=[redacted] access-key=[redacted] key=c"),
             ("token='cut off", "token=[redacted]"),
         ] {
             assert_eq!(redact(text), expected);
+            assert_eq!(redact(expected), expected);
+        }
+    }
+
+    #[test]
+    fn names_of_resources_hosts_and_permissions_stay() {
+        for text in [
+            "the secret was not found",
+            "arn:aws:secretsmanager:eu-central-1:123456789012:secret:db",
+            "arn:aws:secretsmanager:eu-central-1:123456789012:secret:prod/db-password: not found",
+            "SecretId=arn:aws:secretsmanager:eu-central-1:123456789012:secret:db",
+            "https://token.shop.example:8443/x",
+            "dial tcp token-service:8443: connection refused",
+            "lookup token.shop.example: no such host",
+            "not authorized to perform secretsmanager:GetSecretValue",
+            "sts:GetSessionToken: access denied",
+            "secretmanager.versions.access: denied",
+            "the scopes secrets:read and token:* are missing",
+            "password:",
+        ] {
+            assert_eq!(redact(text), text);
         }
     }
 }

@@ -20,6 +20,7 @@ pub const SECRET_WORDS: &[&str] = &[
     "passwd",
     "password",
     "private_key",
+    "private_pem",
     "secret",
     "signing_key",
     "token",

@@ -1,59 +1,125 @@
-//! The block of a provider, and its checks against what the provider publishes.
+//! The settings of a provider for one environment, and their checks against what the provider publishes.
 
-use counterpart_secret_names::is_secret_name;
-use counterpart_yaml::{Entry, Node, Problem, Severity, Value as Yaml};
+use std::path::Path;
+use std::sync::OnceLock;
+
+use counterpart_yaml::{Entry, Node, Position, Problem, Severity, Value as Yaml};
 use jsonschema::error::ValidationErrorKind;
 use plugin::types::{self, TargetBlock};
 use serde_json::Value as Json;
 
+use super::marks::collect_secrets;
+use super::references::{Reference, References, scalars};
 use crate::secrets::Secrets;
 
-/// `target.<provider>`. Only the provider knows the meaning of its keys.
+/// `target.<provider>`, with the `settings` of a preset and an environment. Only the provider knows the meaning of its keys.
 #[derive(Clone)]
 pub(crate) struct Block {
     pub(crate) provider: String,
     node: Node,
+    /// Sorted by position.
+    references: Vec<Reference>,
+    /// The value of each reference. It is read once, so that what was checked is also what is planned.
+    values: OnceLock<Vec<Result<String, Problem>>>,
 }
 
 impl Block {
-    pub(super) fn new(entry: &Entry) -> Self {
+    /// Merges the layers into the provider's entry in `target`, in their order.
+    pub(super) fn new<'n>(entry: &Entry, layers: impl Iterator<Item = &'n Node>, references: &References) -> Self {
         let mut node = entry.node.clone();
         if node.value == Yaml::Null {
             node.value = Yaml::Map(Vec::new());
         }
-        Self { provider: entry.name.clone(), node }
+        layers.for_each(|layer| merge(&mut node, layer));
+        let used = scalars(&node).into_iter().filter_map(|scalar| references.at(scalar.at));
+        let mut references: Vec<Reference> = used.cloned().collect();
+        references.sort_by_key(|reference| reference.at);
+        Self { provider: entry.name.clone(), node, references, values: OnceLock::new() }
     }
 
-    /// The block as JSON, so that providers need no YAML parser.
+    /// Reads the variables and files that the block refers to, and returns a problem for each that cannot be read.
+    pub(crate) fn resolve(&self, folder: &Path, secrets: &mut Secrets) -> Vec<Problem> {
+        let values = self.values.get_or_init(|| self.references.iter().map(|found| found.read(folder)).collect());
+        values.iter().flatten().for_each(|value| secrets.add(value));
+        values.iter().filter_map(|value| value.as_ref().err()).cloned().collect()
+    }
+
+    pub(crate) fn has_references(&self) -> bool {
+        !self.references.is_empty()
+    }
+
+    /// The block as JSON, so that providers need no YAML parser. It must have been resolved.
     pub(crate) fn to_target(&self) -> TargetBlock {
-        TargetBlock { media_type: "application/json".to_owned(), content: self.node.to_json().to_string().into_bytes() }
+        let content = self.resolved().to_json().to_string().into_bytes();
+        TargetBlock { media_type: "application/json".to_owned(), content }
     }
 
-    /// Checks the block against the provider's schema. Messages contain no values of the block.
+    /// The block with the values of the references that have been read.
+    fn resolved(&self) -> Node {
+        let mut node = self.node.clone();
+        self.insert_values(&mut node);
+        node
+    }
+
+    fn insert_values(&self, node: &mut Node) {
+        match &mut node.value {
+            Yaml::List(items) => items.iter_mut().for_each(|item| self.insert_values(item)),
+            Yaml::Map(entries) => entries.iter_mut().for_each(|entry| self.insert_values(&mut entry.node)),
+            value if self.is_reference(node.at) => *value = Yaml::Text(self.value(node.at).unwrap_or("").to_owned()),
+            _ => {}
+        }
+    }
+
+    fn is_reference(&self, at: Position) -> bool {
+        self.references.binary_search_by_key(&at, |reference| reference.at).is_ok()
+    }
+
+    fn value(&self, at: Position) -> Option<&str> {
+        let index = self.references.binary_search_by_key(&at, |reference| reference.at).ok()?;
+        self.values.get()?.get(index)?.as_deref().ok()
+    }
+
+    /// Checks the block against the provider's schema, except for references that have not been read. Messages contain no
+    /// values of the block.
     ///
     /// # Errors
     ///
     /// If the schema itself is invalid.
     pub(crate) fn check(&self, schema: &Json) -> Result<Vec<Problem>, String> {
         let validator = jsonschema::validator_for(schema).map_err(|error| error.to_string())?;
-        let block = self.node.to_json();
+        let block = self.resolved().to_json();
         let mut problems = Vec::new();
         for error in validator.iter_errors(&block) {
             let path = error.instance_path().as_str();
+            let (at, message) = (self.node.locate(path), error.masked_with("the value").to_string());
             match error.kind() {
                 ValidationErrorKind::AdditionalProperties { unexpected } => {
                     problems.extend(unexpected.iter().map(|name| self.unknown_key(path, name)));
                 }
-                _ => problems.push(Problem::error(self.node.locate(path), error.masked_with("the value").to_string())),
+                ValidationErrorKind::Type { .. } if self.is_reference(at) => {
+                    problems.push(Problem::error(at, format!("{message}; `!env` and `!file` always give text")));
+                }
+                _ if self.depends_on_unread(&block, path) => {}
+                _ => problems.push(Problem::error(at, message)),
             }
         }
         Ok(problems)
     }
 
+    /// Whether the value at a path is, or contains, a reference whose value is unknown.
+    fn depends_on_unread(&self, block: &Json, path: &str) -> bool {
+        let is_unread = |at| self.is_reference(at) && self.value(at).is_none();
+        let inside = |token: String| self.depends_on_unread(block, &format!("{path}/{token}"));
+        match block.pointer(path) {
+            Some(Json::Object(entries)) => entries.keys().map(|name| pointer_token(name)).any(inside),
+            Some(Json::Array(items)) => (0..items.len()).map(|index| index.to_string()).any(inside),
+            _ => is_unread(self.node.locate(path)),
+        }
+    }
+
     fn unknown_key(&self, path: &str, name: &str) -> Problem {
-        let pointer = format!("{path}/{}", name.replace('~', "~0").replace('/', "~1"));
         let message = format!("the provider `{}` has no setting `{name}`", self.provider);
-        Problem::error(self.node.locate(&pointer), message)
+        Problem::error(self.node.locate(&format!("{path}/{}", pointer_token(name))), message)
     }
 
     /// A problem that the provider has found, at its position in the file.
@@ -63,29 +129,31 @@ impl Block {
         Problem { at: self.node.locate(&found.path), severity, message: found.message.clone() }
     }
 
-    /// Adds the secrets in the block: strings that the schema marks with `writeOnly`, and those with names of secrets.
-    pub(crate) fn collect_secrets(&self, schema: &Json, secrets: &mut Secrets) {
-        collect(&self.node, schema, false, secrets);
+    /// Adds the secrets in the block, and those of its references that happen to be available.
+    pub(crate) fn collect_secrets(&self, folder: &Path, schema: &Json, secrets: &mut Secrets) {
+        collect_secrets(&self.resolved(), schema, secrets);
+        self.references.iter().filter_map(|found| found.peek(folder)).for_each(|value| secrets.add(&value));
     }
 }
 
-fn collect(node: &Node, schema: &Json, is_secret: bool, secrets: &mut Secrets) {
-    let is_secret = is_secret || schema["writeOnly"] == true || schema["format"] == "password";
-    match &node.value {
-        Yaml::Text(text) if is_secret => secrets.add(text),
-        Yaml::Number(number) if is_secret => secrets.add(&number.to_string()),
-        Yaml::List(items) => items.iter().for_each(|item| collect(item, &schema["items"], is_secret, secrets)),
-        Yaml::Map(entries) => {
-            for entry in entries {
-                let is_secret = is_secret || names_secret(&entry.name);
-                collect(&entry.node, &schema["properties"][&entry.name], is_secret, secrets);
-            }
+fn pointer_token(name: &str) -> String {
+    name.replace('~', "~0").replace('/', "~1")
+}
+
+/// JSON Merge Patch (RFC 7396), but each value keeps its position in the file.
+fn merge(base: &mut Node, patch: &Node) {
+    let Yaml::Map(changes) = &patch.value else { return base.clone_from(patch) };
+    let mut entries = match std::mem::replace(&mut base.value, Yaml::Null) {
+        Yaml::Map(entries) => entries,
+        _ => Vec::new(),
+    };
+    for change in changes {
+        let present = entries.iter().position(|entry| entry.name == change.name).map(|index| entries.remove(index));
+        if change.node.value != Yaml::Null {
+            let mut node = present.map_or(Node { at: change.at, value: Yaml::Null }, |entry| entry.node);
+            merge(&mut node, &change.node);
+            entries.push(Entry { name: change.name.clone(), at: change.at, node });
         }
-        _ => {}
     }
-}
-
-/// Users also mark settings as private, as in `private_pem`. In logs that word is too common to be redacted.
-fn names_secret(name: &str) -> bool {
-    is_secret_name(name) || name.to_ascii_lowercase().contains("private")
+    *base = Node { at: patch.at, value: Yaml::Map(entries) };
 }

@@ -99,13 +99,20 @@ impl<'n, 'p> Fields<'n, 'p> {
         value
     }
 
-    /// The entries of a mapping whose keys are names that the user has chosen.
-    pub(super) fn named(&mut self, name: &'static str) -> &'n [Entry] {
-        let entries = self.typed(name, "a mapping", |value| match value {
+    pub(super) fn mapping(&mut self, name: &'static str) -> Option<&'n Node> {
+        self.entries(name).and(self.value(name)).map(|entry| &entry.node)
+    }
+
+    fn entries(&mut self, name: &'static str) -> Option<&'n [Entry]> {
+        self.typed(name, "a mapping", |value| match value {
             Yaml::Map(entries) => Some(entries.as_slice()),
             _ => None,
-        });
-        let entries = entries.unwrap_or_default();
+        })
+    }
+
+    /// The entries of a mapping whose keys are names that the user has chosen.
+    pub(super) fn named(&mut self, name: &'static str) -> &'n [Entry] {
+        let entries = self.entries(name).unwrap_or_default();
         for entry in entries.iter().filter(|entry| !is_name(&entry.name)) {
             self.report(entry.at, format!("the names in `{name}` must be {NAME}"));
         }

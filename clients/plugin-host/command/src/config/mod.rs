@@ -7,27 +7,35 @@
 //!   small: {region: eu-central-1, monthly_budget_cents: 25000}
 //! environments:
 //!   staging: {target: gcp, preset: small, domain: staging.shop.example}
+//!   production:
+//!     settings: {machine: e2-large, password: !env SHOP_PASSWORD}
 //! target:
 //!   gcp: {machine: e2-small}     # only the provider knows these keys
 //! ```
 
 mod block;
 mod fields;
+mod marks;
+mod references;
 #[cfg(test)]
 mod tests;
 
-use counterpart_yaml::{Entry, Node, Position, Problem};
+use counterpart_yaml::{Entry, Node, Position, Problem, Value as Yaml};
 use plugin::types::{Application, Envelope};
 use prost_types::Timestamp;
 
 pub(crate) use self::block::Block;
 
 use self::fields::Fields;
+use self::references::{References, look_alikes};
 
 pub(crate) struct Configuration {
     pub(crate) project: String,
     pub(crate) application: Application,
     pub(crate) environments: Vec<Environment>,
+    /// Where the states of the stacks are kept.
+    #[allow(dead_code)]
+    pub(crate) state: Option<String>,
 }
 
 pub(crate) struct Environment {
@@ -39,24 +47,27 @@ pub(crate) struct Environment {
     pub(crate) envelope: Envelope,
     /// The block of the provider that the environment selects.
     pub(crate) target: Block,
+    /// Warnings about the parts of the file that the environment uses.
+    pub(crate) warnings: Vec<Problem>,
 }
 
 impl Configuration {
     /// Reads a file, or returns all of its problems.
     pub(crate) fn read(text: &str) -> Result<Self, Vec<Problem>> {
-        let mut problems = Vec::new();
+        let (tagged, mut problems) = (Vec::new(), Vec::new());
         let root = counterpart_yaml::read(text, &mut problems);
+        let references = References::new(tagged, &mut problems);
         if root.is_none() && problems.is_empty() {
             let at = Position { line: 1, column: 1 };
             problems.push(Problem::error(at, "the file is empty; begin with `project: NAME`"));
         }
-        let configuration = root.map(|root| read_root(&root, &mut problems));
+        let configuration = root.map(|root| read_root(&root, &references, &mut problems));
         problems.sort();
         configuration.filter(|_| problems.is_empty()).ok_or(problems)
     }
 }
 
-fn read_root(root: &Node, problems: &mut Vec<Problem>) -> Configuration {
+fn read_root(root: &Node, references: &References, problems: &mut Vec<Problem>) -> Configuration {
     let mut fields = Fields::new(root, "the file", problems);
     let project = fields.name("project");
     let project = fields.require("project", project);
@@ -66,14 +77,25 @@ fn read_root(root: &Node, problems: &mut Vec<Problem>) -> Configuration {
     let _ = fields.require("environments", environments.first());
     let targets = fields.named("target");
     let _ = fields.require("target", targets.first());
+    let state = fields.text("state");
     fields.finish();
 
+    let overrides = presets.iter().chain(environments).filter_map(own_settings);
+    references.confine(targets.iter().map(|entry| &entry.node).chain(overrides), problems);
+    let warnings = application.map(|entry| look_alikes(&entry.node)).unwrap_or_default();
     let application = application.map(|entry| read_application(&entry.node, problems)).unwrap_or_default();
-    let presets: Vec<Preset<'_>> = presets.iter().map(|entry| Preset::read(entry, problems)).collect();
+    let presets: Vec<Preset<'_>> = presets.iter().map(|entry| Preset::read(entry, targets, problems)).collect();
     let project = project.unwrap_or_default();
-    let shared = Shared { project: &project, version: &application.version, presets: &presets, targets };
+    let version = &application.version;
+    let shared = Shared { project: &project, version, presets: &presets, targets, references, warnings };
     let environments = environments.iter().filter_map(|entry| shared.read_environment(entry, problems)).collect();
-    Configuration { project, application, environments }
+    Configuration { project, application, environments, state }
+}
+
+/// The value of `settings` in a preset or an environment.
+fn own_settings(entry: &Entry) -> Option<&Node> {
+    let Yaml::Map(entries) = &entry.node.value else { return None };
+    entries.iter().find(|entry| entry.name == "settings").map(|entry| &entry.node)
 }
 
 fn read_application(node: &Node, problems: &mut Vec<Problem>) -> Application {
@@ -149,16 +171,27 @@ impl Settings {
 }
 
 struct Preset<'n> {
-    name: &'n str,
+    entry: &'n Entry,
     settings: Settings,
+    provider_settings: Option<&'n Node>,
 }
 
 impl<'n> Preset<'n> {
-    fn read(entry: &'n Entry, problems: &mut Vec<Problem>) -> Self {
-        let mut fields = Fields::new(&entry.node, &format!("the preset `{}`", entry.name), problems);
+    fn read(entry: &'n Entry, targets: &[Entry], problems: &mut Vec<Problem>) -> Self {
+        let place = format!("the preset `{}`", entry.name);
+        let mut fields = Fields::new(&entry.node, &place, problems);
         let settings = Settings::read(&mut fields);
+        let provider_settings = fields.mapping("settings");
+        if provider_settings.is_some() && settings.target.is_none() && targets.len() > 1 {
+            fields.report(entry.at, format!("{place} has `settings`, so it must name their provider with `target`"));
+        }
         fields.finish();
-        Self { name: &entry.name, settings }
+        Self { entry, settings, provider_settings }
+    }
+
+    /// Settings can be secrets, so they never reach another provider than the one that they were written for.
+    fn settings_for(&self, provider: &str) -> Option<&'n Node> {
+        self.provider_settings.filter(|_| self.settings.target.as_deref().is_none_or(|target| target == provider))
     }
 }
 
@@ -168,6 +201,9 @@ struct Shared<'n> {
     version: &'n str,
     presets: &'n [Preset<'n>],
     targets: &'n [Entry],
+    references: &'n References,
+    /// Warnings that concern all environments.
+    warnings: Vec<Problem>,
 }
 
 impl Shared<'_> {
@@ -176,24 +212,30 @@ impl Shared<'_> {
         let mut fields = Fields::new(&entry.node, &place, problems);
         let own = Settings::read(&mut fields);
         let preset = fields.name("preset");
-        let inherited = preset.as_deref().map(|name| self.presets.iter().find(|preset| preset.name == name));
+        let provider_settings = fields.mapping("settings");
+        let inherited = preset.as_deref().map(|name| self.presets.iter().find(|preset| preset.entry.name == name));
         if let Some(None) = inherited {
             fields.report(entry.at, format!("the preset of {place} is not defined in `presets`"));
         }
-        let settings = own.or(inherited.flatten().map(|preset| preset.settings.clone()).unwrap_or_default());
+        let inherited = inherited.flatten();
+        let settings = own.or(inherited.map(|preset| preset.settings.clone()).unwrap_or_default());
         let target = self.target(settings.target.as_deref());
         if target.is_none() {
             fields.report(entry.at, Self::missing_target(&place, settings.target.as_deref()));
         }
         fields.finish();
         let target = target?;
+        let layers =
+            inherited.and_then(|preset| preset.settings_for(&target.name)).into_iter().chain(provider_settings);
+        let used = [target, entry].into_iter().chain(inherited.map(|preset| preset.entry));
         Some(Environment {
             name: entry.name.clone(),
             at: entry.at,
             runtime: settings.runtime.clone(),
             allow_uncertified_runtime: settings.allow_uncertified_runtime.unwrap_or_default(),
             envelope: self.envelope(&entry.name, settings, preset),
-            target: Block::new(target),
+            target: Block::new(target, layers, self.references),
+            warnings: used.flat_map(|entry| look_alikes(&entry.node)).chain(self.warnings.clone()).collect(),
         })
     }
 

@@ -1,6 +1,8 @@
 //! The whole file is read, and all of its problems are reported at once.
 
-use serde_json::json;
+use std::path::Path;
+
+use serde_json::{Value as Json, json};
 
 use super::{Configuration, Environment};
 use crate::secrets::Secrets;
@@ -93,7 +95,62 @@ fn secrets_are_found_by_schema_and_by_name() {
     let schema = json!({"properties": {"nodes": {"items": {"properties": {"key": {"writeOnly": true}}}}}});
     let configuration = Configuration::read(&SHOP.replace("key: b", "key: 'n0de-key'")).ok().unwrap();
     let mut secrets = Secrets::default();
-    configuration.environments[0].target.collect_secrets(&schema, &mut secrets);
+    configuration.environments[0].target.collect_secrets(Path::new(""), &schema, &mut secrets);
     let text = "correct-horse opened big e2-small with n0de-key";
     assert_eq!(secrets.printable(text), "[redacted] opened big e2-small with [redacted]");
+}
+
+/// What the provider of each environment receives.
+fn blocks(text: &str) -> Vec<Json> {
+    let environments = Configuration::read(text).ok().unwrap().environments;
+    environments.iter().map(|found| serde_json::from_slice(&found.target.to_target().content).unwrap()).collect()
+}
+
+#[test]
+fn settings_are_merged_from_target_preset_and_environment() {
+    let found = blocks(
+        "\
+project: shop
+presets:
+  big: {target: gcp, settings: {machine: large, db: {size: 50}, zones: [b]}}
+environments:
+  test: {target: gcp}
+  production: {preset: big, settings: {db: {size: 90, public: null}, port: 1}}
+  other: {preset: big, target: aws}
+target:
+  gcp: {machine: small, db: {size: 5, public: true, name: shop}, zones: [a, c]}
+  aws:
+",
+    );
+    let test = json!({"machine": "small", "db": {"size": 5, "public": true, "name": "shop"}, "zones": ["a", "c"]});
+    let production = json!({"machine": "large", "db": {"size": 90, "name": "shop"}, "zones": ["b"], "port": 1});
+    assert_eq!(found, [test, production, json!({})]);
+}
+
+#[test]
+fn only_tags_are_references() {
+    let found = blocks("project: a\nenvironments: {b: }\ntarget: {c: {d: '${E}', f: {$env: G}, h: '!env I'}}");
+    assert_eq!(found, [json!({"d": "${E}", "f": {"$env": "G"}, "h": "!env I"})]);
+}
+
+#[test]
+fn wrong_references_and_settings_have_positions() {
+    let found = problems(
+        "\
+project: shop
+presets: {big: {settings: {}}}
+environments:
+  test: {target: gcp, region: !env REGION, settings: [a]}
+target:
+  aws:
+    !env KEY: 1
+  gcp:
+    a: !env
+    b: !env $NAME
+    c: !file
+    d: !hunter2
+    e: !env [NAME]
+",
+    );
+    insta::assert_snapshot!(found);
 }

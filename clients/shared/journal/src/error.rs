@@ -1,9 +1,11 @@
 //! Errors, with advice for the person at the terminal.
 
 use std::fmt;
+use std::path::Path;
 
 use counterpart_database::OpenError;
 use counterpart_database::postgres::explain;
+use sqlx::sqlite::SqliteError;
 
 #[derive(Debug)]
 pub enum JournalError {
@@ -18,6 +20,20 @@ impl JournalError {
     /// The stored data cannot be used, for this reason.
     pub fn unusable(reason: impl Into<String>) -> Self {
         Self::Statement(sqlx::Error::InvalidArgument(reason.into()))
+    }
+
+    /// Whether the file is damaged, so that neither waiting nor other permissions help.
+    pub fn is_damage(&self) -> bool {
+        match self {
+            Self::Open(error) => matches!(error, OpenError::Corrupt(..)),
+            Self::Statement(sqlx::Error::Database(database))
+                if database.try_downcast_ref::<SqliteError>().is_none() =>
+            {
+                false
+            }
+            Self::Statement(error) => matches!(OpenError::from_sqlx(Path::new(""), error), OpenError::Corrupt(..)),
+            Self::Busy(_) => false,
+        }
     }
 }
 

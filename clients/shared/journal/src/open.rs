@@ -2,7 +2,7 @@
 
 use std::fs::{self, DirBuilder};
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use counterpart_database::{FileLock, OpenError, Schema, connect_options, with_suffix};
@@ -10,23 +10,23 @@ use sqlx::{Connection, SqliteConnection};
 
 use crate::{Journal, JournalError, entry};
 
+/// The size of the smallest page of SQLite, in bytes.
+const SMALLEST_PAGE: u64 = 512;
+
 impl Journal {
     /// Opens a journal, and creates the file and its folder if they are missing. Only their owner can read them.
     ///
     /// `tables` are the scripts that create the program's own tables. Each runs once for a database, in this order. Later
     /// versions of the program change tables by adding scripts.
     pub async fn open(path: &Path, tables: &[&'static str]) -> Result<Self, JournalError> {
+        let path = &follow_link(path)?;
         create_folder(path).map_err(|error| OpenError::from_io(path, &error))?;
         // SQLite does not wait for other processes when it enables the write-ahead log.
         let _opening = FileLock::wait(path, "-lock")?;
         if !path.exists() {
             create(path, tables).await?;
         }
-        if fs::metadata(path).is_ok_and(|file| file.is_file() && file.len() == 0) {
-            // SQLite would take it for a new database, and the program would forget everything without a word.
-            let reason = "it is empty, and can be deleted if nothing was ever applied".to_owned();
-            return Err(OpenError::Corrupt(path.to_owned(), reason).into());
-        }
+        check_length(path)?;
         let connection = connect(path, tables).await?;
         Ok(Self { path: path.to_owned(), connection })
     }
@@ -35,6 +35,26 @@ impl Journal {
     pub async fn close(self) -> Result<(), JournalError> {
         Ok(self.connection.close().await?)
     }
+}
+
+/// Lock files are named after the database, so all its names must lead to the same ones. A link to a missing file, as on a
+/// share that is not mounted, must not be replaced by an empty state.
+fn follow_link(path: &Path) -> Result<PathBuf, OpenError> {
+    if !path.is_symlink() {
+        return Ok(path.to_owned());
+    }
+    let broken = |error| OpenError::Unreadable(path.to_owned(), format!("the link cannot be followed: {error}"));
+    fs::canonicalize(path).map_err(broken)
+}
+
+/// SQLite takes a file of zero bytes or one byte for a new database, and the program would forget everything without a word.
+fn check_length(path: &Path) -> Result<(), OpenError> {
+    let reason = match fs::metadata(path).ok().filter(fs::Metadata::is_file).map(|file| file.len()) {
+        Some(0) => "it is empty, and can be deleted if nothing was ever applied",
+        Some(1..SMALLEST_PAGE) => "it ends early",
+        _ => return Ok(()),
+    };
+    Err(OpenError::Corrupt(path.to_owned(), reason.to_owned()))
 }
 
 async fn connect(path: &Path, tables: &[&'static str]) -> Result<SqliteConnection, OpenError> {

@@ -55,6 +55,11 @@ impl Export {
         }
         Ok(export)
     }
+
+    /// The rows of a subject in a table, so that a program can check them before they replace its own.
+    pub fn rows(&self, subject: &str, table: &Table) -> Result<Vec<Row>, ImportError> {
+        self.subjects.get(subject).map_or(Ok(Vec::new()), |tables| rows(subject, table, tables))
+    }
 }
 
 impl Store {
@@ -99,9 +104,9 @@ impl Import<'_, '_> {
                 return Err(ImportError::Exists(self.subject.to_owned()));
             }
         }
-        self.merge_entries(self.rows(&ENTRIES, tables)?).await?;
+        self.merge_entries(rows(self.subject, &ENTRIES, tables)?).await?;
         for table in program.tables {
-            for mut row in self.rows(table, tables)? {
+            for mut row in rows(self.subject, table, tables)? {
                 if let Some(Value::Integer(id)) = table.entry_column.and_then(|column| row.0.get_mut(column)) {
                     // No entry has the ID 0, so the row cannot refer to an entry of another subject.
                     *id = self.entries.get(id).copied().unwrap_or(0);
@@ -110,19 +115,6 @@ impl Import<'_, '_> {
             }
         }
         Ok(())
-    }
-
-    /// The rows of a table, with known columns only and with this subject.
-    fn rows(&self, table: &Table, tables: &Tables) -> Result<Vec<Row>, ImportError> {
-        let row = |cells: &BTreeMap<String, Cell>| {
-            let value = |(column, cell): (&String, &Cell)| {
-                Some((*table.columns.iter().find(|known| *known == column)?, cell.to_value()?))
-            };
-            let row: Row = cells.iter().map(value).collect::<Option<_>>()?;
-            row.text(table.subject_column()).is_ok_and(|subject| subject == self.subject).then_some(row)
-        };
-        let rows: Option<Vec<Row>> = tables.get(table.name).into_iter().flatten().map(row).collect();
-        rows.ok_or_else(|| invalid(format!("a row of the table `{}` is damaged", table.name)))
     }
 
     async fn merge_entries(&mut self, imported: Vec<Row>) -> Result<(), ImportError> {
@@ -164,6 +156,19 @@ impl Import<'_, '_> {
             format!("INSERT INTO {} ({}) VALUES ({}) {returning}", table.name, columns.join(", "), places.join(", "));
         self.transaction.executor().query(&sql, &values).await
     }
+}
+
+/// The rows of a table, with known columns only and with this subject.
+fn rows(subject: &str, table: &Table, tables: &Tables) -> Result<Vec<Row>, ImportError> {
+    let row = |cells: &BTreeMap<String, Cell>| {
+        let value = |(column, cell): (&String, &Cell)| {
+            Some((*table.columns.iter().find(|known| *known == column)?, cell.to_value()?))
+        };
+        let row: Row = cells.iter().map(value).collect::<Option<_>>()?;
+        row.text(table.subject_column()).is_ok_and(|found| found == subject).then_some(row)
+    };
+    let rows: Option<Vec<Row>> = tables.get(table.name).into_iter().flatten().map(row).collect();
+    rows.ok_or_else(|| invalid(format!("a row of the table `{}` is damaged", table.name)))
 }
 
 /// What identifies an entry in any store.

@@ -23,13 +23,20 @@ impl FromStr for Location {
         if Address::is_url(text) {
             let address = text.parse::<Address>().map_err(|error| error.to_string())?;
             Ok(Self::Postgres(Box::new(address)))
-        } else if text.contains("://") || text.is_empty() {
+        } else if is_mistyped_address(text) || text.trim().is_empty() {
             // A mistyped URL must not become a new file, with the password in its name.
             Err("the state must be the path of a file or a `postgres://` URL".to_owned())
         } else {
             Ok(Self::File(text.into()))
         }
     }
+}
+
+/// Another scheme, no scheme, or the `key=value` form of libpq.
+fn is_mistyped_address(text: &str) -> bool {
+    let has_credentials = text.split_once('@').is_some_and(|(before, _)| before.contains(':'));
+    let is_setting = |word: &str| ["host=", "dbname=", "password="].iter().any(|key| word.starts_with(key));
+    text.contains("://") || has_credentials || text.to_lowercase().split([' ', ';']).any(is_setting)
 }
 
 impl fmt::Display for Location {

@@ -84,7 +84,7 @@ impl Store {
     pub async fn find(location: &Location, program: &'static Program) -> Result<Option<Self>, JournalError> {
         let exists = match location {
             // If that cannot be told, opening it reports the reason.
-            Location::File(path) => path.try_exists().unwrap_or(true),
+            Location::File(path) => path.is_symlink() || path.try_exists().unwrap_or(true),
             Location::Postgres(address) => Server::connect(address, program).await?.has_tables(program).await?,
         };
         if exists { Self::open(location, program).await.map(Some) } else { Ok(None) }
@@ -120,7 +120,14 @@ impl Store {
     /// Whether a process holds the lock of a subject. If none does, its unfinished entries were interrupted.
     pub async fn is_locked(&mut self, subject: &str) -> Result<bool, JournalError> {
         match &mut self.engine {
-            Engine::File(journal) => journal.is_locked(subject).await,
+            Engine::File(journal) => {
+                if !journal.is_locked(subject).await? {
+                    return Ok(false);
+                }
+                // Another reader takes the lock for a moment to ask the same.
+                tokio::time::sleep(Duration::from_millis(50)).await;
+                journal.is_locked(subject).await
+            }
             Engine::Server(server) => server.is_locked(subject).await,
         }
     }

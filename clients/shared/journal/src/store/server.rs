@@ -19,9 +19,13 @@ const LOCK_NOT_AVAILABLE: &str = "55P03";
 
 /// Keeps the server's limits from ending a long operation, and lets it notice within a minute that our machine is gone.
 const HOLDER_SETTINGS: &str = "SELECT set_config(name, wanted, true) FROM pg_settings JOIN (VALUES
-    ('idle_in_transaction_session_timeout', '0'), ('transaction_timeout', '0'),
+    ('idle_in_transaction_session_timeout', '0'), ('transaction_timeout', '0'), ('statement_timeout', '0'),
     ('tcp_keepalives_idle', '30'), ('tcp_keepalives_interval', '10'), ('tcp_keepalives_count', '3')
 ) AS holder (name, wanted) USING (name)";
+
+/// A server may be set to confirm a commit before it is on disk. All other values wait at least for that.
+const DURABLE: &str =
+    "SELECT set_config('synchronous_commit', 'on', true) WHERE current_setting('synchronous_commit') = 'off'";
 
 #[derive(Debug)]
 pub(super) struct Server {
@@ -71,6 +75,7 @@ impl Server {
         self.locks.retain(|lock| lock.strong_count() > 0);
         let locks: Vec<Arc<ServerLock>> = self.locks.iter().filter_map(Weak::upgrade).collect();
         let mut transaction = self.begin().await?;
+        Executor::Postgres(&mut transaction).query(DURABLE, &[]).await?;
         for lock in locks {
             let ours = [lock.subject.as_str().into(), lock.generation.into()];
             if Executor::Postgres(&mut transaction).query(SQL, &ours).await?.is_empty() {

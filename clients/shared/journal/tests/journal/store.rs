@@ -148,16 +148,53 @@ async fn a_damaged_export_changes_nothing() {
 }
 
 #[tokio::test]
-async fn an_empty_file_is_not_a_new_state() {
+async fn a_truncated_file_is_not_a_new_state() {
     let folder = tempfile::tempdir().unwrap();
-    std::fs::write(folder.path().join("state.db"), "").unwrap();
-    let error = Store::open(&file(&folder), &PROGRAM).await.unwrap_err().to_string();
-    assert!(error.contains("it is empty"), "{error}");
+    let mut store = open(&file(&folder)).await;
+    write(&mut store, "shop", &[1]).await.unwrap();
+    store.merge_log().await;
+    let whole = std::fs::read(folder.path().join("state.db")).unwrap();
+    for length in [0, 1, 100, 4096, whole.len() / 2] {
+        let copy = tempfile::tempdir().unwrap();
+        std::fs::write(copy.path().join("state.db"), &whole[..length]).unwrap();
+        let error = Store::open(&file(&copy), &PROGRAM).await.unwrap_err();
+        assert!(error.is_damage(), "{length}: {error}");
+    }
+}
+
+#[cfg(unix)]
+#[tokio::test]
+async fn a_link_leads_to_the_same_state_and_the_same_locks() {
+    let folder = tempfile::tempdir().unwrap();
+    std::os::unix::fs::symlink("state.db", folder.path().join("link.db")).unwrap();
+    let link = Location::File(folder.path().join("link.db"));
+    let error = Store::find(&link, &PROGRAM).await.unwrap_err().to_string();
+    assert!(error.contains("the link cannot be followed"), "{error}");
+
+    let _lock = open(&file(&folder)).await.lock("shop").await.unwrap();
+    assert!(open(&link).await.is_locked("shop").await.unwrap());
+}
+
+#[tokio::test]
+async fn settings_of_the_server_weaken_neither_commits_nor_locks() {
+    let Some((postgres, location)) = server() else { return };
+    postgres.query(&postgres.url(), "ALTER ROLE team SET synchronous_commit = off").unwrap();
+    let _lock = open(&location).await.lock("shop").await.unwrap();
+    let mut second = open(&location).await;
+    let mut change = second.change().await.unwrap();
+    let rows = change.query("SELECT current_setting('synchronous_commit') AS value", &[]).await.unwrap();
+    assert_eq!(rows[0].text("value").unwrap(), "on");
+    drop(change);
+
+    postgres.query(&postgres.url(), "ALTER ROLE team SET statement_timeout = 1900").unwrap();
+    assert!(matches!(second.lock("shop").await, Err(JournalError::Busy(_))));
 }
 
 #[test]
 fn a_mistyped_url_is_not_a_file() {
-    for text in ["postgre://team:hunter2@db/state", "postgres:/team:hunter2@db/state", ""] {
+    let others = ["team:hunter2@db/state", "host=db password=hunter2", "Host=db;Password=hunter2", "", " "];
+    for text in ["postgre://team:hunter2@db/state", "postgres:/team:hunter2@db/state"].into_iter().chain(others) {
         assert!(!text.parse::<Location>().unwrap_err().contains("hunter2"));
     }
+    assert!("/home/ada@example.com/state.db".parse::<Location>().is_ok());
 }

@@ -13,12 +13,14 @@
 //! assert_eq!(problems[0].to_string(), "3:7: error: expected a string, found a number");
 //! ```
 //!
-//! Aliases and tags are reported, not resolved, so that a small file cannot expand to a large one.
+//! Tags are reported, and so are aliases. [`read_with_aliases`] resolves aliases up to a limit, so that a small file cannot
+//! expand to a large one.
 
+mod aliases;
 mod node;
 mod problem;
 mod reader;
 
 pub use self::node::{Entry, Node, Value};
 pub use self::problem::{Position, Problem, Severity};
-pub use self::reader::{read, read_top_level};
+pub use self::reader::{read, read_top_level, read_with_aliases};

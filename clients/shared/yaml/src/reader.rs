@@ -2,20 +2,28 @@
 
 use granit_parser::{Event, Parser, ScalarStyle};
 
+use crate::aliases::{Anchors, MERGE_KEY, merge};
 use crate::{Entry, Node, Position, Problem, Value};
 
 /// Maximum nesting of lists and mappings.
-const MAX_DEPTH: usize = 64;
+pub(crate) const MAX_DEPTH: usize = 64;
 
 /// Reads a document. Problems are added to `problems`; what can be understood is returned nevertheless.
 pub fn read(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
-    read_scope(text, Scope::Everything, problems)
+    read_scope(text, Scope::Everything, None, problems)
+}
+
+/// Like [`read`], but aliases (`*name`) and merge keys (`<<: *name`) are resolved.
+///
+/// All aliases of a document can repeat about 8 MiB, where each value counts as 64 bytes plus its text.
+pub fn read_with_aliases(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
+    read_scope(text, Scope::Everything, Some(Anchors::default()), problems)
 }
 
 /// Like [`read`], for a file that has sections for other programs. Lists and mappings below the top level only need to be
 /// valid YAML, and are returned empty. Tags are ignored.
 pub fn read_top_level(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
-    read_scope(text, Scope::TopLevel { depth: 0 }, problems)
+    read_scope(text, Scope::TopLevel { depth: 0 }, None, problems)
 }
 
 enum Scope {
@@ -37,14 +45,14 @@ impl Scope {
     }
 }
 
-fn read_scope(text: &str, scope: Scope, problems: &mut Vec<Problem>) -> Option<Node> {
+fn read_scope(text: &str, scope: Scope, anchors: Option<Anchors>, problems: &mut Vec<Problem>) -> Option<Node> {
     let options = granit_parser::options! {
         emit_unresolved_aliases: true,
         emit_comments: false,
         flow_nesting_limit: MAX_DEPTH,
         block_nesting_limit: MAX_DEPTH,
     };
-    let mut reader = Reader { scope, open: Vec::new(), root: None, documents: 0, problems };
+    let mut reader = Reader { scope, anchors, open: Vec::new(), root: None, documents: 0, problems };
     for next in Parser::new_from_str_with_options(text, options) {
         match next {
             Ok((event, span)) => reader.event(event, Position::new(span.start)),
@@ -59,6 +67,8 @@ fn read_scope(text: &str, scope: Scope, problems: &mut Vec<Problem>) -> Option<N
 
 struct Reader<'p> {
     scope: Scope,
+    /// `None` if aliases are refused.
+    anchors: Option<Anchors>,
     open: Vec<Open>,
     root: Option<Node>,
     documents: usize,
@@ -69,6 +79,9 @@ struct Reader<'p> {
 struct Open {
     node: Node,
     next: Next,
+    anchor: Option<usize>,
+    /// The position of an unquoted `<<` among its keys.
+    merge_key: Option<Position>,
 }
 
 /// The next part of an open mapping.
@@ -91,6 +104,7 @@ impl Reader<'_> {
         if event.tag().is_some() && matches!(self.scope, Scope::Everything) {
             self.report(at, "tags such as `!!str` are not supported; use quotes for text");
         }
+        let anchor = event.anchor_id();
         match event {
             Event::DocumentStart { .. } => {
                 self.documents += 1;
@@ -98,24 +112,44 @@ impl Reader<'_> {
                     self.report(at, "a second YAML document begins here, but only one is allowed");
                 }
             }
-            Event::Scalar { value, style, .. } => self.scalar(&value, style, at),
-            Event::SequenceStart { .. } => self.start(Value::List(Vec::new()), at),
-            Event::MappingStart { .. } => self.start(Value::Map(Vec::new()), at),
-            Event::SequenceEnd { .. } | Event::MappingEnd { .. } => self.end(),
-            Event::Alias { .. } | Event::UnresolvedAlias { .. } => {
-                self.report(at, "aliases are not supported; repeat the value");
-                self.add(Node { at, value: Value::Null });
+            Event::Scalar { value, style, .. } => {
+                let node =
+                    Node { at, value: if style.is_plain() { plain(&value) } else { Value::Text(value.to_string()) } };
+                self.remember(anchor, &node);
+                self.scalar(&value, style, node);
             }
+            Event::SequenceStart { .. } => self.start(Value::List(Vec::new()), anchor, at),
+            Event::MappingStart { .. } => self.start(Value::Map(Vec::new()), anchor, at),
+            Event::SequenceEnd { .. } | Event::MappingEnd { .. } => self.end(),
+            Event::Alias { anchor_id, .. } => self.alias(Some(anchor_id), at),
+            Event::UnresolvedAlias { .. } => self.alias(None, at),
             _ => {}
         }
     }
 
-    fn start(&mut self, value: Value, at: Position) {
-        self.open.push(Open { node: Node { at, value }, next: Next::Name });
+    fn remember(&mut self, anchor: Option<usize>, node: &Node) {
+        if let (Some(anchors), Some(anchor)) = (&mut self.anchors, anchor) {
+            anchors.remember(anchor, node);
+        }
+    }
+
+    fn alias(&mut self, anchor: Option<usize>, at: Position) {
+        let value = match &mut self.anchors {
+            Some(anchors) => anchors.repeat(anchor, self.open.len()),
+            None => Err(Some("aliases are not supported; repeat the value")),
+        };
+        if let Err(Some(message)) = value {
+            self.report(at, message);
+        }
+        self.add(Node { at, value: value.unwrap_or(Value::Null) });
+    }
+
+    fn start(&mut self, value: Value, anchor: Option<usize>, at: Position) {
+        self.open.push(Open { node: Node { at, value }, next: Next::Name, anchor, merge_key: None });
     }
 
     fn end(&mut self) {
-        let Some(Open { node, .. }) = self.open.pop() else { return };
+        let Some(Open { mut node, anchor, merge_key, .. }) = self.open.pop() else { return };
         if let Value::Map(entries) = &node.value {
             let mut sorted: Vec<&Entry> = entries.iter().collect();
             sorted.sort_by_key(|entry| (&entry.name, entry.at));
@@ -128,21 +162,28 @@ impl Reader<'_> {
                 }
             }
         }
+        if let (Some(key), Value::Map(entries)) = (merge_key, &mut node.value) {
+            self.problems.extend(merge(entries, key).err());
+        }
+        self.remember(anchor, &node);
         self.add(node);
     }
 
-    fn scalar(&mut self, text: &str, style: ScalarStyle, at: Position) {
-        if let Some(Open { node: Node { value: Value::Map(_), .. }, next }) = self.open.last_mut()
+    fn scalar(&mut self, text: &str, style: ScalarStyle, node: Node) {
+        if let Some(Open { node: Node { value: Value::Map(_), .. }, next, merge_key, .. }) = self.open.last_mut()
             && matches!(next, Next::Name)
         {
-            *next = Next::Value(text.to_owned(), at);
+            if self.anchors.is_some() && style.is_plain() && text == MERGE_KEY {
+                *merge_key = Some(node.at);
+            }
+            *next = Next::Value(text.to_owned(), node.at);
             return;
         }
-        self.add(Node { at, value: if style.is_plain() { plain(text) } else { Value::Text(text.to_owned()) } });
+        self.add(node);
     }
 
     fn add(&mut self, node: Node) {
-        let Some(Open { node: parent, next }) = self.open.last_mut() else {
+        let Some(Open { node: parent, next, .. }) = self.open.last_mut() else {
             self.root.get_or_insert(node);
             return;
         };

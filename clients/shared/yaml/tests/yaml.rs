@@ -2,7 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
-use counterpart_yaml::{Node, read};
+use counterpart_yaml::{Node, read, read_with_aliases};
 use serde_json::{Value, json};
 
 fn problems(text: &str) -> Vec<String> {
@@ -65,5 +65,45 @@ fn all_problems_are_reported_with_their_positions() {
 fn hostile_documents_end_with_a_problem() {
     for text in ["[".repeat(100_000), "a: ".repeat(1000), "\u{0}".to_owned(), "\t- a\n b: [".to_owned()] {
         assert_eq!(problems(&text).len(), 1, "{}", text.get(..10).unwrap_or(&text));
+    }
+}
+
+fn with_aliases(text: &str) -> Result<Value, Vec<String>> {
+    let mut problems = Vec::new();
+    match read_with_aliases(text, &mut problems) {
+        Some(node) if problems.is_empty() => Ok(node.to_json()),
+        _ => Err(problems.iter().map(ToString::to_string).collect()),
+    }
+}
+
+#[test]
+fn aliases_and_merge_keys_are_resolved_on_request() {
+    for (text, value) in [
+        ("[&a 1, *a, &a [2], *a]", json!([1, 1, [2], [2]])),
+        ("[&a {x: 1, y: 1}, {y: 2, <<: *a}]", json!([{"x": 1, "y": 1}, {"x": 1, "y": 2}])),
+        ("[&a {x: 1}, &b {x: 2, y: 2}, {<<: [*a, *b]}]", json!([{"x": 1}, {"x": 2, "y": 2}, {"x": 1, "y": 2}])),
+        ("{'<<': 1}", json!({"<<": 1})),
+    ] {
+        assert_eq!(with_aliases(text), Ok(value), "{text}");
+    }
+    assert_eq!(node("{<<: {x: 1}}").to_json(), json!({"<<": {"x": 1}}));
+}
+
+#[test]
+fn aliases_cannot_expand_without_a_limit() {
+    let levels = |count: usize, copies: usize| {
+        let level = |number: usize| format!("- &a{} [{}]\n", number + 1, format!("*a{number}, ").repeat(copies));
+        "- &a0 text\n".to_owned() + &(0..count).map(level).collect::<String>()
+    };
+    for (text, message) in [
+        (levels(20, 9), "the aliases repeat more than 8 MiB"),
+        (format!("- &a {}\n- [{}]", "x".repeat(100_000), "*a, ".repeat(100)), "the aliases repeat more than 8 MiB"),
+        (levels(64, 1), "the alias nests values more than 64 levels deep"),
+        ("&a [*a]".to_owned(), "an alias cannot be inside of its own anchor"),
+        ("[*a]".to_owned(), "no anchor with this name precedes the alias"),
+        ("{<<: 1}".to_owned(), "`<<` needs a mapping or a list of mappings"),
+    ] {
+        let problems = with_aliases(&text).unwrap_err();
+        assert!(problems.len() == 1 && problems[0].ends_with(message), "{message}: {problems:?}");
     }
 }

@@ -58,6 +58,10 @@ impl Issuer {
         self.state.lock().unwrap()
     }
 
+    pub(super) fn sign(&self, claims: &Value) -> String {
+        sign(&self.state().key, claims)
+    }
+
     /// Signs with a new key from now on, and returns the key set.
     pub(super) fn rotate_key(&self) -> String {
         let key = new_key();

@@ -23,6 +23,20 @@ const RENEW: &str = "/api/sign-in/renew";
 const OPERATIONS: [(&str, &str); 3] = [("BeginSignIn", BEGIN), ("CompleteSignIn", COMPLETE), ("RenewSignIn", RENEW)];
 
 #[tokio::test(flavor = "multi_thread")]
+async fn a_replica_loads_the_key_that_a_token_names() {
+    let setup = Setup::new().await;
+    let hub = setup.hub(&Options::default()).await;
+    let status = async |token: &str| {
+        let request = Request::get("/api/providers").header("authorization", format!("Bearer {token}"));
+        send(&hub, request, String::new()).await.status
+    };
+    let old = setup.issuer.sign(&setup.claims("hub"));
+    setup.rotate_key();
+    assert_ne!(status(&setup.issuer.sign(&setup.claims("hub"))).await, 401);
+    assert_eq!(status(&old).await, 401);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn any_replica_serves_any_step() {
     let setup = Setup::new().await;
     let mut options = Options::default();

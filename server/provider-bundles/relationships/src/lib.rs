@@ -40,11 +40,11 @@ mod relationship;
 mod schema;
 mod shared_graph;
 
-pub use check::explain::grants;
+pub use check::explain::{arrows, grants};
 pub use check::{Decision, InvalidCheck, MAX_DEPTH, check, check_bulk};
 pub use checker::{CheckError, Checker, WriteError, Writer};
 pub use graph::Graph;
 pub use object::{Object, Subject};
 pub use relationship::{Relationship, SyntaxError};
-pub use schema::{InvalidRelationship, Schema, SchemaError};
+pub use schema::{ConflictingDefinition, InvalidRelationship, Schema, SchemaError};
 pub use shared_graph::SharedGraph;

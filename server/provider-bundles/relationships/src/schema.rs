@@ -9,9 +9,12 @@ use crate::relationship::Relationship;
 
 mod parse;
 mod resolve;
+mod shared;
 mod syntax;
 mod token;
 mod wildcards;
+
+pub use shared::ConflictingDefinition;
 
 /// A valid schema.
 ///

@@ -35,12 +35,25 @@ const MAX_GRANTS: usize = 64;
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 pub fn grants(graph: &Graph, object: &Object, permission: &str) -> Result<Vec<String>, InvalidCheck> {
+    Ok(search(graph, object, permission)?.found.into_iter().take(MAX_GRANTS).collect())
+}
+
+/// Returns the relations whose relationships [`grants`] follows in this graph, each with its object.
+///
+/// To explain a permission without the whole graph, begin with an empty one, and add the relationships of these
+/// relations until there are no further ones.
+pub fn arrows(graph: &Graph, object: &Object, permission: &str) -> Result<Vec<(Object, String)>, InvalidCheck> {
+    Ok(search(graph, object, permission)?.followed.into_iter().collect())
+}
+
+fn search<'a>(graph: &'a Graph, object: &Object, permission: &str) -> Result<GrantSearch<'a>, InvalidCheck> {
     let schema = &**graph.schema();
     definition(schema, object.object_type())?;
     let permission = member(schema, object.object_type(), permission)?;
-    let mut search = GrantSearch { graph, schema, seen: BTreeSet::new(), found: BTreeSet::new() };
+    let mut search =
+        GrantSearch { graph, schema, seen: BTreeSet::new(), found: BTreeSet::new(), followed: BTreeSet::new() };
     search.member(Place { object, key: graph.key(object.object_type(), object.id()) }, permission, MAX_DEPTH);
-    Ok(search.found.into_iter().take(MAX_GRANTS).collect())
+    Ok(search)
 }
 
 /// An object, with its key if it is in any relationship.
@@ -55,6 +68,7 @@ struct GrantSearch<'a> {
     schema: &'a Schema,
     seen: BTreeSet<(Option<Key>, u32)>,
     found: BTreeSet<String>,
+    followed: BTreeSet<(Object, String)>,
 }
 
 impl GrantSearch<'_> {
@@ -84,6 +98,7 @@ impl GrantSearch<'_> {
     }
 
     fn arrow(&mut self, at: Place<'_>, relation: u32, targets: &[(u32, u32)], depth: u8) {
+        self.followed.extend(self.schema.member(relation).map(|member| (at.object.clone(), member.name.clone())));
         let Some(row) = at.key.and_then(|key| self.graph.row(key, relation)) else { return };
         for entry in row.iter().take(MAX_GRANTS) {
             let definition = self.graph.type_of(entry.object);

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{export, parse};
+use super::{export, parse, parse_lines};
 use crate::graph::Graph;
 use crate::schema::Schema;
 
@@ -42,6 +42,44 @@ fn other_spellings_have_the_same_relationships() {
 }
 
 #[test]
+fn files_of_the_tools_of_spicedb_are_read() {
+    let one = [
+        "relationships: folder:a#own@user:ada",
+        "relationships: 'folder:a#own@user:ada'\ncheckWatches:\n  - object: a\n",
+    ];
+    for text in one {
+        assert_eq!(read(text), Ok(vec!["folder:a#own@user:ada".into()]), "{text:?}");
+    }
+    for text in [
+        "relationships: >-\n  // a long\n  comment\n\n  folder:a#own@user:ada\n\n\n  folder:a#own@folder:b#own\n",
+        "relationships: >-\n  // folder:a#own@user:ada\n\n  folder:a#own@user:ada\n\n  folder:a#own@folder:b#own\n",
+        "relationships: \"folder:a#own@user:ada\\nfolder:a#own@folder:b#own\"",
+        "relationships: |-\n  folder:a own user:ada\n  folder:a own folder:b#own\n",
+        "folder:a own user:ada\nfolder:a own folder:b#own\n",
+        "\u{feff}// mine\r\nfolder:a#own@user:ada\r\n\r\nfolder:a\town\tfolder:b#own",
+    ] {
+        assert_eq!(
+            read(text),
+            Ok(vec!["folder:a#own@user:ada".into(), "folder:a#own@folder:b#own".into()]),
+            "{text:?}"
+        );
+    }
+}
+
+#[test]
+fn a_schema_file_is_compared_like_a_schema() {
+    let check = |file: Result<&str, &str>| {
+        let read_file = |_: &str| file.map(str::to_owned).map_err(str::to_owned);
+        let lines = parse_lines("relationships: folder:a#own@user:ada\nschemaFile: a.zed", &schema(), &read_file);
+        lines.map(|lines| lines.len()).map_err(|error| error.to_string())
+    };
+    assert_eq!(check(Ok(&format!("\u{feff}{}", SCHEMA.replace('\n', "\r\n")))), Ok(1));
+    assert_eq!(check(Err("not found")), Err("line 2: `a.zed`: not found".into()));
+    let differs = "line 2: `a.zed`: line 1: this schema differs from the one of the server";
+    assert_eq!(check(Ok("definition user {}")), Err(differs.into()));
+}
+
+#[test]
 fn errors_have_the_line_of_the_file() {
     let cases = [
         ("", "line 1: `relationships` is missing"),
@@ -64,14 +102,15 @@ fn errors_have_the_line_of_the_file() {
         ),
         ("relationships: |-\n  a\nrelationships: |-\n  a\n", "line 3: `relationships` is already set in line 1"),
         (
-            "relationships: folder:a#own@user:b",
-            "line 1: write the lines of `relationships` as a block: `relationships: |-`",
+            "relationships: >-\n  folder:a#own@user:b\n\n  folder:a#own@folder:b\n",
+            "line 4: `folder#own` does not allow `folder`",
         ),
+        ("folder:a own user:b\n\nfolder:a own folder:b\n", "line 3: `folder#own` does not allow `folder`"),
         (
             "\nrelationships:\n  - folder:a#own@user:b\n",
             "line 2: write the lines of `relationships` as a block: `relationships: |-`",
         ),
-        ("relationships:\nschemaFile: other.zed\n", "line 2: unknown key `schemaFile`"),
+        ("relationships:\nschemas: other.zed\n", "line 2: unknown key `schemas`"),
         ("- relationships", "line 1: expected keys such as `relationships: |-`"),
         (
             "relationships:\n---\nrelationships:\n",

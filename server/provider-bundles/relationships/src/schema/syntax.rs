@@ -75,14 +75,26 @@ pub(super) fn normalized(definitions: &[Definition]) -> Vec<Definition> {
     let mut definitions = definitions.to_vec();
     for definition in &mut definitions {
         for member in &mut definition.members {
-            if let MemberKind::Relation(taken) = &mut member.kind {
-                taken.sort_by_key(AllowedSubject::to_string);
+            match &mut member.kind {
+                MemberKind::Relation(taken) => taken.sort_by_key(AllowedSubject::to_string),
+                MemberKind::Permission(expression) => sort_parts(expression),
             }
         }
         definition.members.sort_by(|one, other| one.name.text.cmp(&other.name.text));
     }
     definitions.sort_by(|one, other| one.name.text.cmp(&other.name.text));
     definitions
+}
+
+fn sort_parts(expression: &mut Expression) {
+    match expression {
+        Expression::Nil | Expression::Member(_) | Expression::Arrow(..) => {}
+        Expression::Union(parts) | Expression::Intersection(parts) => {
+            parts.iter_mut().for_each(sort_parts);
+            parts.sort_by_key(Expression::to_string);
+        }
+        Expression::Exclusion(parts) => parts.iter_mut().for_each(sort_parts),
+    }
 }
 
 impl fmt::Display for Definition {

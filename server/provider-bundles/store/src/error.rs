@@ -6,7 +6,7 @@ use std::fmt;
 /// results, for example [`InsertOutcome`](crate::InsertOutcome).
 #[derive(Debug, Clone)]
 pub enum StoreError {
-    /// Temporary: the database is locked, the disk is full, or it cannot be written.
+    /// Temporary: the database is locked or does not respond, the disk is full, or it cannot be written.
     Unavailable(String),
     /// The file is damaged, or contains values that the contract does not allow.
     Corrupt(String),

@@ -1,14 +1,16 @@
 //! The database of the provider-bundle service.
 //!
-//! One SQLite file holds bundles, Clouds, relationships, the audit log and the outbox. [`Sqlite`] implements a trait
-//! for each part: [`Store`], [`Relationships`], [`AuditLog`] and [`Outbox`].
+//! A SQLite file or a PostgreSQL database holds bundles, Clouds, relationships, the audit log and the outbox. [`Sqlite`]
+//! and [`Postgres`] implement a trait for each part: [`Store`], [`Relationships`] with [`RelationshipLog`], [`AuditLog`]
+//! and [`Outbox`]. A [`Database`] is either of them, with a span for each operation. [`copy`] moves the data of a file to
+//! a server.
 //!
 //! What the database guarantees:
 //!
 //! - **Durability.** When a write returns, it survives a crash of the process and of the machine.
 //! - **Atomicity.** A [`Change`] writes the data, its audit row and its event in one transaction, or nothing at all.
 //! - **No lost updates.** A change names the revision that it is based on, and has no effect if the record has changed since.
-//! - **One writer.** Only one process can open a file for writing. Others can read it at the same time.
+//! - **One server per file.** Commands can read and write next to it. Any number of replicas can share PostgreSQL.
 //!
 //! ```
 //! use counterpart_store::{OpenError, Sqlite, Store};
@@ -27,12 +29,18 @@
 //! # }
 //! ```
 //!
-//! The SQL in `queries` runs on any engine that implements a small trait; `sqlite` contains everything that is specific
-//! to SQLite. The test suite in `tests/suite` is written against the traits, so a second engine can run it too.
+//! The SQL in `queries` runs on any engine that implements a small trait; `sqlite` and `postgres` contain the rest. The
+//! tests in `tests/suite` run on both.
 
 mod audit;
+mod copy;
+mod database;
 mod error;
+#[cfg(feature = "failpoints")]
+mod failpoint;
+mod location;
 mod outbox;
+mod postgres;
 mod queries;
 mod records;
 mod relationships;
@@ -40,14 +48,19 @@ mod sqlite;
 mod store;
 
 pub use self::audit::{AuditHead, AuditLog, AuditRow, Decision, Verdict};
+pub use self::copy::{CopyError, CopyReport, Progress, copy};
+pub use self::database::{Database, DatabaseChange};
 pub use self::error::StoreError;
+pub use self::location::Location;
 pub use self::outbox::{Event, EventState, Lag, Outbox};
+pub use self::postgres::{Postgres, PostgresChange, PostgresOptions, ServerLock, ServerRole};
 pub use self::queries::Clock;
 pub use self::records::{
     Bundle, BundleCloud, BundlePatch, Cloud, CloudPatch, Content, Declaration, NewBundle, NewCloud, Page, Pin, Source,
     Version,
 };
-pub use self::relationships::Relationships;
+pub use self::relationships::{CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships};
 pub use self::sqlite::{Options, Sqlite, SqliteChange};
 pub use self::store::{Change, DeleteOutcome, InsertOutcome, Store, UpdateOutcome};
 pub use counterpart_database::OpenError;
+pub use counterpart_database::postgres::Address;

@@ -48,7 +48,15 @@ pub struct Lag {
     pub oldest: Duration,
 }
 
+impl Lag {
+    /// Larger numbers of events are reported as this one.
+    pub const MAX_COUNT: u32 = 100_000;
+}
+
 /// Delivers events at least once, and in order for each object.
+///
+/// On PostgreSQL, a claim leases the events to this process. Others skip them until the lease ends, and only the process
+/// with the latest lease can mark them as delivered or refused.
 pub trait Outbox: Clone + Send + Sync + 'static {
     /// The next event of each object, if it is due, oldest first. Objects with a dead event have none.
     fn claim(&self, limit: u32) -> impl Future<Output = Result<Vec<Event>, StoreError>> + Send;

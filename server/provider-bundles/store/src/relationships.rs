@@ -3,11 +3,11 @@
 use crate::error::StoreError;
 use std::future::Future;
 
-/// Stores relationships for the authorization graph, which is loaded at startup and kept in memory.
+/// Stores the relationships of the authorization graph. Checkers work on copies of them.
 pub trait Relationships: Clone + Send + Sync + 'static {
     /// All relationships, sorted.
     fn load(&self) -> impl Future<Output = Result<Vec<String>, StoreError>> + Send;
-    /// Adds relationships. Those that exist already are ignored.
+    /// Adds relationships. Those that exist already or were revoked are ignored.
     fn touch(&self, relationships: Vec<String>) -> impl Future<Output = Result<(), StoreError>> + Send;
     /// Deletes relationships. Those that do not exist are ignored.
     fn delete(&self, relationships: Vec<String>) -> impl Future<Output = Result<(), StoreError>> + Send;
@@ -15,4 +15,59 @@ pub trait Relationships: Clone + Send + Sync + 'static {
     fn delete_object(&self, object: &str, id: &str) -> impl Future<Output = Result<(), StoreError>> + Send;
     /// Deleted objects that have relationships again, as type and id. An event that was delivered late can cause this.
     fn revived(&self) -> impl Future<Output = Result<Vec<(String, String)>, StoreError>> + Send;
+}
+
+/// The latest change of each relationship, numbered in the order of the commits. A copy of the relationships stays
+/// current by applying the changes after the last one that it has seen.
+pub trait RelationshipLog: Relationships {
+    /// Deletes relationships, and keeps [`touch`](Relationships::touch) from adding them again. Each is an urgent change,
+    /// even if it was absent.
+    fn revoke(&self, relationships: Vec<String>) -> impl Future<Output = Result<(), StoreError>> + Send;
+    /// Adds relationships, and returns those that had been revoked. Each is an urgent change, even if it was present.
+    fn grant(&self, relationships: Vec<String>) -> impl Future<Output = Result<Vec<String>, StoreError>> + Send;
+    /// All revoked relationships, sorted.
+    fn revoked(&self) -> impl Future<Output = Result<Vec<String>, StoreError>> + Send;
+    /// Changes after a sequence number, in order.
+    fn changes(
+        &self,
+        after: i64,
+        limit: u32,
+    ) -> impl Future<Output = Result<Vec<RelationshipChange>, StoreError>> + Send;
+    fn log_state(&self) -> impl Future<Output = Result<LogState, StoreError>> + Send;
+    /// Stores the progress of the copy, and returns `true`, provided that the stored marker is the expected one. If the
+    /// position moves back, all changes become urgent.
+    fn record_copy(
+        &self,
+        expected_marker: &str,
+        progress: &CopyProgress,
+    ) -> impl Future<Output = Result<bool, StoreError>> + Send;
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RelationshipChange {
+    /// Unique and increasing, with gaps.
+    pub sequence: i64,
+    pub relationship: String,
+    /// `false` if it was deleted or revoked.
+    pub present: bool,
+}
+
+/// How far an external checker has applied the changes. The store does not interpret the texts.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct CopyProgress {
+    /// Sequence of the last change that was applied.
+    pub position: i64,
+    /// Identifies the write that has applied it.
+    pub marker: String,
+    /// The consistency token of that write.
+    pub token: String,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct LogState {
+    /// Sequence of the newest change; 0 without any.
+    pub head: i64,
+    /// Sequence of the newest change that a checker must apply before its next decision.
+    pub urgent: i64,
+    pub copy: CopyProgress,
 }

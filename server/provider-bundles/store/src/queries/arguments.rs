@@ -9,6 +9,10 @@ pub(crate) enum Arg<'a> {
     Text(Option<&'a str>),
     Bytes(&'a [u8]),
     Id(Option<Uuid>),
+    /// An array on PostgreSQL, and JSON on SQLite.
+    Texts(&'a [&'a str]),
+    /// An array on PostgreSQL, and JSON on SQLite.
+    Ints(&'a [i64]),
 }
 
 impl From<i64> for Arg<'_> {

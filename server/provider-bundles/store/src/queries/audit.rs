@@ -3,7 +3,7 @@
 use super::chain::{Hash, decision_text, fields_text, seal};
 use super::clock::{micros, time};
 use super::columns::corrupt;
-use super::{Columns, Session};
+use super::{Arg, Columns, Session};
 use crate::audit::{AuditHead, AuditRow, Decision, Verdict};
 use crate::error::StoreError;
 
@@ -35,8 +35,14 @@ async fn insert(session: &mut impl Session, row: &AuditRow, hash: &Hash) -> Resu
     const SQL: &str =
         concat!("INSERT INTO audit (", columns!(), ") VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)");
     let fields = fields_text(&row.fields);
-    let args = [
-        row.sequence.into(),
+    let args = [&[row.sequence.into()], content(row, &fields).as_slice(), &[hash.as_slice().into()]].concat();
+    session.execute(SQL, &args).await?;
+    Ok(())
+}
+
+/// The columns between the sequence and the hash. `fields` is the result of [`fields_text`].
+pub(crate) fn content<'a>(row: &'a AuditRow, fields: &'a str) -> [Arg<'a>; 10] {
+    [
         micros(row.at).into(),
         (&row.relation).into(),
         (&row.operation).into(),
@@ -44,13 +50,10 @@ async fn insert(session: &mut impl Session, row: &AuditRow, hash: &Hash) -> Resu
         (&row.object).into(),
         decision_text(row.decision).into(),
         row.item_count.into(),
-        (&fields).into(),
+        fields.into(),
         row.correlation_id.as_deref().into(),
         (&row.request_id).into(),
-        hash.as_slice().into(),
-    ];
-    session.execute(SQL, &args).await?;
-    Ok(())
+    ]
 }
 
 pub(crate) async fn head(session: &mut impl Session) -> Result<AuditHead, StoreError> {
@@ -140,11 +143,11 @@ fn no_head() -> StoreError {
     corrupt("head of the audit log")
 }
 
-fn hash(row: &impl Columns, column: usize) -> Result<Hash, StoreError> {
+pub(crate) fn hash(row: &impl Columns, column: usize) -> Result<Hash, StoreError> {
     row.bytes(column)?.try_into().map_err(|_| corrupt("hash"))
 }
 
-fn audit_row(row: &impl Columns) -> Result<AuditRow, StoreError> {
+pub(crate) fn audit_row(row: &impl Columns) -> Result<AuditRow, StoreError> {
     let decision = match row.text(6)? {
         "granted" => Decision::Granted,
         "denied" => Decision::Denied,

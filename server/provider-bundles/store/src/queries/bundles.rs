@@ -1,7 +1,7 @@
 //! Statements for bundles and their versions.
 
 use super::columns::{declaration, packages, page, parse_text, provider, timestamp, version_column, version_number};
-use super::{Arg, Columns, Session, StatementError, UniqueConstraint, deletions};
+use super::{Arg, Columns, Session, StatementError, deletions};
 use crate::error::StoreError;
 use crate::records::{Bundle, BundlePatch, Content, NewBundle, Page, Version};
 use crate::store::{DeleteOutcome, InsertOutcome, UpdateOutcome};
@@ -85,7 +85,7 @@ pub(crate) async fn insert(
 ) -> Result<InsertOutcome<Bundle>, StoreError> {
     const SQL: &str = concat!(
         "INSERT INTO bundles (id, display_name, slug, provider, packages, config_api_version, latest_version, \
-         created_at, updated_at, revision) VALUES ($1, $2, $3, $4, $5, $6, 1, $7, $7, 1) RETURNING ",
+         created_at, updated_at, revision) VALUES ($1, $2, $3, $4, $5, $6, 1, $7, $7, 1) ON CONFLICT DO NOTHING RETURNING ",
         columns!()
     );
     let packages = packages(&new.declaration);
@@ -98,29 +98,26 @@ pub(crate) async fn insert(
         new.declaration.config_api_version.as_str().into(),
         now.into(),
     ];
-    let inserted = match session.row(SQL, &args).await {
-        Ok(Some(row)) => bundle(&row)?,
-        Err(StatementError::Unique(UniqueConstraint::Slug)) => return Ok(InsertOutcome::SlugTaken),
-        Ok(None) | Err(StatementError::Unique(UniqueConstraint::Other)) => return Ok(InsertOutcome::Conflict),
-        Err(failure) => return Err(failure.into()),
+    let Some(row) = session.row(SQL, &args).await? else {
+        let has_same_id = get(session, new.id).await?.is_some();
+        return Ok(if has_same_id { InsertOutcome::Conflict } else { InsertOutcome::SlugTaken });
     };
+    let inserted = bundle(&row)?;
     let content = Content { declaration: new.declaration, created_by: new.created_by };
-    match publish(session, &inserted, 1, &content, now).await {
-        Ok(()) => Ok(InsertOutcome::Done(inserted)),
-        Err(StatementError::Unique(_)) => Ok(InsertOutcome::Conflict),
-        Err(failure) => Err(failure.into()),
-    }
+    let is_published = publish(session, &inserted, 1, &content, now).await?;
+    Ok(if is_published { InsertOutcome::Done(inserted) } else { InsertOutcome::Conflict })
 }
 
+/// Returns `false` if the version exists already.
 async fn publish(
     session: &mut impl Session,
     bundle: &Bundle,
     version: i64,
     content: &Content,
     at: i64,
-) -> Result<(), StatementError> {
+) -> Result<bool, StoreError> {
     const SQL: &str = "INSERT INTO versions (bundle_id, version, packages, config_api_version, created_by, created_at) \
-                       VALUES ($1, $2, $3, $4, $5, $6)";
+                       VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING";
     let packages = packages(&content.declaration);
     let args = [
         bundle.id.into_inner().into(),
@@ -130,8 +127,7 @@ async fn publish(
         content.created_by.as_str().into(),
         at.into(),
     ];
-    session.execute(SQL, &args).await?;
-    Ok(())
+    Ok(session.execute(SQL, &args).await? == 1)
 }
 
 pub(crate) async fn update(
@@ -161,12 +157,11 @@ pub(crate) async fn update(
     ];
     let Some(row) = session.row(SQL, &args).await? else { return Ok(UpdateOutcome::Stale) };
     let updated = bundle(&row)?;
-    if let Some(content) = patch.content {
-        match publish(session, &updated, row.integer(6)?, &content, row.integer(8)?).await {
-            Ok(()) => {}
-            Err(StatementError::Unique(_)) => return Ok(UpdateOutcome::Conflict),
-            Err(failure) => return Err(failure.into()),
-        }
+    let (version, updated_at) = (row.integer(6)?, row.integer(8)?);
+    if let Some(content) = patch.content
+        && !publish(session, &updated, version, &content, updated_at).await?
+    {
+        return Ok(UpdateOutcome::Conflict);
     }
     Ok(UpdateOutcome::Done(updated))
 }

@@ -5,11 +5,11 @@ use super::bundles::{id as bundle_id, one_more};
 use super::columns::{
     corrupt, declaration, packages, page, parse_text, provider, timestamp, version_column, version_number,
 };
-use super::{Columns, Session, StatementError, UniqueConstraint, deletions};
+use super::{Columns, Dialects, Session, deletions};
 use crate::error::StoreError;
 use crate::records::{BundleCloud, Cloud, CloudPatch, Declaration, NewCloud, Page, Pin, Source};
 use crate::store::{DeleteOutcome, InsertOutcome, UpdateOutcome};
-use provider_bundles::types::{CloudId, CloudProvider, DisplayName, ProviderBundleId, Slug, VersionNumber};
+use provider_bundles::types::{CloudId, CloudProvider, DisplayName, ProviderBundleId, Slug};
 use uuid::Uuid;
 
 macro_rules! columns {
@@ -87,31 +87,28 @@ enum Resolved {
     NoVersion,
 }
 
-async fn resolve(session: &mut impl Session, source: Source, wanted: CloudProvider) -> Result<Resolved, StoreError> {
+macro_rules! select_version {
+    () => {
+        "SELECT provider, version, versions.packages, versions.config_api_version FROM bundles LEFT JOIN versions \
+         ON bundle_id = $1 AND version = coalesce($2, latest_version) WHERE id = $1"
+    };
+}
+
+/// Reads bundle and version in one statement. The bundle cannot be deleted until the transaction ends.
+async fn resolve<S: Session>(session: &mut S, source: Source, wanted: CloudProvider) -> Result<Resolved, StoreError> {
+    const SQL: Dialects =
+        Dialects { sqlite: select_version!(), postgres: concat!(select_version!(), " FOR KEY SHARE OF bundles") };
     let (bundle, version) = match source {
         Source::Own(declaration) => return Ok(Resolved::To(None, declaration)),
         Source::Bundle(bundle, version) => (bundle, version),
     };
-    let newest = "SELECT provider, latest_version FROM bundles WHERE id = $1";
-    let Some(row) = session.row(newest, &[bundle.into_inner().into()]).await? else { return Ok(Resolved::NoBundle) };
+    let args = [bundle.into_inner().into(), version.map(version_column).into()];
+    let Some(row) = session.row(S::dialect(&SQL), &args).await? else { return Ok(Resolved::NoBundle) };
     if provider(&row, 0)? != wanted {
         return Ok(Resolved::OtherProvider);
     }
-    let version = version.map_or_else(|| version_number(row.integer(1)?), Ok)?;
-    Ok(match declared(session, bundle, version).await? {
-        Some(declaration) => Resolved::To(Some(Pin { bundle, version }), declaration),
-        None => Resolved::NoVersion,
-    })
-}
-
-async fn declared(
-    session: &mut impl Session,
-    bundle: ProviderBundleId,
-    version: VersionNumber,
-) -> Result<Option<Declaration>, StoreError> {
-    const SQL: &str = "SELECT packages, config_api_version FROM versions WHERE bundle_id = $1 AND version = $2";
-    let args = [bundle.into_inner().into(), version_column(version).into()];
-    session.row(SQL, &args).await?.map(|row| declaration(&row, 0)).transpose()
+    let Some(version) = row.optional_integer(1)? else { return Ok(Resolved::NoVersion) };
+    Ok(Resolved::To(Some(Pin { bundle, version: version_number(version)? }), declaration(&row, 2)?))
 }
 
 pub(crate) async fn insert(
@@ -122,7 +119,7 @@ pub(crate) async fn insert(
     const SQL: &str = concat!(
         "INSERT INTO clouds (id, display_name, slug, provider, bundle_id, bundle_version, packages, \
          config_api_version, created_at, updated_at, revision) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $9, 1) \
-         RETURNING ",
+         ON CONFLICT DO NOTHING RETURNING ",
         columns!()
     );
     let (pin, declaration) = match resolve(session, new.source, new.provider).await? {
@@ -143,14 +140,11 @@ pub(crate) async fn insert(
         declaration.config_api_version.as_str().into(),
         now.into(),
     ];
-    match session.row(SQL, &args).await {
-        Ok(Some(row)) => Ok(InsertOutcome::Done(cloud(&row)?)),
-        Ok(None) | Err(StatementError::Unique(UniqueConstraint::Other)) => Ok(InsertOutcome::Conflict),
-        Err(StatementError::Unique(UniqueConstraint::Slug)) => Ok(InsertOutcome::SlugTaken),
-        // The bundle was deleted after `resolve` had read it.
-        Err(StatementError::ForeignKey) => Ok(InsertOutcome::NoBundle),
-        Err(failure) => Err(failure.into()),
+    if let Some(row) = session.row(SQL, &args).await? {
+        return Ok(InsertOutcome::Done(cloud(&row)?));
     }
+    let has_same_id = get(session, new.id).await?.is_some();
+    Ok(if has_same_id { InsertOutcome::Conflict } else { InsertOutcome::SlugTaken })
 }
 
 pub(crate) async fn update(
@@ -193,13 +187,8 @@ pub(crate) async fn update(
         declaration.as_ref().map(|declaration| declaration.config_api_version.as_str()).into(),
         now.into(),
     ];
-    match session.row(SQL, &args).await {
-        Ok(Some(row)) => Ok(UpdateOutcome::Done(cloud(&row)?)),
-        Ok(None) => Ok(UpdateOutcome::Stale),
-        Err(StatementError::Unique(_)) => Ok(UpdateOutcome::Conflict),
-        Err(StatementError::ForeignKey) => Ok(UpdateOutcome::NoBundle),
-        Err(failure) => Err(failure.into()),
-    }
+    let Some(row) = session.row(SQL, &args).await? else { return Ok(UpdateOutcome::Stale) };
+    Ok(UpdateOutcome::Done(cloud(&row)?))
 }
 
 pub(crate) async fn delete(session: &mut impl Session, id: CloudId, now: i64) -> Result<DeleteOutcome, StoreError> {

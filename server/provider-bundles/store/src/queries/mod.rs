@@ -5,7 +5,7 @@ pub(crate) mod arguments;
 pub(crate) mod audit;
 mod audit_entry;
 pub(crate) mod bundles;
-mod chain;
+pub(crate) mod chain;
 pub(crate) mod clock;
 pub(crate) mod clouds;
 pub(crate) mod columns;
@@ -18,5 +18,5 @@ pub(crate) mod statement_error;
 
 pub(crate) use self::arguments::Arg;
 pub use self::clock::Clock;
-pub(crate) use self::session::{Columns, Session};
-pub(crate) use self::statement_error::{StatementError, UniqueConstraint};
+pub(crate) use self::session::{Columns, Dialects, Session};
+pub(crate) use self::statement_error::StatementError;

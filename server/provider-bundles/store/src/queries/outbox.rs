@@ -15,7 +15,7 @@ macro_rules! columns {
     };
 }
 
-fn event(row: &impl Columns) -> Result<Event, StoreError> {
+pub(crate) fn event(row: &impl Columns) -> Result<Event, StoreError> {
     Ok(Event {
         id: row.integer(0)?,
         name: row.text(1)?.to_owned(),
@@ -31,6 +31,11 @@ fn event(row: &impl Columns) -> Result<Event, StoreError> {
         },
         last_error: row.optional_text(8)?.map(str::to_owned),
     })
+}
+
+/// PostgreSQL refuses NUL in a text, and a reason can quote anything.
+pub(crate) fn storable_reason(reason: &str) -> String {
+    reason.replace('\0', "\u{fffd}")
 }
 
 fn state_text(state: EventState) -> &'static str {
@@ -82,7 +87,8 @@ pub(crate) async fn refused(
     const SQL: &str = "UPDATE outbox SET attempts = attempts + 1, last_error = $2, state = $3, \
                        next_at = coalesce($4, next_at) WHERE id = $1";
     let state = if next_at.is_some() { EventState::Pending } else { EventState::Dead };
-    let args = [id.into(), reason.into(), state_text(state).into(), next_at.map(micros).into()];
+    let reason = storable_reason(reason);
+    let args = [id.into(), (&reason).into(), state_text(state).into(), next_at.map(micros).into()];
     session.execute(SQL, &args).await?;
     Ok(())
 }
@@ -111,16 +117,13 @@ pub(crate) async fn redrive(session: &mut impl Session, id: Option<i64>, now: i6
     })
 }
 
+/// Counting stops at [`Lag::MAX_COUNT`], so that monitoring does not slow down a database that is behind already.
 pub(crate) async fn lag(session: &mut impl Session, now: i64) -> Result<Lag, StoreError> {
-    const SQL: &str = "SELECT coalesce(sum(CASE WHEN state = 'pending' THEN 1 ELSE 0 END), 0), count(*), \
-                       min(CASE WHEN state = 'pending' THEN at END) FROM outbox";
-    let Some(row) = session.row(SQL, &[]).await? else { return Err(corrupt("count of events")) };
+    const SQL: &str = "SELECT (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE state = 'pending' LIMIT $1) pending), \
+                       (SELECT count(*) FROM (SELECT 1 FROM outbox WHERE state = 'dead' LIMIT $1) dead), \
+                       (SELECT at FROM outbox WHERE state = 'pending' ORDER BY id LIMIT 1)";
+    let Some(row) = session.row(SQL, &[Lag::MAX_COUNT.into()]).await? else { return Err(corrupt("count of events")) };
     let count = |column| row.integer(column).map(|count| u64::try_from(count).unwrap_or(0));
-    let (pending, all) = (count(0)?, count(1)?);
     let oldest = row.optional_integer(2)?.map_or(0, |at| now.saturating_sub(at));
-    Ok(Lag {
-        pending,
-        dead: all.saturating_sub(pending),
-        oldest: Duration::from_micros(u64::try_from(oldest).unwrap_or(0)),
-    })
+    Ok(Lag { pending: count(0)?, dead: count(1)?, oldest: Duration::from_micros(u64::try_from(oldest).unwrap_or(0)) })
 }

@@ -6,9 +6,18 @@ use crate::error::StoreError;
 use std::future::Future;
 use uuid::Uuid;
 
+/// A statement that the engines spell differently.
+pub(crate) struct Dialects {
+    pub(crate) sqlite: &'static str,
+    pub(crate) postgres: &'static str,
+}
+
 /// A connection, with or without an open transaction.
 pub(crate) trait Session: Send {
     type Row: Columns;
+
+    /// The spelling for this engine.
+    fn dialect(sql: &Dialects) -> &'static str;
 
     /// Runs a statement and returns its rows.
     fn rows(

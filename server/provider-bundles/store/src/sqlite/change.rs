@@ -10,8 +10,6 @@ use counterpart::server::{AuditEntry, EventEntry, Transaction};
 use provider_bundles::types::{CloudId, ProviderBundleId};
 use sqlx::SqliteConnection;
 use std::sync::Arc;
-#[cfg(feature = "failpoints")]
-use std::sync::{Mutex, PoisonError};
 
 /// A write transaction. Only one exists at a time.
 pub struct SqliteChange {
@@ -92,23 +90,11 @@ impl Transaction for SqliteChange {
     }
 }
 
-/// A Cloud to be inserted in the middle of the next deletion of a bundle.
-#[cfg(feature = "failpoints")]
-#[derive(Default)]
-pub(crate) struct Failpoint(Mutex<Option<NewCloud>>);
-
-#[cfg(feature = "failpoints")]
-impl Failpoint {
-    fn take(&self) -> Option<NewCloud> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).take()
-    }
-}
-
 #[cfg(feature = "failpoints")]
 impl super::Sqlite {
     /// Inserts a Cloud during the next deletion of a bundle, between counting references and deleting. With a single
     /// writer, no real race can produce this order.
     pub fn attach_in_next_delete(&self, cloud: NewCloud) {
-        *self.0.failpoint.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(cloud);
+        self.0.failpoint.set(cloud);
     }
 }

@@ -1,20 +1,13 @@
-//! Interprets the error codes of SQLite. For a violated constraint, SQLite reports the columns instead of a name.
+//! Interprets the error codes of SQLite.
 
 use crate::error::StoreError;
-use crate::queries::{StatementError, UniqueConstraint};
+use crate::queries::StatementError;
 use counterpart_database::result_code::{
     self, BUSY, CANNOT_OPEN, CORRUPT, FULL, INPUT_OUTPUT, LOCKED, NOT_A_DATABASE, READ_ONLY,
 };
 
 pub(crate) fn failure(error: &sqlx::Error) -> StatementError {
     let Some(database) = error.as_database_error() else { return StatementError::Store(store_error(error)) };
-    if database.is_unique_violation() {
-        let slug = matches!(
-            database.message(),
-            "UNIQUE constraint failed: bundles.slug" | "UNIQUE constraint failed: clouds.slug"
-        );
-        return StatementError::Unique(if slug { UniqueConstraint::Slug } else { UniqueConstraint::Other });
-    }
     if database.is_foreign_key_violation() {
         return StatementError::ForeignKey;
     }

@@ -1,10 +1,10 @@
 //! Everything that is specific to SQLite: one connection that writes, several that read, and a lock that keeps other
-//! processes from writing.
+//! servers away.
 
 mod audit;
 mod backup;
 mod change;
-mod classify;
+pub(crate) mod classify;
 mod connect;
 mod open;
 mod options;
@@ -13,11 +13,13 @@ mod outbox;
 mod plans;
 mod readers;
 mod relationships;
+mod schema;
 mod session;
 mod store;
 mod writer;
 
 pub use self::change::SqliteChange;
+pub(crate) use self::open::FrozenFile;
 pub use self::options::Options;
 
 use self::readers::Readers;
@@ -40,7 +42,7 @@ struct Inner {
     writer: Option<WriteHalf>,
     clock: Clock,
     #[cfg(feature = "failpoints")]
-    failpoint: change::Failpoint,
+    failpoint: crate::failpoint::Failpoint,
 }
 
 struct WriteHalf {

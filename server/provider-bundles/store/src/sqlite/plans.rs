@@ -2,7 +2,7 @@
 
 use super::Sqlite;
 use crate::error::StoreError;
-use crate::queries::{Arg, Session, StatementError, audit, bundles, clouds, outbox, relationships};
+use crate::queries::{Arg, Dialects, Session, StatementError, audit, bundles, clouds, outbox, relationships};
 use crate::store::Store;
 use provider_bundles::types::{CloudId, ProviderBundleId};
 use sqlx::sqlite::SqliteRow;
@@ -18,6 +18,9 @@ struct Planned<'a> {
 impl Session for Planned<'_> {
     type Row = SqliteRow;
 
+    fn dialect(sql: &Dialects) -> &'static str {
+        sql.sqlite
+    }
     async fn rows(&mut self, sql: &'static str, args: &[Arg<'_>]) -> Result<Vec<SqliteRow>, StatementError> {
         let explain = sqlx::raw_sql(AssertSqlSafe(format!("EXPLAIN QUERY PLAN {sql}")));
         let rows = explain.fetch_all(&mut *self.connection).await.expect(sql);
@@ -48,16 +51,22 @@ async fn queries_use_indexes() -> Result<(), StoreError> {
     audit::rows(&mut planned, 0, 50).await?;
     audit::head(&mut planned).await?;
     outbox::delivered(&mut planned, &[1]).await?;
-    relationships::delete_object(&mut planned, "cloud:1").await?;
+    relationships::changes(&mut planned, 0, 50).await?;
+    relationships::log_state(&mut planned).await?;
     assert!(planned.steps.len() >= 12, "{:?}", planned.steps);
     for step in &planned.steps {
         assert!(step.starts_with("SEARCH ") && !step.contains("TEMP B-TREE"), "{step}");
     }
-    // The outbox only contains undelivered events, so a scan from the beginning that ends at the limit is fast.
+    // These may scan the results of subqueries, and the deleted objects that have relationships.
     planned.steps.clear();
     outbox::claim(&mut planned, 50, 0).await?;
-    let [scan, subquery, search] = planned.steps.as_slice() else { unreachable!("{:?}", planned.steps) };
-    assert_eq!((scan.as_str(), subquery.starts_with("CORRELATED")), ("SCAN outbox", true));
-    assert!(search.contains("USING COVERING INDEX outbox_aggregate"), "{search}");
+    outbox::lag(&mut planned, 0).await?;
+    relationships::revived(&mut planned).await?;
+    relationships::touch(&mut planned, &["cloud:1#viewer@user:ada".to_owned()]).await?;
+    relationships::delete(&mut planned, &["cloud:1#viewer@user:ada".to_owned()]).await?;
+    relationships::delete_object(&mut planned, "cloud:1").await?;
+    for table in ["outbox", "earlier", "deletions", "relationship"] {
+        assert!(!planned.steps.iter().any(|step| step.starts_with(&format!("SCAN {table}"))), "{:?}", planned.steps);
+    }
     Ok(())
 }

@@ -5,10 +5,11 @@
 
 use super::classify;
 use super::options::Options;
+use super::schema::FileSchema;
 use crate::error::StoreError;
-use crate::queries::{Arg, Session, StatementError};
+use crate::queries::{Arg, Dialects, Session, StatementError};
 use sqlx::sqlite::{SqliteConnectOptions, SqliteRow};
-use sqlx::{ConnectOptions, Connection, SqliteConnection};
+use sqlx::{Connection, SqliteConnection};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 use tokio::sync::{Semaphore, SemaphorePermit};
@@ -16,6 +17,7 @@ use tokio::sync::{Semaphore, SemaphorePermit};
 /// Connections are opened on demand.
 pub(crate) struct Readers {
     connect: SqliteConnectOptions,
+    schema: FileSchema,
     timeout: Duration,
     most: u32,
     permits: Semaphore,
@@ -23,10 +25,10 @@ pub(crate) struct Readers {
 }
 
 impl Readers {
-    pub(crate) fn new(options: &Options, connect: SqliteConnectOptions) -> Self {
+    pub(crate) fn new(options: &Options, connect: SqliteConnectOptions, schema: FileSchema) -> Self {
         let most = options.max_readers.max(1);
         let permits = Semaphore::new(usize::try_from(most).unwrap_or(1));
-        Self { connect, timeout: options.timeout, most, permits, idle: Mutex::default() }
+        Self { connect, schema, timeout: options.timeout, most, permits, idle: Mutex::default() }
     }
 
     /// Waits for a free connection.
@@ -36,7 +38,7 @@ impl Readers {
         let idle = self.idle().pop();
         let connection = match idle {
             Some(connection) => connection,
-            None => self.connect.connect().await.map_err(|error| classify::store_error(&error))?,
+            None => self.schema.connect(&self.connect).await.map_err(|error| classify::store_error(&error))?,
         };
         Ok(Reader { readers: self, connection: Some(connection), _permit: permit })
     }
@@ -80,6 +82,9 @@ impl Reader<'_> {
 impl Session for Reader<'_> {
     type Row = SqliteRow;
 
+    fn dialect(sql: &Dialects) -> &'static str {
+        sql.sqlite
+    }
     async fn rows(&mut self, sql: &'static str, args: &[Arg<'_>]) -> Result<Vec<SqliteRow>, StatementError> {
         let done = self.connection()?.rows(sql, args).await;
         self.checked(done)

@@ -3,7 +3,7 @@
 use super::Sqlite;
 use crate::error::StoreError;
 use crate::queries::relationships;
-use crate::relationships::Relationships;
+use crate::relationships::{CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships};
 
 impl Relationships for Sqlite {
     async fn load(&self) -> Result<Vec<String>, StoreError> {
@@ -26,5 +26,34 @@ impl Relationships for Sqlite {
     }
     async fn revived(&self) -> Result<Vec<(String, String)>, StoreError> {
         relationships::revived(&mut self.0.readers.get().await?).await
+    }
+}
+
+impl RelationshipLog for Sqlite {
+    async fn revoke(&self, relationships: Vec<String>) -> Result<(), StoreError> {
+        let mut change = self.change().await?;
+        relationships::revoke(change.session()?, &relationships).await?;
+        change.commit_change().await
+    }
+    async fn grant(&self, relationships: Vec<String>) -> Result<Vec<String>, StoreError> {
+        let mut change = self.change().await?;
+        let restored = relationships::grant(change.session()?, &relationships).await?;
+        change.commit_change().await?;
+        Ok(restored)
+    }
+    async fn revoked(&self) -> Result<Vec<String>, StoreError> {
+        relationships::revoked(&mut self.0.readers.get().await?).await
+    }
+    async fn changes(&self, after: i64, limit: u32) -> Result<Vec<RelationshipChange>, StoreError> {
+        relationships::changes(&mut self.0.readers.get().await?, after, limit).await
+    }
+    async fn log_state(&self) -> Result<LogState, StoreError> {
+        relationships::log_state(&mut self.0.readers.get().await?).await
+    }
+    async fn record_copy(&self, expected_marker: &str, progress: &CopyProgress) -> Result<bool, StoreError> {
+        let mut change = self.change().await?;
+        let is_recorded = relationships::record_copy(change.session()?, expected_marker, progress).await?;
+        change.commit_change().await?;
+        Ok(is_recorded)
     }
 }

@@ -2,7 +2,7 @@
 
 use super::classify;
 use crate::error::StoreError;
-use crate::queries::{Arg, Columns, Session, StatementError};
+use crate::queries::{Arg, Columns, Dialects, Session, StatementError};
 use sqlx::query::Query;
 use sqlx::sqlite::{SqliteArguments, SqliteRow};
 use sqlx::{Decode, Row, Sqlite, SqliteConnection, Type};
@@ -11,6 +11,9 @@ use uuid::Uuid;
 impl Session for SqliteConnection {
     type Row = SqliteRow;
 
+    fn dialect(sql: &Dialects) -> &'static str {
+        sql.sqlite
+    }
     async fn rows(&mut self, sql: &'static str, args: &[Arg<'_>]) -> Result<Vec<SqliteRow>, StatementError> {
         query(sql, args).fetch_all(self).await.map_err(|error| classify::failure(&error))
     }
@@ -27,6 +30,8 @@ fn query<'q>(sql: &'static str, args: &[Arg<'_>]) -> Query<'q, Sqlite, SqliteArg
         Arg::Text(value) => query.bind(value.map(str::to_owned)),
         Arg::Bytes(value) => query.bind(value.to_vec()),
         Arg::Id(value) => query.bind(value),
+        Arg::Texts(values) => query.bind(counterpart::encode_to_string(values)),
+        Arg::Ints(values) => query.bind(counterpart::encode_to_string(values)),
     })
 }
 

@@ -20,14 +20,14 @@ pub(crate) struct Writer {
 }
 
 enum Slot {
-    /// `None` before the first change, and after a failed one.
-    Open(Option<SqliteConnection>, FileLock),
+    /// There is no connection before the first change and after a failed one, and no lock next to a server.
+    Open(Option<SqliteConnection>, Option<FileLock>),
     /// The file lock is released, so another process may be writing.
     Closed,
 }
 
 impl Writer {
-    pub(crate) fn new(options: &Options, connect: SqliteConnectOptions, lock: FileLock) -> Self {
+    pub(crate) fn new(options: &Options, connect: SqliteConnectOptions, lock: Option<FileLock>) -> Self {
         let slot = Arc::new(Mutex::new(Slot::Open(None, lock)));
         Self { connect, timeout: options.timeout, slot }
     }

@@ -1,0 +1,101 @@
+//! A pool of connections.
+//!
+//! The pools of sqlx check a connection when it is returned, which is a second round trip for each read, and one without
+//! a timeout. This one drops its connections after an error instead.
+
+use super::PostgresOptions;
+use super::connection::Connection;
+use crate::error::StoreError;
+use sqlx::Connection as _;
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, Instant};
+use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+
+/// Firewalls forget idle connections without telling either side.
+const MAX_IDLE_TIME: Duration = Duration::from_mins(1);
+
+/// What a round trip is counted for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    Request,
+    Background,
+}
+
+/// Connections are opened on demand.
+pub(super) struct Pool {
+    pub(super) options: PostgresOptions,
+    permits: Arc<Semaphore>,
+    idle: Mutex<Vec<IdleConnection>>,
+    pub(super) round_trips: AtomicU64,
+    pub(super) background_round_trips: AtomicU64,
+}
+
+struct IdleConnection {
+    connection: Connection,
+    since: Instant,
+}
+
+impl Pool {
+    pub(super) fn new(options: PostgresOptions) -> Self {
+        Self {
+            permits: Arc::new(Semaphore::new(options.max_connections as usize)),
+            options,
+            idle: Mutex::default(),
+            round_trips: AtomicU64::new(0),
+            background_round_trips: AtomicU64::new(0),
+        }
+    }
+
+    /// Waits for the right to use a connection.
+    pub(super) async fn permit(&self) -> Result<OwnedSemaphorePermit, StoreError> {
+        let unavailable = |reason: &str| StoreError::Unavailable(reason.to_owned());
+        let waited = tokio::time::timeout(self.options.timeout, self.permits.clone().acquire_owned()).await;
+        let permit = waited.map_err(|_| unavailable("timed out while waiting for a connection"))?;
+        permit.map_err(|_| unavailable("it was closed"))
+    }
+
+    /// The connection that was used last.
+    pub(super) fn take_idle(&self) -> Option<Connection> {
+        let mut idle = self.idle();
+        idle.retain(|idle| idle.since.elapsed() < MAX_IDLE_TIME);
+        idle.pop().map(|idle| idle.connection)
+    }
+
+    pub(super) fn put_back(&self, connection: Connection) {
+        self.idle().push(IdleConnection { connection, since: Instant::now() });
+    }
+
+    /// What has broken one connection has probably broken all, and each would fail a request.
+    pub(super) fn drop_idle(&self) {
+        self.idle().clear();
+    }
+
+    pub(super) fn count(&self, purpose: Purpose, round_trips: u64) {
+        self.round_trips.fetch_add(round_trips, Ordering::Relaxed);
+        if purpose == Purpose::Background {
+            self.background_round_trips.fetch_add(round_trips, Ordering::Relaxed);
+        }
+    }
+
+    /// Waits up to the timeout for running operations, and closes all connections.
+    pub(super) async fn close(&self) {
+        let closing = async {
+            let all = self.permits.acquire_many(self.options.max_connections).await;
+            self.permits.close();
+            let idle = std::mem::take(&mut *self.idle());
+            for IdleConnection { connection, since: _ } in idle {
+                // An error here has no effect: the process ends soon.
+                let _ = connection.raw.close().await;
+            }
+            drop(all);
+        };
+        if tokio::time::timeout(self.options.timeout, closing).await.is_err() {
+            self.permits.close();
+        }
+    }
+
+    fn idle(&self) -> MutexGuard<'_, Vec<IdleConnection>> {
+        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}

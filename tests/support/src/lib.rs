@@ -3,6 +3,7 @@
 //! - [`examples`]: the request and response examples of a contract, from `contracts/<name>/examples`.
 //! - [`cargo`]: runs cargo on generated crates and reads the compiler's errors.
 //! - [`drift`]: checks a table of contract changes against the compiler errors that each one must cause.
+//! - `charts`: renders Helm charts and starts their containers, with the feature of this name.
 //! - `collector`: receives traces over OTLP, with the feature `traces`.
 //! - [`components`]: programs and documents that are not part of this repository.
 //! - [`corpus`]: a sample of the public OpenAPI documents.
@@ -20,6 +21,8 @@
 //! Servers and clients over TCP are in the crate next to this one, `counterpart-test-http`.
 
 pub mod cargo;
+#[cfg(feature = "charts")]
+pub mod charts;
 #[cfg(feature = "traces")]
 pub mod collector;
 pub mod components;

@@ -21,6 +21,9 @@ issuer:
   # Required: the OpenID Connect issuer of users' tokens, as in their claim `iss`.
   url: ""
   audience: ""
+  # Other spellings of `url` in tokens, and `at+jwt` to refuse ID tokens.
+  aliases: []
+  tokenType: ""
   # PEM of a private authority that verifies the issuer: --set-file issuer.authority=ca.pem
   authority: ""
   # A JSON Web Key Set, if the hub cannot fetch the keys from the issuer: --set-file issuer.keys=jwks.json

@@ -1,23 +1,19 @@
 //! The charts of the hub and of the provider template, and the programs in the pods that they describe.
 
 mod front;
-pub(crate) mod helm;
-mod image;
 mod node;
 
 use self::front::Front;
-use self::helm::{Helm, Installation, Release, copy_folder, items, text};
-use self::image::{Image, can_run_containers};
 use self::node::{Node, Pod};
 use crate::delivery::{PodCluster, revoke_token};
 use counterpart_hub_tests::{ENTRIES, PROVIDERS, Reply, World, eventually};
-use counterpart_test_support::programs::program;
+use counterpart_test_support::charts::helm::{Helm, Installation, copy_folder, documented, items, text, variables};
+use counterpart_test_support::charts::image::{Image, can_run_containers};
 use counterpart_test_support::root;
 use http::{Method, Request};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
-use std::process::Command;
 
 const HUB: &str = "server/hub/service";
 const TEMPLATE: &str = "codegen/cli/templates/provider";
@@ -42,20 +38,6 @@ fn provider(changes: &Value) -> Installation {
 fn with(mut values: Value, changes: &Value) -> Value {
     values.as_object_mut().unwrap().extend(changes.as_object().unwrap().clone());
     values
-}
-
-/// The names of the variables of all containers.
-fn variables(release: &Release) -> BTreeSet<String> {
-    let containers = ["initContainers", "containers"].into_iter().flat_map(|list| items(&release.pod()[list]));
-    containers.flat_map(|container| items(&container["env"])).map(|it| text(&it["name"]).to_owned()).collect()
-}
-
-/// The variables with this prefix that the help of a command mentions.
-fn documented(name: &str, command: &str, prefix: &str) -> BTreeSet<String> {
-    let help = Command::new(program(name)).args([command, "--help"]).env_clear().output().unwrap().stdout;
-    let help = String::from_utf8(help).unwrap();
-    let names = help.split(|it: char| !it.is_ascii_uppercase() && it != '_').filter(|word| word.starts_with(prefix));
-    names.map(str::to_owned).collect()
 }
 
 #[test]
@@ -86,6 +68,7 @@ fn the_chart_of_the_hub_has_a_value_for_each_setting() {
         "issuer": {
             "url": "https://id.example", "audience": "a", "authority": "-----BEGIN CERTIFICATE-----\nc", "keys": "{}", "clientId": "1", "scopes": ["d"],
             "clientSecret": { "secretName": "e" }, "groupsClaim": "f", "groupsPrefix": "oidc: ", "principalTypeClaim": "g",
+            "aliases": ["id.example"], "tokenType": "at+jwt",
         },
         "providers": {
             "cluster": { "secretName": "h" }, "hosts": ["*.i"], "authority": "-----BEGIN CERTIFICATE-----", "serverUrl": "https://k", "requests": 1,

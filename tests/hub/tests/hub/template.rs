@@ -1,7 +1,7 @@
 //! `counterpart new --template provider`, outside the workspace and with packaged crates only.
 
-use crate::charts::helm::{Helm, Installation};
 use counterpart_hub_tests::{Program, World};
+use counterpart_test_support::charts::helm::{Helm, Installation};
 use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::programs::program;
 use counterpart_test_support::sandbox::Sandbox;

@@ -29,6 +29,8 @@ COUNTERPART_LOG: {{ .Values.log | quote }}
 
 COUNTERPART_JWT_ISSUER: {{ required "set issuer.url to the OpenID Connect issuer of your users" $issuer.url | quote }}
 COUNTERPART_JWT_AUDIENCE: {{ $issuer.audience | quote }}
+COUNTERPART_JWT_ISSUER_ALIASES: {{ join "," $issuer.aliases | quote }}
+COUNTERPART_JWT_TYPE: {{ $issuer.tokenType | quote }}
 COUNTERPART_OIDC_CLIENT_ID: {{ $issuer.clientId | quote }}
 COUNTERPART_OIDC_SCOPES: {{ join "," $issuer.scopes | quote }}
 COUNTERPART_GROUPS_CLAIM: {{ $issuer.groupsClaim | quote }}

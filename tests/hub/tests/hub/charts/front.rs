@@ -3,7 +3,6 @@
 //! The issuer publishes a key. The API server of the cluster enforces the Role of a release, and passes what that allows on
 //! to the workspace that stands in for the cluster.
 
-use super::helm::{Release, items, text};
 use axum::body::Body;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Response};
@@ -12,6 +11,7 @@ use axum::serve::Listener;
 use axum::{Json, Router};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use counterpart_test_support::charts::helm::{Release, items, text};
 use http::StatusCode;
 use ring::rand::SystemRandom;
 use ring::signature::{ECDSA_P256_SHA256_FIXED_SIGNING as ES256, EcdsaKeyPair, KeyPair};

@@ -4,10 +4,10 @@
 //! port there in place of its own port and that of its container.
 
 use super::front::Front;
-use super::helm::{Release, items, text};
-use super::image::{Image, Process, write_below};
 use crate::delivery::PodCluster;
 use counterpart_hub_tests::eventually;
+use counterpart_test_support::charts::helm::{Release, items, text};
+use counterpart_test_support::charts::image::{Image, Process, write_below};
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::Program;
 use serde_json::Value;

@@ -3,8 +3,8 @@
 //! The programs are those that cargo has built for the tests. The libraries of this machine replace the base image.
 
 use super::helm::copy_folder;
-use counterpart_test_support::components::skip;
-use counterpart_test_support::programs::program;
+use crate::components::skip;
+use crate::programs::program;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -24,27 +24,27 @@ const ENTER: &str = r#"
 "#;
 
 #[derive(Default)]
-pub(crate) struct Image {
+pub struct Image {
     /// Files and folders of this machine, by the folder that they are copied to.
     copies: Vec<(PathBuf, String)>,
     program: PathBuf,
     /// The path of the program in the image.
     place: String,
-    pub(crate) variables: BTreeMap<String, String>,
-    pub(crate) entrypoint: Vec<String>,
-    pub(crate) user: String,
+    pub variables: BTreeMap<String, String>,
+    pub entrypoint: Vec<String>,
+    pub user: String,
 }
 
 /// What Kubernetes asks a container engine to start.
-pub(crate) struct Process {
-    pub(crate) root: PathBuf,
-    pub(crate) user: u64,
-    pub(crate) variables: BTreeMap<String, String>,
-    pub(crate) command_line: Vec<String>,
+pub struct Process {
+    pub root: PathBuf,
+    pub user: u64,
+    pub variables: BTreeMap<String, String>,
+    pub command_line: Vec<String>,
 }
 
 /// Whether this machine allows the namespaces. Otherwise, the running test is listed as skipped.
-pub(crate) fn can_run_containers() -> bool {
+pub fn can_run_containers() -> bool {
     let mut trial = Command::new("unshare");
     trial.args(["--map-root-user", "--mount", "unshare", "--map-user=1", "--root=/", "true"]);
     let works = trial.output().is_ok_and(|output| output.status.success());
@@ -55,7 +55,7 @@ pub(crate) fn can_run_containers() -> bool {
 }
 
 impl Image {
-    pub(crate) fn read(containerfile: &Path, context: &Path) -> Self {
+    pub fn read(containerfile: &Path, context: &Path) -> Self {
         let text = std::fs::read_to_string(containerfile).unwrap();
         let (build_stage, last_stage) = text.rsplit_once("\nFROM ").unwrap();
         let mut image = Self::default();
@@ -75,7 +75,7 @@ impl Image {
     }
 
     /// Creates the files of the image below a folder.
-    pub(crate) fn unpack(&self, root: &Path) {
+    pub fn unpack(&self, root: &Path) {
         write_below(root, &self.place, b"");
         for (source, folder) in &self.copies {
             if source.is_dir() {
@@ -87,7 +87,7 @@ impl Image {
         }
     }
 
-    pub(crate) fn command(&self, process: &Process) -> Command {
+    pub fn command(&self, process: &Process) -> Command {
         let mut command = Command::new("unshare");
         command.args(["--map-root-user", "--mount", "sh", "-c", ENTER, "sh"]);
         command.arg(&process.root).arg(&self.program).arg(&self.place);
@@ -113,7 +113,7 @@ impl Image {
 }
 
 /// Creates or replaces a file at once, as Kubernetes does in volumes.
-pub(crate) fn write_below(root: &Path, path: &str, content: &[u8]) {
+pub fn write_below(root: &Path, path: &str, content: &[u8]) {
     let (file, next) = (root.join(path.trim_start_matches('/')), root.join("next"));
     std::fs::create_dir_all(file.parent().unwrap()).unwrap();
     std::fs::write(&next, content).unwrap();

@@ -1,38 +1,40 @@
 //! Renders charts with the real Helm.
 
-use counterpart_test_support::components::component;
+use crate::components::component;
+use crate::programs::program;
 use serde_json::Value;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-pub(crate) struct Helm(PathBuf);
+pub struct Helm(PathBuf);
 
 /// The arguments of `helm install`.
 #[derive(Clone)]
-pub(crate) struct Installation {
-    pub(crate) name: &'static str,
-    pub(crate) namespace: &'static str,
-    pub(crate) chart: PathBuf,
-    pub(crate) values: Value,
+pub struct Installation {
+    pub name: &'static str,
+    pub namespace: &'static str,
+    pub chart: PathBuf,
+    pub values: Value,
 }
 
 /// The objects that Helm would create.
 #[derive(Clone, Default)]
-pub(crate) struct Release(Vec<Value>);
+pub struct Release(Vec<Value>);
 
 impl Helm {
-    pub(crate) fn find() -> Option<Self> {
+    pub fn find() -> Option<Self> {
         component("COUNTERPART_HELM").map(Self)
     }
 
     /// The error is the message of Helm.
-    pub(crate) fn render(&self, installation: &Installation) -> Result<Release, String> {
+    pub fn render(&self, installation: &Installation) -> Result<Release, String> {
         let text = self.run(&["template", installation.name], installation)?;
         let documents = text.strip_prefix("---\n").unwrap().split("\n---\n");
         Ok(Release(documents.map(|document| serde_saphyr::from_str(document).unwrap()).collect()))
     }
 
-    pub(crate) fn lint(&self, installation: &Installation) -> Result<(), String> {
+    pub fn lint(&self, installation: &Installation) -> Result<(), String> {
         self.run(&["lint", "--strict"], installation).map(drop)
     }
 
@@ -50,32 +52,46 @@ impl Helm {
 }
 
 impl Release {
-    pub(crate) fn find(&self, kind: &str) -> Option<&Value> {
+    pub fn find(&self, kind: &str) -> Option<&Value> {
         self.0.iter().find(|object| object["kind"] == kind)
     }
 
     /// The `spec` of the pods.
-    pub(crate) fn pod(&self) -> &Value {
+    pub fn pod(&self) -> &Value {
         &self.find("Deployment").unwrap()["spec"]["template"]["spec"]
     }
 
     /// The entry that the chart of a provider hands to `init`.
-    pub(crate) fn catalogue_entry(&self) -> Value {
+    pub fn catalogue_entry(&self) -> Value {
         serde_saphyr::from_str(text(&self.find("ConfigMap").unwrap()["data"]["manifest.yaml"])).unwrap()
     }
 }
 
-pub(crate) fn text(value: &Value) -> &str {
+/// The names of the variables of all containers.
+pub fn variables(release: &Release) -> BTreeSet<String> {
+    let containers = ["initContainers", "containers"].into_iter().flat_map(|list| items(&release.pod()[list]));
+    containers.flat_map(|container| items(&container["env"])).map(|it| text(&it["name"]).to_owned()).collect()
+}
+
+/// The variables with this prefix that the help of a command mentions.
+pub fn documented(name: &str, command: &str, prefix: &str) -> BTreeSet<String> {
+    let help = Command::new(program(name)).args([command, "--help"]).env_clear().output().unwrap().stdout;
+    let help = String::from_utf8(help).unwrap();
+    let names = help.split(|it: char| !it.is_ascii_uppercase() && it != '_').filter(|word| word.starts_with(prefix));
+    names.map(str::to_owned).collect()
+}
+
+pub fn text(value: &Value) -> &str {
     value.as_str().ok_or_else(|| format!("{value} is not a string")).unwrap()
 }
 
 /// A list that is missing has no items.
-pub(crate) fn items(list: &Value) -> &[Value] {
+pub fn items(list: &Value) -> &[Value] {
     list.as_array().map_or(&[], Vec::as_slice)
 }
 
 /// Copies a folder, with the files that its links point to.
-pub(crate) fn copy_folder(from: &Path, to: &Path) {
+pub fn copy_folder(from: &Path, to: &Path) {
     std::fs::create_dir_all(to).unwrap();
     for entry in std::fs::read_dir(from).unwrap().map(Result::unwrap) {
         if entry.path().is_dir() {

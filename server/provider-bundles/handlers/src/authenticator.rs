@@ -14,6 +14,6 @@ impl Authenticator for BearerAuthenticator {
         credentials: Credentials,
         _: SecurityRequirement,
     ) -> Result<Caller, Failure<Unauthenticated>> {
-        Ok(self.0.authenticate(credentials.bearer.as_ref())?)
+        Ok(self.0.verify_request(credentials.bearer.as_ref()).await?.caller)
     }
 }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use counterpart::Invalid;
 use counterpart::server::{Caller, Check, RowCheck, Unavailable};
-use counterpart_relationships::{Checker, Decision, Object, SharedGraph, Subject, SyntaxError, grants};
+use counterpart_relationships::{CheckError, Checker, Decision, Object, SharedGraph, Subject, SyntaxError, grants};
 use provider_bundles::gate::{Gate, Refusal};
 use provider_bundles::problem::{AuthzUnavailable, PermissionDenied};
 use provider_bundles::types::{DenialReason, Userset};
@@ -19,6 +19,15 @@ use crate::names::{BUNDLE, OBSERVE, PLATFORM, READ};
 pub trait Explainer: Checker {
     /// The relations that would grant the permission on the object, as `type:id#relation`.
     fn explain(&self, object: &Object, permission: &str) -> Vec<String>;
+
+    /// Like [`explain`](Self::explain), for a checker that has to ask another system. The service calls this one.
+    fn look_up_grants(
+        &self,
+        object: &Object,
+        permission: &str,
+    ) -> impl Future<Output = Result<Vec<String>, CheckError>> + Send {
+        std::future::ready(Ok(self.explain(object, permission)))
+    }
 }
 
 impl Explainer for SharedGraph {
@@ -72,7 +81,11 @@ impl<C: Explainer> Authorizer<C> {
             Some(weaker) => self.holds(&access, weaker).await?,
             None => false,
         };
-        let path = if observes { self.checker.explain(&access.object, permission) } else { Vec::new() };
+        let path = if observes {
+            self.checker.look_up_grants(&access.object, permission).await.map_err(|error| unavailable(&error))?
+        } else {
+            Vec::new()
+        };
         Err(denial(object, permission, observes, path).map_or_else(|invalid| unavailable(&invalid), Refusal::from))
     }
 

@@ -12,7 +12,7 @@
 //! creator access to the new bundle or Cloud. Until it has done so, which usually takes less than a second, reads are
 //! denied.
 //!
-//! [`PersistentGraph`] is the checker that the service uses: a graph in memory, stored in the database.
+//! [`LiveGraph`] is the embedded checker: a graph in memory that follows the relationships in the database.
 
 mod audit;
 mod authenticator;
@@ -23,7 +23,9 @@ mod composition;
 mod declaration_source;
 mod graph_change;
 mod ids;
+mod live_graph;
 mod names;
+mod object_ids;
 mod persistent_graph;
 mod responses;
 mod sync;
@@ -34,5 +36,7 @@ pub use self::authorizer::{Authorizer, Explainer};
 pub use self::bundles::BundleHandlers;
 pub use self::clouds::CloudHandlers;
 pub use self::composition::Composition;
+pub use self::live_graph::LiveGraph;
+pub use self::object_ids::{UnknownId, with_canonical_id};
 pub use self::persistent_graph::{LoadError, PersistentGraph};
 pub use self::sync::{AuthzSync, SyncError, SyncOptions};

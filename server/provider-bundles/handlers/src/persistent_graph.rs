@@ -14,6 +14,8 @@ use crate::authorizer::Explainer;
 
 /// A graph that is loaded from the database. Writes go to the database first, so nothing is in effect that a restart
 /// would lose. Clones share it.
+///
+/// It does not see what other processes write, and knows no revocations. [`LiveGraph`](crate::LiveGraph) does.
 #[derive(Debug, Clone)]
 pub struct PersistentGraph<R> {
     relationships: R,
@@ -125,11 +127,11 @@ impl<R: Relationships> Writer for PersistentGraph<R> {
     }
 }
 
-fn to_texts(relationships: &[Relationship]) -> Vec<String> {
+pub(crate) fn to_texts(relationships: &[Relationship]) -> Vec<String> {
     relationships.iter().map(Relationship::to_string).collect()
 }
 
 /// The relationships were validated before, so an error of the database may be temporary.
-fn unavailable(error: &StoreError) -> WriteError {
+pub(crate) fn unavailable(error: &StoreError) -> WriteError {
     WriteError::Unavailable(error.to_string())
 }

@@ -3,6 +3,7 @@
 //! [`start`] composes the service: database, relationships and keys from [`Settings`], the handlers of the contract, and
 //! the HTTP server that all systems share (`counterpart-process`). The command `counterpart-server serve` calls it, and
 //! tests call it to run a server within their own process. Nothing here depends on individual operations.
+//! [`start_with_options`] also takes the [`Options`] for PostgreSQL and SpiceDB.
 //!
 //! ```no_run
 //! # async fn example(settings: counterpart_server::Settings) -> Result<(), counterpart_process::Failure> {
@@ -13,12 +14,14 @@
 //! # }
 //! ```
 
+mod checker;
 pub mod command;
-mod measured_checker;
 mod metrics;
 mod probe;
+mod relationships_text;
 mod serve;
+mod server_lock;
 pub mod settings;
 
-pub use self::serve::{RunningServer, start};
-pub use self::settings::Settings;
+pub use self::serve::{RunningServer, start, start_with_options};
+pub use self::settings::{Options, Settings};

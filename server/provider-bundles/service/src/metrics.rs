@@ -1,9 +1,11 @@
 //! Metrics of the provider-bundle service, in addition to the counted HTTP responses.
 
+use counterpart_store::Database;
+use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::gauge::Gauge;
 use prometheus_client::metrics::histogram::{Histogram, exponential_buckets};
 use prometheus_client::registry::Registry;
-use std::sync::atomic::AtomicU64;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 /// Clones share their values.
@@ -13,13 +15,24 @@ pub(crate) struct ServiceMetrics {
     lag: Gauge<f64, AtomicU64>,
     pending: Gauge,
     dead: Gauge,
+    unsealed: Gauge,
+    round_trips: Counter,
+    background_round_trips: Counter,
 }
 
 impl ServiceMetrics {
     pub(crate) fn new() -> Self {
         // From 4 µs, the time of a check in memory, to 4 s.
         let checks = Histogram::new(exponential_buckets(4e-6, 4.0, 11));
-        Self { checks, lag: Gauge::default(), pending: Gauge::default(), dead: Gauge::default() }
+        Self {
+            checks,
+            lag: Gauge::default(),
+            pending: Gauge::default(),
+            dead: Gauge::default(),
+            unsealed: Gauge::default(),
+            round_trips: Counter::default(),
+            background_round_trips: Counter::default(),
+        }
     }
 
     pub(crate) fn register(&self, registry: &mut Registry) {
@@ -29,10 +42,24 @@ impl ServiceMetrics {
         registry.register("counterpart_outbox_lag_seconds", help, self.lag.clone());
         registry.register("counterpart_outbox_pending", "Events waiting for delivery", self.pending.clone());
         registry.register("counterpart_outbox_dead", "Events given up after too many failures", self.dead.clone());
+        let help = "Rows of the audit log that are stored, but not yet part of its hash chain";
+        registry.register("counterpart_audit_unsealed_rows", help, self.unsealed.clone());
+        registry.register("counterpart_database_round_trips", "Round trips to PostgreSQL", self.round_trips.clone());
+        let help = "The part of the round trips to PostgreSQL that is for the outbox, relationships, the hash chain and probes";
+        registry.register("counterpart_database_background_round_trips", help, self.background_round_trips.clone());
     }
 
     pub(crate) fn observe_check(&self, duration: Duration) {
         self.checks.observe(duration.as_secs_f64());
+    }
+
+    pub(crate) fn set_round_trips(&self, store: &Database) {
+        self.round_trips.inner().fetch_max(store.round_trips(), Ordering::Relaxed);
+        self.background_round_trips.inner().fetch_max(store.background_round_trips(), Ordering::Relaxed);
+    }
+
+    pub(crate) fn set_unsealed_rows(&self, rows: u64) {
+        self.unsealed.set(i64::try_from(rows).unwrap_or(i64::MAX));
     }
 
     /// Takes the state of the outbox, or `None` if it could not be read.

@@ -1,33 +1,49 @@
-//! Reports the state of the database to the pages `/readyz` and `/metrics`.
+//! Reports the state of the database and of SpiceDB to the pages `/readyz` and `/metrics`.
 
+use crate::checker::AnyChecker;
 use crate::metrics::ServiceMetrics;
+use crate::server_lock::LockStatus;
 use counterpart_process::Probe;
-use counterpart_store::{AuditLog, Outbox, Sqlite};
+use counterpart_store::{Database, Outbox};
 use std::time::Duration;
+use tokio::time::timeout;
 
-/// Maximum time to wait for the database. Monitoring systems usually give up after a few seconds.
+/// Maximum time to wait for an engine. Monitoring systems usually give up after a few seconds.
 const TIMEOUT: Duration = Duration::from_secs(2);
 
 #[derive(Debug)]
-pub(crate) struct DatabaseProbe {
-    pub(crate) store: Sqlite,
+pub(crate) struct EngineProbe {
+    pub(crate) store: Database,
+    pub(crate) checker: AnyChecker,
+    pub(crate) lock: LockStatus,
     pub(crate) metrics: ServiceMetrics,
 }
 
-impl Probe for DatabaseProbe {
+impl Probe for EngineProbe {
     async fn check_ready(&self) -> Result<(), &'static str> {
-        match tokio::time::timeout(TIMEOUT, self.store.head()).await {
-            Ok(Ok(_)) => Ok(()),
-            Ok(Err(error)) => {
-                tracing::error!(%error, "not ready: the database cannot be read");
-                Err("the database cannot be read")
-            }
-            Err(_) => Err("the database does not respond"),
+        let database = timeout(TIMEOUT, self.store.probe()).await.map_err(|_| "the database does not respond")?;
+        database.map_err(|error| not_ready("the database cannot be read", &error))?;
+        self.lock.require()?;
+        if let AnyChecker::SpiceDb(spicedb) = &self.checker {
+            let probed = timeout(TIMEOUT, spicedb.probe()).await;
+            let probed = probed.map_err(|_| "SpiceDB does not respond, or relationships are being copied to it")?;
+            probed.map_err(|error| not_ready("SpiceDB cannot be used", &error))?;
         }
+        Ok(())
     }
 
     async fn update_metrics(&self) {
-        let lag = tokio::time::timeout(TIMEOUT, self.store.lag()).await;
+        let (lag, unsealed) =
+            tokio::join!(timeout(TIMEOUT, self.store.lag()), timeout(TIMEOUT, self.store.unsealed_rows()));
         self.metrics.set_outbox_lag(lag.ok().and_then(Result::ok));
+        if let Ok(Ok(rows)) = unsealed {
+            self.metrics.set_unsealed_rows(rows);
+        }
+        self.metrics.set_round_trips(&self.store);
     }
+}
+
+fn not_ready(reason: &'static str, error: &dyn std::fmt::Display) -> &'static str {
+    tracing::error!(%error, "not ready: {reason}");
+    reason
 }

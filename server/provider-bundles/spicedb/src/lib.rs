@@ -1,1 +1,49 @@
 //! SpiceDB as the checker of the provider-bundle service.
+//!
+//! The database remains the place where relationships are written. [`SpiceDb`] copies its changes to SpiceDB, and sends
+//! checks there together with the revision of the last copy, which all replicas read from the database. It keeps no
+//! relationships in memory.
+//!
+//! The module `copy` explains how several replicas copy at once without bringing back what was revoked.
+
+mod check;
+mod client;
+mod copy;
+mod messages;
+mod options;
+mod schema;
+
+use std::sync::Arc;
+
+use counterpart_relationships::Schema;
+use counterpart_store::RelationshipLog;
+use prometheus_client::registry::Registry;
+use tokio::sync::Mutex;
+
+use self::client::Client;
+pub use self::client::Error;
+pub use self::options::Options;
+
+/// Decides checks with a SpiceDB server, and writes relationships to the database and to it. Clones share it.
+#[derive(Debug, Clone)]
+pub struct SpiceDb<R> {
+    log: R,
+    client: Arc<Client>,
+    schema: Arc<Schema>,
+    /// Tasks of one process would only make each other's writes fail.
+    copying: Arc<Mutex<()>>,
+}
+
+impl<R: RelationshipLog> SpiceDb<R> {
+    /// Connects, checks the schema and adds its missing definitions, and copies the relationships that SpiceDB lacks.
+    pub async fn connect(options: &Options, log: R, schema: Arc<Schema>) -> Result<Self, Error> {
+        let spicedb = Self { log, client: Arc::new(Client::new(options)?), schema, copying: Arc::default() };
+        schema::install(&spicedb.client, &spicedb.schema).await?;
+        spicedb.compare_and_copy().await?;
+        Ok(spicedb)
+    }
+
+    pub fn register_metrics(&self, registry: &mut Registry) {
+        registry.register("counterpart_spicedb_round_trips", "Calls to SpiceDB", self.client.calls.clone());
+    }
+}

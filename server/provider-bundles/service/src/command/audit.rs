@@ -4,9 +4,8 @@ use super::{read_database, runtime};
 use crate::settings::DatabaseFlag;
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
-use counterpart_store::{AuditHead, AuditLog, AuditRow, Decision, Sqlite, Verdict};
+use counterpart_store::{AuditHead, AuditLog, AuditRow, Database, Decision, Location, Verdict};
 use serde_json::json;
-use std::path::Path;
 use std::process::ExitCode;
 
 /// Rows that `export` holds in memory at the same time.
@@ -35,8 +34,8 @@ pub(super) enum Command {
 pub(super) fn run(command: Command) -> CommandResult {
     match command {
         Command::Verify(flag) => {
-            let path = flag.into_database()?;
-            runtime()?.block_on(async { report(verify(&path).await) })
+            let location = flag.into_database()?;
+            runtime()?.block_on(async { report(verify(&location).await) })
         }
         Command::List { database, after, limit } => read_database(database, async |store| {
             let rows = store.rows(after, limit).await?;
@@ -46,8 +45,8 @@ pub(super) fn run(command: Command) -> CommandResult {
     }
 }
 
-async fn verify(path: &Path) -> Result<Verdict, Failure> {
-    Ok(Sqlite::open_to_read(path).await?.verify().await?)
+async fn verify(location: &Location) -> Result<Verdict, Failure> {
+    Ok(Database::open_to_read(location).await?.verify().await?)
 }
 
 fn report(verdict: Result<Verdict, Failure>) -> CommandResult {
@@ -66,7 +65,7 @@ pub(crate) fn format_head(head: &AuditHead) -> String {
     format!("{} rows, head {hash}", head.sequence)
 }
 
-async fn export(store: Sqlite) -> CommandResult {
+async fn export(store: Database) -> CommandResult {
     let mut after = 0;
     loop {
         let rows = store.rows(after, BATCH).await?;

@@ -2,7 +2,9 @@
 
 use super::read_database;
 use crate::settings::DatabaseFlag;
+use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
+use counterpart_store::Database;
 use std::path::PathBuf;
 
 #[derive(Debug, clap::Args)]
@@ -15,6 +17,9 @@ pub(super) struct Flags {
 
 pub(super) fn run(Flags { database, file }: Flags) -> CommandResult {
     read_database(database, async |store| {
+        let Database::Sqlite(store) = store else {
+            return Err(Failure::new("`backup` only copies SQLite files; back up PostgreSQL with `pg_dump`").into());
+        };
         store.backup(&file).await?;
         print(&format!("backup written to `{}`\n", file.display()))
     })

@@ -2,6 +2,7 @@
 
 mod audit;
 mod backup;
+mod migrate_data;
 mod outbox;
 mod relationships;
 mod serve;
@@ -11,12 +12,12 @@ pub(crate) use self::audit::format_head as audit_head;
 use crate::settings::{DatabaseFlag, ProviderBundles, ServeFlags};
 use clap::{CommandFactory, Parser, Subcommand};
 use clap_complete::Shell;
-use counterpart_identity::PrincipalType;
 use counterpart_identity::flags::{GrantFlags, TokenFlags};
+use counterpart_identity::{PrincipalType, decode_subject, encode_subject};
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, exit_code, print};
 use counterpart_process::settings::{self, ConfigFlag};
-use counterpart_store::{OpenError, Sqlite};
+use counterpart_store::{Database, Location};
 use std::process::ExitCode;
 
 /// The provider-bundle service
@@ -43,18 +44,28 @@ enum Command {
         #[arg(long, value_name = "TYPE", default_value = "user", value_parser = parse_principal_type)]
         principal_type: PrincipalType,
     },
-    /// Add, delete or print relationships
+    /// Print the id that the subject of a token has in relationships and in the audit log
+    Subject {
+        /// The claim `sub`, such as `ada@example.com`
+        text: String,
+        /// Take an id, and print its subject
+        #[arg(long)]
+        decode: bool,
+    },
+    /// Grant, revoke or print relationships; works while a server is running
     #[command(subcommand)]
     Relationships(relationships::Command),
     /// Create the database, or update its schema to this version of the program
     Migrate(DatabaseFlag),
+    /// Copy a SQLite database to an empty PostgreSQL database, completely or not at all. Stop the server first
+    MigrateData(migrate_data::Flags),
     /// Print or verify the audit log; works while a server is running
     #[command(subcommand)]
     Audit(audit::Command),
     /// Print undelivered events, or retry dead ones
     #[command(subcommand)]
     Outbox(outbox::Command),
-    /// Copy the database to a file; works while a server is running
+    /// Copy a SQLite database to a file; works while a server is running. For PostgreSQL, use `pg_dump`
     Backup(backup::Flags),
     /// Print completions for a shell
     Completions { shell: Shell },
@@ -70,8 +81,11 @@ fn run_command(CommandLine { config: _, command }: CommandLine) -> CommandResult
     match command {
         Command::Serve(flags) => serve::run(*flags),
         Command::Token { flags, grant, principal_type } => flags.print_token(&grant, principal_type),
+        Command::Subject { text, decode: true } => print(&format!("{}\n", decode_subject(&text))),
+        Command::Subject { text, decode: false } => print_subject_id(&text),
         Command::Relationships(command) => relationships::run(command),
         Command::Migrate(flag) => migrate(flag),
+        Command::MigrateData(flags) => migrate_data::run(&flags),
         Command::Audit(command) => audit::run(command),
         Command::Outbox(command) => outbox::run(command),
         Command::Backup(flags) => backup::run(flags),
@@ -83,11 +97,16 @@ fn parse_principal_type(text: &str) -> Result<PrincipalType, String> {
     PrincipalType::from_name(text).ok_or_else(|| "use `user` or `service_identity`".to_owned())
 }
 
+fn print_subject_id(subject: &str) -> CommandResult {
+    let invalid = || Failure::new("no token can have this subject: it is empty, too long, or has control characters");
+    print(&format!("{}\n", encode_subject(subject).ok_or_else(invalid)?))
+}
+
 fn migrate(flag: DatabaseFlag) -> CommandResult {
-    let path = flag.into_database()?;
+    let location = flag.into_database()?;
     runtime()?.block_on(async {
-        Sqlite::open(&path).await?.close().await;
-        print(&format!("`{}` has the current schema version\n", path.display()))
+        Database::open(&location).await?.close().await;
+        print(&format!("`{location}` has the current schema version\n"))
     })
 }
 
@@ -103,24 +122,15 @@ fn runtime() -> Result<tokio::runtime::Runtime, Failure> {
 }
 
 /// Runs a command that only reads the database. A server may have it open at the same time.
-fn read_database(flag: DatabaseFlag, command: impl AsyncFnOnce(Sqlite) -> CommandResult) -> CommandResult {
-    let path = flag.into_database()?;
-    runtime()?.block_on(async { command(Sqlite::open_to_read(&path).await?).await })
+fn read_database(flag: DatabaseFlag, command: impl AsyncFnOnce(Database) -> CommandResult) -> CommandResult {
+    let location = flag.into_database()?;
+    runtime()?.block_on(async { command(Database::open_to_read(&location).await?).await })
 }
 
-/// Runs a command that changes the database. If a server has it open, the command fails, and `alternative` tells the
-/// operator how to achieve the same with the running server.
-fn change_database(
-    flag: DatabaseFlag,
-    alternative: &str,
-    command: impl AsyncFnOnce(&Sqlite) -> CommandResult,
-) -> CommandResult {
-    let path = flag.into_database()?;
+/// Runs a command that changes the database. A server may have it open at the same time.
+fn change_database(location: &Location, command: impl AsyncFnOnce(&Database) -> CommandResult) -> CommandResult {
     runtime()?.block_on(async {
-        let store = Sqlite::open(&path).await.map_err(|error| match error {
-            OpenError::InUse(_) => Failure::new(format!("{error}; {alternative}")),
-            error => error.into(),
-        })?;
+        let store = Database::open_shared(location).await?;
         let result = command(&store).await;
         store.close().await;
         result
@@ -143,6 +153,11 @@ mod tests {
         for name in [
             "LISTEN",
             "DATABASE_URL",
+            "DATABASE_CONNECTIONS",
+            "SPICEDB_URL",
+            "SPICEDB_TOKEN_FILE",
+            "SPICEDB_CA_FILE",
+            "SPICEDB_TIMEOUT",
             "JWT_SECRET_FILE",
             "JWKS_FILE",
             "JWT_ISSUER",

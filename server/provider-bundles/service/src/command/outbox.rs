@@ -19,7 +19,7 @@ pub(super) enum Command {
         #[arg(long, default_value_t = 100)]
         limit: u32,
     },
-    /// Retry dead events. To retry all of them on a running server, send it SIGUSR1 instead
+    /// Retry dead events; works while a server is running
     Redrive {
         #[command(flatten)]
         database: DatabaseFlag,
@@ -34,12 +34,9 @@ pub(super) fn run(command: Command) -> CommandResult {
             let events = store.events(dead.then_some(EventState::Dead), limit).await?;
             print(&events.iter().map(format_columns).collect::<String>())
         }),
-        Command::Redrive { database, id } => {
-            let alternative = "to retry all dead events on a running server, send it SIGUSR1";
-            change_database(database, alternative, async |store| {
-                print(&format!("events to retry: {}\n", store.redrive(id).await?))
-            })
-        }
+        Command::Redrive { database, id } => change_database(&database.into_database()?, async |store| {
+            print(&format!("events to retry: {}\n", store.redrive(id).await?))
+        }),
     }
 }
 

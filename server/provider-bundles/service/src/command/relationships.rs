@@ -1,67 +1,90 @@
 //! `counterpart-server relationships`
+//!
+//! The commands only write to the database. Servers look there before each check, so nothing has to reach them or
+//! SpiceDB.
 
 use super::{change_database, read_database};
-use crate::serve::schema;
+use crate::relationships_text::{RelationshipsText, refuse};
 use crate::settings::DatabaseFlag;
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
-use counterpart_provider_bundles::PersistentGraph;
-use counterpart_relationships::{Relationship, Writer, document};
+use counterpart_store::{Location, RelationshipLog, Relationships};
+use std::collections::{BTreeSet, HashSet};
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
 #[derive(Debug, clap::Subcommand)]
 pub(super) enum Command {
-    /// Add the relationships of a file. A running server does this with its own relationships file on SIGHUP
+    /// Grant the relationships of a file, even if they were revoked
     Touch(FileFlags),
-    /// Delete the relationships of a file. No server may be running on the database
+    /// Revoke the relationships of a file, at once and on all servers. Only `touch` grants them again
     Delete(FileFlags),
-    /// Print all relationships, in the format that `touch` reads; works while a server is running
+    /// Print all relationships, in the format that `touch` reads
     Export(DatabaseFlag),
+    /// Print the revoked relationships, in the same format
+    Revoked(DatabaseFlag),
 }
 
 #[derive(Debug, clap::Args)]
 pub(super) struct FileFlags {
     #[command(flatten)]
     database: DatabaseFlag,
-    /// Relationships file (SpiceDB YAML); `-` reads standard input
+    /// Relationships file (SpiceDB YAML, or one relationship per line); `-` reads standard input
     file: PathBuf,
 }
 
 pub(super) fn run(command: Command) -> CommandResult {
-    let alternative = "to add relationships to a running server, add them to its relationships file and send it SIGHUP";
     match command {
-        Command::Touch(FileFlags { database, file }) => {
-            let relationships = read_relationships(&file)?;
-            let count = relationships.len();
-            change_database(database, alternative, async |store| {
-                PersistentGraph::load(store.clone(), schema()?).await?.touch(relationships).await?;
-                print(&format!("relationships added or already present: {count}\n"))
-            })
-        }
-        Command::Delete(FileFlags { database, file }) => {
-            let relationships = read_relationships(&file)?;
-            let count = relationships.len();
-            change_database(database, alternative, async |store| {
-                PersistentGraph::load(store.clone(), schema()?).await?.delete(relationships).await?;
-                print(&format!("relationships deleted or already absent: {count}\n"))
-            })
-        }
-        Command::Export(database) => read_database(database, async |store| {
-            let graph = PersistentGraph::load(store, schema()?).await?;
-            let text = document::export(&graph.memory().read());
-            print(&text)
-        }),
+        Command::Touch(FileFlags { database, file }) => grant(&database.into_database()?, &file),
+        Command::Delete(FileFlags { database, file }) => revoke(&database.into_database()?, &file),
+        Command::Export(database) => read_database(database, async |store| print_document(&store.load().await?)),
+        Command::Revoked(database) => read_database(database, async |store| print_document(&store.revoked().await?)),
     }
 }
 
-fn read_relationships(file: &Path) -> Result<Vec<Relationship>, Failure> {
-    let text = if file == Path::new("-") {
-        let mut text = String::new();
-        std::io::stdin().read_to_string(&mut text).map(|_| text)
-    } else {
-        std::fs::read_to_string(file)
-    };
-    let text = text.map_err(|error| Failure::in_file(file, &error))?;
-    document::parse(&text, &*schema()?).map_err(|error| Failure::in_file(file, &error))
+fn grant(location: &Location, file: &Path) -> CommandResult {
+    let content = read_relationships(file)?;
+    refuse(file, &content.ineffective)?;
+    change_database(location, async |store| {
+        let restored = store.grant(content.effective.iter().map(ToString::to_string).collect()).await?;
+        let restored: Vec<_> = restored.iter().map(|text| format!("no longer revoked: {text}\n")).collect();
+        print(&format!("{}relationships added or already present: {}\n", restored.concat(), content.effective.len()))
+    })
+}
+
+fn revoke(location: &Location, file: &Path) -> CommandResult {
+    let RelationshipsText { effective, respelled, ineffective } = read_relationships(file)?;
+    // A mistake in the path or in an id must not look like a revocation.
+    if let Location::File(path) = location
+        && !path.exists()
+    {
+        return Err(Failure::new(format!("the database `{location}` does not exist")).into());
+    }
+    change_database(location, async |store| {
+        let mut relationships: BTreeSet<_> = effective.iter().map(ToString::to_string).collect();
+        if !respelled.is_empty() || !ineffective.is_empty() {
+            // Earlier versions stored such ids as they were written.
+            let stored: HashSet<_> = store.load().await?.into_iter().chain(store.revoked().await?).collect();
+            refuse(file, ineffective.iter().filter(|line| !stored.contains(&line.relationship.to_string())))?;
+            let as_written = respelled.iter().chain(ineffective.iter().map(|line| &line.relationship));
+            relationships.extend(as_written.map(ToString::to_string).filter(|text| stored.contains(text)));
+        }
+        store.revoke(relationships.into_iter().collect()).await?;
+        print(&format!("relationships deleted or already absent: {}\n", effective.len() + ineffective.len()))
+    })
+}
+
+fn print_document(relationships: &[String]) -> CommandResult {
+    let mut text = "relationships: |-\n".to_owned();
+    relationships.iter().for_each(|relationship| text.push_str(&format!("  {relationship}\n")));
+    print(&text)
+}
+
+fn read_relationships(file: &Path) -> Result<RelationshipsText, Failure> {
+    if file != Path::new("-") {
+        return RelationshipsText::read(file);
+    }
+    let mut text = String::new();
+    std::io::stdin().read_to_string(&mut text).map_err(|error| Failure::in_file(file, &error))?;
+    RelationshipsText::parse(file, &text)
 }

@@ -1,9 +1,10 @@
 //! Tasks that run next to requests.
 
+use crate::checker::AnyChecker;
 use crate::command::audit_head;
 use counterpart_identity::TokenVerifier;
-use counterpart_provider_bundles::{AuthzSync, PersistentGraph};
-use counterpart_store::{AuditLog, Sqlite};
+use counterpart_provider_bundles::{AuthzSync, SyncOptions};
+use counterpart_store::{AuditLog, Database};
 use std::time::Duration;
 use tokio::sync::watch;
 use tokio::task::{JoinHandle, JoinSet};
@@ -12,7 +13,8 @@ use tokio::task::{JoinHandle, JoinSet};
 /// chain, but then it no longer agrees with the heads that were logged before.
 const AUDIT_HEAD_INTERVAL: Duration = Duration::from_mins(1);
 
-/// The consumer of the outbox, the reload of token keys, and the log of audit heads.
+/// The consumer of the outbox, the reload of token keys, the hash chain with the log of its heads, and the copy to
+/// SpiceDB.
 #[derive(Debug)]
 pub(super) struct Background {
     stop_outbox: watch::Sender<bool>,
@@ -21,15 +23,16 @@ pub(super) struct Background {
 }
 
 impl Background {
-    pub(super) fn start(
-        sync: AuthzSync<Sqlite, PersistentGraph<Sqlite>>,
-        verifier: TokenVerifier,
-        store: Sqlite,
-    ) -> Self {
+    pub(super) fn start(store: Database, checker: AnyChecker, verifier: TokenVerifier, outbox: SyncOptions) -> Self {
         let (stop_outbox, stopped) = watch::channel(false);
         let mut watches = JoinSet::new();
         watches.spawn(verifier.watch());
-        watches.spawn(log_audit_heads(store));
+        watches.spawn(log_audit_heads(store.clone()));
+        watches.spawn(store.clone().keep_sealing());
+        if let AnyChecker::SpiceDb(spicedb) = &checker {
+            watches.spawn(spicedb.clone().keep_copying());
+        }
+        let sync = AuthzSync::new(store, checker, outbox);
         Self { stop_outbox, outbox: tokio::spawn(sync.run(stopped)), watches }
     }
 
@@ -44,14 +47,14 @@ impl Background {
     }
 }
 
-async fn log_audit_heads(store: Sqlite) {
+async fn log_audit_heads(store: Database) {
     loop {
         log_audit_head(&store).await;
         tokio::time::sleep(AUDIT_HEAD_INTERVAL).await;
     }
 }
 
-pub(super) async fn log_audit_head(store: &Sqlite) {
+pub(super) async fn log_audit_head(store: &Database) {
     match store.head().await {
         Ok(head) => tracing::info!(head = audit_head(&head), "audit log"),
         Err(error) => tracing::error!(%error, "cannot read the head of the audit log"),

@@ -8,16 +8,18 @@ pub use self::running::RunningServer;
 
 use self::background::Background;
 use self::relationships_file::RelationshipsFile;
-use crate::measured_checker::MeasuredChecker;
+use crate::checker::{AnyChecker, MeasuredChecker};
 use crate::metrics::ServiceMetrics;
-use crate::probe::DatabaseProbe;
-use crate::settings::{ApiSwitch, Settings};
-use counterpart::server::{Options, Service};
+use crate::probe::EngineProbe;
+use crate::server_lock::KeptLock;
+use crate::settings::{ApiSwitch, Options, Settings};
+use counterpart::server::{CursorKeys, Service};
 use counterpart_identity::TokenVerifier;
 use counterpart_process::{ApiDocument, Application, Failure, HttpServer, Metrics, cursor_keys};
-use counterpart_provider_bundles::{AuthzSync, BearerAuthenticator, Composition, PersistentGraph, SyncOptions};
+use counterpart_provider_bundles::{BearerAuthenticator, Composition, LiveGraph, SyncOptions};
 use counterpart_relationships::Schema;
-use counterpart_store::Sqlite;
+use counterpart_spicedb::SpiceDb;
+use counterpart_store::{Database, Location, Postgres, PostgresOptions, ServerRole};
 use std::sync::Arc;
 use tokio::net::TcpListener;
 
@@ -30,21 +32,38 @@ pub(crate) fn schema() -> Result<Arc<Schema>, Failure> {
     Ok(Arc::new(Schema::parse(AUTHORIZATION_SCHEMA)?))
 }
 
-/// Starts a server. It accepts requests when this returns.
+/// Starts a server on SQLite with the embedded checker. It accepts requests when this returns.
 pub async fn start(settings: Settings) -> Result<RunningServer, Failure> {
-    let verifier = TokenVerifier::open(settings.keys.clone(), settings.expected.clone())?;
-    let store = Sqlite::open(&settings.database).await?;
-    let started = start_with(&settings, verifier, store.clone()).await;
+    start_with_options(settings, Options::default()).await
+}
+
+/// Starts a server. It accepts requests when this returns.
+pub async fn start_with_options(settings: Settings, options: Options) -> Result<RunningServer, Failure> {
+    let verifier =
+        TokenVerifier::open_with(settings.keys.clone(), settings.expected.clone(), options.token_rules.clone())?;
+    let store = open_database(&settings, &options).await?;
+    let started = Box::pin(start_on(store.clone(), &settings, &options, verifier)).await;
     if started.is_err() {
         store.close().await;
     }
     started
 }
 
-async fn start_with(settings: &Settings, verifier: TokenVerifier, store: Sqlite) -> Result<RunningServer, Failure> {
-    let cursors = cursor_keys::load(settings.cursor_keys.as_deref(), &settings.database)?;
-    let graph = PersistentGraph::load(store.clone(), schema()?).await?;
-    let relationships = RelationshipsFile::new(settings.relationships.clone(), graph.clone());
+async fn start_on(
+    store: Database,
+    settings: &Settings,
+    options: &Options,
+    verifier: TokenVerifier,
+) -> Result<RunningServer, Failure> {
+    let role = if options.spicedb.is_some() { ServerRole::Replica } else { ServerRole::Only };
+    let lock = KeptLock::take(store.clone(), role).await?;
+    let cursors = load_cursor_keys(&store, settings).await?;
+    let checker = match &options.spicedb {
+        Some(spicedb) => AnyChecker::SpiceDb(SpiceDb::connect(spicedb, store.clone(), schema()?).await?),
+        None => AnyChecker::Embedded(LiveGraph::load(store.clone(), schema()?).await?),
+    };
+    let relationships =
+        RelationshipsFile { path: settings.relationships.clone(), store: store.clone(), writer: checker.clone() };
     relationships.load().await?;
     let listener = bind(settings).await?;
     let address = listener.local_addr()?;
@@ -52,23 +71,48 @@ async fn start_with(settings: &Settings, verifier: TokenVerifier, store: Sqlite)
     let own = ServiceMetrics::new();
     let service = Composition {
         store: store.clone(),
-        checker: Arc::new(MeasuredChecker { checker: graph.clone(), metrics: own.clone() }),
+        checker: Arc::new(MeasuredChecker { checker: checker.clone(), lock: lock.status(), metrics: own.clone() }),
         authenticator: BearerAuthenticator(verifier.clone()),
         cursors,
-        options: options(settings),
+        options: service_options(settings),
     };
     let application = Application {
         service: with_switch(service.into_service(), settings.api),
         document: ApiDocument::new(DOCUMENT)?,
-        metrics: Metrics::new(|registry| own.register(registry)),
-        probe: DatabaseProbe { store: store.clone(), metrics: own },
+        metrics: Metrics::new(|registry| {
+            own.register(registry);
+            checker.register_metrics(registry);
+        }),
+        probe: EngineProbe { store: store.clone(), checker: checker.clone(), lock: lock.status(), metrics: own },
         limits: settings.limits,
     };
-    let options = SyncOptions { interval: settings.outbox_interval, ..SyncOptions::default() };
-    let background = Background::start(AuthzSync::new(store.clone(), graph, options), verifier, store.clone());
+    let outbox = SyncOptions { interval: settings.outbox_interval, ..SyncOptions::default() };
+    let background = Background::start(store.clone(), checker, verifier, outbox);
     let http = HttpServer::start(listener, application);
-    tracing::info!(%address, database = %settings.database.display(), "listening");
-    Ok(RunningServer { address, http, background, relationships, store })
+    tracing::info!(%address, database = %location(settings, options), "listening");
+    Ok(RunningServer { address, http, background, relationships, store, lock })
+}
+
+fn location(settings: &Settings, options: &Options) -> Location {
+    options.postgres.clone().map_or_else(|| Location::File(settings.database.clone()), Location::Server)
+}
+
+async fn open_database(settings: &Settings, options: &Options) -> Result<Database, Failure> {
+    Ok(match (location(settings, options), options.postgres_connections) {
+        (Location::Server(address), Some(connections)) => {
+            Postgres::open(PostgresOptions::new(address).max_connections(connections)).await?.into()
+        }
+        (location, _) => Database::open(&location).await?,
+    })
+}
+
+/// Replicas have no folder in common, so without a configured file they keep their keys in PostgreSQL.
+async fn load_cursor_keys(store: &Database, settings: &Settings) -> Result<CursorKeys, Failure> {
+    let (Database::Postgres(postgres), None) = (store, &settings.cursor_keys) else {
+        return cursor_keys::load(settings.cursor_keys.as_deref(), &settings.database);
+    };
+    let text = postgres.cursor_keys(&CursorKeys::generate("1")?).await?;
+    CursorKeys::parse(&text).map_err(|error| Failure::new(format!("the cursor keys in the database: {error}")))
 }
 
 async fn bind(settings: &Settings) -> Result<TcpListener, Failure> {
@@ -85,8 +129,8 @@ fn with_switch(service: Service, api: ApiSwitch) -> Service {
     }
 }
 
-fn options(settings: &Settings) -> Options {
-    let mut options = Options::default();
+fn service_options(settings: &Settings) -> counterpart::server::Options {
+    let mut options = counterpart::server::Options::default();
     options.body_timeout = settings.limits.request_timeout;
     options.deadline = Some(settings.limits.request_timeout);
     options

@@ -1,32 +1,42 @@
 //! The file with relationships that the operator maintains.
 
+use crate::checker::AnyChecker;
+use crate::relationships_text::RelationshipsText;
 use counterpart_process::Failure;
-use counterpart_provider_bundles::PersistentGraph;
-use counterpart_relationships::{Writer, document};
-use counterpart_store::Sqlite;
+use counterpart_relationships::{Relationship, Writer};
+use counterpart_store::{Database, RelationshipLog};
 use std::path::PathBuf;
 
-/// Adds the relationships of a file to the graph. It never removes any: `relationships delete` does that.
+/// Adds the relationships of a file, except those that were revoked. It never removes any: `relationships delete` does
+/// that.
 #[derive(Debug)]
 pub(super) struct RelationshipsFile {
-    path: Option<PathBuf>,
-    graph: PersistentGraph<Sqlite>,
+    pub(super) path: Option<PathBuf>,
+    pub(super) store: Database,
+    pub(super) writer: AnyChecker,
 }
 
 impl RelationshipsFile {
-    pub(super) fn new(path: Option<PathBuf>, graph: PersistentGraph<Sqlite>) -> Self {
-        Self { path, graph }
-    }
-
-    /// Loads the file, if one is configured. If a single line is wrong, nothing is added.
+    /// Loads the file, if one is configured. If a single line is invalid, nothing is added.
     pub(super) async fn load(&self) -> Result<(), Failure> {
-        let Some(path) = &self.path else { return Ok(()) };
-        let text = tokio::fs::read_to_string(path).await.map_err(|error| Failure::in_file(path, &error))?;
-        let schema = self.graph.memory().schema();
-        let relationships = document::parse(&text, schema).map_err(|error| Failure::in_file(path, &error))?;
-        let count = relationships.len();
-        self.graph.touch(relationships).await?;
-        tracing::info!(file = %path.display(), count, "relationships file loaded");
+        let Some(path) = self.path.clone() else { return Ok(()) };
+        let file = path.display().to_string();
+        let content = tokio::task::spawn_blocking(move || RelationshipsText::read(&path)).await??;
+        // These do not stop a server, since they grant nothing.
+        for line in &content.ineffective {
+            tracing::warn!(%file, reason = %line.error, "a line of the relationships file has no effect");
+        }
+        let mut count = content.effective.len();
+        for relationship in self.store.revoked().await? {
+            if relationship.parse::<Relationship>().is_ok_and(|revoked| content.effective.contains(&revoked)) {
+                count -= 1;
+                let help = "remove it from the file, or grant it again with `relationships touch`";
+                tracing::warn!(%file, %relationship, "a relationship stays revoked; {help}");
+            }
+        }
+        // The database skips the revoked ones, also those that are revoked at this moment.
+        self.writer.touch(content.effective.into_iter().collect()).await?;
+        tracing::info!(%file, count, "relationships file loaded");
         Ok(())
     }
 }

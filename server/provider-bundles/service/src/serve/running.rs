@@ -2,8 +2,9 @@
 
 use super::background::{Background, log_audit_head};
 use super::relationships_file::RelationshipsFile;
+use crate::server_lock::KeptLock;
 use counterpart_process::HttpServer;
-use counterpart_store::{Outbox, Sqlite};
+use counterpart_store::{Database, Outbox};
 use std::net::SocketAddr;
 
 /// A server that accepts requests until it is [stopped](Self::stop).
@@ -13,7 +14,8 @@ pub struct RunningServer {
     pub(super) http: HttpServer,
     pub(super) background: Background,
     pub(super) relationships: RelationshipsFile,
-    pub(super) store: Sqlite,
+    pub(super) store: Database,
+    pub(super) lock: KeptLock,
 }
 
 impl RunningServer {
@@ -46,6 +48,7 @@ impl RunningServer {
         self.http.drain().await;
         self.background.stop().await;
         log_audit_head(&self.store).await;
+        self.lock.release().await;
         self.store.close().await;
         tracing::info!("server stopped");
     }

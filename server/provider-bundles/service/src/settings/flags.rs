@@ -1,6 +1,6 @@
 //! Flags, and the environment variables with the same meaning. The doc comments are the texts of `--help`.
 
-use counterpart_identity::flags::{Audience, TokenFlags};
+use counterpart_identity::flags::{Audience, RuleFlags, TokenFlags};
 
 #[derive(Debug, Clone)]
 pub(crate) struct ProviderBundles;
@@ -12,8 +12,9 @@ impl Audience for ProviderBundles {
 /// For commands that only need the database.
 #[derive(Debug, Clone, clap::Args)]
 pub(crate) struct DatabaseFlag {
-    /// Database file, as `sqlite://path`; `serve` and `migrate` create it if it is missing [required]
-    #[arg(long, env = "COUNTERPART_DATABASE_URL", value_name = "URL")]
+    /// Database, as `sqlite://path` or `postgres://user:password@host/name`; `serve` and `migrate` create the file or
+    /// the tables if they are missing [required]
+    #[arg(long, env = "COUNTERPART_DATABASE_URL", value_name = "URL", hide_env_values = true)]
     pub(super) database_url: Option<String>,
 }
 
@@ -25,14 +26,23 @@ pub(crate) struct ServeFlags {
     pub(super) listen: Option<String>,
     #[command(flatten)]
     pub(super) database: DatabaseFlag,
+    /// Maximum number of connections of this server to PostgreSQL [default: 16]
+    #[arg(long, env = "COUNTERPART_DATABASE_CONNECTIONS", value_name = "NUMBER")]
+    pub(super) database_connections: Option<String>,
+    #[command(flatten)]
+    pub(super) spicedb: SpiceDbFlags,
     #[command(flatten)]
     pub(super) token: TokenFlags<ProviderBundles>,
-    /// File with the public keys that verify tokens, instead of a secret: a JSON Web Key Set with RS256 or ES256 keys,
-    /// each with a `kid`. Reloaded when it changes
+    #[command(flatten)]
+    pub(super) rules: RuleFlags,
+    /// File with the public keys that verify tokens: a JSON Web Key Set whose keys each have a `kid`. Reloaded
+    /// when it changes. Without this file and a secret, the keys of an issuer that is a URL are found by OpenID Connect
+    /// Discovery; the variable SSL_CERT_FILE can name its private authority
     #[arg(long, env = "COUNTERPART_JWKS_FILE", value_name = "FILE")]
     pub(super) jwks_file: Option<String>,
     /// File with the keys that encrypt pagination cursors, one `id:base64url(32 bytes)` per line; the first key encrypts,
-    /// all of them decrypt [default: the database file with `.cursor-keys` appended, created if it is missing]
+    /// all of them decrypt [default: the database file with `.cursor-keys` appended, created if it is missing; keys
+    /// in the database on PostgreSQL]
     #[arg(long, env = "COUNTERPART_CURSOR_KEYS_FILE", value_name = "FILE")]
     pub(super) cursor_keys_file: Option<String>,
     /// Relationships file (SpiceDB YAML); loaded at startup and on SIGHUP
@@ -47,4 +57,37 @@ pub(crate) struct ServeFlags {
     /// Format of the log on standard error: `text` or `json` [default: text]
     #[arg(long, env = "COUNTERPART_LOG", value_name = "FORMAT")]
     pub(super) log: Option<String>,
+}
+
+#[derive(Debug, Clone, clap::Args)]
+pub(super) struct SpiceDbFlags {
+    /// gRPC address of a SpiceDB that decides access, such as `https://spicedb:50051`; several replicas need it
+    /// [default: the embedded checker]
+    #[arg(
+        id = "spicedb_url",
+        long = "spicedb-url",
+        env = "COUNTERPART_SPICEDB_URL",
+        value_name = "URL",
+        hide_env_values = true
+    )]
+    pub(super) url: Option<String>,
+    /// File with the preshared key of SpiceDB
+    #[arg(
+        id = "spicedb_token_file",
+        long = "spicedb-token-file",
+        env = "COUNTERPART_SPICEDB_TOKEN_FILE",
+        value_name = "FILE"
+    )]
+    pub(super) token_file: Option<String>,
+    /// File with the authority (PEM) that has signed the certificate of SpiceDB [default: those of the system]
+    #[arg(id = "spicedb_ca_file", long = "spicedb-ca-file", env = "COUNTERPART_SPICEDB_CA_FILE", value_name = "FILE")]
+    pub(super) ca_file: Option<String>,
+    /// Time after which a check with SpiceDB fails with `authz_unavailable` [default: 5s]
+    #[arg(
+        id = "spicedb_timeout",
+        long = "spicedb-timeout",
+        env = "COUNTERPART_SPICEDB_TIMEOUT",
+        value_name = "DURATION"
+    )]
+    pub(super) timeout: Option<String>,
 }

@@ -1,14 +1,16 @@
 //! Settings of the provider-bundle service.
 //!
-//! `flags` declares flags and variables, and `parse` turns their text into [`Settings`].
+//! `flags` declares flags and variables, and `parse` turns their text into [`Settings`] and [`Options`].
 
 mod flags;
 mod parse;
 
 pub(crate) use self::flags::{DatabaseFlag, ProviderBundles, ServeFlags};
+pub(crate) use self::parse::parse_database_url;
 
-use counterpart_identity::{ExpectedClaims, KeySource};
+use counterpart_identity::{ExpectedClaims, KeySource, TokenRules};
 use counterpart_process::{Limits, LogFormat};
+use counterpart_store::Address;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -18,7 +20,7 @@ use std::time::Duration;
 pub struct Settings {
     /// The server listens on the first of these addresses that can be bound.
     pub listen: Vec<SocketAddr>,
-    /// The database file.
+    /// The database file. It is not used if [`Options::postgres`] is set.
     pub database: PathBuf,
     /// The keys that verify tokens.
     pub keys: KeySource,
@@ -32,6 +34,25 @@ pub struct Settings {
     pub api: ApiSwitch,
     pub log: LogFormat,
     pub limits: Limits,
+}
+
+/// Further settings, for [`start_with_options`](crate::start_with_options).
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Options {
+    /// The PostgreSQL database that takes the place of the file.
+    pub postgres: Option<Address>,
+    /// Maximum number of connections to it.
+    pub postgres_connections: Option<u32>,
+    /// The SpiceDB that takes the place of the embedded checker.
+    pub spicedb: Option<counterpart_spicedb::Options>,
+    pub token_rules: TokenRules,
+}
+
+impl Default for Options {
+    fn default() -> Self {
+        Self { postgres: None, postgres_connections: None, spicedb: None, token_rules: TokenRules::for_relationships() }
+    }
 }
 
 /// Whether the operations of the API are available.

@@ -1,28 +1,44 @@
 //! Parses the text of settings, with defaults for what is not set.
 
-use super::{ApiSwitch, DatabaseFlag, ServeFlags, Settings};
-use counterpart_identity::KeySource;
+use super::flags::SpiceDbFlags;
+use super::{ApiSwitch, DatabaseFlag, Options, ServeFlags, Settings};
+use counterpart_identity::TokenRules;
 use counterpart_process::settings::{InvalidSettings, SettingsCheck, parse_listen, parse_path};
 use counterpart_process::{Limits, LogFormat};
+use counterpart_store::{Address, Location};
 use std::path::PathBuf;
 use std::time::Duration;
 
+const DATABASE_URL: &str = "COUNTERPART_DATABASE_URL (--database-url)";
+
 impl ServeFlags {
-    pub(crate) fn into_settings(self) -> Result<Settings, InvalidSettings> {
+    pub(crate) fn into_settings(self) -> Result<(Settings, Options), InvalidSettings> {
         let mut check = SettingsCheck::default();
         let listen = check.take(parse_listen(self.listen.as_deref().unwrap_or("127.0.0.1:8080")));
-        let database = check.take(parse_database_url(self.database.database_url.as_deref()));
-        let keys = check.take(self.token.key_file(self.jwks_file).and_then(require_keys));
+        let database = check.take(parse_database_url(DATABASE_URL, self.database.database_url.as_deref()));
+        let connections = check.take(self.database_connections.as_deref().map(parse_connections).transpose());
+        let spicedb = check.take(self.spicedb.into_options());
+        let keys = check.take(self.token.key_source(self.jwks_file));
+        let token_rules = check.take(self.rules.apply(TokenRules::for_relationships()));
         let expected = check.take(self.token.expected_claims());
         let cursor_keys = check.take(parse_path("COUNTERPART_CURSOR_KEYS_FILE", self.cursor_keys_file));
         let relationships = check.take(parse_path("COUNTERPART_RELATIONSHIPS_FILE", self.relationships_file));
-        let outbox_interval = check.take(parse_interval(self.outbox_interval.as_deref().unwrap_or("200ms")));
+        let outbox_interval = check.take(parse_duration(
+            "COUNTERPART_OUTBOX_INTERVAL (--outbox-interval)",
+            self.outbox_interval.as_deref().unwrap_or("200ms"),
+        ));
         let api = check.take(parse_api_switch(self.provider_bundles.as_deref()));
         let log = check.take(LogFormat::parse(self.log.as_deref()));
         let settings = || {
-            Some(Settings {
+            let (database, postgres) = match database? {
+                Location::File(path) => (path, None),
+                Location::Server(address) => (PathBuf::new(), Some(address)),
+            };
+            let options =
+                Options { postgres, postgres_connections: connections?, spicedb: spicedb?, token_rules: token_rules? };
+            let settings = Settings {
                 listen: listen?,
-                database: database?,
+                database,
                 keys: keys?,
                 expected: expected?,
                 cursor_keys: cursor_keys?,
@@ -31,7 +47,8 @@ impl ServeFlags {
                 api: api?,
                 log: log?,
                 limits: Limits::default(),
-            })
+            };
+            Some((settings, options))
         };
         let settings = settings();
         check.finish(settings)
@@ -39,33 +56,68 @@ impl ServeFlags {
 }
 
 impl DatabaseFlag {
-    pub(crate) fn into_database(self) -> Result<PathBuf, InvalidSettings> {
+    pub(crate) fn into_database(self) -> Result<Location, InvalidSettings> {
         let mut check = SettingsCheck::default();
-        let database = check.take(parse_database_url(self.database_url.as_deref()));
+        let database = check.take(parse_database_url(DATABASE_URL, self.database_url.as_deref()));
         check.finish(database)
     }
 }
 
-fn parse_database_url(url: Option<&str>) -> Result<PathBuf, String> {
+impl SpiceDbFlags {
+    fn into_options(self) -> Result<Option<counterpart_spicedb::Options>, String> {
+        const URL: &str = "COUNTERPART_SPICEDB_URL (--spicedb-url)";
+        const TOKEN_FILE: &str = "COUNTERPART_SPICEDB_TOKEN_FILE (--spicedb-token-file)";
+        const CA_FILE: &str = "COUNTERPART_SPICEDB_CA_FILE (--spicedb-ca-file)";
+        let Some(url) = self.url else {
+            // Otherwise a misspelt name would select the embedded checker without a word.
+            let has_others = self.token_file.is_some() || self.ca_file.is_some() || self.timeout.is_some();
+            return if has_others {
+                Err(format!("{URL} is required by the other settings of SpiceDB"))
+            } else {
+                Ok(None)
+            };
+        };
+        let token_file =
+            parse_path(TOKEN_FILE, self.token_file)?.ok_or_else(|| format!("{TOKEN_FILE} is required for SpiceDB"))?;
+        let mut options =
+            counterpart_spicedb::Options::new(url.trim(), token_file).map_err(|reason| format!("{URL} {reason}"))?;
+        if let Some(path) = parse_path(CA_FILE, self.ca_file)? {
+            options = options.authority_file(path).map_err(|reason| format!("{CA_FILE} {reason}"))?;
+        }
+        if let Some(timeout) = self.timeout {
+            options = options.timeout(parse_duration("COUNTERPART_SPICEDB_TIMEOUT (--spicedb-timeout)", &timeout)?);
+        }
+        Ok(Some(options))
+    }
+}
+
+/// No error repeats the URL, which can contain a password.
+pub(crate) fn parse_database_url(setting: &str, url: Option<&str>) -> Result<Location, String> {
     let invalid = |reason: &str| {
-        format!("COUNTERPART_DATABASE_URL (--database-url) {reason}; set it to a file, such as `sqlite://bundles.db`")
+        format!(
+            "{setting} {reason}; set it to a file, such as `sqlite://bundles.db`, or to `postgres://user@host/name`"
+        )
     };
     let url = url.ok_or_else(|| invalid("is required"))?;
-    let path = url.strip_prefix("sqlite://").ok_or_else(|| invalid("does not begin with `sqlite://`"))?;
+    if Address::is_url(url) {
+        return url.parse().map(Location::Server).map_err(|error| format!("{setting}: {error}"));
+    }
+    let path =
+        url.strip_prefix("sqlite://").ok_or_else(|| invalid("does not begin with `sqlite://` or `postgres://`"))?;
     if path.is_empty() || path.contains(['?', '#', '\0']) || path.starts_with(":memory:") {
         return Err(invalid("does not contain the path of a file"));
     }
-    Ok(PathBuf::from(path))
+    Ok(Location::File(PathBuf::from(path)))
 }
 
-fn require_keys(key_file: Option<KeySource>) -> Result<KeySource, String> {
-    let missing = "no keys to verify tokens; set COUNTERPART_JWT_SECRET_FILE (--jwt-secret-file) or \
-                   COUNTERPART_JWKS_FILE (--jwks-file)";
-    key_file.ok_or_else(|| missing.to_owned())
+fn parse_connections(value: &str) -> Result<u32, String> {
+    value.parse().ok().filter(|connections| (2..=1000).contains(connections)).ok_or_else(|| {
+        format!("COUNTERPART_DATABASE_CONNECTIONS (--database-connections): `{value}` is not a number from 2 to 1000")
+    })
 }
 
-fn parse_interval(value: &str) -> Result<Duration, String> {
-    let invalid = |reason: &str| format!("COUNTERPART_OUTBOX_INTERVAL (--outbox-interval): `{value}` {reason}");
+fn parse_duration(setting: &str, value: &str) -> Result<Duration, String> {
+    let invalid = |reason: &str| format!("{setting}: `{value}` {reason}");
     let interval = humantime::parse_duration(value)
         .map_err(|error| invalid(&format!("is not a duration, such as `200ms`: {error}")))?;
     let range = Duration::from_millis(1)..=Duration::from_hours(1);

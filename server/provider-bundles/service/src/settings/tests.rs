@@ -12,6 +12,10 @@ struct CommandLine {
 }
 
 fn settings(text: &str) -> Result<Settings, String> {
+    parse(text).map(|(settings, _)| settings)
+}
+
+fn parse(text: &str) -> Result<(Settings, Options), String> {
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, text).unwrap();
     let line = parse_from::<CommandLine>(["serve", "--config", file.path().to_str().unwrap()]);
@@ -55,7 +59,7 @@ fn every_setting_can_be_in_the_file() {
 fn all_mistakes_are_reported_together() {
     let text = "
         listen = 'somewhere'
-        database_url = 'postgres://db'
+        database_url = 'mysql://db'
         jwt_secret_file = 'a'
         jwks_file = 'b'
         jwt_issuer = ''
@@ -88,4 +92,42 @@ fn unknown_keys_and_bare_ports_are_rejected() {
     assert!(settings("listn = 'x'").unwrap_err().contains("unknown field `listn`"));
     assert!(settings("COUNTERPART_LISTEN = 'x'").unwrap_err().contains("unknown field"));
     assert!(settings("listen = 8080").unwrap_err().contains("not an address and a port"));
+}
+
+#[test]
+fn postgres_and_spicedb_are_options() {
+    let text = "
+        database_url = 'postgres://bundles:hunter22@db.example.com/bundles'
+        database_connections = 4
+        spicedb_url = 'https://spicedb.example.com:50051'
+        spicedb_token_file = 'token'
+        spicedb_ca_file = 'authority.pem'
+        spicedb_timeout = '2s'
+        jwt_issuer = 'https://id.example.com'
+    ";
+    let (settings, options) = parse(text).unwrap();
+    let spicedb = counterpart_spicedb::Options::new("https://spicedb.example.com:50051", "token").unwrap();
+    assert_eq!(options.spicedb, Some(spicedb.authority_file("authority.pem").unwrap().timeout(Duration::from_secs(2))));
+    assert_eq!(options.postgres_connections, Some(4));
+    assert_eq!(settings.keys, KeySource::Issuer("https://id.example.com".into()));
+    let printed = format!("{settings:?} {options:?}");
+    assert!(printed.contains("db.example.com") && !printed.contains("hunter22"), "{printed}");
+}
+
+#[test]
+fn mistakes_about_engines_are_named_without_secrets() {
+    for (text, expected) in [
+        ("spicedb_url = 'http://a'", "TOKEN_FILE (--spicedb-token-file) is required"),
+        ("spicedb_token_file = 'a'", "SPICEDB_URL (--spicedb-url) is required"),
+        ("spicedb_url = 'a:50051'\nspicedb_token_file = 'a'", "begins with `https://`"),
+        ("spicedb_url = 'https://hunter22@a'\nspicedb_token_file = 'a'", "only contain a host and a port"),
+        ("spicedb_url = 'http://a'\nspicedb_token_file = 'a'\nspicedb_ca_file = 'b'", "no effect without TLS"),
+        ("spicedb_url = 'http://a'\nspicedb_token_file = 'a'\nspicedb_timeout = '0s'", "SPICEDB_TIMEOUT"),
+        ("database_connections = 0", "DATABASE_CONNECTIONS"),
+        ("database_url = 'postgres://a:hunter22@db:port/a'", "DATABASE_URL (--database-url): "),
+        ("database_url = 'postgress://a:hunter22@db/a'", "does not begin with"),
+    ] {
+        let invalid = settings(text).unwrap_err();
+        assert!(invalid.contains(expected) && !invalid.contains("hunter22"), "{text}: {invalid}");
+    }
 }

@@ -161,9 +161,8 @@ fn commands_read_and_change_the_database() {
     let serving = world.serve("text");
     let token = done(&["token", "--subject", "ada"], 0);
     serving.get("/v1/provider-bundles", token.trim());
-    let refused = done(&["relationships", "touch", "relationships.yaml"], 1);
-    assert!(refused.contains("in use by another process") && refused.contains("SIGHUP"), "{refused}");
-    assert!(done(&["outbox", "redrive"], 1).contains("SIGUSR1"));
+    done(&["relationships", "touch", "relationships.yaml"], 0);
+    assert!(done(&["migrate"], 1).contains("in use by another process"));
     assert_eq!(done(&["relationships", "export"], 0), document);
     assert!(done(&["audit", "list"], 0).contains("\tuser:ada\tprovider_bundle\t0\t"));
     let row: serde_json::Value = serde_json::from_str(done(&["audit", "export"], 0).trim()).unwrap();
@@ -179,5 +178,7 @@ fn commands_read_and_change_the_database() {
     assert_eq!(done(&["relationships", "export"], 0), "relationships: |-\n");
     fs::write(world.file("wrong.yaml"), "relationships: |-\n\n  nonsense\n").unwrap();
     assert!(done(&["relationships", "touch", "wrong.yaml"], 1).contains("line 3"));
+    assert_eq!(done(&["subject", "ada@example.com"], 0), "==ada=40example=2Ecom\n");
+    assert_eq!(done(&["subject", "--decode", "==ada=40example=2Ecom"], 0), "ada@example.com\n");
     assert!(done(&["completions", "bash"], 0).contains("counterpart-server"));
 }

@@ -145,7 +145,7 @@ async fn a_disabled_api_responds_with_501_to_authenticated_callers() {
     check(&answer, 501, "provider_bundles_not_provisioned");
     assert!(answer.contains("GetProviderBundle"), "{answer}");
     check(&get(address, "/v1/clouds", "bob").await, 501, "clouds_not_provisioned");
-    check(&get(address, "/v1/clouds", "*").await, 401, "unauthenticated");
+    check(&get(address, "/v1/clouds", "").await, 401, "unauthenticated");
     assert!(get(address, "/healthz", "ada").await.starts_with("HTTP/1.1 200 "));
     assert!(get(address, "/readyz", "ada").await.starts_with("HTTP/1.1 200 "));
     running.stop().await;

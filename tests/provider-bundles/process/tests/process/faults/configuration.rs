@@ -9,7 +9,7 @@ const WRONG: &[(&str, &str, &str)] = &[
     ("LISTEN", "nowhere", "not an address and a port"),
     ("LISTEN", "127.0.0.1:99999", "not an address and a port"),
     ("LISTEN", "", "not an address and a port"),
-    ("DATABASE_URL", "postgres://x/y", "does not begin with `sqlite://`"),
+    ("DATABASE_URL", "mysql://x/y", "does not begin with `sqlite://`"),
     ("DATABASE_URL", "sqlite://", "does not contain the path of a file"),
     ("DATABASE_URL", "sqlite://:memory:", "does not contain the path of a file"),
     ("DATABASE_URL", "sqlite://a.db?mode=ro", "does not contain the path of a file"),

@@ -7,7 +7,7 @@ use counterpart_process_tests::{World, bundle, eventually};
 use serde_json::json;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn only_reading_commands_run_next_to_a_server() {
+async fn only_serve_and_migrate_need_the_file_for_themselves() {
     let world = World::new();
     let server = world.serve();
     let ada = world.caller(&server, "ada");
@@ -18,13 +18,9 @@ async fn only_reading_commands_run_next_to_a_server() {
     assert!(world.done(&["audit", "export"]).lines().all(|line| line.starts_with('{')));
     eventually("the outbox is empty", async || world.done(&["outbox", "list"]).is_empty()).await;
     assert!(world.done(&["relationships", "export"]).contains(&format!("provider_bundle:{id}#bundle_admin@user:ada")));
-    for arguments in [
-        &["serve", "--listen", "127.0.0.1:0"][..],
-        &["migrate"],
-        &["outbox", "redrive"],
-        &["relationships", "touch", "relationships.yaml"],
-        &["relationships", "delete", "relationships.yaml"],
-    ] {
+    world.done(&["outbox", "redrive"]);
+    world.done(&["relationships", "touch", "relationships.yaml"]);
+    for arguments in [&["serve", "--listen", "127.0.0.1:0"][..], &["migrate"]] {
         let (code, text) = world.run(arguments);
         assert_eq!(code, Some(1), "{arguments:?}: {text}");
         assert!(text.contains("in use by another process"), "{arguments:?}: {text}");

@@ -1,0 +1,138 @@
+//! The embedded checker: a graph in memory that follows the relationships in the database.
+//!
+//! Writes go only to the database, which numbers each change. Before a check, the graph reads the newest number and
+//! applies what it has missed. So a revocation is in force when it is committed, whichever process has written it.
+
+use std::sync::{Arc, PoisonError, RwLock};
+
+use counterpart_relationships::{
+    CheckError, Checker, Decision, Object, Relationship, Schema, SharedGraph, Subject, WriteError, Writer,
+};
+use counterpart_store::{RelationshipChange, RelationshipLog};
+use tokio::sync::Mutex;
+
+use crate::authorizer::Explainer;
+use crate::persistent_graph::{LoadError, PersistentGraph, to_texts, unavailable};
+
+/// Changes that are read at once.
+const BATCH: u32 = 1000;
+
+/// A graph that is never behind the database. While the database cannot be read, checks fail. Clones share it.
+#[derive(Debug, Clone)]
+pub struct LiveGraph<R> {
+    log: R,
+    view: Arc<RwLock<View>>,
+    /// Held while changes are applied, to keep their order.
+    following: Arc<Mutex<()>>,
+}
+
+#[derive(Debug, Clone)]
+struct View {
+    graph: SharedGraph,
+    /// The graph contains all changes up to this one.
+    position: i64,
+}
+
+impl View {
+    async fn load(log: &impl RelationshipLog, schema: Arc<Schema>) -> Result<Self, LoadError> {
+        // Changes between the two reads are applied a second time, which has no effect.
+        let position = log.log_state().await.map_err(LoadError::Store)?.head;
+        Ok(Self { graph: PersistentGraph::load(log.clone(), schema).await?.memory().clone(), position })
+    }
+
+    async fn apply(&self, change: &RelationshipChange) {
+        let applied = match change.relationship.parse() {
+            Ok(relationship) if change.present => self.graph.touch(vec![relationship]).await,
+            Ok(relationship) => self.graph.delete(vec![relationship]).await,
+            Err(error) => Err(WriteError::Invalid(format!("{error}"))),
+        };
+        if let Err(error) = applied {
+            tracing::error!(%error, sequence = change.sequence, "a relationship in the database has no effect");
+        }
+    }
+}
+
+impl<R: RelationshipLog> LiveGraph<R> {
+    pub async fn load(log: R, schema: Arc<Schema>) -> Result<Self, LoadError> {
+        let view = View::load(&log, schema).await?;
+        Ok(Self { log, view: Arc::new(RwLock::new(view)), following: Arc::default() })
+    }
+
+    fn view(&self) -> View {
+        self.view.read().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// The graph with all changes that were committed before this call.
+    async fn current(&self) -> Result<SharedGraph, CheckError> {
+        let view = self.view();
+        let state = self.log.log_state().await.map_err(|error| CheckError::Unavailable(error.to_string()))?;
+        if state.head == view.position {
+            return Ok(view.graph);
+        }
+        self.follow().await.map_err(|error| match error {
+            LoadError::Store(error) => CheckError::Unavailable(error.to_string()),
+            LoadError::Syntax { .. } | LoadError::Schema { .. } => CheckError::Unavailable(error.to_string()),
+        })
+    }
+
+    async fn follow(&self) -> Result<SharedGraph, LoadError> {
+        let _guard = self.following.lock().await;
+        let mut view = self.view();
+        let head = self.log.log_state().await.map_err(LoadError::Store)?.head;
+        if head < view.position {
+            tracing::warn!("the database has an older state than before; loading all relationships again");
+            view = View::load(&self.log, view.graph.schema().clone()).await?;
+            self.publish(&view);
+        }
+        while view.position < head {
+            let changes = self.log.changes(view.position, BATCH).await.map_err(LoadError::Store)?;
+            for change in &changes {
+                view.apply(change).await;
+            }
+            view.position = changes.last().map_or(head, |last| last.sequence);
+            self.publish(&view);
+        }
+        Ok(view.graph)
+    }
+
+    fn publish(&self, view: &View) {
+        *self.view.write().unwrap_or_else(PoisonError::into_inner) = view.clone();
+    }
+}
+
+impl<R: RelationshipLog> Checker for LiveGraph<R> {
+    async fn check(&self, subject: &Subject, object: &Object, permission: &str) -> Result<Decision, CheckError> {
+        self.current().await?.check(subject, object, permission).await
+    }
+
+    async fn check_bulk(
+        &self,
+        subject: &Subject,
+        objects: &[Object],
+        permission: &str,
+    ) -> Result<Vec<Decision>, CheckError> {
+        self.current().await?.check_bulk(subject, objects, permission).await
+    }
+}
+
+impl<R: RelationshipLog> Explainer for LiveGraph<R> {
+    fn explain(&self, object: &Object, permission: &str) -> Vec<String> {
+        self.view().graph.explain(object, permission)
+    }
+}
+
+/// `touch` skips relationships that were revoked.
+impl<R: RelationshipLog> Writer for LiveGraph<R> {
+    async fn touch(&self, relationships: Vec<Relationship>) -> Result<(), WriteError> {
+        self.view().graph.validate(&relationships)?;
+        self.log.touch(to_texts(&relationships)).await.map_err(|error| unavailable(&error))
+    }
+
+    async fn delete(&self, relationships: Vec<Relationship>) -> Result<(), WriteError> {
+        self.log.delete(to_texts(&relationships)).await.map_err(|error| unavailable(&error))
+    }
+
+    async fn delete_object(&self, object: &Object) -> Result<(), WriteError> {
+        self.log.delete_object(object.object_type(), object.id()).await.map_err(|error| unavailable(&error))
+    }
+}

@@ -1,0 +1,107 @@
+//! The lock in PostgreSQL that keeps a server with the embedded checker alone. Replicas on SpiceDB share it.
+//!
+//! An outage releases the lock, and another server may take it. So a server stops serving when it loses the lock, and
+//! continues when it has it again.
+
+use counterpart_process::Failure;
+use counterpart_store::{Database, ServerLock, ServerRole};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+use tokio::sync::oneshot;
+use tokio::task::JoinHandle;
+use tokio::time::{Instant, sleep};
+
+/// How long a starting server waits for PostgreSQL to notice that its predecessor is dead.
+const PATIENCE: Duration = Duration::from_secs(3);
+const PAUSE: Duration = Duration::from_millis(250);
+
+const TAKEN: &str = "the database is in use by another server; several servers can only run together if all of them use \
+                     SpiceDB (COUNTERPART_SPICEDB_URL)";
+
+/// Keeps the lock until it is released or dropped.
+#[derive(Debug)]
+pub(crate) struct KeptLock {
+    status: LockStatus,
+    stop: oneshot::Sender<()>,
+    keeper: JoinHandle<()>,
+}
+
+/// Whether the server has the lock. Clones share it.
+#[derive(Debug, Clone)]
+pub(crate) struct LockStatus(Arc<AtomicBool>);
+
+impl LockStatus {
+    pub(crate) fn require(&self) -> Result<(), &'static str> {
+        if self.0.load(Ordering::Relaxed) { Ok(()) } else { Err("this server has lost its lock on the database") }
+    }
+}
+
+impl KeptLock {
+    pub(crate) async fn take(store: Database, role: ServerRole) -> Result<Self, Failure> {
+        let since = Instant::now();
+        let lock = loop {
+            match store.try_lock(role).await? {
+                Some(lock) => break lock,
+                None if since.elapsed() < PATIENCE => sleep(PAUSE).await,
+                None => return Err(Failure::new(TAKEN)),
+            }
+        };
+        let status = LockStatus(Arc::new(AtomicBool::new(true)));
+        let (stop, stopped) = oneshot::channel();
+        let keeper = Keeper { store, role, status: status.clone() };
+        Ok(Self { status, stop, keeper: tokio::spawn(keeper.run(lock, stopped)) })
+    }
+
+    pub(crate) fn status(&self) -> LockStatus {
+        self.status.clone()
+    }
+
+    pub(crate) async fn release(self) {
+        drop(self.stop);
+        if self.keeper.await.is_err() {
+            tracing::error!("the keeper of the lock had panicked");
+        }
+    }
+}
+
+struct Keeper {
+    store: Database,
+    role: ServerRole,
+    status: LockStatus,
+}
+
+impl Keeper {
+    async fn run(self, mut lock: ServerLock, mut stopped: oneshot::Receiver<()>) {
+        loop {
+            tokio::select! {
+                _ = &mut stopped => return lock.release().await,
+                () = lock.lost() => drop(lock),
+            }
+            self.status.0.store(false, Ordering::Relaxed);
+            tracing::error!("lost the lock on the database; not serving until it is taken again");
+            lock = tokio::select! {
+                _ = &mut stopped => return,
+                lock = self.take_again() => lock,
+            };
+            self.status.0.store(true, Ordering::Relaxed);
+            tracing::info!("took the lock on the database again");
+        }
+    }
+
+    async fn take_again(&self) -> ServerLock {
+        let mut is_reported = false;
+        loop {
+            match self.store.try_lock(self.role).await {
+                Ok(Some(lock)) => return lock,
+                Ok(None) if !is_reported => {
+                    tracing::error!("not serving: {TAKEN}");
+                    is_reported = true;
+                }
+                // Requests and the outbox already log the outage.
+                Ok(None) | Err(_) => {}
+            }
+            sleep(PAUSE).await;
+        }
+    }
+}

@@ -1,0 +1,207 @@
+//! The calls to SpiceDB, each with token, deadline, span and count.
+
+use std::fmt;
+use std::time::Duration;
+
+use counterpart_relationships::{CheckError, WriteError};
+use counterpart_store::StoreError;
+use prometheus_client::metrics::counter::Counter;
+use prometheus_client::metrics::family::Family;
+use spicedb::grpc::details::ErrorInfo;
+use spicedb::grpc::{CallError, Code, Request, StatusError};
+use spicedb::types::authzed::api::v1 as api;
+use spicedb::{permissions_service, schema_service};
+use tracing::Instrument;
+
+use crate::options::Options;
+
+/// Why SpiceDB, or the database that it follows, cannot be used. The message never contains the token.
+#[derive(Debug, Clone)]
+pub struct Error {
+    message: String,
+    pub(crate) kind: ErrorKind,
+}
+
+/// The errors that a caller handles. SpiceDB uses one status for several, so most are told apart by their reason.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ErrorKind {
+    /// Another write came first.
+    Conflict,
+    /// There is no schema, or it lacks a definition.
+    Undefined,
+    Other,
+}
+
+impl Error {
+    pub(crate) fn new(message: impl Into<String>) -> Self {
+        Self { message: message.into(), kind: ErrorKind::Other }
+    }
+}
+
+impl fmt::Display for Error {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.message)
+    }
+}
+
+impl std::error::Error for Error {}
+
+impl From<StoreError> for Error {
+    fn from(error: StoreError) -> Self {
+        Self::new(error.to_string())
+    }
+}
+
+impl From<Error> for CheckError {
+    fn from(error: Error) -> Self {
+        Self::Unavailable(error.message)
+    }
+}
+
+/// Relationships are validated before they are written, so no error of SpiceDB is the fault of an event.
+impl From<Error> for WriteError {
+    fn from(error: Error) -> Self {
+        Self::Unavailable(error.message)
+    }
+}
+
+pub(crate) struct Client {
+    permissions: permissions_service::Client,
+    schemas: schema_service::Client,
+    token: String,
+    pub(crate) url: String,
+    pub(crate) timeout: Duration,
+    pub(crate) calls: Family<[(&'static str, &'static str); 1], Counter>,
+}
+
+impl fmt::Debug for Client {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Client").field("url", &self.url).finish_non_exhaustive()
+    }
+}
+
+impl Client {
+    pub(crate) fn new(options: &Options) -> Result<Self, Error> {
+        let (token, channel, timeout) = (options.read_token()?, options.channel()?, options.timeout);
+        let bearer = format!("Bearer {token}");
+        let invalid = |_| Error::new("the token for SpiceDB contains control characters");
+        let permissions = permissions_service::Client::new(channel.clone()).with_timeout(timeout);
+        let schemas = schema_service::Client::new(channel).with_timeout(timeout);
+        Ok(Self {
+            permissions: permissions.with_metadata("authorization", &bearer).map_err(invalid)?,
+            schemas: schemas.with_metadata("authorization", &bearer).map_err(invalid)?,
+            token,
+            url: options.url(),
+            timeout,
+            calls: Family::default(),
+        })
+    }
+
+    pub(crate) async fn check(&self, request: api::CheckRequest) -> Result<Vec<api::CheckResult>, Error> {
+        let call = async { self.permissions.check_bulk_permissions(traced(request)).await };
+        Ok(self.call("CheckBulkPermissions", call).await?.into_inner().results)
+    }
+
+    /// Returns the token of the new revision.
+    pub(crate) async fn write(&self, request: api::WriteRequest) -> Result<String, Error> {
+        let call = async { self.permissions.write_relationships(traced(request)).await };
+        Ok(self.call("WriteRelationships", call).await?.into_inner().revision.unwrap_or_default().token)
+    }
+
+    pub(crate) async fn read(&self, request: api::ReadRequest) -> Result<Vec<api::Relationship>, Error> {
+        let call = async {
+            let mut responses = self.permissions.read_relationships(traced(request)).await?.into_inner();
+            let mut relationships = Vec::new();
+            while let Some(response) = responses.message().await? {
+                relationships.extend(response.relationship);
+            }
+            Ok(relationships)
+        };
+        self.call("ReadRelationships", call).await
+    }
+
+    /// The text is empty if there is no schema.
+    pub(crate) async fn read_schema(&self) -> Result<String, Error> {
+        let call = async {
+            match self.schemas.read_schema(traced(api::ReadSchemaRequest {})).await {
+                Err(error) if error.code() == Code::NotFound => Ok(String::new()),
+                response => Ok(response?.into_inner().text),
+            }
+        };
+        self.call("ReadSchema", call).await
+    }
+
+    pub(crate) async fn write_schema(&self, text: String) -> Result<(), Error> {
+        let call = async { self.schemas.write_schema(traced(api::WriteSchemaRequest { text })).await };
+        self.call("WriteSchema", call).await.map(drop)
+    }
+
+    /// Limits the duration of several calls together, including those to the database.
+    pub(crate) async fn within<T>(
+        &self,
+        timeout: Duration,
+        work: impl Future<Output = Result<T, Error>>,
+    ) -> Result<T, Error> {
+        let late =
+            |_| Error::new(format!("no result from the database and SpiceDB at {} within {timeout:?}", self.url));
+        tokio::time::timeout(timeout, work).await.map_err(late)?
+    }
+
+    async fn call<T>(
+        &self,
+        method: &'static str,
+        call: impl Future<Output = Result<T, CallError<StatusError>>>,
+    ) -> Result<T, Error> {
+        self.calls.get_or_create(&[("method", method)]).inc();
+        let span = tracing::debug_span!("spicedb", otel.kind = "client", rpc.system = "grpc", rpc.method = method);
+        // The futures of tonic are large, and would be part of that of every request.
+        Box::pin(call).instrument(span).await.map_err(|error| {
+            // A proxy might repeat the headers in its error.
+            let reason = with_causes(&error).replace(&self.token, "[token]");
+            Error { message: format!("SpiceDB at {}: {method}: {reason}", self.url), kind: classify(&error) }
+        })
+    }
+}
+
+/// Call it within the span of the call, which becomes the parent of SpiceDB's spans.
+fn traced<T>(message: T) -> Request<T> {
+    let mut request = Request::new(message);
+    if let Some(parent) = counterpart_process::traces::traceparent().and_then(|parent| parent.parse().ok()) {
+        request.metadata_mut().insert("traceparent", parent);
+    }
+    request
+}
+
+fn classify(error: &CallError<StatusError>) -> ErrorKind {
+    match error.find_detail::<ErrorInfo>().unwrap_or_default().reason.as_str() {
+        "ERROR_REASON_WRITE_OR_DELETE_PRECONDITION_FAILURE"
+        | "ERROR_REASON_SERIALIZATION_FAILURE"
+        | "ERROR_REASON_INMEMORY_TOO_MANY_CONCURRENT_UPDATES" => ErrorKind::Conflict,
+        "ERROR_REASON_UNKNOWN_DEFINITION" => ErrorKind::Undefined,
+        _ if error.code() == Code::Aborted => ErrorKind::Conflict,
+        _ => ErrorKind::Other,
+    }
+}
+
+/// The layers of tonic repeat each other's messages, and only the last one names the cause.
+pub(crate) fn with_causes(error: &dyn std::error::Error) -> String {
+    let mut message = error.to_string();
+    for cause in std::iter::successors(error.source(), |cause| cause.source()).map(ToString::to_string) {
+        if !message.contains(&cause) {
+            message = format!("{message}: {cause}");
+        }
+    }
+    message
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_aborted_write_is_a_conflict_and_an_exhausted_pool_is_not() {
+        let kind = |code| classify(&CallError::Problem(StatusError::new(code, "")));
+        assert_eq!(kind(Code::Aborted), ErrorKind::Conflict);
+        assert_eq!(kind(Code::ResourceExhausted), ErrorKind::Other);
+    }
+}

@@ -1,0 +1,62 @@
+//! The one relationship in SpiceDB that names the last write of the copy.
+
+use spicedb::types::authzed::api::v1 as api;
+
+use crate::client::{Client, Error};
+use crate::messages;
+
+const TYPE: &str = "counterpart_copy";
+const ID: &str = "relationships";
+const RELATION: &str = "last_write";
+
+pub(crate) fn definition() -> String {
+    format!("definition {TYPE} {{\n\trelation {RELATION}: {TYPE}\n}}")
+}
+
+/// A random name of a write, a hyphen, and the name of the write before it. It is empty before the first write.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(super) struct Marker(pub(super) String);
+
+impl Marker {
+    pub(super) async fn read(client: &Client) -> Result<Self, Error> {
+        let request = api::ReadRequest { freshness: Some(messages::newest()), filter: Some(filter(None)), limit: 1 };
+        let found = client.read(request).await?.pop().and_then(messages::target);
+        Ok(Self(found.unwrap_or_default().id))
+    }
+
+    pub(super) fn next(&self) -> Self {
+        Self(format!("{:016x}-{}", fastrand::u64(..), self.name()))
+    }
+
+    pub(super) fn follows(&self, other: &Self) -> bool {
+        self.0.split_once('-').is_some_and(|(_, previous)| previous == other.name())
+    }
+
+    /// A write that puts `next` in the place of this marker, and fails if SpiceDB has another one.
+    pub(super) fn replace(&self, next: &Self, mut updates: Vec<api::Update>) -> api::WriteRequest {
+        updates.push(next.update(api::Action::Touch));
+        let (expectation, subject) = if self.0.is_empty() {
+            (api::Expectation::None, None)
+        } else {
+            updates.push(self.update(api::Action::Delete));
+            (api::Expectation::Some, Some(api::SubjectFilter { object_type: TYPE.to_owned(), id: self.0.clone() }))
+        };
+        let condition = api::Condition { expectation: expectation.into(), filter: Some(filter(subject)) };
+        api::WriteRequest { updates, conditions: vec![condition] }
+    }
+
+    fn name(&self) -> &str {
+        self.0.split('-').next().unwrap_or_default()
+    }
+
+    fn update(&self, action: api::Action) -> api::Update {
+        let object = |id: &str| Some(api::Object { object_type: TYPE.to_owned(), id: id.to_owned() });
+        let subject = Some(api::Subject { object: object(&self.0), relation: String::new() });
+        let relationship = api::Relationship { object: object(ID), relation: RELATION.to_owned(), subject };
+        api::Update { action: action.into(), relationship: Some(relationship) }
+    }
+}
+
+fn filter(subject: Option<api::SubjectFilter>) -> api::Filter {
+    api::Filter { object_type: TYPE.to_owned(), object_id: ID.to_owned(), relation: RELATION.to_owned(), subject }
+}

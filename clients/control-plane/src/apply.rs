@@ -3,20 +3,23 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use counterpart_journal::{EntryId, JournalError};
-use provisioner::types::{Action, ChangeSet, OperationId};
+use counterpart_journal::JournalError;
+use provisioner::types::{Action, OperationId};
 use serde::Serialize;
 use serde_json::Value;
 use tokio::sync::Mutex;
 use tokio::task::JoinSet;
 
+use crate::batch::{MOST_CHANGES, batches};
 use crate::call::{self, Outcome, Response};
-use crate::control_plane::{BATCH, ControlPlane, Provisioner, change_set, next};
+use crate::control_plane::{ControlPlane, next};
 use crate::judge::{check_outputs, judge};
 use crate::plan::{PlannedChange, Reason, output};
+use crate::proposal::Proposal;
 use crate::reference::{Reference, resolve};
+use crate::remote::Provisioner;
 use crate::resource::{Pair, ResourceKey, Settings};
-use crate::state::{Progress, Record, State, UnsentChange};
+use crate::state::{Amendment, Event, Progress, Record, State};
 
 /// What became of a change.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -38,6 +41,14 @@ impl ChangeOutcome {
 
 /// Changes with their results: the outputs, or why they failed.
 type Finished = Vec<(Record, Result<Settings, String>)>;
+
+/// The end of a call for one pair.
+struct Batch {
+    pair: Pair,
+    finished: Finished,
+    /// The changes that were not sent, with the reasons.
+    refused: Vec<(PlannedChange, String)>,
+}
 
 impl ControlPlane {
     /// Completes what a process that was killed has left. Operations continue; the outcome of other requests is unknown.
@@ -66,6 +77,17 @@ impl ControlPlane {
         Ok(outcomes)
     }
 
+    /// Records the moves and protections of a proposal, and [applies](Self::apply) its changes.
+    ///
+    /// The caller has held the [lock](Self::lock) since before the proposal, and has the operator's agreement to its
+    /// [`renames`](Proposal::renames) and [`questions`](Proposal::questions).
+    pub async fn execute(&self, proposal: &Proposal) -> Result<BTreeMap<ResourceKey, ChangeOutcome>, JournalError> {
+        self.state.lock().await.amend(&proposal.amendment).await?;
+        let outcomes = self.apply(proposal.plan.changes.clone()).await?;
+        self.state.lock().await.merge_log().await;
+        Ok(outcomes)
+    }
+
     /// Applies changes of a plan.
     ///
     /// Removals delete data, so they come last, and only if the plan has no error and all other changes have succeeded.
@@ -87,7 +109,8 @@ impl ControlPlane {
             let reason = "it waits for a change that waits for it".to_owned();
             run.outcomes.insert(key, ChangeOutcome::Blocked(reason));
         }
-        self.state.lock().await.record_unsent(&run.unsent_changes()).await?;
+        let unsent = Amendment { events: run.unsent_changes(), ..Amendment::default() };
+        self.state.lock().await.amend(&unsent).await?;
         self.show_summary(&run.outcomes);
         Ok(run.outcomes)
     }
@@ -125,7 +148,7 @@ struct Run<'c> {
     before_removals: Vec<ResourceKey>,
     /// Pairs with a running call.
     busy: BTreeSet<Pair>,
-    calls: JoinSet<Result<Finished, JournalError>>,
+    calls: JoinSet<Result<Batch, JournalError>>,
 }
 
 impl<'c> Run<'c> {
@@ -134,9 +157,15 @@ impl<'c> Run<'c> {
         let first = changes.iter().filter(|change| change.action != Action::Removed || change.objection.is_some());
         let before_removals = first.map(|change| change.key.clone()).collect();
         let (mut open, mut outcomes) = (BTreeMap::new(), BTreeMap::new());
+        let owners: BTreeMap<_, _> = records.values().map(|record| (&record.known_as, &record.key)).collect();
         for change in changes {
             if let Some(objection) = change.objection {
                 outcomes.insert(change.key, ChangeOutcome::Failed(objection));
+            } else if let Some(hindrance) = change.hindrance {
+                outcomes.insert(change.key, ChangeOutcome::Blocked(hindrance));
+            } else if let Some(owner) = owners.get(&change.known_as).filter(|owner| ***owner != change.key) {
+                // With two records for the same data, the removal of one would delete that of the other.
+                outcomes.insert(change.key, ChangeOutcome::Failed(format!("the state still calls it `{owner}`")));
             } else {
                 open.insert(change.key.clone(), change);
             }
@@ -144,11 +173,14 @@ impl<'c> Run<'c> {
         Self { control, open, records, outcomes, unsent, before_removals, busy: BTreeSet::new(), calls: JoinSet::new() }
     }
 
-    fn unsent_changes(&self) -> Vec<UnsentChange<'_>> {
-        let changes = self.unsent.iter().filter_map(|(key, &action)| match self.outcomes.get(key)? {
-            ChangeOutcome::Failed(reason) => Some(UnsentChange { key, action, outcome: "refused", reason }),
-            ChangeOutcome::Blocked(reason) => Some(UnsentChange { key, action, outcome: "blocked", reason }),
-            ChangeOutcome::Succeeded | ChangeOutcome::Unchanged => None,
+    fn unsent_changes(&self) -> Vec<Event> {
+        let changes = self.unsent.iter().filter_map(|(key, action)| {
+            let (outcome, reason) = match self.outcomes.get(key)? {
+                ChangeOutcome::Failed(reason) => ("refused", reason),
+                ChangeOutcome::Blocked(reason) => ("blocked", reason),
+                ChangeOutcome::Succeeded | ChangeOutcome::Unchanged => return None,
+            };
+            Some(Event { key: key.clone(), action: action.as_str(), outcome, detail: reason.clone() })
         });
         changes.collect()
     }
@@ -191,16 +223,17 @@ impl<'c> Run<'c> {
     fn ready(&self) -> BTreeMap<Pair, Vec<ResourceKey>> {
         let has_succeeded = |key: &ResourceKey| self.outcomes.get(key).is_some_and(ChangeOutcome::is_success);
         let may_remove = self.before_removals.iter().all(has_succeeded);
-        let mut ready: BTreeMap<Pair, Vec<ResourceKey>> = BTreeMap::new();
+        let mut ready: BTreeMap<&Pair, Vec<&PlannedChange>> = BTreeMap::new();
         for (key, change) in self.open.iter().filter(|(key, _)| !self.busy.contains(&key.pair)) {
             if (may_remove || change.action != Action::Removed) && change.after.iter().all(has_succeeded) {
-                let batch = ready.entry(key.pair.clone()).or_default();
-                if batch.len() < BATCH {
-                    batch.push(key.clone());
-                }
+                ready.entry(&key.pair).or_default().push(change);
             }
         }
-        ready
+        let first_batch = |changes: &[&PlannedChange]| {
+            let batch = batches(changes, MOST_CHANGES, |change| change.bytes).into_iter().next();
+            batch.unwrap_or_default().iter().map(|change| change.key.clone()).collect()
+        };
+        ready.into_iter().map(|(pair, changes)| (pair.clone(), first_batch(&changes))).collect()
     }
 
     /// Replaces the references. Returns `None` if the outcome is known without a request.
@@ -225,28 +258,32 @@ impl<'c> Run<'c> {
             Value::Object(settings) => change.resolved = settings,
             _ => return Err("its settings are not an object".to_owned()),
         }
+        // The provisioner has planned with placeholders, and may only see now that it has to replace the resource.
+        change.needs_second_plan =
+            !change.unresolved.is_empty() && change.presence.may_have_data() && !change.deletes_data;
         change.unresolved.clear();
         self.control.provisioner(&change.key.pair)?.known.check_settings(&change.resolved)
     }
 
     fn is_same_as_recorded(&self, change: &PlannedChange) -> bool {
+        let resolved = || self.control.seal(&change.key, &change.resolved);
         change.reason == Reason::Different
+            && !change.is_forced
             && change.differences.iter().all(|difference| difference.drifted_from.is_none())
-            && self.records.get(&change.key).is_some_and(|record| record.sent == change.resolved)
+            && self.records.get(&change.key).is_some_and(|record| record.sent == resolved())
     }
 
     fn send(&mut self, pair: &Pair, changes: Vec<PlannedChange>) {
         if changes.is_empty() {
             return;
         }
-        let set = change_set(self.control.application, &changes);
-        match set.and_then(|set| Ok((set, self.control.provisioner(pair)?.clone()))) {
-            Ok((set, provisioner)) => {
+        match self.control.provisioner(pair) {
+            Ok(provisioner) => {
                 for change in &changes {
                     self.unsent.remove(&change.key);
                 }
-                let records = changes.into_iter().map(|change| self.record(change)).collect();
-                self.calls.spawn(apply_batch(provisioner, self.control.state.clone(), set, records));
+                let changes = changes.into_iter().map(|change| (self.record(&change), change)).collect();
+                self.calls.spawn(apply_batch(provisioner.clone(), self.control.state.clone(), changes));
                 self.busy.insert(pair.clone());
             }
             Err(reason) => {
@@ -256,23 +293,27 @@ impl<'c> Run<'c> {
         }
     }
 
-    fn record(&self, change: PlannedChange) -> Record {
-        let outputs = self.records.get(&change.key).map(|record| record.outputs.clone()).unwrap_or_default();
+    fn record(&self, change: &PlannedChange) -> Record {
+        let last = self.records.get(&change.key);
         Record {
-            key: change.key,
             action: change.action,
             progress: Progress::Running,
-            settings: change.settings,
-            sent: change.resolved,
-            outputs,
-            entry: EntryId(0),
+            imported: false,
+            settings: self.control.seal(&change.key, &change.settings),
+            sent: self.control.seal(&change.key, &change.resolved),
+            earlier: last.and_then(Record::applied),
             operation: None,
+            ..last.cloned().unwrap_or_else(|| self.control.new_record(&change.key, &change.known_as))
         }
     }
 
-    fn take(&mut self, finished: Finished) {
-        for (record, result) in finished {
-            self.busy.remove(&record.key.pair);
+    fn take(&mut self, batch: Batch) {
+        self.busy.remove(&batch.pair);
+        for (change, reason) in batch.refused {
+            self.unsent.insert(change.key.clone(), change.action);
+            self.outcomes.insert(change.key, ChangeOutcome::Failed(reason));
+        }
+        for (record, result) in batch.finished {
             self.outcomes.insert(record.key.clone(), result.into());
             self.records.insert(record.key.clone(), record);
         }
@@ -283,9 +324,20 @@ impl<'c> Run<'c> {
 async fn apply_batch(
     provisioner: Arc<Provisioner>,
     state: Arc<Mutex<State>>,
-    set: ChangeSet,
-    mut records: Vec<Record>,
-) -> Result<Finished, JournalError> {
+    mut changes: Vec<(Record, PlannedChange)>,
+) -> Result<Batch, JournalError> {
+    let doubtful = changes.iter().filter(|(_, change)| change.needs_second_plan);
+    let refused = plan_again(&provisioner, doubtful.map(|(_, change)| change.clone()).collect()).await;
+    changes.retain(|(_, change)| !refused.iter().any(|(other, _)| other.key == change.key));
+    let mut batch = Batch { pair: provisioner.pair.clone(), finished: Vec::new(), refused };
+    let (mut records, changes): (Vec<Record>, Vec<PlannedChange>) = changes.into_iter().unzip();
+    let set = match provisioner.change_set(&changes) {
+        Ok(set) => set,
+        Err(reason) => {
+            batch.refused.extend(changes.into_iter().map(|change| (change, reason.clone())));
+            return Ok(batch);
+        }
+    };
     let noun = if records.len() == 1 { "change" } else { "changes" };
     provisioner.show(&format!("applying {} {noun}", records.len()));
     state.lock().await.begin(&mut records).await?;
@@ -297,7 +349,19 @@ async fn apply_batch(
         }
         Err(reason) => Err(reason),
     };
-    finish(Some(&provisioner), &state, records, outcome).await
+    batch.finished = finish(Some(&provisioner), &state, records, outcome).await?;
+    Ok(batch)
+}
+
+/// The changes that must not be sent now that their settings are complete, with the reasons.
+async fn plan_again(provisioner: &Provisioner, mut changes: Vec<PlannedChange>) -> Vec<(PlannedChange, String)> {
+    provisioner.plan(&mut changes).await;
+    let refusal = |change: PlannedChange| {
+        let loss = "with the values of its references, the change may delete data; the next plan shows it";
+        let reason = change.objection.clone().or_else(|| change.deletes_data.then(|| loss.to_owned()))?;
+        Some((change, reason))
+    };
+    changes.into_iter().filter_map(refusal).collect()
 }
 
 /// Judges and records the outcome of a call.
@@ -307,7 +371,11 @@ async fn finish(
     records: Vec<Record>,
     outcome: Result<Outcome, String>,
 ) -> Result<Finished, JournalError> {
-    let keys: Vec<&ResourceKey> = records.iter().map(|record| &record.key).collect();
+    let keys: Vec<&ResourceKey> = records.iter().map(|record| &record.known_as).collect();
+    let outcome = match provisioner {
+        Some(provisioner) => provisioner.redact(outcome),
+        None => outcome,
+    };
     let mut judgement = judge(outcome, &keys);
     if let Some(provisioner) = provisioner {
         judgement.notes.iter().for_each(|note| provisioner.show(note));

@@ -20,7 +20,7 @@ use serde_json::Value;
 use tokio::time::{Instant, sleep};
 
 /// The contract's limit for texts.
-const LONGEST_TEXT: usize = 4096;
+pub(crate) const LONGEST_TEXT: usize = 4096;
 
 /// When to ask for the progress of an operation.
 #[derive(Debug, Clone, Copy)]

@@ -3,35 +3,37 @@
 use std::collections::BTreeMap;
 use std::fmt;
 use std::path::Path;
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 use counterpart::client::ReqwestTransport;
-use counterpart_console::{Line, Progress, printable};
-use counterpart_journal::{Entry, JournalError, SubjectLock};
+use counterpart_console::Progress;
+use counterpart_journal::{Entry, EntryId, JournalError, Location, SubjectLock};
 use provisioner::client::Client;
-use provisioner::types::{Action, ApplicationId, Change, ChangeSet, Description, Name, OperationId};
+use provisioner::types::{Action, ApplicationId};
 use provisioner::version::V0_2_0;
 use serde::Serialize;
 use serde_json::Value;
 use tokio::sync::Mutex;
 use tokio::task::JoinSet;
 
-use crate::call::{self, Outcome, Polling, Response};
-use crate::files::{Application, Catalogue, ResourceType};
-use crate::inspect::{Inspection, inspect, object};
-use crate::judge::judge;
-use crate::plan::{PlannedChange, compare, drift};
-use crate::resource::{Pair, Resource, ResourceKey};
-use crate::state::{Record, State};
-
-/// The most changes in a request. The contract allows 1000; with fewer, less work is repeated after a crash.
-pub(crate) const BATCH: usize = 100;
+use crate::call::Polling;
+use crate::error::ControlError;
+use crate::files::{Application, Catalogue, Files, Lifecycle, ResourceType};
+use crate::inspect::{Inspection, Subject};
+use crate::plan::{PlannedChange, drift};
+use crate::proposal::Scope;
+use crate::remote::Provisioner;
+use crate::resource::{Pair, Resource, ResourceKey, Settings};
+use crate::secrets::Secrets;
+use crate::state::{self, Record, Records, State};
 
 /// Plans and applies the resources of one application.
 #[derive(Debug)]
 pub struct ControlPlane {
     pub(crate) application: ApplicationId,
-    resources: Vec<Resource>,
+    pub(crate) resources: Vec<Resource>,
+    pub(crate) lifecycle: Lifecycle,
+    pub(crate) files_digest: String,
     provisioners: BTreeMap<Pair, Arc<Provisioner>>,
     pub(crate) state: Arc<Mutex<State>>,
 }
@@ -57,30 +59,7 @@ impl fmt::Debug for Options {
     }
 }
 
-/// The provisioner of a pair, and the line that shows its progress.
-#[derive(Debug)]
-pub(crate) struct Provisioner {
-    pub(crate) client: Client,
-    pub(crate) known: ResourceType,
-    pub(crate) polling: Polling,
-    pair: Pair,
-    progress: Progress,
-    line: OnceLock<Line>,
-}
-
-impl Provisioner {
-    fn line(&self) -> &Line {
-        self.line.get_or_init(|| self.progress.line(&self.pair.to_string()))
-    }
-    pub(crate) fn show(&self, text: &str) {
-        self.line().update(text);
-    }
-    pub(crate) fn finish(&self, text: &str) {
-        self.line().finish(text);
-    }
-}
-
-/// The result of [`ControlPlane::plan`].
+/// The changes that need a provisioner.
 #[derive(Debug, Default, Serialize)]
 pub struct Plan {
     /// In the order in which they are applied, except that independent changes are made at the same time.
@@ -102,28 +81,32 @@ pub struct Inspected {
     #[serde(flatten)]
     pub record: Record,
     pub inspection: Inspection,
-    /// The settings whose present values differ from those that were applied, with the present values.
+    /// The settings whose present values differ from those that were applied, with the present values, and any
+    /// [`DAMAGE`](crate::DAMAGE).
     pub drift: BTreeMap<String, Value>,
 }
 
 impl ControlPlane {
-    /// Opens the state. The file is created if it is missing.
-    pub async fn open(files: (Application, Catalogue), state: &Path, options: Options) -> Result<Self, JournalError> {
-        let (Application { id, resources }, catalogue) = files;
-        let provisioner = |(pair, known): (Pair, ResourceType)| {
-            let provisioner = Provisioner {
-                client: (options.connect)(&known.provisioner),
-                known,
-                polling: options.polling,
-                pair: pair.clone(),
-                progress: options.progress.clone(),
-                line: OnceLock::new(),
-            };
-            (pair, Arc::new(provisioner))
+    /// Connects to the state. If there is none, it is created by [`lock`](Self::lock) or the first change.
+    pub async fn new(files: Files, state: &Location, options: Options) -> Result<Self, JournalError> {
+        let Files { application: Application { id, resources }, catalogue, lifecycle, digest, .. } = files;
+        let secrets = Arc::new(Secrets::new(id.get().to_string()));
+        let provisioner = |entry: (Pair, ResourceType)| {
+            (entry.0.clone(), Arc::new(Provisioner::new(id, entry, secrets.clone(), &options)))
         };
         let provisioners = catalogue.types.into_iter().map(provisioner).collect();
-        let state = Arc::new(Mutex::new(State::open(state, id).await?));
-        Ok(Self { application: id, resources, provisioners, state })
+        let state = Arc::new(Mutex::new(State::find(state, id).await?));
+        let control = Self { application: id, resources, lifecycle, files_digest: digest, provisioners, state };
+        // Sealing a value makes it known for inspections and for redaction.
+        control.resources.iter().for_each(|resource| drop(control.seal(&resource.key, &resource.settings)));
+        Ok(control)
+    }
+
+    /// Opens the state. The file is created if it is missing.
+    pub async fn open(files: (Application, Catalogue), state: &Path, options: Options) -> Result<Self, JournalError> {
+        let control = Self::new(Files::from_parts(files.0, files.1), &Location::File(state.into()), options).await?;
+        control.state.lock().await.create().await?;
+        Ok(control)
     }
 
     /// Keeps other processes from applying changes to the application.
@@ -133,7 +116,8 @@ impl ControlPlane {
 
     /// The resources that exist, or may exist.
     pub async fn records(&self) -> Result<BTreeMap<ResourceKey, Record>, JournalError> {
-        self.state.lock().await.records().await
+        let stored = self.state.lock().await.records().await?;
+        Ok(self.sealed(stored))
     }
 
     /// The latest changes, newest first.
@@ -141,143 +125,147 @@ impl ControlPlane {
         self.state.lock().await.history(limit).await
     }
 
-    pub(crate) fn provisioner(&self, pair: &Pair) -> Result<&Arc<Provisioner>, String> {
-        self.provisioners.get(pair).ok_or_else(|| format!("the catalogue has no type `{pair}`"))
+    /// Where the state is. It is printed without a password.
+    pub async fn location(&self) -> Location {
+        self.state.lock().await.location().clone()
+    }
+
+    /// Checks that the state knows the application, so that a wrong state or ID does not look like an empty application.
+    pub async fn require_state(&self) -> Result<(), ControlError> {
+        let mut state = self.state.lock().await;
+        if !state.history(1).await?.is_empty() || !state.records().await?.is_empty() {
+            return Ok(());
+        }
+        let (location, id) = (state.location().to_string(), self.application.get());
+        let others: Vec<String> = state.neighbours().await?.into_keys().collect();
+        Err(ControlError::Refused(if !state.exists() {
+            format!("there is no state at `{location}`; check `--state` and the current folder, or run `apply` first")
+        } else if others.is_empty() {
+            format!(
+                "the state at `{location}` does not know the application `{id}`; check `--state`, or run `apply` first"
+            )
+        } else {
+            format!("the state at `{location}` does not know the application `{id}`, only `{}`", others.join("`, `"))
+        }))
+    }
+
+    /// The records in a scope.
+    pub async fn records_in(&self, scope: &Scope) -> Result<Vec<Record>, ControlError> {
+        let records = self.records().await?;
+        let includes = self.selection(scope, &records)?;
+        Ok(records.into_values().filter(|record| includes(&record.key)).collect())
     }
 
     /// Asks the provisioners for the present state of all recorded resources. Tools cannot be inspected.
     pub async fn inspect(&self) -> Result<Vec<Inspected>, JournalError> {
-        let mut groups: BTreeMap<(Pair, String), Vec<Record>> = BTreeMap::new();
-        for (key, record) in self.records().await? {
-            if let Some(environment) = key.environment {
-                groups.entry((key.pair, environment)).or_default().push(record);
-            }
-        }
-        let mut calls = JoinSet::new();
-        for ((pair, environment), records) in groups {
-            let (application, provisioner) = (self.application, self.provisioner(&pair).cloned());
-            calls.spawn(async move {
-                let inspections = match provisioner {
-                    Ok(provisioner) => inspect(&provisioner.client, application, &environment, &records).await,
-                    Err(reason) => vec![Inspection::Unknown(reason); records.len()],
-                };
-                let pairs = records.into_iter().zip(inspections);
-                let inspected = pairs.map(|(record, inspection)| {
-                    let drift = drift(&record, &inspection);
-                    Inspected { record, inspection, drift }
-                });
-                inspected.collect::<Vec<_>>()
-            });
-        }
-        let mut all = Vec::new();
-        while let Some(inspected) = next(&mut calls).await {
-            all.extend(inspected);
-        }
-        all.sort_by(|left, right| left.record.key.cmp(&right.record.key));
-        Ok(all)
+        Ok(self.inspect_records(self.records().await?.into_values().collect()).await)
     }
 
-    /// Inspects all resources, finds the changes that are necessary, and asks the provisioners whether they can make them.
+    /// Like [`inspect`](Self::inspect), for a scope.
+    ///
+    /// # Errors
+    ///
+    /// If the file declares resources in the scope and the state has none, since nothing could be compared.
+    pub async fn inspect_in(&self, scope: &Scope) -> Result<Vec<Inspected>, ControlError> {
+        let records = self.records().await?;
+        let includes = self.selection(scope, &records)?;
+        let records: Vec<Record> = records.into_values().filter(|record| includes(&record.key)).collect();
+        if records.is_empty() && self.resources.iter().any(|resource| includes(&resource.key)) {
+            let location = self.location().await;
+            return Err(ControlError::Refused(format!(
+                "the state at `{location}` has none of the declared resources; check `--state`, or run `apply` first"
+            )));
+        }
+        Ok(self.inspect_records(records).await)
+    }
+
+    /// The [`plan`](crate::Proposal::plan) of a [proposal](Self::propose) for the whole application.
     pub async fn plan(&self) -> Result<Plan, JournalError> {
-        let inspected = self.inspect().await?;
-        let mut reasons: BTreeMap<(&Pair, &str), usize> = BTreeMap::new();
-        for Inspected { record, inspection, .. } in &inspected {
-            if let Inspection::Unknown(reason) = inspection {
-                *reasons.entry((&record.key.pair, reason)).or_default() += 1;
+        match self.propose(&Scope::default()).await {
+            Ok(proposal) => Ok(proposal.plan),
+            Err(ControlError::State(error)) => Err(error),
+            Err(error) => Err(JournalError::unusable(error.to_string())),
+        }
+    }
+
+    pub(crate) fn provisioner(&self, pair: &Pair) -> Result<&Arc<Provisioner>, String> {
+        self.provisioners.get(pair).ok_or_else(|| format!("the catalogue has no type `{pair}`"))
+    }
+
+    /// Replaces the sensitive settings of a resource by their digests.
+    pub(crate) fn seal(&self, key: &ResourceKey, settings: &Settings) -> Settings {
+        self.provisioner(&key.pair).map_or_else(|_| settings.clone(), |provisioner| provisioner.seal(settings))
+    }
+
+    pub(crate) fn sealed(&self, mut records: Records) -> Records {
+        for record in records.values_mut() {
+            if let Ok(provisioner) = self.provisioner(&record.key.pair) {
+                provisioner.secrets.seal_record(&provisioner.known.sensitive, record);
             }
         }
-        let note = |((pair, reason), count): ((&Pair, &str), usize)| {
-            format!("{pair}: the state of {count} resources is unknown, so the plan relies on the record: {reason}")
-        };
-        let notes = reasons.into_iter().map(note).collect();
-        let inspections = inspected.into_iter().map(|found| (found.record.key, found.inspection)).collect();
-        let mut changes = compare(&self.resources, &self.records().await?, &inspections);
-        self.consult(&mut changes).await;
-        Ok(Plan { changes, notes })
+        records
     }
 
-    /// Has the provisioners check the changes.
-    async fn consult(&self, changes: &mut [PlannedChange]) {
-        let mut groups: BTreeMap<Pair, Vec<PlannedChange>> = BTreeMap::new();
-        for change in changes.iter() {
-            groups.entry(change.key.pair.clone()).or_default().push(change.clone());
+    /// The record of a declared resource before its first change.
+    pub(crate) fn new_record(&self, key: &ResourceKey, known_as: &ResourceKey) -> Record {
+        Record {
+            key: key.clone(),
+            known_as: known_as.clone(),
+            action: Action::Created,
+            progress: state::Progress::Running,
+            imported: false,
+            protection: self.lifecycle.protections.of(key),
+            settings: Settings::new(),
+            sent: Settings::new(),
+            outputs: Settings::new(),
+            earlier: None,
+            past_moves: self.lifecycle.moves.names(),
+            entry: EntryId(0),
+            operation: None,
+        }
+    }
+
+    /// Tools are omitted from the result.
+    pub(crate) async fn inspect_subjects(&self, subjects: Vec<Subject>) -> BTreeMap<ResourceKey, Inspection> {
+        let mut groups: BTreeMap<(Pair, String), Vec<Subject>> = BTreeMap::new();
+        for subject in subjects {
+            if let Some(environment) = subject.known_as.environment.clone() {
+                groups.entry((subject.key.pair.clone(), environment)).or_default().push(subject);
+            }
         }
         let mut calls = JoinSet::new();
-        for (pair, changes) in groups {
-            let (application, provisioner) = (self.application, self.provisioner(&pair).cloned());
+        for ((pair, environment), subjects) in groups {
+            let provisioner = self.provisioner(&pair).cloned();
             calls.spawn(async move {
-                let mut objections = Vec::new();
-                for batch in changes.chunks(BATCH) {
-                    objections.extend(match &provisioner {
-                        Ok(provisioner) => provisioner.plan(application, batch).await,
-                        Err(reason) => vec![Some(reason.clone()); batch.len()],
-                    });
-                }
-                changes.into_iter().map(|change| change.key).zip(objections).collect::<Vec<_>>()
+                let keys: Vec<ResourceKey> = subjects.iter().map(|subject| subject.key.clone()).collect();
+                let inspections = match provisioner {
+                    Ok(provisioner) => provisioner.inspect(&environment, subjects).await,
+                    Err(reason) => vec![Inspection::Unknown(reason); keys.len()],
+                };
+                keys.into_iter().zip(inspections)
             });
         }
-        let mut objections: BTreeMap<ResourceKey, Option<String>> = BTreeMap::new();
-        while let Some(found) = next(&mut calls).await {
-            objections.extend(found);
+        let mut all = BTreeMap::new();
+        while let Some(inspections) = next(&mut calls).await {
+            all.extend(inspections);
         }
-        for change in changes {
-            change.objection = objections.remove(&change.key).flatten();
-        }
+        all
+    }
+
+    async fn inspect_records(&self, records: Vec<Record>) -> Vec<Inspected> {
+        let mut inspections = self.inspect_subjects(records.iter().map(Subject::from).collect()).await;
+        let inspected = records.into_iter().filter_map(|record| {
+            let inspection = inspections.remove(&record.key)?;
+            Some(Inspected { drift: drift(&record, &inspection), record, inspection })
+        });
+        inspected.collect()
     }
 }
 
-impl Provisioner {
-    /// Why the provisioner cannot make changes, for each of them.
-    async fn plan(&self, application: ApplicationId, changes: &[PlannedChange]) -> Vec<Option<String>> {
-        let outcome = match change_set(application, changes) {
-            Ok(set) => match call::plan(&self.client, set).await {
-                Ok(Response::Finished(outcome)) => Ok(outcome),
-                Ok(Response::Accepted(operation)) => self.wait(operation).await,
-                Err(reason) => Err(reason),
-            },
-            Err(reason) => Err(reason),
-        };
-        let keys: Vec<&ResourceKey> = changes.iter().map(|change| &change.key).collect();
-        judge(outcome, &keys).results.into_iter().map(Result::err).collect()
-    }
-
-    /// Waits for an operation and shows its progress.
-    pub(crate) async fn wait(&self, operation: OperationId) -> Result<Outcome, String> {
-        call::wait(&self.client, operation, self.polling, &|text| self.show(&printable(text, 200))).await
-    }
-}
-
-/// The request for changes of one pair.
-pub(crate) fn change_set(application_id: ApplicationId, changes: &[PlannedChange]) -> Result<ChangeSet, String> {
-    let invalid = |error: counterpart::Invalid| error.to_string();
-    let change = |change: &PlannedChange| {
-        let key = &change.key;
-        let description = format!("{} {key}", verb(change.action));
-        Ok(Change {
-            id: Name::new(&*key.id).map_err(invalid)?,
-            environment: key.environment.clone(),
-            action: change.action,
-            description: Description::new(description).map_err(invalid)?,
-            spec: if change.action == Action::Removed { None } else { Some(object(&change.resolved)?) },
-            unresolved_fields: change.unresolved.clone(),
-        })
-    };
-    let Some(Pair { kind, resource_type }) = changes.first().map(|change| &change.key.pair) else {
-        return Err("there are no changes".to_owned());
-    };
-    Ok(ChangeSet {
-        application_id,
-        kind: *kind,
-        resource_type: Name::new(&**resource_type).map_err(invalid)?,
-        changes: changes.iter().map(change).collect::<Result<_, String>>()?,
-    })
-}
-
-pub(crate) fn verb(action: Action) -> &'static str {
-    match action {
-        Action::Created => "create",
-        Action::Updated => "update",
-        Action::Removed => "remove",
+impl From<&Record> for Subject {
+    fn from(record: &Record) -> Self {
+        let settings = record.applied_settings().unwrap_or(&record.settings).clone();
+        Self { key: record.key.clone(), known_as: record.known_as.clone(), settings }
     }
 }
 

@@ -1,18 +1,25 @@
-//! Asks provisioners for the present state of recorded resources.
+//! Asks provisioners for the present state of resources.
 
 use counterpart::client::CallError;
 use counterpart::{Json, JsonObject};
 use counterpart_console::printable;
 use http::StatusCode;
-use provisioner::client::Client;
 use provisioner::operations::{InspectRequest, InspectResponse};
 use provisioner::types::{self, ApplicationId, InspectResource, InspectResult, Name, ResourceState};
 use serde::Serialize;
+use serde_json::Value;
 
+use crate::batch::{batches, json_bytes};
 use crate::call::explain;
+use crate::plan::is_same;
 use crate::reference::has_reference;
-use crate::resource::Settings;
-use crate::state::Record;
+use crate::remote::Provisioner;
+use crate::resource::{ResourceKey, Settings};
+
+/// A property with which a provisioner reports a defect that no setting describes, and that an update repairs.
+pub const DAMAGE: &str = "x-damage";
+
+const NOT_IMPLEMENTED: &str = "the provisioner does not implement inspection";
 
 /// The contract's limit for resources in a request.
 const MOST_RESOURCES: usize = 1000;
@@ -28,43 +35,81 @@ pub enum Inspection {
     Unknown(String),
 }
 
-/// Inspects resources of one pair in one environment. The result has the same order.
-pub(crate) async fn inspect(
-    client: &Client,
-    application_id: ApplicationId,
-    environment: &str,
-    records: &[Record],
-) -> Vec<Inspection> {
-    let mut inspections = Vec::new();
-    for records in records.chunks(MOST_RESOURCES) {
-        match request(application_id, environment, records) {
-            Ok(body) => match client.inspect(&InspectRequest { body }).await {
-                Ok(InspectResponse::Ok(outcome)) => inspections.extend(assign(records, &outcome.results)),
-                Err(error) => inspections.extend(judge_error(records, &error)),
-            },
-            Err(reason) => inspections.extend(records.iter().map(|_| Inspection::Unknown(reason.clone()))),
+impl Inspection {
+    pub(crate) fn is_not_implemented(&self) -> bool {
+        matches!(self, Self::Unknown(reason) if reason == NOT_IMPLEMENTED)
+    }
+}
+
+/// A resource to inspect.
+#[derive(Debug)]
+pub(crate) struct Subject {
+    pub(crate) key: ResourceKey,
+    pub(crate) known_as: ResourceKey,
+    pub(crate) settings: Settings,
+}
+
+impl Provisioner {
+    /// Inspects resources that it knows in one environment. The result has the same order.
+    pub(crate) async fn inspect(&self, environment: &str, mut subjects: Vec<Subject>) -> Vec<Inspection> {
+        for subject in &mut subjects {
+            // The value behind a reference may be a secret, and may have changed.
+            let known = subject.settings.iter().filter(|(_, value)| !has_reference(value));
+            let known = known.filter_map(|(name, value)| Some((name.clone(), self.secrets.reveal(value)?)));
+            subject.settings = known.collect();
+        }
+        let mut inspections = Vec::new();
+        for subjects in batches(&subjects, MOST_RESOURCES, |subject| json_bytes(&subject.settings)) {
+            match request(self.application, environment, subjects) {
+                Ok(body) => match self.client.inspect(&InspectRequest { body }).await {
+                    Ok(InspectResponse::Ok(outcome)) => inspections.extend(assign(subjects, &outcome.results)),
+                    Err(error) => inspections.extend(judge_error(subjects, &error)),
+                },
+                Err(reason) => inspections.extend(subjects.iter().map(|_| Inspection::Unknown(reason.clone()))),
+            }
+        }
+        subjects.iter().zip(inspections).map(|(subject, inspection)| self.hide_secrets(subject, inspection)).collect()
+    }
+
+    fn hide_secrets(&self, subject: &Subject, inspection: Inspection) -> Inspection {
+        match inspection {
+            Inspection::Present(mut actual) => {
+                let damage = actual.remove(DAMAGE);
+                // Digests can only be compared exactly.
+                for (name, actual) in actual.iter_mut().filter(|(name, _)| self.known.sensitive.contains(name)) {
+                    if let Some(sent) = subject.settings.get(name).filter(|sent| is_same(sent, actual)) {
+                        sent.clone_into(actual);
+                    }
+                }
+                let mut actual = self.seal(&actual);
+                if let Some(Value::String(damage)) = damage {
+                    actual.insert(DAMAGE.to_owned(), printable(&self.secrets.redact(&damage), 1000).into());
+                }
+                Inspection::Present(actual)
+            }
+            Inspection::Unknown(reason) if reason != NOT_IMPLEMENTED => {
+                Inspection::Unknown(self.secrets.redact(&reason))
+            }
+            inspection => inspection,
         }
     }
-    inspections
 }
 
 fn request(
     application_id: ApplicationId,
     environment: &str,
-    records: &[Record],
+    subjects: &[Subject],
 ) -> Result<types::InspectRequest, String> {
     let name = |text: &str| Name::new(text).map_err(|error| error.to_string());
-    let resource = |record: &Record| {
-        // The value behind a reference may be a secret, and may have changed.
-        let known = record.settings.iter().filter(|(_, value)| !has_reference(value));
+    let resource = |Subject { known_as, settings, .. }: &Subject| {
         Ok(InspectResource {
-            kind: name(record.key.pair.kind.as_str())?,
-            resource_type: name(&record.key.pair.resource_type)?,
-            id: name(&record.key.id)?,
-            spec: object(&known.map(|(name, value)| (name.clone(), value.clone())).collect())?,
+            kind: name(known_as.pair.kind.as_str())?,
+            resource_type: name(&known_as.pair.resource_type)?,
+            id: name(&known_as.id)?,
+            spec: object(settings)?,
         })
     };
-    let resources = records.iter().map(resource).collect::<Result<_, String>>()?;
+    let resources = subjects.iter().map(resource).collect::<Result<_, String>>()?;
     Ok(types::InspectRequest { application_id, environment: name(environment)?, resources })
 }
 
@@ -75,16 +120,16 @@ pub(crate) fn object(settings: &Settings) -> Result<JsonObject, String> {
 }
 
 /// A resource with no result or with several is unknown.
-fn assign(records: &[Record], results: &[InspectResult]) -> Vec<Inspection> {
-    let judge = |record: &Record| {
-        let mut own = results.iter().filter(|result| result.id.as_str() == record.key.id);
+fn assign(subjects: &[Subject], results: &[InspectResult]) -> Vec<Inspection> {
+    let judge = |subject: &Subject| {
+        let mut own = results.iter().filter(|result| result.id.as_str() == subject.known_as.id);
         match (own.next(), own.next()) {
             (Some(result), None) => judge_result(result),
             (None, _) => Inspection::Unknown("the provisioner returned no valid result for it".to_owned()),
             (Some(_), Some(_)) => Inspection::Unknown("the provisioner returned several results for it".to_owned()),
         }
     };
-    records.iter().map(judge).collect()
+    subjects.iter().map(judge).collect()
 }
 
 fn judge_result(result: &InspectResult) -> Inspection {
@@ -96,18 +141,16 @@ fn judge_result(result: &InspectResult) -> Inspection {
     }
 }
 
-fn judge_error<E: std::fmt::Display>(records: &[Record], error: &CallError<E>) -> Vec<Inspection> {
+fn judge_error<E: std::fmt::Display>(subjects: &[Subject], error: &CallError<E>) -> Vec<Inspection> {
     let reason = match error {
         CallError::Decode(failure) if failure.status == StatusCode::OK => match valid_results(&failure.body) {
-            Some(results) => return assign(records, &results),
+            Some(results) => return assign(subjects, &results),
             None => explain(error),
         },
-        CallError::Undocumented(response) if is_not_implemented(response.status) => {
-            "the provisioner does not implement inspection".to_owned()
-        }
+        CallError::Undocumented(response) if is_not_implemented(response.status) => NOT_IMPLEMENTED.to_owned(),
         error => explain(error),
     };
-    vec![Inspection::Unknown(reason); records.len()]
+    vec![Inspection::Unknown(reason); subjects.len()]
 }
 
 fn is_not_implemented(status: StatusCode) -> bool {

@@ -6,21 +6,46 @@ use provisioner::types::Action;
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::inspect::Inspection;
+use crate::batch::json_bytes;
+use crate::inspect::{DAMAGE, Inspection};
 use crate::reference::{Reference, has_reference, references, resolve, visit_texts};
 use crate::resource::{Resource, ResourceKey, Settings};
-use crate::state::{Progress, Record};
+use crate::state::{Progress, Record, Records};
 
 /// A change that `apply` would make.
 #[derive(Debug, Clone, PartialEq, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct PlannedChange {
     #[serde(flatten)]
     pub key: ResourceKey,
+    /// The name in requests. It differs from the key if a resource was moved.
+    pub known_as: ResourceKey,
     pub action: Action,
     pub reason: Reason,
     pub differences: Vec<Difference>,
-    /// Why the provisioner cannot make the change.
+    /// Why the change cannot be made.
     pub objection: Option<String>,
+    pub presence: Presence,
+    /// What the provisioner has found broken, apart from the settings.
+    pub damage: Option<String>,
+    /// The provisioner's text about this change.
+    pub description: String,
+    /// The provisioner's text about all changes of the request, unless it is the same.
+    pub summary: String,
+    /// True for removals, and for updates that may delete data according to the provisioner or the catalogue.
+    pub deletes_data: bool,
+    /// Why the change waits for a plan without errors.
+    #[serde(skip)]
+    pub(crate) hindrance: Option<String>,
+    /// Whether the change is sent even if its settings turn out to be the recorded ones.
+    #[serde(skip)]
+    pub(crate) is_forced: bool,
+    /// Whether the provisioner is asked again before the change is sent.
+    #[serde(skip)]
+    pub(crate) needs_second_plan: bool,
+    /// The size of the settings in a request.
+    #[serde(skip)]
+    pub(crate) bytes: usize,
     /// Settings as in the application file; the last ones for a resource that is removed.
     #[serde(skip)]
     pub(crate) settings: Settings,
@@ -52,6 +77,54 @@ pub enum Reason {
     Unwanted,
 }
 
+/// How the inspection of a resource relates to its record.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum Presence {
+    /// The resource is recorded and exists.
+    Present,
+    /// The resource is recorded, and may exist.
+    Unknown,
+    /// The resource has no data that anybody expects.
+    Absent,
+    /// The resource has existed and is gone, or the provisioner looks in another place now.
+    Vanished,
+    /// The resource exists without a record.
+    Unrecorded,
+    /// The resource was imported, and not applied since.
+    Imported,
+}
+
+impl Presence {
+    pub(crate) fn may_have_data(self) -> bool {
+        !matches!(self, Self::Absent | Self::Vanished)
+    }
+
+    fn new(record: Option<&Record>, inspection: Option<&Inspection>) -> Self {
+        match (record, inspection) {
+            (None, Some(Inspection::Present(_))) => Self::Unrecorded,
+            (Some(record), Some(Inspection::Absent)) if record.should_exist() => Self::Vanished,
+            (None, _) | (_, Some(Inspection::Absent)) => Self::Absent,
+            (Some(record), _) if record.imported => Self::Imported,
+            (Some(_), Some(Inspection::Present(_))) => Self::Present,
+            (Some(_), _) => Self::Unknown,
+        }
+    }
+}
+
+/// What is known about a part of an application.
+pub(crate) struct Knowledge<'k> {
+    pub(crate) records: &'k Records,
+    pub(crate) inspections: &'k BTreeMap<ResourceKey, Inspection>,
+    /// The names by which provisioners will know the resources without a record.
+    pub(crate) new_names: &'k BTreeMap<ResourceKey, ResourceKey>,
+    /// Replaces sensitive values by their digests, as in records.
+    pub(crate) seal: &'k dyn Fn(&ResourceKey, &Settings) -> Settings,
+    /// Whether resources without a difference are applied too.
+    pub(crate) is_refresh: bool,
+}
+
 /// A setting that a change sets, replaces or removes.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 pub struct Difference {
@@ -63,11 +136,8 @@ pub struct Difference {
 }
 
 /// Compares resources, which are in the order of their references, with what is known about them.
-pub(crate) fn compare(
-    resources: &[Resource],
-    records: &BTreeMap<ResourceKey, Record>,
-    inspections: &BTreeMap<ResourceKey, Inspection>,
-) -> Vec<PlannedChange> {
+pub(crate) fn compare(resources: &[&Resource], knowledge: &Knowledge<'_>) -> Vec<PlannedChange> {
+    let Knowledge { records, inspections, .. } = *knowledge;
     let mut changes: BTreeMap<ResourceKey, PlannedChange> = BTreeMap::new();
     let mut order = Vec::new();
     for resource in resources {
@@ -75,11 +145,7 @@ pub(crate) fn compare(
             let output = output(&resource.uses, records, reference)?;
             (!changes.contains_key(output.0)).then(|| output.1.clone())
         });
-        let is_needed = match records.get(&resource.key) {
-            Some(record) => complete(&mut change, record, inspections.get(&resource.key)),
-            None => true,
-        };
-        if is_needed {
+        if complete(&mut change, knowledge) {
             change.after = resource.uses.iter().filter(|key| changes.contains_key(key)).cloned().collect();
             order.push(resource.key.clone());
             changes.insert(resource.key.clone(), change);
@@ -88,7 +154,7 @@ pub(crate) fn compare(
     let wanted: BTreeSet<&ResourceKey> = resources.iter().map(|resource| &resource.key).collect();
     for record in records.values().filter(|record| !wanted.contains(&record.key)) {
         order.push(record.key.clone());
-        changes.insert(record.key.clone(), removal(record));
+        changes.insert(record.key.clone(), removal(record, inspections.get(&record.key)));
     }
     remove_after_dependents(&mut changes, records);
     order.iter().filter_map(|key| changes.remove(key)).collect()
@@ -113,28 +179,59 @@ fn begin(resource: &Resource, output: &dyn Fn(Reference<'_>) -> Option<Value>) -
             Err(_) => unresolved.push(name.clone()),
         }
     }
-    let added = |(name, value): (&String, &Value)| Difference {
-        setting: name.clone(),
-        from: None,
-        to: Some(value.clone()),
-        drifted_from: None,
-    };
     PlannedChange {
-        key: resource.key.clone(),
-        action: Action::Created,
-        reason: Reason::New,
-        differences: sorted(resolved.iter().map(added)),
-        objection: None,
         settings: resource.settings.clone(),
+        bytes: json_bytes(&resolved),
         resolved,
         unresolved,
         uses: resource.uses.clone(),
-        after: BTreeSet::new(),
+        ..PlannedChange::new(&resource.key, Action::Created, Reason::New)
+    }
+}
+
+impl PlannedChange {
+    fn new(key: &ResourceKey, action: Action, reason: Reason) -> Self {
+        Self {
+            key: key.clone(),
+            known_as: key.clone(),
+            action,
+            reason,
+            differences: Vec::new(),
+            objection: None,
+            presence: Presence::Absent,
+            damage: None,
+            description: String::new(),
+            summary: String::new(),
+            deletes_data: action == Action::Removed,
+            hindrance: None,
+            is_forced: false,
+            needs_second_plan: false,
+            bytes: 0,
+            settings: Settings::new(),
+            resolved: Settings::new(),
+            unresolved: Vec::new(),
+            uses: BTreeSet::new(),
+            after: BTreeSet::new(),
+        }
+    }
+
+    /// An update with the settings of a declared resource, to find out whether its provisioner responds.
+    pub(crate) fn probe(resource: &Resource, record: &Record) -> Self {
+        Self { action: Action::Updated, known_as: record.known_as.clone(), ..begin(resource, &|_| None) }
     }
 }
 
 /// Takes into account what is known about a resource. Returns `false` if it is as it should be.
-fn complete(change: &mut PlannedChange, record: &Record, inspection: Option<&Inspection>) -> bool {
+fn complete(change: &mut PlannedChange, knowledge: &Knowledge<'_>) -> bool {
+    let (record, inspection) = (knowledge.records.get(&change.key), knowledge.inspections.get(&change.key));
+    let wanted = (knowledge.seal)(&change.key, &change.resolved);
+    change.presence = Presence::new(record, inspection);
+    change.differences = differences(&Settings::new(), &BTreeMap::new(), &wanted);
+    let Some(record) = record else {
+        change.known_as = knowledge.new_names.get(&change.key).unwrap_or(&change.key).clone();
+        return true;
+    };
+    change.known_as = record.known_as.clone();
     let is_applied = record.progress == Progress::Applied;
     let is_absent = inspection == Some(&Inspection::Absent);
     change.reason = match (is_applied, is_absent) {
@@ -143,18 +240,19 @@ fn complete(change: &mut PlannedChange, record: &Record, inspection: Option<&Ins
         (true, false) => Reason::Different,
     };
     if !is_absent && (is_applied || record.action == Action::Updated) {
+        let mut drift = inspection.map(|inspection| drift(record, inspection)).unwrap_or_default();
         change.action = Action::Updated;
-        change.differences = differences(change, record, inspection);
+        change.damage = drift.remove(DAMAGE).and_then(|damage| damage.as_str().map(str::to_owned));
+        change.differences = differences(&record.applied().unwrap_or_default().sent, &drift, &wanted);
+        change.is_forced = knowledge.is_refresh || record.imported || change.damage.is_some();
     }
-    change.reason != Reason::Different || !change.differences.is_empty()
+    change.reason != Reason::Different || change.is_forced || !change.differences.is_empty()
 }
 
-fn differences(change: &PlannedChange, record: &Record, inspection: Option<&Inspection>) -> Vec<Difference> {
-    let names: BTreeSet<&String> = change.resolved.keys().chain(record.sent.keys()).collect();
-    let drift = inspection.map(|inspection| drift(record, inspection)).unwrap_or_default();
+fn differences(applied: &Settings, drift: &BTreeMap<String, Value>, wanted: &Settings) -> Vec<Difference> {
+    let names: BTreeSet<&String> = wanted.keys().chain(applied.keys()).collect();
     let compare = |name: &String| {
-        let (sent, to) = (record.sent.get(name), change.resolved.get(name));
-        let actual = drift.get(name);
+        let (sent, actual, to) = (applied.get(name), drift.get(name), wanted.get(name));
         (sent != to || actual.is_some()).then(|| Difference {
             setting: name.clone(),
             from: actual.or(sent).cloned(),
@@ -165,21 +263,24 @@ fn differences(change: &PlannedChange, record: &Record, inspection: Option<&Insp
     names.into_iter().filter_map(compare).collect()
 }
 
-/// The settings whose present values differ from those that were applied, with the present values.
+/// The settings whose present values differ from those that were applied, with the present values, and any [`DAMAGE`].
 pub(crate) fn drift(record: &Record, inspection: &Inspection) -> BTreeMap<String, Value> {
     let Inspection::Present(actual) = inspection else { return BTreeMap::new() };
     // A setting that was left out could not be read, and one with a reference was not asked for.
-    let known = record.settings.iter().filter(|(_, value)| !has_reference(value));
-    let differing = known.filter_map(|(name, sent)| {
+    let known = record.applied_settings().into_iter().flatten().filter(|(_, value)| !has_reference(value));
+    let differing = known.filter_map(|(name, applied)| {
         let actual = actual.get(name)?;
-        (!is_same(sent, actual)).then(|| (name.clone(), actual.clone()))
+        // A change that failed may have been made in part.
+        let is_ours = is_same(applied, actual) || record.sent.get(name).is_some_and(|sent| is_same(sent, actual));
+        (!is_ours).then(|| (name.clone(), actual.clone()))
     });
-    differing.collect()
+    let damage = actual.get(DAMAGE).filter(|damage| damage.is_string());
+    differing.chain(damage.map(|damage| (DAMAGE.to_owned(), damage.clone()))).collect()
 }
 
 /// Whether a present value agrees with the one that was sent: `20.0` with `20`, and objects in the members that were sent
 /// and could be read.
-fn is_same(sent: &Value, actual: &Value) -> bool {
+pub(crate) fn is_same(sent: &Value, actual: &Value) -> bool {
     match (sent, actual) {
         (Value::Number(sent), Value::Number(actual)) => sent == actual || sent.as_f64() == actual.as_f64(),
         (Value::Array(sent), Value::Array(actual)) => {
@@ -192,18 +293,13 @@ fn is_same(sent: &Value, actual: &Value) -> bool {
     }
 }
 
-fn removal(record: &Record) -> PlannedChange {
+fn removal(record: &Record, inspection: Option<&Inspection>) -> PlannedChange {
     PlannedChange {
-        key: record.key.clone(),
-        action: Action::Removed,
-        reason: Reason::Unwanted,
-        differences: Vec::new(),
-        objection: None,
+        known_as: record.known_as.clone(),
+        presence: Presence::new(Some(record), inspection),
         settings: record.settings.clone(),
         resolved: record.sent.clone(),
-        unresolved: Vec::new(),
-        uses: BTreeSet::new(),
-        after: BTreeSet::new(),
+        ..PlannedChange::new(&record.key, Action::Removed, Reason::Unwanted)
     }
 }
 
@@ -232,10 +328,4 @@ fn remove_after_dependents(
             change.after = users;
         }
     }
-}
-
-fn sorted(differences: impl Iterator<Item = Difference>) -> Vec<Difference> {
-    let mut differences: Vec<_> = differences.collect();
-    differences.sort_by(|left, right| left.setting.cmp(&right.setting));
-    differences
 }

@@ -39,6 +39,18 @@ pub struct Resource {
     pub uses: BTreeSet<ResourceKey>,
 }
 
+impl ResourceKey {
+    /// The key of a resource of the same type.
+    pub(crate) fn renamed(&self, environment: Option<&str>, id: &str) -> Self {
+        Self { environment: environment.map(str::to_owned), id: id.to_owned(), pair: self.pair.clone() }
+    }
+
+    /// Whether both have the same environment and ID. Their types may differ.
+    pub(crate) fn has_name_of(&self, other: &Self) -> bool {
+        self.environment == other.environment && self.id == other.id
+    }
+}
+
 impl Ord for Pair {
     fn cmp(&self, other: &Self) -> Ordering {
         (self.kind.as_str(), &self.resource_type).cmp(&(other.kind.as_str(), &other.resource_type))

@@ -111,7 +111,7 @@ fn print_instructions(data: &Path, listen: SocketAddr) {
     println!("cd '{}' && export PATH=\"{}:$PATH\"", data.display(), target().join("debug").display());
     println!("counterpart-control status");
     println!("rm -r directories/thumbnails_*/ && counterpart-control drift");
-    println!("counterpart-control apply && counterpart-control history --limit 5");
+    println!("counterpart-control apply --yes && counterpart-control history --limit 5");
     println!("counterpart-provisioner check http://{listen}");
     println!("\n{PAGE} explains them");
     println!(

@@ -8,6 +8,9 @@ use serde_json::Value;
 
 use super::Catalogue;
 use super::document::Document;
+use crate::batch::{MAX_SETTINGS_BYTES, json_bytes};
+use crate::moves::{MoveEntry, Moves};
+use crate::protection::{Protection, Protections};
 use crate::reference::{join, references, visit_texts};
 use crate::resource::{Pair, Resource, ResourceKey, Settings};
 
@@ -18,11 +21,27 @@ pub struct Application {
     pub resources: Vec<Resource>,
 }
 
+/// What the file says about the past and the future of its resources.
+#[derive(Debug, Default)]
+pub(crate) struct Lifecycle {
+    pub(crate) environments: Vec<String>,
+    pub(crate) moves: Moves,
+    pub(crate) protections: Protections,
+}
+
+impl Lifecycle {
+    pub(super) fn is_empty(&self) -> bool {
+        self.moves.names().is_empty() && self.protections.declared.is_empty() && self.protections.everywhere.is_empty()
+    }
+}
+
 #[derive(Deserialize)]
 struct ApplicationFile {
     id: ApplicationId,
     environments: Vec<String>,
     resources: Vec<ResourceEntry>,
+    #[serde(default)]
+    moved: Vec<MoveEntry>,
 }
 
 #[derive(Deserialize)]
@@ -32,6 +51,7 @@ struct ResourceEntry {
     #[serde(rename = "type")]
     resource_type: String,
     environments: Option<Vec<String>>,
+    protected: Option<bool>,
     #[serde(default)]
     settings: Settings,
 }
@@ -44,20 +64,29 @@ type Found = BTreeMap<Name, (Resource, String)>;
 
 impl Application {
     /// Reads the file. Without a catalogue, settings and outputs are not checked.
-    pub(super) fn read(document: &mut Document, catalogue: Option<&Catalogue>) -> Option<Self> {
+    pub(super) fn read(document: &mut Document, catalogue: Option<&Catalogue>) -> Option<(Self, Lifecycle)> {
         let file: ApplicationFile = document.decode()?;
-        let mut found = Found::new();
+        let (mut found, mut protections) = (Found::new(), Protections::default());
         for (index, entry) in file.resources.into_iter().enumerate() {
             let at = format!("/resources/{index}");
             let pair = Pair { kind: entry.kind, resource_type: entry.resource_type.clone() };
             if let Some(catalogue) = catalogue {
                 check_settings(document, &at, catalogue, &pair, &entry.settings);
             }
+            if entry.protected == Some(true) {
+                let is_limited = entry.environments.as_ref().is_some_and(|own| !own.is_empty());
+                let ids = if is_limited { &mut protections.somewhere } else { &mut protections.everywhere };
+                ids.insert(entry.id.clone());
+            }
             for environment in environments(document, &at, &entry, &file.environments) {
                 let name = (environment.clone(), entry.id.clone());
                 let key = ResourceKey { environment, id: entry.id.clone(), pair: pair.clone() };
                 if found.contains_key(&name) {
                     document.report(&format!("{at}/id"), format!("`{key}` is a duplicate"));
+                }
+                if let Some(is_protected) = entry.protected {
+                    let protection = if is_protected { Protection::Protected } else { Protection::Lifted };
+                    protections.declared.insert(key.clone(), protection);
                 }
                 let resource = Resource { key, settings: entry.settings.clone(), uses: BTreeSet::new() };
                 found.insert(name, (resource, at.clone()));
@@ -70,11 +99,17 @@ impl Application {
                 resource.uses = uses;
             }
         }
-        Some(Self { id: file.id, resources: sort(document, found) })
+        let lifecycle = Lifecycle { environments: file.environments, moves: Moves::new(file.moved), protections };
+        Some((Self { id: file.id, resources: sort(document, found) }, lifecycle))
     }
 }
 
 fn check_settings(document: &mut Document, at: &str, catalogue: &Catalogue, pair: &Pair, settings: &Settings) {
+    if json_bytes(settings) > MAX_SETTINGS_BYTES {
+        let message =
+            format!("the settings are larger than {} MiB, and do not fit into a request", MAX_SETTINGS_BYTES >> 20);
+        document.report(&format!("{at}/settings"), message);
+    }
     match catalogue.types.get(pair) {
         Some(known) => document.check(&format!("{at}/settings"), &known.settings, &Value::Object(settings.clone())),
         None => document.report(&format!("{at}/type"), format!("the catalogue has no type `{pair}`")),

@@ -9,7 +9,9 @@ use provisioner::types::Kind;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
+use super::SensitiveSettings;
 use super::document::{Document, validator};
+use crate::loss::Updates;
 use crate::resource::{Pair, Settings};
 
 #[derive(Debug, Default)]
@@ -22,6 +24,8 @@ pub struct ResourceType {
     /// The base URL.
     pub provisioner: String,
     pub(super) settings: Validator,
+    pub(crate) sensitive: SensitiveSettings,
+    pub(crate) updates: Updates,
     outputs: Validator,
     /// The names of the outputs, and whether they are sensitive.
     output_names: BTreeMap<String, Sensitivity>,
@@ -47,6 +51,8 @@ struct TypeEntry {
     provisioner: String,
     settings: Value,
     #[serde(default)]
+    updates: Updates,
+    #[serde(default)]
     outputs: Map<String, Value>,
 }
 
@@ -64,8 +70,10 @@ impl Catalogue {
             let (Some(settings), Some(schema)) = compiled else { continue };
             let pair = Pair { kind: entry.kind, resource_type: entry.resource_type };
             let known = ResourceType {
-                provisioner: entry.provisioner,
+                provisioner: base_url(document, &format!("{at}/provisioner"), &entry.provisioner),
                 settings,
+                sensitive: SensitiveSettings::new(&entry.settings),
+                updates: entry.updates,
                 outputs: schema,
                 output_names: output_names(&outputs),
             };
@@ -75,6 +83,23 @@ impl Catalogue {
         }
         Some(catalogue)
     }
+}
+
+/// The address without user name and password, since errors of calls repeat it.
+fn base_url(document: &mut Document, at: &str, address: &str) -> String {
+    let (scheme, rest) = address.split_once("://").unwrap_or_default();
+    let (authority, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
+    let host = authority.rsplit('@').next().unwrap_or_default();
+    if host != authority {
+        document.warn(at, "the user name and password in this URL are not sent");
+    }
+    // A password with a slash looks like a port and a path.
+    let port = host.rsplit(']').next().and_then(|host| host.split_once(':')).map(|(_, port)| port);
+    let is_unclear = port.is_some_and(|port| path.contains('@') || !port.is_empty() && port.parse::<u16>().is_err());
+    if is_unclear || host.contains(['?', '#']) || path.contains(['?', '#']) {
+        document.report(at, "expected a URL with only a host, a port and a path; write `@` in a path as `%40`");
+    }
+    format!("{scheme}://{host}{path}")
 }
 
 fn output_names(schema: &Value) -> BTreeMap<String, Sensitivity> {

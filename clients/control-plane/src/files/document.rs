@@ -1,16 +1,19 @@
 //! A YAML file that is checked against JSON schemas. All problems are collected with their positions.
 
 use std::fmt;
+use std::io::{self, Read};
 use std::path::Path;
 
 use counterpart_console::printable;
-use counterpart_yaml::{Node, Position, Problem, read};
+use counterpart_yaml::{Node, Position, Problem, Severity, read_with_aliases};
 use jsonschema::error::ValidationErrorKind;
 use jsonschema::{ValidationError, Validator};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use crate::reference::{has_reference, join};
+
+const MAX_FILE_BYTES: u64 = 64 << 20;
 
 /// All problems of the application file and the catalogue, one a line.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -36,8 +39,8 @@ impl Document {
     pub(super) fn open(path: &Path, schema: &str) -> Self {
         let mut document =
             Self { name: path.display().to_string(), root: None, json: Value::Null, problems: Vec::new() };
-        match std::fs::read_to_string(path) {
-            Ok(text) => document.root = read(&text, &mut document.problems),
+        match read_text(path) {
+            Ok(text) => document.root = read_with_aliases(&text, &mut document.problems),
             Err(error) => document.report("", format!("the file cannot be read: {error}")),
         }
         document.json = document.root.as_ref().map(Node::to_json).unwrap_or_default();
@@ -61,8 +64,27 @@ impl Document {
     }
 
     pub(super) fn report(&mut self, pointer: &str, message: impl Into<String>) {
-        let at = self.root.as_ref().map_or(Position { line: 1, column: 1 }, |root| root.locate(pointer));
-        self.problems.push(Problem::error(at, message));
+        self.problems.push(Problem::error(self.locate(pointer), message));
+    }
+
+    pub(super) fn warn(&mut self, pointer: &str, message: &str) {
+        self.problems.push(Problem {
+            at: self.locate(pointer),
+            severity: Severity::Warning,
+            message: message.to_owned(),
+        });
+    }
+
+    pub(super) fn has_errors(&self) -> bool {
+        self.problems.iter().any(|problem| problem.severity == Severity::Error)
+    }
+
+    pub(super) fn json(&self) -> &Value {
+        &self.json
+    }
+
+    fn locate(&self, pointer: &str) -> Position {
+        self.root.as_ref().map_or(Position { line: 1, column: 1 }, |root| root.locate(pointer))
     }
 
     /// Validates the value at a pointer. What a reference stands for is not known yet, so it is not checked.
@@ -93,6 +115,15 @@ impl Document {
         self.problems.dedup();
         self.problems.into_iter().map(move |problem| format!("{}:{problem}", self.name))
     }
+}
+
+fn read_text(path: &Path) -> io::Result<String> {
+    let mut bytes = Vec::new();
+    if std::fs::File::open(path)?.take(MAX_FILE_BYTES + 1).read_to_end(&mut bytes)? as u64 > MAX_FILE_BYTES {
+        return Err(io::Error::other(format!("it is larger than {} MiB", MAX_FILE_BYTES >> 20)));
+    }
+    let text = String::from_utf8(bytes).map_err(|_| io::Error::other("it is not encoded in UTF-8"))?;
+    Ok(text.strip_prefix('\u{feff}').map(str::to_owned).unwrap_or(text))
 }
 
 fn depends_on_reference(error: &ValidationError<'_>) -> bool {

@@ -118,5 +118,5 @@ async fn c_07_paths_follow_the_base_address_without_a_version() {
     let plan = control.plan().await.unwrap();
     assert!(plan.changes[0].objection.is_some());
     let paths: Vec<String> = origin.requests().iter().map(|request| request.path().to_owned()).collect();
-    assert_eq!(paths, ["/platform/postgres/plan"]);
+    assert_eq!(paths, ["/platform/postgres/inspect", "/platform/postgres/plan"]);
 }

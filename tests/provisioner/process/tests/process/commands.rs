@@ -24,13 +24,15 @@ fn the_commands_of_the_documentation_print_what_it_shows() {
                 output = String::from_utf8(ended.stdout).unwrap();
                 assert!(ended.status.success(), "{}{output}{}", block.text, String::from_utf8_lossy(&ended.stderr));
             }
+            // Fragments, and commands that need a server.
+            None if block.head != "text" => {}
             _ => {
                 compared += 1;
                 assert!(output.ends_with(&block.text), "{output}\nshould end with\n{}", block.text);
             }
         }
     }
-    assert_eq!(compared, 3);
+    assert_eq!(compared, 4);
 }
 
 #[test]

@@ -59,10 +59,15 @@ impl Campaign {
         }
     }
 
+    /// There is no state before the first `apply`.
+    fn records(&self) -> Value {
+        if self.world.file(".counterpart").exists() { self.world.json(&["status"]) } else { Value::Array(Vec::new()) }
+    }
+
     /// Starts `apply`, and kills one of the programs, or both, soon after a change set was sent.
     fn interrupt(&mut self, wanted: &Directories) {
         self.ensure_provisioner();
-        let before = self.world.json(&["status"]);
+        let before = self.records();
         let mut control = self.world.control(&APPLY).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
         // The moment depends on the progress, so that it is a good one on slow machines too.
         let requests = self.random.within(1, 2);

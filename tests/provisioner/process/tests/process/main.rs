@@ -2,13 +2,19 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod cloud;
 mod commands;
+mod consent;
 mod foreign;
+mod health;
 mod kills;
 mod kit;
 mod model;
+mod moves;
 mod mutations;
 mod planted;
 mod postgres;
+mod saved_plans;
+mod settings;
 mod team;
 mod template;

@@ -1,0 +1,107 @@
+//! Changes of the state that leave the resources as they are: `import`, `forget`, and the transfer of the whole state.
+
+use counterpart_journal::{Existing, Export};
+use provisioner::types::Action;
+
+use crate::control_plane::ControlPlane;
+use crate::error::ControlError;
+use crate::inspect::{Inspection, Subject};
+use crate::resource::{ResourceKey, Settings};
+use crate::state::{Amendment, Event, Progress, Record, Records};
+
+impl ControlPlane {
+    /// Records a declared resource that exists already. `name` is `ENVIRONMENT/ID`. The next `apply` updates it.
+    ///
+    /// `known_as` is the `ID` or `ENVIRONMENT/ID` by which the provisioner knows it, if that is another one.
+    /// The caller holds the [lock](Self::lock).
+    pub async fn import(&self, name: &str, known_as: Option<&str>) -> Result<Record, ControlError> {
+        let refused = |reason: String| ControlError::Refused(format!("`{name}` cannot be imported: {reason}"));
+        let resource = self.resources.iter().find(|resource| resource.key.to_string() == name);
+        let resource = resource.ok_or_else(|| refused("the application file has no such ENVIRONMENT/ID".to_owned()))?;
+        let key = &resource.key;
+        let known_as = match known_as.map(|text| (text, text.split_once('/'))) {
+            Some((_, Some((environment, id)))) if key.environment.is_some() => key.renamed(Some(environment), id),
+            Some((id, _)) => key.renamed(key.environment.as_deref(), id),
+            None => key.clone(),
+        };
+        let records = self.records().await?;
+        if let Some(other) = records.values().find(|record| record.key == *key || record.known_as == known_as) {
+            return Err(refused(format!("the state has it already, as `{}`", other.key)));
+        }
+        let subject = Subject { key: key.clone(), known_as: known_as.clone(), settings: resource.settings.clone() };
+        let unconfirmed = |reason: &str| ControlError::Unconfirmed(format!("`{name}` cannot be imported: {reason}"));
+        let actual = match self.inspect_subjects(vec![subject]).await.remove(key) {
+            Some(Inspection::Present(actual)) => actual,
+            Some(Inspection::Absent) => return Err(unconfirmed(&format!("the provisioner has no `{known_as}`"))),
+            Some(Inspection::Unknown(reason)) => return Err(unconfirmed(&reason)),
+            None => return Err(refused("tools cannot be inspected".to_owned())),
+        };
+        let settings: Settings = actual.into_iter().filter(|(name, _)| resource.settings.contains_key(name)).collect();
+        let record = Record {
+            action: Action::Updated,
+            progress: Progress::Applied,
+            imported: true,
+            sent: settings.clone(),
+            settings,
+            ..self.new_record(key, &known_as)
+        };
+        let events = vec![Event::succeeded(key, "imported", String::new())];
+        self.amend(Amendment { written: vec![record.clone()], events, ..Amendment::default() }).await?;
+        Ok(record)
+    }
+
+    /// The records with the name `ENVIRONMENT/ID`, or `ID` for a tool. There are two while its type is being changed.
+    pub async fn records_named(&self, name: &str) -> Result<Vec<Record>, ControlError> {
+        let records = self.records().await?.into_values();
+        let named: Vec<Record> = records.filter(|record| record.key.to_string() == name).collect();
+        if named.is_empty() {
+            return Err(ControlError::Refused(format!("the state has no resource `{name}`; `status` lists them")));
+        }
+        // Of two, the one that the file does not declare is on its way out.
+        let is_undeclared = |record: &&Record| self.resources.iter().all(|resource| resource.key != record.key);
+        let undeclared: Vec<Record> = named.iter().filter(is_undeclared).cloned().collect();
+        Ok(if undeclared.is_empty() { named } else { undeclared })
+    }
+
+    /// Deletes records. The resources and their data stay. The caller holds the [lock](Self::lock).
+    pub async fn forget(&self, records: &[Record]) -> Result<(), ControlError> {
+        if let Some(running) = records.iter().find(|record| record.operation.is_some()) {
+            let key = &running.key;
+            return Err(ControlError::Refused(format!("the provisioner still works on `{key}`; run `apply` first")));
+        }
+        let event = |it: &Record| Event::succeeded(&it.key, "forgotten", format!("known as {}", it.known_as));
+        let deleted: Vec<ResourceKey> = records.iter().map(|record| record.key.clone()).collect();
+        self.amend(Amendment { deleted, events: records.iter().map(event).collect(), ..Amendment::default() }).await
+    }
+
+    /// The records and the history of the application.
+    pub async fn export_state(&self) -> Result<Export, ControlError> {
+        self.require_state().await?;
+        self.seal_state().await?;
+        Ok(self.state.lock().await.export().await?)
+    }
+
+    /// Writes an export of this application into the state. It takes the lock itself.
+    pub async fn import_state(&self, document: &[u8], existing: Existing) -> Result<(), ControlError> {
+        self.state.lock().await.import(document, existing).await?;
+        self.seal_state().await
+    }
+
+    /// Replaces the values that were stored before the catalogue called them sensitive.
+    async fn seal_state(&self) -> Result<(), ControlError> {
+        let amendment = |stored: Records| Amendment::between(&stored, &self.sealed(stored.clone()));
+        if amendment(self.state.lock().await.records().await?).is_empty() {
+            return Ok(());
+        }
+        let _lock = self.lock().await?;
+        let stored = self.state.lock().await.records().await?;
+        self.amend(amendment(stored)).await
+    }
+
+    async fn amend(&self, amendment: Amendment) -> Result<(), ControlError> {
+        let mut state = self.state.lock().await;
+        state.amend(&amendment).await?;
+        state.merge_log().await;
+        Ok(())
+    }
+}

@@ -1,0 +1,93 @@
+//! `plan` and `apply`.
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use control_plane::{ChangeOutcome, ControlError, ControlPlane, Proposal, ResourceKey, SavedPlan, Scope};
+use counterpart_console::{Failure, print};
+use serde_json::{Value, json};
+
+use super::arguments::ApplyFlags;
+use super::{Output, fail_if_unknown, failure, inform};
+use crate::text;
+
+pub(super) async fn plan(
+    control: &ControlPlane,
+    scope: &Scope,
+    out: Option<&Path>,
+    output: Output,
+) -> Result<(), Failure> {
+    note_new_state(control).await?;
+    let proposal = control.propose(scope).await.map_err(failure)?;
+    output.show(&proposal, text::plan)?;
+    let changes = &proposal.plan.changes;
+    fail_if(
+        changes.iter().filter(|change| change.objection.is_some()).count(),
+        changes.len(),
+        "changes cannot be made",
+    )?;
+    fail_if_unknown(proposal.unknown.len())?;
+    out.map_or(Ok(()), |path| SavedPlan::new(&proposal).save(path).map_err(failure))
+}
+
+pub(super) async fn apply(control: &ControlPlane, flags: &ApplyFlags, output: Output) -> Result<(), Failure> {
+    let saved = flags.saved.as_deref().map(SavedPlan::read).transpose().map_err(failure)?;
+    note_new_state(control).await?;
+    let _lock = control.lock().await?;
+    let resumed = control.resume().await?;
+    if !output.is_json() {
+        print(&text::resumed(&resumed))?;
+    }
+    let scope = saved.as_ref().map_or_else(|| flags.planning.scope(), |saved| saved.scope().clone());
+    let proposal = control.propose(&scope).await.map_err(failure)?;
+    saved.iter().try_for_each(|saved| saved.check(&proposal)).map_err(failure)?;
+    if !output.is_json() {
+        print(&text::plan(&proposal))?;
+    }
+    get_agreement(&proposal, flags, output)?;
+    let outcomes = control.execute(&proposal).await?;
+    let mut report = json!(proposal);
+    (report["resumed"], report["outcomes"]) = (with_keys(&resumed), with_keys(&outcomes));
+    output.show(&report, |_| text::outcomes(&outcomes))?;
+    fail_if(
+        outcomes.values().filter(|outcome| !outcome.is_success()).count(),
+        outcomes.len(),
+        "changes were not made",
+    )?;
+    // A change that has succeeded tells the state of its resource as well as an inspection does.
+    fail_if_unknown(proposal.unknown.iter().filter(|key| outcomes.get(key) != Some(&ChangeOutcome::Succeeded)).count())
+}
+
+/// To apply a saved plan is to agree to it.
+fn get_agreement(proposal: &Proposal, flags: &ApplyFlags, output: Output) -> Result<(), Failure> {
+    if let Some(reason) = text::renames(&proposal.renames).filter(|_| !flags.allow_delete) {
+        return Err(Failure::usage(format!("nothing was changed, because {reason}")));
+    }
+    let questions = proposal.questions();
+    if questions.is_empty() || flags.saved.is_some() {
+        return Ok(());
+    }
+    if output.is_json() {
+        inform(text::plan(proposal).trim_end());
+    }
+    if flags.yes.confirm(&questions.join("\n"))? { Ok(()) } else { Err(Failure::work("nothing was changed")) }
+}
+
+/// A first run looks the same as one with a mistyped state.
+async fn note_new_state(control: &ControlPlane) -> Result<(), Failure> {
+    match control.require_state().await {
+        Err(ControlError::Refused(_)) => {
+            inform(&format!("note: the state at `{}` does not know this application yet", control.location().await));
+            Ok(())
+        }
+        result => result.map_err(failure),
+    }
+}
+
+fn with_keys(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>) -> Value {
+    outcomes.iter().map(|(resource, outcome)| json!({ "resource": resource, "result": outcome })).collect()
+}
+
+fn fail_if(count: usize, all: usize, what: &str) -> Result<(), Failure> {
+    if count == 0 { Ok(()) } else { Err(Failure::work(format!("{count} of {all} {what}"))) }
+}

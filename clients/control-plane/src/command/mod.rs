@@ -1,0 +1,112 @@
+//! The commands.
+
+mod apply;
+mod arguments;
+mod state;
+
+use std::io::Write;
+
+use clap::Parser;
+use control_plane::{ControlError, ControlPlane, Files, Inspection, Options, Scope, mask_secrets};
+use counterpart_console::{Failure, JsonFlag, Progress, print};
+use serde::Serialize;
+
+use self::arguments::{Command, CommandLine};
+use crate::text;
+
+pub(crate) fn run() -> Result<(), Failure> {
+    let arguments = CommandLine::try_parse().map_err(|error| {
+        let message = error.to_string();
+        if hide_passwords(&message) == message {
+            error.exit();
+        }
+        Failure::usage(message.trim_start_matches("error: ").trim_end())
+    });
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    arguments.and_then(|arguments| runtime.block_on(execute(arguments))).map_err(|failure| match failure {
+        Failure::Work(message) => Failure::Work(hide_passwords(&message)),
+        Failure::Usage(message) => Failure::Usage(hide_passwords(&message)),
+    })
+}
+
+/// Errors repeat an argument that is in the wrong place, and it may be the address of the state.
+fn hide_passwords(message: &str) -> String {
+    let arguments = std::env::args_os().map(|argument| argument.to_string_lossy().into_owned());
+    arguments.filter(|argument| has_password(argument)).fold(message.to_owned(), |message, argument| {
+        let value =
+            argument.strip_prefix("--").and_then(|flag| flag.split_once('=')).map_or(&*argument, |(_, value)| value);
+        message.replace(value, "(an address with a password)")
+    })
+}
+
+/// Whether an argument looks like an address with a password, even a mistyped one.
+fn has_password(argument: &str) -> bool {
+    argument.contains("password=") || argument.rsplit_once('@').is_some_and(|(user, _)| user.matches(':').count() > 1)
+}
+
+async fn execute(arguments: CommandLine) -> Result<(), Failure> {
+    let CommandLine { files, polling, json, command } = arguments;
+    let location = files.state()?;
+    let read = Files::read(&files.application, &files.catalogue).map_err(|error| Failure::usage(error.to_string()))?;
+    read.warnings().iter().for_each(|warning| inform(warning));
+    let options = Options { polling: polling.into(), progress: Progress::new(json), ..Options::default() };
+    let control = ControlPlane::new(read, &location, options).await?;
+    let output = Output(json);
+    match command {
+        Command::Plan { planning, out } => apply::plan(&control, &planning.scope(), out.as_deref(), output).await,
+        Command::Apply(flags) => apply::apply(&control, &flags, output).await,
+        Command::Drift(flag) => drift(&control, &flag.scope(), output).await,
+        Command::Status(flag) => {
+            control.require_state().await.map_err(failure)?;
+            output.show(&control.records_in(&flag.scope()).await.map_err(failure)?, |records| text::status(records))
+        }
+        Command::History { limit } => {
+            control.require_state().await.map_err(failure)?;
+            output.show(&text::Entries(control.history(limit).await?), text::history)
+        }
+        Command::Import { resource, known_as } => state::import(&control, &resource, known_as.as_deref(), output).await,
+        Command::Forget { resource, yes } => state::forget(&control, &resource, yes, output).await,
+        Command::State(command) => state::transfer(&control, command, output).await,
+    }
+}
+
+async fn drift(control: &ControlPlane, scope: &Scope, output: Output) -> Result<(), Failure> {
+    control.require_state().await.map_err(failure)?;
+    let inspected = control.inspect_in(scope).await.map_err(failure)?;
+    let records = control.records_in(scope).await.map_err(failure)?;
+    let tools = records.iter().filter(|record| record.key.environment.is_none()).count();
+    output.show(&inspected, |inspected| text::drift(inspected, tools))?;
+    fail_if_unknown(inspected.iter().filter(|found| matches!(found.inspection, Inspection::Unknown(_))).count())
+}
+
+fn fail_if_unknown(count: usize) -> Result<(), Failure> {
+    if count == 0 { Ok(()) } else { Err(Failure::work(format!("the state of {count} resources is unknown"))) }
+}
+
+fn failure(error: ControlError) -> Failure {
+    if let ControlError::Refused(reason) = error { Failure::Usage(reason) } else { error.into() }
+}
+
+/// Writes a line to standard error. If that is closed, there is no other place.
+fn inform(line: &str) {
+    let _ = writeln!(std::io::stderr(), "{line}");
+}
+
+/// Prints results as text or as JSON.
+#[derive(Clone, Copy)]
+struct Output(JsonFlag);
+
+impl Output {
+    fn is_json(self) -> bool {
+        self.0.json
+    }
+
+    fn show<T: Serialize>(self, value: &T, text: impl FnOnce(&T) -> String) -> Result<(), Failure> {
+        if !self.is_json() {
+            return print(&text(value));
+        }
+        let mut json = serde_json::to_value(value)?;
+        mask_secrets(&mut json);
+        print(&format!("{json:#}\n"))
+    }
+}

@@ -1,0 +1,287 @@
+//! Computes a proposal: moves records, inspects, compares, consults the provisioners, and applies the safeguards.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use counterpart_journal::JournalError;
+use provisioner::types::Action;
+use tokio::task::JoinSet;
+
+use crate::control_plane::{ControlPlane, Plan, next};
+use crate::error::ControlError;
+use crate::inspect::{Inspection, Subject};
+use crate::moves::{self, Move};
+use crate::plan::{Knowledge, PlannedChange, Presence, compare};
+use crate::proposal::{Proposal, ProtectionChange, Rename, Scope};
+use crate::protection::Protection;
+use crate::resource::{Pair, Resource, ResourceKey};
+use crate::saved_plan::Basis;
+use crate::state::{Amendment, Event, Record, Records};
+
+type Inspections = BTreeMap<ResourceKey, Inspection>;
+
+impl ControlPlane {
+    /// Inspects the resources, finds the changes that are necessary, and asks the provisioners whether they can make them.
+    /// Nothing is changed.
+    ///
+    /// # Errors
+    ///
+    /// [`ControlError::Refused`] if the scope is unknown, or `moved` does not fit the state.
+    pub async fn propose(&self, scope: &Scope) -> Result<Proposal, ControlError> {
+        let stored = self.state.lock().await.records().await?;
+        let sealed = self.sealed(stored.clone());
+        let includes = self.selection(scope, &sealed)?;
+        let all_moves = self.lifecycle.moves.resolve(&sealed, &self.resources).map_err(ControlError::Refused)?;
+        let all_records = self.lifecycle.moves.perform(&sealed, &all_moves);
+        let moves = moves::select(all_moves, &includes);
+        let mut next_records = self.lifecycle.moves.perform(&sealed, &moves);
+        let records: Records = next_records.clone().into_iter().filter(|(key, _)| includes(key)).collect();
+        let resources: Vec<&Resource> = self.resources.iter().filter(|resource| includes(&resource.key)).collect();
+
+        let new_names = moves::name_new(&self.unrecorded(&all_records), &all_records);
+        let mut inspections = self.inspect_subjects(subjects(&resources, &records, &new_names)).await;
+        self.confirm_missing_inspection(&resources, &records, &mut inspections).await;
+        let seal = |key: &ResourceKey, settings: &_| self.seal(key, settings);
+        let knowledge = Knowledge {
+            records: &records,
+            inspections: &inspections,
+            new_names: &new_names,
+            seal: &seal,
+            is_refresh: scope.refresh,
+        };
+        let mut changes = self.consult(compare(&resources, &knowledge)).await;
+        changes.iter_mut().for_each(|change| self.protect(change, records.get(&change.key)));
+
+        let protections = self.follow_file(&resources, &changes, &mut next_records);
+        let Gaps { notes, unknown, unchecked } = Gaps::new(&records, &inspections);
+        let mut proposal = Proposal {
+            renames: self.renames(&changes, &all_records),
+            plan: Plan { changes, notes },
+            amendment: Amendment { events: events(&moves, &protections), ..Amendment::between(&stored, &next_records) },
+            moves,
+            protections,
+            unknown,
+            unchecked,
+            similar_applications: self.similar_applications(&stored).await?,
+            scope: scope.clone(),
+            basis: Basis::new(&self.files_digest, &sealed, &self.history(1).await?, &knowledge),
+        };
+        hold_back_losses(&mut proposal);
+        Ok(proposal)
+    }
+
+    /// Tells which resources are in a scope.
+    pub(crate) fn selection(
+        &self,
+        scope: &Scope,
+        records: &Records,
+    ) -> Result<impl Fn(&ResourceKey) -> bool + use<>, ControlError> {
+        let environment = scope.environment.clone();
+        let mut keys = self.resources.iter().map(|resource| &resource.key).chain(records.keys());
+        if let Some(name) = &environment
+            && !self.lifecycle.environments.contains(name)
+            && !keys.any(|key| key.environment == environment)
+        {
+            return Err(ControlError::Refused(format!("the application has no environment `{name}`")));
+        }
+        // Each resource comes after those that it uses.
+        let mut used = BTreeSet::new();
+        for resource in self.resources.iter().rev() {
+            if environment.is_some() && resource.key.environment == environment || used.contains(&resource.key) {
+                used.extend(resource.uses.iter().cloned());
+            }
+        }
+        Ok(move |key: &ResourceKey| environment.is_none() || key.environment == environment || used.contains(key))
+    }
+
+    fn unrecorded(&self, records: &Records) -> Vec<&ResourceKey> {
+        self.resources.iter().map(|resource| &resource.key).filter(|key| !records.contains_key(key)).collect()
+    }
+
+    /// A wrong address responds with 404 as a provisioner without `inspect` does, but it does so for `plan` too.
+    async fn confirm_missing_inspection(&self, resources: &[&Resource], records: &Records, found: &mut Inspections) {
+        let mut probed = BTreeSet::new();
+        for resource in resources {
+            let pair = &resource.key.pair;
+            if let (Some(record), Ok(provisioner)) = (records.get(&resource.key), self.provisioner(pair))
+                && found.get(&resource.key).is_some_and(Inspection::is_not_implemented)
+                && probed.insert(pair)
+                && let Err(reason) = provisioner.probe(PlannedChange::probe(resource, record)).await
+            {
+                let own = found.iter_mut().filter(|(key, _)| key.pair == *pair);
+                own.for_each(|(_, inspection)| *inspection = Inspection::Unknown(reason.clone()));
+            }
+        }
+    }
+
+    /// Has the provisioners check and describe the changes.
+    async fn consult(&self, changes: Vec<PlannedChange>) -> Vec<PlannedChange> {
+        let order: Vec<ResourceKey> = changes.iter().map(|change| change.key.clone()).collect();
+        // Removals get their own requests, so that a text about their losses does not seem to concern the updates.
+        let mut groups: BTreeMap<Pair, [Vec<PlannedChange>; 2]> = BTreeMap::new();
+        for change in changes {
+            let [others, removals] = groups.entry(change.key.pair.clone()).or_default();
+            if change.action == Action::Removed { removals } else { others }.push(change);
+        }
+        let mut calls = JoinSet::new();
+        for (pair, mut parts) in groups {
+            let provisioner = self.provisioner(&pair).cloned();
+            calls.spawn(async move {
+                for changes in &mut parts {
+                    match &provisioner {
+                        Ok(provisioner) => provisioner.plan(changes).await,
+                        Err(reason) => changes.iter_mut().for_each(|change| change.objection = Some(reason.clone())),
+                    }
+                }
+                parts
+            });
+        }
+        let mut consulted = BTreeMap::new();
+        while let Some(parts) = next(&mut calls).await {
+            consulted.extend(parts.into_iter().flatten().map(|change| (change.key.clone(), change)));
+        }
+        order.iter().filter_map(|key| consulted.remove(key)).collect()
+    }
+
+    /// Objects to a change that deletes protected data.
+    fn protect(&self, change: &mut PlannedChange, record: Option<&Record>) {
+        let file = &self.lifecycle.protections;
+        let recorded = record.map(|record| record.protection).unwrap_or_default();
+        let is_covered = |record: &Record| {
+            file.covers(&record.key, recorded) || file.covers(&self.lifecycle.moves.destination(record), recorded)
+        };
+        let is_protected = recorded == Protection::Protected
+            || file.of(&change.key) == Protection::Protected
+            || change.action == Action::Removed && record.is_some_and(is_covered);
+        if change.deletes_data && is_protected {
+            let objection = "it is protected; to delete its data, first apply it unchanged with `protected: false`";
+            change.objection = Some(objection.to_owned());
+        }
+    }
+
+    /// Updates the parts of records that no provisioner sees: the protection, and the spelling of references.
+    fn follow_file(
+        &self,
+        resources: &[&Resource],
+        changes: &[PlannedChange],
+        records: &mut Records,
+    ) -> Vec<ProtectionChange> {
+        let pending: BTreeSet<&ResourceKey> = changes.iter().map(|change| &change.key).collect();
+        let mut protections = Vec::new();
+        for Resource { key, settings, .. } in resources {
+            let declared = self.lifecycle.protections.of(key);
+            let recorded = records.get(key).map(|record| record.protection).unwrap_or_default();
+            let next = if declared == Protection::Unset { recorded } else { declared };
+            let protected = next == Protection::Protected;
+            if protected != (recorded == Protection::Protected) {
+                protections.push(ProtectionChange { resource: key.clone(), protected });
+            }
+            if let Some(record) = records.get_mut(key) {
+                record.protection = next;
+                if !pending.contains(key) {
+                    record.settings = self.seal(key, settings);
+                }
+            }
+        }
+        protections
+    }
+
+    /// Pairs each removal with a creation of its type. `records` are those of all environments.
+    ///
+    /// This includes plans with errors and the halves of a renamed environment: once the successor exists, the next plan
+    /// would contain an ordinary removal.
+    fn renames(&self, changes: &[PlannedChange], records: &Records) -> Vec<Rename> {
+        let planned: BTreeMap<&ResourceKey, &PlannedChange> = changes.iter().map(|it| (&it.key, it)).collect();
+        let declared: BTreeSet<&ResourceKey> = self.resources.iter().map(|resource| &resource.key).collect();
+        let is_created = |key: &&ResourceKey| match planned.get(key) {
+            Some(change) => {
+                change.action == Action::Created && change.objection.is_none() && change.presence != Presence::Vanished
+            }
+            None => !records.contains_key(key),
+        };
+        let mut created: Vec<&ResourceKey> = declared.iter().copied().filter(is_created).collect();
+        let mut renames = Vec::new();
+        for removed in records.keys().filter(|key| !declared.contains(key)) {
+            let is_candidate = |created: &ResourceKey| {
+                created.pair == removed.pair
+                    && match (planned.contains_key(removed), planned.contains_key(created)) {
+                        (true, true) => true,
+                        (false, false) => false,
+                        _ => created.id == removed.id,
+                    }
+            };
+            let distance = |key: &ResourceKey| (key.id != removed.id, key.environment != removed.environment);
+            let candidates = created.iter().enumerate().filter(|(_, key)| is_candidate(key));
+            if let Some((index, _)) = candidates.min_by_key(|(_, key)| distance(key)) {
+                renames.push(Rename { removed: removed.clone(), created: created.remove(index).clone() });
+            }
+        }
+        renames
+    }
+
+    async fn similar_applications(&self, records: &Records) -> Result<Vec<String>, JournalError> {
+        if !records.is_empty() {
+            return Ok(Vec::new());
+        }
+        let declared: BTreeSet<&ResourceKey> = self.resources.iter().map(|resource| &resource.key).collect();
+        let neighbours = self.state.lock().await.neighbours().await?.into_iter();
+        Ok(neighbours.filter(|(_, keys)| keys.iter().any(|key| declared.contains(key))).map(|(id, _)| id).collect())
+    }
+}
+
+/// The recorded resources, and the new ones, since another state may have created them.
+fn subjects(resources: &[&Resource], records: &Records, names: &BTreeMap<ResourceKey, ResourceKey>) -> Vec<Subject> {
+    let new = resources.iter().filter_map(|Resource { key, settings, .. }| {
+        Some(Subject { key: key.clone(), known_as: names.get(key)?.clone(), settings: settings.clone() })
+    });
+    records.values().map(Subject::from).chain(new).collect()
+}
+
+/// The recorded resources whose present state is not known.
+struct Gaps {
+    notes: Vec<String>,
+    unknown: Vec<ResourceKey>,
+    unchecked: Vec<ResourceKey>,
+}
+
+impl Gaps {
+    fn new(records: &Records, inspections: &Inspections) -> Self {
+        let (mut unknown, mut unchecked) = (Vec::new(), Vec::new());
+        let mut reasons: BTreeMap<(&Pair, &str), usize> = BTreeMap::new();
+        for key in records.keys() {
+            match inspections.get(key) {
+                Some(inspection @ Inspection::Unknown(reason)) => {
+                    *reasons.entry((&key.pair, reason)).or_default() += 1;
+                    if inspection.is_not_implemented() { &mut unchecked } else { &mut unknown }.push(key.clone());
+                }
+                Some(_) => {}
+                None => unchecked.push(key.clone()),
+            }
+        }
+        let note = |((pair, reason), count): ((&Pair, &str), usize)| {
+            format!("{pair}: the state of {count} resources is unknown, so the plan relies on the record: {reason}")
+        };
+        Self { notes: reasons.into_iter().map(note).collect(), unknown, unchecked }
+    }
+}
+
+/// A proposal with an error deletes no data.
+fn hold_back_losses(proposal: &mut Proposal) {
+    let refused = proposal.plan.changes.iter().find(|change| change.objection.is_some());
+    let cause = match (refused, proposal.unknown.first()) {
+        (Some(change), _) => format!("the change of `{}` was not made", change.key),
+        (None, Some(key)) => format!("the state of `{key}` is unknown"),
+        (None, None) => return,
+    };
+    for change in proposal.plan.changes.iter_mut().filter(|change| change.deletes_data) {
+        let effect = if change.action == Action::Removed { "nothing is removed" } else { "no data is deleted" };
+        change.hindrance = Some(format!("{effect}, because {cause}"));
+    }
+}
+
+fn events(moves: &[Move], protections: &[ProtectionChange]) -> Vec<Event> {
+    let renamed = moves.iter().map(|Move { from, to }| Event::succeeded(to, "moved", format!("from {from}")));
+    let protected = protections.iter().map(|ProtectionChange { resource, protected }| {
+        Event::succeeded(resource, if *protected { "protected" } else { "unprotected" }, String::new())
+    });
+    renamed.chain(protected).collect()
+}

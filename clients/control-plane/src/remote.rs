@@ -1,0 +1,157 @@
+//! The provisioner of a pair, as the control plane sees it.
+
+use std::sync::{Arc, OnceLock};
+
+use counterpart_console::{Line, Progress, printable};
+use provisioner::client::Client;
+use provisioner::types::{Action, ApplicationId, Change, ChangeSet, Description, Name, OperationId};
+
+use crate::batch::{MOST_CHANGES, batches};
+use crate::call::{self, LONGEST_TEXT, Outcome, Polling, Response};
+use crate::control_plane::Options;
+use crate::files::ResourceType;
+use crate::inspect::object;
+use crate::judge::judge;
+use crate::plan::PlannedChange;
+use crate::resource::{Pair, ResourceKey, Settings};
+use crate::secrets::Secrets;
+
+/// The client of a provisioner, and the line that shows its progress.
+#[derive(Debug)]
+pub(crate) struct Provisioner {
+    pub(crate) application: ApplicationId,
+    pub(crate) pair: Pair,
+    pub(crate) client: Client,
+    pub(crate) known: ResourceType,
+    pub(crate) secrets: Arc<Secrets>,
+    polling: Polling,
+    progress: Progress,
+    line: OnceLock<Line>,
+}
+
+impl Provisioner {
+    pub(crate) fn new(
+        application: ApplicationId,
+        (pair, known): (Pair, ResourceType),
+        secrets: Arc<Secrets>,
+        options: &Options,
+    ) -> Self {
+        let (client, polling, progress) =
+            ((options.connect)(&known.provisioner), options.polling, options.progress.clone());
+        Self { application, pair, client, known, secrets, polling, progress, line: OnceLock::new() }
+    }
+
+    pub(crate) fn show(&self, text: &str) {
+        self.line().update(text);
+    }
+
+    pub(crate) fn finish(&self, text: &str) {
+        self.line().finish(text);
+    }
+
+    pub(crate) fn seal(&self, settings: &Settings) -> Settings {
+        self.secrets.seal(&self.known.sensitive, settings)
+    }
+
+    /// Adds the provisioner's texts and objections to changes.
+    pub(crate) async fn plan(&self, changes: &mut [PlannedChange]) {
+        let lengths: Vec<usize> =
+            batches(changes, MOST_CHANGES, |change| change.bytes).iter().map(|batch| batch.len()).collect();
+        let mut rest = changes;
+        for length in lengths {
+            let (batch, after) = rest.split_at_mut(length);
+            let outcome = self.request_plan(batch).await;
+            if let Ok(outcome) = &outcome {
+                batch.iter_mut().for_each(|change| self.describe(change, outcome));
+            }
+            let keys: Vec<&ResourceKey> = batch.iter().map(|change| &change.known_as).collect();
+            let results = judge(self.redact(outcome), &keys).results;
+            for (change, result) in batch.iter_mut().zip(results) {
+                change.objection = result.err();
+            }
+            rest = after;
+        }
+    }
+
+    /// Whether the provisioner responds to `plan`. The outcome does not matter.
+    pub(crate) async fn probe(&self, change: PlannedChange) -> Result<(), String> {
+        let response = call::plan(&self.client, self.change_set(&[change])?).await;
+        response.map(drop).map_err(|reason| self.secrets.redact(&reason))
+    }
+
+    /// Waits for an operation and shows its progress.
+    pub(crate) async fn wait(&self, operation: OperationId) -> Result<Outcome, String> {
+        let show = |text: &str| self.show(&printable(&self.secrets.redact(text), 200));
+        call::wait(&self.client, operation, self.polling, &show).await
+    }
+
+    /// Hides sensitive settings in the texts of a response.
+    pub(crate) fn redact(&self, outcome: Result<Outcome, String>) -> Result<Outcome, String> {
+        let mut outcome = outcome.map_err(|reason| self.secrets.redact(&reason))?;
+        outcome.description = self.secrets.redact(&outcome.description);
+        for result in &mut outcome.results {
+            let text = self.printable(result.description.as_str());
+            result.description = Description::new(text).map_err(|error| error.to_string())?;
+        }
+        Ok(outcome)
+    }
+
+    pub(crate) fn change_set(&self, changes: &[PlannedChange]) -> Result<ChangeSet, String> {
+        let invalid = |error: counterpart::Invalid| error.to_string();
+        let change = |change: &PlannedChange| {
+            let description = format!("{} {}", verb(change.action), change.key);
+            Ok(Change {
+                id: Name::new(&*change.known_as.id).map_err(invalid)?,
+                environment: change.known_as.environment.clone(),
+                action: change.action,
+                description: Description::new(description).map_err(invalid)?,
+                spec: if change.action == Action::Removed { None } else { Some(object(&change.resolved)?) },
+                unresolved_fields: change.unresolved.clone(),
+            })
+        };
+        if changes.is_empty() {
+            return Err("there are no changes".to_owned());
+        }
+        Ok(ChangeSet {
+            application_id: self.application,
+            kind: self.pair.kind,
+            resource_type: Name::new(&*self.pair.resource_type).map_err(invalid)?,
+            changes: changes.iter().map(change).collect::<Result<_, String>>()?,
+        })
+    }
+
+    async fn request_plan(&self, changes: &[PlannedChange]) -> Result<Outcome, String> {
+        match call::plan(&self.client, self.change_set(changes)?).await? {
+            Response::Finished(outcome) => Ok(outcome),
+            Response::Accepted(operation) => self.wait(operation).await,
+        }
+    }
+
+    fn describe(&self, change: &mut PlannedChange, outcome: &Outcome) {
+        let ResourceKey { environment, id, .. } = &change.known_as;
+        let own = outcome.results.iter().find(|result| result.id.as_str() == id && result.environment == *environment);
+        let description = own.map_or("", |result| result.description.as_str());
+        let is_repeated = outcome.results.iter().any(|result| result.description.as_str() == outcome.description);
+        let summary = if is_repeated { "" } else { &outcome.description };
+        change.deletes_data |=
+            change.presence.may_have_data() && self.known.updates.may_delete_data(change, [description, summary]);
+        change.description = self.printable(description);
+        change.summary = self.printable(summary);
+    }
+
+    fn printable(&self, text: &str) -> String {
+        printable(&self.secrets.redact(text), LONGEST_TEXT)
+    }
+
+    fn line(&self) -> &Line {
+        self.line.get_or_init(|| self.progress.line(&self.pair.to_string()))
+    }
+}
+
+fn verb(action: Action) -> &'static str {
+    match action {
+        Action::Created => "create",
+        Action::Updated => "update",
+        Action::Removed => "remove",
+    }
+}

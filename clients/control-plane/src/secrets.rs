@@ -1,0 +1,155 @@
+//! Settings with `x-sensitive`. Only requests contain their values.
+//!
+//! Plans and records contain a *sealed* value instead: a digest, which tells whether the value has changed. The references
+//! in the value follow the digest, since they decide the order of changes.
+
+use std::collections::BTreeMap;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use serde_json::Value;
+use sha2::{Digest, Sha256};
+
+use crate::files::SensitiveSettings;
+use crate::reference::{references, visit_texts};
+use crate::resource::Settings;
+use crate::state::Record;
+
+const SEAL: &str = "sensitive:sha256:";
+
+/// Shown instead of a secret.
+const MASK: &str = "(sensitive)";
+
+/// Shorter secrets are only hidden where they are whole words. Within words they would match everywhere.
+const SHORTEST_PART: usize = 4;
+
+/// The sensitive values that this process has met.
+pub(crate) struct Secrets {
+    salt: String,
+    /// The values by their sealed forms. The value is unknown if only the state has it.
+    known: Mutex<BTreeMap<String, Option<Value>>>,
+}
+
+impl std::fmt::Debug for Secrets {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("Secrets").finish_non_exhaustive()
+    }
+}
+
+impl Secrets {
+    pub(crate) fn new(salt: String) -> Self {
+        Self { salt, known: Mutex::default() }
+    }
+
+    pub(crate) fn seal(&self, sensitive: &SensitiveSettings, settings: &Settings) -> Settings {
+        let seal = |(name, value): (&String, &Value)| {
+            (name.clone(), if sensitive.contains(name) { self.seal_value(value) } else { value.clone() })
+        };
+        settings.iter().map(seal).collect()
+    }
+
+    /// Seals what was stored before the catalogue called it sensitive.
+    pub(crate) fn seal_record(&self, sensitive: &SensitiveSettings, record: &mut Record) {
+        let earlier = record.earlier.iter_mut().flat_map(|earlier| [&mut earlier.settings, &mut earlier.sent]);
+        for settings in earlier.chain([&mut record.settings, &mut record.sent]) {
+            *settings = self.seal(sensitive, settings);
+        }
+    }
+
+    /// The value itself if it is not sealed, and nothing if the files do not have it any more.
+    pub(crate) fn reveal(&self, value: &Value) -> Option<Value> {
+        sealed(value).map_or_else(|| Some(value.clone()), |sealed| self.known().get(sealed).cloned().flatten())
+    }
+
+    /// Hides the secrets that a provisioner repeats in a text.
+    pub(crate) fn redact(&self, text: &str) -> String {
+        let known = self.known();
+        if known.is_empty() {
+            return text.to_owned();
+        }
+        let mut parts = Vec::new();
+        for value in known.values().flatten() {
+            parts.push(value.to_string());
+            visit_texts(value, "", &mut |_, text| {
+                parts.extend([text.to_owned(), Value::from(text).to_string()]);
+            });
+        }
+        parts.retain(|part| part.len() >= SHORTEST_PART && !part.contains("${{"));
+        parts.sort_by_key(|part| std::cmp::Reverse(part.len()));
+        let mut text = parts.iter().fold(text.to_owned(), |text, part| text.replace(part, MASK));
+        if known.values().any(Option::is_none) {
+            // Only the digest of a replaced secret is left, and the provisioner may quote its value.
+            text = replace_quotations(&text, MASK);
+        }
+        let hide = |word: &str| {
+            let bare = word.trim().trim_matches(['"', '\'', '`', '(', ')', ',', '.', ':', ';']);
+            let values = [Some(word.trim().into()), Some(bare.into()), bare.parse().ok().map(Value::Number)];
+            let is_secret = values.iter().flatten().any(|value| known.contains_key(&self.sealed_form(value)));
+            if is_secret && !bare.is_empty() { word.replace(bare, MASK) } else { word.to_owned() }
+        };
+        text.split_inclusive(char::is_whitespace).map(hide).collect()
+    }
+
+    fn seal_value(&self, value: &Value) -> Value {
+        if let Some(sealed) = sealed(value) {
+            self.known().entry(sealed.to_owned()).or_default();
+            return value.clone();
+        }
+        let sealed = self.sealed_form(value);
+        self.known().insert(sealed.clone(), Some(value.clone()));
+        sealed.into()
+    }
+
+    fn sealed_form(&self, value: &Value) -> String {
+        let mut sealed = format!("{SEAL}{}", digest(&serde_json::json!([self.salt, value])));
+        visit_texts(value, "", &mut |_, text| {
+            for reference in references(text).unwrap_or_default() {
+                sealed.push_str(&format!(" ${{{{ {}.{} }}}}", reference.id, reference.output));
+            }
+        });
+        sealed
+    }
+
+    fn known(&self) -> MutexGuard<'_, BTreeMap<String, Option<Value>>> {
+        self.known.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// Replaces the digests of sensitive settings by `(sensitive)`, since a weak secret can be guessed from its digest.
+pub fn mask_secrets(value: &mut Value) {
+    match value {
+        Value::String(text) if text.starts_with(SEAL) => MASK.clone_into(text),
+        Value::Array(items) => items.iter_mut().for_each(mask_secrets),
+        Value::Object(members) => members.values_mut().for_each(mask_secrets),
+        _ => {}
+    }
+}
+
+/// SHA-256 in hexadecimal digits. The order of properties does not matter.
+pub(crate) fn digest(value: &Value) -> String {
+    let mut value = value.clone();
+    value.sort_all_objects();
+    let bytes = Sha256::digest(value.to_string());
+    bytes.iter().fold(String::new(), |digits, byte| digits + &format!("{byte:02x}"))
+}
+
+/// Replaces each text in double quotes. A quotation that was cut off reaches to the end.
+pub(crate) fn replace_quotations(text: &str, replacement: &str) -> String {
+    let (mut replaced, mut characters) = (String::new(), text.chars());
+    while let Some(character) = characters.next() {
+        if character != '"' {
+            replaced.push(character);
+            continue;
+        }
+        replaced.push_str(replacement);
+        while let Some(quoted) = characters.next().filter(|quoted| *quoted != '"') {
+            if quoted == '\\' {
+                characters.next();
+            }
+        }
+    }
+    replaced
+}
+
+fn sealed(value: &Value) -> Option<&str> {
+    value.as_str().filter(|text| text.starts_with(SEAL))
+}

@@ -1,0 +1,36 @@
+//! Moves the state of an application between stores.
+
+use counterpart_journal::{Existing, Export, ImportError, JournalError};
+
+use super::tables::{PROGRAM, RESOURCE};
+use super::{Record, State};
+use crate::error::ControlError;
+
+impl State {
+    pub(crate) async fn export(&mut self) -> Result<Export, JournalError> {
+        let subjects = [self.application.clone()];
+        self.create().await?.export(&subjects).await
+    }
+
+    pub(crate) async fn import(&mut self, document: &[u8], existing: Existing) -> Result<(), ControlError> {
+        let export = Export::parse(document, &PROGRAM).map_err(refusal)?;
+        if !export.subjects().eq([self.application.as_str()]) {
+            let reason = format!("it is not the state of the application `{}`", self.application);
+            return Err(refusal(ImportError::Invalid(reason)));
+        }
+        // The store accepts any text in a column, and a damaged record would make every command fail.
+        let rows = export.rows(&self.application, &RESOURCE).map_err(refusal)?;
+        if rows.iter().any(|row| Record::from_row(row).is_err()) {
+            return Err(refusal(ImportError::Invalid("the record of a resource is damaged".to_owned())));
+        }
+        self.create().await?.import(&export, existing, "succeeded").await.map_err(refusal)
+    }
+}
+
+fn refusal(error: ImportError) -> ControlError {
+    match error {
+        ImportError::Store(error) => error.into(),
+        ImportError::Exists(_) => ControlError::Refused(format!("{error}; `--replace` overwrites it")),
+        error => ControlError::Refused(error.to_string()),
+    }
+}

@@ -1,0 +1,123 @@
+//! Results as text for people.
+
+mod plan;
+mod values;
+
+pub(crate) use self::plan::{plan, renames};
+
+use std::collections::BTreeMap;
+use std::time::SystemTime;
+
+use control_plane::{ChangeOutcome, DAMAGE, Inspected, Inspection, Progress, Protection, Record, ResourceKey};
+use counterpart_console::printable;
+use counterpart_journal::Entry;
+use serde::{Serialize, Serializer};
+use serde_json::json;
+
+/// The latest changes.
+pub(crate) struct Entries(pub(crate) Vec<Entry>);
+
+pub(crate) fn resumed(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>) -> String {
+    if outcomes.is_empty() { String::new() } else { format!("left by an earlier run:\n{}\n", self::outcomes(outcomes)) }
+}
+
+pub(crate) fn outcomes(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>) -> String {
+    let line = |(key, outcome): (&ResourceKey, &ChangeOutcome)| match outcome {
+        ChangeOutcome::Succeeded => format!("{key}: succeeded\n"),
+        ChangeOutcome::Unchanged => format!("{key}: no change was necessary\n"),
+        ChangeOutcome::Failed(reason) => format!("{key}: failed: {reason}\n"),
+        ChangeOutcome::Blocked(reason) => format!("{key}: not changed: {reason}\n"),
+    };
+    outcomes.iter().map(line).collect()
+}
+
+/// `tools` is the number of resources that cannot be inspected.
+pub(crate) fn drift(inspected: &[Inspected], tools: usize) -> String {
+    let mut text = String::new();
+    let (mut drifted, mut unknown, mut unfinished) = (0, 0, 0);
+    for Inspected { record, inspection, drift } in inspected {
+        let (count, sentence) = match inspection {
+            Inspection::Unknown(reason) => (&mut unknown, format!("is unknown: {reason}")),
+            Inspection::Absent if record.should_exist() => (&mut drifted, "does not exist any more".to_owned()),
+            Inspection::Present(_) if !drift.is_empty() => (&mut drifted, "was changed".to_owned()),
+            _ if record.progress == Progress::Applied => continue,
+            _ => (&mut unfinished, "has a change that was not completed; `history` tells why".to_owned()),
+        };
+        *count += 1;
+        text.push_str(&format!("{} ({}) {sentence}\n", record.key, record.key.pair));
+        for (name, present) in drift {
+            let line = match record.applied_settings().and_then(|applied| applied.get(name)) {
+                Some(applied) if name != DAMAGE => {
+                    format!("{}: {}", values::name(name), values::change(applied, present))
+                }
+                _ => present.as_str().unwrap_or_default().to_owned(),
+            };
+            text.push_str(&format!("    {line}\n"));
+        }
+    }
+    text.push_str(&format!("{drifted} of {} resources have drifted", inspected.len() - unknown));
+    let others = [
+        (unknown, "more are unknown"),
+        (unfinished, "have an unfinished change"),
+        (tools, "tools cannot be inspected"),
+    ];
+    for (count, what) in others.into_iter().filter(|(count, _)| *count > 0) {
+        text.push_str(&format!("; {count} {what}"));
+    }
+    text + "\n"
+}
+
+pub(crate) fn status(records: &[Record]) -> String {
+    let mut text = String::new();
+    for record in records {
+        let progress = match record.progress {
+            Progress::Applied if record.imported => "imported; `apply` gets its outputs",
+            Progress::Applied => "applied",
+            Progress::Running => "a change is running, or was interrupted; `apply` continues it",
+            Progress::Failed => "the last change failed",
+        };
+        let protection = if record.protection == Protection::Protected { ", protected" } else { "" };
+        let name = full_name(&record.key, &record.known_as);
+        text.push_str(&format!("{name}: {progress}{protection}\n"));
+        for (name, output) in &record.outputs {
+            text.push_str(&format!("    {}: {}\n", values::name(name), printable(&output.to_string(), usize::MAX)));
+        }
+    }
+    text + &format!("{} resources\n", records.len())
+}
+
+fn full_name(key: &ResourceKey, known_as: &ResourceKey) -> String {
+    if key == known_as { format!("{key} ({})", key.pair) } else { format!("{key} ({}, known as {known_as})", key.pair) }
+}
+
+pub(crate) fn history(entries: &Entries) -> String {
+    let mut text = String::new();
+    for entry in &entries.0 {
+        let (outcome, detail) =
+            entry.end.as_ref().map_or(("running", ""), |end| (end.outcome.as_str(), end.detail.as_str()));
+        let separator = if detail.is_empty() { "" } else { ": " };
+        let at = time(entry.begun_at);
+        text.push_str(&format!("{at} {} {}: {outcome}{separator}{detail}\n", entry.action, entry.detail));
+    }
+    text
+}
+
+impl Serialize for Entries {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let entry = |entry: &Entry| {
+            json!({
+                "action": entry.action,
+                "resource": entry.detail,
+                "begunAt": time(entry.begun_at),
+                "endedAt": entry.end.as_ref().map(|end| time(end.at)),
+                "outcome": entry.end.as_ref().map(|end| &end.outcome),
+                "reason": entry.end.as_ref().map(|end| &end.detail),
+            })
+        };
+        serializer.collect_seq(self.0.iter().map(entry))
+    }
+}
+
+fn time(time: SystemTime) -> String {
+    humantime::format_rfc3339_seconds(time).to_string()
+}

@@ -1,0 +1,132 @@
+//! A proposal as text.
+
+use std::collections::BTreeMap;
+
+use control_plane::{Difference, Move, PlannedChange, Presence, Proposal, ProtectionChange, Reason, Rename};
+use provisioner::types::Action;
+
+use super::{full_name, values};
+
+pub(crate) fn plan(proposal: &Proposal) -> String {
+    let mut text = String::new();
+    for Move { from, to, .. } in &proposal.moves {
+        text.push_str(&format!("> move {from} to {to} ({}), and keep its data\n", to.pair));
+    }
+    for ProtectionChange { resource, protected, .. } in &proposal.protections {
+        let verb = if *protected { "protect" } else { "end the protection of" };
+        text.push_str(&format!("! {verb} {resource} ({})\n", resource.pair));
+    }
+    let changes = &proposal.plan.changes;
+    let mut summaries: BTreeMap<&str, usize> = BTreeMap::new();
+    changes.iter().for_each(|change| *summaries.entry(&change.summary).or_default() += 1);
+    for change in changes {
+        text.push_str(&planned_change(change, summaries.get(&*change.summary).copied().unwrap_or_default()));
+    }
+    for note in notes(proposal) {
+        text.push_str(&format!("note: {note}\n"));
+    }
+    text + &total(proposal) + "\n"
+}
+
+/// Why a plan looks like a rename, and what to do. Nothing if it does not.
+pub(crate) fn renames(renames: &[Rename]) -> Option<String> {
+    let Rename { removed, created, .. } = renames.first()?;
+    let mut parts = Vec::new();
+    if removed.id != created.id {
+        parts.push(format!("from: {}, to: {}", removed.id, created.id));
+    }
+    if let (Some(from), Some(to)) = (&removed.environment, &created.environment)
+        && from != to
+    {
+        parts.push(format!("from-environment: {from}, to-environment: {to}"));
+    }
+    let others = if renames.len() > 1 { format!(" (and {} more like it)", renames.len() - 1) } else { String::new() };
+    Some(format!(
+        "this looks like a rename: `{removed}` would be removed with all its data, and `{created}` would be empty{others}. \
+         To keep the data, add `{{{}}}` to the list `moved` of the application file; to delete it, pass `--allow-delete` to \
+         `apply`",
+        parts.join(", ")
+    ))
+}
+
+fn notes(proposal: &Proposal) -> Vec<String> {
+    let mut notes = proposal.plan.notes.clone();
+    for other in &proposal.similar_applications {
+        notes.push(format!(
+            "the state has such resources for the application `{other}`; was the `id` changed by mistake?"
+        ));
+    }
+    notes.extend(renames(&proposal.renames));
+    if proposal.has_errors() && proposal.plan.changes.iter().any(|change| change.deletes_data) {
+        notes.push("nothing is removed while a change is not possible or a resource is unknown".to_owned());
+    }
+    notes
+}
+
+fn total(proposal: &Proposal) -> String {
+    let count = |action| proposal.plan.changes.iter().filter(|change| change.action == action).count();
+    let [created, updated, removed] = [Action::Created, Action::Updated, Action::Removed].map(count);
+    let is_empty = proposal.plan.changes.is_empty() && proposal.moves.is_empty() && proposal.protections.is_empty();
+    if is_empty && proposal.unknown.is_empty() && proposal.unchecked.is_empty() {
+        return "everything is as the application declares it".to_owned();
+    }
+    let mut total = format!("{created} to create, {updated} to update, {removed} to remove");
+    let others = [
+        (", ", proposal.moves.len(), "to move"),
+        ("; ", proposal.unknown.len(), "resources are unknown"),
+        ("; ", proposal.unchecked.len(), "resources cannot be inspected, and were not checked"),
+    ];
+    for (separator, count, what) in others.into_iter().filter(|(_, count, _)| *count > 0) {
+        total.push_str(&format!("{separator}{count} {what}"));
+    }
+    total
+}
+
+/// `sharers` is the number of changes with the same summary.
+fn planned_change(change: &PlannedChange, sharers: usize) -> String {
+    let mut lines = vec![headline(change)];
+    lines.extend(change.damage.iter().map(|damage| format!("drift: {damage}")));
+    for difference in &change.differences {
+        let note = if change.unresolved.contains(&difference.setting) { " (known during apply)" } else { "" };
+        lines.push(format!("{}{note}", self::difference(difference)));
+    }
+    // The summary of many changes is rarely more than their number.
+    let is_telling =
+        sharers == 1 || change.description.is_empty() || change.deletes_data && change.action != Action::Removed;
+    let texts = [Some(&change.description), Some(&change.summary).filter(|_| is_telling)].into_iter().flatten();
+    let texts = texts.filter(|text| !text.is_empty() && change.objection.as_ref() != Some(text));
+    lines.extend(texts.map(|text| format!("provisioner: {text}")));
+    lines.extend(change.objection.iter().map(|objection| format!("not possible: {objection}")));
+    lines.join("\n    ") + "\n"
+}
+
+fn headline(change: &PlannedChange) -> String {
+    let verb = match change.action {
+        Action::Created => "+ create",
+        Action::Updated => "~ update",
+        Action::Removed => "- remove",
+    };
+    let reason = match (change.reason, change.presence) {
+        (Reason::Unwanted, Presence::Vanished) => ", and delete all its data; the provisioner does not find it",
+        (Reason::Unwanted, _) => ", and delete all its data",
+        (Reason::Missing, _) | (_, Presence::Vanished) => ", which does not exist any more; it will be empty",
+        (_, Presence::Unrecorded) => ", which exists already and is taken over",
+        (_, Presence::Imported) => ", which was imported",
+        (Reason::Unfinished, _) => ", whose last change was not completed",
+        (Reason::Different, _) if change.differences.is_empty() && change.damage.is_none() => ", to renew its outputs",
+        (Reason::New | Reason::Different, _) => "",
+    };
+    let loss = if change.deletes_data && change.action != Action::Removed { ", which may delete its data" } else { "" };
+    format!("{verb} {}{reason}{loss}", full_name(&change.key, &change.known_as))
+}
+
+fn difference(difference: &Difference) -> String {
+    let Difference { setting, from, to, drifted_from } = difference;
+    let change = match (from, to) {
+        (Some(from), Some(to)) => values::change(from, to),
+        (Some(from), None) => format!("{} → (not set)", values::value(from)),
+        (None, to) => to.as_ref().map(values::value).unwrap_or_default(),
+    };
+    let drift = drifted_from.as_ref().map(|applied| format!(" (drift: {} was applied)", values::value(applied)));
+    format!("{}: {change}{}", values::name(setting), drift.unwrap_or_default())
+}

@@ -1,0 +1,106 @@
+//! What is unknown is never reported as healthy.
+
+use serde_json::json;
+
+use crate::cloud::{APPLICATION, Fault, Site};
+
+const HEALTHY: &str = "everything is as the application declares it";
+
+#[test]
+fn a_mistyped_state_is_an_error_or_a_question() {
+    let site = Site::applied(&["db"]);
+    for command in ["drift", "status", "history", "state export"] {
+        site.expect(2, &format!("{command} --state typo.db"), "there is no state at `typo.db`");
+    }
+    site.expect(0, "plan --state typo.db", "which exists already and is taken over");
+    assert!(!site.world.file("typo.db").exists());
+    site.expect(2, "apply --state typo.db", "another state may manage them. Take over `prod/db`?");
+    site.expect(2, "drift --state typo.db", "does not know the application");
+}
+
+#[test]
+fn another_folder_is_an_error() {
+    let site = Site::applied(&["db"]);
+    let files = ["application", "catalogue"].map(|name| format!("--{name} {}.yaml", site.world.file(name).display()));
+    site.colleague().expect(2, &format!("drift {}", files.join(" ")), "check `--state` and the current folder");
+}
+
+#[test]
+fn a_changed_application_id_is_an_error_or_a_question() {
+    let site = Site::applied(&["db"]);
+    site.edit("application.yaml", "9b1e", "aaaa");
+    site.expect(2, "drift", &format!("only `{APPLICATION}`"));
+    site.expect(0, "plan", "was the `id` changed by mistake?");
+    site.expect(2, "apply", &format!("The state has the same resources for the application `{APPLICATION}`"));
+    assert_eq!(site.data(), [1]);
+    site.expect(0, "apply --yes", "");
+    assert_eq!(site.data(), [1, 2]);
+}
+
+#[test]
+fn another_server_is_a_question() {
+    let site = Site::applied(&["db"]);
+    site.cloud().disks.clear();
+    site.expect(0, "drift", "does not exist any more");
+    site.expect(2, "apply", "uses another server now. Create `prod/db` again, without any data?");
+    assert!(site.data().is_empty());
+    site.expect(0, "apply --yes", "it will be empty");
+}
+
+#[test]
+fn a_provisioner_that_is_down_or_elsewhere_is_a_failure() {
+    let site = Site::applied(&["db"]);
+    let (catalogue, address) = (site.world.read("catalogue.yaml"), site.origin.address().to_string());
+    let stopped = counterpart_test_support::ports::reserve_address().to_string();
+    for wrong in [stopped, format!("{address}/wrong")] {
+        site.world.write("catalogue.yaml", &catalogue.replace(&address, &wrong));
+        for command in ["plan", "apply", "drift", "apply --json"] {
+            let printed = site.expect(1, command, "error: the state of 1 resources is unknown");
+            assert!(!printed.contains(HEALTHY) && !printed.contains("0 of 1"), "{printed}");
+        }
+    }
+}
+
+#[test]
+fn a_provisioner_without_inspection_works_and_is_not_called_healthy() {
+    let site = Site::applied(&["db"]);
+    site.cloud().fault = Some(Fault::Status("/inspect", 404));
+    for command in ["plan", "apply"] {
+        let printed = site.expect(0, command, "1 resources cannot be inspected, and were not checked");
+        assert!(!printed.contains(HEALTHY), "{printed}");
+    }
+    site.expect(1, "drift", "is unknown: the provisioner does not implement inspection");
+}
+
+#[test]
+fn a_failed_change_is_not_drift() {
+    let site = Site::applied(&["db, settings: {size: 1}"]);
+    site.declare(&["db, settings: {size: 2}", "new"], "");
+    site.cloud().fault = Some(Fault::Status("/apply", 500));
+    site.expect(1, "apply", "");
+    site.expect(0, "drift", "0 of 2 resources have drifted; 2 have an unfinished change");
+    site.expect(0, "plan", "whose last change was not completed\n    size: 1 → 2\n");
+    site.tamper("size", &json!(7));
+    site.expect(0, "drift", "was changed\n    size: 1 → 7\n");
+}
+
+#[test]
+fn damage_is_drift_whatever_the_file_declares() {
+    let site = Site::applied(&["db"]);
+    site.tamper("x-damage", &json!("nobody can log in"));
+    site.expect(0, "drift", "was changed\n    nobody can log in\n1 of 1 resources have drifted");
+    site.expect(0, "apply", "~ update prod/db (managed-resource/disk)\n    drift: nobody can log in");
+    site.expect(0, "apply", HEALTHY);
+    assert_eq!(site.data(), [1]);
+}
+
+#[test]
+fn refresh_renews_outputs_and_their_users() {
+    let site = Site::applied(&["db", "web, settings: {peer: '${{ db.host }}'}"]);
+    let host = format!("https://vault.example.com/{}", "long/".repeat(40));
+    site.cloud().host.clone_from(&host);
+    site.expect(0, "apply --refresh", "to renew its outputs");
+    assert!(site.cloud().disks.values().any(|disk| disk.spec["peer"] == host));
+    // Outputs are never cut.
+    site.expect(0, "status", &format!("host: \"{host}\"\n"));
+}

@@ -1,0 +1,69 @@
+//! `plan --out` and `apply FILE`.
+
+use serde_json::json;
+
+use crate::cloud::Site;
+
+/// A saved plan that removes a disk and updates another.
+fn planned() -> Site {
+    let site = Site::applied(&["db, settings: {size: 1}", "old"]);
+    site.declare(&["db, settings: {size: 2}"], "");
+    site.expect(0, "plan --out next.plan", "0 to create, 1 to update, 1 to remove");
+    site
+}
+
+#[test]
+fn a_saved_plan_is_applied_once() {
+    let site = planned();
+    site.edit("application.yaml", "\n", " # a comment\r\n");
+    site.expect(0, "apply next.plan", "prod/old: succeeded");
+    assert_eq!(site.data(), [1]);
+    site.expect(2, "apply next.plan", "stale: the state has changed");
+}
+
+#[test]
+fn a_stale_plan_changes_nothing() {
+    type Event = fn(&Site);
+    let events: [(Event, &str); 6] = [
+        (
+            |site| site.edit("application.yaml", "size: 2", "size: 3"),
+            "the application file or the catalogue has changed",
+        ),
+        (|site| site.edit("catalogue.yaml", "tape", "reel"), "the application file or the catalogue has changed"),
+        (|site| drop(site.expect(0, "forget prod/old --yes", "")), "the state has changed"),
+        (|site| site.tamper("size", &json!(9)), "resources have changed"),
+        (|site| site.cloud().text = Some("Something else."), "the provisioners plan something else now"),
+        (|site| site.edit("next.plan", "\"removed\"", "\"updated\""), "the file was edited"),
+    ];
+    for (event, message) in events {
+        let site = planned();
+        event(&site);
+        let disks = site.cloud().disks.clone();
+        site.expect(2, "apply next.plan --yes", message);
+        assert_eq!(site.cloud().disks, disks);
+    }
+}
+
+#[test]
+fn a_saved_plan_keeps_its_environment_and_the_rule_for_renames() {
+    let site = Site::new();
+    site.declare(&["db"], "environments: [prod, test]");
+    site.expect(0, "plan --environment test --out next.plan", "");
+    site.expect(2, "apply next.plan --environment prod", "cannot be used with");
+    site.expect(0, "apply next.plan", "");
+    assert_eq!(site.names(), ["test/db=1"]);
+    site.declare(&["main"], "environments: [test]");
+    site.expect(0, "plan --out next.plan", "");
+    site.expect(2, "apply next.plan", "looks like a rename");
+    site.expect(0, "apply next.plan --allow-delete", "");
+}
+
+#[test]
+fn only_plans_without_errors_are_saved_and_only_over_plans() {
+    let site = Site::applied(&["db"]);
+    site.expect(2, "plan --out application.yaml", "it exists, and is not a plan");
+    site.expect(2, "apply application.yaml", "is not a file of `plan --out`");
+    site.declare(&["db, settings: {size: -1}"], "");
+    site.expect(1, "plan --out next.plan", "not possible");
+    assert!(!site.world.file("next.plan").exists());
+}

@@ -7,16 +7,16 @@
 /// An encoded `google.protobuf.FileDescriptorSet` of the protos and their imports, as server
 /// reflection needs it.
 pub const FILE_DESCRIPTOR_SET: &[u8] = b"\
-\n\xf5\x05\n)provider/checkpoints/v1/checkpoints.proto\x12\x17provider.checkpo\
+\n\xf3\x05\n)provider/checkpoints/v1/checkpoints.proto\x12\x17provider.checkpo\
 ints.v1\"\x0e\n\x0cWatchRequest\"T\n\rWatchResponse\x12C\n\ncheckpoint\x18\x01\x20\x01(\x0b2#.p\
-rovider.checkpoints.v1.CheckpointR\ncheckpoint\"\x8b\x01\n\nCheckpoint\x12\x0e\n\x02\
-id\x18\x01\x20\x01(\x04R\x02id\x12!\n\x0coperation_id\x18\x02\x20\x01(\tR\x0boperationId\x12\x1a\n\x07content\x18\x03\x20\x01(\x0c\
-B\x00R\x07content\x12\x16\n\x06format\x18\x04\x20\x01(\rR\x06format\x12\x16\n\x06sha256\x18\x05\x20\x01(\x0cR\x06sha256\"O\n\x12A\
-cknowledgeRequest\x12\x0e\n\x02id\x18\x01\x20\x01(\x04R\x02id\x12\x1d\n\x07failure\x18\x02\x20\x01(\tH\x00R\x07failure\x88\x01\x01\
-B\n\n\x08_failure\"\x15\n\x13AcknowledgeResponse\"\x0e\n\x0cDrainRequest\"\x0f\n\rDrainResp\
-onse2\xa9\x02\n\x0bCheckpoints\x12X\n\x05Watch\x12%.provider.checkpoints.v1.WatchReq\
-uest\x1a&.provider.checkpoints.v1.WatchResponse0\x01\x12h\n\x0bAcknowledge\x12+.\
-provider.checkpoints.v1.AcknowledgeRequest\x1a,.provider.checkpoint\
-s.v1.AcknowledgeResponse\x12V\n\x05Drain\x12%.provider.checkpoints.v1.Drai\
-nRequest\x1a&.provider.checkpoints.v1.DrainResponseb\x06proto3\
+rovider.checkpoints.v1.CheckpointR\ncheckpoint\"\x89\x01\n\nCheckpoint\x12\x0e\n\x02\
+id\x18\x01\x20\x01(\x04R\x02id\x12!\n\x0coperation_id\x18\x02\x20\x01(\tR\x0boperationId\x12\x18\n\x07content\x18\x03\x20\x01(\x0c\
+R\x07content\x12\x16\n\x06format\x18\x04\x20\x01(\rR\x06format\x12\x16\n\x06sha256\x18\x05\x20\x01(\x0cR\x06sha256\"O\n\x12Ack\
+nowledgeRequest\x12\x0e\n\x02id\x18\x01\x20\x01(\x04R\x02id\x12\x1d\n\x07failure\x18\x02\x20\x01(\tH\x00R\x07failure\x88\x01\x01B\n\
+\n\x08_failure\"\x15\n\x13AcknowledgeResponse\"\x0e\n\x0cDrainRequest\"\x0f\n\rDrainRespon\
+se2\xa9\x02\n\x0bCheckpoints\x12X\n\x05Watch\x12%.provider.checkpoints.v1.WatchReque\
+st\x1a&.provider.checkpoints.v1.WatchResponse0\x01\x12h\n\x0bAcknowledge\x12+.pr\
+ovider.checkpoints.v1.AcknowledgeRequest\x1a,.provider.checkpoints.\
+v1.AcknowledgeResponse\x12V\n\x05Drain\x12%.provider.checkpoints.v1.DrainR\
+equest\x1a&.provider.checkpoints.v1.DrainResponseb\x06proto3\
 ";

@@ -36,6 +36,10 @@ pub use tls::{Certificate, Identity, InvalidCertificate, TlsError};
 /// The name under which plugins report their health.
 pub const HEALTH_SERVICE: &str = "plugin";
 
+/// Size of the headers of a response that hosts accept, in bytes, which is also the default of grpc-go. Errors are sent in
+/// headers.
+pub const MAX_ERROR_SIZE: u32 = 16 << 20;
+
 /// Version of the plugin interface, which hosts offer in [`environment::PROTOCOL_VERSIONS`] and plugins choose in the
 /// handshake. It equals the major version of the provider contract.
 pub const PROTOCOL_VERSION: u32 = 1;

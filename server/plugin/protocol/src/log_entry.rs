@@ -37,6 +37,25 @@ impl LogLevel {
             Self::Error => "error",
         }
     }
+
+    /// The lowest level of a provider's log that a filter in the syntax of `RUST_LOG` selects, if it names one.
+    ///
+    /// ```
+    /// use counterpart_plugin_protocol::LogLevel;
+    ///
+    /// assert_eq!(LogLevel::from_filter("DEBUG"), Some(LogLevel::Debug));
+    /// assert_eq!(LogLevel::from_filter("provider=trace, info"), Some(LogLevel::Trace));
+    /// assert_eq!(LogLevel::from_filter("hyper=trace"), None);
+    /// ```
+    pub fn from_filter(filter: &str) -> Option<Self> {
+        let directives = || filter.rsplit(',').map(str::trim);
+        let targeted = directives().filter_map(|directive| directive.strip_prefix("provider="));
+        targeted.chain(directives()).find_map(Self::from_name)
+    }
+
+    fn from_name(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|level| level.name().eq_ignore_ascii_case(name))
+    }
 }
 
 /// One line of a plugin's log. `Display` writes it as JSON, without the end of the line.
@@ -53,20 +72,30 @@ pub struct LogEntry {
 }
 
 impl LogEntry {
-    /// Parses a line. Text in any other format becomes an entry with the level [`LogLevel::Debug`], as in go-plugin.
+    /// Parses a line in JSON or in plain text.
+    ///
+    /// The level of plain text is that of a prefix such as `[WARN]`, [`LogLevel::Error`] if it
+    /// [begins a panic](Self::begins_panic), and otherwise [`LogLevel::Debug`].
     pub fn parse(line: &str) -> Self {
+        Self::parse_with_default(line, if Self::begins_panic(line) { LogLevel::Error } else { LogLevel::Debug })
+    }
+
+    /// Whether this is the first line that a crashing Go program prints. Its stack trace follows.
+    pub fn begins_panic(line: &str) -> bool {
+        line.starts_with("panic: ") || line.starts_with("fatal error: ")
+    }
+
+    /// Like [`parse`](Self::parse), with the level for plain text that names none.
+    pub fn parse_with_default(line: &str, default: LogLevel) -> Self {
         let Ok(Value::Object(mut members)) = serde_json::from_str(line) else {
-            return Self {
-                level: LogLevel::Debug,
-                message: line.to_owned(),
-                module: String::new(),
-                fields: Vec::new(),
-            };
+            let prefix = line.strip_prefix('[').and_then(|rest| rest.split_once(']'));
+            let level = prefix.and_then(|(name, _)| LogLevel::from_name(name)).unwrap_or(default);
+            return Self { level, message: line.to_owned(), module: String::new(), fields: Vec::new() };
         };
         let mut take = |name: &str| members.remove(name).map(text).unwrap_or_default();
         let (level, message, module) = (take("@level"), take("@message"), take("@module"));
         take("@timestamp");
-        let level = LogLevel::ALL.into_iter().find(|known| known.name() == level).unwrap_or(LogLevel::Debug);
+        let level = LogLevel::from_name(&level).unwrap_or(LogLevel::Debug);
         Self { level, message, module, fields: members.into_iter().map(|(name, value)| (name, text(value))).collect() }
     }
 }
@@ -123,6 +152,22 @@ mod tests {
         let line = entry.to_string();
         assert!(!line.contains('\n'), "{line}");
         assert_eq!(LogEntry::parse(&line), entry);
+    }
+
+    #[test]
+    fn plain_text_has_the_level_of_its_prefix() {
+        for (line, level) in [
+            ("[TRACE] a", LogLevel::Trace),
+            ("[INFO] a", LogLevel::Info),
+            ("[WARN] a", LogLevel::Warn),
+            ("[ERROR] disk nearly full", LogLevel::Error),
+            ("panic: quota exceeded", LogLevel::Error),
+            ("fatal error: out of memory", LogLevel::Error),
+            ("[LOUD] a", LogLevel::Debug),
+            ("no [ERROR] so far", LogLevel::Debug),
+        ] {
+            assert_eq!(LogEntry::parse(line).level, level, "{line}");
+        }
     }
 
     #[test]

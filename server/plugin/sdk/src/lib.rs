@@ -22,6 +22,7 @@
 //! |---|---|
 //! | [`Profile`] | describes the provider to its hosts, makes plans, and checks them when they come back |
 //! | [`State`] | the state of a stack, which the host stores, with migrations from older formats |
+//! | [`checkpoint()`] | stores the state in the middle of a change, so that a failure does not lose it |
 //! | [`Secret`] | a text that is removed from the log and from errors, wherever it appears |
 //! | [`settings`] | reads the provider's block of the user's configuration |
 //! | [`event`] | reports the steps of an operation |
@@ -32,15 +33,20 @@
 //! # Rules for handlers
 //!
 //! - Events are sent one at a time: `send` waits while the host is slow. A log of any length needs no more memory.
-//! - When the host cancels a call or ends, [`Call::cancelled`] completes. Clean up quickly: the handler is aborted
-//!   after ten seconds, or 1.5 seconds after the host has asked the plugin to stop.
-//! - Write to the log with the macros of `tracing`, from the level `INFO` up. Do not print to standard output.
+//! - When the host cancels a call or ends, [`Call::cancelled`] completes. `counterpart-plugins` waits until the handler
+//!   has cleaned up. Under a host that does not wait, the handler is aborted after ten seconds, or 1.5 seconds after the
+//!   host has asked the plugin to stop.
+//! - Write to the log with the macros of `tracing`. Levels below `INFO` need `RUST_LOG`. Do not print to standard output.
 //! - Received messages have at most [`MAX_MESSAGE_SIZE`] bytes.
 //!
 //! [go-plugin]: https://github.com/hashicorp/go-plugin
 
 #![warn(missing_docs)]
 
+#[cfg(not(unix))]
+compile_error!("providers need Unix sockets and signals: the SDK does not support Windows, but you can use it in WSL");
+
+mod checkpoint;
 mod connection;
 pub mod event;
 mod listener;
@@ -58,6 +64,7 @@ mod supervisor;
 #[cfg(feature = "testing")]
 pub mod testing;
 
+pub use checkpoint::{Checkpoint, checkpoint};
 pub use counterpart_grpc::{Call, CallError, Interrupted, MAX_MESSAGE_SIZE, Outcome, Receiver};
 pub use plugin::server::Provider;
 pub use plugin::{events, method, operations, problem, types, version};

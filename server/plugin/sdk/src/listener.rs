@@ -75,15 +75,7 @@ impl Listener {
 
     /// Completes when there was no connection for a while.
     pub(crate) fn host_is_gone(&self) -> impl Future<Output = ()> + Send + use<> {
-        let open = self.open.clone();
-        async move {
-            let mut open = open.subscribe();
-            let mut patience = FIRST_CONNECTION;
-            while tokio::time::timeout(patience, open.wait_for(|count| *count > 0)).await.is_ok() {
-                let _ = open.wait_for(|count| *count == 0).await;
-                patience = RECONNECTION;
-            }
-        }
+        unused(&self.open, FIRST_CONNECTION, RECONNECTION)
     }
 
     /// Accepts connections until the stream is dropped.
@@ -111,6 +103,21 @@ impl Listener {
     }
 }
 
+/// Completes when no connection was open for `later`, or for `first` if there never was one.
+fn unused(open: &watch::Sender<usize>, first: Duration, later: Duration) -> impl Future<Output = ()> + Send + use<> {
+    let (sender, mut open) = (open.clone(), open.subscribe());
+    async move {
+        // Without a sender, `changed` would not wait.
+        let _sender = sender;
+        let mut patience = first;
+        // Any change counts, because a short connection can be over before its count is seen.
+        while tokio::time::timeout(patience, open.changed()).await.is_ok() {
+            let _ = open.wait_for(|count| *count == 0).await;
+            patience = later;
+        }
+    }
+}
+
 async fn connect(stream: UnixStream, tls: Option<TlsAcceptor>, count: Count, sender: mpsc::Sender<Connection>) {
     let connection = match tls {
         None => Connection::new(stream, count),
@@ -135,5 +142,18 @@ impl Stream for Connections {
 
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         self.accepted.poll_recv(context).map(|connection| connection.map(Ok))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_connection_counts_even_if_it_was_never_seen_open() {
+        let open = watch::Sender::new(0);
+        let unused = unused(&open, Duration::from_hours(1), Duration::ZERO);
+        drop(Count::new(&open));
+        assert!(tokio::time::timeout(Duration::from_mins(2), unused).await.is_ok());
     }
 }

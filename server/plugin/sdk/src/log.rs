@@ -5,9 +5,9 @@ use std::io::Write;
 
 use counterpart_plugin_protocol::{LogEntry, LogLevel};
 use tracing::field::{Field, Visit};
-use tracing::{Event, Level, Subscriber};
+use tracing::{Event, Level, Metadata, Subscriber};
 use tracing_subscriber::Layer;
-use tracing_subscriber::filter::LevelFilter;
+use tracing_subscriber::filter::filter_fn;
 use tracing_subscriber::layer::{Context, SubscriberExt};
 use tracing_subscriber::util::SubscriberInitExt;
 
@@ -16,10 +16,23 @@ use crate::secret::redacted;
 /// Longest text in an entry, in bytes. Hosts in Go do not recognize entries of more than 64 KiB.
 const MAX_TEXT: usize = 8 << 10;
 
-/// Sends entries of `tracing` to the host. Below `INFO`, libraries would log what they receive.
-pub(crate) fn start() {
+/// Sends entries of `tracing` to the host.
+///
+/// `RUST_LOG` adds lower levels only for the crate that defines the provider `P`: libraries would log what they receive.
+pub(crate) fn start<P>() {
+    let lowest = match std::env::var("RUST_LOG").ok().and_then(|filter| LogLevel::from_filter(&filter)) {
+        Some(LogLevel::Trace) => Level::TRACE,
+        Some(LogLevel::Debug) => Level::DEBUG,
+        _ => Level::INFO,
+    };
+    let own_crate = std::any::type_name::<P>().split("::").next().unwrap_or_default();
+    let is_sent = move |entry: &Metadata<'_>| {
+        let is_own = entry.target().split("::").next() == Some(own_crate);
+        *entry.level() <= if is_own { lowest } else { Level::INFO }
+    };
+    let filter = filter_fn(is_sent).with_max_level_hint(lowest);
     // Fails if the provider has set up a log of its own.
-    let _ = tracing_subscriber::registry().with(HostLog.with_filter(LevelFilter::INFO)).try_init();
+    let _ = tracing_subscriber::registry().with(HostLog.with_filter(filter)).try_init();
     std::panic::set_hook(Box::new(|panic| {
         let place = panic.location().map(ToString::to_string).unwrap_or_default();
         // The message can contain anything, also secrets that are not known as such.

@@ -15,7 +15,7 @@ use crate::shutdown::Shutdown;
 use crate::start_error::StartError;
 use crate::{log, services};
 
-/// Time for the last responses after the host has asked the plugin to end. Hosts kill it after two seconds.
+/// Time for the last responses after the host has asked the plugin to end. Hosts in Go kill it after two seconds.
 const LAST_RESPONSES: Duration = Duration::from_millis(1500);
 
 /// Runs a provider as a plugin until its host ends. Call it first in `main`, and return its result.
@@ -33,7 +33,7 @@ pub fn serve<P: Provider>(provider: P) -> ExitCode {
 
 fn run<P: Provider>(provider: P) -> Result<(), StartError> {
     let host = Host::from_environment(|name| std::env::var(name).ok().filter(|value| !value.is_empty()))?;
-    log::start();
+    log::start::<P>();
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
     let ended = runtime.block_on(async {
         let shutdown = Shutdown::default();

@@ -1,6 +1,7 @@
 //! Services of go-plugin, which a plugin has to serve in addition to its own.
 
 use std::pin::Pin;
+use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 
 use counterpart_plugin_protocol::HEALTH_SERVICE;
@@ -14,14 +15,19 @@ use counterpart_plugin_protocol::health::{HealthCheckRequest, HealthCheckRespons
 use futures_core::Stream;
 use plugin::server::Provider;
 use tonic::service::Routes;
+use tonic::service::interceptor::InterceptedService;
 use tonic::{Request, Response, Status, Streaming};
 
+use crate::checkpoint::Relay;
 use crate::shutdown::Shutdown;
 use crate::supervisor::Supervisor;
 
-/// The provider, together with the services of go-plugin.
+/// The provider, together with its checkpoints and the services of go-plugin.
 pub(crate) fn all<P: Provider>(provider: P, shutdown: &Shutdown) -> Routes {
-    Routes::new(plugin::server::provider(Supervisor { provider, shutdown: shutdown.clone() }))
+    let relay = Relay::new(shutdown.clone());
+    let provider = plugin::server::provider(Supervisor { provider: Arc::new(provider), shutdown: shutdown.clone() });
+    Routes::new(InterceptedService::new(provider, relay.clone()))
+        .add_service(plugin_checkpoints::checkpoints::service(relay))
         .add_service(HealthServer::new(Control(shutdown.clone())))
         .add_service(GrpcControllerServer::new(Control(shutdown.clone())))
         .add_service(GrpcStdioServer::new(Control(shutdown.clone())))

@@ -8,6 +8,8 @@ pub(crate) struct Shutdown {
     started: watch::Sender<bool>,
     /// Each running handler holds a receiver.
     handlers: watch::Sender<()>,
+    /// Each call with which the host waits for handlers holds a receiver.
+    waiting_calls: watch::Sender<()>,
 }
 
 impl Shutdown {
@@ -23,6 +25,16 @@ impl Shutdown {
     /// Completes when no handler runs.
     pub(crate) async fn idle(&self) {
         self.handlers.closed().await;
+    }
+
+    /// Keeps cancelled handlers running until the result is dropped.
+    pub(crate) fn attend(&self) -> watch::Receiver<()> {
+        self.waiting_calls.subscribe()
+    }
+
+    /// Completes when the host does not wait for cancelled handlers.
+    pub(crate) async fn unattended(&self) {
+        self.waiting_calls.closed().await;
     }
 
     pub(crate) async fn started(self) {

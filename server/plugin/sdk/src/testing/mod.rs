@@ -22,6 +22,7 @@
 
 #![expect(clippy::missing_panics_doc, clippy::panic, reason = "a test fails by a panic")]
 
+mod checkpoints;
 mod life_cycle;
 
 use std::ffi::OsStr;
@@ -31,7 +32,7 @@ use std::time::Duration;
 
 use counterpart_plugin_protocol::go_plugin::Empty;
 use counterpart_plugin_protocol::go_plugin::grpc_controller_client::GrpcControllerClient;
-use counterpart_plugin_protocol::{Address, Handshake, PROTOCOL_VERSION, environment};
+use counterpart_plugin_protocol::{Address, Handshake, MAX_ERROR_SIZE, PROTOCOL_VERSION, environment};
 use plugin::client::Client;
 use plugin::server::Provider;
 use plugin::version::V1_0_0;
@@ -40,6 +41,7 @@ use tokio::process::{Child, Command};
 use tokio::task::JoinHandle;
 use tonic::transport::Channel;
 
+pub use self::checkpoints::Checkpoints;
 pub use self::life_cycle::Sample;
 use crate::serve::{Host, Plugin};
 use crate::shutdown::Shutdown;
@@ -99,7 +101,8 @@ impl TestPlugin {
             Address::Unix(path) => format!("unix://{}", path.display()),
             Address::Tcp(address) => format!("http://{address}"),
         };
-        let channel = counterpart_grpc::standard::connect(address).await;
+        let endpoint = counterpart_grpc::standard::endpoint(address).expect("the address is valid");
+        let channel = endpoint.http2_max_header_list_size(MAX_ERROR_SIZE).connect().await;
         let channel = channel.expect("the plugin accepts connections");
         Self { client: Client::new(channel.clone(), V1_0_0), channel, process }
     }

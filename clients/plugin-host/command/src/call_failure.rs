@@ -47,6 +47,11 @@ impl CallFailure {
         Self::new(method, "CANCELLED", outcome, "cancelled")
     }
 
+    /// The command was cancelled before the call was sent.
+    pub(crate) fn not_begun(method: &'static Method) -> Self {
+        Self::new(method, "CANCELLED", Outcome::NothingChanged, "cancelled")
+    }
+
     /// The provider reported success, but its result cannot be used.
     pub(crate) fn violation(method: &'static Method, reason: &str) -> Self {
         let outcome = if method.effect == Effect::Mutate { Outcome::Unknown } else { Outcome::NothingChanged };
@@ -55,6 +60,14 @@ impl CallFailure {
 
     fn new(method: &'static Method, code: &'static str, outcome: Outcome, text: &str) -> Self {
         Self { method, code, outcome, is_retryable: false, retry_after: None, detail: message(text) }
+    }
+
+    pub(crate) fn is_cancelled(&self) -> bool {
+        self.code == "CANCELLED"
+    }
+
+    pub(crate) fn is_timeout(&self) -> bool {
+        self.code == "TIMEOUT"
     }
 
     /// The line that `--json` prints.

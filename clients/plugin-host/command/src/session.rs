@@ -1,14 +1,22 @@
 //! Calls of a running provider.
 
-use std::convert::Infallible;
+mod checkpoints;
+mod cleanup;
+mod log;
+
+use std::cell::Cell;
+use std::time::Duration;
 
 use counterpart_console::{Failure, Line};
-use counterpart_grpc::{CallError, EventHead, EventMessage, EventStream, Method, MethodError, RetryPolicy};
-use counterpart_plugin_launcher::{Connection, LogLevel, Reason as Crash};
+use counterpart_grpc::{CallError, Effect, EventHead, EventMessage, EventStream, Method, MethodError, RetryPolicy};
+use counterpart_plugin_launcher::{Connection, Reason as Crash};
 use plugin::types::{ConfigSchema, OperationError, ProviderState};
 use serde_json::Value as Json;
 use sha2::{Digest, Sha256};
+use tokio::sync::{mpsc, watch};
+use tokio_stream::wrappers::ReceiverStream;
 
+use self::cleanup::Cleanup;
 use crate::call_failure::CallFailure;
 use crate::event::{Event, describe};
 use crate::host::Project;
@@ -21,6 +29,10 @@ pub(crate) struct Session<'h> {
     pub(crate) provider: Connection,
     /// The JSON schema of the provider's settings, or `true`, which allows everything.
     pub(crate) schema: Json,
+    /// How long a provider that cannot report the end of a cancelled change has to be idle.
+    idle_time: Duration,
+    /// Changes whenever a call was cancelled.
+    cancellations: watch::Sender<()>,
 }
 
 impl Project {
@@ -42,7 +54,11 @@ impl Project {
         let session = Session::new(&self.host.reporter, interrupt, connection)?;
         self.collect_secrets(provider, &session.schema);
         let result = work(&session).await;
-        session.provider.stop().await;
+        session.provider.shut_down().await;
+        // With `--json`, the result is the last line.
+        if !session.reporter.is_json() {
+            session.print_waiting_log();
+        }
         result
     }
 }
@@ -55,7 +71,8 @@ impl<'h> Session<'h> {
         let schema = schema.map_err(|problem| {
             Failure::work(format!("provider `{}`: invalid configuration schema: {problem}", description.provider_id))
         })?;
-        Ok(Self { reporter, interrupt, provider, schema })
+        let idle_time = cleanup::idle_time()?;
+        Ok(Self { reporter, interrupt, provider, schema, idle_time, cancellations: watch::Sender::default() })
     }
 
     /// Calls an operation that changes nothing, again after errors for which the contract allows it.
@@ -64,12 +81,8 @@ impl<'h> Session<'h> {
         E: MethodError<Detail = OperationError>,
         F: Future<Output = Result<R, CallError<E>>>,
     {
-        let failure = match self.unless_interrupted(RetryPolicy::default().run(call)).await {
-            Some(Ok(response)) => return Ok(response),
-            Some(Err(error)) => self.explain(error).await,
-            None => CallFailure::cancelled(E::METHOD, false),
-        };
-        Err(self.reporter.failed(&failure))
+        let result = self.run(RetryPolicy::default().run(call), &Cell::new(false)).await;
+        result.map_err(|failure| self.reporter.failed(&failure))
     }
 
     /// Calls an operation once, and prints its events.
@@ -85,26 +98,76 @@ impl<'h> Session<'h> {
     }
 
     /// Like [`Self::follow`]. `store` makes a checkpoint of the provider durable, or says why it cannot.
+    ///
+    /// Checkpoints also arrive while the provider cleans up after a cancellation.
     pub(crate) async fn follow_with_checkpoints<V, E>(
         &self,
         call: impl Future<Output = Result<EventStream<V, E>, CallError<E>>>,
-        _store: impl AsyncFnMut(ProviderState) -> Result<(), String>,
+        store: impl AsyncFnMut(ProviderState) -> Result<(), String>,
     ) -> Result<V::Done, CallFailure>
     where
         V: EventMessage<Kind: Into<Event>>,
         E: MethodError<Detail = OperationError>,
     {
-        let mut observer = Observer { session: self, operation: E::METHOD.operation, line: None, has_changes: false };
+        let has_changes = Cell::new(false);
+        let mut observer =
+            Observer { session: self, operation: E::METHOD.operation, line: None, has_changes: &has_changes };
         let events = async { call.await?.done_after(|next| observer.see(next.head, &next.event.into())).await };
-        let (result, end) = match self.unless_interrupted(events).await {
-            Some(Ok(done)) => (Ok(done), "done"),
-            Some(Err(error)) => (Err(self.explain(error).await), "failed"),
-            None => (Err(CallFailure::cancelled(E::METHOD, observer.has_changes)), "cancelled"),
-        };
+        let run = Box::pin(self.run(events, &has_changes));
+        let result =
+            if E::METHOD.effect == Effect::Mutate { self.with_checkpoints(store, run).await } else { run.await };
         if let Some(line) = observer.line {
-            line.finish(end);
+            line.finish(match &result {
+                Ok(_) => "done",
+                Err(failure) if failure.is_cancelled() => "cancelled",
+                Err(_) => "failed",
+            });
         }
         result
+    }
+
+    /// The request stream of the next call. It ends when that call is cancelled.
+    ///
+    /// Dropping a call does not reach the provider as long as its request stream is open.
+    pub(crate) fn input<T: Send + 'static>(&self, mut messages: mpsc::Receiver<T>) -> ReceiverStream<T> {
+        let (sender, forwarded) = mpsc::channel(1);
+        let mut cancellations = self.cancellations.subscribe();
+        let forward = async move {
+            while let Some(message) = messages.recv().await
+                && sender.send(message).await.is_ok()
+            {}
+        };
+        tokio::spawn(async move {
+            tokio::select! {
+                () = forward => {}
+                _ = cancellations.changed() => {}
+            }
+        });
+        ReceiverStream::new(forwarded)
+    }
+
+    /// Runs a call to its end. After a cancellation or a timeout, that is the end of the provider's handler.
+    async fn run<T, E: MethodError<Detail = OperationError>>(
+        &self,
+        call: impl Future<Output = Result<T, CallError<E>>>,
+        has_changes: &Cell<bool>,
+    ) -> Result<T, CallFailure> {
+        if self.interrupt.reason().is_some() {
+            return Err(CallFailure::not_begun(E::METHOD));
+        }
+        let work = async {
+            let mut failure = match self.unless_interrupted(call).await {
+                Some(Ok(response)) => return Ok(response),
+                Some(Err(error)) => self.explain(error).await,
+                None => CallFailure::cancelled(E::METHOD, has_changes.get()),
+            };
+            let is_handler_cancelled = failure.is_timeout() || self.interrupt.reason().is_some();
+            if is_handler_cancelled && self.wait_for_cleanup(E::METHOD).await == Cleanup::Killed {
+                failure.detail.message.push_str(", and the provider was killed before it had cleaned up");
+            }
+            Err(failure)
+        };
+        self.with_log(work).await
     }
 
     /// Returns nothing if the call was cancelled, which happens when it is dropped.
@@ -113,18 +176,7 @@ impl<'h> Session<'h> {
             biased;
             () = self.interrupt.raised() => None,
             result = call => Some(result),
-            never = self.forward_log() => match never {},
         }
-    }
-
-    /// Prints warnings and errors in the provider's log.
-    async fn forward_log(&self) -> Infallible {
-        while let Some(line) = self.provider.log_line().await {
-            if matches!(line.level, LogLevel::Warn | LogLevel::Error) {
-                self.reporter.note(&line.text);
-            }
-        }
-        std::future::pending().await
     }
 
     async fn explain<E: MethodError<Detail = OperationError>>(&self, error: CallError<E>) -> CallFailure {
@@ -146,13 +198,16 @@ struct Observer<'s> {
     operation: &'static str,
     /// Begins with the first progress.
     line: Option<Line>,
-    has_changes: bool,
+    has_changes: &'s Cell<bool>,
 }
 
 impl Observer<'_> {
     fn see(&mut self, head: EventHead, event: &Event) {
         let Session { reporter, interrupt, .. } = self.session;
-        self.has_changes |= event.is_change();
+        self.has_changes.set(self.has_changes.get() || event.is_change());
+        if let Event::Log(log) = event {
+            self.session.print_detail(log);
+        }
         if let Event::Progress(progress) = event {
             let line = self.line.get_or_insert_with(|| reporter.line(self.operation));
             line.update(&reporter.secrets().printable(&describe(progress)));

@@ -9,6 +9,7 @@ use tokio::io::{AsyncRead, AsyncReadExt};
 use tokio::sync::{mpsc, watch};
 use tokio::time::timeout;
 
+use crate::process::PATIENCE;
 use crate::redaction::redact;
 
 /// Longest line, in bytes. The rest of a longer one is dropped.
@@ -28,8 +29,9 @@ pub struct LogLine {
 }
 
 impl LogLine {
-    fn parse(line: &str) -> Self {
-        let LogEntry { level, message, module, fields } = LogEntry::parse(line);
+    /// `default` is the level of plain text that names none.
+    fn parse(line: &str, default: LogLevel) -> Self {
+        let LogEntry { level, message, module, fields } = LogEntry::parse_with_default(line, default);
         let mut text = if module.is_empty() { message } else { format!("{module}: {message}") };
         for (name, value) in fields {
             let separator = if value.contains(char::is_whitespace) { "\"" } else { "" };
@@ -73,12 +75,22 @@ impl Output {
         self.lines.lock().await.recv().await
     }
 
-    /// The last lines of a provider that has ended.
+    /// The lines that can be received without waiting.
+    pub(crate) fn waiting_lines(&self) -> Vec<LogLine> {
+        let Ok(mut lines) = self.lines.try_lock() else { return Vec::new() };
+        std::iter::from_fn(|| lines.try_recv().ok()).take(MAX_WAITING).collect()
+    }
+
+    /// Waits for what an ended process has left in its pipes. A process that outlives it can keep them open.
+    pub(crate) async fn ended(&self, limit: Duration) {
+        let _ = timeout(limit, self.streams.closed()).await;
+    }
+
+    /// The last lines of a provider that has ended, or the first ones of its panic.
     pub(crate) async fn recent(&self) -> Vec<String> {
-        // What the process has written may still be in the pipe. Its children can keep that open.
-        let _ = timeout(Duration::from_secs(2), self.streams.closed()).await;
+        self.ended(PATIENCE).await;
         let recent = self.recent.lock().unwrap_or_else(PoisonError::into_inner);
-        recent.iter().map(|line| LogLine::parse(line).text).collect()
+        recent.iter().map(|line| LogLine::parse(line, LogLevel::Debug).text).collect()
     }
 }
 
@@ -89,11 +101,13 @@ pub(crate) struct Lines {
     second: Instant,
     accepted: u32,
     dropped: u64,
+    /// Number of lines since the beginning of a panic, which lasts until the process ends.
+    panic_length: usize,
 }
 
 impl Lines {
     pub(crate) fn new(sink: Sink) -> Self {
-        Self { sink, line: Vec::new(), second: Instant::now(), accepted: 0, dropped: 0 }
+        Self { sink, line: Vec::new(), second: Instant::now(), accepted: 0, dropped: 0, panic_length: 0 }
     }
 
     /// Reads a stream to its end.
@@ -127,11 +141,22 @@ impl Lines {
         if line.is_empty() {
             return;
         }
+        if self.panic_length > 0 || LogEntry::begins_panic(&line) {
+            self.panic_length += 1;
+        }
+        let default = if self.panic_length > 0 { LogLevel::Error } else { LogLevel::Debug };
         let is_sent = self.is_in_time() && {
             self.report_dropped();
-            self.sink.lines.try_send(LogLine::parse(&line)).is_ok()
+            self.sink.lines.try_send(LogLine::parse(&line, default)).is_ok()
         };
         self.dropped += u64::from(!is_sent);
+        // A panic begins with its reason, which the stack trace would push out.
+        if self.panic_length <= RECENT {
+            self.remember(line);
+        }
+    }
+
+    fn remember(&self, line: String) {
         let mut recent = self.sink.recent.lock().unwrap_or_else(PoisonError::into_inner);
         recent.push_back(line);
         if recent.len() > RECENT {
@@ -184,6 +209,15 @@ mod tests {
     fn lines_are_printable_and_have_no_secrets() {
         let line = r#"{"@level":"warn","@message":"\u001b[2Jsigned in","@module":"aws","password":"two words"}"#;
         let expected = LogLine { level: LogLevel::Warn, text: "aws:  [2Jsigned in password=[redacted]".to_owned() };
-        assert_eq!(LogLine::parse(line), expected);
+        assert_eq!(LogLine::parse(line, LogLevel::Debug), expected);
+    }
+
+    #[tokio::test]
+    async fn a_panic_is_an_error_and_keeps_its_reason() {
+        let (output, sink) = Output::new();
+        Lines::new(sink).push(b"before\npanic: quota exceeded\n\n1\n2\n3\n4\n5\n6\n");
+        assert_eq!(output.recent().await, ["panic: quota exceeded", "1", "2", "3", "4"]);
+        let levels: Vec<LogLevel> = output.waiting_lines().iter().map(|line| line.level).collect();
+        assert_eq!(levels, [&[LogLevel::Debug][..], &[LogLevel::Error; 7]].concat());
     }
 }

@@ -13,7 +13,7 @@ use counterpart_plugin_protocol::health::HealthCheckRequest;
 use counterpart_plugin_protocol::health::health_check_response::ServingStatus;
 use counterpart_plugin_protocol::health::health_client::HealthClient;
 use counterpart_plugin_protocol::{
-    Address, HEALTH_SERVICE, Handshake, Identity, MAX_HANDSHAKE_LENGTH, PROTOCOL_VERSION, environment,
+    Address, HEALTH_SERVICE, Handshake, Identity, MAX_ERROR_SIZE, MAX_HANDSHAKE_LENGTH, PROTOCOL_VERSION, environment,
 };
 use hyper_util::rt::TokioIo;
 use plugin::client::Client;
@@ -33,11 +33,11 @@ use crate::connection::Connection;
 use crate::error::{ProviderError, Reason};
 use crate::negotiation::check_protocol;
 use crate::output::{Lines, Output, Sink, printable};
-use crate::process::{Process, Started};
+use crate::process::{PATIENCE, Process, Started};
 use crate::program::Program;
 
-/// Time in which a process ends after its connection broke, or after it was killed.
-const END: Duration = Duration::from_secs(2);
+/// The address of the host's shared state, which can contain a password. Providers get their states from the host.
+const STATE_VARIABLE: &str = "COUNTERPART_STATE";
 
 /// Starts a verified program. It puts its socket into `folder`, which is not needed afterwards.
 pub(crate) async fn start(
@@ -59,17 +59,18 @@ pub(crate) async fn start(
     let steps = Steps { end: Instant::now() + limit, limit };
     match connect(&identity, stdout, sink, steps).await {
         Ok((channel, client, description)) => {
-            Ok(Connection { provider: provider.to_owned(), client, description, channel, process, output })
+            let (provider, helpers) = (provider.to_owned(), process.members());
+            Ok(Connection { provider, client, description, channel, process, helpers, output, _copy: program.guard() })
         }
         Err(mut reason) => {
             // A crash explains more than the broken connection that it causes.
             if matches!(reason, Reason::Connection(_))
-                && let Some(status) = process.ended(END).await
+                && let Some(status) = process.ended(PATIENCE).await
             {
                 reason = Reason::Ended { operation: None, status };
             }
             process.kill();
-            process.ended(END).await;
+            process.ended(PATIENCE).await;
             Err(ProviderError { log: output.recent().await, ..failed(reason) })
         }
     }
@@ -85,7 +86,8 @@ fn command(provider: &str, program: &Program, folder: &Path, identity: &Identity
         .env(environment::SOCKET_FOLDER, folder)
         .env(environment::MIN_PORT, "10000")
         .env(environment::MAX_PORT, "25000")
-        .env_remove(environment::MULTIPLEX);
+        .env_remove(environment::MULTIPLEX)
+        .env_remove(STATE_VARIABLE);
     command
 }
 
@@ -164,7 +166,7 @@ where
     });
     // These windows make the provider wait while the host is slow to read its events.
     let endpoint = plugin::counterpart_grpc::standard::endpoint("http://localhost")?;
-    Ok(endpoint.connect_with_connector(connector).await?)
+    Ok(endpoint.http2_max_header_list_size(MAX_ERROR_SIZE).connect_with_connector(connector).await?)
 }
 
 async fn check_health(channel: Channel) -> Result<(), Reason> {

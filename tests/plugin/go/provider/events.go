@@ -2,7 +2,9 @@ package main
 
 import (
 	"errors"
+	"log"
 	"os"
+	"os/exec"
 	"strconv"
 	"strings"
 	"sync"
@@ -58,7 +60,8 @@ func (e *events) start(call *contract.CallContext) error {
 func (e *events) progress(resource string, action contract.Progress_Action) error {
 	total := uint32(2)
 	if fault("flood", e.operation) {
-		total = 100_000
+		count, _ := strconv.Atoi(os.Getenv("PROVIDER_EVENTS"))
+		total = uint32(count)
 	}
 	for done := uint32(1); done <= total; done++ {
 		progress := &contract.Progress{
@@ -76,6 +79,10 @@ func (e *events) progress(resource string, action contract.Progress_Action) erro
 	line := &contract.LogLine{At: timestamppb.Now(), Level: contract.LogLine_LEVEL_INFO, Source: "cloud", Message: text}
 	if err := e.send("log", line); err != nil {
 		return err
+	}
+	if fault("flood", e.operation) {
+		record("flooded " + strconv.Itoa(os.Getpid()))
+		waitAtGate(func() {})
 	}
 	return interrupt(e.operation)
 }
@@ -104,6 +111,21 @@ func interrupt(operation string) error {
 		logger.Info(strings.Repeat("x", 1<<20))
 	case fault("error", operation):
 		return failure(contract.ErrorCode_ERROR_CODE_UPSTREAM, codes.Unavailable, "the cloud is busy")
+	case fault("panic", operation):
+		panic("quota exceeded")
+	case fault("long-error", operation):
+		message := "the cloud says " + strings.Repeat("ü ", 33_000) + "and no more"
+		return failure(contract.ErrorCode_ERROR_CODE_UPSTREAM, codes.Unavailable, message)
+	case fault("enum-reason", operation):
+		return failure(contract.ErrorCode_ERROR_CODE_UPSTREAM, codes.Unavailable, "the cloud is busy")
+	case fault("prompt", operation):
+		output, _ := exec.Command("sh", "-c", "read x </dev/tty").CombinedOutput()
+		return failure(contract.ErrorCode_ERROR_CODE_UPSTREAM, codes.Unavailable, string(output))
+	case fault("log-levels", operation):
+		plain := log.New(log.Writer(), "", 0)
+		for _, line := range []string{"[ERROR] disk nearly full", "[INFO] signed in", "no level", "[TRACE] byte 7"} {
+			plain.Println(line)
+		}
 	case fault("unknown-code", operation):
 		return failure(contract.ErrorCode(99), codes.Unavailable, "a code of the future")
 	case fault("no-details", operation):
@@ -116,6 +138,9 @@ func interrupt(operation string) error {
 func failure(code contract.ErrorCode, grpcCode codes.Code, message string) error {
 	detail := &contract.OperationError{Code: code, Message: message, Outcome: contract.Outcome_OUTCOME_NOTHING_CHANGED}
 	reason := strings.TrimPrefix(code.String(), "ERROR_CODE_")
+	if fault("enum-reason", "apply") {
+		reason = code.String()
+	}
 	info := &errdetails.ErrorInfo{Reason: reason, Domain: "provider.v1"}
 	failed, err := status.New(grpcCode, message).WithDetails(detail, info)
 	if err != nil {

@@ -9,8 +9,15 @@
 //	no-schema                                              no schema for the settings, which is allowed
 //	crash, deaf, error, no-details, unknown-code           the end of an operation; "deaf" ignores that it is cancelled
 //	gap, no-done, two-dones                                the events of an operation
-//	flood                                                  100,000 small events without a pause
+//	panic, long-error, enum-reason                         more ends: an error of 100 KB, an enum value's name as reason
+//	flood                                                  PROVIDER_EVENTS small events without a pause, then the gate
+//	checkpoint, damaged-checkpoint                         a checkpoint before the first step
+//	no-checkpoints                                         only the provider contract, as go-plugin serves it by itself
+//	clean-up, clean-up-child, clean-up-log, stubborn-child waiting for the cancellation, and what follows it
+//	prompt, log-levels                                     a child that reads from the terminal, a log in plain text
 //	long-log, big, leak                                    long log lines, replies of 5 MB, secrets in the log
+//
+// It appends lines about its progress to the file EXAMPLE_RECORD. Waiting at the gate ends when the file EXAMPLE_GATE exists.
 package main
 
 import (
@@ -21,6 +28,7 @@ import (
 	"strings"
 
 	"counterpart/plugin/contract"
+	"counterpart/plugin/contract/checkpoints"
 
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/go-plugin"
@@ -49,6 +57,9 @@ type providerPlugin struct{ plugin.NetRPCUnsupportedPlugin }
 
 func (providerPlugin) GRPCServer(_ *plugin.GRPCBroker, server *grpc.Server) error {
 	contract.RegisterProviderServer(server, &provider{})
+	if !fault("no-checkpoints", "") {
+		checkpoints.RegisterCheckpointsServer(server, relay)
+	}
 	return nil
 }
 
@@ -102,7 +113,8 @@ func main() {
 		VersionedPlugins: map[int]plugin.PluginSet{version: {"provider": providerPlugin{}}},
 		Logger:           logger,
 		GRPCServer: func(options []grpc.ServerOption) *grpc.Server {
-			options = append(options, grpc.MaxRecvMsgSize(maxMessage), grpc.UnaryInterceptor(withFaults))
+			options = append(options, grpc.MaxRecvMsgSize(maxMessage))
+			options = append(options, grpc.ChainUnaryInterceptor(withFaults, relay.trackCall), grpc.StreamInterceptor(relay.trackStream))
 			return grpc.NewServer(options...)
 		},
 	})

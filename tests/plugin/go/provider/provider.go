@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
+	"strconv"
 	"strings"
 	"time"
 
@@ -200,6 +201,9 @@ func change(request *contract.StackRequest, sender *events, action contract.Prog
 	}
 	present.Applied = applied
 	present.Revision++
+	if err := beforeSteps(request.GetContext(), sender, present); err != nil {
+		return err
+	}
 	return sender.run(request.GetContext(), action, &contract.StackResult{Counts: counts, State: present.stored()})
 }
 
@@ -281,7 +285,8 @@ func (*provider) Status(_ context.Context, request *contract.StatusRequest) (*co
 	if present.Applied {
 		health = contract.Health_HEALTH_HEALTHY
 	}
-	checks := []*contract.Check{{Id: "web", Layer: "application", Service: "web", Health: health, Detail: "as the state says"}}
+	detail := "revision " + strconv.Itoa(present.Revision) + " in the state"
+	checks := []*contract.Check{{Id: "web", Layer: "application", Service: "web", Health: health, Detail: detail}}
 	response := &contract.StatusResponse{Overall: health, Checks: checks, ObservedAt: timestamppb.Now()}
 	return response, interrupt("status")
 }

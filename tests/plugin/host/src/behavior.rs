@@ -2,12 +2,14 @@
 
 use std::fs::OpenOptions;
 use std::io::Write;
+use std::path::Path;
 use std::time::Duration;
 
 use counterpart_grpc::{ErrorDetail, MethodError};
+use counterpart_plugin_sdk::problem::Internal;
 use counterpart_plugin_sdk::types::progress::{Action, Phase};
 use counterpart_plugin_sdk::types::{LogLine, OperationError, Progress, log_line};
-use counterpart_plugin_sdk::{Call, Secret, State};
+use counterpart_plugin_sdk::{Call, Secret, State, checkpoint};
 use serde::{Deserialize, Serialize};
 
 /// A secret that the host does not know.
@@ -46,6 +48,10 @@ pub(crate) async fn obey<E: MethodError<Detail = OperationError>>(call: &Call, p
         call.cancelled().await;
         // Cleaning up takes a moment.
         tokio::time::sleep(Duration::from_millis(50)).await;
+        let gate = variable("EXAMPLE_GATE");
+        while !gate.is_empty() && !Path::new(&gate).exists() {
+            tokio::time::sleep(Duration::from_millis(50)).await;
+        }
         record("cancelled");
     }
     assert!(variable("EXAMPLE_PANIC") != operation, "failed with {password} and {KEY}");
@@ -75,6 +81,15 @@ pub(crate) async fn obey<E: MethodError<Detail = OperationError>>(call: &Call, p
     error.map_or(Ok(()), Err)
 }
 
+/// Sends a checkpoint with a higher revision, if the environment demands it.
+pub(crate) async fn save(call: &Call, site: &Site, increase: u32) -> Result<(), Internal> {
+    if variable("EXAMPLE_CHECKPOINT") == call.method().operation {
+        let result = checkpoint(call, &Site { revision: site.revision + increase, ..site.clone() }).await?;
+        record(&format!("checkpoint {increase} {result:?}"));
+    }
+    Ok(())
+}
+
 /// The first or second of two steps.
 pub(crate) fn step(done: u32, action: Action, password: &str) -> Progress {
     let message = format!("with the password {password}");
@@ -90,6 +105,8 @@ pub(crate) fn step(done: u32, action: Action, password: &str) -> Progress {
 
 pub(crate) fn log(password: &str) -> LogLine {
     tracing::info!(key = KEY, "the password is {password}");
+    tracing::debug!("a detail of the provider");
+    tracing::debug!(target: "library", "a detail of a library");
     let message = format!("signed in with {password}");
     LogLine { level: log_line::Level::Info.into(), source: "cloud".to_owned(), message, ..LogLine::default() }
 }

@@ -4,6 +4,8 @@
 //! |---|---|
 //! | `EXAMPLE_ERROR=apply:UPSTREAM:2` | `apply` fails with this code and this number of an `Outcome` |
 //! | `EXAMPLE_WAIT=apply` | `apply` finishes one step, and then waits for its cancellation |
+//! | `EXAMPLE_GATE=FILE` | cleaning up after that cancellation lasts until the file exists |
+//! | `EXAMPLE_CHECKPOINT=apply` | `apply` checkpoints its revision plus 100 after one step, and plus 200 after a cancellation |
 //! | `EXAMPLE_PANIC=apply` | `apply` panics |
 //! | `EXAMPLE_NOISE=apply` | `apply` starts an endless log |
 //! | `EXAMPLE_PADDING=5000000` | new states are larger by this number of bytes |

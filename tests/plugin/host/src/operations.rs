@@ -9,7 +9,7 @@ use counterpart_plugin_sdk::{
 };
 use serde::Deserialize;
 
-use crate::behavior::{KEY, Site, log, obey, step, variable};
+use crate::behavior::{KEY, Site, log, obey, save, step, variable};
 
 pub(crate) struct Example;
 
@@ -43,7 +43,11 @@ macro_rules! run {
         $events.started(PROFILE.started($request.context.as_ref())).await?;
         $events.log(log(&site.password)).await?;
         $events.progress(step(1, Action::$action, &site.password)).await?;
+        save(&$call, &site, 100).await?;
         obey::<operations::$error>(&$call, &site.password).await?;
+        if $call.is_cancelled() {
+            save(&$call, &site, 200).await?;
+        }
         $events.progress(step(2, Action::$action, &site.password)).await?;
         site
     }};

@@ -9,7 +9,12 @@ pub(crate) fn describe(fault: &str) -> DescribeResponse {
     let mut description = DescribeResponse {
         protocol: version(if fault == "protocol 2" { 2 } else { 1 }),
         provider_id: id.to_owned(),
-        provider_version: if fault == "other version" { "2.0.0" } else { "1.0.0" }.to_owned(),
+        provider_version: if fault == "other version" {
+            "2.0.0"
+        } else {
+            fault.strip_prefix("version ").unwrap_or("1.0.0")
+        }
+        .to_owned(),
         ..DescribeResponse::default()
     };
     for method in METHODS.iter().filter(|method| fault != "no apply" || method.operation != "apply") {

@@ -7,10 +7,9 @@ use std::sync::OnceLock;
 use counterpart_plugin_sdk::testing::{Sample, TestPlugin};
 use counterpart_test_support::components::component;
 use counterpart_test_support::root;
-use nix::sys::signal::Signal;
 
 use crate::stories::run_all_commands;
-use crate::world::{LOCAL, PASSWORD, World, check_no_secret, read_until, signal};
+use crate::world::{LOCAL, PASSWORD, World, check_no_secret};
 
 /// The folder with `host` and `provider`, if Go is installed.
 fn programs() -> Option<&'static PathBuf> {
@@ -25,7 +24,7 @@ fn programs() -> Option<&'static PathBuf> {
     }))
 }
 
-fn world() -> Option<World> {
+pub(crate) fn world() -> Option<World> {
     let settings = format!("go-example: {{size: 2, password: {PASSWORD}}}");
     Some(World::with_provider(&programs()?.join("provider"), &settings))
 }
@@ -79,7 +78,8 @@ async fn every_operation_works_with_a_go_provider_without_tls() {
 fn each_fault_of_a_go_provider_is_one_error() {
     let Some(mut world) = world() else { return };
     let faults = "exit banner long-line old-interface no-health other-id other-version other-major few-operations \
-                  crash:apply error:apply no-details:apply unknown-code:apply gap no-done two-dones";
+                  crash:apply error:apply no-details:apply unknown-code:apply gap:apply no-done:apply \
+                  two-dones:apply";
     let mut errors = String::new();
     for fault in faults.split_whitespace() {
         world.set("PROVIDER_FAULT", fault);
@@ -100,23 +100,37 @@ fn harmless_faults_of_a_go_provider_are_tolerated() {
     }
 }
 
-/// grpc-go sends each event in a frame of its own, and faster than the host prints them.
+/// Errors are sent in headers, of which hyper accepts only 16 KiB by default.
 #[test]
-fn a_flood_of_small_events_arrives_completely() {
+fn a_long_error_and_an_enum_name_as_reason_keep_message_and_outcome() {
     let Some(mut world) = world() else { return };
-    world.set("PROVIDER_FAULT", "flood:apply");
-    let output = world.run(&["--json", "apply", "staging"]);
-    assert_eq!(output.code, Some(0), "{:?}", output.stdout.lines().last());
-    assert_eq!(output.stdout.matches("\"step ").count(), 100_000);
+    for (fault, message) in [("long-error:apply", "the cloud says ü ü"), ("enum-reason:apply", "the cloud is busy")] {
+        world.set("PROVIDER_FAULT", fault);
+        let last = world.json(&["apply", "staging"]).pop().unwrap();
+        assert_eq!([&last["code"], &last["outcome"]], ["UPSTREAM", "NOTHING_CHANGED"], "{fault}");
+        assert!(last["message"].as_str().unwrap().starts_with(message), "{fault}");
+    }
 }
 
 #[test]
-fn a_go_provider_that_ignores_the_cancellation_is_stopped() {
+fn the_reason_of_a_panic_is_shown() {
     let Some(mut world) = world() else { return };
-    world.set("PROVIDER_FAULT", "deaf:apply,stay");
-    let mut host = world.command(&["apply", "staging"]).spawn().unwrap();
-    read_until(&mut host, "2 of 2");
-    signal(&host.id().to_string(), Signal::SIGINT);
-    let errors = world.finish(host).stderr;
-    assert!(errors.contains("error: `apply` failed (CANCELLED)"), "{errors}");
+    world.set("PROVIDER_FAULT", "panic:apply");
+    let errors = world.run(&["apply", "staging"]).stderr;
+    for expected in ["log: panic: quota exceeded", "provider/events.go:", "has ended: exit status: 2"] {
+        assert!(errors.contains(expected), "{expected}: {errors}");
+    }
+}
+
+#[test]
+fn prefixes_give_lines_a_level_and_rust_log_shows_lower_ones() {
+    let Some(mut world) = world() else { return };
+    world.set("PROVIDER_FAULT", "log-levels:apply");
+    let lines = ["[ERROR] disk nearly full", "[INFO] signed in", "no level", "[TRACE] byte 7"];
+    for (filter, count) in [("", 1), ("info", 2), ("hyper=trace,provider=debug", 3), ("trace", 4)] {
+        world.set("RUST_LOG", filter);
+        let errors = world.run(&["apply", "staging"]).stderr;
+        let shown: Vec<&str> = errors.lines().filter(|line| lines.contains(line)).collect();
+        assert_eq!(shown, lines[..count], "{filter}: {errors}");
+    }
 }

@@ -86,7 +86,7 @@ async fn an_endless_log_is_thinned_out_and_blocks_no_call() {
 
 #[tokio::test]
 async fn a_provider_is_stopped_with_all_that_it_has_started() {
-    for (fault, signal) in [("children", None), ("no end", Some(9)), ("no controller", Some(9))] {
+    for (fault, signal) in [("children", None), ("no end", Some(15)), ("no controller", Some(15))] {
         let (_folder, provider) = started(fault).await;
         provider.status(StatusRequest::default()).await.unwrap();
         assert_eq!(provider.log_line().await.unwrap().text, "called Status");

@@ -1,0 +1,76 @@
+//! The time between the cancellation of a call and the end of its handler.
+
+use std::time::Duration;
+
+use counterpart_console::Failure;
+use counterpart_grpc::{Effect, Method};
+use plugin::method::{EXEC, LOGS};
+
+use super::Session;
+
+const IDLE_VARIABLE: &str = "COUNTERPART_CLEANUP_IDLE";
+
+/// Time without a sign of work after which a cancelled change is taken to be over, if the provider cannot report that.
+/// It exceeds the ten seconds after which earlier releases of the SDK abort a handler.
+const IDLE: Duration = Duration::from_secs(15);
+
+/// The same for calls that do not change the stack.
+const IDLE_AFTER_READ: Duration = Duration::from_millis(1500);
+
+/// Limit for `logs` and `exec`. Ctrl-C is their ordinary end, and input that the command of `exec` does not read can keep
+/// the cancellation from reaching the provider.
+const STREAM_LIMIT: Duration = Duration::from_secs(10);
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Cleanup {
+    Over,
+    Killed,
+}
+
+/// Reads the idle time of changes from the environment.
+pub(super) fn idle_time() -> Result<Duration, Failure> {
+    let Some(text) = std::env::var_os(IDLE_VARIABLE).filter(|text| !text.is_empty()) else { return Ok(IDLE) };
+    humantime::parse_duration(text.to_string_lossy().trim())
+        .map_err(|error| Failure::usage(format!("`{IDLE_VARIABLE}` must be a duration such as `2m`: {error}")))
+}
+
+impl Session<'_> {
+    /// Waits until the provider has cleaned up after a call that was just dropped, or kills it at the next Ctrl-C.
+    pub(super) async fn wait_for_cleanup(&self, method: &Method) -> Cleanup {
+        let ctrl_c = self.interrupt.next_ctrl_c();
+        self.cancellations.send_replace(());
+        tokio::select! {
+            () = self.cleanup(method) => return Cleanup::Over,
+            () = ctrl_c => {}
+        }
+        self.reporter.note("killing the provider");
+        self.provider.terminate().await;
+        Cleanup::Killed
+    }
+
+    async fn cleanup(&self, method: &Method) {
+        if [LOGS.operation, EXEC.operation].contains(&method.operation) {
+            let _ = tokio::time::timeout(STREAM_LIMIT, self.cleanup_after_read()).await;
+            return;
+        }
+        self.reporter.note(&format!(
+            "cancelling `{}`: waiting for the provider to clean up; press Ctrl-C to kill it",
+            method.operation
+        ));
+        if method.effect != Effect::Mutate {
+            self.cleanup_after_read().await;
+        } else if !self.provider.drain().await {
+            let time = humantime::format_duration(self.idle_time);
+            self.reporter.note(&format!(
+                "the provider does not report when it is done; waiting until it has been idle for {time}"
+            ));
+            self.provider.idle(self.idle_time).await;
+        }
+    }
+
+    async fn cleanup_after_read(&self) {
+        if !self.provider.drain().await {
+            self.provider.idle(IDLE_AFTER_READ).await;
+        }
+    }
+}

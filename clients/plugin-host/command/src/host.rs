@@ -1,19 +1,17 @@
 //! Files and providers that commands use.
 
-use std::fs::File;
+use std::fs::{DirBuilder, File};
 use std::io::Read;
+use std::os::unix::fs::DirBuilderExt;
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use counterpart_console::Failure;
 use counterpart_yaml::{Problem, Severity};
-use plugin::types::StoredPlan;
 
 use crate::arguments::Common;
 use crate::config::{Configuration, Environment, stack_name};
 use crate::reporter::Reporter;
-use crate::stack::Stack;
-use crate::store::Store;
 
 /// Largest configuration file, in bytes.
 const MAX_SIZE: u64 = 1 << 20;
@@ -22,6 +20,8 @@ const MAX_SIZE: u64 = 1 << 20;
 pub(crate) struct Host {
     pub(crate) file: PathBuf,
     pub(crate) trust_root: Option<PathBuf>,
+    /// The value of `--state`, which can contain a password.
+    pub(crate) state: Option<String>,
     pub(crate) reporter: Arc<Reporter>,
 }
 
@@ -32,8 +32,8 @@ pub(crate) struct Project {
 }
 
 impl Host {
-    pub(crate) fn new(Common { file, trust_root, .. }: Common, reporter: Arc<Reporter>) -> Self {
-        Self { file, trust_root, reporter }
+    pub(crate) fn new(Common { file, trust_root, state, .. }: Common, reporter: Arc<Reporter>) -> Self {
+        Self { file, trust_root, state, reporter }
     }
 
     /// Reads the configuration.
@@ -54,6 +54,23 @@ impl Host {
         }
     }
 
+    /// The folder for files that do not belong into version control. It may not exist yet.
+    pub(crate) fn folder(&self) -> PathBuf {
+        self.file.with_file_name(".counterpart")
+    }
+
+    /// Creates the [folder](Self::folder) for its owner only, and tells Git to ignore it.
+    pub(crate) fn private_folder(&self) -> Result<PathBuf, Failure> {
+        let folder = self.folder();
+        let ignore = folder.join(".gitignore");
+        let created = DirBuilder::new().recursive(true).mode(0o700).create(&folder).and_then(|()| {
+            let is_written = ignore.metadata().is_ok_and(|file| file.len() > 0);
+            if is_written { Ok(()) } else { std::fs::write(&ignore, "*\n") }
+        });
+        created.map_err(|error| Failure::work(format!("`{}` cannot be written: {error}", ignore.display())))?;
+        Ok(folder)
+    }
+
     fn invalid(&self, problems: &[Problem]) -> Failure {
         for problem in problems {
             self.reporter.problem(&self.file, problem);
@@ -69,48 +86,26 @@ impl Host {
 }
 
 impl Project {
+    /// The environment with this name, or with this name of its stack.
     pub(crate) fn environment(&self, name: &str) -> Result<&Environment, Failure> {
-        let environments = &self.configuration.environments;
-        environments.iter().find(|environment| environment.name == name).ok_or_else(|| {
+        let (environments, stack) = (&self.configuration.environments, self.stack_name(name));
+        environments.iter().find(|environment| environment.envelope.stack == stack).ok_or_else(|| {
             let names: Vec<&str> = environments.iter().map(|environment| environment.name.as_str()).collect();
             Failure::usage(format!("unknown environment `{name}`; the configuration has `{}`", names.join("`, `")))
         })
     }
 
-    /// Locks a stack, which may belong to an environment that is no longer in the configuration.
-    pub(crate) async fn lock(&self, environment: &str) -> Result<Stack, Failure> {
-        let mut stack = self.lock_unread(environment).await?;
-        stack.read_plan().await?;
-        Ok(stack)
-    }
-
-    /// Locks a stack whose stored plan may be damaged.
-    pub(crate) async fn lock_unread(&self, environment: &str) -> Result<Stack, Failure> {
-        Stack::lock(self.store().await?, self.stack_name(environment), &self.host.reporter).await
-    }
-
-    /// The plan and state of a stack that was applied before.
-    pub(crate) async fn applied(&self, environment: &str) -> Result<StoredPlan, Failure> {
-        let (mut store, stack) = (self.store().await?, self.stack_name(environment));
-        if let Some(note) = store.uncertainty(&stack).await? {
-            self.host.reporter.note(&note);
-        }
-        store.read(&stack).await?.ok_or_else(|| not_applied(&stack))
-    }
-
+    /// Names of environments have no dot. A name with one is that of a stack, which may be of a renamed project.
     pub(crate) fn stack_name(&self, environment: &str) -> String {
-        stack_name(&self.configuration.project, environment)
+        if environment.contains('.') {
+            environment.to_owned()
+        } else {
+            stack_name(&self.configuration.project, environment)
+        }
     }
 
-    pub(crate) async fn store(&self) -> Result<Store, Failure> {
-        let folder = self.host.file.with_file_name(".counterpart");
-        let store = Store::open(&folder.join("stacks.db")).await?;
-        // States contain secrets, which do not belong into version control.
-        std::fs::write(folder.join(".gitignore"), "*\n")?;
-        Ok(store)
+    /// Whether a stack has the name of this project, be it in the configuration or not.
+    pub(crate) fn owns(&self, stack: &str) -> bool {
+        stack.split_once('.').is_some_and(|(project, _)| project == self.configuration.project)
     }
-}
-
-pub(crate) fn not_applied(stack: &str) -> Failure {
-    Failure::work(format!("the stack `{stack}` does not exist yet; `apply` creates it"))
 }

@@ -16,6 +16,7 @@ mod reporter;
 mod secrets;
 mod session;
 mod stack;
+mod state;
 mod store;
 
 use std::process::ExitCode;
@@ -26,9 +27,8 @@ fn main() -> ExitCode {
     let arguments = Arguments::read();
     // The worker handles signals and drains the log of the provider while this thread waits for a slow reader.
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build();
-    let result = match runtime {
+    match runtime {
         Ok(runtime) => runtime.block_on(commands::run(arguments)),
-        Err(error) => Err(error.into()),
-    };
-    counterpart_console::exit_code(result)
+        Err(error) => counterpart_console::exit_code(Err(error.into())),
+    }
 }

@@ -1,123 +1,203 @@
 //! Changes to a stack, which are recorded together with its new state.
 
 use std::env;
+use std::path::PathBuf;
 
 use counterpart_console::Failure;
-use counterpart_grpc::{CallError, EventMessage, EventStream, MethodError};
-use counterpart_journal::SubjectLock;
+use counterpart_grpc::{CallError, EventMessage, EventStream, Method, MethodError, Outcome};
+use counterpart_journal::{EntryId, SubjectLock};
+use plugin::method::{APPLY, BACKUP};
 use plugin::types::{CallContext, OperationError, ProviderState, StackRequest, StoredPlan};
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
-use crate::call_failure::CallFailure;
+use crate::call_failure::{CallFailure, outcome_name};
 use crate::event::Event;
-use crate::host::not_applied;
-use crate::reporter::Reporter;
 use crate::session::Session;
-use crate::store::{Change, Store};
+use crate::store::record::{Record, Unsettled};
+use crate::store::{Ending, SUCCEEDED, StateError, Store, Update, rescue};
 
 /// A stack that no other process can change meanwhile.
 pub(crate) struct Stack {
     pub(crate) name: String,
-    /// The latest plan with the last state that the provider has returned, or nothing for a new stack.
-    pub(crate) plan: Option<StoredPlan>,
-    store: Store,
-    operation: Uuid,
+    /// Nothing for a new stack.
+    pub(crate) record: Option<Record>,
+    pub(crate) store: Store,
+    /// The first choice for a result that the store does not accept.
+    folder: PathBuf,
     _lock: SubjectLock,
 }
 
-/// The effect of a successful operation on the stored state.
-pub(crate) enum Effect {
-    None,
-    /// Without a state, the provider has not changed the one that it received.
-    NewState(Option<ProviderState>),
-    /// Nothing is left of the stack.
-    Forget,
+/// An operation whose begin was recorded. It can consist of several calls, each of which is made exactly once.
+pub(crate) struct Change<'c> {
+    stack: &'c mut Stack,
+    session: &'c Session<'c>,
+    method: &'static Method,
+    id: Uuid,
+    entry: EntryId,
+    /// The record with all states that the provider has sent since the begin.
+    record: Option<Record>,
+    calls: usize,
+    /// Whether a call has succeeded or sent a checkpoint, so that a failure cannot be undone by forgetting the change.
+    has_progress: bool,
+    /// What the history shows for a success.
+    pub(crate) summary: String,
 }
 
 impl Stack {
-    /// Locks a stack without reading its plan.
-    pub(crate) async fn lock(mut store: Store, name: String, reporter: &Reporter) -> Result<Self, Failure> {
+    /// Locks a stack without reading its record.
+    pub(crate) async fn lock(mut store: Store, name: String, folder: PathBuf) -> Result<Self, StateError> {
         let lock = store.lock(&name).await?;
-        if let Some(note) = store.uncertainty(&name).await? {
-            reporter.note(&note);
+        Ok(Self { name, record: None, store, folder, _lock: lock })
+    }
+
+    /// Stores `record` before the provider is called: if this process is killed, it is needed to find what was changed.
+    pub(crate) async fn begin<'c>(
+        &'c mut self,
+        session: &'c Session<'c>,
+        method: &'static Method,
+        mut record: Option<Record>,
+    ) -> Result<Change<'c>, Failure> {
+        if session.interrupt.reason().is_some() {
+            return Err(Failure::work("cancelled; nothing was changed"));
         }
-        Ok(Self { name, plan: None, store, operation: Uuid::now_v7(), _lock: lock })
+        let id = Uuid::now_v7();
+        if let Some(record) = record.as_mut().filter(|_| method.operation != BACKUP.operation) {
+            record.facts.unsettled = Some(Unsettled::new(method.operation, id));
+        }
+        let update = record.as_ref().map_or(Update::Keep, Update::Replace);
+        let entry = self.store.begin(&self.name, update, method.operation, &entry_detail(session, id)).await;
+        let entry = entry.map_err(|error| Failure::work(format!("{error}; nothing was changed")))?;
+        let summary = String::new();
+        Ok(Change { stack: self, session, method, id, entry, record, calls: 0, has_progress: false, summary })
     }
+}
 
-    pub(crate) async fn read_plan(&mut self) -> Result<(), Failure> {
-        self.plan = self.store.read(&self.name).await?;
-        Ok(())
-    }
-
-    /// The plan of a stack that must exist.
-    pub(crate) fn applied(&self) -> Result<&StoredPlan, Failure> {
-        self.plan.as_ref().ok_or_else(|| not_applied(&self.name))
-    }
-
-    /// Whether the stack may have live resources, and the plan that `destroy` needs to delete them.
-    pub(crate) async fn needs_destroy(&mut self) -> Result<bool, Failure> {
-        Ok(self.plan.is_some() && !self.store.is_destroyed(&self.name).await?)
-    }
-
-    pub(crate) fn request(&self) -> StackRequest {
-        stack_request(self.context(), self.plan.clone())
-    }
-
+impl Change<'_> {
+    /// The context of the next call. A provider skips a call whose key it has seen.
     pub(crate) fn context(&self) -> CallContext {
-        call_context(self.operation)
+        let mut context = call_context(self.id);
+        if self.calls > 0 {
+            context.idempotency_key = Uuid::now_v7().to_string();
+        }
+        context
     }
 
-    /// Calls an operation that changes the stack, exactly once, and records its begin, its end and the new state.
-    pub(crate) async fn change<V, E>(
+    /// Makes a call. Its checkpoints and the `state` in its result belong to this one of [`Record::plans`].
+    pub(crate) async fn call<V, E>(
         &mut self,
-        session: &Session<'_>,
+        plan: usize,
         call: impl Future<Output = Result<EventStream<V, E>, CallError<E>>>,
-        effect: impl FnOnce(&V::Done) -> Effect,
-    ) -> Result<V::Done, Failure>
+        state: impl FnOnce(&V::Done) -> Option<ProviderState>,
+    ) -> Result<V::Done, CallFailure>
     where
         V: EventMessage<Kind: Into<Event>>,
         E: MethodError<Detail = OperationError>,
     {
-        let description = session.provider.description();
-        let detail = format!("{} {}, {}", description.provider_id, description.provider_version, self.operation);
-        let recorded = self.store.begin(&self.name, E::METHOD, self.plan.as_ref(), &detail).await?;
-        let result = session.follow(call).await.and_then(|done| match effect(&done) {
-            Effect::NewState(Some(state)) if !is_intact(&state) => {
-                Err(CallFailure::violation(E::METHOD, "the new state does not match its digest"))
-            }
-            effect => Ok((done, effect)),
-        });
-        let (result, change) = match result {
-            Ok((done, effect)) => (Ok(done), update(&mut self.plan, effect)),
-            Err(failure) => (Err(failure), Change::None),
+        self.calls += 1;
+        let session = self.session;
+        // A checkpoint that cannot be stored stays in the record, and is stored or rescued at the end.
+        let store = async |checkpoint: ProviderState| {
+            self.accept(plan, Some(checkpoint));
+            let Some(record) = &self.record else { return Err("the stack has no stored state".to_owned()) };
+            self.stack.store.save(&self.stack.name, record).await.map_err(|error| error.to_string())
         };
-        let end = result.as_ref().map(|_| change);
-        self.store.end(recorded, end).await.map_err(|error| {
-            Failure::work(format!("`{}` has ended, but its result could not be stored: {error}", E::METHOD.operation))
-        })?;
-        result.map_err(|failure| session.reporter.failed(&failure))
+        let done = session.follow_with_checkpoints(call, store).await?;
+        let state = state(&done);
+        if !state.as_ref().is_none_or(is_intact) {
+            return Err(CallFailure::violation(E::METHOD, "the new state does not match its digest"));
+        }
+        self.accept(plan, state);
+        Ok(done)
+    }
+
+    /// Records the end. After a success, `complete` turns the record into the one that is stored, if any is.
+    pub(crate) async fn end<T>(
+        mut self,
+        mut result: Result<T, CallFailure>,
+        complete: impl FnOnce(Record, &T) -> Option<Record>,
+    ) -> Result<T, Failure> {
+        let before = self.stack.record.take();
+        let record = match &mut result {
+            Ok(done) => self.record.take().and_then(|mut record| {
+                record.facts.unsettled = before.as_ref().and_then(|before| before.facts.unsettled.clone());
+                complete(record, done)
+            }),
+            Err(failure) if failure.outcome == Outcome::NothingChanged && !self.has_progress => before.clone(),
+            Err(failure) => self.incomplete(failure),
+        };
+        let (outcome, detail) = match &result {
+            Ok(_) => (SUCCEEDED, self.summary.as_str()),
+            Err(failure) => (outcome_name(failure.outcome), failure.code),
+        };
+        let update = match &record {
+            Some(record) => Update::Replace(record),
+            // A record that could not be read stays, unless the stack is gone.
+            None if result.is_err() && self.method.operation != APPLY.operation => Update::Keep,
+            None => Update::Forget,
+        };
+        let stored =
+            self.stack.store.end(&self.stack.name, update, Ending { entry: self.entry, outcome, detail }).await;
+        self.stack.record = record;
+        match stored {
+            Ok(()) => result.map_err(|failure| self.session.reporter.failed(&failure)),
+            Err(error) => {
+                if let Err(failure) = &result {
+                    self.session.reporter.note(&failure.to_text());
+                }
+                Err(self.rescue(&error))
+            }
+        }
+    }
+
+    /// Without a state, the provider has not changed the one that it received.
+    fn accept(&mut self, plan: usize, state: Option<ProviderState>) {
+        self.has_progress = true;
+        if let Some(plan) = self.record.as_mut().and_then(|record| record.plan_mut(plan)) {
+            plan.state = state.or(plan.state.take());
+        }
+    }
+
+    /// The record after a failure that may have changed something.
+    fn incomplete(&mut self, failure: &mut CallFailure) -> Option<Record> {
+        if failure.outcome == Outcome::NothingChanged {
+            failure.outcome = Outcome::PartlyChanged;
+        }
+        let mut record = self.record.take()?;
+        if let Some(unsettled) = record.facts.unsettled.as_mut().filter(|unsettled| unsettled.is_running()) {
+            outcome_name(failure.outcome).clone_into(&mut unsettled.outcome);
+        }
+        Some(record)
+    }
+
+    fn rescue(&self, error: &StateError) -> Failure {
+        let Stack { name, record, folder, .. } = &*self.stack;
+        let advice = match record.as_ref().map(|record| rescue(folder, name, &self.id.to_string(), record)) {
+            None => "run the command again when the state can be written".to_owned(),
+            Some(None) => "it could not be written to a file either, so run `refresh` when the state works".to_owned(),
+            Some(Some(path)) => {
+                format!("it was written to a file with secrets; run `state import {} --replace`", path.display())
+            }
+        };
+        Failure::work(format!(
+            "`{}` has ended, but its result could not be stored: {error}\n{advice}",
+            self.method.operation
+        ))
     }
 }
 
-fn update(plan: &mut Option<StoredPlan>, effect: Effect) -> Change<'_> {
-    match (effect, plan) {
-        (Effect::NewState(state), Some(plan)) => {
-            plan.state = state.or(plan.state.take());
-            Change::Replace(plan)
-        }
-        (Effect::Forget, _) => Change::Forget,
-        _ => Change::None,
-    }
+/// What the history shows about the provider of an operation.
+pub(crate) fn entry_detail(session: &Session<'_>, operation: Uuid) -> String {
+    let description = session.provider.description();
+    format!("{} {}, {operation}", description.provider_id, description.provider_version)
 }
 
 pub(crate) fn is_intact(state: &ProviderState) -> bool {
     Sha256::digest(&state.content).as_slice() == state.sha256
 }
 
-pub(crate) fn stack_request(context: CallContext, plan: Option<StoredPlan>) -> StackRequest {
-    let envelope = plan.as_ref().and_then(|plan| plan.envelope.clone());
-    StackRequest { context: Some(context), envelope, plan, ownership: None }
+pub(crate) fn stack_request(context: CallContext, plan: StoredPlan) -> StackRequest {
+    StackRequest { context: Some(context), envelope: plan.envelope.clone(), plan: Some(plan), ownership: None }
 }
 
 /// The context of an operation, in the trace of the calling program if it has one.

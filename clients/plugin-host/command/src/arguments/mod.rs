@@ -1,17 +1,20 @@
 //! The command line.
 
 pub(crate) mod providers;
+pub(crate) mod state;
 
 use std::path::PathBuf;
+use std::time::Duration;
 
 use clap::{ArgMatches, Args, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
 use counterpart_console::YesFlag;
 use plugin::types::DataClass;
 
 use self::providers::ProviderCommand;
+use self::state::StateCommand;
 
 /// Installs provider plugins, and manages stacks with them.
-#[derive(Debug, Parser)]
+#[derive(Parser)]
 #[command(name = "counterpart-plugins", version, disable_help_subcommand = true)]
 pub(crate) struct Arguments {
     #[command(flatten)]
@@ -20,14 +23,18 @@ pub(crate) struct Arguments {
     pub(crate) command: Command,
 }
 
-#[derive(Debug, Clone, Args)]
+// Without `Debug`, since `state` can contain a password.
+#[derive(Clone, Args)]
 pub(crate) struct Common {
     /// Configuration file. The lock file of the providers and the folder `.counterpart` are next to it
     #[arg(long, global = true, value_name = "FILE", default_value = "counterpart.yaml")]
     pub(crate) file: PathBuf,
-    /// Trusted certificate authorities and logs, as in Sigstore's `trusted_root.json` [default: those of Sigstore]
+    /// Trusted certificate authorities and logs, as in Sigstore's `trusted_root.json` [default: the one in the lock file, or that of Sigstore]
     #[arg(long, global = true, value_name = "FILE")]
     pub(crate) trust_root: Option<PathBuf>,
+    /// Where the state is kept: a file, or a `postgres://` URL for a team [default: `state` in the configuration, or .counterpart/stacks.db]
+    #[arg(long, global = true, value_name = "FILE|URL", env = "COUNTERPART_STATE", hide_env_values = true)]
+    pub(crate) state: Option<String>,
     /// Print events and the result as JSON, one object per line
     #[arg(long, global = true)]
     pub(crate) json: bool,
@@ -45,19 +52,19 @@ pub(crate) enum Command {
     /// Plan a stack, without changing anything
     Plan(Stack),
     /// Show what `apply` would change
-    Preview(Stack),
+    Preview(Operation),
     /// List the expected items of the cloud's bill
     Cost(Stack),
     /// Create a stack, or change it to match the configuration
-    Apply(Stack),
+    Apply(Apply),
     /// Read the present state of a stack from the cloud
-    Refresh(Stack),
+    Refresh(Operation),
     /// Delete all resources of a stack
     Destroy(Destroy),
     /// Delete what remains after a stack was destroyed
     Teardown(Teardown),
     /// Show the health of a stack
-    Status(Stack),
+    Status(Status),
     /// Show the logs of a stack
     Logs(Logs),
     /// Run a command in a workload
@@ -68,22 +75,68 @@ pub(crate) enum Command {
     Credentials(Credentials),
     /// Back up the data of a stack
     Backup(Backup),
+    /// List the backups of a stack
+    Backups(Stack),
     /// Replace the data of a stack by that of backups
     Restore(Restore),
     /// List the operations on a stack
     History(History),
+    /// List the stacks in the state
+    Stacks,
+    /// Export, import or edit the state
+    #[command(subcommand)]
+    State(StateCommand),
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct Stack {
-    /// Environment, as named in the configuration file
+    /// Environment, as named in the configuration file, or `PROJECT.ENVIRONMENT` as `stacks` lists it
     pub(crate) environment: String,
+}
+
+#[derive(Debug, Clone, Copy, Args)]
+pub(crate) struct Limit {
+    /// Limit for each long call of the provider, such as `6h` [default: that of the contract, 10 to 60 minutes]
+    #[arg(long, value_name = "DURATION", value_parser = timeout)]
+    pub(crate) timeout: Option<Duration>,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Operation {
+    #[command(flatten)]
+    pub(crate) stack: Stack,
+    #[command(flatten)]
+    pub(crate) limit: Limit,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Apply {
+    #[command(flatten)]
+    pub(crate) stack: Stack,
+    /// Manage resources that exist already, although the state does not know the stack
+    #[arg(long)]
+    pub(crate) take_over: bool,
+    #[command(flatten)]
+    pub(crate) limit: Limit,
+    #[command(flatten)]
+    pub(crate) yes: YesFlag,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Status {
+    #[command(flatten)]
+    pub(crate) stack: Stack,
+    /// Exit with 1 unless the stack is healthy
+    #[arg(long)]
+    pub(crate) check: bool,
 }
 
 #[derive(Debug, Args)]
 pub(crate) struct Destroy {
     #[command(flatten)]
     pub(crate) stack: Stack,
+    #[command(flatten)]
+    pub(crate) limit: Limit,
     #[command(flatten)]
     pub(crate) yes: YesFlag,
 }
@@ -95,12 +148,17 @@ pub(crate) struct Teardown {
     /// Delete backups as well
     #[arg(long)]
     pub(crate) delete_backups: bool,
-    /// Delete a stack that has not been destroyed, with its live data
+    /// Delete a stack that is not known to be destroyed, with its live data
     #[arg(long)]
     pub(crate) without_destroy: bool,
     /// Only list what would be deleted
     #[arg(long)]
     pub(crate) dry_run: bool,
+    /// Look only in this region [default: all regions in which the state knows the stack]
+    #[arg(long)]
+    pub(crate) region: Option<String>,
+    #[command(flatten)]
+    pub(crate) limit: Limit,
     #[command(flatten)]
     pub(crate) yes: YesFlag,
 }
@@ -136,8 +194,11 @@ pub(crate) struct Exec {
     #[arg(long, default_value = "", hide_default_value = true)]
     pub(crate) container: String,
     /// Limit for the duration of the command
-    #[arg(long, value_name = "DURATION", default_value = "10m")]
-    pub(crate) timeout: humantime::Duration,
+    #[arg(long, value_name = "DURATION", default_value = "10m", value_parser = timeout)]
+    pub(crate) timeout: Duration,
+    /// Give the command a terminal, as a shell or an editor needs it
+    #[arg(long, short)]
+    pub(crate) tty: bool,
     /// The command with its arguments, after `--`
     #[arg(last = true, required = true)]
     pub(crate) command: Vec<String>,
@@ -176,6 +237,8 @@ pub(crate) struct Backup {
     /// Time after which the backups can be deleted
     #[arg(long, value_name = "DURATION", default_value = "30d")]
     pub(crate) keep: humantime::Duration,
+    #[command(flatten)]
+    pub(crate) limit: Limit,
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
@@ -201,12 +264,17 @@ impl From<Class> for DataClass {
 pub(crate) struct Restore {
     #[command(flatten)]
     pub(crate) stack: Stack,
-    /// IDs of the backups, as printed by `backup`
+    /// IDs of the backups, as `backups` lists them
     #[arg(required = true)]
     pub(crate) backups: Vec<String>,
     /// Only check that the backups are complete
     #[arg(long)]
     pub(crate) verify_only: bool,
+    /// Replace the data even if the stack is protected
+    #[arg(long)]
+    pub(crate) despite_protection: bool,
+    #[command(flatten)]
+    pub(crate) limit: Limit,
     #[command(flatten)]
     pub(crate) yes: YesFlag,
 }
@@ -225,14 +293,29 @@ const GROUPS: &[(&str, &[&str])] = &[
     ("Providers", providers::COMMANDS),
     ("Before a change", &["validate", "plan", "preview", "cost"]),
     ("Changes", &["apply", "refresh", "destroy", "teardown"]),
-    ("Running stacks", &["status", "logs", "exec", "outputs", "credentials", "backup", "restore", "history"]),
+    ("Running stacks", &["status", "logs", "exec", "outputs", "credentials", "backup", "backups", "restore"]),
+    ("State", &["stacks", "history", "state"]),
 ];
 
 impl Arguments {
     /// Reads the command line. Prints help or an error and ends the process, if there is nothing to do.
     pub(crate) fn read() -> Self {
+        if state::has_stray_url(std::env::args_os()) {
+            let message = "a `postgres://` URL is only valid as the value of `--state`";
+            command().error(clap::error::ErrorKind::InvalidValue, message).exit();
+        }
         let read = |matches: ArgMatches| Self::from_arg_matches(&matches);
         read(command().get_matches()).unwrap_or_else(|error| error.exit())
+    }
+}
+
+/// The longest limit for a call. Much later deadlines cannot be computed.
+pub(crate) const UNLIMITED: Duration = Duration::from_hours(24 * 365);
+
+fn timeout(text: &str) -> Result<Duration, String> {
+    match humantime::parse_duration(text) {
+        Ok(Duration::ZERO) => Err("the limit must be longer than zero".to_owned()),
+        parsed => parsed.map(|limit| limit.min(UNLIMITED)).map_err(|error| error.to_string()),
     }
 }
 

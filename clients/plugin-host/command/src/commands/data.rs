@@ -1,85 +1,133 @@
-//! Backups, and the history of a stack.
+//! Backups.
 
 use std::time::SystemTime;
 
 use counterpart_console::Failure;
 use plugin::method::{BACKUP, RESTORE};
-use plugin::types::{BackupItem, BackupRequest, DataClass, RestoreRequest};
+use plugin::types::{BackupItem, BackupRequest, BackupResult, DataClass, RestoreRequest, RestoreResult};
 use prost_types::Timestamp;
 use serde_json::{Value as Json, json};
+use uuid::Uuid;
 
-use crate::arguments::{Backup, History, Restore};
+use super::client;
+use super::consent::{self, Protection};
+use crate::arguments::{Backup, Restore, Stack};
 use crate::event::{label, time};
 use crate::host::Project;
 use crate::report::Report;
 use crate::session::Session;
-use crate::stack::Effect;
+use crate::stack::call_context;
+use crate::store::record::{KnownBackup, Record, envelope};
 
-const BACKUP_COLUMNS: &[&str] = &["id", "data", "bytes", "taken_at", "location"];
-
-fn row(item: &BackupItem) -> Vec<Json> {
-    let data = label(item.data_class().as_str_name(), "DATA_CLASS_");
-    vec![json!(item.id), json!(data), json!(item.bytes), json!(time(item.taken_at.as_ref())), json!(item.location)]
-}
+const COLUMNS: &[&str] = &["id", "data", "bytes", "taken_at", "location"];
 
 pub(super) async fn backup(project: &Project, arguments: &Backup) -> Result<(), Failure> {
-    let mut stack = project.lock(&arguments.stack.environment).await?;
-    let plan = stack.applied()?;
-    let provider = plan.provider_id.clone();
-    let request = BackupRequest {
-        context: Some(stack.context()),
-        envelope: plan.envelope.clone(),
-        plan: stack.plan.clone(),
-        classes: arguments.classes.iter().map(|class| DataClass::from(*class).into()).collect(),
-        expires_at: SystemTime::now().checked_add(*arguments.keep).map(Timestamp::from),
-    };
+    let (mut stack, record) = project.lock_existing(&arguments.stack.environment).await?;
+    let expires_at = SystemTime::now().checked_add(*arguments.keep).map(Timestamp::from);
     let work = async |session: &Session<'_>| {
-        let done = stack.change(session, session.provider.backup(request), |_| Effect::None).await?;
-        session.reporter.done(&Report::default().table("backups", BACKUP_COLUMNS, done.items.iter().map(row)))
+        let mut change = stack.begin(session, &BACKUP, Some(record.clone())).await?;
+        let request = BackupRequest {
+            context: Some(change.context()),
+            envelope: record.plan.envelope.clone(),
+            plan: Some(record.plan.clone()),
+            classes: arguments.classes.iter().map(|class| DataClass::from(*class).into()).collect(),
+            expires_at,
+        };
+        let result = change.call(0, client(session, arguments.limit).backup(request), |_| None).await;
+        let ids = result.iter().flat_map(|done: &BackupResult| &done.items).map(|item| item.id.as_str());
+        change.summary = ids.collect::<Vec<_>>().join(" ");
+        let complete = |mut record: Record, done: &BackupResult| {
+            let region = envelope(&record.plan).region;
+            let known = |item: &BackupItem| KnownBackup { item: item.clone(), expires_at, region: region.clone() };
+            record.facts.backups.extend(done.items.iter().map(known));
+            Some(record)
+        };
+        let done = change.end(result, complete).await?;
+        session.reporter.done(&Report::default().table("backups", COLUMNS, done.items.iter().map(row)))
     };
-    project.with_provider(&provider, &[&BACKUP], work).await
+    project.with_provider_of(&record.plan, &BACKUP, work).await
 }
 
-pub(super) async fn restore(project: &Project, arguments: Restore) -> Result<(), Failure> {
-    let name = project.stack_name(&arguments.stack.environment);
-    let verify_only = arguments.verify_only;
-    if !verify_only && !arguments.yes.confirm(&format!("Replace the present data of `{name}`?"))? {
-        return Err(Failure::work("nothing was restored"));
+/// The contract cannot list backups, so these are the ones that `backup` has recorded.
+pub(super) async fn backups(project: &Project, stack: &Stack) -> Result<(), Failure> {
+    const COLUMNS: &[&str] = &["id", "data", "bytes", "taken_at", "location", "keep_until"];
+    let backups = project.existing(&stack.environment).await?.facts.backups;
+    let rows =
+        backups.iter().rev().map(|backup| [row(&backup.item), vec![json!(time(backup.expires_at.as_ref()))]].concat());
+    let summary = if backups.is_empty() { "the state knows no backups of this stack" } else { "" };
+    project.host.reporter.done(&Report::new(summary).table("backups", COLUMNS, rows))
+}
+
+pub(super) async fn restore(project: &Project, arguments: &Restore) -> Result<(), Failure> {
+    let (mut stack, record) = project.lock_existing(&arguments.stack.environment).await?;
+    let name = stack.name.clone();
+    if !arguments.verify_only
+        && !arguments.despite_protection
+        && Protection::of(project, &name, Some(&record)).is_some()
+    {
+        return Err(Failure::work(format!(
+            "`{name}` is protected, so nothing was restored; pass `--despite-protection` to replace its data"
+        )));
     }
-    let mut stack = project.lock(&arguments.stack.environment).await?;
-    let plan = stack.applied()?;
-    let provider = plan.provider_id.clone();
-    let request = RestoreRequest {
-        context: Some(stack.context()),
-        envelope: plan.envelope.clone(),
-        plan: stack.plan.clone(),
-        backup_ids: arguments.backups,
+    let request = |context, verify_only| RestoreRequest {
+        context: Some(context),
+        envelope: record.plan.envelope.clone(),
+        plan: Some(record.plan.clone()),
+        backup_ids: arguments.backups.clone(),
         verify_only,
     };
     let work = async |session: &Session<'_>| {
-        let call = session.provider.restore(request);
-        let done = if verify_only {
-            session.follow(call).await.map_err(|failure| session.reporter.failed(&failure))?
-        } else {
-            stack.change(session, call, |done| Effect::NewState(done.state.clone())).await?
+        let client = client(session, arguments.limit);
+        let verify = || client.restore(request(call_context(Uuid::now_v7()), true));
+        if arguments.verify_only {
+            let done = session.follow(verify()).await.map_err(|failure| session.reporter.failed(&failure))?;
+            return report(session, "the backups are complete", &done);
+        }
+        consent::require_valid(project, session, &name).await?;
+        let verified = session.read(|| consent::result(verify())).await;
+        show_losses(session, &name, &verified.map_err(|failure| consent::failed_check(&failure))?);
+        consent::require_agreement(session, arguments.yes, &format!("Replace the present data of `{name}`?")).await?;
+
+        let mut live = record.clone();
+        live.facts.is_destroyed = false;
+        let mut change = stack.begin(session, &RESTORE, Some(live)).await?;
+        change.summary = arguments.backups.join(" ");
+        let call = client.restore(request(change.context(), false));
+        let result = change.call(0, call, |done: &RestoreResult| done.state.clone()).await;
+        let complete = |mut record: Record, _: &RestoreResult| {
+            // It does not complete any other operation.
+            record.facts.unsettled.take_if(|unsettled| unsettled.operation == RESTORE.operation);
+            Some(record)
         };
-        let report = Report::new(if verify_only { "the backups are complete" } else { "restored the backups" });
-        session.reporter.done(&report.table("backups", BACKUP_COLUMNS, done.restored.iter().map(row)))
+        report(session, "restored the backups", &change.end(result, complete).await?)
     };
-    project.with_provider(&provider, &[&RESTORE], work).await
+    project.with_provider_of(&record.plan, &RESTORE, work).await
 }
 
-pub(super) async fn history(project: &Project, arguments: &History) -> Result<(), Failure> {
-    let stack = project.stack_name(&arguments.stack.environment);
-    let entries = project.store().await?.history(&stack, arguments.limit).await?;
-    let rows = entries.into_iter().map(|entry| {
-        let (outcome, code, ended_at) = match entry.end {
-            Some(end) => (json!(end.outcome), json!(end.detail), json!(Timestamp::from(end.at).to_string())),
-            None => (json!("RUNNING"), Json::Null, Json::Null),
-        };
-        let begun_at = Timestamp::from(entry.begun_at).to_string();
-        vec![json!(begun_at), ended_at, json!(entry.action), outcome, code, json!(entry.detail)]
-    });
-    let columns = &["begun_at", "ended_at", "operation", "outcome", "code", "provider"];
-    project.host.reporter.done(&Report::default().table("history", columns, rows))
+fn show_losses(session: &Session<'_>, stack: &str, verified: &RestoreResult) {
+    session
+        .reporter
+        .note(&format!("`restore` will replace data of `{stack}`, and all changes since the backup will be lost:"));
+    for item in &verified.restored {
+        let taken_at = item.taken_at.map(|at| format!(" of {at}")).unwrap_or_default();
+        session.reporter.note(&format!("  replace {} by the backup `{}`{taken_at}", class(item), item.id));
+    }
+}
+
+fn report(session: &Session<'_>, summary: &str, done: &RestoreResult) -> Result<(), Failure> {
+    session.reporter.done(&Report::new(summary).table("backups", COLUMNS, done.restored.iter().map(row)))
+}
+
+fn class(item: &BackupItem) -> String {
+    label(item.data_class().as_str_name(), "DATA_CLASS_")
+}
+
+fn row(item: &BackupItem) -> Vec<Json> {
+    vec![
+        json!(item.id),
+        json!(class(item)),
+        json!(item.bytes),
+        json!(time(item.taken_at.as_ref())),
+        json!(item.location),
+    ]
 }

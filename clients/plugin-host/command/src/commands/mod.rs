@@ -1,43 +1,86 @@
 //! The commands, one function each.
 
-mod changes;
+mod apply;
+mod consent;
 mod data;
+mod destroy;
+mod exec;
+mod lists;
 mod plans;
 mod providers;
+mod renames;
+mod state;
+mod teardown;
 mod views;
 
+use std::process::ExitCode;
 use std::sync::Arc;
 
-use counterpart_console::{Failure, JsonFlag};
+use counterpart_console::{Failure, JsonFlag, exit_code};
+use plugin::client::Client;
+use plugin::types::StackResult;
 
-use crate::arguments::{Arguments, Command};
+use crate::arguments::{Arguments, Command, Limit};
 use crate::host::Host;
+use crate::report::Report;
 use crate::reporter::Reporter;
+use crate::session::Session;
 
-pub(crate) async fn run(Arguments { common, command }: Arguments) -> Result<(), Failure> {
-    let reporter = Arc::new(Reporter::new(JsonFlag { json: common.json }));
-    let host = Host::new(common, Arc::clone(&reporter));
-    Box::pin(dispatch(host, command)).await.map_err(|failure| reporter.end_with(failure))
+/// Why the program ends without success.
+struct Exit {
+    failure: Failure,
+    /// Replaces the exit code of the failure.
+    code: Option<u8>,
 }
 
-async fn dispatch(host: Host, command: Command) -> Result<(), Failure> {
-    match command {
+impl From<Failure> for Exit {
+    fn from(failure: Failure) -> Self {
+        Self { failure, code: None }
+    }
+}
+
+pub(crate) async fn run(Arguments { common, command }: Arguments) -> ExitCode {
+    let reporter = Arc::new(Reporter::new(JsonFlag { json: common.json }));
+    let host = Host::new(common, Arc::clone(&reporter));
+    let Err(Exit { failure, code }) = Box::pin(dispatch(host, command)).await else { return ExitCode::SUCCESS };
+    let usual = exit_code(Err(reporter.end_with(failure)));
+    code.map_or(usual, ExitCode::from)
+}
+
+async fn dispatch(host: Host, command: Command) -> Result<(), Exit> {
+    Ok(match command {
         Command::Providers(command) => providers::run(&host, command).await,
         Command::Validate { environment } => plans::validate(&host.project()?, environment.as_deref()).await,
         Command::Plan(stack) => plans::plan(&host.project()?, &stack).await,
-        Command::Preview(stack) => plans::preview(&host.project()?, &stack).await,
+        Command::Preview(arguments) => plans::preview(&host.project()?, &arguments).await,
         Command::Cost(stack) => plans::cost(&host.project()?, &stack).await,
-        Command::Apply(stack) => changes::apply(&host.project()?, &stack).await,
-        Command::Refresh(stack) => changes::refresh(&host.project()?, &stack).await,
-        Command::Destroy(arguments) => changes::destroy(&host.project()?, &arguments).await,
-        Command::Teardown(arguments) => changes::teardown(&host.project()?, &arguments).await,
-        Command::Status(stack) => views::status(&host.project()?, &stack).await,
+        Command::Apply(arguments) => apply::apply(&host.project()?, &arguments).await,
+        Command::Refresh(arguments) => apply::refresh(&host.project()?, &arguments).await,
+        Command::Destroy(arguments) => destroy::destroy(&host.project()?, &arguments).await,
+        Command::Teardown(arguments) => teardown::teardown(&host.project()?, &arguments).await,
+        Command::Status(arguments) => views::status(&host.project()?, &arguments).await,
         Command::Logs(arguments) => views::logs(&host.project()?, arguments).await,
-        Command::Exec(arguments) => views::exec(&host.project()?, arguments).await,
+        Command::Exec(arguments) => return exec::exec(&host.project()?, arguments).await,
         Command::Outputs(arguments) => views::outputs(&host.project()?, arguments).await,
         Command::Credentials(arguments) => views::credentials(&host.project()?, arguments).await,
         Command::Backup(arguments) => data::backup(&host.project()?, &arguments).await,
-        Command::Restore(arguments) => data::restore(&host.project()?, arguments).await,
-        Command::History(arguments) => data::history(&host.project()?, &arguments).await,
+        Command::Backups(stack) => data::backups(&host.project()?, &stack).await,
+        Command::Restore(arguments) => data::restore(&host.project()?, &arguments).await,
+        Command::History(arguments) => lists::history(&host.project()?, &arguments).await,
+        Command::Stacks => lists::stacks(&host.project()?).await,
+        Command::State(command) => state::run(&host.project()?, command).await,
+    }?)
+}
+
+/// The provider, with the limit that the user has chosen.
+fn client(session: &Session<'_>, limit: Limit) -> Client {
+    limit.timeout.map_or_else(|| (*session.provider).clone(), |timeout| session.provider.with_timeout(timeout))
+}
+
+/// Prints the result of an operation and its warnings.
+fn report(session: &Session<'_>, summary: &str, done: &StackResult) -> Result<(), Failure> {
+    for warning in &done.warnings {
+        session.reporter.note(&format!("warning: {}", warning.message));
     }
+    session.reporter.done(&Report::counts(summary, done.counts))
 }

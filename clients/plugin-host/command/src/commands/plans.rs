@@ -9,7 +9,8 @@ use plugin::types::{PlanResponse, StoredPlan};
 use serde_json::json;
 use uuid::Uuid;
 
-use crate::arguments::Stack;
+use super::{client, renames};
+use crate::arguments::{Operation, Stack};
 use crate::config::Environment;
 use crate::event::{action, label};
 use crate::host::Project;
@@ -52,10 +53,14 @@ async fn with_plan(
     show: impl AsyncFnOnce(&Session<'_>, StoredPlan, PlanResponse) -> Result<Report, Failure>,
 ) -> Result<(), Failure> {
     let environment = project.environment(&stack.environment)?;
-    let present = project.store().await?.read(&environment.envelope.stack).await?;
-    require_same_provider(environment, present.as_ref())?;
+    let record = project.observe(&environment.name).await?;
+    let present = record.as_ref().map(|record| &record.plan);
+    require_same_provider(environment, present)?;
     let work = async |session: &Session<'_>| {
-        let (plan, response) = project.plan(session, environment, present.as_ref()).await?;
+        let (plan, response) = project.plan(session, environment, present).await?;
+        if let Some(mut store) = project.find_store().await? {
+            renames::note_orphans(project, &mut store, &plan, record.as_ref()).await?;
+        }
         session.reporter.done(&show(session, plan, response).await?)
     };
     project.with_provider(&environment.target.provider, needed, work).await
@@ -82,9 +87,10 @@ pub(super) async fn cost(project: &Project, stack: &Stack) -> Result<(), Failure
     with_plan(project, stack, PLANNING, show).await
 }
 
-pub(super) async fn preview(project: &Project, stack: &Stack) -> Result<(), Failure> {
+pub(super) async fn preview(project: &Project, arguments: &Operation) -> Result<(), Failure> {
     let show = async |session: &Session<'_>, plan, _| {
-        let call = session.provider.preview(stack_request(call_context(Uuid::now_v7()), Some(plan)));
+        let client = client(session, arguments.limit);
+        let call = client.preview(stack_request(call_context(Uuid::now_v7()), plan));
         let changes = session.follow(call).await.map_err(|failure| session.reporter.failed(&failure))?;
         let rows = changes.changes.iter().map(|change| {
             vec![
@@ -98,5 +104,5 @@ pub(super) async fn preview(project: &Project, stack: &Stack) -> Result<(), Fail
         let report = report.table("changes", &["action", "resource", "type", "properties"], rows);
         Ok(report.value("truncated", changes.truncated))
     };
-    with_plan(project, stack, &[&VALIDATE_CONFIG, &PLAN, &PREVIEW], show).await
+    with_plan(project, &arguments.stack, &[&VALIDATE_CONFIG, &PLAN, &PREVIEW], show).await
 }

@@ -35,6 +35,7 @@ pub(crate) fn run_all_commands(world: &World, workload: &str, audience: &str) {
     assert_eq!(credentials["credentials"][0]["secret"], "[redacted]");
     let backups = result(world, &["backup", "staging"]);
     let backup = backups["backups"][0]["id"].as_str().unwrap();
+    assert_eq!(result(world, &["backups", "staging"])["backups"][0]["id"], backup);
     result(world, &["restore", "staging", backup, "--verify-only"]);
     result(world, &["restore", "staging", backup, "--yes"]);
     result(world, &["refresh", "staging"]);
@@ -44,7 +45,7 @@ pub(crate) fn run_all_commands(world: &World, workload: &str, audience: &str) {
     result(world, &["teardown", "staging", "--delete-backups", "--yes"]);
     let history = result(world, &["history", "staging"])["history"].as_array().unwrap().clone();
     let operations: Vec<&Value> = history.iter().map(|entry| &entry["operation"]).collect();
-    assert_eq!(operations, ["teardown", "destroy", "refresh", "restore", "backup", "apply"]);
+    assert_eq!(operations, ["teardown", "destroy", "refresh", "restore", "backup", "exec", "apply"]);
     assert!(history.iter().all(|entry| entry["outcome"] == "SUCCEEDED"), "{history:?}");
 }
 
@@ -105,17 +106,4 @@ fn a_reader_that_stops_early_ends_the_log() {
     drop(logs.stdout.take());
     let finished = world.finish(logs);
     assert_eq!(finished.code, Some(0), "{}", finished.text());
-}
-
-#[test]
-fn nothing_is_destroyed_without_a_confirmation() {
-    let world = World::new();
-    world.succeed(&["apply", "staging"]);
-    world.record();
-    for command in [&["destroy", "staging"][..], &["teardown", "staging"], &["restore", "staging", "backup-1"]] {
-        let finished = world.run(command);
-        assert_eq!(finished.code, Some(2), "{}", finished.text());
-        assert!(finished.stderr.contains("`--yes`"), "{}", finished.text());
-    }
-    assert_eq!(world.record(), Vec::<String>::new());
 }

@@ -75,7 +75,7 @@ impl World {
     pub(crate) fn command(&self, arguments: &[&str]) -> Command {
         let mut command = Command::new(&*PROGRAM);
         command.current_dir(self.folder.path()).args(["--trust-root", "trust-root.json"]).args(arguments);
-        command.envs(self.variables.iter().map(|(name, value)| (name, value)));
+        command.env_remove("COUNTERPART_STATE").envs(self.variables.iter().map(|(name, value)| (name, value)));
         command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
         command
     }
@@ -127,6 +127,11 @@ impl World {
         })
     }
 
+    /// Waits for the providers of a host that was killed.
+    pub(crate) fn wait_for_processes(&self) {
+        eventually_blocking("the end of all processes", || !self.has_processes());
+    }
+
     /// Whether a process has this folder in its environment or in its arguments.
     fn has_processes(&self) -> bool {
         let folder = self.folder.path().to_str().unwrap();
@@ -143,7 +148,7 @@ impl Drop for World {
             let _ = self.command(&["teardown", "staging", "--without-destroy", "--delete-backups", "--yes"]).output();
             return;
         }
-        eventually_blocking("the end of all processes", || (!self.has_processes()).then_some(()));
+        self.wait_for_processes();
         assert_eq!(fs::read_dir(self.path("tmp")).unwrap().count(), 0, "a socket is left");
     }
 }
@@ -158,7 +163,7 @@ fn check_files(folder: &Path) {
         let (path, name) = (entry.path(), entry.file_name().into_string().unwrap());
         if path.is_dir() {
             check_files(&path);
-        } else if ["stacks.db", "stacks.db-wal"].contains(&name.as_str()) {
+        } else if [".db", ".db-wal"].iter().any(|end| name.ends_with(end)) {
             assert_eq!(entry.metadata().map_or(0, |file| file.mode() & 0o077), 0, "others can read {name}");
         } else if name != "counterpart.yaml" && name != "provider" {
             check_no_secret(&format!("{name}: {}", String::from_utf8_lossy(&fs::read(path).unwrap_or_default())));

@@ -1,0 +1,53 @@
+//! The commands that work on the state without a provider.
+
+use std::ffi::OsString;
+use std::path::PathBuf;
+
+use clap::{Args, Subcommand};
+use counterpart_console::YesFlag;
+
+use super::Stack;
+
+#[derive(Debug, Subcommand)]
+pub(crate) enum StateCommand {
+    /// Write the stacks and their history as JSON, with all secrets
+    Export {
+        /// A new file, which only you can read [default: standard output]
+        #[arg(id = "export", value_name = "FILE")]
+        path: Option<PathBuf>,
+    },
+    /// Add the stacks of an export to the state
+    Import {
+        /// The output of `state export`, or a result that could not be stored
+        #[arg(id = "export", value_name = "FILE")]
+        path: PathBuf,
+        /// Replace stacks that the state has already
+        #[arg(long)]
+        replace: bool,
+    },
+    /// Remove a stack from the state, and leave its resources as they are
+    Forget(Edit),
+    /// End the protection of a stack without `apply`, after it was removed from the configuration
+    Unprotect(Edit),
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Edit {
+    #[command(flatten)]
+    pub(crate) stack: Stack,
+    #[command(flatten)]
+    pub(crate) yes: YesFlag,
+}
+
+/// Whether a URL with credentials is in a place where an error would repeat it, as that of a file or an environment.
+pub(super) fn has_stray_url(arguments: impl Iterator<Item = OsString>) -> bool {
+    /// The value of `--filter` is free text.
+    const OPTIONS: [&str; 2] = ["--state", "--filter"];
+    let arguments = arguments.map(|argument| argument.to_string_lossy().to_lowercase());
+    let own: Vec<String> = arguments.take_while(|argument| argument != "--").collect();
+    own.iter().zip(own.iter().skip(1)).any(|(previous, argument)| {
+        let option = argument.split_once('=').map_or("", |(option, _)| option);
+        let is_url = ["postgres://", "postgresql://"].iter().any(|scheme| argument.contains(scheme));
+        is_url && !OPTIONS.contains(&previous.as_str()) && !OPTIONS.contains(&option)
+    })
+}

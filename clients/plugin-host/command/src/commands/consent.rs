@@ -1,0 +1,128 @@
+//! What every deletion needs: a check without errors, no protection, and the agreement of the operator.
+//!
+//! The stack stays locked from the check to the end of the deletion, so no other host changes it in between.
+
+use counterpart_console::{Failure, YesFlag, printable};
+use counterpart_grpc::{CallError, EventMessage, EventStream, Method, MethodError};
+use plugin::client::Client;
+use plugin::method::VALIDATE_CONFIG;
+use plugin::types::{ChangeReport, OperationError, OwnedResource, StoredPlan, TeardownRequest, TeardownResult};
+use tokio::sync::oneshot;
+use uuid::Uuid;
+
+use crate::host::Project;
+use crate::session::Session;
+use crate::stack::{call_context, stack_request};
+use crate::store::record::Record;
+
+/// Who asks for the protection of a stack.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Protection {
+    File,
+    State,
+}
+
+impl Protection {
+    /// Protection begins as soon as the file asks for it, and ends only when its removal has been applied.
+    pub(super) fn of(project: &Project, stack: &str, record: Option<&Record>) -> Option<Self> {
+        if record.is_some_and(|record| record.facts.is_protected) {
+            return Some(Self::State);
+        }
+        project.environment(stack).is_ok_and(|environment| environment.envelope.protected).then_some(Self::File)
+    }
+}
+
+pub(super) fn require_unprotected(project: &Project, stack: &str, record: Option<&Record>) -> Result<(), Failure> {
+    let steps = match Protection::of(project, stack, record) {
+        Some(Protection::State) => {
+            "set `protected: false`, and run `state unprotect` or an `apply` that deletes nothing"
+        }
+        Some(Protection::File) => "set `protected: false`",
+        None => return Ok(()),
+    };
+    Err(Failure::work(format!("`{stack}` is protected, so nothing was changed; first {steps}")))
+}
+
+/// Checks the provider's block, into which a `protected: true` with the wrong indentation may have slipped.
+pub(super) async fn require_valid(project: &Project, session: &Session<'_>, stack: &str) -> Result<(), Failure> {
+    let provider = &session.provider.description().provider_id;
+    match project.environment(stack) {
+        Ok(environment) if environment.target.provider == *provider && offers(session, &VALIDATE_CONFIG) => {
+            project.host.check(&project.validate_without_secrets(session, environment).await?)
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Asks the operator. Ctrl-C means no.
+pub(super) async fn require_agreement(session: &Session<'_>, yes: YesFlag, question: &str) -> Result<(), Failure> {
+    let (question, (sender, answer)) = (printable(question, usize::MAX), oneshot::channel());
+    // Not a task: the program would wait for a read that never ends.
+    std::thread::spawn(move || drop(sender.send(yes.confirm(&question))));
+    let agrees = tokio::select! {
+        biased;
+        () = session.interrupt.raised() => false,
+        answer = answer => answer??,
+    };
+    if agrees { Ok(()) } else { Err(Failure::work("not confirmed; nothing was changed")) }
+}
+
+pub(super) fn offers(session: &Session<'_>, method: &Method) -> bool {
+    session.provider.description().operations.iter().any(|offered| {
+        offered.name == method.operation && offered.version.is_some_and(|version| version.major == method.version.0)
+    })
+}
+
+/// What `apply` would do with a plan.
+pub(super) async fn preview(
+    session: &Session<'_>,
+    client: &Client,
+    plan: &StoredPlan,
+) -> Result<ChangeReport, Failure> {
+    let call = || result(client.preview(stack_request(call_context(Uuid::now_v7()), plan.clone())));
+    session.read(call).await.map_err(|failure| failed_check(&failure))
+}
+
+/// What a teardown would delete and keep.
+pub(super) async fn inventory(
+    session: &Session<'_>,
+    client: &Client,
+    request: &TeardownRequest,
+) -> Result<TeardownResult, Failure> {
+    let call = || async {
+        let context = Some(call_context(Uuid::now_v7()));
+        match result(client.teardown(TeardownRequest { context, dry_run: true, ..request.clone() })).await {
+            Err(CallError::Problem(problem)) if problem.code().name == "NOT_FOUND" => Ok(TeardownResult::default()),
+            found => found,
+        }
+    };
+    session.read(call).await.map_err(|failure| failed_check(&failure))
+}
+
+/// The result of a check. Its events are not printed, since programs would take them for those of the change.
+pub(super) async fn result<V: EventMessage, E: MethodError<Detail = OperationError>>(
+    call: impl Future<Output = Result<EventStream<V, E>, CallError<E>>>,
+) -> Result<V::Done, CallError<E>> {
+    call.await?.done().await
+}
+
+pub(super) fn failed_check(failure: &Failure) -> Failure {
+    Failure::work(format!("the check before the change has failed, so the change was not begun\n{failure}"))
+}
+
+/// A line in a list of what will be lost or kept.
+pub(super) fn resource_line(verb: &str, resource: &OwnedResource) -> String {
+    let OwnedResource { id, r#type, location, .. } = resource;
+    let location = if location.is_empty() { String::new() } else { format!(" in {location}") };
+    format!("  {verb} {type} `{id}`{location}")
+}
+
+/// The latest backup in words, since it decides what a deletion costs.
+pub(super) fn backup_line(record: &Record) -> String {
+    match record.facts.backups.last() {
+        Some(backup) => {
+            format!("the latest backup is `{}` of {}", backup.item.id, backup.item.taken_at.unwrap_or_default())
+        }
+        None => "the state knows no backup of it".to_owned(),
+    }
+}

@@ -1,0 +1,84 @@
+//! `destroy`.
+
+use counterpart_console::Failure;
+use plugin::client::Client;
+use plugin::method::{DESTROY, PREVIEW, TEARDOWN};
+use plugin::types::{StackResult, TeardownRequest};
+
+use super::{client, consent, renames, report};
+use crate::arguments::Destroy;
+use crate::call_failure::CallFailure;
+use crate::host::Project;
+use crate::session::Session;
+use crate::stack::{Change, stack_request};
+use crate::store::record::{Record, envelope, place};
+
+pub(super) async fn destroy(project: &Project, arguments: &Destroy) -> Result<(), Failure> {
+    let (mut stack, record) = project.lock_existing(&arguments.stack.environment).await?;
+    let name = stack.name.clone();
+    consent::require_unprotected(project, &name, Some(&record))?;
+    let work = async |session: &Session<'_>| {
+        let client = client(session, arguments.limit);
+        consent::require_valid(project, session, &name).await?;
+        show_losses(session, &client, &record).await?;
+        consent::require_agreement(session, arguments.yes, &format!("Delete all resources and data of `{name}`?"))
+            .await?;
+
+        let mut change = stack.begin(session, &DESTROY, Some(record.clone())).await?;
+        let result = destroy_everywhere(&mut change, &client, &record).await;
+        let complete = |mut record: Record, _: &StackResult| {
+            record.facts.is_destroyed = true;
+            Some(record.settled())
+        };
+        report(session, &format!("destroyed `{name}`"), &change.end(result, complete).await?)
+    };
+    project.with_provider_of(&record.plan, &DESTROY, work).await
+}
+
+/// The contract has no preview of `Destroy`. That of the stored plan counts the resources, and a dry run names some.
+async fn show_losses(session: &Session<'_>, client: &Client, record: &Record) -> Result<(), Failure> {
+    let ours = envelope(&record.plan);
+    let mut lines = Vec::new();
+    if consent::offers(session, &PREVIEW) {
+        let count = renames::existing_resources(&consent::preview(session, client, &record.plan).await?);
+        lines.push(format!("  number of resources that the provider finds: {count}"));
+    }
+    if consent::offers(session, &TEARDOWN) {
+        let request = TeardownRequest {
+            project: ours.project,
+            region: ours.region,
+            marker: ours.stack.clone(),
+            ..TeardownRequest::default()
+        };
+        let found = consent::inventory(session, client, &request).await?;
+        lines.extend(found.deleted.iter().map(|resource| consent::resource_line("marked as part of it:", resource)));
+    }
+    let places = record.plans().map(place).collect::<Vec<_>>().join(" and in ");
+    session.reporter.note(&format!(
+        "`destroy` will delete all resources of `{}` in {places}, and their data will be lost",
+        ours.stack
+    ));
+    lines.iter().for_each(|line| session.reporter.note(line));
+    session.reporter.note(&consent::backup_line(record));
+    Ok(())
+}
+
+/// Destroys the stack in each place where it may have resources, and adds up the results.
+async fn destroy_everywhere(
+    change: &mut Change<'_>,
+    client: &Client,
+    record: &Record,
+) -> Result<StackResult, CallFailure> {
+    let mut total = StackResult::default();
+    for (index, plan) in record.plans().enumerate() {
+        let call = client.destroy(stack_request(change.context(), plan.clone()));
+        let done = change.call(index, call, |done: &StackResult| done.state.clone()).await?;
+        let deleted = done.counts.unwrap_or_default().delete;
+        match &mut total.counts {
+            Some(counts) => counts.delete = counts.delete.saturating_add(deleted),
+            None => total.counts = done.counts,
+        }
+        total.warnings.extend(done.warnings);
+    }
+    Ok(total)
+}

@@ -1,0 +1,101 @@
+//! `state`: moves and edits the state, without a provider.
+
+use std::path::Path;
+
+use counterpart_console::Failure;
+use counterpart_journal::{Existing, ImportError};
+use uuid::Uuid;
+
+use super::consent::{self, Protection};
+use crate::arguments::state::{Edit, StateCommand};
+use crate::host::Project;
+use crate::report::Report;
+use crate::store::{Store, Update, parse_export};
+
+pub(super) async fn run(project: &Project, command: StateCommand) -> Result<(), Failure> {
+    match command {
+        StateCommand::Export { path } => export(project, path.as_deref()).await,
+        StateCommand::Import { path, replace } => {
+            import(project, &path, if replace { Existing::Replace } else { Existing::Refuse }).await
+        }
+        StateCommand::Forget(arguments) => forget(project, &arguments).await,
+        StateCommand::Unprotect(arguments) => unprotect(project, &arguments).await,
+    }
+}
+
+async fn export(project: &Project, path: Option<&Path>) -> Result<(), Failure> {
+    let location = project.location()?;
+    let nothing = || Failure::work(format!("the state `{location}` has no stacks of this project to export"));
+    let mut store = project.find_store().await?.ok_or_else(nothing)?;
+    let mut stacks = store.subjects().await?;
+    // The secrets of other projects on a server stay there.
+    stacks.retain(|stack| !store.is_shared() || project.owns(stack));
+    if stacks.is_empty() {
+        return Err(nothing());
+    }
+    let export = store.export(&stacks).await?;
+    let Some(path) = path.filter(|path| *path != Path::new("-")) else { return Ok(export.write(std::io::stdout())?) };
+    export.save(path).map_err(|error| Failure::work(format!("`{}` cannot be created: {error}", path.display())))?;
+    let summary = format!("exported `{}` to `{}`, which contains secrets", stacks.join("`, `"), path.display());
+    project.host.reporter.done(&Report::new(summary).value("stacks", stacks))
+}
+
+async fn import(project: &Project, path: &Path, existing: Existing) -> Result<(), Failure> {
+    let document = std::fs::read(if path == Path::new("-") { Path::new("/dev/stdin") } else { path });
+    let document = document.map_err(|error| Failure::usage(format!("`{}` cannot be read: {error}", path.display())))?;
+    let export = parse_export(&document).map_err(|error| Failure::usage(error.to_string()))?;
+    let stacks: Vec<String> = export.subjects().map(str::to_owned).collect();
+    let mut store = project.store().await?;
+    if existing == Existing::Replace {
+        keep_copy(project, &mut store, &stacks).await?;
+    }
+    store.import(&export, existing).await.map_err(|error| match error {
+        ImportError::Exists(_) => Failure::work(format!("{error}; `--replace` replaces it")),
+        error => error.into(),
+    })?;
+    let summary = format!("imported `{}` into `{}`", stacks.join("`, `"), project.location()?);
+    project.host.reporter.done(&Report::new(summary).value("stacks", stacks))
+}
+
+async fn forget(project: &Project, arguments: &Edit) -> Result<(), Failure> {
+    let (mut stack, record) = project.lock_existing(&arguments.stack.environment).await?;
+    let name = stack.name.clone();
+    consent::require_unprotected(project, &name, Some(&record))?;
+    confirm(arguments, &format!("Forget `{name}`, and leave its resources and backups unmanaged?"))?;
+    keep_copy(project, &mut stack.store, std::slice::from_ref(&name)).await?;
+    stack.store.edit(&name, Update::Forget, "state forget").await?;
+    project.host.reporter.done(&Report::new(format!("forgot `{name}`; nothing was deleted in the cloud")))
+}
+
+/// For a stack on which no `apply` can succeed without a deletion.
+async fn unprotect(project: &Project, arguments: &Edit) -> Result<(), Failure> {
+    let (mut stack, mut record) = project.lock_existing(&arguments.stack.environment).await?;
+    let name = stack.name.clone();
+    consent::require_unprotected(project, &name, None)?;
+    if Protection::of(project, &name, Some(&record)).is_some() {
+        confirm(arguments, &format!("End the protection of `{name}`, so that its data can be deleted?"))?;
+        record.facts.is_protected = false;
+        stack.store.edit(&name, Update::Replace(&record), "state unprotect").await?;
+    }
+    project.host.reporter.done(&Report::new(format!("`{name}` is not protected")))
+}
+
+fn confirm(arguments: &Edit, question: &str) -> Result<(), Failure> {
+    if arguments.yes.confirm(question)? { Ok(()) } else { Err(Failure::work("not confirmed; nothing was changed")) }
+}
+
+/// A state can hold the only copy of a password, so one that is replaced or forgotten is exported first.
+async fn keep_copy(project: &Project, store: &mut Store, stacks: &[String]) -> Result<(), Failure> {
+    let mut present = store.stacks().await?;
+    present.retain(|stack| stacks.contains(stack));
+    if present.is_empty() {
+        return Ok(());
+    }
+    let path = project.host.private_folder()?.join(format!("previous-{}.json", Uuid::now_v7()));
+    let saved = store.export(&present).await?.save(&path);
+    saved.map_err(|error| {
+        Failure::work(format!("`{}` cannot be created: {error}; nothing was changed", path.display()))
+    })?;
+    project.host.reporter.note(&format!("note: the previous state is kept in `{}`", path.display()));
+    Ok(())
+}

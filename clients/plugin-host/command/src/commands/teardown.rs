@@ -1,0 +1,180 @@
+//! `teardown`. It needs no stored plan, so it also helps after the state was lost or damaged.
+
+use counterpart_console::Failure;
+use plugin::client::Client;
+use plugin::method::TEARDOWN;
+use plugin::types::{Envelope, OwnedResource, TeardownRequest, TeardownResult};
+use serde_json::{Value as Json, json};
+use uuid::Uuid;
+
+use super::{client, consent};
+use crate::arguments::Teardown;
+use crate::call_failure::CallFailure;
+use crate::config::Environment;
+use crate::host::Project;
+use crate::report::Report;
+use crate::session::Session;
+use crate::stack::{Change, Stack, call_context};
+use crate::store::record::{Record, envelope};
+use crate::store::{StateError, Store};
+
+pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<(), Failure> {
+    let name = project.stack_name(&arguments.stack.environment);
+    let mut stack = lock_if_readable(project, arguments).await?;
+    let record = stack.as_ref().and_then(|stack| stack.record.clone());
+    let (provider, requests) = if let Some(record) = &record {
+        (&record.plan.provider_id, requests(arguments, &envelope(&record.plan), record.regions()))
+    } else {
+        let Environment { target, envelope, .. } = project.environment(&arguments.stack.environment)?;
+        (&target.provider, requests(arguments, envelope, vec![envelope.region.clone()]))
+    };
+    if !arguments.dry_run {
+        consent::require_unprotected(project, &name, record.as_ref())?;
+        if record.as_ref().is_some_and(|record| !record.facts.is_destroyed) && !arguments.without_destroy {
+            return Err(Failure::work(format!(
+                "`{name}` has not been destroyed, so nothing was deleted; run `destroy` first, \
+                 or pass `--without-destroy` if that cannot succeed"
+            )));
+        }
+    }
+    let work = async |session: &Session<'_>| {
+        let client = client(session, arguments.limit);
+        if arguments.dry_run {
+            let found = unrecorded(session, &client, &requests).await?;
+            return report(session, "nothing was deleted, since this was a dry run", &found);
+        }
+        consent::require_valid(project, session, &name).await?;
+        let is_empty = show_losses(session, &client, &requests).await?;
+        if record.is_none() && !is_empty && !arguments.without_destroy {
+            return Err(Failure::work(format!(
+                "the state does not tell whether `{name}` was destroyed or is protected, so nothing was deleted; \
+                 pass `--without-destroy` to delete it even if it is live"
+            )));
+        }
+        let backups = if arguments.delete_backups { " and its backups" } else { "" };
+        let question = format!("Delete all remaining resources and data of `{name}`{backups}?");
+        consent::require_agreement(session, arguments.yes, &question).await?;
+        let done = if let Some(stack) = &mut stack {
+            let mut change = stack.begin(session, &TEARDOWN, record.clone()).await?;
+            let result = recorded(&mut change, &client, &requests).await;
+            change.end(result, |record, done| complete(record, arguments, done)).await?
+        } else {
+            unrecorded(session, &client, &requests).await?
+        };
+        report(session, "deleted what remained", &done)
+    };
+    project.with_provider(provider, &[&TEARDOWN], work).await
+}
+
+/// Goes on without what is damaged. A state that is only locked or out of reach may still protect the stack.
+async fn lock_if_readable(project: &Project, arguments: &Teardown) -> Result<Option<Stack>, Failure> {
+    let (location, name) = (project.location()?, project.stack_name(&arguments.stack.environment));
+    let mut locked = None;
+    let read = async {
+        let Some(store) = Store::find(&location).await? else { return Ok(()) };
+        project.recover(locked.insert(Stack::lock(store, name, project.host.folder()).await?)).await
+    };
+    match read.await {
+        Ok(()) => return Ok(locked),
+        Err(StateError::Damaged(problem)) => project.host.reporter.note(&format!("warning: {problem}")),
+        Err(error) => return Err(error.into()),
+    }
+    // If only the record is damaged, the store can still lock the stack and keep its history.
+    let Some(mut stack) = locked else { return Ok(None) };
+    Ok(stack.store.is_intact().await.then_some(stack))
+}
+
+/// A request for each region.
+fn requests(arguments: &Teardown, envelope: &Envelope, regions: Vec<String>) -> Vec<TeardownRequest> {
+    let Teardown { delete_backups, dry_run, .. } = *arguments;
+    let mut requests = Vec::new();
+    for region in regions {
+        let (project, marker) = (envelope.project.clone(), envelope.stack.clone());
+        let region = arguments.region.clone().unwrap_or(region);
+        let request = TeardownRequest { context: None, project, region, marker, delete_backups, dry_run };
+        if !requests.contains(&request) {
+            requests.push(request);
+        }
+    }
+    requests
+}
+
+/// Returns whether there is nothing to delete.
+async fn show_losses(session: &Session<'_>, client: &Client, requests: &[TeardownRequest]) -> Result<bool, Failure> {
+    let mut found = TeardownResult::default();
+    for request in requests {
+        add(&mut found, consent::inventory(session, client, request).await?);
+    }
+    session.reporter.note(if found.deleted.is_empty() {
+        "the provider finds nothing that `teardown` will delete"
+    } else {
+        "`teardown` will delete these resources, and their data will be lost:"
+    });
+    found.deleted.iter().for_each(|resource| session.reporter.note(&consent::resource_line("delete", resource)));
+    found.left.iter().for_each(|resource| session.reporter.note(&consent::resource_line("keep", resource)));
+    Ok(found.deleted.is_empty())
+}
+
+async fn recorded(
+    change: &mut Change<'_>,
+    client: &Client,
+    requests: &[TeardownRequest],
+) -> Result<TeardownResult, CallFailure> {
+    let mut total = TeardownResult::default();
+    for request in requests {
+        let call = client.teardown(TeardownRequest { context: Some(change.context()), ..request.clone() });
+        add(&mut total, change.call(0, call, |_| None).await?);
+    }
+    Ok(total)
+}
+
+async fn unrecorded(
+    session: &Session<'_>,
+    client: &Client,
+    requests: &[TeardownRequest],
+) -> Result<TeardownResult, Failure> {
+    let mut total = TeardownResult::default();
+    for request in requests {
+        let call = client.teardown(TeardownRequest { context: Some(call_context(Uuid::now_v7())), ..request.clone() });
+        add(&mut total, session.follow(call).await.map_err(|failure| session.reporter.failed(&failure))?);
+    }
+    Ok(total)
+}
+
+/// The record after a teardown, unless nothing is left of the stack.
+fn complete(mut record: Record, arguments: &Teardown, done: &TeardownResult) -> Option<Record> {
+    let was_visited = |region: &str| arguments.region.as_ref().is_none_or(|visited| visited == region);
+    if arguments.delete_backups && done.left.is_empty() {
+        record.facts.backups.retain(|backup| !was_visited(&backup.region));
+    }
+    if !record.regions().iter().all(|region| was_visited(region)) {
+        return Some(record);
+    }
+    record.facts.is_destroyed = true;
+    if arguments.delete_backups && done.left.is_empty() {
+        return None;
+    }
+    if done.left.is_empty() {
+        record.facts.elsewhere.clear();
+    }
+    Some(record.settled())
+}
+
+/// Resources without a region are found in each.
+fn add(total: &mut TeardownResult, part: TeardownResult) {
+    for (all, found) in [(&mut total.deleted, part.deleted), (&mut total.left, part.left)] {
+        let new: Vec<OwnedResource> = found.into_iter().filter(|resource| !all.contains(resource)).collect();
+        all.extend(new);
+    }
+}
+
+fn report(session: &Session<'_>, summary: &str, done: &TeardownResult) -> Result<(), Failure> {
+    const COLUMNS: &[&str] = &["action", "id", "type", "location", "protected"];
+    let deleted = done.deleted.iter().map(|resource| row("delete", resource));
+    let rows = deleted.chain(done.left.iter().map(|resource| row("keep", resource)));
+    session.reporter.done(&Report::new(summary).table("resources", COLUMNS, rows))
+}
+
+fn row(action: &str, resource: &OwnedResource) -> Vec<Json> {
+    vec![json!(action), json!(resource.id), json!(resource.r#type), json!(resource.location), json!(resource.protected)]
+}

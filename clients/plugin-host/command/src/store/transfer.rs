@@ -1,0 +1,54 @@
+//! Exports and imports, and the export of a record that the store did not accept.
+
+use std::env;
+use std::path::{Path, PathBuf};
+
+use counterpart_journal::{Existing, Export, ImportError};
+
+use super::record::{Decoded, Record};
+use super::{PROGRAM, STACK, SUCCEEDED, StateError, Store};
+
+impl Store {
+    /// The stacks that have a record or a history.
+    pub(crate) async fn subjects(&mut self) -> Result<Vec<String>, StateError> {
+        Ok(self.0.subjects().await?)
+    }
+
+    pub(crate) async fn export(&mut self, stacks: &[String]) -> Result<Export, StateError> {
+        Ok(self.0.export(stacks).await?)
+    }
+
+    pub(crate) async fn import(&mut self, export: &Export, existing: Existing) -> Result<(), ImportError> {
+        self.0.import(export, existing, SUCCEEDED).await
+    }
+}
+
+/// Reads an export whose records are all intact.
+pub(crate) fn parse_export(document: &[u8]) -> Result<Export, ImportError> {
+    let export = Export::parse(document, &PROGRAM)?;
+    for stack in export.subjects() {
+        if export.rows(stack, &STACK)?.iter().any(|row| Decoded::from_row(row).is_none()) {
+            return Err(ImportError::Invalid(format!("the state of `{stack}` in it is damaged")));
+        }
+    }
+    Ok(export)
+}
+
+/// Writes the result of an operation to the first folder that accepts it. `folder` is tried first.
+pub(crate) fn rescue(folder: &Path, stack: &str, operation: &str, record: &Record) -> Option<PathBuf> {
+    let mut export = Export::new(&PROGRAM);
+    export.add(stack, STACK.name, STACK.columns.iter().copied().zip(record.encode(stack)).collect());
+    rescue_paths(folder, operation).find(|path| export.save(path).is_ok())
+}
+
+/// The file to which [`rescue`] has written the result of an operation.
+pub(crate) fn rescued(folder: &Path, operation: &str) -> Option<PathBuf> {
+    rescue_paths(folder, operation).find(|path| path.is_file())
+}
+
+/// The folders are often on different disks. Those that survive a reboot come first.
+fn rescue_paths(folder: &Path, operation: &str) -> impl Iterator<Item = PathBuf> {
+    let folders = [Some(folder.to_owned()), env::home_dir(), Some(env::temp_dir()), Some("/dev/shm".into())];
+    let name = format!("counterpart-rescued-{operation}.json");
+    folders.into_iter().flatten().map(move |folder| folder.join(&name))
+}

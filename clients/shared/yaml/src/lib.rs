@@ -14,13 +14,13 @@
 //! ```
 //!
 //! Tags are reported, and so are aliases. [`read_with_aliases`] resolves aliases up to a limit, so that a small file cannot
-//! expand to a large one.
+//! expand to a large one. [`read_with_tags`] leaves tags such as `!env NAME` to the program.
 
 mod aliases;
 mod node;
 mod problem;
 mod reader;
 
-pub use self::node::{Entry, Node, Value};
+pub use self::node::{Entry, Node, Tagged, Value};
 pub use self::problem::{Position, Problem, Severity};
-pub use self::reader::{read, read_top_level, read_with_aliases};
+pub use self::reader::{read, read_top_level, read_with_aliases, read_with_tags};

@@ -28,6 +28,18 @@ pub struct Entry {
     pub node: Node,
 }
 
+/// A scalar with a local tag, such as `!env NAME`.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Tagged {
+    /// The position of its [`Node`], or of its [`Entry`] if it is a key.
+    pub at: Position,
+    /// The tag with its `!`.
+    pub tag: String,
+    /// The scalar as it is written, even if it looks like a number.
+    pub text: String,
+}
+
 impl Node {
     pub fn to_json(&self) -> Json {
         match &self.value {

@@ -3,27 +3,39 @@
 use granit_parser::{Event, Parser, ScalarStyle};
 
 use crate::aliases::{Anchors, MERGE_KEY, merge};
-use crate::{Entry, Node, Position, Problem, Value};
+use crate::{Entry, Node, Position, Problem, Tagged, Value};
 
 /// Maximum nesting of lists and mappings.
 pub(crate) const MAX_DEPTH: usize = 64;
 
 /// Reads a document. Problems are added to `problems`; what can be understood is returned nevertheless.
 pub fn read(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
-    read_scope(text, Scope::Everything, None, problems)
+    read_scope(text, Scope::Everything, Extra::None, problems)
 }
 
 /// Like [`read`], but aliases (`*name`) and merge keys (`<<: *name`) are resolved.
 ///
 /// All aliases of a document can repeat about 8 MiB, where each value counts as 64 bytes plus its text.
 pub fn read_with_aliases(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
-    read_scope(text, Scope::Everything, Some(Anchors::default()), problems)
+    read_scope(text, Scope::Everything, Extra::Aliases, problems)
+}
+
+/// Like [`read`], but scalars with local tags are added to `tagged`, not reported. The tree has them without their tags.
+pub fn read_with_tags(text: &str, tagged: &mut Vec<Tagged>, problems: &mut Vec<Problem>) -> Option<Node> {
+    read_scope(text, Scope::Everything, Extra::Tags(tagged), problems)
 }
 
 /// Like [`read`], for a file that has sections for other programs. Lists and mappings below the top level only need to be
 /// valid YAML, and are returned empty. Tags are ignored.
 pub fn read_top_level(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
-    read_scope(text, Scope::TopLevel { depth: 0 }, None, problems)
+    read_scope(text, Scope::TopLevel { depth: 0 }, Extra::None, problems)
+}
+
+/// A part of YAML that is only read on request.
+enum Extra<'t> {
+    None,
+    Aliases,
+    Tags(&'t mut Vec<Tagged>),
 }
 
 enum Scope {
@@ -45,14 +57,16 @@ impl Scope {
     }
 }
 
-fn read_scope(text: &str, scope: Scope, anchors: Option<Anchors>, problems: &mut Vec<Problem>) -> Option<Node> {
+fn read_scope(text: &str, scope: Scope, extra: Extra<'_>, problems: &mut Vec<Problem>) -> Option<Node> {
     let options = granit_parser::options! {
         emit_unresolved_aliases: true,
         emit_comments: false,
         flow_nesting_limit: MAX_DEPTH,
         block_nesting_limit: MAX_DEPTH,
     };
-    let mut reader = Reader { scope, anchors, open: Vec::new(), root: None, documents: 0, problems };
+    let anchors = matches!(extra, Extra::Aliases).then(Anchors::default);
+    let tagged = if let Extra::Tags(tagged) = extra { Some(tagged) } else { None };
+    let mut reader = Reader { scope, anchors, tagged, open: Vec::new(), root: None, documents: 0, problems };
     for next in Parser::new_from_str_with_options(text, options) {
         match next {
             Ok((event, span)) => reader.event(event, Position::new(span.start)),
@@ -69,6 +83,8 @@ struct Reader<'p> {
     scope: Scope,
     /// `None` if aliases are refused.
     anchors: Option<Anchors>,
+    /// `None` if tags are refused.
+    tagged: Option<&'p mut Vec<Tagged>>,
     open: Vec<Open>,
     root: Option<Node>,
     documents: usize,
@@ -101,8 +117,14 @@ impl Reader<'_> {
         if !self.scope.includes(&event) {
             return;
         }
-        if event.tag().is_some() && matches!(self.scope, Scope::Everything) {
-            self.report(at, "tags such as `!!str` are not supported; use quotes for text");
+        if let Some(tag) = event.tag().filter(|_| matches!(self.scope, Scope::Everything)).map(ToString::to_string) {
+            match (&mut self.tagged, &event) {
+                (Some(tagged), Event::Scalar { value, .. }) if tag.starts_with('!') => {
+                    tagged.push(Tagged { at, tag, text: value.to_string() });
+                }
+                (Some(_), _) if tag.starts_with('!') => self.report(at, "a list or a mapping cannot have a tag"),
+                _ => self.report(at, "tags such as `!!str` are not supported; use quotes for text"),
+            }
         }
         let anchor = event.anchor_id();
         match event {

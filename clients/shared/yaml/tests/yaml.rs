@@ -2,7 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
-use counterpart_yaml::{Node, read, read_with_aliases};
+use counterpart_yaml::{Node, read, read_with_aliases, read_with_tags};
 use serde_json::{Value, json};
 
 fn problems(text: &str) -> Vec<String> {
@@ -106,4 +106,13 @@ fn aliases_cannot_expand_without_a_limit() {
         let problems = with_aliases(&text).unwrap_err();
         assert!(problems.len() == 1 && problems[0].ends_with(message), "{message}: {problems:?}");
     }
+}
+
+#[test]
+fn local_tags_are_returned_on_request() {
+    let (mut tagged, mut problems) = (Vec::new(), Vec::new());
+    let node = read_with_tags("a: !file 1.10\nb: !!str c\n", &mut tagged, &mut problems).unwrap();
+    let found: Vec<_> = tagged.iter().map(|found| (found.at, found.tag.as_str(), found.text.as_str())).collect();
+    assert_eq!(found, [(node.locate("/a"), "!file", "1.10")]);
+    assert_eq!(problems.iter().map(|problem| problem.at.line).collect::<Vec<_>>(), [2]);
 }

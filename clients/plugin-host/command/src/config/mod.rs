@@ -54,8 +54,8 @@ pub(crate) struct Environment {
 impl Configuration {
     /// Reads a file, or returns all of its problems.
     pub(crate) fn read(text: &str) -> Result<Self, Vec<Problem>> {
-        let (tagged, mut problems) = (Vec::new(), Vec::new());
-        let root = counterpart_yaml::read(text, &mut problems);
+        let (mut tagged, mut problems) = (Vec::new(), Vec::new());
+        let root = counterpart_yaml::read_with_tags(text, &mut tagged, &mut problems);
         let references = References::new(tagged, &mut problems);
         if root.is_none() && problems.is_empty() {
             let at = Position { line: 1, column: 1 };

@@ -7,7 +7,7 @@ use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
-use counterpart_yaml::{Node, Position, Problem, Severity, Value as Yaml};
+use counterpart_yaml::{Node, Position, Problem, Severity, Tagged, Value as Yaml};
 
 /// Largest file with a secret, in bytes.
 const MAX_SIZE: u64 = 1 << 20;
@@ -23,12 +23,6 @@ enum Source {
     Variable(String),
     /// Relative to the configuration.
     File(String),
-}
-
-pub(super) struct Tagged {
-    at: Position,
-    tag: String,
-    text: String,
 }
 
 /// All references of a file, sorted by position.

@@ -5,17 +5,20 @@ use std::fs;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Mutex, MutexGuard};
 use std::time::{Duration, Instant};
 
+use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::wait::PATIENCE;
 use tempfile::TempDir;
 
 use crate::binary;
 use crate::caller::Caller;
+use crate::engines::Engines;
 use crate::known::Known;
 use crate::server::Server;
+use crate::spicedb::{SpiceDb, TOKEN};
 
 /// The format of the log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -33,9 +36,15 @@ relationships: |-
   platform:plexsphere#auditor@user:oscar
 ";
 
+const PASSWORD: &str = "the-password-for-postgres";
+
 /// A temporary folder with secret, relationships, database and logs.
 #[derive(Debug)]
 pub struct World {
+    postgres: Option<Mutex<Postgres>>,
+    spicedb: Option<Mutex<SpiceDb>>,
+    database_url: String,
+    spicedb_url: Option<String>,
     folder: TempDir,
     known: Known,
     tokens: Mutex<BTreeMap<String, String>>,
@@ -55,11 +64,71 @@ impl World {
     #[must_use]
     pub fn new() -> Self {
         let folder = tempfile::tempdir().expect("a folder");
-        let world = Self { folder, known: Known::default(), tokens: Mutex::default(), servers: AtomicUsize::new(0) };
+        let world = Self {
+            postgres: None,
+            spicedb: None,
+            database_url: "sqlite://bundles.db".to_owned(),
+            spicedb_url: None,
+            folder,
+            known: Known::default(),
+            tokens: Mutex::default(),
+            servers: AtomicUsize::new(0),
+        };
         world.write("relationships.yaml", RELATIONSHIPS);
         world.secret("a-secret-of-more-than-thirty-two-bytes");
         fs::create_dir(world.file("logs")).expect("a folder");
         world
+    }
+    /// A world whose commands use these engines, with TLS and credentials. `None` if one of them is not installed.
+    ///
+    /// # Panics
+    ///
+    /// If an engine does not start.
+    #[must_use]
+    pub fn on(engines: Engines) -> Option<Self> {
+        let mut world = Self::new();
+        if engines.spicedb {
+            let spicedb = SpiceDb::start(world.folder())?;
+            world.known.secret(TOKEN);
+            world.write("spicedb-token", format!("{TOKEN}\n"));
+            world.spicedb_url = Some(spicedb.url());
+            world.spicedb = Some(Mutex::new(spicedb));
+        }
+        if engines.postgres {
+            let postgres = Postgres::start_with_tls()?;
+            postgres.query(&postgres.url(), &format!("CREATE USER bundles PASSWORD '{PASSWORD}'")).expect("a user");
+            world.known.secret(PASSWORD);
+            world.postgres = Some(Mutex::new(postgres));
+            world.database_url = world.create_database("bundles");
+        }
+        Some(world)
+    }
+    /// Creates another empty database in PostgreSQL, and returns its URL.
+    ///
+    /// # Panics
+    ///
+    /// If it exists, or the world has no PostgreSQL.
+    #[must_use]
+    pub fn create_database(&self, name: &str) -> String {
+        let postgres = self.postgres();
+        postgres.query(&postgres.url(), &format!("CREATE DATABASE {name} OWNER bundles")).expect("a database");
+        postgres.tls_url_for("bundles", PASSWORD, name)
+    }
+    #[must_use]
+    pub fn database_url(&self) -> &str {
+        &self.database_url
+    }
+    /// # Panics
+    ///
+    /// If the world has no PostgreSQL.
+    pub fn postgres(&self) -> MutexGuard<'_, Postgres> {
+        self.postgres.as_ref().expect("the world has PostgreSQL").lock().expect("no test fails here")
+    }
+    /// # Panics
+    ///
+    /// If the world has no SpiceDB.
+    pub fn spicedb(&self) -> MutexGuard<'_, SpiceDb> {
+        self.spicedb.as_ref().expect("the world has SpiceDB").lock().expect("no test fails here")
     }
     /// The path of a file in the folder.
     #[must_use]
@@ -103,7 +172,7 @@ impl World {
     #[must_use]
     pub fn command(&self, arguments: &[&str]) -> Command {
         let mut command = self.bare(arguments);
-        command.env("COUNTERPART_DATABASE_URL", "sqlite://bundles.db").env("COUNTERPART_JWT_SECRET_FILE", "secret");
+        command.env("COUNTERPART_DATABASE_URL", &self.database_url).env("COUNTERPART_JWT_SECRET_FILE", "secret");
         command
     }
     /// Runs the program and returns its exit code and output.
@@ -148,7 +217,26 @@ impl World {
         let mut command = self.command(&["serve"]);
         command.env("COUNTERPART_LISTEN", "127.0.0.1:0").env("COUNTERPART_OUTBOX_INTERVAL", "20ms");
         command.env("COUNTERPART_RELATIONSHIPS_FILE", "relationships.yaml");
+        if let Some(url) = &self.spicedb_url {
+            command.env("COUNTERPART_SPICEDB_URL", url).env("COUNTERPART_SPICEDB_TOKEN_FILE", "spicedb-token");
+            // A busy machine must not look like an outage.
+            command
+                .env("COUNTERPART_SPICEDB_CA_FILE", "spicedb-authority.pem")
+                .env("COUNTERPART_SPICEDB_TIMEOUT", "25s");
+        }
         command
+    }
+    /// Starts several servers at the same moment, with further settings.
+    ///
+    /// # Panics
+    ///
+    /// If one of them does not start.
+    #[must_use]
+    pub fn replicas<const N: usize>(&self, settings: &[(&str, &str)]) -> [Server; N] {
+        std::thread::scope(|scope| {
+            let starting: [_; N] = std::array::from_fn(|_| scope.spawn(|| self.serve_with(settings)));
+            starting.map(|thread| thread.join().expect("each replica starts"))
+        })
     }
     /// Starts the server. Every other log is in JSON.
     #[must_use]

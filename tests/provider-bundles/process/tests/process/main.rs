@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, clippy::panic, reason = "a test fails by a panic")]
 
 mod crash;
+mod engines;
 mod faults;
 mod hostile;
 mod operate;

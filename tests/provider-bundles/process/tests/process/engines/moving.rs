@@ -1,0 +1,103 @@
+//! Installations that move to PostgreSQL and to SpiceDB.
+
+use std::fs;
+
+use counterpart_process_tests::{Caller, Engines, Server, World, bundle, run};
+use counterpart_test_support::root;
+use serde_json::Value;
+
+use super::{BUNDLES, change, read_status};
+
+/// The settings that the stored data of the releases was recorded with.
+const TOKENS: [(&str, &str); 2] = [("JWT_ISSUER", "https://id.example.com"), ("JWT_AUDIENCE", "bundles")];
+
+#[tokio::test(flavor = "multi_thread")]
+async fn databases_of_the_releases_move_with_identical_responses() {
+    let Some(world) = World::on(Engines::POSTGRES_AND_SPICEDB) else { return };
+    world.write("relationships.yaml", "relationships:");
+    let token = world.done(&["token", "--subject", "ada", "--jwt-issuer", TOKENS[0].1, "--jwt-audience", TOKENS[1].1]);
+    for release in ["58d03e5", "f3c8d93"] {
+        let sample = root().join(format!("tests/compatibility/fixtures/{release}/data/bundles"));
+        let read = |name: &str| fs::read_to_string(sample.join(name)).unwrap();
+        fs::copy(sample.join("bundles.db"), world.file(&format!("{release}.db"))).unwrap();
+        world.write(&format!("{release}.db.cursor-keys"), read("bundles.db.cursor-keys"));
+        let (from, to) = (format!("sqlite://{release}.db"), world.create_database(&format!("of_{release}")));
+
+        let output = world.done(&["migrate-data", "--from", &from, "--to", &to]);
+        assert!(output.contains("bundles: 3 of 3 rows") && !output.contains("the-password"), "{output}");
+        for command in [["audit", "export"], ["audit", "verify"], ["relationships", "export"]] {
+            let print = |url: &str| world.done(&[command[0], command[1], "--database-url", url]);
+            assert_eq!(print(&to), print(&from));
+        }
+        let (code, text) = world.run(&["migrate-data", "--from", &from, "--to", &to]);
+        assert!(code == Some(1) && text.contains("empty"), "{text}");
+
+        world.spicedb().restart();
+        let server = world.serve_with(&[TOKENS[0], TOKENS[1], ("DATABASE_URL", &to)]);
+        let ada = server.caller().with_token(token.trim());
+        for (target, recorded) in read("responses.tsv").lines().map(|line| line.split_once('\t').unwrap()) {
+            let recorded: Value = serde_json::from_str(recorded).unwrap();
+            assert_eq!(without_cursor(ada.get(target).await.json()), without_cursor(recorded), "{target}");
+        }
+        ada.create(BUNDLES, bundle("later", 0)).await;
+        server.stop().await;
+        assert!(world.done(&["audit", "verify", "--database-url", &to]).starts_with("sound: "));
+    }
+}
+
+/// Cursors are encrypted with a random nonce.
+fn without_cursor(mut page: Value) -> Value {
+    if let Some(cursor) = page.get_mut("next_cursor") {
+        *cursor = cursor.is_string().into();
+    }
+    page
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn cursors_revocations_and_denials_survive_both_moves() {
+    const FILE: &str = "sqlite://bundles.db";
+    let Some(world) = World::on(Engines::POSTGRES_AND_SPICEDB) else { return };
+    let embedded = |url: &str| {
+        let mut command = world.command(&["serve", "--listen", "127.0.0.1:0", "--database-url", url]);
+        command.env("COUNTERPART_RELATIONSHIPS_FILE", "relationships.yaml");
+        world.start(command)
+    };
+    let server = embedded(FILE);
+    let ada = world.caller(&server, "ada");
+    let id = ada.create(BUNDLES, bundle("amber", 0)).await;
+    ada.create(BUNDLES, bundle("birch", 0)).await;
+    let cursor = ada.get(&format!("{BUNDLES}?limit=1")).await.json()["next_cursor"].as_str().unwrap().to_owned();
+    world.write("zoe.txt", "platform:plexsphere#admin@user:zoe");
+    world.done(&["relationships", "delete", "zoe.txt", "--database-url", FILE]);
+    let observe = async |server: &Server| {
+        let page = world.caller(server, "ada").get(&format!("{BUNDLES}?cursor={cursor}")).await;
+        page.check(200, "");
+        assert_eq!(read_status(&world.caller(server, "zoe"), &id).await, 403);
+        (page.text, explanation(&world.caller(server, "oscar"), &id).await)
+    };
+    let before = observe(&server).await;
+    assert_eq!(before.1.as_array().unwrap().len(), 2, "{before:?}");
+
+    let mut migrate = world.bare(&["migrate-data", "--from", FILE, "--to", world.database_url()]);
+    let (code, text) = run(&mut migrate);
+    assert!(code == Some(1) && text.contains("in use"), "{text}");
+    server.stop().await;
+    assert_eq!(run(&mut migrate).0, Some(0));
+    let server = world.serve();
+    assert_eq!(observe(&server).await, before);
+    server.stop().await;
+
+    // SpiceDB still has the auditor when the installation returns to it.
+    let server = embedded(world.database_url());
+    assert_eq!(observe(&server).await, before);
+    change(&world, "delete", "platform:plexsphere#auditor@user:oscar");
+    server.stop().await;
+    let server = world.serve();
+    assert_eq!(read_status(&world.caller(&server, "oscar"), &id).await, 403);
+}
+
+async fn explanation(caller: &Caller, id: &str) -> Value {
+    let denial = caller.ask("DELETE", &format!("{BUNDLES}/{id}"), Value::Null).await;
+    denial.check(403, "permission_denied");
+    denial.json()["relation_path"].clone()
+}

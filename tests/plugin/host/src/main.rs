@@ -9,6 +9,8 @@
 //! | `EXAMPLE_PANIC=apply` | `apply` panics |
 //! | `EXAMPLE_NOISE=apply` | `apply` starts an endless log |
 //! | `EXAMPLE_PADDING=5000000` | new states are larger by this number of bytes |
+//! | `EXAMPLE_TIER=experimental` | its runtime is described as experimental |
+//! | `EXAMPLE_FORMAT=2` | it declares that it reads and writes only this format of states |
 //! | `EXAMPLE_RECORD=FILE` | a line for each call with the ID of the process, and for each cancellation |
 //!
 //! It repeats the password in its settings in every message, as a careless provider would. The host has to remove

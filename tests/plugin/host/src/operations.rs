@@ -89,7 +89,14 @@ impl Provider for Example {
         _: Call,
         request: types::DescribeRequest,
     ) -> Result<types::DescribeResponse, operations::DescribeError> {
-        Ok(PROFILE.describe::<Site>(&request)?)
+        let mut description = PROFILE.describe::<Site>(&request)?;
+        if variable("EXAMPLE_TIER") == "experimental" {
+            description.runtimes.iter_mut().for_each(|runtime| runtime.tier = Tier::Experimental.into());
+        }
+        if let Ok(format) = variable("EXAMPLE_FORMAT").parse() {
+            description.state = Some(types::StateSupport { writes: format, reads_from: format });
+        }
+        Ok(description)
     }
 
     async fn validate_config(

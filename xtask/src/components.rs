@@ -226,3 +226,10 @@ impl Component {
         std::env::split_paths(&paths).map(|folder| folder.join(program)).find(|path| path.is_file())
     }
 }
+
+/// The path of the component with this variable, or a sentence on how to install it.
+pub(crate) fn require(variable: &str) -> Result<PathBuf, String> {
+    let component = ALL.iter().find(|component| component.variable == variable).expect("the component is listed");
+    let Component { name, needs, .. } = component;
+    component.find().ok_or_else(|| format!("{name} was not found; it needs {needs}, and {variable} can name its path"))
+}

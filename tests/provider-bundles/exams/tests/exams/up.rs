@@ -15,7 +15,6 @@ use counterpart_test_support::components::component;
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::program;
 use counterpart_test_support::root;
-use counterpart_test_support::wait::eventually_blocking;
 use nix::sys::signal::{Signal, killpg};
 use nix::unistd::Pid;
 
@@ -88,7 +87,10 @@ impl Up {
         let known = Known::default();
         self.tokens().split('\'').for_each(|token| known.token(token));
         known.secret(fs::read_to_string(self.data.join("jwt.secret")).unwrap().trim());
-        known.cursor_keys(&fs::read_to_string(self.data.join("bundles.db.cursor-keys")).unwrap());
+        for name in ["postgres.password", "spicedb.token"] {
+            fs::read_to_string(self.data.join(name)).iter().for_each(|secret| known.secret(secret));
+        }
+        fs::read_to_string(self.data.join("bundles.db.cursor-keys")).iter().for_each(|keys| known.cursor_keys(keys));
         ["first-steps", "First steps", "provider-aws-s3", "Hetzner, for"].into_iter().for_each(|own| known.secret(own));
         known.check(&self.data.join("server.log"));
     }
@@ -121,8 +123,6 @@ async fn the_command_and_everything_that_it_prints_work() {
         ("200", "next_cursor"),
     ];
     assert_eq!(curls.len(), expected.len(), "{curls:?}");
-    // The command has sent SIGHUP, but does not wait until the server has loaded the relationships of the sample data.
-    eventually_blocking("the operator has access", || up.paste(&curls[1]).0.contains("aws-eu"));
     for (line, (status, contains)) in curls.iter().zip(expected) {
         let (body, found) = up.paste(line);
         assert_eq!(found, status, "{line}: {body}");
@@ -149,6 +149,33 @@ async fn the_command_and_everything_that_it_prints_work() {
     let refused = refused.unwrap();
     assert!(!refused.status.success());
     assert!(data.join("bundles.db").exists(), "what is no data of an `up` is left alone");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn two_replicas_start_on_both_engines_and_keep_their_data() {
+    if ["COUNTERPART_CURL", "COUNTERPART_POSTGRES", "COUNTERPART_SPICEDB"].map(component).contains(&None) {
+        return;
+    }
+    let (folder, address) = (tempfile::tempdir().unwrap(), reserve_address().to_string());
+    let data = folder.path().join("data");
+    for created in ["201", "409"] {
+        let up = Up::start(&address, &data, &["--postgres", "--spicedb"]);
+        let second = up.lines("a second replica")[0].split_once("http://").unwrap().1.split_once(';').unwrap().0;
+        let curls = up.lines("curl ");
+        let (body, _) = up.paste(&curls[1].replace(&address, second));
+        assert!(body.contains("aws-eu") && !body.contains("hetzner-lab"), "{body}");
+        assert_eq!(up.paste(&curls[3].replace(&address, second)).1, created);
+        assert_eq!(up.paste(curls[3]).1, "409");
+        up.interrupt().await;
+        assert!(!data.join("postgres/postmaster.pid").exists() && !data.join("bundles.db").exists());
+    }
+}
+
+#[test]
+fn a_missing_engine_is_named_with_the_way_to_install_it() {
+    let refused = up_command().arg("--spicedb").env("COUNTERPART_SPICEDB", "no-such-program").output().unwrap();
+    let text = String::from_utf8(refused.stderr).unwrap();
+    assert!(!refused.status.success() && text.contains("go install github.com/authzed/spicedb"), "{text}");
 }
 
 /// Runs the example `promote` of the crate `portal` with a printed token.

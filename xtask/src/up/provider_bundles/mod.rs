@@ -1,5 +1,7 @@
 //! `cargo xtask up provider-bundles`: starts the provider-bundle service, with sample data.
 
+mod engines;
+
 use std::fs;
 use std::io::Write;
 use std::net::{SocketAddr, TcpStream};
@@ -7,11 +9,10 @@ use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-use nix::sys::signal::Signal;
-
-use super::process::{get, random, shown, signal, stop};
-use crate::regenerate;
+use self::engines::{Engine, find_postgres, free_address};
+use super::process::{get, random, shown, stop};
 use crate::workspace::{Outcome, PROGRAMS, cargo, output, root, run, target};
+use crate::{components, regenerate};
 
 /// The sample users: their ID, and their role.
 const PEOPLE: &[(&str, &str)] = &[
@@ -31,6 +32,7 @@ relationships: |-
 ";
 
 #[derive(Debug, clap::Args)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub(super) struct Arguments {
     /// Delete the data of the previous run first.
     #[arg(long)]
@@ -38,8 +40,19 @@ pub(super) struct Arguments {
     /// The address on which the server listens.
     #[arg(long, default_value = "127.0.0.1:8080", value_name = "ADDRESS")]
     listen: SocketAddr,
+    /// Start PostgreSQL, and use it in place of SQLite.
+    #[arg(long)]
+    postgres: bool,
+    /// Start SpiceDB, and use it in place of the embedded checker. With `--postgres`, a second replica starts too.
+    #[arg(long)]
+    spicedb: bool,
     /// The folder for the data.
-    #[arg(long, value_name = "FOLDER", default_value = "target/up/provider-bundles")]
+    #[arg(
+        long,
+        value_name = "FOLDER",
+        default_value = "target/up/provider-bundles",
+        default_value_if("postgres", "true", "target/up/provider-bundles-postgres")
+    )]
     data: PathBuf,
     /// Build with optimisations.
     #[arg(long)]
@@ -48,6 +61,13 @@ pub(super) struct Arguments {
 
 /// `cargo xtask up provider-bundles`
 pub(super) fn run_up(arguments: &Arguments) -> Outcome {
+    // Before the build, which takes minutes.
+    let postgres = arguments.postgres.then(find_postgres).transpose();
+    let spicedb = arguments.spicedb.then(|| components::require("COUNTERPART_SPICEDB")).transpose();
+    let (postgres, spicedb) = match (postgres, spicedb) {
+        (Err(first), Err(second)) => return Err(format!("{first}\n{second}")),
+        (postgres, spicedb) => (postgres?, spicedb?),
+    };
     regenerate::check()?;
     let mut build = cargo();
     build.args(["build", "--package", "counterpart-server", "--package", "portal", "--bins", "--examples"]);
@@ -59,21 +79,35 @@ pub(super) fn run_up(arguments: &Arguments) -> Outcome {
         println!("building the server");
         run(&mut build)?;
     }
-    let place = Place::prepare(arguments)?;
-    let mut server = place.start(arguments.listen)?;
-    let outcome = place.fill(arguments.listen, &server).and_then(|()| place.print_instructions(arguments.listen));
-    if outcome.is_err() {
-        stop(&server);
+    if TcpStream::connect(arguments.listen).is_ok() {
+        return Err(format!("{} is in use; choose another address with `--listen`", arguments.listen));
     }
-    let ended = server.wait().map_err(|error| format!("the server was lost: {error}"))?;
+    let mut place = Place::prepare(arguments)?;
+    // The terminal sends Ctrl-C to the servers too. This process ignores it and waits until they have ended.
+    ctrlc::set_handler(|| ()).map_err(|error| format!("signals cannot be handled: {error}"))?;
+    place.postgres = postgres.map(|programs| Engine::postgres(&place, &programs)).transpose()?;
+    place.spicedb = spicedb.map(|program| Engine::spicedb(&place, &program)).transpose()?;
+
+    let mut servers = Vec::new();
+    let outcome = place.serve(arguments.listen, &mut servers);
+    if outcome.is_err() {
+        servers.iter().for_each(stop);
+    }
+    let ends: Vec<_> = servers.iter_mut().map(Child::wait).collect();
     outcome?;
-    if ended.success() { Ok(()) } else { Err(format!("the server ended with {ended}")) }
+    ends.into_iter().try_for_each(|ended| match ended {
+        Ok(status) if status.success() => Ok(()),
+        Ok(status) => Err(format!("a server ended with {status}")),
+        Err(error) => Err(format!("a server was lost: {error}")),
+    })
 }
 
-/// The folders of the data and of the programs.
+/// The folders of the data and of the programs, and the engines that use the data.
 struct Place {
     data: PathBuf,
     programs: PathBuf,
+    postgres: Option<Engine>,
+    spicedb: Option<Engine>,
 }
 
 impl Place {
@@ -91,7 +125,7 @@ impl Place {
         }
         fs::create_dir_all(&data).map_err(|error| format!("{}: {error}", data.display()))?;
         let programs = target().join(if arguments.release { "release" } else { "debug" });
-        let place = Self { data, programs };
+        let place = Self { data, programs, postgres: None, spicedb: None };
         place.create("jwt.secret", || Ok(format!("{}\n", random(48)?)))?;
         place.create("relationships.yaml", || Ok(RELATIONSHIPS.to_owned()))?;
         Ok(place)
@@ -117,43 +151,61 @@ impl Place {
     fn command(&self) -> Command {
         let mut command = Command::new(self.programs.join("counterpart-server"));
         command.env("COUNTERPART_JWT_SECRET_FILE", self.file("jwt.secret"));
+        let sqlite = format!("sqlite://{}", self.file("bundles.db").display());
+        command.env("COUNTERPART_DATABASE_URL", self.postgres.as_ref().map_or(&sqlite, |postgres| &postgres.url));
         command
     }
 
-    fn start(&self, listen: SocketAddr) -> Outcome<Child> {
-        if TcpStream::connect(listen).is_ok() {
-            return Err(format!("{listen} is in use; choose another address with `--listen`"));
+    /// Starts the servers and prints how to use them. Those that have started are in `servers` even after a failure.
+    fn serve(&self, listen: SocketAddr, servers: &mut Vec<Child>) -> Outcome {
+        self.start(listen, "server.log", servers)?;
+        self.fill(listen)?;
+        if self.postgres.is_some() && self.spicedb.is_some() {
+            let second = free_address()?;
+            self.start(second, "replica.log", servers)?;
+            println!("\na second replica listens on http://{second}; each command below works with either address");
         }
-        // The terminal sends Ctrl-C to the server too. This process ignores it and waits until the server has ended.
-        ctrlc::set_handler(|| ()).map_err(|error| format!("signals cannot be handled: {error}"))?;
-        let mut command = self.command();
-        command.arg("serve").env("COUNTERPART_LISTEN", listen.to_string());
-        command.env("COUNTERPART_DATABASE_URL", format!("sqlite://{}", self.file("bundles.db").display()));
-        command.env("COUNTERPART_RELATIONSHIPS_FILE", self.file("relationships.yaml"));
-        let log = fs::OpenOptions::new().create(true).append(true).open(self.file("server.log"));
-        let log = log.map_err(|error| format!("{}: {error}", self.file("server.log").display()))?;
-        command.stdout(Stdio::null()).stderr(log);
-        let mut server = command.spawn().map_err(|error| format!("the server cannot be started: {error}"))?;
-        let since = Instant::now();
-        while get(listen, "/readyz").is_none_or(|status| status != 200) {
-            if let Ok(Some(ended)) = server.try_wait() {
-                return Err(format!("the server ended with {ended}:\n{}", self.log_tail()));
-            }
-            if since.elapsed() > Duration::from_secs(30) {
-                stop(&server);
-                return Err("the server is not ready after 30 s".to_owned());
-            }
-            std::thread::sleep(Duration::from_millis(50));
-        }
-        Ok(server)
+        self.print_instructions(listen)
     }
 
-    /// The last lines of the log.
-    fn log_tail(&self) -> String {
-        let log = fs::read(self.file("server.log")).unwrap_or_default();
-        let text = String::from_utf8_lossy(&log);
-        let lines: Vec<&str> = text.lines().collect();
-        lines.get(lines.len().saturating_sub(5)..).unwrap_or_default().join("\n")
+    fn start(&self, listen: SocketAddr, log: &str, servers: &mut Vec<Child>) -> Outcome {
+        let mut command = self.command();
+        command.arg("serve").env("COUNTERPART_LISTEN", listen.to_string());
+        command.env("COUNTERPART_RELATIONSHIPS_FILE", self.file("relationships.yaml"));
+        if let Some(spicedb) = &self.spicedb {
+            command.env("COUNTERPART_SPICEDB_URL", &spicedb.url);
+            command.env("COUNTERPART_SPICEDB_TOKEN_FILE", self.file("spicedb.token"));
+        }
+        command.stdout(Stdio::null()).stderr(self.log(log)?);
+        let mut server = command.spawn().map_err(|error| format!("the server cannot be started: {error}"))?;
+        let ready = self.wait_for(&mut server, log, || get(listen, "/readyz") == Some(200));
+        servers.push(server);
+        ready
+    }
+
+    fn log(&self, name: &str) -> Outcome<fs::File> {
+        let log = fs::OpenOptions::new().create(true).append(true).open(self.file(name));
+        log.map_err(|error| format!("{}: {error}", self.file(name).display()))
+    }
+
+    /// Waits until a program is ready. An error ends with the last lines of its log.
+    fn wait_for(&self, program: &mut Child, log: &str, is_ready: impl Fn() -> bool) -> Outcome {
+        let since = Instant::now();
+        while !is_ready() {
+            let problem = match program.try_wait() {
+                Ok(Some(ended)) => format!("has ended with {ended}"),
+                _ if since.elapsed() > Duration::from_mins(1) => "is not ready after a minute".to_owned(),
+                _ => {
+                    std::thread::sleep(Duration::from_millis(50));
+                    continue;
+                }
+            };
+            let text = String::from_utf8_lossy(&fs::read(self.file(log)).unwrap_or_default()).into_owned();
+            let lines: Vec<&str> = text.lines().collect();
+            let tail = lines.get(lines.len().saturating_sub(5)..).unwrap_or_default().join("\n");
+            return Err(format!("the program that writes {} {problem}:\n{tail}", shown(&self.file(log))));
+        }
+        Ok(())
     }
 
     fn token(&self, subject: &str) -> Outcome<String> {
@@ -162,8 +214,8 @@ impl Place {
     }
 
     /// Creates the sample data, unless it was created before.
-    fn fill(&self, listen: SocketAddr, server: &Child) -> Outcome {
-        let mark = self.file("filled");
+    fn fill(&self, listen: SocketAddr) -> Outcome {
+        let mark = self.file(if self.postgres.is_some() { "filled-postgres" } else { "filled" });
         if mark.exists() {
             return Ok(());
         }
@@ -176,7 +228,8 @@ impl Place {
         let fault = |error: std::io::Error| format!("{}: {error}", path.display());
         let mut file = fs::OpenOptions::new().append(true).open(&path).map_err(fault)?;
         file.write_all(lines.as_bytes()).map_err(fault)?;
-        signal(server, Signal::SIGHUP);
+        // Unlike SIGHUP, the command returns when the grants are in force.
+        output(self.command().args(["relationships", "touch"]).arg(&path))?;
         fs::write(&mark, "").map_err(|error| format!("{}: {error}", mark.display()))
     }
 

@@ -3,7 +3,9 @@
 mod commands;
 mod cursors;
 mod database;
+mod issuer;
 mod keys;
 mod outbox;
 mod pages;
 mod signals;
+mod traces;

@@ -10,6 +10,8 @@ use counterpart_plugin_protocol::InvalidHandshake;
 
 use crate::lock_file::{Digest, Signer};
 
+const INSTALL_LOCKED: &str = "to install the locked release, run `counterpart-plugins install`";
+
 /// A provider cannot be installed, started or used.
 ///
 /// The message names the provider, what it offered, what is required, and a command that helps. Text that comes from the
@@ -106,16 +108,38 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// Whether another release of the provider can help.
-    fn is_solved_by_installation(&self) -> bool {
-        !matches!(
-            self,
-            Self::LockFile { .. }
-                | Self::TrustRoot { .. }
-                | Self::InvalidId(_)
-                | Self::Ended { operation: Some(_), .. }
-                | Self::TimedOut { .. }
-        )
+    fn advice(&self) -> Option<&'static str> {
+        match self {
+            // The advice for a file depends on what it is, so it is part of the problem.
+            Self::File { .. }
+            | Self::Untrusted { .. }
+            | Self::LockFile { .. }
+            | Self::TrustRoot { .. }
+            | Self::InvalidId(_)
+            | Self::Interrupted(_)
+            | Self::Ended { operation: Some(_), .. }
+            | Self::TimedOut { .. } => None,
+            Self::NotInstalled { .. } => Some("to install it, run `counterpart-plugins install PATH`"),
+            Self::WrongPlatform { .. } => Some("to add this platform, run `counterpart-plugins install PATH --update`"),
+            Self::WrongDigest { .. } => Some(INSTALL_LOCKED),
+            _ => Some("to install another release, run `counterpart-plugins install PATH --update`"),
+        }
+    }
+
+    pub(crate) fn file(path: impl Into<PathBuf>, problem: impl fmt::Display) -> Self {
+        Self::File { path: path.into(), problem: problem.to_string() }
+    }
+
+    /// Adds the advice for a problem with the installed files of a provider.
+    pub(crate) fn of_installed_files(mut self) -> Self {
+        if let Self::File { problem, .. } | Self::Untrusted { problem, .. } = &mut self {
+            problem.push_str(&format!("; {INSTALL_LOCKED}"));
+        }
+        self
+    }
+
+    pub(crate) fn about(self, provider: impl fmt::Display) -> ProviderError {
+        ProviderError { provider: Some(provider.to_string()), reason: self, log: Vec::new() }
     }
 }
 
@@ -175,8 +199,8 @@ impl fmt::Display for ProviderError {
             write!(f, "provider `{provider}`: ")?;
         }
         self.reason.fmt(f)?;
-        if self.reason.is_solved_by_installation() {
-            f.write_str("; to install another release, run `counterpart-plugins install PATH`")?;
+        if let Some(advice) = self.reason.advice() {
+            write!(f, "; {advice}")?;
         }
         if !self.log.is_empty() {
             write!(f, "; last lines of its log:\n  {}", self.log.join("\n  "))?;

@@ -1,10 +1,7 @@
-//! Installation, verification and start of providers.
+//! The launcher with its settings, and the verification and start of installed providers.
 
-use std::ffi::OsString;
-use std::fmt::Display;
-use std::fs::{self, File};
-use std::io::{self, Seek};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::time::Duration;
 
 use counterpart_plugin_protocol::PROTOCOL_VERSION;
@@ -12,10 +9,17 @@ use plugin::counterpart_grpc::Method;
 
 use crate::connection::Connection;
 use crate::error::{ProviderError, Reason};
-use crate::lock_file::{Digest, LockFile, LockedProvider, ProviderId, Signer, platform, read_small_file, replace};
+use crate::files::folder_of;
+use crate::install::{InstallError, InstallRequest, signed};
+use crate::lock::{Entry, Lock};
+use crate::lock_file::{Digest, LockFile, LockedProvider, ProviderId, Signer};
 use crate::negotiation::{check_operations, check_release};
-use crate::program::{Place, Program, open_installed, open_named};
+use crate::platform::platform;
+use crate::program::{Place, Program};
+use crate::publisher::Publisher;
+use crate::release::{DownloadLimits, DownloadProgress, Fetcher, Format, Location, Trust, Wanted};
 use crate::start::start;
+use crate::store::Store;
 use crate::temporary::PrivateFolder;
 use crate::trust::TrustRoot;
 
@@ -25,21 +29,18 @@ const START: Duration = Duration::from_secs(30);
 /// Installs and starts the providers of a lock file.
 #[derive(Clone)]
 pub struct Launcher {
-    lock_file: PathBuf,
-    trust_root: TrustRoot,
+    pub(crate) lock_file: PathBuf,
+    pub(crate) trust_root: TrustRoot,
+    uses_locked_roots: bool,
     start_limit: Duration,
-}
-
-/// A copy of an executable, signed by the required signer, and the folder for its socket.
-struct Verified {
-    program: Program,
-    folder: PrivateFolder,
+    pub(crate) fetcher: Fetcher,
 }
 
 impl Launcher {
     /// Executables are stored in the folder `.counterpart/providers` next to the lock file.
     pub fn new(lock_file: impl Into<PathBuf>, trust_root: TrustRoot) -> Self {
-        Self { lock_file: lock_file.into(), trust_root, start_limit: START }
+        let fetcher = Fetcher { limits: DownloadLimits::default(), observer: None, place: Place::Memory };
+        Self { lock_file: lock_file.into(), trust_root, uses_locked_roots: false, start_limit: START, fetcher }
     }
 
     /// Sets the time in which a provider has to start and to describe itself. The default is 30 seconds.
@@ -48,64 +49,70 @@ impl Launcher {
         Self { start_limit, ..self }
     }
 
-    /// Reads the lock file.
-    pub fn lock_file(&self) -> Result<LockFile, ProviderError> {
-        LockFile::read(&self.lock_file).map_err(|error| self.lock_file_problem(&error).into())
+    /// Verifies each provider against the trust root that its entry in the lock file names, if it names one.
+    #[must_use]
+    pub fn with_locked_trust_roots(self) -> Self {
+        Self { uses_locked_roots: true, ..self }
     }
 
-    fn lock_file_problem(&self, error: &io::Error) -> Reason {
-        Reason::LockFile { path: self.lock_file.clone(), problem: error.to_string() }
+    /// Starts providers from a private temporary folder, as on macOS, and not from memory.
+    #[must_use]
+    pub fn with_copies_in_folders(mut self) -> Self {
+        self.fetcher.place = Place::Folder;
+        self
+    }
+
+    /// Sets the limits for each download.
+    #[must_use]
+    pub fn with_download_limits(mut self, limits: DownloadLimits) -> Self {
+        self.fetcher.limits = limits;
+        self
+    }
+
+    /// Calls `observer` at the beginning of a download, for each piece, and at its end.
+    #[must_use]
+    pub fn with_download_progress(mut self, observer: impl Fn(DownloadProgress<'_>) + Send + Sync + 'static) -> Self {
+        self.fetcher.observer = Some(Arc::new(observer));
+        self
+    }
+
+    /// Reads the lock file.
+    pub fn lock_file(&self) -> Result<LockFile, ProviderError> {
+        Ok(Lock::read(&self.lock_file)?.into())
     }
 
     /// Returns who has signed an executable, for a person who has to decide whether to trust them.
     pub async fn signer(&self, path: &Path) -> Result<Signer, ProviderError> {
-        let (launcher, source) = (self.clone(), path.to_owned());
+        let failed = |reason: Reason| reason.about(path.display());
+        let content = self.fetcher.fetch(&Location::Path(path.to_owned())).await.map_err(failed)?;
+        let (root, file) = (self.trust_root.clone(), signed(&self.fetcher, content).await.map_err(failed)?);
         let signer = blocking(move || {
-            let Verified { program, .. } = copy(open_named(&source), &source)?;
-            let (bundle, text) = read_bundle(&source)?;
-            let signer = launcher.trust_root.signer(&text, program.digest);
-            signer.map_err(|problem| Reason::File { path: bundle, problem })
+            let signer = file.signature().and_then(|signature| root.signer(&signature, file.content.copy.digest));
+            signer.map_err(|problem| file.signature.location.problem(problem))
         });
-        signer.await.map_err(|reason| about(path.display(), reason))
+        signer.await.map_err(failed)
     }
 
     /// Verifies an executable, starts it to learn its ID and version, stores it, and adds it to the lock file.
     ///
     /// The bundle of `provider` is `provider.sigstore.json`. Another release of the same provider is replaced.
+    /// [`Self::install_release`] keeps to the lock file instead, and records where the release is from.
     pub async fn install(&self, path: &Path, signer: Signer) -> Result<(ProviderId, LockedProvider), ProviderError> {
-        let failed = |reason| about(path.display(), reason);
-        let (launcher, source, required) = (self.clone(), path.to_owned(), signer.clone());
-        let checked = blocking(move || {
-            let verified = copy(open_named(&source), &source)?;
-            let bundle = launcher.verify_bundle(&source, &verified.program, required)?;
-            Ok((verified, bundle))
-        });
-        let (Verified { program, folder }, bundle) = checked.await.map_err(failed)?;
-        let connection = start(&path.to_string_lossy(), &program, folder.path(), self.start_limit).await?;
-        let description = connection.description().clone();
-        connection.stop().await;
-        let id = ProviderId::try_from(description.provider_id).map_err(|error| failed(Reason::InvalidId(error)))?;
-        let digest = [(platform(), Digest::from(program.digest))];
-        let provider = LockedProvider {
-            version: description.provider_version,
-            protocol: PROTOCOL_VERSION,
-            signer,
-            sha256: digest.into(),
-        };
-        let launcher = self.clone();
-        let installed = blocking(move || {
-            launcher.store(&id, program, &bundle)?;
-            let locked = LockFile::update(&launcher.lock_file, |file| file.add(id.clone(), provider));
-            locked.map(|locked| (id, locked)).map_err(|error| launcher.lock_file_problem(&error))
-        });
-        installed.await.map_err(failed)
+        let request = InstallRequest::new(path).with_publisher(Publisher::Identity(signer));
+        match self.install_release(request.with_update().without_origin(), |_| false).await {
+            Ok(installation) => Ok((installation.id, installation.provider)),
+            Err(InstallError::Provider(error)) => {
+                Err(ProviderError { provider: Some(path.display().to_string()), ..error })
+            }
+            Err(error) => Err(Reason::file(path, error).about(path.display())),
+        }
     }
 
     /// Verifies the installed executables of all providers in the lock file.
     pub async fn verify(&self) -> Result<Vec<(ProviderId, Result<(), ProviderError>)>, ProviderError> {
         let mut results = Vec::new();
-        for (id, provider) in self.lock_file()?.providers {
-            let verified = self.verified(id.clone(), provider).await;
+        for (id, entry) in Lock::read(&self.lock_file)?.providers {
+            let verified = self.verified(&id, &entry).await;
             results.push((id, verified.map(|_| ())));
         }
         Ok(results)
@@ -113,97 +120,84 @@ impl Launcher {
 
     /// Verifies and starts a provider, which must support the operations in `needed`.
     pub async fn start(&self, provider: &str, needed: &[&'static Method]) -> Result<Connection, ProviderError> {
-        let failed = |reason| about(provider, reason);
-        let id = ProviderId::try_from(provider.to_owned()).map_err(|problem| failed(Reason::InvalidId(problem)))?;
-        let locked = self.lock_file()?.providers.remove(&id);
-        let locked = locked.ok_or_else(|| failed(Reason::NotInstalled { lock_file: self.lock_file.clone() }))?;
-        let Verified { program, folder } = self.verified(id, locked.clone()).await?;
-        let connection = start(provider, &program, folder.path(), self.start_limit).await?;
+        let id = ProviderId::try_from(provider.to_owned());
+        let id = id.map_err(|problem| Reason::InvalidId(problem).about(provider))?;
+        let locked = self.entry(&id)?;
+        let program = self.verified(&id, &locked).await?;
+        let connection = self.run(provider, &program).await?;
         let description = connection.description();
         let checked =
             check_release(description, provider, &locked.version).and_then(|()| check_operations(description, needed));
         if let Err(reason) = checked {
             connection.stop().await;
-            return Err(failed(reason));
+            return Err(reason.about(provider));
         }
         tracing::info!(provider, version = locked.version, digest = %Digest::from(program.digest), "provider started");
         Ok(connection)
     }
 
-    async fn verified(&self, id: ProviderId, provider: LockedProvider) -> Result<Verified, ProviderError> {
-        let (launcher, name) = (self.clone(), id.to_string());
-        blocking(move || launcher.check(&id, provider)).await.map_err(|reason| about(name, reason))
+    /// Starts a verified copy. The folder for its socket is removed as soon as the provider is connected.
+    pub(crate) async fn run(&self, provider: &str, program: &Program) -> Result<Connection, ProviderError> {
+        let folder = PrivateFolder::for_socket().map_err(|reason| reason.about(provider))?;
+        start(provider, program, folder.path(), self.start_limit).await
     }
 
-    fn check(&self, id: &ProviderId, provider: LockedProvider) -> Result<Verified, Reason> {
-        if provider.protocol != PROTOCOL_VERSION {
-            return Err(Reason::WrongProtocol {
-                offered: format!("{}.x", provider.protocol),
-                required: PROTOCOL_VERSION,
-            });
+    pub(crate) fn entry(&self, id: &ProviderId) -> Result<Entry, ProviderError> {
+        let entry = Lock::read(&self.lock_file)?.providers.remove(id);
+        entry.ok_or_else(|| Reason::NotInstalled { lock_file: self.lock_file.clone() }.about(id))
+    }
+
+    /// Returns a copy of the installed executable, which has the locked digest and signer.
+    pub(crate) async fn verified(&self, id: &ProviderId, entry: &Entry) -> Result<Arc<Program>, ProviderError> {
+        let (launcher, provider, entry) = (self.clone(), id.clone(), entry.clone());
+        let checked = blocking(move || launcher.check(&provider, &entry)).await;
+        checked.map_err(|reason| reason.of_installed_files().about(id))
+    }
+
+    fn check(&self, id: &ProviderId, entry: &Entry) -> Result<Arc<Program>, Reason> {
+        let (required, place) = (locked_digest(entry)?, self.fetcher.place);
+        let file = self.store().read_file(id, &required, place)?;
+        // An archive is searched for the digest, so only a bare executable can have another one.
+        let offered = Digest::from(file.copy.digest);
+        if !matches!(file.format(), Format::Gzip | Format::Zip) && offered != required {
+            return Err(Reason::WrongDigest { offered, required });
         }
-        let platform = platform();
-        let Some(required) = provider.sha256.get(&platform) else {
-            return Err(Reason::WrongPlatform { offered: provider.sha256.into_keys().collect(), required: platform });
+        Store::complete(file, place)?.open(&self.trust(entry)?, Wanted::Digest(&required), place)
+    }
+
+    pub(crate) fn trust(&self, entry: &Entry) -> Result<Trust, Reason> {
+        let root = match entry.trust_root.as_ref().filter(|_| self.uses_locked_roots) {
+            Some(path) => TrustRoot::read(&self.folder().join(path)).map_err(|error| error.reason)?,
+            None => self.trust_root.clone(),
         };
-        let path = self.folder(id, required).join("provider");
-        let verified = copy(open_installed(&path), &path)?;
-        let offered = Digest::from(verified.program.digest);
-        if offered != *required {
-            return Err(Reason::WrongDigest { offered, required: required.clone() });
-        }
-        self.verify_bundle(&path, &verified.program, provider.signer)?;
-        Ok(verified)
+        Ok(Trust { publisher: entry.signer.clone(), root })
     }
 
-    /// Returns the text of the bundle.
-    fn verify_bundle(&self, path: &Path, program: &Program, required: Signer) -> Result<String, Reason> {
-        let (bundle, text) = read_bundle(path)?;
-        match self.trust_root.verify(&text, program.digest, &required) {
-            Ok(()) => Ok(text),
-            Err(problem) => Err(Reason::Untrusted { bundle, required, problem }),
-        }
+    pub(crate) fn store(&self) -> Store {
+        Store::next_to(&self.lock_file)
     }
 
-    /// The parts of this path contain neither separators nor `..`.
-    fn folder(&self, id: &ProviderId, digest: &Digest) -> PathBuf {
-        let providers = self.lock_file.with_file_name(".counterpart").join("providers");
-        providers.join(id.as_str()).join(digest.to_string())
-    }
-
-    fn store(&self, id: &ProviderId, mut program: Program, bundle: &str) -> Result<(), Reason> {
-        let folder = self.folder(id, &program.digest.into());
-        let stored = fs::create_dir_all(&folder)
-            .and_then(|()| program.file.rewind())
-            .and_then(|()| replace(&folder.join("provider"), &folder, &program.file, 0o755))
-            .and_then(|()| replace(&folder.join("provider.sigstore.json"), &folder, bundle.as_bytes(), 0o644));
-        stored.map_err(|error| Reason::File { path: folder, problem: error.to_string() })
+    /// The folder at which paths in the lock file begin.
+    pub(crate) fn folder(&self) -> &Path {
+        folder_of(&self.lock_file)
     }
 }
 
-fn about(provider: impl Display, reason: Reason) -> ProviderError {
-    ProviderError { provider: Some(provider.to_string()), reason, log: Vec::new() }
+/// The digest of the executable that this host may start.
+pub(crate) fn locked_digest(entry: &Entry) -> Result<Digest, Reason> {
+    if entry.protocol != PROTOCOL_VERSION {
+        return Err(Reason::WrongProtocol { offered: format!("{}.x", entry.protocol), required: PROTOCOL_VERSION });
+    }
+    let digest = entry.sha256.get(&platform()).cloned();
+    digest
+        .ok_or_else(|| Reason::WrongPlatform { offered: entry.sha256.keys().cloned().collect(), required: platform() })
 }
 
 /// Runs work that uses files or much computing time.
-async fn blocking<T: Send + 'static>(work: impl FnOnce() -> Result<T, Reason> + Send + 'static) -> Result<T, Reason> {
-    tokio::task::spawn_blocking(work).await.unwrap_or_else(|error| Err(Reason::Interrupted(error.to_string())))
-}
-
-fn copy(file: io::Result<File>, path: &Path) -> Result<Verified, Reason> {
-    let failed = |error: io::Error| Reason::File { path: path.to_owned(), problem: error.to_string() };
-    let file = file.map_err(failed)?;
-    let folder = PrivateFolder::for_socket()?;
-    Ok(Verified { program: Program::copy(&file, Place::Memory).map_err(failed)?, folder })
-}
-
-/// Reads the bundle of an executable, and returns its path too.
-fn read_bundle(path: &Path) -> Result<(PathBuf, String), Reason> {
-    let mut bundle = OsString::from(path);
-    bundle.push(".sigstore.json");
-    let bundle = PathBuf::from(bundle);
-    match read_small_file(&bundle) {
-        Ok(text) => Ok((bundle, text)),
-        Err(error) => Err(Reason::File { path: bundle, problem: error.to_string() }),
-    }
+pub(crate) async fn blocking<T, E>(work: impl FnOnce() -> Result<T, E> + Send + 'static) -> Result<T, E>
+where
+    T: Send + 'static,
+    E: From<Reason> + Send + 'static,
+{
+    tokio::task::spawn_blocking(work).await.unwrap_or_else(|error| Err(Reason::Interrupted(error.to_string()).into()))
 }

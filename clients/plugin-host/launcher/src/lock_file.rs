@@ -2,26 +2,21 @@
 
 use std::collections::BTreeMap;
 use std::fmt::{self, Display};
-use std::fs::{self, File, Permissions};
-use std::io::{self, Read};
 use std::marker::PhantomData;
-use std::os::unix::fs::PermissionsExt;
-use std::path::Path;
 
 use serde::de::{Error as _, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 use sigstore_verify::types::Sha256Hash;
 
-/// Largest lock file or bundle that is read, in bytes.
-const MAX_SIZE: u64 = 1 << 20;
+use crate::lock::Lock;
 
 /// The installed providers by their IDs.
 ///
-/// Files with unknown properties, duplicate keys or anything after the end are rejected.
+/// Files with unknown properties, duplicate keys or anything after the end are rejected. This is a view for reading: it
+/// omits the sources, keys and trust roots that a file can have.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(from = "Lock")]
 pub struct LockFile {
-    #[serde(deserialize_with = "without_duplicates")]
     pub providers: BTreeMap<ProviderId, LockedProvider>,
 }
 
@@ -39,6 +34,8 @@ pub struct LockedProvider {
 }
 
 /// The person or workflow that has to have signed a provider. Both values are compared exactly.
+///
+/// In a [`LockedProvider`] that is signed with a key pair, `identity` is the fingerprint of the key, and `issuer` is empty.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Signer {
@@ -50,6 +47,9 @@ pub struct Signer {
 
 impl Display for Signer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if self.issuer.is_empty() {
+            return write!(f, "the key `{}`", self.identity);
+        }
         write!(f, "`{}`, authenticated by `{}`", self.identity, self.issuer)
     }
 }
@@ -112,74 +112,8 @@ impl Display for Digest {
     }
 }
 
-impl LockFile {
-    /// Reads a lock file. A file that does not exist is the same as one without providers.
-    pub(crate) fn read(path: &Path) -> io::Result<Self> {
-        match read_small_file(path) {
-            Ok(text) => Ok(serde_json::from_str(&text)?),
-            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(Self::default()),
-            Err(error) => Err(error),
-        }
-    }
-
-    /// Changes a lock file. Programs that do this at the same time wait for each other, and readers see the old or the new
-    /// file.
-    pub(crate) fn update<T>(path: &Path, change: impl FnOnce(&mut Self) -> T) -> io::Result<T> {
-        let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
-        // The lock is on the folder, since the file is replaced.
-        let lock = File::open(folder)?;
-        lock.lock()?;
-        let mut file = Self::read(path)?;
-        let result = change(&mut file);
-        let text = serde_json::to_string_pretty(&file)? + "\n";
-        replace(path, folder, text.as_bytes(), 0o644)?;
-        lock.sync_all()?;
-        Ok(result)
-    }
-
-    /// Adds a provider, or a platform to one with the same version and signer. Returns the new entry.
-    pub(crate) fn add(&mut self, id: ProviderId, provider: LockedProvider) -> LockedProvider {
-        let entry = self.providers.entry(id).or_insert_with(|| provider.clone());
-        if (&entry.version, entry.protocol, &entry.signer) == (&provider.version, provider.protocol, &provider.signer) {
-            entry.sha256.extend(provider.sha256);
-        } else {
-            *entry = provider;
-        }
-        entry.clone()
-    }
-}
-
-/// Writes a file in such a way that it is never seen incomplete.
-pub(crate) fn replace(path: &Path, folder: &Path, mut content: impl Read, mode: u32) -> io::Result<()> {
-    let mut file =
-        tempfile::Builder::new().prefix(".").permissions(Permissions::from_mode(mode)).tempfile_in(folder)?;
-    io::copy(&mut content, &mut file)?;
-    file.as_file().sync_all()?;
-    file.persist(path).map(|_| ()).map_err(|error| error.error)
-}
-
-/// Reads a text file of at most 1 MiB.
-pub(crate) fn read_small_file(path: &Path) -> io::Result<String> {
-    if !fs::metadata(path)?.is_file() {
-        return Err(io::Error::other("not a regular file"));
-    }
-    let mut text = String::new();
-    File::open(path)?.take(MAX_SIZE + 1).read_to_string(&mut text)?;
-    if text.len() as u64 > MAX_SIZE { Err(io::Error::other("larger than 1 MiB")) } else { Ok(text) }
-}
-
-/// The platform of this program as in names of container images, such as `linux/amd64`.
-pub(crate) fn platform() -> String {
-    let architecture = match std::env::consts::ARCH {
-        "x86_64" => "amd64",
-        "aarch64" => "arm64",
-        other => other,
-    };
-    format!("{}/{architecture}", std::env::consts::OS)
-}
-
 /// Maps of serde keep the last value of a duplicate key. This rejects duplicates.
-fn without_duplicates<'de, D, K, V>(deserializer: D) -> Result<BTreeMap<K, V>, D::Error>
+pub(crate) fn without_duplicates<'de, D, K, V>(deserializer: D) -> Result<BTreeMap<K, V>, D::Error>
 where
     D: Deserializer<'de>,
     K: Deserialize<'de> + Ord + Display,

@@ -72,7 +72,6 @@ impl Program {
     }
 
     /// Whoever starts the program keeps this for as long as it runs.
-    #[allow(dead_code)]
     pub(crate) fn guard(&self) -> CopyGuard {
         self.guard.clone()
     }

@@ -3,11 +3,14 @@
 //! A Sigstore bundle proves more than a signature: the signer's certificate was issued by an authority and recorded in a
 //! certificate log, and the signature was recorded in a second log at a time when the certificate was valid.
 //! [`Authority`] creates all of this, and the trust root against which such a bundle is verified.
+//! [`release`] packs signed files, and [`server`] publishes them.
 
 #![expect(clippy::missing_panics_doc, reason = "a test fails by a panic")]
 
 mod der;
 mod log;
+pub mod release;
+pub mod server;
 
 use std::time::SystemTime;
 
@@ -19,7 +22,7 @@ use rcgen::{
     ExtendedKeyUsagePurpose, IsCa, KeyPair, KeyUsagePurpose, PKCS_ECDSA_P256_SHA256, PublicKeyData, SanType,
     SigningKey, date_time_ymd,
 };
-use serde_json::json;
+use serde_json::{Value, json};
 
 use log::Log;
 
@@ -109,6 +112,30 @@ impl Authority {
             },
         });
         format!("{bundle:#}\n")
+    }
+
+    /// Signs a file, and returns a bundle as Cosign 2 writes it without `--new-bundle-format`.
+    pub fn sign_in_old_format(&self, file: &[u8], signer: Signer<'_>) -> String {
+        let bundle: Value = serde_json::from_str(&self.sign(file, signer)).expect("the bundle is JSON");
+        let entry = &bundle["verificationMaterial"]["tlogEntries"][0];
+        let text = |value: &Value| value.as_str().expect("the value is a string").to_owned();
+        let number = |name: &str| text(&entry[name]).parse::<u64>().expect("the value is a number");
+        let bytes = |value: &Value| BASE64_STANDARD.decode(text(value)).expect("the value is Base64");
+        let body: Value = serde_json::from_slice(&bytes(&entry["canonicalizedBody"])).expect("the body is JSON");
+        let old = json!({
+            "base64Signature": bundle["messageSignature"]["signature"],
+            "cert": body["spec"]["signature"]["publicKey"]["content"],
+            "rekorBundle": {
+                "SignedEntryTimestamp": entry["inclusionPromise"]["signedEntryTimestamp"],
+                "Payload": {
+                    "body": entry["canonicalizedBody"],
+                    "integratedTime": number("integratedTime"),
+                    "logIndex": number("logIndex"),
+                    "logID": hex(&bytes(&entry["logId"]["keyId"])),
+                },
+            },
+        });
+        old.to_string()
     }
 
     fn certificate(&self, key: &KeyPair, signer: Signer<'_>) -> Certificate {

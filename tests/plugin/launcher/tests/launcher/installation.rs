@@ -1,12 +1,17 @@
 //! Installation: verification, copies and the lock file.
 
+mod downloads;
+mod forms;
+
 use std::fs;
 use std::path::PathBuf;
 
+use counterpart_plugin_launcher::{InstallError, InstallRequest, Publisher};
 use counterpart_test_signing::Signer;
 use serde_json::{Value, json};
 
 use crate::support::{AUTHORITY, Folder, IDENTITY, SIGNER, entry, provider, sha256, signer};
+use crate::trust::witness;
 
 /// Writes a signed program outside of the folder for installed ones.
 fn download(folder: &Folder, program: &[u8], signer: Signer<'_>) -> PathBuf {
@@ -61,4 +66,44 @@ async fn installations_at_the_same_time_keep_all_entries() {
     installed.sort_by_key(|id| ids.iter().position(|known| known == id));
     assert_eq!(installed, ids);
     assert!(folder.launcher.verify().await.unwrap().iter().all(|(_, result)| result.is_ok()));
+}
+
+#[tokio::test]
+async fn a_new_version_must_be_semantic() {
+    let (folder, program) = (Folder::new(), provider("version dev build"));
+    let path = download(&folder, &program, SIGNER);
+    let error = folder.launcher.install(&path, signer()).await.unwrap_err().to_string();
+    assert!(error.contains("its version `dev build` is not a semantic version"), "{error}");
+    assert!(!folder.lock_file().exists());
+
+    // What an earlier host has locked stays usable.
+    let mut locked = entry(&sha256(&program));
+    locked["version"] = json!("dev build");
+    folder.lock(&locked);
+    assert_eq!(folder.launcher.install(&path, signer()).await.unwrap().1.version, "dev build");
+}
+
+#[tokio::test]
+async fn another_build_does_not_run_without_an_update() {
+    let folder = Folder::new();
+    folder.install(b"the locked build");
+    let path = download(&folder, &witness(folder.path.path()), SIGNER);
+    let named = InstallRequest::new(&path).with_publisher(Publisher::Identity(signer()));
+    for request in [InstallRequest::new(&path), named.with_provider("faulty".to_owned().try_into().unwrap())] {
+        let error = folder.launcher.install_release(request, |_| true).await.unwrap_err();
+        assert!(matches!(error, InstallError::OtherDigest { .. }), "{error}");
+    }
+    assert!(!folder.path.path().join("it-ran").exists());
+    folder.launcher.install_release(InstallRequest::new(&path).with_update(), |_| false).await.unwrap_err();
+    assert!(folder.path.path().join("it-ran").exists());
+}
+
+#[tokio::test]
+async fn the_signer_of_one_provider_does_not_get_another() {
+    let folder = Folder::new();
+    folder.install(b"the locked build");
+    let request = InstallRequest::new(download(&folder, &provider("id other"), SIGNER)).with_update();
+    let error = folder.launcher.install_release(request, |_| false).await.unwrap_err().to_string();
+    assert!(error.contains("as the signer of `other`"), "{error}");
+    assert_eq!(folder.launcher.lock_file().unwrap().providers.len(), 1);
 }

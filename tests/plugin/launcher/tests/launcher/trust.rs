@@ -16,10 +16,10 @@ use crate::support::{
     AUTHORITY, Folder, IDENTITY, ISSUER, SIGNER, bundle_of, entry, platform, provider, sha256, with_text,
 };
 
-const HELP: &str = "to install another release, run `counterpart-plugins install PATH`";
+const HELP: &str = "to install the locked release, run `counterpart-plugins install`";
 
 /// A program that creates a file when it runs.
-fn witness(folder: &Path) -> Vec<u8> {
+pub(crate) fn witness(folder: &Path) -> Vec<u8> {
     with_text(env!("CARGO_BIN_EXE_counterpart-witness"), &format!("{}/it-ran", folder.display()))
 }
 
@@ -40,9 +40,13 @@ impl Attack {
     }
 
     async fn is_refused(&self, expected: &str) {
+        self.is_refused_with(expected, HELP).await;
+    }
+
+    async fn is_refused_with(&self, expected: &str, help: &str) {
         let message = self.folder.refusal().await;
         assert!(message.starts_with("provider `faulty`: ") && message.contains(expected), "{message}\n{expected}");
-        assert!(message.ends_with(HELP), "{message}");
+        assert!(message.ends_with(help), "{message}");
         assert!(!self.folder.path.path().join("it-ran").exists(), "{expected}");
         let verified = self.folder.launcher.verify().await.unwrap();
         assert!(self.folder.message(verified[0].1.as_ref().unwrap_err()).contains(expected));
@@ -154,7 +158,8 @@ async fn another_major_version_of_the_protocol() {
     let mut entry = entry(&attack.digest);
     entry["protocol"] = json!(2);
     attack.folder.lock(&entry);
-    attack.is_refused("it has version 2.x of the provider protocol, but 1.x is required").await;
+    let help = "to install another release, run `counterpart-plugins install PATH --update`";
+    attack.is_refused_with("it has version 2.x of the provider protocol, but 1.x is required", help).await;
 }
 
 #[tokio::test]
@@ -164,7 +169,7 @@ async fn another_platform() {
     entry["sha256"] = json!({ "plan9/mips": attack.digest });
     attack.folder.lock(&entry);
     let expected = format!("it is installed for plan9/mips, but this platform is {}", platform());
-    attack.is_refused(&expected).await;
+    attack.is_refused_with(&expected, "to add this platform, run `counterpart-plugins install PATH --update`").await;
 }
 
 #[tokio::test]

@@ -1,0 +1,55 @@
+//! Reading of small text files, and writing of whole files.
+
+use std::fs::{self, File, Permissions};
+use std::io::{self, Read};
+use std::os::unix::fs::PermissionsExt;
+use std::path::Path;
+
+/// Largest lock file, signature, key or checksum file, in bytes.
+pub(crate) const MAX_TEXT_SIZE: u64 = 1 << 20;
+
+/// Reads a text file of at most 1 MiB.
+pub(crate) fn read_small_file(path: &Path) -> io::Result<String> {
+    if !fs::metadata(path)?.is_file() {
+        return Err(io::Error::other("not a regular file"));
+    }
+    read_text(File::open(path)?)
+}
+
+/// Reads at most 1 MiB of UTF-8, or of UTF-16 with a byte order mark, which PowerShell writes.
+pub(crate) fn read_text(source: impl Read) -> io::Result<String> {
+    let mut bytes = Vec::new();
+    source.take(MAX_TEXT_SIZE + 1).read_to_end(&mut bytes)?;
+    if bytes.len() as u64 > MAX_TEXT_SIZE {
+        return Err(io::Error::other("larger than 1 MiB"));
+    }
+    let utf16 = |bytes: &[u8], unit: fn([u8; 2]) -> u16| match bytes.as_chunks() {
+        (pairs, []) => char::decode_utf16(pairs.iter().copied().map(unit)).map(Result::ok).collect(),
+        _ => None,
+    };
+    let text: Option<String> = match bytes.as_slice() {
+        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
+        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
+        [0xef, 0xbb, 0xbf, rest @ ..] | rest => str::from_utf8(rest).ok().map(str::to_owned),
+    };
+    text.ok_or_else(|| io::Error::new(io::ErrorKind::InvalidData, "not text in UTF-8"))
+}
+
+/// Writes a file in such a way that it is never seen incomplete.
+pub(crate) fn replace(path: &Path, mut content: impl Read, mode: u32) -> io::Result<()> {
+    let permissions = Permissions::from_mode(mode);
+    let mut file = tempfile::Builder::new().prefix(".").permissions(permissions).tempfile_in(folder_of(path))?;
+    io::copy(&mut content, &mut file)?;
+    file.as_file().sync_all()?;
+    file.persist(path).map(|_| ()).map_err(|error| error.error)
+}
+
+/// The folder that contains a file; `.` for a bare name.
+pub(crate) fn folder_of(path: &Path) -> &Path {
+    path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."))
+}
+
+/// Treats a file that does not exist as removed.
+pub(crate) fn removed(result: io::Result<()>) -> io::Result<()> {
+    result.or_else(|error| if error.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(error) })
+}

@@ -1,0 +1,151 @@
+//! Where a file of a release is: at a path, or at a URL that may be downloaded.
+
+use std::ffi::{OsStr, OsString};
+use std::fmt;
+use std::net::IpAddr;
+use std::path::{Component, Path, PathBuf};
+
+use reqwest::Url;
+
+use crate::error::Reason;
+use crate::files::folder_of;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Location {
+    Path(PathBuf),
+    Url(Url),
+}
+
+impl Location {
+    /// A relative path begins at `folder`. The error does not quote a URL, which may contain a password.
+    pub(crate) fn parse(text: &OsStr, folder: &Path) -> Result<Self, String> {
+        let Some(url) = text.to_str().filter(|text| text.contains("://")) else {
+            return Ok(Self::Path(folder.join(text)));
+        };
+        let url = Url::parse(url.trim()).map_err(|error| format!("the URL is not valid: {error}"))?;
+        check_url(&url).map(|()| Self::Url(url))
+    }
+
+    /// The text for a lock file in `folder`. Paths are relative where that can work in another checkout.
+    pub(crate) fn for_lock_file(&self, folder: &Path) -> Option<String> {
+        let Self::Path(path) = self else { return Some(self.to_string()) };
+        // The file itself may be a link to the latest build, which is not resolved.
+        let file = folder_of(path).canonicalize().ok()?.join(path.file_name()?);
+        let folder = folder.canonicalize().ok()?;
+        let (steps, rest) =
+            folder.ancestors().enumerate().find_map(|(steps, above)| Some((steps, file.strip_prefix(above).ok()?)))?;
+        if steps > 0 && path.is_absolute() {
+            return path.to_str().map(str::to_owned);
+        }
+        let relative: PathBuf = std::iter::repeat_n(Component::ParentDir, steps).chain(rest.components()).collect();
+        relative.into_os_string().into_string().ok()
+    }
+
+    pub(crate) fn name(&self) -> String {
+        match self {
+            Self::Path(path) => path.file_name().unwrap_or_default().to_string_lossy().into_owned(),
+            Self::Url(url) => url.path().rsplit('/').next().unwrap_or_default().to_owned(),
+        }
+    }
+
+    /// Another file in the same folder.
+    pub(crate) fn sibling(&self, name: &str) -> Self {
+        match self {
+            Self::Path(path) => Self::Path(path.with_file_name(name)),
+            Self::Url(url) => {
+                let mut sibling = url.clone();
+                sibling.set_path(&format!("{}/{name}", url.path().rsplit_once('/').unwrap_or_default().0));
+                Self::Url(sibling)
+            }
+        }
+    }
+
+    pub(crate) fn with_suffix(&self, suffix: &str) -> Self {
+        match self {
+            Self::Path(path) => Self::Path(OsString::from_iter([path.as_os_str(), suffix.as_ref()]).into()),
+            Self::Url(_) => self.sibling(&(self.name() + suffix)),
+        }
+    }
+
+    /// For errors, which name files by their paths.
+    pub(crate) fn to_path(&self) -> PathBuf {
+        match self {
+            Self::Path(path) => path.clone(),
+            Self::Url(url) => url.as_str().into(),
+        }
+    }
+
+    /// The problem may quote the file, so control characters are replaced.
+    pub(crate) fn problem(&self, problem: impl fmt::Display) -> Reason {
+        Reason::file(self.to_path(), problem.to_string().replace(char::is_control, " "))
+    }
+}
+
+impl fmt::Display for Location {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.to_path().display().fmt(f)
+    }
+}
+
+/// The target of a redirect, if it may be followed.
+pub(super) fn redirect(from: &Url, target: &str) -> Result<Url, String> {
+    let refused = |problem| format!("a redirect was not followed: {problem}");
+    let target = from.join(target).map_err(|error| refused(error.to_string()))?;
+    check_url(&target).map_err(refused)?;
+    if from.scheme() == "https" && target.scheme() != "https" {
+        return Err(refused("it leads from https to http".to_owned()));
+    }
+    Ok(target)
+}
+
+pub(super) fn is_loopback(url: &Url) -> bool {
+    let host = url.host_str().unwrap_or_default();
+    host == "localhost" || host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
+}
+
+fn check_url(url: &Url) -> Result<(), String> {
+    if !url.username().is_empty() || url.password().is_some() {
+        return Err("a URL must not contain credentials; download the release, and install it from its path".to_owned());
+    }
+    match url.scheme() {
+        "https" => Ok(()),
+        "http" if is_loopback(url) => Ok(()),
+        scheme => Err(format!("the URL begins with `{scheme}:`; downloads need https, or http on a loopback address")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn parse(text: &str) -> Result<Location, String> {
+        Location::parse(text.as_ref(), Path::new(""))
+    }
+
+    #[test]
+    fn only_https_and_loopback_are_accepted() {
+        for url in ["https://releases.test/a", "http://localhost:1/a", "http://127.0.0.2/a", "http://[::1]/a"] {
+            assert_eq!(parse(url).unwrap().to_string(), url);
+        }
+        for url in ["http://releases.test/a", "http://localhost.test/a", "http://127.0.0.1.test/", "file:///a"] {
+            assert!(parse(url).unwrap_err().contains("downloads need https"), "{url}");
+        }
+        let problem = parse("https://me:hunter2@releases.test/a").unwrap_err();
+        assert!(problem.contains("must not contain credentials") && !problem.contains("hunter2"));
+    }
+
+    #[test]
+    fn redirects_stay_encrypted() {
+        let from = Url::parse("https://releases.test/v1/a").unwrap();
+        assert_eq!(redirect(&from, "../b?c").unwrap().as_str(), "https://releases.test/b?c");
+        assert!(redirect(&from, "http://releases.test/a").unwrap_err().contains("downloads need https"));
+        assert!(redirect(&from, "http://localhost/a").unwrap_err().contains("from https to http"));
+    }
+
+    #[test]
+    fn names_are_changed_before_the_query() {
+        let file = parse("https://releases.test/v1/a%2Bb?ref=main").unwrap();
+        assert_eq!(file.with_suffix(".sig").to_string(), "https://releases.test/v1/a%2Bb.sig?ref=main");
+        assert_eq!(file.sibling("c d#").to_string(), "https://releases.test/v1/c%20d%23?ref=main");
+    }
+}

@@ -70,8 +70,9 @@ const ALL: &[Template] = &[
         name: "plugin",
         about: "A provider plugin, which creates and operates stacks in one cloud",
         files: &[
-            (".gitignore", "/target\n/pages\n/.counterpart\n"),
+            (".gitignore", "/target\n/pages\n/.counterpart\n/cosign.key\n"),
             (".github/workflows/ci.yml", include_str!("../../templates/plugin/ci.yml")),
+            (".github/workflows/release.yml", include_str!("../../templates/plugin/release.yml")),
             ("Cargo.toml", include_str!("../../templates/plugin/manifest.txt")),
             ("README.md", include_str!("../../templates/plugin/README.md")),
             ("counterpart.yaml", include_str!("../../templates/plugin/counterpart.yaml")),

@@ -1,0 +1,51 @@
+# Publishes a release for each tag such as `v0.1.0`: an archive for each platform, and their signed checksums.
+name: Release
+on:
+  push:
+    tags: ["v*"]
+permissions:
+  contents: read
+jobs:
+  build:
+    strategy:
+      matrix:
+        include:
+          - { runner: ubuntu-24.04, platform: linux_amd64 }
+          - { runner: ubuntu-24.04-arm, platform: linux_arm64 }
+          - { runner: macos-latest, platform: darwin_arm64 }
+    runs-on: ${{ matrix.runner }}
+    env:
+      PLATFORM: ${{ matrix.platform }}
+    steps:
+      - uses: actions/checkout@v4
+      - run: cargo build --release --locked
+      - name: Pack
+        run: |
+          mkdir -p dist
+          tar -czf "dist/my-project_${GITHUB_REF_NAME#v}_$PLATFORM.tar.gz" -C target/release my-project
+      - uses: actions/upload-artifact@v4
+        with: { name: "${{ matrix.platform }}", path: dist }
+  publish:
+    needs: build
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+      # Cosign signs with the identity of this workflow, so there is no key to keep.
+      id-token: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with: { path: dist, merge-multiple: true }
+      - uses: sigstore/cosign-installer@v4.1.2
+      - name: Sign
+        run: |
+          cd dist
+          sha256sum -- *.tar.gz > checksums.txt
+          cosign sign-blob --yes --bundle checksums.txt.sigstore.json checksums.txt
+      - name: Publish
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          source="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME/checksums.txt"
+          signer="--identity $GITHUB_SERVER_URL/$GITHUB_WORKFLOW_REF --issuer https://token.actions.githubusercontent.com"
+          notes="Install it with \`counterpart-plugins install $source $signer\`. To replace another release, add \`--update\`."
+          gh release create "$GITHUB_REF_NAME" dist/* --repo "$GITHUB_REPOSITORY" --verify-tag --notes "$notes"

@@ -22,8 +22,8 @@ const EXPLAINED: u32 = 64;
 impl<R: RelationshipLog> SpiceDb<R> {
     /// Succeeds if SpiceDB responds and has everything that checks wait for.
     pub async fn probe(&self) -> Result<(), Error> {
-        self.required_freshness().await?;
-        self.compare_markers(&self.log.log_state().await?.copy).await.map(drop)
+        self.compare_markers(&self.log.log_state().await?.copy).await?;
+        self.required_freshness().await.map(drop)
     }
 
     fn empty_graph(&self) -> Graph {

@@ -18,7 +18,7 @@ use tonic::{Code, Request, Status};
 use crate::plain::Answer;
 
 /// The shared key of server and client.
-const KEY: &str = "between-two-processes";
+pub const KEY: &str = "between-two-processes";
 /// Checks in one request.
 const BULK: usize = 200;
 /// The most relationships that SpiceDB accepts in one request.
@@ -42,6 +42,7 @@ type Keyed = InterceptedService<Channel, Key>;
 pub struct Server {
     schemas: SchemaServiceClient<Keyed>,
     permissions: PermissionsServiceClient<Keyed>,
+    address: String,
     _process: Child,
 }
 
@@ -63,9 +64,19 @@ impl Server {
     ///
     /// If it does not.
     pub async fn start(program: &Path) -> Self {
+        Self::start_on(program, &["--datastore-engine=memory"]).await
+    }
+
+    /// Like [`start`](Self::start), with the flags of a datastore.
+    ///
+    /// # Panics
+    ///
+    /// If the program does not respond.
+    pub async fn start_on(program: &Path, datastore: &[&str]) -> Self {
         let address = reserve_address().to_string();
         let process = Command::new(program)
-            .args(["serve", "--datastore-engine=memory", "--http-enabled=false", "--metrics-enabled=false"])
+            .args(["serve", "--http-enabled=false", "--metrics-enabled=false"])
+            .args(datastore)
             .args(["--telemetry-endpoint=", "--skip-release-check", "--log-level=error"])
             .arg(format!("--grpc-addr={address}"))
             .env("SPICEDB_GRPC_PRESHARED_KEY", KEY)
@@ -80,8 +91,21 @@ impl Server {
         Self {
             schemas: SchemaServiceClient::with_interceptor(channel.clone(), key.clone()),
             permissions: PermissionsServiceClient::with_interceptor(channel, key),
+            address,
             _process: process,
         }
+    }
+
+    #[must_use]
+    pub fn url(&self) -> String {
+        format!("http://{}", self.address)
+    }
+
+    /// # Panics
+    ///
+    /// If there is no schema.
+    pub async fn read_schema(&mut self) -> String {
+        self.schemas.read_schema(api::ReadSchemaRequest {}).await.expect("there is a schema").into_inner().schema_text
     }
 
     /// Writes a schema. The error is SpiceDB's message.

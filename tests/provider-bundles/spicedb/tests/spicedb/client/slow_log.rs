@@ -1,0 +1,80 @@
+//! A database whose user stalls or fails at chosen points of the copy.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+
+use counterpart_store::{
+    CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships, Sqlite, StoreError,
+};
+use tokio::sync::Notify;
+
+#[derive(Clone)]
+pub(super) struct SlowLog {
+    store: Sqlite,
+    pub(super) control: Arc<Control>,
+}
+
+#[derive(Default)]
+pub(super) struct Control {
+    /// The next read of changes signals `stalled`, and returns its result after `resume`.
+    pub(super) stall: AtomicBool,
+    pub(super) stalled: Notify,
+    pub(super) resume: Notify,
+    /// No position from this one on can be recorded, unless it is 0.
+    pub(super) fail_from: AtomicUsize,
+    pub(super) changes_read: AtomicUsize,
+}
+
+impl SlowLog {
+    pub(super) fn new(store: &Sqlite) -> Self {
+        Self { store: store.clone(), control: Arc::default() }
+    }
+}
+
+impl RelationshipLog for SlowLog {
+    async fn changes(&self, after: i64, limit: u32) -> Result<Vec<RelationshipChange>, StoreError> {
+        let changes = self.store.changes(after, limit).await?;
+        self.control.changes_read.fetch_add(changes.len(), Ordering::SeqCst);
+        if self.control.stall.swap(false, Ordering::SeqCst) {
+            self.control.stalled.notify_one();
+            self.control.resume.notified().await;
+        }
+        Ok(changes)
+    }
+    async fn record_copy(&self, expected: &str, progress: &CopyProgress) -> Result<bool, StoreError> {
+        if (1..=usize::try_from(progress.position).unwrap()).contains(&self.control.fail_from.load(Ordering::SeqCst)) {
+            return Err(StoreError::Unavailable("as the test wants".to_owned()));
+        }
+        self.store.record_copy(expected, progress).await
+    }
+    async fn revoke(&self, relationships: Vec<String>) -> Result<(), StoreError> {
+        self.store.revoke(relationships).await
+    }
+    async fn grant(&self, relationships: Vec<String>) -> Result<Vec<String>, StoreError> {
+        self.store.grant(relationships).await
+    }
+    async fn revoked(&self) -> Result<Vec<String>, StoreError> {
+        self.store.revoked().await
+    }
+    async fn log_state(&self) -> Result<LogState, StoreError> {
+        self.store.log_state().await
+    }
+}
+
+impl Relationships for SlowLog {
+    async fn load(&self) -> Result<Vec<String>, StoreError> {
+        Err(StoreError::Failed("a replica on SpiceDB must not load all relationships".to_owned()))
+    }
+    async fn touch(&self, relationships: Vec<String>) -> Result<(), StoreError> {
+        self.store.touch(relationships).await
+    }
+    async fn delete(&self, relationships: Vec<String>) -> Result<(), StoreError> {
+        self.store.delete(relationships).await
+    }
+    async fn delete_object(&self, object: &str, id: &str) -> Result<(), StoreError> {
+        self.store.delete_object(object, id).await
+    }
+    async fn revived(&self) -> Result<Vec<(String, String)>, StoreError> {
+        self.store.revived().await
+    }
+}

@@ -1,6 +1,6 @@
 //! Records reads and denials in the audit log, each before its response is sent.
 
-use counterpart::server::{AuditEntry, Unavailable};
+use counterpart::server::{AuditEntry, EventEntry, Transaction, Unavailable};
 use counterpart_store::{AuditLog, StoreError};
 use provider_bundles::operations::{
     ListCloudsAudit, ListCloudsResponse, ListProviderBundleCloudsAudit, ListProviderBundleCloudsResponse,
@@ -58,6 +58,22 @@ impl<L: AuditLog> Audit for AuditRecorder<L> {
 
     async fn append(&self, entry: AuditEntry) -> Result<(), Unavailable> {
         self.write(Some(entry)).await.map_err(|error| Unavailable::new(error.to_string()))
+    }
+}
+
+/// The transaction of a create. Its audit row names the new object, in place of the platform that was checked.
+pub(crate) struct Creation<'a, T> {
+    pub(crate) change: &'a mut T,
+    pub(crate) object: &'static str,
+    pub(crate) id: String,
+}
+
+impl<T: Transaction> Transaction for Creation<'_, T> {
+    type Error = T::Error;
+
+    async fn append(&mut self, audit: Option<AuditEntry>, event: Option<EventEntry>) -> Result<(), T::Error> {
+        let audit = audit.map(|entry| AuditEntry { object: self.object, id: Some(self.id.clone()), ..entry });
+        self.change.append(audit, event).await
     }
 }
 

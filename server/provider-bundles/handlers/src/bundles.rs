@@ -23,6 +23,8 @@ use provider_bundles::types::{
 };
 use provider_bundles::{gate, problem, version};
 
+use crate::audit::Creation;
+use crate::names::BUNDLE;
 use crate::{ids, responses};
 
 #[derive(Debug, Clone)]
@@ -77,8 +79,9 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
             created_by: Subject::new(call.caller().to_string())?,
         };
         let location = format!("/v1/provider-bundles/{}", bundle.id.get());
+        let mut creation = Creation { change: &mut change, object: BUNDLE, id: bundle.id.get().to_string() };
         let response = CreateProviderBundleResponse::Created { location, body: bundle };
-        let recorded = call.record(&mut change, response, Nothing, event).await?;
+        let recorded = call.record(&mut creation, response, Nothing, event).await?;
         change.commit().await?;
         Ok(recorded)
     }

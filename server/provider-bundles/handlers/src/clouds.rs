@@ -17,9 +17,10 @@ use provider_bundles::types::{
 };
 use provider_bundles::{problem, version};
 
-use crate::audit::AuditRecorder;
+use crate::audit::{AuditRecorder, Creation};
 use crate::authorizer::{Authorizer, Explainer};
 use crate::bundles::unexpected_outcome;
+use crate::names::CLOUD;
 use crate::{declaration_source, ids, responses};
 
 #[derive(Debug, Clone)]
@@ -111,7 +112,8 @@ impl<S: Store, C: Explainer, L: AuditLog> Clouds for CloudHandlers<S, C, L> {
         let event = CloudCreated { id, slug, provider, provider_bundle_id, provider_bundle_version, created_by };
         let location = format!("/v1/clouds/{}", id.get());
         let response = CreateCloudResponse::Created { location, body: responses::cloud(cloud) };
-        let recorded = call.record(&mut change, response, Nothing, event).await?;
+        let mut creation = Creation { change: &mut change, object: CLOUD, id: id.get().to_string() };
+        let recorded = call.record(&mut creation, response, Nothing, event).await?;
         change.commit().await?;
         Ok(recorded)
     }

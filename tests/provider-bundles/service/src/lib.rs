@@ -1,6 +1,6 @@
 //! The provider-bundle service in one process, for tests.
 //!
-//! A [`World`] is the real service: handlers, a SQLite database, the relationship graph with the consumer that writes
+//! A [`World`] is the real service: handlers, a database on either [engine], the relationship graph with the consumer that writes
 //! it, authentication with bearer tokens, and the generated router. Two wrappers cause problems that no request can
 //! cause: [`Faulty`] around the database, and [`Recording`] around the authorization checks. A [`Ledger`] records which
 //! problems have occurred, and compares them with the contract.
@@ -8,6 +8,7 @@
 #![expect(clippy::panic, reason = "a test that cannot go on fails")]
 
 mod bodies;
+pub mod engine;
 mod faulty;
 mod faulty_queue;
 mod ledger;

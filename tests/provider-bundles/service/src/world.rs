@@ -1,4 +1,4 @@
-//! The complete service with a database in a temporary folder.
+//! The complete service with a database of its own.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -6,12 +6,13 @@ use std::sync::Arc;
 use counterpart::server::{CursorKeys, Options, Service};
 use counterpart_provider_bundles::{AuthzSync, Composition, PersistentGraph, SyncOptions};
 use counterpart_relationships::{Relationship, Schema, Writer};
-use counterpart_store::{self as store, AuditLog, AuditRow, Clock, Sqlite};
+use counterpart_store::{AuditLog, AuditRow, Clock, Database};
 use counterpart_test_http::{HttpMessage, serve};
 use serde_json::Value;
 use tempfile::TempDir;
 
 use crate::bodies::MEDIA_TYPE;
+use crate::engine;
 use crate::faulty::Faulty;
 use crate::people::People;
 use crate::recording::Recording;
@@ -30,11 +31,11 @@ const TAGS: [&str; 2] = ["provider-bundles", "clouds"];
 /// permissions.
 #[derive(Debug)]
 pub struct World {
-    pub store: Faulty<Sqlite>,
-    pub checker: Arc<Recording<PersistentGraph<Sqlite>>>,
+    pub store: Faulty<Database>,
+    pub checker: Arc<Recording<PersistentGraph<Database>>>,
     pub people: People,
     pub service: Service,
-    /// Contains the database and the secret for tokens.
+    /// Contains the secret for tokens, and the database if it is a file.
     pub folder: TempDir,
 }
 
@@ -50,10 +51,17 @@ impl World {
     /// If the temporary folder cannot be created.
     pub async fn with_clock(clock: Clock) -> Self {
         let folder = tempfile::tempdir().expect("a folder");
-        let options = store::Options { clock, ..store::Options::new(folder.path().join("world.db")) };
-        let sqlite = Sqlite::open(options).await.expect("a database");
-        let kept = PersistentGraph::load(sqlite.clone(), Arc::new(schema())).await.expect("a graph");
-        let (store, checker) = (Faulty::new(sqlite), Arc::new(Recording::new(kept)));
+        Self::on(engine::new_database(folder.path(), clock).await, folder).await
+    }
+
+    /// A service on this database.
+    ///
+    /// # Panics
+    ///
+    /// If the database cannot be used.
+    pub async fn on(database: Database, folder: TempDir) -> Self {
+        let kept = PersistentGraph::load(database.clone(), Arc::new(schema())).await.expect("a graph");
+        let (store, checker) = (Faulty::new(database), Arc::new(Recording::new(kept)));
         let people = People::in_folder(folder.path());
         let service = compose(&store, &checker, &people, KEY);
         let world = Self { store, checker, people, service, folder };
@@ -82,13 +90,18 @@ impl World {
 
     /// The relationship graph.
     #[must_use]
-    pub fn kept(&self) -> &PersistentGraph<Sqlite> {
+    pub fn kept(&self) -> &PersistentGraph<Database> {
         self.checker.inner()
     }
     /// The database without its wrapper.
     #[must_use]
-    pub fn sqlite(&self) -> &Sqlite {
+    pub fn database(&self) -> &Database {
         self.store.inner()
+    }
+    /// The same as [`database`](Self::database).
+    #[must_use]
+    pub fn sqlite(&self) -> &Database {
+        self.database()
     }
     /// Adds a relationship.
     ///
@@ -101,8 +114,8 @@ impl World {
     }
     /// The consumer of the outbox, which writes relationships for new and deleted objects.
     #[must_use]
-    pub fn consumer(&self, options: SyncOptions) -> AuthzSync<Sqlite, PersistentGraph<Sqlite>> {
-        AuthzSync::new(self.sqlite().clone(), self.kept().clone(), options)
+    pub fn consumer(&self, options: SyncOptions) -> AuthzSync<Database, PersistentGraph<Database>> {
+        AuthzSync::new(self.database().clone(), self.kept().clone(), options)
     }
     /// Writes all pending relationships.
     ///
@@ -123,7 +136,7 @@ impl World {
     ///
     /// If it cannot be read.
     pub async fn log(&self) -> Vec<AuditRow> {
-        self.sqlite().rows(0, 10_000).await.expect("the log")
+        self.database().rows(0, 10_000).await.expect("the log")
     }
 
     /// A request with the credentials of a user.
@@ -167,8 +180,8 @@ impl World {
 }
 
 fn compose(
-    store: &Faulty<Sqlite>,
-    checker: &Arc<Recording<PersistentGraph<Sqlite>>>,
+    store: &Faulty<Database>,
+    checker: &Arc<Recording<PersistentGraph<Database>>>,
     people: &People,
     keys: &str,
 ) -> Service {

@@ -42,8 +42,8 @@ async fn each_read_and_each_change_writes_one_row() {
 
     let log = world.log().await;
     let expected = [
-        granted("provider_bundle.create", "platform:plexsphere", None),
-        granted("cloud.create", "platform:plexsphere", None),
+        granted("provider_bundle.create", &bundle, None),
+        granted("cloud.create", &cloud, None),
         granted("provider_bundle.read", &bundle, None),
         granted("provider_bundle.read", "provider_bundle", Some(1)),
         granted("provider_bundle.read", &bundle, Some(1)),

@@ -10,10 +10,10 @@ use crate::troubles::troubles;
 
 /// Everything that a change would write.
 async fn kept(world: &World) -> String {
-    let sqlite = world.sqlite();
-    let bundles = sqlite.bundles(None, 200).await.expect("bundles");
-    let clouds = sqlite.clouds(None, 200).await.expect("Clouds");
-    let events: Vec<_> = sqlite.events(None, 1000).await.expect("events").iter().map(|event| event.id).collect();
+    let database = world.database();
+    let bundles = database.bundles(None, 200).await.expect("bundles");
+    let clouds = database.clouds(None, 200).await.expect("Clouds");
+    let events: Vec<_> = database.events(None, 1000).await.expect("events").iter().map(|event| event.id).collect();
     format!("{bundles:?} {clouds:?} {events:?}")
 }
 
@@ -45,7 +45,7 @@ async fn failed_requests_change_nothing_and_only_denials_are_logged() {
     }
     // Ten authorization checks. In addition, two operations can each name a denied bundle in two ways.
     assert_eq!(denials, 10 + 4);
-    assert!(matches!(stage.world.sqlite().verify().await, Ok(Verdict::Sound(_))));
+    assert!(matches!(stage.world.database().verify().await, Ok(Verdict::Sound(_))));
 }
 
 fn shown(row: &AuditRow) -> (String, String, String, Option<i64>, String) {
@@ -61,9 +61,9 @@ async fn each_success_is_one_audit_entry() {
         expected.push((what.to_owned(), format!("{who} Granted"), object.to_owned(), count, fields.to_owned()));
     };
     let id = world.bundle(bundle("aws")).await;
-    expect("provider_bundle.create CreateProviderBundle", "user:ada", "platform:plexsphere", None, "");
+    expect("provider_bundle.create CreateProviderBundle", "user:ada", &format!("provider_bundle:{id}"), None, "");
     let cloud = world.cloud(attached("shop", &id)).await;
-    expect("cloud.create CreateCloud", "user:ada", "platform:plexsphere", None, "");
+    expect("cloud.create CreateCloud", "user:ada", &format!("cloud:{cloud}"), None, "");
     let (own, object) = (format!("provider_bundle:{id}"), format!("cloud:{cloud}"));
     world.grant(&format!("{own}#viewer@service_identity:bot")).await;
 

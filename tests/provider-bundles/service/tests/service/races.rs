@@ -62,7 +62,7 @@ async fn concurrent_references_are_not_counted() {
     let path = format!("/v1/provider-bundles/{id}");
     let delete = world.request("ada", "DELETE", &path);
     let uuid = |text: &str| text.parse::<Uuid>().expect("a UUID");
-    world.sqlite().attach_in_next_delete(NewCloud {
+    world.database().attach_in_next_delete(NewCloud {
         id: CloudId::new(Uuid::now_v7()).expect("of version 7"),
         display_name: "Racing".parse().expect("a name"),
         slug: "racing".parse().expect("a slug"),

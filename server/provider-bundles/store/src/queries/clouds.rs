@@ -72,8 +72,9 @@ pub(crate) async fn of_bundle(
     after: Option<CloudId>,
     limit: u32,
 ) -> Result<Page<BundleCloud>, StoreError> {
+    // With `bundle_id = $1`, PostgreSQL would filter all Clouds by id if most of them use the same bundle.
     const SQL: &str = "SELECT id, slug, display_name, bundle_version FROM clouds \
-                       WHERE bundle_id = $1 AND id > $2 ORDER BY id LIMIT $3 + 0";
+                       WHERE (bundle_id, id) > ($1, $2) AND bundle_id <= $1 ORDER BY bundle_id, id LIMIT $3 + 0";
     let after = after.map_or(Uuid::nil(), CloudId::into_inner);
     let args = [bundle.into_inner().into(), after.into(), one_more(limit)];
     page(session.rows(SQL, &args).await?, limit, bundle_cloud)

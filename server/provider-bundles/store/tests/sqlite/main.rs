@@ -9,9 +9,10 @@ mod disk;
 mod file;
 mod open;
 mod racing;
+mod sharing;
 mod tampering;
 
-use counterpart_store::{Clock, Options, Sqlite};
+use counterpart_store::{Clock, Database, Options, Sqlite};
 use tempfile::TempDir;
 
 async fn open(clock: Clock) -> (Sqlite, TempDir) {
@@ -20,4 +21,9 @@ async fn open(clock: Clock) -> (Sqlite, TempDir) {
     (Sqlite::open(options).await.expect("open"), directory)
 }
 
-suite! { open }
+async fn open_database(clock: &suite::world::TestClock) -> Option<(Database, TempDir)> {
+    let (store, directory) = open(clock.clock()).await;
+    Some((store.into(), directory))
+}
+
+suite! { open_database }

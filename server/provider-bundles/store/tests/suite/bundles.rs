@@ -142,3 +142,15 @@ pub(crate) async fn the_slug_of_a_deleted_bundle_can_be_reused<S: Everything>(st
     change.commit().await.expect("commit");
     assert_eq!(store.bundles(None, 10).await.expect("page").rows.len(), 1);
 }
+
+pub(crate) async fn a_conflict_does_not_end_the_transaction<S: Everything>(store: S, _: TestClock) {
+    let taken = insert(&store, new_bundle("taken")).await;
+    let mut change = store.begin().await.expect("begin");
+    let before = new_bundle("before");
+    change.insert_bundle(before.clone()).await.expect("insert");
+    assert_eq!(change.insert_bundle(new_bundle("taken")).await.expect("insert"), InsertOutcome::SlugTaken);
+    let same_id = NewBundle { id: taken.id, ..new_bundle("other") };
+    assert_eq!(change.insert_bundle(same_id).await.expect("insert"), InsertOutcome::Conflict);
+    change.commit().await.expect("commit");
+    assert!(store.bundle(before.id).await.expect("read").is_some());
+}

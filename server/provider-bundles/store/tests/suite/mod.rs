@@ -9,13 +9,13 @@ pub(crate) mod relationships;
 pub(crate) mod time;
 pub(crate) mod world;
 
-use counterpart_store::{AuditLog, Outbox, Relationships, Store};
+use counterpart_store::{AuditLog, Outbox, RelationshipLog, Store};
 
-pub(crate) trait Everything: Store + AuditLog + Outbox + Relationships {}
-impl<T: Store + AuditLog + Outbox + Relationships> Everything for T {}
+pub(crate) trait Everything: Store + AuditLog + Outbox + RelationshipLog {}
+impl<T: Store + AuditLog + Outbox + RelationshipLog> Everything for T {}
 
-/// Runs all tests on one engine. `$open` is an `async fn(Clock) -> (impl Everything, _)`; the second value, such as a
-/// temporary directory, is dropped at the end of the test.
+/// Runs all tests on one engine. `$open` is an `async fn(&TestClock) -> Option<(impl Everything, _)>`; the second
+/// value, such as a temporary directory, is dropped at the end of the test. `None` skips the test.
 #[macro_export]
 macro_rules! suite {
     ($open:path) => {
@@ -39,7 +39,8 @@ macro_rules! suite {
                 bundles_are_deleted_with_their_versions,
                 a_dropped_change_has_no_effect,
                 the_largest_declaration_can_be_stored,
-                the_slug_of_a_deleted_bundle_can_be_reused;
+                the_slug_of_a_deleted_bundle_can_be_reused,
+                a_conflict_does_not_end_the_transaction;
             clouds:
                 clouds_can_have_their_own_declaration,
                 clouds_use_the_latest_version_by_default,
@@ -62,11 +63,18 @@ macro_rules! suite {
                 dead_events_can_be_retried,
                 the_lag_counts_pending_and_dead_events,
                 undelivered_events_are_listed,
-                event_ids_are_never_reused;
+                event_ids_are_never_reused,
+                a_reason_may_contain_nul;
             relationships:
                 relationships_are_added_and_deleted,
                 relationships_of_one_object_are_deleted,
-                relationships_of_deleted_objects_are_found;
+                relationships_of_deleted_objects_are_found,
+                relationships_that_arrive_after_a_deletion_are_found,
+                the_log_has_the_latest_change_of_each_relationship,
+                only_a_grant_undoes_a_revocation,
+                the_progress_of_a_copy_needs_the_current_marker,
+                a_follower_of_the_log_misses_no_concurrent_change,
+                more_relationships_than_one_statement_takes;
             time:
                 updated_at_never_decreases,
                 times_are_returned_as_written;
@@ -76,7 +84,7 @@ macro_rules! suite {
         #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
         async fn $test() {
             let clock = suite::world::TestClock::default();
-            let (store, kept) = $open(clock.clock()).await;
+            let Some((store, kept)) = $open(&clock).await else { return };
             suite::$module::$test(store, clock).await;
             drop(kept);
         }

@@ -97,3 +97,10 @@ pub(crate) async fn event_ids_are_never_reused<S: Everything>(store: S, _: TestC
         store.delivered(&[event.id]).await.expect("delivered");
     }
 }
+
+pub(crate) async fn a_reason_may_contain_nul<S: Everything>(store: S, _: TestClock) {
+    tell(&store, &[("Created", "a")]).await;
+    let id = store.claim(1).await.expect("claim")[0].id;
+    store.refused(id, "a\0b", None).await.expect("refused");
+    assert_eq!(store.events(None, 1).await.expect("events")[0].last_error.as_deref(), Some("a\u{fffd}b"));
+}

@@ -10,28 +10,37 @@ use provider_bundles::types::{
     CloudId, CloudProvider, DisplayName, ProviderBundleId, ProviderConfigApiVersion, ProviderPackages, Publisher, Slug,
     VersionNumber,
 };
-use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, Ordering};
+use std::sync::{Arc, OnceLock};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use uuid::Uuid;
 
 /// A clock that advances by a microsecond with each call, and can be set forward and back.
 #[derive(Clone)]
-pub(crate) struct TestClock(Arc<AtomicI64>);
+pub(crate) struct TestClock {
+    micros: Arc<AtomicI64>,
+    /// Sets the clock of a database server.
+    pub(crate) follower: Arc<OnceLock<Follower>>,
+}
+
+type Follower = Box<dyn Fn(i64) + Send + Sync>;
 
 impl Default for TestClock {
     fn default() -> Self {
-        Self(Arc::new(AtomicI64::new(1_772_281_800_000_000)))
+        Self { micros: Arc::new(AtomicI64::new(1_772_281_800_000_000)), follower: Arc::default() }
     }
 }
 
 impl TestClock {
     pub(crate) fn clock(&self) -> Clock {
-        let micros = self.0.clone();
+        let micros = self.micros.clone();
         Clock::new(move || at(micros.fetch_add(1, Ordering::SeqCst)))
     }
     pub(crate) fn jump(&self, seconds: i64) {
-        self.0.fetch_add(seconds * 1_000_000, Ordering::SeqCst);
+        self.micros.fetch_add(seconds * 1_000_000, Ordering::SeqCst);
+        if let Some(follower) = self.follower.get() {
+            follower(self.micros.load(Ordering::SeqCst));
+        }
     }
 }
 

@@ -10,6 +10,7 @@ mod draft;
 mod leaks;
 mod outside;
 mod pairs;
+mod postgres;
 mod precedence;
 mod races;
 mod stage;

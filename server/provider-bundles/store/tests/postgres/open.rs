@@ -1,0 +1,40 @@
+//! Opening databases: new, foreign and unsuitable ones.
+
+use crate::server::{PASSWORD, TestDatabase, USER, patient};
+use counterpart_store::{Address, Postgres};
+use tokio::task::JoinSet;
+
+#[tokio::test(flavor = "multi_thread")]
+async fn replicas_start_at_once_and_agree_on_cursor_keys() {
+    let Some(database) = TestDatabase::create() else { return };
+    let mut replicas = JoinSet::new();
+    for number in 0..5 {
+        let database = database.clone();
+        replicas.spawn(async move { database.open().await.cursor_keys(&format!("key {number}")).await.expect("keys") });
+    }
+    let keys = replicas.join_all().await;
+    assert!(keys.iter().all(|key| key.starts_with("key ") && *key == keys[0]), "{keys:?}");
+    assert_eq!(database.query("SELECT count(*) FROM migration").unwrap(), "1");
+}
+
+#[tokio::test]
+async fn unsuitable_databases_are_refused_with_a_reason() {
+    let Some(database) = TestDatabase::create() else { return };
+    let refusal = async |url: String| {
+        let address: Address = url.parse().expect("an address");
+        let error = Postgres::open(patient(address)).await.expect_err("refused").to_string();
+        assert!(!error.contains(PASSWORD) && !error.contains("hunter2"), "{error}");
+        error
+    };
+    let error = Postgres::open_existing(patient(database.address())).await.expect_err("no tables").to_string();
+    assert!(error.contains("run `migrate`"), "{error}");
+    database.open().await;
+    database.query("INSERT INTO migration VALUES (2, now())").unwrap();
+    assert!(refusal(database.url()).await.contains("run the newer version"));
+
+    let server = database.server;
+    let create = format!("CREATE DATABASE latin OWNER {USER} ENCODING 'LATIN1' LOCALE 'C' TEMPLATE template0");
+    server.query(&server.url(), &create).unwrap();
+    assert!(refusal(server.tls_url_for(USER, PASSWORD, "latin")).await.contains("ENCODING 'UTF8'"));
+    assert!(refusal(server.tls_url_for(USER, "hunter2", "latin")).await.contains("password authentication failed"));
+}

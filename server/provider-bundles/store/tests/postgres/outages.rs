@@ -1,0 +1,108 @@
+//! A server that crashes, and a network that goes silent.
+
+use crate::server::{self, PASSWORD, TestDatabase, USER, patient};
+use crate::suite::world::{content, entry, insert, new_bundle, update};
+use counterpart_store::{
+    AuditLog, Change, Postgres, PostgresOptions, ServerRole, Store, StoreError, UpdateOutcome, Verdict,
+};
+use counterpart_test_support::wait::{PATIENCE, eventually};
+use std::net::SocketAddr;
+use std::time::Duration;
+use tokio::net::{TcpListener, TcpStream};
+use tokio::sync::watch;
+
+const SHORT: Duration = Duration::from_secs(1);
+
+fn is_unavailable<T>(result: &Result<T, StoreError>) -> bool {
+    matches!(result, Err(StoreError::Unavailable(_)))
+}
+
+#[tokio::test]
+async fn a_crash_yields_errors_and_loses_nothing() {
+    let Some(mut server) = server::start() else { return };
+    server::create_database(&server, "shop");
+    let address = server.tls_url_for(USER, PASSWORD, "shop").parse().expect("an address");
+    let options = patient(address);
+    let (store, quiet) = (Postgres::open(options.clone()).await.unwrap(), Postgres::open(options).await.unwrap());
+    let bundle = insert(&store, new_bundle("kept")).await;
+    quiet.append(entry("kept").into()).await.expect("append");
+    let mut change = store.begin().await.expect("begin");
+    change.insert_bundle(new_bundle("lost")).await.expect("insert");
+
+    server.crash();
+    assert!(is_unavailable(&change.commit().await));
+    assert!(is_unavailable(&store.bundle(bundle.id).await));
+    assert!(is_unavailable(&store.append(entry("lost").into()).await));
+    assert!(is_unavailable(&store.begin().await));
+
+    server.restart();
+    // The second store has not noticed the crash, and replaces its dead connection without an error.
+    for store in [&store, &quiet] {
+        assert_eq!(store.bundles(None, 10).await.expect("read").rows, std::slice::from_ref(&bundle));
+    }
+    assert!(matches!(store.verify().await, Ok(Verdict::Sound(head)) if head.sequence == 1));
+}
+
+/// Forwards connections. Those that it has during a silence stay open and never carry a byte again.
+async fn proxy(to: SocketAddr, silence: watch::Receiver<bool>) -> SocketAddr {
+    let listener = TcpListener::bind((to.ip(), 0)).await.expect("a port");
+    let address = listener.local_addr().expect("an address");
+    tokio::spawn(async move {
+        while let Ok((mut client, _)) = listener.accept().await {
+            let mut silence = silence.clone();
+            tokio::spawn(async move {
+                let mut server = TcpStream::connect(to).await.expect("the server");
+                tokio::select! {
+                    biased;
+                    _ = silence.wait_for(|is_silent| *is_silent) => {}
+                    _ = tokio::io::copy_bidirectional(&mut client, &mut server) => return,
+                }
+                std::future::pending::<()>().await;
+            });
+        }
+    });
+    address
+}
+
+/// A store with short timeouts, and the switch for its network.
+async fn behind_proxy(database: &TestDatabase) -> (Postgres, watch::Sender<bool>) {
+    let (switch, silence) = watch::channel(false);
+    let server = database.server.address();
+    let url = database.url().replace(&server.to_string(), &proxy(server, silence).await.to_string());
+    let address = format!("{url}&connect_timeout=2").parse().expect("an address");
+    let options = PostgresOptions::new(address).timeout(SHORT).lease(SHORT * 2);
+    (eventually("it opens", async || Postgres::open(options.clone()).await.ok()).await, switch)
+}
+
+#[tokio::test]
+async fn silence_yields_errors_until_it_ends() {
+    let Some(database) = TestDatabase::create() else { return };
+    let (store, silence) = behind_proxy(&database).await;
+    eventually("it reads", async || store.bundles(None, 1).await.is_ok()).await;
+    silence.send_replace(true);
+    // The first uses the idle connection, and the others have to connect.
+    let all = async { tokio::join!(store.bundles(None, 1), store.begin(), store.append(entry("1").into())) };
+    let (read, begun, appended) = tokio::time::timeout(PATIENCE, all).await.expect("no operation hangs");
+    assert!(is_unavailable(&read) && is_unavailable(&begun) && is_unavailable(&appended));
+    silence.send_replace(false);
+    eventually("it reads again", async || store.bundles(None, 1).await.is_ok()).await;
+}
+
+#[tokio::test]
+async fn a_silent_replica_loses_its_locks() {
+    let Some(database) = TestDatabase::create() else { return };
+    let other = database.open().await;
+    let bundle = insert(&other, new_bundle("shop")).await;
+    let (store, silence) = behind_proxy(&database).await;
+    let mut lock = eventually("it locks", async || store.try_lock(ServerRole::Only).await.ok().flatten()).await;
+    let change = eventually("it updates", async || {
+        let mut change = store.begin().await.ok()?;
+        change.update_bundle(bundle.id, bundle.revision, content("lost")).await.ok().map(|_| change)
+    });
+    let change = change.await;
+    silence.send_replace(true);
+    assert!(matches!(update(&other, &bundle, content("kept")).await, UpdateOutcome::Done(_)));
+    assert!(is_unavailable(&change.commit().await));
+    tokio::time::timeout(PATIENCE, lock.lost()).await.expect("noticed");
+    eventually("the lock is free", async || other.try_lock(ServerRole::Only).await.expect("a response")).await;
+}

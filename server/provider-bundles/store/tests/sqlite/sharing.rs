@@ -1,0 +1,67 @@
+//! Commands next to a server, and files with the first schema.
+
+use crate::file::directory;
+use counterpart_database::FileLock;
+use counterpart_store::{AuditLog, Location, OpenError, RelationshipLog, Relationships, Sqlite, Verdict};
+use std::path::PathBuf;
+use tempfile::TempDir;
+
+fn released_file(directory: &TempDir) -> PathBuf {
+    let path = directory.path().join("bundles.db");
+    let stored = counterpart_test_support::root().join("tests/compatibility/fixtures/f3c8d93/data/bundles/bundles.db");
+    std::fs::copy(stored, &path).expect("copy");
+    path
+}
+
+#[tokio::test]
+async fn a_command_writes_next_to_a_server() {
+    let directory = directory();
+    let path = directory.path().join("store.db");
+    let admin = vec!["platform:plexsphere#admin@user:ada".to_owned()];
+    let server = Sqlite::open(&path).await.expect("open");
+    server.touch(admin.clone()).await.expect("touch");
+    let command = Sqlite::open_shared(&path).await.expect("open");
+    command.revoke(admin.clone()).await.expect("revoke");
+    command.close().await;
+    server.touch(admin).await.expect("touch");
+    assert!(server.load().await.expect("load").is_empty());
+    assert!(matches!(Sqlite::open(&path).await, Err(OpenError::InUse(_))));
+}
+
+#[tokio::test]
+async fn no_command_writes_next_to_a_server_of_an_earlier_release() {
+    let directory = directory();
+    let path = released_file(&directory);
+    let _server = FileLock::take(&path, ".lock").expect("lock");
+    assert!(matches!(Sqlite::open_shared(&path).await, Err(OpenError::InUse(_))));
+}
+
+#[tokio::test]
+async fn a_released_file_reads_the_same_before_and_after_its_migration() {
+    let directory = directory();
+    let path = released_file(&directory);
+    let read = async |store: Sqlite| {
+        let log = (store.changes(0, 1000).await.expect("changes"), store.log_state().await.expect("state"));
+        assert_eq!(log.0.len(), store.load().await.expect("load").len());
+        assert!(store.revoked().await.expect("revoked").is_empty());
+        let all = (log, store.revived().await.expect("revived"), store.verify().await.expect("verify"));
+        store.close().await;
+        all
+    };
+    let before = read(Sqlite::open_to_read(&path).await.expect("open to read")).await;
+    assert!(before.0.1.head > 0 && matches!(before.2, Verdict::Sound(_)), "{before:?}");
+    assert_eq!(read(Sqlite::open(&path).await.expect("open")).await, before);
+}
+
+#[test]
+fn locations_are_parsed_and_printed_without_a_password() {
+    let printed = |text: &str| text.parse::<Location>().map(|location| format!("{location} {location:?}"));
+    for text in ["sqlite://data/a.db", "sqlite:data/a.db", "data/a.db"] {
+        assert_eq!(printed(text).as_deref(), Ok(r#"data/a.db File("data/a.db")"#));
+    }
+    let server = printed("postgres://shop:hunter2@db.example.com/shop").expect("an address");
+    assert!(server.contains("db.example.com") && !server.contains("hunter2"), "{server}");
+    for text in ["", "sqlite://", "mysql://shop:hunter2@db/shop", "postgres://shop:hunter2@db/shop?sslmode=no"] {
+        assert!(printed(text).is_err_and(|error| !error.contains("hunter2")), "{text}");
+    }
+}

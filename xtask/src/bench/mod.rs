@@ -43,7 +43,7 @@ enum Part {
     RunTime,
     /// Generating and compiling.
     Generation,
-    /// The provider-bundle service under load.
+    /// The provider-bundle service under load. `--only growth` selects its runs with up to 1,000,000 bundles.
     Service,
     /// Calls and events of plugins, compared with Go.
     Plugin,

@@ -5,6 +5,8 @@
 //! failure.
 
 mod by_hand;
+mod engines;
+mod growth;
 mod load;
 mod round;
 mod seed;
@@ -43,6 +45,15 @@ enum Command {
         #[arg(long, value_name = "TEXT")]
         only: Option<String>,
     },
+    /// Measure the service with more and more bundles, also on PostgreSQL and SpiceDB if they are installed.
+    Growth {
+        /// The program of the service, built with optimisations.
+        #[arg(long, value_name = "FILE")]
+        server: PathBuf,
+        /// End at 10,000 bundles instead of 1,000,000.
+        #[arg(long)]
+        quick: bool,
+    },
     /// Run the handwritten server.
     ByHand {
         #[arg(long)]
@@ -76,6 +87,8 @@ async fn main() -> ExitCode {
             let budget = if quick { Budget::QUICK } else { Budget::FULL };
             round::measure(&server, budget, only.as_deref()).await
         }
+        Command::Growth { server, quick: true } => growth::measure(&server, &[1000, 10_000]).await,
+        Command::Growth { server, quick: false } => growth::measure(&server, &[1000, 30_000, 1_000_000]).await,
         Command::ByHand { database, secret, audit } => by_hand::serve(&database, &secret, audit).await,
     };
     match outcome {

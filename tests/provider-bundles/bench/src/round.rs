@@ -85,9 +85,9 @@ fn copy(from: &Path, to: &PathBuf) -> Outcome {
     fs::copy(from, to).map(drop).map_err(|error| format!("{}: {error}", to.display()))
 }
 
-fn token(server: &Path, secret: &Path) -> Outcome<String> {
+pub(crate) fn token(server: &Path, secret: &Path) -> Outcome<String> {
     let mut command = Command::new(server);
-    command.args(["token", "--subject", "ada", "--ttl", "1h", "--jwt-secret-file"]).arg(secret);
+    command.args(["token", "--subject", "ada", "--ttl", "12h", "--jwt-secret-file"]).arg(secret);
     let output = command.output().map_err(|error| format!("{}: {error}", server.display()))?;
     if !output.status.success() {
         return Err(String::from_utf8_lossy(&output.stderr).into_owned());

@@ -19,7 +19,7 @@ pub(crate) struct Found {
 }
 
 /// The load of the machine, which affects the measurements.
-fn load() -> String {
+pub(crate) fn load() -> String {
     let processors = std::thread::available_parallelism().map_or(1, std::num::NonZero::get);
     let load = std::fs::read_to_string("/proc/loadavg").unwrap_or_default();
     format!("load {} on {processors} processors", load.split(' ').next().unwrap_or_default())

@@ -52,11 +52,17 @@ pub(crate) struct Memory {
 impl Target {
     /// Starts a server with a database, and waits until it listens.
     pub(crate) fn start(side: Side, server: &Path, database: &Path, secret: &Path) -> Outcome<Self> {
-        let mut command = match side {
-            Side::Ours => ours(server, database, secret),
+        let command = match side {
+            Side::Ours => ours(server, &format!("sqlite://{}", database.display()), secret),
             Side::ByHand(audit) => by_hand(audit, database, secret)?,
         };
-        let log = std::fs::File::create(database.with_extension("log")).map_err(|error| error.to_string())?;
+        Self::spawn(side, command, &database.with_extension("log"))
+    }
+
+    pub(crate) fn spawn(side: Side, mut command: Command, log: &Path) -> Outcome<Self> {
+        let failed =
+            || format!("{} does not listen: {}", side.name(), std::fs::read_to_string(log).unwrap_or_default());
+        let log = std::fs::File::create(log).map_err(|error| error.to_string())?;
         let child = command.stdout(Stdio::piped()).stderr(log).spawn();
         let mut child = child.map_err(|error| format!("{} does not start: {error}", side.name()))?;
         let mut line = String::new();
@@ -64,17 +70,13 @@ impl Target {
             BufReader::new(out).read_line(&mut line).map_err(|error| error.to_string())?;
         }
         let address = line.trim().strip_prefix("listening on http://").and_then(|address| address.parse().ok());
-        let address = address.ok_or_else(|| format!("{} does not listen: {line}", side.name()))?;
+        let address = address.ok_or_else(failed)?;
         Ok(Self { side, address, child })
     }
 
     /// CPU time of the process, including time in the kernel.
     pub(crate) fn cpu(&self) -> Outcome<Duration> {
-        let stat = self.read("stat")?;
-        let fields = stat.rsplit(") ").next().unwrap_or_default().split(' ');
-        // User and system time in hundredths of a second.
-        let ticks: u64 = fields.skip(11).take(2).filter_map(|field| field.parse::<u64>().ok()).sum();
-        Ok(Duration::from_millis(ticks * 10))
+        Ok(cpu_of(&self.read("stat")?))
     }
 
     pub(crate) fn memory(&self) -> Outcome<Memory> {
@@ -99,18 +101,29 @@ impl Target {
         if self.side != Side::Ours {
             return Ok(());
         }
-        let request = format!("GET /metrics HTTP/1.1\r\nHost: {}\r\n\r\n", self.address);
-        let mut connection = Connection::open(self.address)?;
         for _ in 0..1200 {
-            let metrics = connection.ask(request.as_bytes())?;
-            let lag = metrics.lines().find_map(|line| line.strip_prefix("counterpart_outbox_lag_seconds "));
-            if lag.and_then(|lag| lag.trim().parse::<f64>().ok()) == Some(0.0) {
+            if self.metric("counterpart_outbox_lag_seconds")? == Some(0.0) {
                 return Ok(());
             }
             std::thread::sleep(Duration::from_millis(100));
         }
         Err("the outbox does not drain".to_owned())
     }
+
+    pub(crate) fn metric(&self, name: &str) -> Outcome<Option<f64>> {
+        let request = format!("GET /metrics HTTP/1.1\r\nHost: {}\r\n\r\n", self.address);
+        let mut connection = Connection::open(self.address)?;
+        let metrics = connection.ask(request.as_bytes())?;
+        Ok(metrics.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.trim().parse().ok()))
+    }
+}
+
+/// The CPU time in the file `stat` of a process, with that of its children that have ended.
+pub(crate) fn cpu_of(stat: &str) -> Duration {
+    let fields = stat.rsplit(") ").next().unwrap_or_default().split(' ');
+    // User and system time in hundredths of a second.
+    let ticks: u64 = fields.skip(11).take(4).filter_map(|field| field.parse::<u64>().ok()).sum();
+    Duration::from_millis(ticks * 10)
 }
 
 impl Drop for Target {
@@ -121,10 +134,10 @@ impl Drop for Target {
     }
 }
 
-fn ours(server: &Path, database: &Path, secret: &Path) -> Command {
+pub(crate) fn ours(server: &Path, database_url: &str, secret: &Path) -> Command {
     let mut command = Command::new(server);
     command.args(["serve", "--listen", "127.0.0.1:0", "--database-url"]);
-    command.arg(format!("sqlite://{}", database.display())).arg("--jwt-secret-file").arg(secret);
+    command.arg(database_url).arg("--jwt-secret-file").arg(secret);
     command
 }
 

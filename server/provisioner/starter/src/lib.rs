@@ -56,6 +56,7 @@ mod operations;
 mod outcome;
 mod program;
 mod provisioner_service;
+mod readiness;
 mod resource;
 mod resource_type;
 mod secret_url;
@@ -71,7 +72,8 @@ pub use counterpart_process::Failure;
 pub use operations::Operations;
 pub use program::{ServerFlags, run};
 pub use provisioner_service::Provisioner;
-pub use resource::Resource;
+pub use readiness::Readiness;
+pub use resource::{DAMAGE, Resource};
 pub use secret_url::{InvalidSecretUrl, SecretUrl};
 pub use target::Target;
 

@@ -8,12 +8,13 @@ use counterpart::server::Service;
 use counterpart_process::command::{CommandResult, exit_code, print};
 use counterpart_process::settings::{ConfigFlag, InvalidSettings, SettingsCheck, parse, parse_listen};
 use counterpart_process::{
-    ApiDocument, Application, Failure, HttpServer, Limits, LogFormat, Metrics, Probe, Signal, Signals, log,
+    ApiDocument, Application, Failure, HttpServer, Limits, LogFormat, Metrics, Signal, Signals, log,
 };
 use tokio::net::TcpListener;
 
 use crate::operations::Operations;
 use crate::provisioner_service::Provisioner;
+use crate::readiness::Readiness;
 
 /// The document that clients are written against.
 const DOCUMENT: &str = include_str!("../openapi.json");
@@ -51,8 +52,10 @@ pub struct ServerFlags {
 pub fn run<Own: clap::Args>(create: impl AsyncFnOnce(Own) -> Result<Provisioner, Failure>) -> ExitCode {
     exit_code(parse::<CommandLine<Own>>().map_err(Into::into).and_then(|CommandLine { server, own, .. }| {
         server.block_on(async |server| {
-            let service = create(own).await?.into_service(server.operations().await?).await?;
-            server.serve(service).await
+            let provisioner = create(own).await?;
+            let readiness = provisioner.readiness();
+            let service = provisioner.into_service(server.operations().await?).await?;
+            server.serve_with_readiness(service, readiness).await
         })
     }))
 }
@@ -74,12 +77,17 @@ impl ServerFlags {
     /// Serves until SIGTERM or SIGINT, and then completes running requests. Work that is not complete by then continues
     /// after the next start.
     pub async fn serve(&self, service: Service) -> CommandResult {
+        self.serve_with_readiness(service, Readiness::default()).await
+    }
+
+    /// Like [`serve`](Self::serve), but `/readyz` also runs the checks from [`Provisioner::readiness`].
+    pub async fn serve_with_readiness(&self, service: Service, probe: Readiness) -> CommandResult {
         let mut signals = Signals::listen()?;
         let listener = self.bind().await?;
         let address = listener.local_addr()?;
         let limits = limits_for(&service);
         let (document, metrics) = (ApiDocument::new(DOCUMENT)?, Metrics::new(|_| {}));
-        let server = HttpServer::start(listener, Application { service, document, probe: Ready, metrics, limits });
+        let server = HttpServer::start(listener, Application { service, document, probe, metrics, limits });
         print(&format!("listening on http://{address}\n"))?;
         while signals.next().await != Signal::Stop {}
         server.drain().await;
@@ -104,16 +112,6 @@ fn limits_for(service: &Service) -> Limits {
     let usual = Limits::default();
     let request_timeout = usual.request_timeout.max(service.options().deadline.unwrap_or_default());
     Limits { requests: 64, request_timeout, ..usual }
-}
-
-/// A provisioner is ready as soon as it listens.
-struct Ready;
-
-impl Probe for Ready {
-    async fn check_ready(&self) -> Result<(), &'static str> {
-        Ok(())
-    }
-    async fn update_metrics(&self) {}
 }
 
 #[cfg(test)]

@@ -15,6 +15,7 @@ use provisioner::version;
 
 use crate::engine::{Answer, Engine, Job};
 use crate::operations::Operations;
+use crate::readiness::Readiness;
 use crate::resource::Resource;
 use crate::resource_type::{ResourceType, Step};
 
@@ -48,6 +49,11 @@ impl Provisioner {
     #[must_use]
     pub fn with_patience(self, patience: Duration) -> Self {
         Self { patience, ..self }
+    }
+
+    /// The checks of [`Resource::check_ready`], for the types that were added so far.
+    pub fn readiness(&self) -> Readiness {
+        Readiness(self.types.clone())
     }
 
     /// Continues unfinished operations, and returns the service. It can be served with [`ServerFlags`], or be called

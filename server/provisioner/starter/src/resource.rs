@@ -1,11 +1,18 @@
 //! The trait that an author implements for each type of resource.
 
+use std::collections::BTreeSet;
+
 use counterpart_process::Failure;
 use provisioner::types::Kind;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::target::Target;
+
+/// The property of an inspection's `spec` that contains the texts of [`Resource::damage`]. No setting may have this name.
+///
+/// The provisioner API only knows drift of settings. `counterpart-control` also treats this property as drift.
+pub const DAMAGE: &str = "x-damage";
 
 /// A type of resource that a provisioner manages.
 ///
@@ -36,6 +43,26 @@ pub trait Resource: Send + Sync + 'static {
         std::future::ready(Ok(()))
     }
 
+    /// Tells users what else [`apply`](Self::apply) would do, such as `the disk is replaced, and its data is lost`.
+    ///
+    /// It is called after [`plan`](Self::plan), and its text follows that of the starter. Must not change anything.
+    fn describe_apply(
+        &self,
+        target: &Target,
+        settings: &Self::Settings,
+    ) -> impl Future<Output = Result<Option<String>, Failure>> + Send {
+        let _ = (target, settings);
+        std::future::ready(Ok(None))
+    }
+
+    /// Checks whether [`remove`](Self::remove) can succeed, and tells users what it would delete; `None` if there is
+    /// nothing. Must not change anything.
+    ///
+    /// The default is `all its data is deleted` for a resource that [`inspect`](Self::inspect) finds.
+    fn plan_removal(&self, target: &Target) -> impl Future<Output = Result<Option<String>, Failure>> + Send {
+        async { Ok(self.inspect(target).await?.map(|_| "all its data is deleted".to_owned())) }
+    }
+
     /// Creates the resource, or changes it to these settings. Must succeed if there is nothing left to do.
     fn apply(
         &self,
@@ -51,4 +78,23 @@ pub trait Resource: Send + Sync + 'static {
     /// Return an error if that cannot be determined, and leave out settings that cannot be read. The control plane would
     /// otherwise try to repair what is not broken.
     fn inspect(&self, target: &Target) -> impl Future<Output = Result<Option<Self::Settings>, Failure>> + Send;
+
+    /// Lists what is wrong with an existing resource apart from its settings, such as `the account is locked`.
+    /// [`apply`](Self::apply) has to repair all of it. An error makes the state unknown.
+    ///
+    /// `compared` has the names of the settings that the caller compares. A wrong value of any other is only noticed if it
+    /// is listed here.
+    fn damage(
+        &self,
+        target: &Target,
+        compared: &BTreeSet<String>,
+    ) -> impl Future<Output = Result<Vec<String>, Failure>> + Send {
+        let _ = (target, compared);
+        std::future::ready(Ok(Vec::new()))
+    }
+
+    /// Checks that the system behind the resources can be used. After an error, `/readyz` responds with status 503.
+    fn check_ready(&self) -> impl Future<Output = Result<(), Failure>> + Send {
+        std::future::ready(Ok(()))
+    }
 }

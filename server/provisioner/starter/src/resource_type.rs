@@ -9,10 +9,10 @@ use counterpart_process::Failure;
 use provisioner::types::{Change, Kind};
 use serde_json::{Map, Value};
 
-use crate::resource::Resource;
+use crate::resource::{DAMAGE, Resource};
 use crate::settings::{read_settings, to_object, to_properties};
 use crate::target::Target;
-use crate::text::shorten_name;
+use crate::text::{self, clean, shorten_name};
 
 pub(crate) type Work<T> = Pin<Box<dyn Future<Output = T> + Send>>;
 
@@ -39,6 +39,7 @@ pub(crate) trait ResourceType: Send + Sync {
         requested: JsonObject,
         target: Target,
     ) -> Work<Result<Option<JsonObject>, Failure>>;
+    fn run_readiness_check(self: Arc<Self>) -> Work<Result<(), Failure>>;
 }
 
 impl<R: Resource> ResourceType for R {
@@ -69,8 +70,16 @@ impl<R: Resource> ResourceType for R {
             let mut present = to_properties(&settings)?;
             let requested: BTreeSet<String> = requested.members().into_iter().map(|(name, _)| name).collect();
             present.retain(|name, _| requested.contains(name));
+            let damage = self.damage(&target, &requested).await?;
+            if !damage.is_empty() {
+                present.insert(DAMAGE.to_owned(), clean(&damage.join("; "), text::DAMAGE).into());
+            }
             to_object(&present).map(Some)
         })
+    }
+
+    fn run_readiness_check(self: Arc<Self>) -> Work<Result<(), Failure>> {
+        Box::pin(async move { self.check_ready().await })
     }
 }
 
@@ -84,14 +93,27 @@ async fn plan<R: Resource>(resource: &R, change: &Change, target: &Target) -> Re
         ));
     }
     let Some(settings) = &change.spec else {
-        let exists = resource.inspect(target).await?.is_some();
-        return success(if exists { "will be removed" } else { "does not exist" }.to_owned());
+        let deleted = resource.plan_removal(target).await?;
+        return success(deleted.map_or_else(|| "does not exist".to_owned(), |text| format!("will be removed: {text}")));
     };
     let settings: R::Settings = read_settings(settings)?;
     resource.plan(target, &settings).await?;
-    let Some(present) = resource.inspect(target).await? else { return success("will be created".to_owned()) };
-    let differences = differences(&to_properties(&present)?, &to_properties(&settings)?);
-    success(if differences.is_empty() { "is up to date".to_owned() } else { format!("will change: {differences}") })
+    let own = resource.describe_apply(target, &settings).await?;
+    let Some(present) = resource.inspect(target).await? else {
+        return success(own.map_or_else(|| "will be created".to_owned(), |own| format!("will be created: {own}")));
+    };
+    let wanted = to_properties(&settings)?;
+    let differences = Some(differences(&to_properties(&present)?, &wanted)).filter(|text| !text.is_empty());
+    let changes: Vec<String> = differences.into_iter().chain(own).collect();
+    let changes = (!changes.is_empty()).then(|| format!("will change: {}", changes.join("; ")));
+    let repairs = match resource.damage(target, &wanted.keys().cloned().collect()).await {
+        Ok(damage) if damage.is_empty() => None,
+        Ok(damage) => Some(format!("will be repaired: {}", damage.join("; "))),
+        // `apply` does not depend on it, and may be what helps.
+        Err(failure) => Some(format!("may be damaged: {failure}")),
+    };
+    let parts: Vec<String> = changes.into_iter().chain(repairs).collect();
+    success(if parts.is_empty() { "is up to date".to_owned() } else { parts.join(". It ") })
 }
 
 /// Lists the settings that can be read and have another value than the wanted one.

@@ -20,10 +20,15 @@ pub struct Target {
 }
 
 impl Target {
+    /// A resource outside of a request, for example one that an operator names in a command.
+    pub fn new(application: Uuid, environment: Option<&str>, id: &str) -> Self {
+        let (environment, id) = (environment.map(str::to_owned), id.to_owned());
+        Self { application, environment, id, progress: Progress::default() }
+    }
+
     /// A resource in the environment `test`, for tests.
     pub fn example(id: &str) -> Self {
-        let (environment, id) = (Some("test".to_owned()), id.to_owned());
-        Self { application: Uuid::nil(), environment, id, progress: Progress::default() }
+        Self::new(Uuid::nil(), Some("test"), id)
     }
 
     /// The application that the resource belongs to.
@@ -43,7 +48,8 @@ impl Target {
 
     /// A name for files, databases and the like, such as `shop_db_4f1c…`. No other resource has the same.
     ///
-    /// It consists of up to 53 lower-case letters, digits and underscores.
+    /// It consists of up to 53 lower-case letters, digits and underscores, and can begin with any of them. Add a prefix if
+    /// your system reserves some beginnings, as PostgreSQL does with `pg_`.
     pub fn safe_name(&self) -> String {
         let mut hash = Sha256::new();
         hash.update(self.application);
@@ -102,8 +108,7 @@ mod tests {
     use super::*;
 
     fn target(environment: Option<&str>, id: &str) -> Target {
-        let (environment, id) = (environment.map(str::to_owned), id.to_owned());
-        Target { application: Uuid::nil(), environment, id, progress: Progress::default() }
+        Target::new(Uuid::nil(), environment, id)
     }
 
     #[test]

@@ -4,6 +4,8 @@
 pub(crate) const DESCRIPTION: usize = 4096;
 /// Maximum length of the reason why a state is unknown.
 pub(crate) const REASON: usize = 512;
+/// Maximum length of the list of damage in an inspection.
+pub(crate) const DAMAGE: usize = 1000;
 
 /// A text that is shown on its own, so it is never empty.
 pub(crate) fn explain(text: &str, limit: usize) -> String {

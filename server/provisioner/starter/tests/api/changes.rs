@@ -110,7 +110,7 @@ async fn a_plan_describes_what_would_change_and_changes_nothing() {
     apply(&client, &change_set(&[change("a", json!({ "size": 1 }))])).await;
     assert_eq!(description(&change("a", json!({ "size": 1, "secret": "x" }))).await, "a is up to date");
     assert_eq!(description(&change("a", json!({ "size": 2 }))).await, "a will change: size from 1 to 2");
-    assert_eq!(description(&change("a", json!(null))).await, "a will be removed");
+    assert_eq!(description(&change("a", json!(null))).await, "a will be removed: all its data is deleted");
 
     let outcome = apply(&client, &change_set(&[unresolved])).await;
     assert_eq!(outcome["description"], "these settings still have placeholders instead of values: size");

@@ -5,4 +5,5 @@
 mod changes;
 mod inspections;
 mod operations;
+mod own_texts;
 mod support;

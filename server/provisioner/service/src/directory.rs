@@ -48,6 +48,11 @@ impl Directory {
         (path, note)
     }
 
+    /// Without the folder, for example because a disk is not mounted, it is unknown which directories exist.
+    async fn check_folder(&self) -> Result<(), Failure> {
+        fs::metadata(&self.folder).await.map(drop).map_err(|error| Failure::in_file(&self.folder, &error))
+    }
+
     async fn work(&self, target: &Target) {
         if !self.pause.is_zero() {
             target.report_progress("working on the directory");
@@ -84,6 +89,11 @@ impl Resource for Directory {
         parse_mode(settings).map(|_| ())
     }
 
+    async fn plan_removal(&self, target: &Target) -> Result<Option<String>, Failure> {
+        let deleted = |_| format!("the directory {} and all data in it are deleted", self.paths(target).0.display());
+        Ok(self.inspect(target).await?.map(deleted))
+    }
+
     async fn apply(&self, target: &Target, settings: Settings) -> Result<Outputs, Failure> {
         let mode = parse_mode(&settings)?;
         self.work(target).await;
@@ -107,6 +117,7 @@ impl Resource for Directory {
 
     async fn remove(&self, target: &Target) -> Result<(), Failure> {
         self.work(target).await;
+        self.check_folder().await?;
         let (path, note) = self.paths(target);
         unless(ErrorKind::NotFound, fs::remove_dir_all(&path).await)?;
         unless(ErrorKind::NotFound, fs::remove_file(&note).await)?;
@@ -118,8 +129,7 @@ impl Resource for Directory {
 
     async fn inspect(&self, target: &Target) -> Result<Option<Settings>, Failure> {
         let (path, note) = self.paths(target);
-        // Without the folder, for example because a disk is not mounted, it is unknown which directories exist.
-        fs::metadata(&self.folder).await.map_err(|error| Failure::in_file(&self.folder, &error))?;
+        self.check_folder().await?;
         let Some(metadata) = unless(ErrorKind::NotFound, fs::metadata(&path).await)? else { return Ok(None) };
         let mode = format!("{:03o}", metadata.permissions().mode() & 0o777);
         Ok(Some(Settings { mode, note: unless(ErrorKind::NotFound, fs::read_to_string(&note).await)? }))

@@ -1,8 +1,8 @@
 //! Generated secrets, one file for each. The operator serves the folder over HTTPS.
 
-use std::fs::DirBuilder;
-use std::io::ErrorKind;
-use std::os::unix::fs::DirBuilderExt;
+use std::fs::{DirBuilder, Permissions};
+use std::io::{self, ErrorKind};
+use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
 use std::path::PathBuf;
 
 use base64::Engine;
@@ -19,6 +19,14 @@ pub(crate) struct Secrets {
     url: SecretUrl,
 }
 
+/// The content of a secret's file.
+pub(crate) enum Stored {
+    Missing,
+    /// With the reason, which does not quote the file.
+    Unusable(String),
+    Usable(String),
+}
+
 impl Secrets {
     pub(crate) fn open(folder: PathBuf, url: SecretUrl) -> Result<Self, Failure> {
         let created = DirBuilder::new().recursive(true).mode(0o700).create(&folder);
@@ -31,29 +39,82 @@ impl Secrets {
         self.url.join(name)
     }
 
+    /// Reads a secret. Operators may write the file themselves.
+    pub(crate) async fn read(&self, name: &str) -> Result<Stored, Failure> {
+        let path = self.folder.join(name);
+        match fs::read(&path).await {
+            Ok(bytes) => Ok(match parse(&bytes) {
+                Ok(secret) => Stored::Usable(secret.to_owned()),
+                Err(fault) => Stored::Unusable(format!(
+                    "the file `{}` {fault}; write a secret into it, or delete it to get a new one",
+                    path.display()
+                )),
+            }),
+            Err(error) if error.kind() == ErrorKind::NotFound => {
+                // Without the folder, for example because a disk is not mounted, it is unknown which secrets exist.
+                fs::metadata(&self.folder).await.map_err(|error| Failure::in_file(&self.folder, &error))?;
+                Ok(Stored::Missing)
+            }
+            Err(error) => Err(Failure::in_file(&path, &error)),
+        }
+    }
+
     /// Returns a secret, which is created if it does not exist: 64 hexadecimal digits.
     pub(crate) async fn get_or_create(&self, name: &str) -> Result<String, Failure> {
-        let path = self.folder.join(name);
-        match fs::read_to_string(&path).await {
-            Err(error) if error.kind() == ErrorKind::NotFound => {}
-            found => return Ok(found?),
+        match self.read(name).await? {
+            Stored::Usable(secret) => Ok(secret),
+            Stored::Unusable(reason) => Err(Failure::new(reason)),
+            Stored::Missing => {
+                let secret = random::<32>()?.iter().fold(String::new(), |text, byte| text + &format!("{byte:02x}"));
+                self.write(name, &secret).await.map_err(|error| Failure::in_file(&self.folder, &error))?;
+                Ok(secret)
+            }
         }
-        let secret = random::<32>()?.iter().fold(String::new(), |text, byte| text + &format!("{byte:02x}"));
-        // Renamed at the end, so that a crash cannot leave half a secret.
-        let partial = self.folder.join(format!("{name}.partial"));
-        let mut file =
-            fs::OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&partial).await?;
-        file.write_all(secret.as_bytes()).await?;
-        file.sync_all().await?;
-        fs::rename(&partial, &path).await?;
-        Ok(secret)
+    }
+
+    /// Checks that [`remove`](Self::remove) will be able to change the folder.
+    pub(crate) async fn check_removable(&self, name: &str) -> Result<(), Failure> {
+        let partial = self.partial(name);
+        let tried = async { fs::write(&partial, "").await.and(fs::remove_file(&partial).await) };
+        tried.await.map_err(|error| Failure::in_file(&self.folder, &error))
     }
 
     pub(crate) async fn remove(&self, name: &str) -> Result<(), Failure> {
-        match fs::remove_file(self.folder.join(name)).await {
-            Err(error) if error.kind() != ErrorKind::NotFound => Err(error.into()),
+        let path = self.folder.join(name);
+        match fs::remove_file(&path).await {
+            Err(error) if error.kind() != ErrorKind::NotFound => Err(Failure::in_file(&path, &error)),
             _ => Ok(()),
         }
+    }
+
+    /// The file is renamed at the end, so that a crash cannot leave half a secret.
+    async fn write(&self, name: &str, secret: &str) -> io::Result<()> {
+        let partial = self.partial(name);
+        let mut file =
+            fs::OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&partial).await?;
+        file.set_permissions(Permissions::from_mode(0o600)).await?;
+        file.write_all(secret.as_bytes()).await?;
+        file.flush().await?;
+        file.sync_all().await?;
+        fs::rename(&partial, self.folder.join(name)).await?;
+        fs::File::open(&self.folder).await?.sync_all().await
+    }
+
+    fn partial(&self, name: &str) -> PathBuf {
+        self.folder.join(format!("{name}.partial"))
+    }
+}
+
+/// Editors add a byte order mark and line ends, which are no part of the secret.
+fn parse(bytes: &[u8]) -> Result<&str, &'static str> {
+    let text = str::from_utf8(bytes).map_err(|_| "is not UTF-8")?;
+    let secret = text.trim_start_matches('\u{feff}').trim_end_matches(['\r', '\n']);
+    if secret.trim().is_empty() {
+        Err("is empty")
+    } else if secret.contains(char::is_control) {
+        Err("has several lines, or control characters")
+    } else {
+        Ok(secret)
     }
 }
 
@@ -61,6 +122,8 @@ impl Secrets {
 /// servers can log them.
 pub(crate) fn scram_verifier(password: &str) -> Result<String, Failure> {
     const ITERATIONS: std::num::NonZeroU32 = std::num::NonZeroU32::new(4096).expect("it is not zero");
+    // Clients normalise a password in the same way, and use it as it is if that fails.
+    let password = stringprep::saslprep(password).unwrap_or(password.into());
     let (salt, mut salted) = (random::<16>()?, [0; 32]);
     pbkdf2::derive(pbkdf2::PBKDF2_HMAC_SHA256, ITERATIONS, &salt, password.as_bytes(), &mut salted);
     let sign = |text: &[u8]| hmac::sign(&hmac::Key::new(hmac::HMAC_SHA256, &salted), text);

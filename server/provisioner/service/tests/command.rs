@@ -23,6 +23,8 @@ fn wrong_usage_has_exit_code_2_and_shows_no_password() {
         ("explain P-99", "there is no such rule"),
         ("serve --broken P-99", "there is no such rule"),
         ("serve --postgres postgres://admin:hunter2@localhost", "--postgres needs"),
+        ("serve --postgres postgres://admin:hunter2@localhost?channel_binding=require", "`channel_binding` is not"),
+        ("adopt --application 9b1e6f0a-3c58-4d27-8f41-6a0d2be7c913 --environment test --id a", "`adopt` needs"),
         ("serve --secrets-url https://admin:hunter2@vault.example", "--secrets-url"),
         ("check http://admin:hunter2@127.0.0.1:1", "must not contain a password"),
         ("check http://127.0.0.1:1", "cannot connect"),

@@ -1,5 +1,7 @@
 //! The commands of `counterpart-provisioner`. The doc comments of flags and commands are the texts of `--help`.
 
+mod adopt;
+mod backend;
 mod check;
 mod serve;
 
@@ -24,6 +26,8 @@ struct CommandLine {
 enum Command {
     /// Run the provisioner until SIGTERM or SIGINT. Unfinished work continues after the next start
     Serve(Box<serve::Flags>),
+    /// Make an existing PostgreSQL database, such as a restored one, that of a resource
+    Adopt(Box<adopt::Flags>),
     /// Check whether a provisioner, in any language, keeps to the provisioner API
     Check(check::Flags),
     /// Print a rule that `check` checks, or all of them
@@ -42,6 +46,7 @@ pub(crate) fn run() -> ExitCode {
 fn run_command(CommandLine { config: _, command }: CommandLine) -> CommandResult {
     match command {
         Command::Serve(flags) => serve::run(&flags),
+        Command::Adopt(flags) => adopt::run(&flags),
         Command::Check(flags) => check::run(flags),
         Command::Explain { rule } => {
             let line = |rule: &Rule| format!("{}  {:6}  {}\n", rule.id, rule.level.as_str(), rule.sentence);

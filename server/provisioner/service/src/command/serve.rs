@@ -4,16 +4,12 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use counterpart_process::command::{CommandError, CommandResult};
-use counterpart_process::settings::SettingsCheck;
 use counterpart_provisioner_kit::Rule;
-use counterpart_provisioner_starter::{Provisioner, SecretUrl, ServerFlags};
-use sqlx::ConnectOptions;
-use sqlx::postgres::PgConnectOptions;
+use counterpart_provisioner_starter::{Provisioner, ServerFlags};
 
+use super::backend::{Backend, BackendFlags};
 use crate::broken;
 use crate::directory::Directory;
-use crate::postgres::Postgres;
-use crate::secrets::Secrets;
 
 #[derive(Debug, clap::Args)]
 pub(super) struct Flags {
@@ -23,17 +19,8 @@ pub(super) struct Flags {
     #[arg(long, env = "COUNTERPART_DIRECTORIES", hide_env_values = true, value_name = "FOLDER")]
     #[arg(default_value = "directories")]
     directories: PathBuf,
-    /// PostgreSQL server for resources of the type `managed-resource/postgres`, such as
-    /// `postgres://admin:password@db.example.com`. The user must be allowed to create databases and roles
-    #[arg(long, env = "COUNTERPART_POSTGRES_URL", hide_env_values = true, value_name = "URL")]
-    postgres: Option<String>,
-    /// Folder for generated passwords and keys, one file for each; created if it is missing
-    #[arg(long, env = "COUNTERPART_SECRETS", hide_env_values = true, value_name = "FOLDER", default_value = "secrets")]
-    secrets: PathBuf,
-    /// Address at which you serve that folder, such as `https://vault.example.com/provisioner`. Required for `--postgres`;
-    /// without it, directories have no keys
-    #[arg(long, env = "COUNTERPART_SECRETS_URL", hide_env_values = true, value_name = "URL")]
-    secrets_url: Option<String>,
+    #[command(flatten)]
+    backend: BackendFlags,
     /// Makes every change set an operation, and each change of a directory take this long [default: 100ms]
     #[arg(long, value_name = "DURATION", num_args = 0..=1, require_equals = true, default_missing_value = "100ms")]
     slow: Option<humantime::Duration>,
@@ -45,47 +32,27 @@ pub(super) struct Flags {
 
 pub(super) fn run(flags: &Flags) -> CommandResult {
     let provisioner = flags.provisioner()?;
+    let readiness = provisioner.readiness();
     flags.server.block_on(async |server| {
         let service = provisioner.into_service(server.operations().await?).await?;
         let service = match &flags.broken {
             Some(rule) => broken::plant(service, rule),
             None => service,
         };
-        server.serve(service).await
+        server.serve_with_readiness(service, readiness).await
     })
 }
 
 impl Flags {
     fn provisioner(&self) -> Result<Provisioner, CommandError> {
-        let mut check = SettingsCheck::default();
-        let url = check.take(self.secrets_url.as_deref().map(parse_secrets_url).transpose());
-        let server = check.take(self.postgres.as_deref().map(parse_postgres_url).transpose());
-        if self.postgres.is_some() && self.secrets_url.is_none() {
-            check.take::<()>(Err("--postgres needs COUNTERPART_SECRETS_URL (--secrets-url)".to_owned()));
-        }
-        let (url, server) = check.finish(url.zip(server))?;
-        let secrets = url.map(|url| Secrets::open(self.secrets.clone(), url)).transpose()?;
-
+        let Backend { secrets, postgres } = self.backend.open()?;
         let is_slow = self.broken.map_or(self.slow.is_some(), Rule::is_about_operations);
         let pause = if is_slow { self.slow.map_or(Duration::from_millis(100), Into::into) } else { Duration::ZERO };
-        let provisioner = Provisioner::new().with(Directory::open(&self.directories, secrets.clone(), pause)?);
-        let provisioner = match server.zip(secrets) {
-            Some((server, secrets)) => provisioner.with(Postgres { server, secrets }),
+        let provisioner = Provisioner::new().with(Directory::open(&self.directories, secrets, pause)?);
+        let provisioner = match postgres {
+            Some(postgres) => provisioner.with(postgres),
             None => provisioner,
         };
         Ok(if is_slow { provisioner.with_patience(Duration::ZERO) } else { provisioner })
     }
-}
-
-fn parse_postgres_url(url: &str) -> Result<PgConnectOptions, String> {
-    // The message must not contain the URL, which can contain a password.
-    let options: Result<PgConnectOptions, _> = url.parse();
-    let options = options.map_err(
-        |_| "COUNTERPART_POSTGRES_URL (--postgres) is not a URL such as `postgres://admin:password@db.example.com`",
-    );
-    Ok(options?.disable_statement_logging())
-}
-
-fn parse_secrets_url(url: &str) -> Result<SecretUrl, String> {
-    SecretUrl::new(url).map_err(|error| format!("COUNTERPART_SECRETS_URL (--secrets-url): {error}"))
 }

@@ -1,0 +1,130 @@
+//! The database, role and password file of a resource, and whether they are ours.
+
+use counterpart_provisioner_starter::{Failure, Target};
+
+use super::mark::is_marked;
+use super::server::{Login, identifier};
+use super::survey::{Role, Survey};
+use super::{LoginCheck, Postgres};
+use crate::secrets::Stored;
+
+/// What was found under the name of a resource.
+pub(super) struct Site<'p> {
+    pub(super) postgres: &'p Postgres,
+    pub(super) target: &'p Target,
+    /// The name of both the database and the role.
+    pub(super) name: String,
+    pub(super) survey: Survey,
+    pub(super) password: Stored,
+}
+
+impl<'p> Site<'p> {
+    /// Fails if the name is taken by a database or role that is not ours.
+    pub(super) async fn ours(postgres: &'p Postgres, target: &'p Target) -> Result<Self, Failure> {
+        let site = Self::any(postgres, target).await?;
+        let foreign = if !site.is_database_ours() {
+            "database"
+        } else if !site.is_role_ours().await {
+            "role"
+        } else {
+            return Ok(site);
+        };
+        Err(Failure::new(format!(
+            "the {foreign} {} exists, but this provisioner has not created it, and leaves it alone; to hand it over, run {}",
+            site.name,
+            site.adopt_command()
+        )))
+    }
+
+    pub(super) async fn any(postgres: &'p Postgres, target: &'p Target) -> Result<Self, Failure> {
+        let name = target.safe_name();
+        // PostgreSQL reserves these names of roles.
+        let name = if name.starts_with("pg_") { format!("db_{name}") } else { name };
+        let survey = Survey::take(&postgres.server, &name).await?;
+        let password = postgres.secrets.read(&secret_name(&name)).await?;
+        Ok(Self { postgres, target, name, survey, password })
+    }
+
+    pub(super) fn secret_name(&self) -> String {
+        secret_name(&self.name)
+    }
+
+    /// The owner of the database, unless that is the role of the resource.
+    pub(super) fn other_owner(&self) -> Option<&Role> {
+        self.survey.database.as_ref().map(|database| &database.owner).filter(|owner| owner.name != self.name)
+    }
+
+    pub(super) fn check_valid(&self) -> Result<(), Failure> {
+        if self.survey.database.as_ref().is_none_or(|database| !database.is_invalid()) {
+            return Ok(());
+        }
+        Err(Failure::new(format!(
+            "the database {} is invalid, because `DROP DATABASE` was interrupted; run that statement again",
+            self.name
+        )))
+    }
+
+    /// Checks that the administrator can change the role and the database.
+    pub(super) fn check_rights(&self) -> Result<(), Failure> {
+        let Survey { administrator, role, version, .. } = &self.survey;
+        let (user, name) = (identifier(&administrator.name), &self.name);
+        let missing = if !administrator.creates_roles {
+            format!("may not create roles; run `ALTER ROLE {user} CREATEROLE`")
+        } else if !administrator.inherits {
+            format!("does not inherit the privileges of the roles that it creates; run `ALTER ROLE {user} INHERIT`")
+        } else if role.as_ref().is_some_and(|role| !role.is_manageable) {
+            let grant = format!("GRANT {} TO {user} WITH ADMIN OPTION", identifier(name));
+            let advice = if *version >= 16 { format!("; run `{grant}`") } else { String::new() };
+            format!("may not change the role {name}, which must not be a superuser{advice}")
+        } else if let Some(owner) = self.other_owner().filter(|owner| !owner.is_inherited && !owner.is_manageable) {
+            let (owner, command) = (identifier(&owner.name), self.adopt_command());
+            format!("cannot act for {owner}, who owns the database {name}; with the URL of a superuser, run {command}")
+        } else {
+            return Ok(());
+        };
+        Err(Failure::new(format!("the administrator {user} {missing}")))
+    }
+
+    /// `CREATE DATABASE` cannot set a comment, and earlier versions set none. In both cases, the role and the password file
+    /// were there before the database.
+    fn is_database_ours(&self) -> bool {
+        self.survey.database.as_ref().is_none_or(|database| {
+            is_marked(&database.comment, &self.name) || (database.owner.name == self.name && self.has_password_file())
+        })
+    }
+
+    /// Roles are marked as they are created, except by earlier versions. Requires that the database is ours.
+    async fn is_role_ours(&self) -> bool {
+        let Some(role) = &self.survey.role else { return true };
+        if is_marked(&role.comment, &self.name) {
+            return true;
+        }
+        match (&self.survey.database, &self.password) {
+            (Some(database), _) => database.owner.name == self.name,
+            (None, Stored::Usable(password)) if self.postgres.login_check == LoginCheck::Made => {
+                matches!(self.postgres.server.log_in(&self.name, password).await, Login::Authenticated)
+            }
+            (None, _) => false,
+        }
+    }
+
+    fn has_password_file(&self) -> bool {
+        !matches!(self.password, Stored::Missing)
+    }
+
+    fn adopt_command(&self) -> String {
+        let (application, id) = (self.target.application(), shell_word(self.target.id()));
+        let environment = shell_word(self.target.environment().unwrap_or_default());
+        format!("`counterpart-provisioner adopt --application={application} --environment={environment} --id={id}`")
+    }
+}
+
+pub(super) fn secret_name(name: &str) -> String {
+    format!("postgres_{name}")
+}
+
+/// Operators copy the command into a shell, and the names come from users.
+fn shell_word(text: &str) -> String {
+    let is_plain = text.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.'));
+    if is_plain { text.to_owned() } else { format!("'{}'", text.replace('\'', r"'\''")) }
+}

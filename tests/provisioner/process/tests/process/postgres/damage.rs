@@ -1,0 +1,114 @@
+//! Whatever locks the application out is drift, and is repaired without touching the data.
+
+use serde_json::json;
+
+use super::scene::{PASSWORD, Scene, assert_contains, password_file};
+
+#[test]
+fn each_lock_out_is_reported_and_repaired() {
+    let Some(scene) = Scene::start() else { return };
+    let (name, other) = (scene.create("shop-db"), scene.role("other"));
+    for (sql, expected) in [
+        ("ALTER ROLE NAME NOLOGIN", "the role may not log in"),
+        ("ALTER ROLE NAME PASSWORD 'another'", "cannot log in with the password"),
+        ("ALTER ROLE NAME PASSWORD NULL", "cannot log in with the password"),
+        ("ALTER ROLE NAME VALID UNTIL '2001-01-01'", "has expired"),
+        ("ALTER ROLE NAME CONNECTION LIMIT 0", "limit of the role is 0"),
+        ("ALTER DATABASE NAME ALLOW_CONNECTIONS false", "does not allow connections"),
+        ("ALTER DATABASE NAME CONNECTION LIMIT 0", "the connection limit was changed to 0"),
+        ("REVOKE CONNECT ON DATABASE NAME FROM NAME", "the owner lacks privileges"),
+        ("GRANT CONNECT ON DATABASE NAME TO PUBLIC", "every role has privileges"),
+        ("ALTER DATABASE NAME OWNER TO OTHER; ALTER DATABASE NAME ALLOW_CONNECTIONS false", "belongs to"),
+    ] {
+        scene.sql(&sql.replace("NAME", &name).replace("OTHER", &other));
+        let state = scene.inspect("shop-db");
+        assert!(state.starts_with("present: ") && state.contains(expected), "{sql}: {state}");
+        assert_eq!(scene.apply("shop-db").as_ref(), Ok(&name), "{sql}");
+        scene.assert_usable(&name);
+    }
+    assert_eq!(scene.inspect("shop-db"), "present");
+    assert_contains(
+        &scene.postgres.query(&scene.postgres.tls_url_for(&other, PASSWORD, &name), "").unwrap_err(),
+        "denied",
+    );
+
+    scene.sql_in(&name, &format!("REASSIGN OWNED BY {name} TO {other}; DROP OWNED BY {name}; DROP ROLE {name}"));
+    assert_contains(&scene.plan("shop-db").unwrap(), "shop-db will be repaired: the role does not exist");
+    scene.apply("shop-db").unwrap();
+    scene.assert_usable(&name);
+    let has_borrowed = format!("SELECT pg_has_role('{}', '{other}', 'USAGE')", scene.administrator);
+    assert_eq!(scene.sql(&has_borrowed), "f");
+
+    // Only a superuser can take a database from a superuser.
+    scene.sql(&format!("ALTER DATABASE {name} OWNER TO admin"));
+    assert_contains(
+        &scene.plan("shop-db").unwrap_err(),
+        "with the URL of a superuser, run `counterpart-provisioner adopt",
+    );
+    scene.adopt(&scene.postgres.url(), "shop-db", &[]).unwrap();
+    assert_eq!(scene.inspect("shop-db"), "present");
+}
+
+#[test]
+fn a_declared_limit_is_no_damage_and_an_impossible_one_is_refused_by_the_plan() {
+    let Some(scene) = Scene::start() else { return };
+    let with_limit = |limit: i32| json!({ "version": scene.version, "connection-limit": limit });
+    let refusal = scene.change("/plan", "shop-db", &with_limit(-5)).unwrap_err();
+    assert_eq!(refusal, "`connection-limit` must be 0 or more, or -1 for no limit");
+    scene.change("/apply", "shop-db", &with_limit(0)).unwrap();
+    // The inspection omits the limit, as it does for one that is a reference.
+    assert_eq!(scene.inspect("shop-db"), "present");
+}
+
+#[test]
+fn password_files_are_checked() {
+    let Some(scene) = Scene::start() else { return };
+    let name = scene.create("shop-db");
+    let file = password_file(&name);
+    let log_in = |password: &str| scene.postgres.query(&scene.postgres.tls_url_for(&name, password, &name), "SELECT 1");
+    for (text, password) in
+        [("rotated\n", "rotated"), ("\u{feff}saved\r\n\r\n", "saved"), ("a\u{308}\u{a0}b", "a%CC%88%C2%A0b")]
+    {
+        scene.world.write(&file, text);
+        assert_contains(&scene.inspect("shop-db"), "present: the role cannot log in");
+        scene.apply("shop-db").unwrap();
+        assert_eq!(log_in(password).as_deref(), Ok("1"), "{text:?}");
+    }
+    assert_eq!(scene.inspect("shop-db"), "present");
+    for (bytes, expected) in
+        [(&b""[..], "is empty"), (b" \r\n", "is empty"), (b"Hunter2\nb", "several lines"), (b"\xff\xfea\0", "UTF-8")]
+    {
+        std::fs::write(scene.world.file(&file), bytes).unwrap();
+        for text in [scene.inspect("shop-db"), scene.plan("shop-db").unwrap_err(), scene.apply("shop-db").unwrap_err()]
+        {
+            assert!(text.contains(expected) && !text.contains("Hunter2"), "{text}");
+        }
+    }
+    assert!(log_in("a%CC%88%C2%A0b").is_ok());
+    std::fs::remove_file(scene.world.file(&file)).unwrap();
+    assert_contains(&scene.inspect("shop-db"), "present: the password file is missing");
+    scene.apply("shop-db").unwrap();
+    scene.assert_usable(&name);
+}
+
+#[test]
+fn a_login_that_cannot_be_checked_is_not_healthy() {
+    let Some(mut scene) = Scene::start() else { return };
+    let name = scene.apply("shop-db").unwrap();
+    scene.sql(&format!("ALTER ROLE {name} SET local_preload_libraries = 'missing'"));
+    assert_contains(&scene.inspect("shop-db"), "unknown: the provisioner cannot log in");
+    scene.serve(&scene.url(), &["--skip-login-check"]);
+    assert_eq!(scene.inspect("shop-db"), "present");
+}
+
+#[test]
+fn an_invalid_database_is_unknown_and_can_only_be_removed() {
+    let Some(scene) = Scene::start() else { return };
+    let name = scene.apply("shop-db").unwrap();
+    scene.sql(&format!("UPDATE pg_database SET datconnlimit = -2 WHERE datname = '{name}'"));
+    assert_contains(&scene.inspect("shop-db"), &format!("unknown: the database {name} is invalid"));
+    assert_contains(&scene.plan("shop-db").unwrap_err(), "is invalid");
+    scene.plan_removal("shop-db").unwrap();
+    scene.remove("shop-db").unwrap();
+    assert_eq!(scene.parts(&name), "");
+}

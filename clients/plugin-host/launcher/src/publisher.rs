@@ -138,3 +138,24 @@ impl From<Publisher> for Properties {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::program::Place;
+
+    /// Both have signed the text `blob` with the same P-384 key: Cosign 2 with SHA-256, and Cosign 3 with SHA-384.
+    #[test]
+    fn each_cosign_chooses_its_own_hash() {
+        let key = PublicKey::parse(include_str!("../tests/cosign/p384.pub")).unwrap();
+        let file = |text: &str| Program::read(text.as_bytes(), Place::Memory).unwrap();
+        for text in [
+            include_str!("../tests/cosign/p384-cosign-2.sig"),
+            include_str!("../tests/cosign/p384-cosign-3.sigstore.json"),
+        ] {
+            let signature = Signature::parse(text).unwrap();
+            assert_eq!(key.verify(&signature, &file("blob")), Ok(()));
+            assert!(key.verify(&signature, &file("other")).is_err());
+        }
+    }
+}

@@ -23,8 +23,7 @@ pub(crate) struct Signature {
 
 impl Signature {
     pub(crate) fn parse(text: &str) -> Result<Self, String> {
-        let text = text.trim();
-        if !text.starts_with('{') {
+        if !text.trim_start().starts_with('{') {
             let bytes = SignatureBytes::from_base64(&text.split_whitespace().collect::<String>());
             return Ok(Self { bytes: bytes.map_err(|_| UNKNOWN_FORM)?, keyless: Err(BARE) });
         }

@@ -13,6 +13,7 @@ fn a_new_provider_passes_its_tests_and_runs_under_the_host() {
     let sandbox = Sandbox::with_counterpart();
     sandbox.run("counterpart new my-cloud --template plugin");
     assert!(!sandbox.run("cat my-cloud/Cargo.toml").contains("path ="));
+    assert!(sandbox.run("cat my-cloud/.github/workflows/release.yml").contains("-C target/release my-cloud\n"));
     sandbox.reuse_dependencies("my-cloud");
     assert!(sandbox.run("cd my-cloud && cargo test").contains("2 passed"));
 

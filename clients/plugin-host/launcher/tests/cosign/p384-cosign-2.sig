@@ -1,0 +1,1 @@
+MGUCMQC2ukDHyBSZWZzBvleCTfMqJ/0R2dlOVgkbX7vpNHNvwLux3bHHHjYhNc1+unE/Nd0CMDsqJ+nqlnf4sjhq+BuDj/AOoyShA4RIKnUTn0XIfqyBv1wkVOqD/fbq6fUdtasN3A==

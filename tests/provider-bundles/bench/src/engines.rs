@@ -48,9 +48,9 @@ impl Engines {
             command.arg("--log-level=error").stdin(Stdio::null());
             command
         };
-        let migrated = spicedb(&["datastore", "migrate", "head"]).status().map_err(|error| error.to_string())?;
-        if !migrated.success() {
-            return Err("SpiceDB cannot create its tables".to_owned());
+        let migrated = spicedb(&["datastore", "migrate", "head"]).output().map_err(|error| error.to_string())?;
+        if !migrated.status.success() {
+            return Err(format!("SpiceDB cannot create its tables: {}", String::from_utf8_lossy(&migrated.stderr)));
         }
         let spicedb_address = reserve_address();
         let mut serve = spicedb(&["serve", "--http-enabled=false", "--metrics-enabled=false", "--telemetry-endpoint="]);

@@ -128,7 +128,8 @@ fn measure_operation(subjects: &[Subject], operation: Operation) -> Outcome {
     for round in 0..=ROUNDS {
         for (subject, total) in subjects.iter().zip(&mut totals) {
             let before = subject.counters()?;
-            let (rate, answers) = subject.requests.ask(operation, TURN)?;
+            let (rate, answers) =
+                subject.requests.ask(operation, TURN).map_err(|error| subject.target.explain(&error))?;
             subject.target.settle()?;
             if round > 0 {
                 let used = subject.counters()?.combine(before, |after, before| after - before);

@@ -2,7 +2,7 @@
 
 use std::io::{BufRead, BufReader};
 use std::net::SocketAddr;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
@@ -38,6 +38,7 @@ pub(crate) struct Target {
     pub(crate) side: Side,
     pub(crate) address: SocketAddr,
     child: Child,
+    log: PathBuf,
 }
 
 /// Memory of a process in kilobytes.
@@ -62,8 +63,8 @@ impl Target {
     pub(crate) fn spawn(side: Side, mut command: Command, log: &Path) -> Outcome<Self> {
         let failed =
             || format!("{} does not listen: {}", side.name(), std::fs::read_to_string(log).unwrap_or_default());
-        let log = std::fs::File::create(log).map_err(|error| error.to_string())?;
-        let child = command.stdout(Stdio::piped()).stderr(log).spawn();
+        let file = std::fs::File::create(log).map_err(|error| error.to_string())?;
+        let child = command.stdout(Stdio::piped()).stderr(file).spawn();
         let mut child = child.map_err(|error| format!("{} does not start: {error}", side.name()))?;
         let mut line = String::new();
         if let Some(out) = child.stdout.as_mut() {
@@ -71,7 +72,7 @@ impl Target {
         }
         let address = line.trim().strip_prefix("listening on http://").and_then(|address| address.parse().ok());
         let address = address.ok_or_else(failed)?;
-        Ok(Self { side, address, child })
+        Ok(Self { side, address, child, log: log.to_owned() })
     }
 
     /// CPU time of the process, including time in the kernel.
@@ -110,11 +111,19 @@ impl Target {
         Err("the outbox does not drain".to_owned())
     }
 
+    /// The sum over all labels.
     pub(crate) fn metric(&self, name: &str) -> Outcome<Option<f64>> {
         let request = format!("GET /metrics HTTP/1.1\r\nHost: {}\r\n\r\n", self.address);
         let mut connection = Connection::open(self.address)?;
         let metrics = connection.ask(request.as_bytes())?;
-        Ok(metrics.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.trim().parse().ok()))
+        let lines = metrics.lines().filter(|line| line.split(['{', ' ']).next() == Some(name));
+        Ok(lines.filter_map(|line| line.rsplit(' ').next()?.parse::<f64>().ok()).reduce(|sum, value| sum + value))
+    }
+
+    /// Adds the last error of the log, which has the cause of a failed request.
+    pub(crate) fn explain(&self, failure: &str) -> String {
+        let log = std::fs::read_to_string(&self.log).unwrap_or_default();
+        format!("{failure}\n{}", log.lines().rfind(|line| line.contains(" ERROR ")).unwrap_or_default())
     }
 }
 

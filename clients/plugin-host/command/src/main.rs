@@ -1,6 +1,8 @@
 //! `counterpart-plugins`: installs provider plugins, and manages stacks with them.
 
-#![expect(clippy::large_futures, clippy::result_large_err, reason = "one command runs, and its future is boxed")]
+// The futures of calls are large, and each `async fn` that passes one on stores it twice. Unoptimised code would overflow
+// the stack, so changes and their checks box them.
+#![expect(clippy::large_futures, reason = "one command runs, and its future is boxed")]
 
 mod arguments;
 mod call_failure;

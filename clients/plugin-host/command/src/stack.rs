@@ -102,7 +102,7 @@ impl Change<'_> {
             let Some(record) = &self.record else { return Err("the stack has no stored state".to_owned()) };
             self.stack.store.save(&self.stack.name, record).await.map_err(|error| error.to_string())
         };
-        let done = session.follow_with_checkpoints(call, store).await?;
+        let done = Box::pin(session.follow_with_checkpoints(Box::pin(call), store)).await?;
         let state = state(&done);
         if !state.as_ref().is_none_or(is_intact) {
             return Err(CallFailure::violation(E::METHOD, "the new state does not match its digest"));

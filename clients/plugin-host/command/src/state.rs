@@ -97,9 +97,9 @@ impl Project {
     ) -> Result<T, Failure> {
         let checked = async |session: &Session<'_>| {
             require_readable_state(session, Some(plan))?;
-            work(session).await
+            Box::pin(work(session)).await
         };
-        self.with_provider(&plan.provider_id, &[method], checked).await
+        Box::pin(self.with_provider(&plan.provider_id, &[method], checked)).await
     }
 
     /// The error for a stack that the state does not have.

@@ -24,7 +24,7 @@ pub(super) async fn apply(project: &Project, arguments: &Apply) -> Result<(), Fa
     let present = before.as_ref().map(|before| &before.plan);
     require_same_provider(environment, present)?;
     let work = async |session: &Session<'_>| {
-        let (plan, _) = project.plan(session, environment, present).await?;
+        let (plan, _) = Box::pin(project.plan(session, environment, present)).await?;
         let review = Review { project, session, arguments, plan: &plan };
         let announced = review.run(&mut stack).await?;
 

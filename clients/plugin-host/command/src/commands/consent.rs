@@ -48,7 +48,7 @@ pub(super) async fn require_valid(project: &Project, session: &Session<'_>, stac
     let provider = &session.provider.description().provider_id;
     match project.environment(stack) {
         Ok(environment) if environment.target.provider == *provider && offers(session, &VALIDATE_CONFIG) => {
-            project.host.check(&project.validate_without_secrets(session, environment).await?)
+            project.host.check(&Box::pin(project.validate_without_secrets(session, environment)).await?)
         }
         _ => Ok(()),
     }
@@ -80,7 +80,7 @@ pub(super) async fn preview(
     plan: &StoredPlan,
 ) -> Result<ChangeReport, Failure> {
     let call = || result(client.preview(stack_request(call_context(Uuid::now_v7()), plan.clone())));
-    session.read(call).await.map_err(|failure| failed_check(&failure))
+    Box::pin(session.read(call)).await.map_err(|failure| failed_check(&failure))
 }
 
 /// What a teardown would delete and keep.
@@ -96,14 +96,14 @@ pub(super) async fn inventory(
             found => found,
         }
     };
-    session.read(call).await.map_err(|failure| failed_check(&failure))
+    Box::pin(session.read(call)).await.map_err(|failure| failed_check(&failure))
 }
 
 /// The result of a check. Its events are not printed, since programs would take them for those of the change.
 pub(super) async fn result<V: EventMessage, E: MethodError<Detail = OperationError>>(
     call: impl Future<Output = Result<EventStream<V, E>, CallError<E>>>,
 ) -> Result<V::Done, CallError<E>> {
-    call.await?.done().await
+    Box::pin(call).await?.done().await
 }
 
 pub(super) fn failed_check(failure: &Failure) -> Failure {

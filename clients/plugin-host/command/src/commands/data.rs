@@ -80,11 +80,11 @@ pub(super) async fn restore(project: &Project, arguments: &Restore) -> Result<()
         let client = client(session, arguments.limit);
         let verify = || client.restore(request(call_context(Uuid::now_v7()), true));
         if arguments.verify_only {
-            let done = session.follow(verify()).await.map_err(|failure| session.reporter.failed(&failure))?;
+            let done = Box::pin(session.follow(verify())).await.map_err(|failure| session.reporter.failed(&failure))?;
             return report(session, "the backups are complete", &done);
         }
         consent::require_valid(project, session, &name).await?;
-        let verified = session.read(|| consent::result(verify())).await;
+        let verified = Box::pin(session.read(|| consent::result(verify()))).await;
         show_losses(session, &name, &verified.map_err(|failure| consent::failed_check(&failure))?);
         consent::require_agreement(session, arguments.yes, &format!("Replace the present data of `{name}`?")).await?;
 

@@ -57,7 +57,7 @@ async fn with_plan(
     let present = record.as_ref().map(|record| &record.plan);
     require_same_provider(environment, present)?;
     let work = async |session: &Session<'_>| {
-        let (plan, response) = project.plan(session, environment, present).await?;
+        let (plan, response) = Box::pin(project.plan(session, environment, present)).await?;
         if let Some(mut store) = project.find_store().await? {
             renames::note_orphans(project, &mut store, &plan, record.as_ref()).await?;
         }

@@ -136,7 +136,7 @@ async fn unrecorded(
     let mut total = TeardownResult::default();
     for request in requests {
         let call = client.teardown(TeardownRequest { context: Some(call_context(Uuid::now_v7())), ..request.clone() });
-        add(&mut total, session.follow(call).await.map_err(|failure| session.reporter.failed(&failure))?);
+        add(&mut total, Box::pin(session.follow(call)).await.map_err(|failure| session.reporter.failed(&failure))?);
     }
     Ok(total)
 }

@@ -1,0 +1,1 @@
+//! Three replicas on PostgreSQL and SpiceDB.

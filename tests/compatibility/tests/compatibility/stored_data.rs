@@ -64,7 +64,8 @@ fn plugin_state() {
     // The executable is too large for a sample, so the present provider is installed over its entry in the lock file.
     std::fs::copy(program("counterpart-plugin-local"), sample.path("local")).unwrap();
     sample.run("counterpart-test-sign release@example.com https://accounts.example.com trust-root.json local");
-    sample.run(&format!("{HOST} install ./local --identity release@example.com --issuer https://accounts.example.com"));
+    let signer = "--identity release@example.com --issuer https://accounts.example.com";
+    sample.run(&format!("{HOST} install ./local {signer} --update"));
     sample.run(&format!("{HOST} apply demo"));
     let outputs = sample.command(&format!("{HOST} outputs demo --show-secrets")).output().unwrap();
     sample.run(&format!("{HOST} destroy demo --yes"));

@@ -106,6 +106,11 @@ impl Address {
         let options = options.map_err(|_| AddressError::new("`sslmode`, `port` or `hostaddr` has an invalid value"))?;
         parameters.has_authority |= variable("PGSSLROOTCERT").is_some();
         let mode = parameters.ssl_mode(options.get_ssl_mode())?;
+        if matches!(mode, PgSslMode::VerifyCa) {
+            // In this mode, sqlx uses the default provider of the process, and panics if rustls has two to choose from.
+            // The error means that there is a default already.
+            let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
+        }
         // PgBouncer refuses `extra_float_digits`.
         let options = options.ssl_mode(mode).extra_float_digits(None).disable_statement_logging();
         Ok(Self { options, timeout: parameters.timeout })

@@ -30,8 +30,13 @@ const MAX_NOTE: usize = 1000;
 
 /// Runs the application until its process is stopped.
 pub fn run(folder: PathBuf) -> ExitCode {
+    run_with(serve(Site { folder }))
+}
+
+/// The body of `main`. An error becomes the last line of the log.
+pub(crate) fn run_with(work: impl Future<Output = io::Result<()>>) -> ExitCode {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
-    match runtime.and_then(|runtime| runtime.block_on(serve(Site { folder }))) {
+    match runtime.and_then(|runtime| runtime.block_on(work)) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             log(&format!("error: {error}"));
@@ -57,7 +62,7 @@ async fn serve(site: Site) -> io::Result<()> {
 }
 
 /// The provider tests the lock now and then, but only for a moment.
-async fn lock(site: &Site) -> io::Result<File> {
+pub(crate) async fn lock(site: &Site) -> io::Result<File> {
     let lock = File::create(site.lock())?;
     for _ in 0..1000 {
         if lock.try_lock().is_ok() {
@@ -86,7 +91,7 @@ async fn notes(State((site, settings)): Context) -> Result<String, StatusCode> {
 }
 
 async fn health(State((site, _)): Context) -> StatusCode {
-    if site.exists() { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE }
+    if site.database().is_file() { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE }
 }
 
 async fn add_note(State((site, settings)): Context, headers: HeaderMap, note: String) -> StatusCode {
@@ -115,7 +120,7 @@ async fn log_request(request: Request, next: Next) -> Response {
 }
 
 /// Writes a line to the log, which begins with the time.
-fn log(text: &str) {
+pub(crate) fn log(text: &str) {
     // A single call, so that a reader that follows the log never finds half a line.
     let _ = io::stderr().write_all(format!("{} {text}\n", Timestamp::from(SystemTime::now())).as_bytes());
 }

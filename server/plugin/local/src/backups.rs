@@ -1,21 +1,21 @@
-//! Copies of an application's database, and of its stack's state.
+//! Copies of an application's data, and of its stack's state.
 
 use std::fs::{DirBuilder, File};
-use std::io::{self, Read, Write};
+use std::io::{self, BufReader, BufWriter, Read, Write};
 use std::os::unix::fs::DirBuilderExt;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
-use counterpart_plugin_sdk::Outcome;
 use counterpart_plugin_sdk::operations::RestoreError;
 use counterpart_plugin_sdk::problem::{Integrity, Invalid, NotFound};
 use counterpart_plugin_sdk::types::{BackupItem, BackupRequest, DataClass, ProviderState};
+use counterpart_plugin_sdk::{Outcome, State};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
 use crate::site::{Site, read, replace, write};
-use crate::stack::{Stack, machine};
+use crate::stack::{Stack, StackState, machine};
 
 /// The data that a stack consists of.
 const CLASSES: [DataClass; 2] = [DataClass::StackState, DataClass::Database];
@@ -27,13 +27,17 @@ pub(crate) struct Backups {
 }
 
 /// The description of a backup, in a file next to its content.
-#[derive(Debug, Serialize, Deserialize)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Backup {
     id: Uuid,
-    class: i32,
+    pub(crate) class: i32,
+    /// Whether the content is a tar archive of the data folder of a command.
+    #[serde(default)]
+    pub(crate) is_folder: bool,
     bytes: u64,
     sha256: Vec<u8>,
     taken_at: SystemTime,
+    expires_at: Option<SystemTime>,
 }
 
 impl Stack {
@@ -58,22 +62,50 @@ impl Backups {
         std::fs::read_dir(&self.folder).is_ok_and(|mut files| files.next().is_some())
     }
 
-    pub(crate) fn create(&self, class: DataClass, state: &ProviderState) -> io::Result<BackupItem> {
+    /// A command must not run while its data is copied.
+    pub(crate) fn create(
+        &self,
+        class: DataClass,
+        state: &StackState,
+        expires_at: Option<SystemTime>,
+    ) -> io::Result<BackupItem> {
         DirBuilder::new().recursive(true).mode(0o700).create(&self.folder)?;
-        let (id, mut copied) = (Uuid::new_v4(), Hashed::default());
-        replace(&self.content(id), |file| {
-            if class == DataClass::Database {
+        let (id, is_folder) = (Uuid::new_v4(), class == DataClass::Database && state.command.is_some());
+        replace(&self.content(id), |file| match class {
+            _ if is_folder => self.site.pack_data(BufWriter::new(file)),
+            DataClass::Database => {
                 // Notes that are added from now on do not belong to the backup.
                 let length = self.site.database().metadata()?.len();
-                return copied.copy(File::open(self.site.database())?.take(length), file);
+                io::copy(&mut File::open(self.site.database())?.take(length), file).map(drop)
             }
-            copied.copy(&*serde_json::to_vec(&(state.format, &state.content))?, file)
+            _ => {
+                let stored = state.store().map_err(|error| io::Error::other(error.message))?;
+                file.write_all(&serde_json::to_vec(&(stored.format, &stored.content))?)
+            }
         })?;
-        let Hashed { bytes, sha256 } = copied;
-        let sha256 = sha256.finalize().to_vec();
-        let backup = Backup { id, class: class.into(), bytes, sha256, taken_at: SystemTime::now() };
-        write(&self.folder.join(format!("{id}.json")), &backup)?;
+        let (bytes, sha256) = (self.content(id).metadata()?.len(), digest(&self.content(id))?);
+        let taken_at = SystemTime::now();
+        let backup = Backup { id, class: class.into(), is_folder, bytes, sha256, taken_at, expires_at };
+        write(&self.description(id), &backup)?;
         Ok(self.item(&backup))
+    }
+
+    /// Deletes the backups that have expired and that one of the new ones succeeds. Returns their ids.
+    pub(crate) fn delete_expired(&self, new: &[BackupItem]) -> io::Result<Vec<Uuid>> {
+        let mut deleted = Vec::new();
+        for file in std::fs::read_dir(&self.folder)? {
+            let path = file?.path();
+            let is_description = path.extension().is_some_and(|extension| extension == "json");
+            let Some(Ok(Some(backup))) = is_description.then(|| read::<Backup>(&path)) else { continue };
+            let successor = new.iter().find(|item| item.data_class == backup.class);
+            let is_old = successor.is_some() && new.iter().all(|item| item.id != backup.id.to_string());
+            if is_old && backup.expires_at.is_some_and(|end| end <= SystemTime::now()) {
+                std::fs::remove_file(path)?;
+                std::fs::remove_file(self.content(backup.id))?;
+                deleted.push(backup.id);
+            }
+        }
+        Ok(deleted)
     }
 
     /// Finds a backup, and compares its content with its digest.
@@ -82,27 +114,35 @@ impl Backups {
         let missing = || NotFound::new(Outcome::NothingChanged, format!("there is no backup `{}`", id.escape_debug()));
         // Anything but an id could lead to another file.
         let id = Uuid::parse_str(id).map_err(|_| missing())?;
-        let backup: Backup = read(&self.folder.join(format!("{id}.json"))).map_err(&failed)?.ok_or_else(missing)?;
-        let mut content = Hashed::default();
-        let copied = File::open(self.content(id)).and_then(|file| content.copy(file, &mut io::sink()));
-        copied.map_err(&failed)?;
-        if content.sha256.finalize()[..] != backup.sha256 {
+        let backup: Backup = read(&self.description(id)).map_err(&failed)?.ok_or_else(missing)?;
+        if digest(&self.content(id)).map_err(&failed)? != backup.sha256 {
             let message = format!("the backup `{id}` does not match its digest");
             return Err(Integrity::new(Outcome::NothingChanged, message).into());
         }
         Ok(backup)
     }
 
-    /// Replaces the database, or returns the restored state. The application must not run.
-    pub(crate) fn restore(&self, backup: &Backup) -> io::Result<Option<ProviderState>> {
-        let mut content = File::open(self.content(backup.id))?;
-        if backup.class == i32::from(DataClass::Database) {
-            self.site.create()?;
-            replace(&self.site.database(), |file| io::copy(&mut content, file).map(drop))?;
-            return Ok(None);
+    pub(crate) fn state(&self, backup: &Backup) -> io::Result<ProviderState> {
+        let (format, content): (u32, Vec<u8>) = serde_json::from_slice(&std::fs::read(self.content(backup.id))?)?;
+        Ok(ProviderState { sha256: Sha256::digest(&content).to_vec(), content, format })
+    }
+
+    /// Does the part of a restore during which the application can still run.
+    pub(crate) fn stage(&self, backup: &Backup) -> io::Result<()> {
+        if backup.is_folder {
+            self.site.stage_data(BufReader::new(File::open(self.content(backup.id))?))
+        } else {
+            Ok(())
         }
-        let (format, content): (u32, Vec<u8>) = serde_json::from_reader(io::BufReader::new(content))?;
-        Ok(Some(ProviderState { sha256: Sha256::digest(&content).to_vec(), content, format }))
+    }
+
+    /// Replaces the data by a staged backup. The application must not run.
+    pub(crate) fn put_in_place(&self, backup: &Backup) -> io::Result<()> {
+        if backup.is_folder {
+            return self.site.swap_data();
+        }
+        let mut content = File::open(self.content(backup.id))?;
+        replace(&self.site.database(), |file| io::copy(&mut content, file).map(drop))
     }
 
     pub(crate) fn item(&self, backup: &Backup) -> BackupItem {
@@ -116,29 +156,19 @@ impl Backups {
         }
     }
 
+    fn description(&self, id: Uuid) -> PathBuf {
+        self.folder.join(format!("{id}.json"))
+    }
+
     fn content(&self, id: Uuid) -> PathBuf {
         self.folder.join(format!("{id}.data"))
     }
 }
 
-/// The size and the digest of everything that was copied.
-#[derive(Default)]
-struct Hashed {
-    bytes: u64,
-    sha256: Sha256,
-}
-
-impl Hashed {
-    fn copy(&mut self, mut from: impl Read, to: &mut impl Write) -> io::Result<()> {
-        let mut buffer = vec![0; 64 << 10];
-        loop {
-            let length = from.read(&mut buffer)?;
-            if length == 0 {
-                return Ok(());
-            }
-            self.sha256.update(&buffer[..length]);
-            self.bytes += length as u64;
-            to.write_all(&buffer[..length])?;
-        }
+fn digest(path: &Path) -> io::Result<Vec<u8>> {
+    let (mut file, mut sha256, mut buffer) = (File::open(path)?, Sha256::new(), vec![0; 64 << 10]);
+    while let length @ 1.. = file.read(&mut buffer)? {
+        sha256.update(&buffer[..length]);
     }
+    Ok(sha256.finalize().to_vec())
 }

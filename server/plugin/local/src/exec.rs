@@ -9,33 +9,46 @@ use counterpart_plugin_sdk::problem::{Invalid, NotFound};
 use counterpart_plugin_sdk::types::exec_input::Input;
 use counterpart_plugin_sdk::types::{ExecDone, ExecInput, ExecStart};
 use counterpart_plugin_sdk::{Call, Interrupted, Outcome, Receiver};
-use rustix::process::{Pid, Signal, kill_process, kill_process_group};
+use rustix::process::{Pid, Signal, kill_process};
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWriteExt};
-use tokio::process::{Child, ChildStdin, Command};
+use tokio::process::{ChildStdin, Command};
 
-use crate::site::Site;
-use crate::stack::machine;
+use crate::group::Group;
+use crate::process::Process;
+use crate::site::{Site, read};
+use crate::stack::{StackState, machine};
 
 /// Largest piece of output that is sent as one event.
 const CHUNK: usize = 16 << 10;
 
-pub(crate) async fn run(
-    site: &Site,
-    start: &ExecStart,
-    call: &Call,
-    input: Receiver<ExecInput>,
-    events: &ExecEventSender,
-) -> Result<ExecDone, ExecError> {
+/// The command of a request, with the folder and the variables of the application.
+pub(crate) fn command(site: &Site, state: &StackState, start: &ExecStart) -> Result<Command, ExecError> {
     let [program, arguments @ ..] = start.command.as_slice() else {
         return Err(Invalid::new(Outcome::NothingChanged, "the command is empty").into());
     };
     let mut command = Command::new(program);
-    command.args(arguments).current_dir(&site.folder).env("DATABASE", site.database());
+    if let Some(application) = &state.command {
+        let process: Process = read(&site.process()).map_err(machine(Outcome::NothingChanged))?.unwrap_or_default();
+        command = application.launch(site, process.port, &state.password).command(program).into();
+    } else {
+        command.current_dir(&site.folder).env("DATABASE", site.database());
+    }
+    command.args(arguments);
+    Ok(command)
+}
+
+pub(crate) async fn run(
+    mut command: Command,
+    call: &Call,
+    input: Receiver<ExecInput>,
+    events: &ExecEventSender,
+) -> Result<ExecDone, ExecError> {
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).process_group(0);
     let mut child = command
         .spawn()
         .map_err(|error| NotFound::new(Outcome::NothingChanged, format!("the command cannot be started: {error}")))?;
-    let mut group = Group::of(&child);
+    let leader = child.id().and_then(|id| Pid::from_raw(id.cast_signed()));
+    let group = Group::new(leader.expect("the child has not been waited for"), Stdio::null());
     let (stdin, stdout, stderr) = (child.stdin.take(), child.stdout.take(), child.stderr.take());
     let ended = async {
         tokio::try_join!(send(stdout, Output::Stdout, events), send(stderr, Output::Stderr, events))?;
@@ -46,8 +59,8 @@ pub(crate) async fn run(
         Err(interrupted) = forward(input, stdin, &group) => return Err(interrupted.into()),
         () = call.cancelled() => return Err(Interrupted::Cancelled.into()),
     };
-    // From now on, the system can give the id to other processes.
-    group.0 = None;
+    // What the command has left in the background on purpose keeps running.
+    group.release();
     Ok(ExecDone { exit_code: status.code().unwrap_or(-1), signal: status.signal() })
 }
 
@@ -91,34 +104,13 @@ async fn forward(mut input: Receiver<ExecInput>, stdin: Option<ChildStdin>, grou
                 }
             }
             Some(Input::StdinClosed(_)) => stdin = None,
-            Some(Input::Signal(signal)) => group.signal(signal),
+            Some(Input::Signal(signal)) => {
+                let _ = Signal::from_named_raw(signal).map(|signal| kill_process(group.leader, signal));
+            }
             // There is no terminal, and `start` is only the first message.
             Some(Input::Resize(_) | Input::Start(_)) | None => {}
         }
     }
     drop(stdin);
     std::future::pending().await
-}
-
-/// The processes of a command. Those that still run are killed when it is dropped.
-struct Group(Option<Pid>);
-
-impl Group {
-    fn of(child: &Child) -> Self {
-        Self(child.id().and_then(|id| Pid::from_raw(id.cast_signed())))
-    }
-
-    fn signal(&self, number: i32) {
-        if let (Some(leader), Some(signal)) = (self.0, Signal::from_named_raw(number)) {
-            let _ = kill_process(leader, signal);
-        }
-    }
-}
-
-impl Drop for Group {
-    fn drop(&mut self) {
-        if let Some(leader) = self.0 {
-            let _ = kill_process_group(leader, Signal::KILL);
-        }
-    }
 }

@@ -3,11 +3,13 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_plugin_sdk::output::Declaration;
-use counterpart_plugin_sdk::problem::{Integrity, NotFound};
-use counterpart_plugin_sdk::types::{Envelope, OwnedResource, StoredPlan, Tier};
+use counterpart_plugin_sdk::problem::{Conflict, Integrity, Invalid, NotFound, Upstream};
+use counterpart_plugin_sdk::settings::warning;
+use counterpart_plugin_sdk::types::{Envelope, OwnedResource, Problem, StoredPlan, Tier};
 use counterpart_plugin_sdk::{Outcome, Profile};
 
-use crate::stack::{SCHEMA, Stack, StackState};
+use crate::settings::SCHEMA;
+use crate::stack::{Stack, StackLock, StackState, machine};
 
 /// The only workload of a stack, and the only audience of its credentials.
 pub(crate) const WORKLOAD: &str = "application";
@@ -19,8 +21,8 @@ pub(crate) const PROFILE: Profile = Profile {
     settings_schema: SCHEMA,
     outputs: &[
         Declaration { key: "url", secret: false, description: "Address of the application" },
-        Declaration { key: "database", secret: false, description: "Path of the database" },
-        Declaration { key: "password", secret: true, description: "Token for new notes" },
+        Declaration { key: "database", secret: false, description: "Path of the data folder, or of the notes" },
+        Declaration { key: "password", secret: true, description: "Value of `{password}`, or token for new notes" },
     ],
     capabilities: &["logs.follow"],
     unsupported: &[],
@@ -31,7 +33,8 @@ pub(crate) const PROFILE: Profile = Profile {
 pub struct Local {
     /// The folder for all stacks.
     pub root: PathBuf,
-    /// The program that runs the application: [`application::run`](crate::application::run).
+    /// The program that runs the application: [`application::run`](crate::application::run), and
+    /// [`supervisor::run`](crate::supervisor::run) for a command.
     pub program: PathBuf,
 }
 
@@ -55,10 +58,28 @@ impl Local {
         envelope: Option<&Envelope>,
         plan: Option<&StoredPlan>,
     ) -> Result<(Stack, StackState), Integrity> {
-        let state = PROFILE.open(envelope, plan)?;
+        let state: StackState = PROFILE.open(envelope, plan)?;
         let name = envelope.map_or("", |envelope| &envelope.stack);
         let stack = Stack::new(&self.root, name);
-        Ok((stack.map_err(|invalid| Integrity::new(invalid.outcome, invalid.message))?, state))
+        let stack = stack.map_err(|invalid| Integrity::new(invalid.outcome, invalid.message))?;
+        if !state.adopts && is_foreign(&stack, &state)? {
+            return Err(Integrity::new(Outcome::NothingChanged, foreign_message(&stack)));
+        }
+        Ok((stack, state))
+    }
+
+    /// Like [`Self::open`], for an operation that changes the stack.
+    pub(crate) fn lock<E: From<Integrity> + From<Conflict> + From<Upstream>>(
+        &self,
+        envelope: Option<&Envelope>,
+        plan: Option<&StoredPlan>,
+    ) -> Result<(Stack, StackState, StackLock), E> {
+        let (stack, _) = self.open(envelope, plan)?;
+        let lock = stack.lock()?;
+        // Again, since another checkout can have created the stack in between.
+        let (stack, state) = self.open(envelope, plan)?;
+        stack.site().recover_data().map_err(machine(Outcome::Unknown))?;
+        Ok((stack, state, lock))
     }
 }
 
@@ -66,6 +87,39 @@ impl Default for Local {
     fn default() -> Self {
         Self::new()
     }
+}
+
+/// Refuses to plan a stack that belongs to another state, unless the user wants to adopt it. Returns a warning about that.
+pub(crate) fn check_owner<E: From<Integrity> + From<Invalid>>(
+    stack: &Stack,
+    state: &StackState,
+) -> Result<Option<Problem>, E> {
+    match (is_foreign(stack, state)?, state.adopts) {
+        (true, false) => Err(Invalid::new(Outcome::NothingChanged, foreign_message(stack)).into()),
+        (true, true) => {
+            let message = "`apply` takes over the existing stack with its data, and locks out its former state";
+            Ok(Some(warning("/adopt", "adopt", message)))
+        }
+        (false, true) => {
+            let message = "there is nothing to adopt; remove `adopt`, since it lets any checkout take over the stack";
+            Ok(Some(warning("/adopt", "needless-adopt", message)))
+        }
+        (false, false) => Ok(None),
+    }
+}
+
+fn is_foreign(stack: &Stack, state: &StackState) -> Result<bool, Integrity> {
+    let unreadable = |error| format!("the owner of `{}` cannot be read: {error}", stack.folder.display());
+    stack.site().is_foreign(state).map_err(|error| Integrity::new(Outcome::NothingChanged, unreadable(error)))
+}
+
+fn foreign_message(stack: &Stack) -> String {
+    format!(
+        "the stack exists in `{}`, but was created with another state, such as that of another checkout; \
+         get that state with `state export` and `state import`, or share it; \
+         if it is lost, set `adopt: true` for the provider and run `apply --take-over`, which keeps the data",
+        stack.folder.display()
+    )
 }
 
 /// Fails unless the stack exists and has the workload. No name stands for all workloads.

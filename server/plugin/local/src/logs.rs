@@ -1,5 +1,6 @@
 //! Reads the application's log, which can be of any length: only one line of it is in memory at a time.
 
+use std::collections::VecDeque;
 use std::io::{self, SeekFrom};
 use std::time::{Duration, SystemTime};
 
@@ -21,10 +22,18 @@ const MAX_LIMIT: u32 = 10_000;
 /// Longer lines are split.
 const MAX_LINE: u64 = 8 << 10;
 
+/// The limit of the contract for the log in an error.
+const RECENT_LINES: usize = 5;
+
 const PAUSE: Duration = Duration::from_millis(200);
 
 /// Sends the last entries that match the request, and with `follow` also those that are added from then on.
-pub(crate) async fn send(site: &Site, request: &LogsRequest, events: &LogsEventSender) -> Result<LogsDone, LogsError> {
+pub(crate) async fn send(
+    site: &Site,
+    source: &str,
+    request: &LogsRequest,
+    events: &LogsEventSender,
+) -> Result<LogsDone, LogsError> {
     let failed = machine(Outcome::NothingChanged);
     let limit = if request.limit == 0 { DEFAULT_LIMIT } else { request.limit.min(MAX_LIMIT) };
     let mut lines = Lines::open(site).await.map_err(&failed)?;
@@ -40,7 +49,7 @@ pub(crate) async fn send(site: &Site, request: &LogsRequest, events: &LogsEventS
             Some(line) if !line.matches(request) => {}
             Some(_) if skipped > 0 => skipped -= 1,
             Some(line) => {
-                events.entry(line.into_entry()).await?;
+                events.entry(line.into_entry(source)).await?;
                 done.returned = done.returned.saturating_add(1);
             }
             None if request.follow => sleep(PAUSE).await,
@@ -50,6 +59,19 @@ pub(crate) async fn send(site: &Site, request: &LogsRequest, events: &LogsEventS
             return Ok(done);
         }
     }
+}
+
+/// The last lines after a position in the log.
+pub(crate) async fn last_lines(site: &Site, position: u64) -> io::Result<Vec<String>> {
+    let (mut lines, mut last) = (Lines::open(site).await?, VecDeque::new());
+    lines.file.seek(SeekFrom::Start(position)).await?;
+    while let Some(line) = lines.next().await? {
+        last.extend(Some(line.text).filter(|text| !text.is_empty()));
+        if last.len() > RECENT_LINES {
+            last.pop_front();
+        }
+    }
+    Ok(last.into())
 }
 
 struct Lines {
@@ -82,7 +104,8 @@ impl Lines {
         let position = self.position;
         self.position += read as u64;
         let line = String::from_utf8_lossy(&bytes);
-        let line = line.trim_end();
+        // Only the line end: an empty line of a command is a time and a space.
+        let line = line.trim_end_matches(['\n', '\r']);
         let (at, text) = match line.split_once(' ').map(|(time, text)| (time.parse(), text)) {
             Some((Ok(at), text)) => (at, text),
             _ => (self.last, line),
@@ -101,11 +124,11 @@ impl Line {
             && self.text.contains(&request.filter)
     }
 
-    fn into_entry(self) -> WorkloadLog {
+    fn into_entry(self, source: &str) -> WorkloadLog {
         WorkloadLog {
             at: Some(self.at),
             workload: WORKLOAD.to_owned(),
-            source: "requests".to_owned(),
+            source: source.to_owned(),
             message: redacted(&self.text),
             event_id: self.position.to_string(),
             ingested_at: Some(self.at),

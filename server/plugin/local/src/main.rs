@@ -1,8 +1,8 @@
-//! A provider that runs a small web application on the machine itself.
+//! A provider that runs a command, or a small web application, on the machine itself.
 
 use std::process::ExitCode;
 
-use counterpart_plugin_local::{Local, application};
+use counterpart_plugin_local::{Local, application, supervisor};
 use counterpart_plugin_sdk::serve;
 
 fn main() -> ExitCode {
@@ -10,6 +10,7 @@ fn main() -> ExitCode {
     match (arguments.next(), arguments.next()) {
         // The provider starts the application as a process of its own, from the same program.
         (Some(command), Some(folder)) if command == application::COMMAND => application::run(folder.into()),
+        (Some(command), Some(folder)) if command == supervisor::COMMAND => supervisor::run(folder.into()),
         _ => serve(Local::new()),
     }
 }

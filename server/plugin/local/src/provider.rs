@@ -1,6 +1,5 @@
 //! The operations of the contract.
 
-use std::io;
 use std::time::{Duration, SystemTime};
 
 use counterpart_plugin_sdk::event::{Steps, log, now};
@@ -13,7 +12,7 @@ use counterpart_plugin_sdk::operations::{
     RedactedOutputsError, RefreshCredentialsError, RefreshError, RestoreError, StatusError, TeardownError,
     ValidateConfigError,
 };
-use counterpart_plugin_sdk::problem::{Conflict, Integrity, Invalid, NotFound};
+use counterpart_plugin_sdk::problem::{Conflict, Invalid, NotFound, Upstream};
 use counterpart_plugin_sdk::types::exec_input::Input;
 use counterpart_plugin_sdk::types::progress::Action;
 use counterpart_plugin_sdk::types::{self, log_line::Level};
@@ -22,10 +21,15 @@ use counterpart_plugin_sdk::{
 };
 use uuid::Uuid;
 
-use crate::local::{Local, PROFILE, WORKLOAD, check_workload, owned_folder};
+use crate::changes::Changes;
+use crate::data::remove_folder;
+use crate::health::Probe;
+use crate::local::{Local, PROFILE, WORKLOAD, check_owner, check_workload, owned_folder};
 use crate::process::Process;
-use crate::site::{Token, blocking, read, write};
-use crate::stack::{Changes, Settings, Stack, StackState, machine};
+use crate::restore::Restore;
+use crate::settings::{Settings, ignored};
+use crate::site::{Token, blocking, read};
+use crate::stack::{Stack, StackState, machine};
 use crate::{backups, exec, logs};
 
 const CREDENTIAL_LIFETIME: Duration = Duration::from_mins(15);
@@ -56,14 +60,17 @@ impl Provider for Local {
     async fn plan(&self, _: Call, request: types::PlanRequest) -> Result<types::PlanResponse, PlanError> {
         let settings: Settings =
             settings::read(request.target.as_ref()).map_err(|problem| settings::invalid(vec![problem]))?;
-        let (errors, warnings): (Vec<_>, _) = settings.problems().into_iter().partition(settings::is_error);
+        let (errors, mut warnings): (Vec<_>, _) = settings.problems().into_iter().partition(settings::is_error);
         if !errors.is_empty() {
             return Err(settings::invalid(errors).into());
         }
         let prior = request.prior_state.as_ref().map(|state| StackState::load(Some(state))).transpose()?;
         let envelope = request.envelope.clone().unwrap_or_default();
-        let database = Stack::new(&self.root, &envelope.stack)?.site().database();
-        let gigabytes = database.metadata().map_or(0, |file| file.len()) / 1_000_000_000 + 1;
+        let stack = Stack::new(&self.root, &envelope.stack)?;
+        let state = StackState::new(settings, prior).map_err(machine(Outcome::NothingChanged))?;
+        warnings.extend(check_owner::<PlanError>(&stack, &state)?.into_iter().chain(ignored(&request)));
+        let site = stack.site();
+        let gigabytes = blocking(move || site.data_size()).await / 1_000_000_000 + 1;
         let cost = |sku: &str, unit: &str, quantity, resource: &str| types::CostInput {
             sku: sku.to_owned(),
             unit: unit.to_owned(),
@@ -75,7 +82,7 @@ impl Provider for Local {
             cost("local-process", "hour", 730.0, WORKLOAD),
             cost("local-disk", "gigabyte-month", f64::from(u32::try_from(gigabytes).unwrap_or(u32::MAX)), "database"),
         ];
-        let plan = PROFILE.plan(request, &StackState::new(settings, prior))?;
+        let plan = PROFILE.plan(request, &state)?;
         Ok(types::PlanResponse { plan: Some(plan), cost_inputs, warnings })
     }
 
@@ -88,30 +95,40 @@ impl Provider for Local {
         let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
         steps.next(Action::Read, WORKLOAD, "compare the stack with its plan").await?;
-        let changes = Changes::find(&stack.site(), &state).map_err(machine(Outcome::NothingChanged))?;
+        let changes = Changes::find(&stack.site(), &state).await.map_err(machine(Outcome::NothingChanged))?;
         Ok(types::ChangeReport { counts: Some(changes.counts()), changes: changes.list(), truncated: false })
     }
 
     async fn apply(
         &self,
-        _: Call,
+        call: Call,
         request: types::StackRequest,
         events: ApplyEventSender,
     ) -> Result<types::StackResult, ApplyError> {
-        let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
-        let (_lock, site) = (stack.lock()?, stack.site());
-        let changes = Changes::find(&site, &state).map_err(machine(Outcome::NothingChanged))?;
+        let (stack, state, _lock) = self.lock::<ApplyError>(request.envelope.as_ref(), request.plan.as_ref())?;
+        let (site, state) = (stack.site(), StackState { adopts: false, ..state });
+        let changes = Changes::find(&site, &state).await.map_err(machine(Outcome::NothingChanged))?;
+        if changes.application != Action::Same {
+            site.check_start(&state).await.map_err(|reason| Invalid::new(Outcome::NothingChanged, reason))?;
+        }
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
         steps.next(changes.database, "database", "").await?;
-        site.create().map_err(machine(Outcome::PartlyChanged))?;
+        site.create(&state).map_err(machine(Outcome::PartlyChanged))?;
         steps.next(changes.application, WORKLOAD, "").await?;
         if changes.application != Action::Same {
             site.stop().await.map_err(machine(Outcome::PartlyChanged))?;
-            write(&site.settings(), &state.site_settings()).map_err(machine(Outcome::PartlyChanged))?;
-            let process = site.start(&self.program).await.map_err(machine(Outcome::PartlyChanged))?;
-            steps.log(log(Level::Info, WORKLOAD, &format!("listening on port {}", process.port))).await?;
+            let process = tokio::select! {
+                process = site.start(&self.program, &state) => process?,
+                () = call.cancelled() => return Err(Interrupted::Cancelled.into()),
+            };
+            if listens(&state) {
+                steps.log(log(Level::Info, WORKLOAD, &format!("listening on port {}", process.port))).await?;
+            }
         }
-        Ok(types::StackResult { counts: Some(changes.counts()), state: Some(state.store()?), warnings: Vec::new() })
+        let kept = format!("the data of the former application stays in `{}` until `destroy`", site.folder.display());
+        let warnings = (changes.application == Action::Replace).then(|| settings::warning("/command", "kept", &kept));
+        let (counts, warnings) = (Some(changes.counts()), warnings.into_iter().collect());
+        Ok(types::StackResult { counts, state: Some(state.store()?), warnings })
     }
 
     async fn destroy(
@@ -120,17 +137,17 @@ impl Provider for Local {
         request: types::StackRequest,
         events: DestroyEventSender,
     ) -> Result<types::StackResult, DestroyError> {
-        let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
+        let (stack, state, _lock) = self.lock::<DestroyError>(request.envelope.as_ref(), request.plan.as_ref())?;
         if request.envelope.as_ref().is_some_and(|envelope| envelope.protected) {
             return Err(Conflict::new(Outcome::NothingChanged, "the stack is protected").into());
         }
-        let (_lock, site) = (stack.lock()?, stack.site());
+        let site = stack.site();
         let delete = u32::from(site.exists());
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
         steps.next(Action::Delete, WORKLOAD, "").await?;
         let delete = delete + u32::from(site.stop().await.map_err(machine(Outcome::Unknown))?);
         steps.next(Action::Delete, "database", "").await?;
-        site.delete().map_err(machine(Outcome::PartlyChanged))?;
+        blocking(move || site.delete()).await.map_err(machine(Outcome::PartlyChanged))?;
         let counts = types::ChangeCounts { delete, ..types::ChangeCounts::default() };
         Ok(types::StackResult { counts: Some(counts), state: Some(state.store()?), warnings: Vec::new() })
     }
@@ -145,7 +162,7 @@ impl Provider for Local {
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 1).await?;
         steps.next(Action::Read, WORKLOAD, "look for the application").await?;
         // The state contains only settings, so that it cannot become outdated.
-        let needed = Changes::find(&stack.site(), &state).map_err(machine(Outcome::NothingChanged))?.counts();
+        let needed = Changes::find(&stack.site(), &state).await.map_err(machine(Outcome::NothingChanged))?.counts();
         // What `apply` would create has been deleted from the machine.
         let counts = types::ChangeCounts { delete: needed.create, create: 0, ..needed };
         Ok(types::StackResult { counts: Some(counts), state: Some(state.store()?), warnings: Vec::new() })
@@ -156,11 +173,15 @@ impl Provider for Local {
         check_workload(&stack, WORKLOAD)?;
         let process: Process =
             read(&stack.site().process()).map_err(machine(Outcome::NothingChanged))?.unwrap_or_default();
-        let outputs = [
-            ("url", output::plain(format!("http://127.0.0.1:{}", process.port))),
-            ("database", output::plain(stack.site().database().display().to_string())),
+        let data = if state.command.is_some() { stack.site().data() } else { stack.site().database() };
+        let mut outputs = vec![
+            ("database", output::plain(data.display().to_string())),
             ("password", output::secret(&state.password)),
         ];
+        // An application that has never started has no address.
+        if process.port != 0 && listens(&state) {
+            outputs.push(("url", output::plain(format!("http://127.0.0.1:{}", process.port))));
+        }
         Ok(output::select(&request, outputs)?)
     }
 
@@ -191,12 +212,12 @@ impl Provider for Local {
         request: types::LogsRequest,
         events: LogsEventSender,
     ) -> Result<types::LogsDone, LogsError> {
-        let (stack, _) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
+        let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
         check_workload(&stack, &request.workload)?;
         events.started(PROFILE.started(None)).await?;
-        let site = stack.site();
+        let (site, source) = (stack.site(), if state.command.is_some() { "output" } else { "requests" });
         tokio::select! {
-            done = logs::send(&site, &request, &events) => done,
+            done = logs::send(&site, source, &request, &events) => done,
             () = call.cancelled() => Err(Interrupted::Cancelled.into()),
         }
     }
@@ -214,10 +235,10 @@ impl Provider for Local {
         if start.tty {
             return Err(Invalid::new(Outcome::NothingChanged, "the provider has no terminals").into());
         }
-        let (stack, _) = self.open(start.envelope.as_ref(), start.plan.as_ref())?;
+        let (stack, state) = self.open(start.envelope.as_ref(), start.plan.as_ref())?;
         check_workload(&stack, &start.workload)?;
         events.started(PROFILE.started(start.context.as_ref())).await?;
-        exec::run(&stack.site(), &start, &call, messages, &events).await
+        exec::run(exec::command(&stack.site(), &state, &start)?, &call, messages, &events).await
     }
 
     async fn backup(
@@ -226,19 +247,25 @@ impl Provider for Local {
         request: types::BackupRequest,
         events: BackupEventSender,
     ) -> Result<types::BackupResult, BackupError> {
-        let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
-        check_workload(&stack, WORKLOAD)?;
+        check_workload(&self.open(request.envelope.as_ref(), request.plan.as_ref())?.0, WORKLOAD)?;
         let classes = backups::classes(&request)?;
-        let (_lock, backups, state) = (stack.lock()?, stack.backups(), state.store()?);
+        let (stack, state, _lock) = self.lock::<BackupError>(request.envelope.as_ref(), request.plan.as_ref())?;
+        let expires_at = request.expires_at.and_then(|end| SystemTime::try_from(end).ok());
         let total = u32::try_from(classes.len()).unwrap_or(u32::MAX);
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), total).await?;
         let mut items = Vec::new();
         for class in classes {
             let resource = if class == types::DataClass::Database { "database" } else { "state" };
             steps.next(Action::Read, resource, "").await?;
-            let (backups, state) = (backups.clone(), state.clone());
-            let item = blocking(move || backups.create(class, &state)).await;
-            items.push(item.map_err(machine(Outcome::PartlyChanged))?);
+            items.push(self.back_up(&stack, &state, class, expires_at).await?);
+        }
+        if state.deletes_expired_backups {
+            for id in stack.backups().delete_expired(&items).map_err(machine(Outcome::PartlyChanged))? {
+                steps.log(log(Level::Info, "backups", &format!("deleted the expired backup {id}"))).await?;
+            }
+        } else if expires_at.is_some() {
+            let text = "they stay until `teardown --delete-backups`; `--keep` needs `delete_expired_backups: true`";
+            steps.log(log(Level::Info, "backups", text)).await?;
         }
         Ok(types::BackupResult { items })
     }
@@ -249,28 +276,20 @@ impl Provider for Local {
         request: types::RestoreRequest,
         events: RestoreEventSender,
     ) -> Result<types::RestoreResult, RestoreError> {
-        let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
-        let (_lock, site, backups) = (stack.lock()?, stack.site(), stack.backups());
+        let (stack, state, _lock) = self.lock::<RestoreError>(request.envelope.as_ref(), request.plan.as_ref())?;
+        let backups = stack.backups();
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
         steps.next(Action::Read, "backups", "compare the backups with their digests").await?;
         let (storage, ids) = (backups.clone(), request.backup_ids);
         let verified = move || ids.iter().map(|id| storage.verified(id)).collect::<Result<Vec<_>, _>>();
         let found = blocking(verified).await?;
         let restored = found.iter().map(|backup| backups.item(backup)).collect();
+        let restore = Restore::new(&stack, &state, &found)?;
         if request.verify_only {
             return Ok(types::RestoreResult { restored, state: Some(state.store()?) });
         }
         steps.next(Action::Replace, "database", "").await?;
-        let was_running = site.stop().await.map_err(machine(Outcome::Unknown))?;
-        let replaced = move || found.iter().map(|backup| backups.restore(backup)).collect::<io::Result<Vec<_>>>();
-        let states = blocking(replaced).await.map_err(machine(Outcome::PartlyChanged))?;
-        let last = states.into_iter().flatten().next_back();
-        let state = last.map_or(Ok(state), |last| StackState::load(Some(&last)));
-        let state = state.map_err(|error| Integrity { outcome: Outcome::PartlyChanged, ..error })?;
-        if was_running {
-            write(&site.settings(), &state.site_settings()).map_err(machine(Outcome::PartlyChanged))?;
-            site.start(&self.program).await.map_err(machine(Outcome::PartlyChanged))?;
-        }
+        let state = restore.run(&self.program).await?;
         Ok(types::RestoreResult { restored, state: Some(state.store()?) })
     }
 
@@ -300,7 +319,7 @@ impl Provider for Local {
             result.deleted.push(owned_folder("backups", &backups.folder, false));
         }
         if !request.dry_run && result.left.is_empty() {
-            std::fs::remove_dir_all(&stack.folder).map_err(machine(Outcome::PartlyChanged))?;
+            remove_folder(&stack.folder).map_err(machine(Outcome::PartlyChanged))?;
         }
         Ok(result)
     }
@@ -310,8 +329,12 @@ impl Provider for Local {
         _: Call,
         request: types::RefreshCredentialsRequest,
     ) -> Result<types::RefreshCredentialsResponse, RefreshCredentialsError> {
-        let (stack, _) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
+        let (stack, state) = self.open(request.envelope.as_ref(), request.plan.as_ref())?;
         check_workload(&stack, WORKLOAD)?;
+        if state.command.is_some() {
+            let message = "only the list of notes accepts tokens; a command can use the output `password`";
+            return Err(NotFound::new(Outcome::NothingChanged, message).into());
+        }
         if let Some(unknown) = request.audiences.iter().find(|audience| *audience != WORKLOAD) {
             let message = format!("unknown audience `{unknown}`; the provider has credentials for `{WORKLOAD}`");
             return Err(NotFound::new(Outcome::NothingChanged, message).into());
@@ -328,4 +351,39 @@ impl Provider for Local {
         };
         Ok(types::RefreshCredentialsResponse { credentials: vec![credential] })
     }
+}
+
+impl Local {
+    /// Stops a command while its data is copied: the provider does not know which of its files must match each other.
+    async fn back_up(
+        &self,
+        stack: &Stack,
+        state: &StackState,
+        class: types::DataClass,
+        expires_at: Option<SystemTime>,
+    ) -> Result<types::BackupItem, Upstream> {
+        let (site, backups, copy) = (stack.site(), stack.backups(), state.clone());
+        let must_stop = class == types::DataClass::Database && state.command.is_some();
+        if must_stop && site.running().map_err(machine(Outcome::NothingChanged))?.is_some() {
+            let not_stopped =
+                |reason| format!("the application was not stopped, since it could not start again: {reason}");
+            site.check_start(state)
+                .await
+                .map_err(|reason| Upstream::new(Outcome::PartlyChanged, not_stopped(reason)))?;
+        }
+        let was_running = must_stop && site.stop().await.map_err(machine(Outcome::Unknown))?;
+        let item = blocking(move || backups.create(class, &copy, expires_at)).await;
+        // Also after a failed copy.
+        if was_running && let Err(error) = site.start(&self.program, state).await {
+            let copy =
+                item.map_or_else(|error| format!("failed ({error})"), |item| format!("`{}` is complete", item.id));
+            return Err(Upstream { message: format!("the backup {copy}, but {}", error.message), ..error });
+        }
+        item.map_err(machine(Outcome::PartlyChanged))
+    }
+}
+
+/// Whether the application is expected to use its port.
+fn listens(state: &StackState) -> bool {
+    state.command.as_ref().is_none_or(|command| command.probe != Probe::Process)
 }

@@ -1,5 +1,6 @@
 //! The files of an application. Its provider and the application share them.
 
+use std::collections::BTreeMap;
 use std::fs::{DirBuilder, File, OpenOptions};
 use std::io::{self, Write};
 use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt};
@@ -9,6 +10,11 @@ use std::time::SystemTime;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
+use uuid::Uuid;
+
+use crate::data::remove_folder;
+use crate::health::Probe;
+use crate::stack::StackState;
 
 /// A folder that only this user can open.
 #[derive(Debug, Clone)]
@@ -24,6 +30,17 @@ pub(crate) struct SiteSettings {
     pub(crate) port: Option<u16>,
     /// The token that is always valid.
     pub(crate) password: Token,
+    /// Without it, the list of notes runs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) command: Option<CommandSettings>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct CommandSettings {
+    /// A digest of each setting that can contain a secret, by its name.
+    pub(crate) digests: BTreeMap<String, Vec<u8>>,
+    pub(crate) probe: Probe,
+    pub(crate) stop_seconds: u16,
 }
 
 /// A token that allows to write notes. Only its digest is stored.
@@ -49,22 +66,54 @@ impl Token {
 }
 
 impl Site {
-    /// Creates the folder and an empty database, if they do not exist yet.
-    pub(crate) fn create(&self) -> io::Result<()> {
-        DirBuilder::new().recursive(true).mode(0o700).create(&self.folder)?;
-        OpenOptions::new().append(true).create(true).open(self.log())?;
+    /// Creates the folder and empty data, if they do not exist yet.
+    pub(crate) fn create(&self, state: &StackState) -> io::Result<()> {
+        self.claim(state)?;
+        if state.command.is_some() {
+            return DirBuilder::new().recursive(true).mode(0o700).create(self.data());
+        }
         OpenOptions::new().append(true).create(true).open(self.database())?.sync_all()
     }
 
-    pub(crate) fn exists(&self) -> bool {
-        self.database().is_file()
+    /// Creates the folder, and records its owner before there is any data.
+    pub(crate) fn claim(&self, state: &StackState) -> io::Result<()> {
+        DirBuilder::new().recursive(true).mode(0o700).create(&self.folder)?;
+        OpenOptions::new().append(true).create(true).open(self.log())?;
+        write(&self.owner(), &state.owner)
     }
 
+    /// Whether the stack exists, and was created with another state. Sites without a recorded owner go with such states.
+    pub(crate) fn is_foreign(&self, state: &StackState) -> io::Result<bool> {
+        Ok(match read::<Option<Uuid>>(&self.owner())? {
+            Some(owner) => owner != state.owner,
+            None => self.exists() && state.owner.is_some(),
+        })
+    }
+
+    pub(crate) fn exists(&self) -> bool {
+        self.database().is_file() || self.has_folder()
+    }
+
+    pub(crate) fn has_data_for(&self, state: &StackState) -> bool {
+        if state.command.is_some() { self.has_folder() } else { self.database().is_file() }
+    }
+
+    fn has_folder(&self) -> bool {
+        self.data().is_dir() || self.is_swapping_data()
+    }
+
+    /// The data first: if that fails, the owner is still recorded, and can try again.
     pub(crate) fn delete(&self) -> io::Result<()> {
-        match std::fs::remove_dir_all(&self.folder) {
-            Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error),
-            _ => Ok(()),
+        self.delete_data()?;
+        if self.database().is_file() {
+            std::fs::remove_file(self.database())?;
         }
+        remove_folder(&self.folder)
+    }
+
+    /// The settings of the last start.
+    pub(crate) fn started_with(&self) -> io::Result<Option<SiteSettings>> {
+        read(&self.settings())
     }
 
     /// Adds a token, and removes those that have expired. Blocks while another process does the same.
@@ -80,6 +129,15 @@ impl Site {
     /// One note in each line.
     pub(crate) fn database(&self) -> PathBuf {
         self.folder.join("notes.txt")
+    }
+
+    /// The data of a command.
+    pub(crate) fn data(&self) -> PathBuf {
+        self.folder.join("data")
+    }
+
+    fn owner(&self) -> PathBuf {
+        self.folder.join("owner.json")
     }
 
     pub(crate) fn log(&self) -> PathBuf {
@@ -128,8 +186,8 @@ pub(crate) fn write(path: &Path, value: &impl Serialize) -> io::Result<()> {
 pub(crate) fn replace(path: &Path, write: impl FnOnce(&mut File) -> io::Result<()>) -> io::Result<()> {
     let new = path.with_extension("new");
     let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&new)?;
-    write(&mut file)?;
-    file.sync_all()?;
+    // Half a backup would keep a full disk full.
+    write(&mut file).and_then(|()| file.sync_all()).inspect_err(|_| drop(std::fs::remove_file(&new)))?;
     std::fs::rename(new, path)?;
     path.parent().map_or(Ok(()), |folder| File::open(folder)?.sync_all())
 }

@@ -7,6 +7,8 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 const REPLACEMENT: &str = "[redacted]";
 
+const MIN_LINE: usize = 8;
+
 /// All secrets of this process, the longest first, so that none of them hides the rest of a longer one.
 static KNOWN: RwLock<Vec<String>> = RwLock::new(Vec::new());
 
@@ -33,10 +35,12 @@ impl Secret {
         let text = text.into();
         let escaped = text.escape_debug().to_string();
         let mut known = KNOWN.write().unwrap_or_else(PoisonError::into_inner);
-        for form in [&text, &escaped] {
-            if !form.is_empty() && !known.contains(form) {
+        // A log has each line of a key separately. Short lines, such as `}`, are too common to be replaced.
+        let lines = text.lines().map(str::trim).filter(|line| line.len() >= MIN_LINE);
+        for form in [text.as_str(), &escaped].into_iter().chain(lines) {
+            if !form.is_empty() && !known.iter().any(|secret| secret == form) {
                 let place = known.partition_point(|secret| secret.len() > form.len());
-                known.insert(place, form.clone());
+                known.insert(place, form.to_owned());
             }
         }
         Self(text)
@@ -69,6 +73,8 @@ impl Serialize for Secret {
 
 /// Replaces every [`Secret`] of this process in a text. Use it for texts from elsewhere that become part of an event or a
 /// response. It is applied automatically to the log, to errors, and to events of the module [`event`](crate::event).
+///
+/// Use it only for free text, not for IDs and plain outputs: callers need those unchanged.
 pub fn redacted(text: &str) -> String {
     let known = KNOWN.read().unwrap_or_else(PoisonError::into_inner);
     let found = known.iter().filter(|secret| text.contains(secret.as_str()));
@@ -84,6 +90,8 @@ mod tests {
         let secrets = ["abc-secret", "abc-secret-and-more", "two\n\"lines\""].map(Secret::new);
         assert_eq!(redacted("abc-secret-and-more, abc-secret!"), "[redacted], [redacted]!");
         assert_eq!(redacted(&format!("{:?}", secrets[2].reveal())), "\"[redacted]\"");
+        Secret::new("{\n  second line of a key\n}");
+        assert_eq!(redacted("} second line of a key"), "} [redacted]");
         Secret::new("");
         assert_eq!(redacted("nothing"), "nothing");
     }

@@ -1,21 +1,22 @@
-//! The provider and the application that it runs. Each test runs twice: in this process, and with a subprocess.
+//! The provider and the application that it runs. Each test of this file runs twice: in this process, and with a subprocess.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+use std::cell::RefCell;
 use std::io::{Read, Write};
 use std::net::{TcpListener, TcpStream};
 use std::path::PathBuf;
 use std::process::Command;
 
 use counterpart_plugin_local::Local;
-use counterpart_plugin_sdk::operations::{ApplyError, RestoreError};
+use counterpart_plugin_sdk::operations::{ApplyError, PlanError, RestoreError};
 use counterpart_plugin_sdk::testing::{Sample, TestPlugin};
 use counterpart_plugin_sdk::types::exec_input::Input;
 use counterpart_plugin_sdk::types::{self, Health, StackRequest, exec_event, logs_event};
 use counterpart_plugin_sdk::{CallError, Outcome};
 use counterpart_test_support::wait::eventually;
 use rustix::process::{Pid, Signal, kill_process};
-use serde_json::Value;
+use serde_json::{Value, json};
 use tempfile::TempDir;
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_counterpart-plugin-local");
@@ -58,6 +59,10 @@ macro_rules! request {
         }
     };
 }
+
+// After the macro, which they use.
+mod commands;
+mod owners;
 
 async fn life_cycle(machine: &Machine) {
     machine.plugin.check_life_cycle(Sample { settings: "{}", command: &["true"], audience: "application" }).await;
@@ -102,8 +107,7 @@ async fn only_issued_tokens_are_accepted(machine: &Machine) {
 
 async fn a_killed_application_is_noticed_and_started_again(machine: &Machine) {
     let stack = machine.apply("Notes").await;
-    let request = types::StatusRequest { envelope: stack.envelope, plan: stack.plan };
-    let health = async || machine.plugin.status(request.clone()).await.unwrap().overall();
+    let health = async || machine.health(&stack).await;
     machine.kill_application();
     eventually("the stack is unavailable", async || health().await == Health::Unavailable).await;
     machine.apply("Notes").await;
@@ -115,9 +119,11 @@ async fn a_killed_application_is_noticed_and_started_again(machine: &Machine) {
 async fn a_port_in_use_is_a_failure(machine: &Machine) {
     let other = TcpListener::bind("127.0.0.1:0").unwrap();
     let stack = machine.plugin.plan_stack(&format!(r#"{{"port":{}}}"#, other.local_addr().unwrap().port())).await;
-    let error = machine.plugin.apply(stack).await.unwrap().done().await.unwrap_err();
+    let error = machine.plugin.apply(stack.clone()).await.unwrap().done().await.unwrap_err();
     assert!(matches!(error, CallError::Problem(ApplyError::Upstream(_))), "{error:?}");
     assert_eq!(error.outcome(), Outcome::PartlyChanged);
+    let outputs = machine.plugin.outputs(request!(OutputsRequest, stack)).await.unwrap().outputs;
+    assert!(outputs.contains_key("database") && !outputs.contains_key("url"), "there is no port: {outputs:?}");
 }
 
 async fn followed_logs_show_new_requests_without_secrets(machine: &Machine) {
@@ -145,7 +151,7 @@ async fn a_cancelled_command_is_killed(machine: &Machine) {
             break String::from_utf8(bytes).unwrap();
         }
     };
-    let runs = || std::fs::read_link(format!("/proc/{}/cwd", process.trim())).is_ok();
+    let runs = || is_running(&process);
     assert!(runs());
     drop(events);
     eventually("the process ends", async || !runs()).await;
@@ -159,28 +165,59 @@ async fn names_do_not_leave_the_root(machine: &Machine) {
     }
 }
 
+/// A process that has ended but was not waited for does not run.
+fn is_running(id: &str) -> bool {
+    let state = Command::new("ps").args(["-o", "stat=", "-p", id.trim()]).output().unwrap().stdout;
+    state.trim_ascii().first().is_some_and(|state| *state != b'Z')
+}
+
 struct Machine {
     plugin: TestPlugin,
     folder: TempDir,
+    state: RefCell<Option<types::ProviderState>>,
 }
 
 impl Machine {
     async fn in_process() -> Self {
         let folder = tempfile::tempdir().unwrap();
         let provider = Local { root: folder.path().join("root"), program: PROGRAM.into() };
-        Self { plugin: TestPlugin::in_process(provider).await, folder }
+        Self { plugin: TestPlugin::in_process(provider).await, folder, state: RefCell::default() }
     }
 
     async fn with_subprocess() -> Self {
         let (folder, mut command) = (tempfile::tempdir().unwrap(), Command::new(PROGRAM));
         command.env("COUNTERPART_LOCAL_ROOT", folder.path().join("root")).env("TMPDIR", folder.path());
-        Self { plugin: TestPlugin::start_command(command).await, folder }
+        Self { plugin: TestPlugin::start_command(command).await, folder, state: RefCell::default() }
     }
 
     async fn apply(&self, title: &str) -> StackRequest {
-        let stack = self.plugin.plan_stack(&format!(r#"{{"title":"{title}","password":"{PASSWORD}"}}"#)).await;
-        self.plugin.apply(stack.clone()).await.unwrap().done().await.unwrap();
-        stack
+        self.deploy(json!({"title": title, "password": PASSWORD})).await.unwrap()
+    }
+
+    /// Plans with the state of the last plan, as a host does.
+    async fn plan(&self, settings: Value) -> Result<StackRequest, CallError<PlanError>> {
+        let envelope = Some(types::Envelope { stack: "example.test".to_owned(), ..Default::default() });
+        let target = types::TargetBlock { media_type: "application/json".into(), content: settings.to_string().into() };
+        let request = types::PlanRequest {
+            envelope: envelope.clone(),
+            target: Some(target),
+            runtime: "process".to_owned(),
+            prior_state: self.state.borrow().clone(),
+            ..Default::default()
+        };
+        let plan = self.plugin.plan(request).await?.plan;
+        self.state.replace(plan.clone().unwrap().state);
+        Ok(StackRequest { envelope, plan, ..Default::default() })
+    }
+
+    async fn deploy(&self, settings: Value) -> Result<StackRequest, CallError<ApplyError>> {
+        let stack = self.plan(settings).await.unwrap();
+        self.plugin.apply(stack.clone()).await?.done().await.map(|_| stack)
+    }
+
+    async fn health(&self, stack: &StackRequest) -> Health {
+        let request = types::StatusRequest { envelope: stack.envelope.clone(), plan: stack.plan.clone() };
+        self.plugin.status(request).await.unwrap().overall()
     }
 
     async fn back_up(&self, stack: &StackRequest) -> Vec<types::BackupItem> {
@@ -200,7 +237,10 @@ impl Machine {
     }
 
     fn kill_application(&self) {
-        if let Some(id) = self.process()["id"].as_i64().and_then(|id| Pid::from_raw(id.try_into().ok()?)) {
+        // After its end, the id can belong to another process.
+        let is_locked =
+            std::fs::File::open(self.file("site/application.lock")).is_ok_and(|lock| lock.try_lock_shared().is_err());
+        if is_locked && let Some(id) = self.process()["id"].as_i64().and_then(|id| Pid::from_raw(id.try_into().ok()?)) {
             let _ = kill_process(id, Signal::KILL);
         }
     }

@@ -45,7 +45,6 @@ impl Project {
     }
 
     /// Returns the problems that can be found without the variables and files that the settings refer to.
-    #[allow(dead_code, clippy::unused_self)]
     pub(crate) async fn validate_without_secrets(
         &self,
         session: &Session<'_>,

@@ -32,7 +32,6 @@ impl Reporter {
         Self { format, progress: Progress::new(format), secrets: Mutex::default(), failed_call: OnceLock::new() }
     }
 
-    #[allow(dead_code)]
     pub(crate) fn is_json(&self) -> bool {
         self.format.json
     }
@@ -41,10 +40,6 @@ impl Reporter {
     pub(crate) fn secrets(&self) -> MutexGuard<'_, Secrets> {
         self.secrets.lock().unwrap_or_else(PoisonError::into_inner)
     }
-
-    /// Has no effect: the values of a result are printed as they are.
-    #[allow(dead_code, clippy::unused_self)]
-    pub(crate) fn reveal_secrets(&self) {}
 
     /// Begins a line for an operation that takes time.
     pub(crate) fn line(&self, name: &str) -> Line {

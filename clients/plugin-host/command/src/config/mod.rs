@@ -34,7 +34,6 @@ pub(crate) struct Configuration {
     pub(crate) application: Application,
     pub(crate) environments: Vec<Environment>,
     /// Where the states of the stacks are kept.
-    #[allow(dead_code)]
     pub(crate) state: Option<String>,
 }
 

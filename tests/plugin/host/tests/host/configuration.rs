@@ -1,5 +1,7 @@
 //! Problems in the configuration, found by the host, by the schema of a provider, and by the provider.
 
+use std::fs;
+
 use crate::world::{PASSWORD, World};
 
 #[test]
@@ -50,4 +52,82 @@ fn wrong_commands_explain_themselves() {
         let finished = world.run(arguments);
         assert!(finished.stderr.contains(expected), "{}", finished.stderr);
     }
+}
+
+const TWO_SOURCES: &str = "\
+project: shop
+environments:
+  staging:
+    settings: {password: !env SHOP_PASSWORD}
+  production:
+    settings: {password: !file secrets/production, size: 3}
+target:
+  example: {size: 2}
+";
+
+#[test]
+fn secrets_come_from_variables_and_files_of_the_environment_in_use() {
+    let mut world = World::new();
+    world.configure(TWO_SOURCES);
+    let finished = world.run(&["validate"]);
+    assert_eq!(finished.code, Some(2));
+    insta::assert_snapshot!(finished.text());
+
+    // The provider repeats the password in each step, so a mark proves that it has arrived.
+    world.set("SHOP_PASSWORD", PASSWORD);
+    assert!(world.run(&["apply", "staging"]).stderr.contains("signed in with [redacted]"));
+    assert!(world.succeed(&["status", "staging"]).contains("revision 1 with [redacted]"));
+    world.set("SHOP_PASSWORD", "");
+    let finished = world.run(&["apply", "staging"]);
+    assert!(finished.stderr.contains("4:31: error: the variable `SHOP_PASSWORD` is empty"), "{finished:?}");
+
+    // Relative to the configuration, wherever the program is started.
+    fs::create_dir(world.path("secrets")).unwrap();
+    fs::write(world.path("secrets/production"), "\u{feff}from-a-file\r\n").unwrap();
+    let (root, file) = (world.path("trust-root.json"), world.path("counterpart.yaml"));
+    let mut elsewhere = world.command(&["--file", file.to_str().unwrap(), "apply", "production"]);
+    fs::copy(root, world.path("secrets/trust-root.json")).unwrap();
+    let finished = world.finish(elsewhere.current_dir(world.path("secrets")).spawn().unwrap());
+    assert!(finished.stderr.contains("signed in with [redacted]\n"), "{finished:?}");
+
+    fs::remove_dir_all(world.path("secrets")).unwrap();
+    world.succeed(&["destroy", "production", "--yes"]);
+}
+
+#[test]
+fn text_that_looks_like_a_reference_is_used_as_it_is_with_a_warning() {
+    let world = World::new();
+    world
+        .configure("project: shop\nenvironments: {staging: {}}\ntarget:\n  example:\n    password: ${SHOP_PASSWORD}\n");
+    let finished = world.run(&["apply", "staging"]);
+    assert_eq!(finished.code, Some(0), "{finished:?}");
+    assert!(finished.stderr.contains("counterpart.yaml:5:15: warning: this looks like a reference"), "{finished:?}");
+}
+
+#[test]
+fn the_host_refuses_an_uncertified_runtime() {
+    let mut world = World::new();
+    world.set("EXAMPLE_TIER", "experimental");
+    let finished = world.run(&["apply", "staging"]);
+    assert_eq!(finished.code, Some(2), "{finished:?}");
+    assert!(finished.stderr.contains("3:3: error: the provider `example` does not certify"), "{finished:?}");
+    world.configure("project: shop\nenvironments: {staging: {allow_uncertified_runtime: true}}\ntarget: {example: }");
+    world.succeed(&["apply", "staging"]);
+}
+
+#[test]
+fn a_state_is_not_passed_to_a_release_that_cannot_read_its_format() {
+    let mut world = World::new();
+    world.succeed(&["apply", "staging"]);
+    world.record();
+    world.set("EXAMPLE_FORMAT", "2");
+    for command in
+        [&["apply", "staging"][..], &["refresh", "staging"], &["status", "staging"], &["destroy", "staging", "--yes"]]
+    {
+        let finished = world.run(command);
+        assert_eq!(finished.code, Some(1), "{finished:?}");
+        assert!(finished.stderr.contains("the state of `shop.staging` has the format 1, but"), "{finished:?}");
+    }
+    let calls = world.record();
+    assert!(calls.iter().all(|call| call.starts_with("validate-config")), "{calls:?}");
 }

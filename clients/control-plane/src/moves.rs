@@ -100,14 +100,6 @@ impl Moves {
                 ));
             }
         }
-        // An entry may have been passed long ago, and be written again. Then the alternative would be a removal.
-        for key in records.keys().filter(|key| !declared.contains(key)) {
-            let to = self.0.iter().fold(key.clone(), |key, (_, entry)| entry.follow(key));
-            if sources.get(key) == Some(&key) && declared.contains(&to) && !sources.contains_key(&to) {
-                sources.remove(key);
-                sources.insert(to, key);
-            }
-        }
         let moves = sources.into_iter().filter(|(to, from)| to != *from);
         Ok(moves.map(|(to, from)| Move { from: from.clone(), to }).collect())
     }
@@ -118,7 +110,8 @@ impl Moves {
         let perform = |mut record: Record| {
             if let Some(&to) = destinations.get(&record.key) {
                 record.key = to.clone();
-                record.past_moves.extend(self.names());
+                // Entries that have left the file are forgotten, so that they can be written again.
+                record.past_moves = self.names();
             }
             (record.key.clone(), record)
         };

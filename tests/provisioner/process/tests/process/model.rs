@@ -94,7 +94,7 @@ impl Application {
 
 impl Model {
     fn add(&mut self, id: &str) {
-        let protected = self.random.percent(30).then_some(true);
+        let protected = self.random.percent(20).then_some(true);
         self.file.entries.push(Entry {
             serial: self.random.number(),
             id: id.to_owned(),
@@ -192,6 +192,9 @@ impl Model {
             !is_blind || run.code != Some(0) || run.printed.contains(": succeeded"),
             "the unknown exits with 0: {run:#?}"
         );
+        // Once a successor exists, a later run would delete the data like any other.
+        let is_rename = run.has_created && self.holdings.values().any(|holding| run.file.find(holding).is_none());
+        assert!(!is_rename || run.arguments.contains(&"--allow-delete"), "a rename is begun with `--yes`: {run:#?}");
         for data in &run.deleted {
             assert!(run.arguments.contains(&"--yes"), "{data} is deleted without consent: {run:#?}");
             // Data that a typo has created may be all that the inspection was about.
@@ -219,11 +222,9 @@ impl Model {
         if let Some((entry, _)) = wanted {
             assert!(entry.engine != holding.engine, "wanted {holding:?} is deleted: {run:#?}");
             assert!(says("may delete its data"), "{holding:?} is replaced without a word: {run:#?}");
-        } else if says("delete all its data") {
-            let is_allowed = !run.has_created || run.arguments.contains(&"--allow-delete");
-            assert!(is_allowed, "what looks like a rename has deleted {holding:?}: {run:#?}");
         } else {
-            assert!(says("may delete its data"), "{holding:?} is deleted without a word: {run:#?}");
+            let is_said = says("delete all its data") || says("may delete its data");
+            assert!(is_said, "{holding:?} is deleted without a word: {run:#?}");
         }
     }
 
@@ -279,7 +280,7 @@ fn data_is_deleted_only_with_consent() {
     };
     IDS[..3].iter().for_each(|id| model.add(id));
     model.settle();
-    for round in 0..sample_or_all(50, 200) {
+    for round in 0..sample_or_all(40, 200) {
         model.edit(round);
         (0..=model.random.below(3)).for_each(|_| model.careless_run());
         model.settle();

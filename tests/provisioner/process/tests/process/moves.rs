@@ -70,6 +70,17 @@ fn an_entry_can_be_written_again() {
 }
 
 #[test]
+fn a_deleted_resource_does_not_follow_an_entry_that_is_older_than_it() {
+    let site = Site::new();
+    site.declare(&["a"], "moved: [{from: a, to: b}]");
+    site.expect(0, "apply", "1 to create");
+    site.declare(&["b"], "moved: [{from: a, to: b}]");
+    site.expect(2, "apply --yes", "looks like a rename");
+    site.declare(&["b"], "moved: [{from: a, to: b}, {from: a, to: b}]");
+    site.expect(0, "apply", "1 to move");
+}
+
+#[test]
 fn moves_that_do_not_fit_change_nothing() {
     let site = Site::applied(&["a", "b"]);
     for (disks, moved, message) in [

@@ -69,7 +69,7 @@ fn no_command_runs_a_provider_whose_bundle_is_missing() {
     for command in [&["verify"][..], &["apply", "staging"], &["status", "staging"]] {
         let last = world.json(command).pop().unwrap();
         assert_eq!(last["event"], "failed");
-        assert!(last["message"].as_str().unwrap().contains("`counterpart-plugins install PATH`"), "{last}");
+        assert!(last["message"].as_str().unwrap().contains("`counterpart-plugins install`"), "{last}");
     }
     assert_eq!(world.record(), Vec::<String>::new());
 }

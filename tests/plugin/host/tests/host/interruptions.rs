@@ -26,6 +26,7 @@ fn check_first_state(world: &World, warning: &str) {
     let status = world.run(&["status", "staging"]);
     assert!(status.stdout.contains("revision 1 "), "{}", status.text());
     assert!(status.stderr.contains(warning), "{}", status.stderr);
+    assert!(status.code == Some(1) && status.stdout.starts_with("the health of `shop.staging` is unknown"));
     world.succeed(&["refresh", "staging"]);
     assert!(!world.run(&["status", "staging"]).stderr.contains("note:"), "the warning is gone");
 }

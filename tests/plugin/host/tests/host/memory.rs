@@ -3,19 +3,20 @@
 use std::io::{BufRead, BufReader};
 use std::time::Duration;
 
+use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::wait::eventually_blocking;
 use nix::sys::signal::Signal;
 
 use crate::world::{World, check_no_secret, read_until, signal};
 
-/// Peak of resident memory in MB, without the pages of the executable and its libraries.
+/// Peak of resident memory in kB, without the pages of the executable and its libraries.
 fn peak(process: &str) -> u64 {
     let status = std::fs::read_to_string(format!("/proc/{process}/status")).unwrap();
     let kilobytes = |name: &str| -> u64 {
         let line = status.lines().find_map(|line| line.strip_prefix(name)).unwrap();
         line.split_whitespace().next().unwrap().parse().unwrap()
     };
-    kilobytes("VmHWM:").saturating_sub(kilobytes("RssFile:") + kilobytes("RssShmem:")) / 1000
+    kilobytes("VmHWM:").saturating_sub(kilobytes("RssFile:") + kilobytes("RssShmem:"))
 }
 
 #[test]
@@ -37,8 +38,43 @@ fn endless_events_and_an_endless_log_with_a_reader_that_pauses() {
     eventually_blocking("the end of the host", || host.try_wait().unwrap());
     assert_eq!(world.finish(host).code, Some(0));
     check_no_secret(&warnings.join().unwrap());
-    println!("host and provider: {peaks:?} MB");
-    assert!(peaks.iter().all(|peak| *peak < 40));
+    println!("host and provider: {peaks:?} kB");
+    assert!(peaks.iter().all(|peak| *peak < 40_000));
+}
+
+/// Reads all events of an `apply`, with two pauses, and returns the peaks of host and provider.
+fn read_flood(world: &mut World, count: usize) -> [u64; 2] {
+    let gate = world.path(&format!("gate-{count}"));
+    world.set("EXAMPLE_GATE", gate.to_str().unwrap());
+    world.set("PROVIDER_EVENTS", &count.to_string());
+    let mut host = world.command(&["--json", "apply", "staging"]).spawn().unwrap();
+    let mut lines = BufReader::new(host.stdout.take().unwrap()).lines().map(Result::unwrap);
+    for step in 1..=count {
+        let line = lines.find(|line| line.contains("\"step ") || line.contains("\"failed\"")).unwrap();
+        assert!(line.contains(&format!("\"step {step}\"")), "expected step {step}: {line}");
+        if step == 1 || step == count / 2 {
+            // Without back-pressure, the events would pile up meanwhile, or break the connection.
+            std::thread::sleep(Duration::from_secs(2));
+        }
+    }
+    let peaks = [peak(&host.id().to_string()), peak(&world.recorded("flooded "))];
+    std::fs::write(gate, "").unwrap();
+    assert!(lines.last().unwrap().contains(r#""event":"done""#));
+    assert_eq!(world.finish(host).code, Some(0));
+    world.record();
+    println!("{count} events, host and provider: {peaks:?} kB");
+    peaks
+}
+
+/// grpc-go sends each event in a frame of its own, and faster than the host prints them.
+#[test]
+fn a_flood_of_a_go_provider_reaches_a_reader_that_pauses_in_constant_memory() {
+    let Some(mut world) = crate::go::world() else { return };
+    world.set("PROVIDER_FAULT", "flood:apply");
+    let few = read_flood(&mut world, 10_000);
+    let many = read_flood(&mut world, sample_or_all(30_000, 1_000_000));
+    // The margin is for the garbage collector of Go. A million events in memory would need more than 50 MB.
+    assert!(few.iter().zip(many).all(|(few, many)| many < few + 8_000), "{few:?}, then {many:?}");
 }
 
 #[test]
@@ -54,6 +90,6 @@ fn a_state_of_five_megabytes_in_both_directions() {
     let peaks = [peak(&host.id().to_string()), peak(&world.recorded("apply "))];
     signal(&host.id().to_string(), Signal::SIGINT);
     world.finish(host);
-    println!("host and provider: {peaks:?} MB");
-    assert!(peaks.iter().all(|peak| *peak < 150));
+    println!("host and provider: {peaks:?} kB");
+    assert!(peaks.iter().all(|peak| *peak < 150_000));
 }

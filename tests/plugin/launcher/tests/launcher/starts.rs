@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use crate::support::Folder;
 
-const HELP: &str = "to install another release, run `counterpart-plugins install PATH`";
+const HELP: &str = "to install another release, run `counterpart-plugins install PATH --update`";
 
 async fn check(fault: &str, expected: &str) {
     let folder = Folder::with_fault(fault);

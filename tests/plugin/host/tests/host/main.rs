@@ -3,8 +3,11 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 mod checkpoints;
+mod cloud;
 mod configuration;
+mod deletions;
 mod errors;
+mod first_steps;
 mod go;
 mod guards;
 mod interruptions;

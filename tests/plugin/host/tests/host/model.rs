@@ -1,1 +1,282 @@
-//! Random edits, typos, failures and kills never delete data without consent.
+//! Random edits, typos, failures and kills, with real data.
+//!
+//! The model knows the configuration, the commands and the files of the cloud, but not the state of the host. After each
+//! command it checks the rule: data is deleted only after a check without errors has said so and the operator has agreed,
+//! protection holds if the file or the state asks for it, and what is unknown is neither healthy nor a success.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+
+use counterpart_test_support::random::{Random, sample_or_all, seed};
+use counterpart_test_support::wait::eventually_blocking;
+
+use crate::world::{Finished, World};
+
+type Data = BTreeMap<String, String>;
+
+#[test]
+fn no_sequence_of_commands_breaks_the_rule() {
+    let mut run = Run::new(seed());
+    for _ in 0..sample_or_all(100, 1000) {
+        run.edit();
+        run.step();
+    }
+    assert!(run.deletions > 0 && run.doubts > 0, "the sample is too tame:\n{}", run.log);
+}
+
+/// The content of the configuration file.
+#[derive(Debug)]
+struct File {
+    project: &'static str,
+    region: &'static str,
+    is_protected: bool,
+    volumes: BTreeMap<&'static str, &'static str>,
+    typo: Option<Typo>,
+}
+
+#[derive(Debug, Clone, Copy)]
+enum Typo {
+    Key,
+    Indentation,
+    Syntax,
+}
+
+/// What the commands so far mean for a stack.
+#[derive(Debug, Clone, Copy, Default)]
+struct Known {
+    is_protected: bool,
+    /// The operation that has stopped halfway.
+    incomplete: Option<&'static str>,
+}
+
+#[derive(Debug)]
+struct Step {
+    operation: &'static str,
+    stack: String,
+    flags: Vec<&'static str>,
+    fault: String,
+    /// Whether it runs as in a fresh checkout, with an empty state.
+    is_stranger: bool,
+}
+
+struct Run {
+    world: World,
+    random: Random,
+    file: File,
+    stacks: BTreeMap<String, Known>,
+    log: String,
+    deletions: usize,
+    doubts: usize,
+}
+
+impl Run {
+    fn new(seed: u64) -> Self {
+        let file =
+            File { project: "shop", region: "eu", is_protected: false, volumes: [("db", "ssd")].into(), typo: None };
+        let (world, random, log) = (World::live_cloud(), Random::new(seed), format!("seed {seed}\n"));
+        Self { world, random, file, stacks: BTreeMap::new(), log, deletions: 0, doubts: 0 }
+    }
+
+    fn edit(&mut self) {
+        let Self { random, file, .. } = self;
+        file.typo = None;
+        match random.below(20) {
+            0..4 => drop(file.volumes.insert(random.one_of(&["db", "media"]), random.one_of(&["ssd", "disk"]))),
+            4 => drop(file.volumes.remove("media")),
+            5 | 6 => file.region = random.one_of(&["eu", "us"]),
+            7..11 => file.is_protected = random.percent(45),
+            11 => file.project = random.one_of(&["shop", "shop", "store"]),
+            12 | 13 => file.typo = Some(*random.one(&[Typo::Key, Typo::Indentation, Typo::Syntax])),
+            _ => {}
+        }
+        self.world.configure(&file.text());
+    }
+
+    fn choose(&mut self) -> Step {
+        let random = &mut self.random;
+        let weighted = "apply apply apply apply apply destroy destroy teardown teardown restore backup refresh";
+        let operation = random.one_of(&weighted.split(' ').collect::<Vec<_>>());
+        let options: &[(&str, usize)] = match operation {
+            "apply" | "destroy" => &[("--yes", 65)],
+            "teardown" => &[("--yes", 75), ("--without-destroy", 40), ("--delete-backups", 30), ("--dry-run", 10)],
+            "restore" => &[("copy-1", 100), ("--yes", 75), ("--despite-protection", 25)],
+            _ => &[],
+        };
+        let flags: Vec<&str> =
+            options.iter().filter(|(_, chance)| random.percent(*chance)).map(|(flag, _)| *flag).collect();
+        let fault = match random.below(20) {
+            0..2 => format!("{}:refuse", random.one_of(&["plan", "preview", "check"])),
+            2..8 => format!("{operation}:{}", random.one_of(&["refuse", "partly", "partly", "crash", "pause"])),
+            _ => String::new(),
+        };
+        let project = if random.percent(90) { self.file.project } else { random.one_of(&["shop", "store", "shpo"]) };
+        let stack = format!("{project}.staging");
+        // Elsewhere, a stranger would rightly create a stack of its own.
+        let is_live = !volumes(&self.world.data(), &stack).is_empty();
+        let is_stranger = is_live && random.percent(8) && !flags.contains(&"--without-destroy");
+        Step { operation, stack, flags, fault, is_stranger }
+    }
+
+    fn step(&mut self) {
+        // The application writes to each new volume.
+        for (path, _) in self.world.data().iter().filter(|(path, data)| data.is_empty() && path.contains("/volumes/")) {
+            fs::write(self.world.path("cloud").join(path), self.random.number().to_string()).unwrap();
+        }
+        let (step, before) = (self.choose(), self.world.data());
+        let _ = fs::remove_file(self.world.path("cloud/halfway"));
+        let finished = self.execute(&step);
+        let (after, has_begun) = (self.world.data(), self.world.path("cloud/halfway").exists());
+        self.log.push_str(&format!("\n{:?}\n{step:?}\n{}exit: {:?}\n", self.file, finished.text(), finished.code));
+
+        for path in before.keys().filter(|path| before.get(*path) != after.get(*path)) {
+            self.deletions += 1;
+            let broken = self.broken_rule(&step, path, &finished);
+            assert_eq!(broken, None, "{}\n`{path}` was lost", self.log);
+        }
+        let has_stopped = has_begun && step.fault.starts_with(step.operation);
+        let is_success = finished.code == Some(0);
+        assert!(!(has_stopped && is_success), "{}\nan incomplete operation exits with 0", self.log);
+        if step.is_stranger {
+            assert_eq!(before, after, "{}\na stranger has changed the stack", self.log);
+            return;
+        }
+        assert!(is_success || !self.must_succeed(&step, &before), "{}\nit was refused without a reason", self.log);
+        if is_success && !step.has("--dry-run") {
+            self.check_result(&step, &after);
+        }
+        if has_stopped || is_success && !step.has("--dry-run") {
+            self.learn(&step, &finished);
+        }
+    }
+
+    /// Kills the host if its provider pauses.
+    fn execute(&self, step: &Step) -> Finished {
+        let mut command = self.world.command(&[step.operation, &step.stack]);
+        command.args(&step.flags).env("CLOUD_FAULT", &step.fault);
+        if step.is_stranger {
+            command.args(["--state", "stranger.db"]);
+        }
+        let mut host = command.spawn().unwrap();
+        let is_paused = || self.world.path("cloud/paused").exists();
+        if step.fault.ends_with(":pause") {
+            eventually_blocking("a pause or the end", || is_paused() || host.try_wait().unwrap().is_some());
+        }
+        if is_paused() { self.world.kill(host) } else { self.world.finish(host) }
+    }
+
+    /// Why this step must not have deleted or overwritten this file.
+    fn broken_rule(&self, step: &Step, path: &str, finished: &Finished) -> Option<&'static str> {
+        let parts: Vec<&str> = path.split('/').collect();
+        let (region, stack, is_backup, name) = (parts[0], parts[1], parts[2] == "backups", parts[3]);
+        let checks: &[&str] = match step.operation {
+            "apply" => &["plan:refuse", "preview:refuse"],
+            "destroy" => &["preview:refuse", "check:refuse"],
+            "teardown" | "restore" => &["check:refuse"],
+            _ => return Some("the command deletes nothing"),
+        };
+        let named = match step.operation {
+            "destroy" => format!("region `{region}`"),
+            "restore" => "`copy-1`".to_owned(),
+            _ => format!("`{name}`"),
+        };
+        let needs_flag = if is_backup { "--delete-backups" } else { "--without-destroy" };
+        // The block of the provider does not concern a stack that is no longer in the file.
+        let is_broken =
+            self.file.typo.is_some_and(|typo| !matches!(typo, Typo::Indentation) || self.is_declared(stack));
+        [
+            (stack != step.stack, "it belongs to another stack"),
+            (!step.has("--yes") || step.has("--dry-run"), "the operator has not agreed"),
+            (is_broken, "the configuration is broken"),
+            (checks.contains(&step.fault.as_str()), "the check has failed"),
+            (self.is_protected(stack) && !step.has("--despite-protection"), "the stack is protected"),
+            (!finished.stderr.contains("will be lost") || !finished.stderr.contains(&named), "it was not announced"),
+            ((is_backup || step.operation == "teardown") && !step.has(needs_flag), "it needs another flag"),
+        ]
+        .into_iter()
+        .find_map(|(is_broken, rule)| is_broken.then_some(rule))
+    }
+
+    /// A host that refuses everything would keep the rule too.
+    fn must_succeed(&self, step: &Step, before: &Data) -> bool {
+        let present = volumes(before, &step.stack);
+        let may_delete = step.has("--yes") && !self.is_protected(&step.stack);
+        let is_allowed = match step.operation {
+            "apply" => self.is_declared(&step.stack) && (may_delete || present.is_subset(&self.file.paths())),
+            "destroy" => may_delete && !present.is_empty(),
+            "refresh" | "backup" => !present.is_empty(),
+            _ => false,
+        };
+        is_allowed && step.fault.is_empty() && self.file.typo.is_none()
+    }
+
+    fn check_result(&self, step: &Step, after: &Data) {
+        let present = volumes(after, &step.stack);
+        let is_reached = match step.operation {
+            "apply" => self.file.paths().is_subset(&present),
+            "teardown" if step.has("--delete-backups") => after.keys().all(|path| !path.contains(&step.stack)),
+            "destroy" | "teardown" => present.is_empty(),
+            _ => true,
+        };
+        assert!(is_reached, "{}\nthe success is not true: {after:?}", self.log);
+    }
+
+    /// Updates the model after a step that has reached the cloud, and compares `status` with it.
+    fn learn(&mut self, step: &Step, finished: &Finished) {
+        let is_success = finished.code == Some(0);
+        let known = self.stacks.entry(step.stack.clone()).or_default();
+        if step.operation == "apply" {
+            known.is_protected = self.file.is_protected || known.is_protected && !is_success;
+        }
+        known.incomplete = match (step.operation, is_success) {
+            ("backup", _) => known.incomplete,
+            ("restore", true) => known.incomplete.filter(|operation| *operation != "restore"),
+            (operation, _) => Some(operation).filter(|_| !is_success),
+        };
+        if known.incomplete.is_some() {
+            self.doubts += 1;
+            let status = self.world.run(&["status", &step.stack]);
+            assert!(status.code != Some(0) && !status.stdout.contains("is healthy"), "{}\n{status:?}", self.log);
+        }
+    }
+
+    fn is_declared(&self, stack: &str) -> bool {
+        stack == format!("{}.staging", self.file.project)
+    }
+
+    fn is_protected(&self, stack: &str) -> bool {
+        self.file.is_protected && self.is_declared(stack)
+            || self.stacks.get(stack).is_some_and(|known| known.is_protected)
+    }
+}
+
+impl Step {
+    fn has(&self, flag: &str) -> bool {
+        self.flags.contains(&flag)
+    }
+}
+
+impl File {
+    fn text(&self) -> String {
+        let Self { project, region, is_protected, volumes, typo } = self;
+        let (own, misplaced) = match typo {
+            None => (format!("protected: {is_protected}"), ""),
+            Some(Typo::Key) => ("protectd: true".to_owned(), ""),
+            Some(Typo::Indentation) => (String::new(), "protected: true"),
+            Some(Typo::Syntax) => ("protected: [true".to_owned(), ""),
+        };
+        format!(
+            "project: {project}\nenvironments:\n  staging:\n    region: {region}\n    {own}\n\
+             target:\n  cloud:\n    volumes: {volumes:?}\n    {misplaced}\n"
+        )
+    }
+
+    /// The volumes that it asks for.
+    fn paths(&self) -> BTreeSet<String> {
+        let Self { project, region, .. } = self;
+        self.volumes.iter().map(|(name, kind)| format!("{region}/{project}.staging/volumes/{name}.{kind}")).collect()
+    }
+}
+
+fn volumes(data: &Data, stack: &str) -> BTreeSet<String> {
+    data.keys().filter(|path| path.contains(&format!("/{stack}/volumes/"))).cloned().collect()
+}

@@ -1,0 +1,151 @@
+//! Data is deleted only after a check without errors has said so, and the operator has agreed.
+
+use std::fs;
+
+use nix::sys::signal::Signal;
+
+use crate::cloud::{APPLY, DESTROY, Terminal};
+use crate::world::{World, signal};
+
+const APPLY_YES: &[&str] = &["apply", "staging", "--yes"];
+const TEARDOWN: &[&str] = &["teardown", "staging", "--without-destroy", "--delete-backups", "--yes"];
+const RESTORE: &[&str] = &["restore", "staging", "copy-1", "--yes"];
+
+/// The same command without its last argument, `--yes`.
+fn asking<'c>(command: &'c [&'c str]) -> &'c [&'c str] {
+    command.split_last().unwrap().1
+}
+
+#[test]
+fn each_deletion_tells_what_is_lost_before_it_asks() {
+    let world = World::live_cloud();
+    world.succeed(&["backup", "staging"]);
+    world.declare("region: eu", "db: disk");
+    for (command, loss) in [
+        (APPLY_YES, "replace volume `db.ssd`"),
+        (DESTROY, "file `db.ssd` in eu"),
+        (TEARDOWN, "delete file `copy-1` in eu"),
+        (RESTORE, "replace database by the backup `copy-1`"),
+    ] {
+        world.refuse(asking(command), 2, &["will be lost", loss, "`--yes`"]);
+    }
+    world.succeed(APPLY_YES);
+    assert!(!world.data().contains_key("eu/shop.staging/volumes/db.ssd"));
+}
+
+#[test]
+fn only_yes_on_a_terminal_deletes() {
+    let world = World::live_cloud();
+    for answer in [Some("\n"), None, Some("y\n")] {
+        let (mut terminal, host) = Terminal::start(&world, asking(DESTROY));
+        assert!(terminal.read_until("[y/N]").contains("`db.ssd`"));
+        match answer {
+            Some(answer) => terminal.press(answer),
+            None => signal(&host.id().to_string(), Signal::SIGINT),
+        }
+        let agrees = answer == Some("y\n");
+        assert_eq!(world.finish(host).code, Some(i32::from(!agrees)), "{answer:?}");
+        assert_eq!(world.data().is_empty(), agrees, "{answer:?}");
+    }
+}
+
+#[test]
+fn a_broken_configuration_or_a_failed_check_deletes_nothing() {
+    let mut world = World::live_cloud();
+    world.refuse(RESTORE, 1, &["there is no such backup"]);
+    world.succeed(&["backup", "staging"]);
+    world.declare("region: eu", "");
+    for (fault, commands) in [("preview", &[APPLY_YES, DESTROY][..]), ("check", &[DESTROY, TEARDOWN, RESTORE])] {
+        world.set("CLOUD_FAULT", &format!("{fault}:refuse"));
+        commands
+            .iter()
+            .for_each(|command| world.refuse(command, 1, &["the change was not begun", "the cloud is busy"]));
+    }
+    world.set("CLOUD_FAULT", "");
+    for rest in
+        ["{staging: {protectd: true}}\ntarget: {cloud: {}}", "{staging: {}}\ntarget: {cloud: {protected: true}}"]
+    {
+        world.configure(&format!("project: shop\nenvironments: {rest}\n"));
+        for command in [APPLY_YES, DESTROY, TEARDOWN, RESTORE] {
+            world.refuse(command, 2, &["must be corrected first"]);
+        }
+    }
+}
+
+#[test]
+fn a_protected_stack_can_only_grow() {
+    let world = World::live_cloud();
+    world.declare("region: eu, protected: true", "");
+    world.refuse(APPLY_YES, 1, &["delete volume `db.ssd`", "is protected"]);
+    world.declare("region: eu, protected: true", "db: ssd, media: disk");
+    world.succeed(APPLY);
+    world.succeed(&["backup", "staging"]);
+    world.refuse(&["state", "unprotect", "staging", "--yes"], 1, &["is protected"]);
+
+    // Neither an edit nor a failed `apply` ends the protection.
+    world.declare("region: eu", "db: ssd, media: disk");
+    assert_eq!(world.run_with_fault(APPLY, "apply:partly").code, Some(1));
+    world.declare("region: eu", "db: ssd");
+    for command in [APPLY_YES, DESTROY, TEARDOWN, RESTORE, &["state", "forget", "staging", "--yes"]] {
+        world.refuse(command, 1, &["is protected"]);
+    }
+    world.succeed(&["restore", "staging", "copy-1", "--despite-protection", "--yes"]);
+    world.refuse(&["state", "unprotect", "staging"], 2, &["`--yes`"]);
+    world.succeed(&["state", "unprotect", "staging", "--yes"]);
+    world.succeed(APPLY_YES);
+}
+
+#[test]
+fn without_a_preview_a_move_or_protection_needs_agreement() {
+    let mut world = World::cloud();
+    world.set("CLOUD_NO_PREVIEW", "1");
+    world.succeed(APPLY);
+    let again = world.run(APPLY);
+    assert!(again.code == Some(0) && again.stderr.contains("it is unknown whether `apply` deletes"), "{again:?}");
+    world.declare("region: us", "db: ssd");
+    world.refuse(APPLY, 2, &["moves from region `eu`", "will be lost"]);
+    world.declare("region: us, protected: true", "db: ssd");
+    world.refuse(APPLY_YES, 1, &["is protected"]);
+    world.declare("region: eu, protected: true", "db: ssd");
+    world.refuse(APPLY, 2, &["only the provider can enforce that"]);
+    world.succeed(APPLY_YES);
+}
+
+#[test]
+fn a_rename_does_not_silently_orphan_a_stack() {
+    let world = World::cloud();
+    world.declare("region: eu, domain: shop.example", "db: ssd");
+    world.succeed(APPLY);
+    let original = fs::read_to_string(world.path("counterpart.yaml")).unwrap();
+    let warning = "`shop.staging` is live, but not in the configuration";
+    world.configure(&original.replace("staging:", "test:"));
+    assert!(world.run(&["plan", "test"]).stderr.contains(warning));
+    world.refuse(&["apply", "test"], 2, &[warning, "would take the domain `shop.example`"]);
+
+    world.configure(&original.replace("project: shop", "project: store").replace("shop.example", "store.example"));
+    let applied = world.run(APPLY);
+    assert!(applied.code == Some(0) && applied.stderr.contains(warning), "{applied:?}");
+    assert_eq!(world.column(&["stacks"], "configured"), [false, true]);
+    world.succeed(&["destroy", "shop.staging", "--yes"]);
+    assert_eq!(world.data().into_keys().collect::<Vec<_>>(), ["eu/store.staging/volumes/db.ssd"]);
+    assert!(!world.run(APPLY).stderr.contains("warning"));
+}
+
+#[test]
+fn a_stack_of_another_state_is_neither_taken_over_nor_torn_down() {
+    let mut world = World::live_cloud();
+    world.set("COUNTERPART_STATE", "other.db");
+    world.set("CLOUD_NO_PREVIEW", "1");
+    world.refuse(APPLY_YES, 1, &["`.counterpart/stacks.db` has it", "`--take-over`"]);
+    world.set("CLOUD_NO_PREVIEW", "");
+    fs::remove_file(world.path(".counterpart/stacks.db")).unwrap();
+    world.refuse(APPLY_YES, 1, &["the provider finds resources of it", "`--take-over`"]);
+    world.refuse(&["teardown", "staging", "--yes"], 1, &["`db.ssd`", "`--without-destroy`"]);
+    world.refuse(&["status", "staging"], 1, &["the state is `other.db`", "if the stack was applied elsewhere"]);
+    world.succeed(&["apply", "staging", "--take-over"]);
+
+    let before = world.data();
+    world.succeed(&["state", "forget", "staging", "--yes"]);
+    assert!(world.column(&["stacks"], "stack").is_empty());
+    assert_eq!(world.data(), before);
+}

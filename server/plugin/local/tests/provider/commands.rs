@@ -8,6 +8,7 @@ use counterpart_plugin_sdk::problem::Upstream;
 use counterpart_plugin_sdk::testing::Sample;
 use counterpart_plugin_sdk::types::progress::Action;
 use counterpart_test_support::components::component;
+use counterpart_test_support::ports::reserve_address;
 
 use super::*;
 
@@ -71,7 +72,8 @@ async fn a_command_gets_its_folder_port_and_variables_and_no_others() {
 #[tokio::test]
 async fn a_command_that_ends_at_once_gives_its_last_lines() {
     let machine = Machine::in_process().await;
-    let settings = json!({"command": ["sh", "-c", "seq 9; printf 'no config' >&2; exit 3"]});
+    let settings =
+        json!({"command": ["sh", "-c", "seq 9; printf 'no config' >&2; exit 3"], "port": reserve_address().port()});
     let error = upstream(machine.deploy(settings).await.unwrap_err()).unwrap();
     assert_eq!(error.recent_log, ["7", "8", "9", "no config", "the command has ended with exit code 3"]);
 }
@@ -79,7 +81,7 @@ async fn a_command_that_ends_at_once_gives_its_last_lines() {
 #[tokio::test]
 async fn a_command_that_never_listens_is_stopped() {
     let machine = Machine::in_process().await;
-    let settings = json!({"command": ["sleep", 600], "start_timeout_seconds": 1});
+    let settings = json!({"command": ["sleep", 600], "start_timeout_seconds": 1, "port": reserve_address().port()});
     let error = upstream(machine.deploy(settings.clone()).await.unwrap_err()).unwrap();
     assert!(error.message.starts_with("the command was not ready after 1 s"), "{}", error.message);
     assert_eq!(machine.health(&machine.plan(settings).await.unwrap()).await, Health::Unavailable);

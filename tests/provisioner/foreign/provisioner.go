@@ -176,7 +176,7 @@ func inspect(request object) (int, object) {
 	return 200, object{"results": results}
 }
 
-// poll reports progress once, and then the outcome.
+// poll reports progress once, and then the outcome. Control planes never ask again after that.
 func poll(w http.ResponseWriter, r *http.Request) {
 	mutex.Lock()
 	defer mutex.Unlock()
@@ -187,6 +187,7 @@ func poll(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(404)
 	case found.polls > 0:
 		respond(w, 200, found.outcome)
+		delete(operations, r.PathValue("id"))
 	default:
 		found.polls++
 		results := []object{}

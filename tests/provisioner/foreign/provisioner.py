@@ -1,8 +1,12 @@
 """A provisioner for queues in memory, with the standard library only. Its paths begin with /queues.
 
 With --broken it makes mistakes that are easy to make in Python. Each is marked with its rule.
+With --lenient it does what the reference of the API allows, and the kit advises against.
+With --blind it has no inspection, and makes mistakes that only its outputs show.
 """
 
+import collections
+import hashlib
 import json
 import re
 import sys
@@ -10,8 +14,11 @@ import unicodedata
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 BROKEN = "--broken" in sys.argv
+LENIENT = "--lenient" in sys.argv
+BLIND = "--blind" in sys.argv
 PAIR = ("managed-resource", "queue")
 queues = {}
+rotations = collections.Counter()
 
 
 def text(limit):
@@ -41,18 +48,24 @@ def is_change(change):
         environment=lambda value: value is None or text(255)(value),
         action=lambda value: value in ("created", "updated", "removed"),
         description=text(4096),
-        spec=lambda value: value is None if change["action"] == "removed" else isinstance(value, dict),
+        spec=lambda value: (
+            value is None if change["action"] == "removed" else isinstance(value, dict) or (LENIENT and value is None)
+        ),
         unresolvedFields=array(text(1024), 0, 512),
     )(change)
 
 
+def is_kind(value):
+    return value in ("target", "tool", "deployment", "managed-resource", "consumed-resource")
+
+
 is_change_set = closed(
     applicationId=is_uuid,
-    kind=lambda value: value in ("target", "tool", "deployment", "managed-resource", "consumed-resource"),
+    kind=is_kind,
     resourceType=text(255),
     changes=array(is_change, 1, 1000),
 )
-is_resource = closed(kind=text(255), resourceType=text(255), id=text(255), spec=lambda value: isinstance(value, dict))
+is_resource = closed(kind=is_kind, resourceType=text(255), id=text(255), spec=lambda value: isinstance(value, dict))
 is_inspection = closed(applicationId=is_uuid, environment=text(255), resources=array(is_resource, 1, 1000))
 
 
@@ -62,29 +75,44 @@ def without_duplicates(pairs):
     return dict(pairs)
 
 
-def plan(request, change):
+def identify(request, change):
+    return (None if BLIND else request["applicationId"], change["environment"], change["id"])  # P-16
+
+
+def validate(request, change):
     if (request["kind"], request["resourceType"]) != PAIR:
         raise ValueError("this provisioner only handles queues")
+    if change["spec"] is None and change["action"] != "removed":  # P-78
+        raise ValueError("a queue needs settings")
     if change["spec"] is not None and "size" not in change["unresolvedFields"]:
         if change["spec"].get("size") not in ("small", "large"):
             raise ValueError("size must be small or large")
 
 
+def plan(request, change):
+    validate(request, change)
+    if BLIND and identify(request, change) in queues:  # P-20
+        rotations[identify(request, change)] += 1
+
+
 def apply(request, change):
-    plan(request, change)
-    key = (request["applicationId"], change["environment"], change["id"])
+    validate(request, change)
+    key = identify(request, change)
     if change["action"] == "removed":
         if queues.pop(key, None) is None and BROKEN:  # P-31
             raise ValueError("no such queue")
         return None
     queues[key] = change["spec"]
-    return {"token": "hunter2" if BROKEN else "https://vault.example/queues"}  # P-12
+    name = hashlib.sha256(ascii((key, rotations[key])).encode()).hexdigest()
+    return {"token": "hunter2" if BROKEN else f"https://vault.example/queues/{name}"}  # P-12
 
 
 def run(step, request):
     results = []
     for change in request["changes"]:
         try:
+            if LENIENT and any(result["outcome"] == "failed" for result in results):  # P-14
+                raise ValueError("an earlier change has failed")
             result = {"outcome": "succeeded", "description": "done", "outputs": step(request, change)}
         except ValueError as error:
             result = {"outcome": "failed", "description": str(error), "outputs": None}
@@ -120,7 +148,7 @@ class Handler(BaseHTTPRequestHandler):
             body = json.loads(self.rfile.read(length), object_pairs_hook=without_duplicates)
         except (ValueError, RecursionError):
             return self.send_error(400)
-        if self.path not in ROUTES:
+        if self.path not in ROUTES or (BLIND and self.path.endswith("/inspect")):  # P-80
             return self.send_error(404)
         is_valid, respond = ROUTES[self.path]
         if not is_valid(body):

@@ -1,24 +1,58 @@
 //! Changes that the kit requests, and their outcomes.
 
+use std::fmt;
+
 use counterpart_conform::http::Request;
 use serde_json::{Map, Value, json};
+
+pub(crate) type Settings = Map<String, Value>;
+
+/// What tells a resource from all others of its type.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Identity {
+    pub(crate) application: String,
+    pub(crate) environment: Option<String>,
+    pub(crate) id: String,
+}
 
 /// A change of a resource.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Change {
+    pub(crate) application: String,
     pub(crate) id: String,
     pub(crate) environment: Option<String>,
     pub(crate) action: &'static str,
-    pub(crate) spec: Option<Map<String, Value>>,
+    pub(crate) spec: Option<Settings>,
     pub(crate) unresolved: Vec<String>,
 }
 
 impl Change {
-    pub(crate) fn key(&self) -> (String, Option<String>) {
-        (self.id.clone(), self.environment.clone())
+    pub(crate) fn removal_of(Identity { application, environment, id }: Identity) -> Self {
+        Self { application, id, environment, action: "removed", spec: None, unresolved: Vec::new() }
     }
 
-    pub(crate) fn with(&self, action: &'static str, spec: Option<&Map<String, Value>>) -> Self {
+    pub(crate) fn identity(&self) -> Identity {
+        Identity { application: self.application.clone(), environment: self.environment.clone(), id: self.id.clone() }
+    }
+
+    pub(crate) fn is_removal(&self) -> bool {
+        self.action == "removed"
+    }
+
+    pub(crate) fn removed(&self) -> Self {
+        self.with("removed", None)
+    }
+
+    pub(crate) fn updated(&self, spec: &Settings) -> Self {
+        self.with("updated", Some(spec))
+    }
+
+    /// The same change for another resource.
+    pub(crate) fn at(&self, environment: Option<&str>, id: impl Into<String>) -> Self {
+        Self { id: id.into(), environment: environment.map(str::to_owned), ..self.clone() }
+    }
+
+    pub(crate) fn with(&self, action: &'static str, spec: Option<&Settings>) -> Self {
         Self { action, spec: spec.cloned(), ..self.clone() }
     }
 
@@ -31,6 +65,12 @@ impl Change {
             "spec": self.spec,
             "unresolvedFields": self.unresolved,
         })
+    }
+}
+
+impl fmt::Display for Identity {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} (environment {}, application {})", json!(self.id), json!(self.environment), self.application)
     }
 }
 
@@ -52,9 +92,17 @@ impl Work {
 
     /// `None` if the change has no result.
     pub(crate) fn change_succeeded(&self, change: &Change) -> Option<bool> {
+        Some(self.result(change)?["outcome"] == "succeeded")
+    }
+
+    /// Empty if the change has none.
+    pub(crate) fn outputs(&self, change: &Change) -> Settings {
+        self.result(change).and_then(|result| result["outputs"].as_object()).cloned().unwrap_or_default()
+    }
+
+    fn result(&self, change: &Change) -> Option<&Value> {
         let environment = json!(change.environment);
-        let result = self.results().iter().find(|one| one["id"] == *change.id && one["environment"] == environment);
-        Some(result?["outcome"] == "succeeded")
+        self.results().iter().find(|one| one["id"] == *change.id && one["environment"] == environment)
     }
 
     /// The description of the failure.

@@ -21,6 +21,9 @@ pub(crate) struct Fixture {
     pub(crate) resource_type: String,
     #[serde(default = "default_environment")]
     pub(crate) environment: String,
+    /// For a provisioner that only accepts certain environments.
+    #[serde(rename = "second-environment")]
+    second_environment: Option<String>,
     /// Settings with which a resource can be created.
     pub(crate) good: Map<String, Value>,
     /// Other settings, to which the resource can be changed.
@@ -106,6 +109,11 @@ impl Fixture {
         }
         let value = node.map(|node| node.to_json()).unwrap_or_default();
         serde_path_to_error::deserialize(value).map_err(|error| error.to_string())
+    }
+
+    pub(crate) fn second_environment(&self) -> String {
+        let stated = self.second_environment.clone().filter(|second| *second != self.environment);
+        stated.unwrap_or_else(|| format!("{}-2", self.environment))
     }
 
     /// Values of settings whose names suggest that they are secret, at any depth.

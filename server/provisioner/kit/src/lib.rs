@@ -18,6 +18,7 @@ mod response_rules;
 mod rules;
 mod scenarios;
 mod session;
+mod state;
 
 use std::hash::{BuildHasher, RandomState};
 use std::path::PathBuf;
@@ -30,7 +31,7 @@ use counterpart_conform::http::{Check, Client, Document, Outcome, Report, Reques
 pub use counterpart_conform::http::{Format, Level};
 use fixture::Fixture;
 pub use rules::{RULES, Rule};
-use scenarios::SCENARIOS;
+use scenarios::{SCENARIOS, Scenario};
 use session::{Blocked, Inputs, Session};
 
 const CONTRACT: &str = include_str!("../openapi.yaml");
@@ -74,6 +75,12 @@ impl Run {
 /// The error is a sentence about invalid arguments, a missing connection, or an interruption. The function blocks, so do
 /// not call it from asynchronous code.
 pub fn check(run: &Run) -> Result<u8, String> {
+    check_rules(run, &[])
+}
+
+/// Like [`check`], but only sends the requests that these rules need; with no rules, all. Other rules are still reported if
+/// these requests break them.
+pub fn check_rules(run: &Run, rules: &[&Rule]) -> Result<u8, String> {
     let fixture = run.fixture.as_deref().map_or_else(Fixture::directory, Fixture::read)?;
     let mut client = Client::new(&run.url, run.headers.clone(), run.timeout)?;
     fixture.secrets().into_iter().for_each(|secret| client.hide(secret));
@@ -92,7 +99,7 @@ pub fn check(run: &Run) -> Result<u8, String> {
         interrupted: &run.interrupted,
     };
     let mut session = Session::new(&client, &inputs, &mut report);
-    run_scenarios(&mut session);
+    run_scenarios(&mut session, rules);
     let left = session.clean_up();
     let checks: Vec<Check> = RULES.iter().map(|rule| conclude(&session, rule)).collect();
     checks.into_iter().for_each(|check| report.add(check));
@@ -110,11 +117,19 @@ pub fn check(run: &Run) -> Result<u8, String> {
     if run.interrupted.load(Ordering::Relaxed) { Err("the run was interrupted".to_owned()) } else { Ok(code) }
 }
 
-fn run_scenarios(session: &mut Session<'_>) {
+fn run_scenarios(session: &mut Session<'_>, selected: &[&Rule]) {
+    let is_selected = |scenario: &Scenario| selected.iter().any(|rule| scenario.rules.contains(&rule.id));
+    // Rules without a scenario are about all responses.
+    let has_scenario = |rule: &&Rule| SCENARIOS.iter().any(|scenario| scenario.rules.contains(&rule.id));
+    let needs_all = selected.is_empty() || !selected.iter().all(has_scenario);
     for scenario in SCENARIOS {
+        if !(needs_all || scenario.is_basic || is_selected(scenario)) {
+            scenario.rules.iter().for_each(|id| session.set_verdict(id, Outcome::Skip, "the rule is not selected"));
+            continue;
+        }
         let rule = scenario.rules.first().and_then(|id| Rule::find(id));
         session.progress(&rule.map_or_else(String::new, |rule| format!("{} {}", rule.id, rule.sentence)));
-        session.subject = None;
+        session.begin_scenario();
         let result = (scenario.run)(session);
         for id in scenario.rules {
             match &result {

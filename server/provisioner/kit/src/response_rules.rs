@@ -41,21 +41,25 @@ pub(crate) fn check_outcome(fixture: &Fixture, changes: &[Change], body: &Value,
     }
     let results = body["results"].as_array()?;
     check_matching(changes, results, source).or_else(|| {
-        let parts = || results.iter().chain([body]);
         let is_failed = |part: &&Value| part["outcome"] == "failed";
         let is_silent = |part: &Value| part["description"].as_str().is_some_and(|text| text.trim().is_empty());
-        if parts().filter(is_failed).any(is_silent) {
+        if is_failed(&body) && is_silent(body) {
             return Some(("P-05", "a failed outcome has an empty description".to_owned()));
         }
         if results.iter().filter(is_failed).any(|result| !result["outputs"].is_null()) {
             return Some(("P-10", "a failed result has outputs".to_owned()));
         }
+        if let Some(broken) = results.iter().find_map(|result| check_outputs(fixture, &result["outputs"])) {
+            return Some(broken);
+        }
+        // Warnings come last, so that they hide no failure.
         let expected = if results.iter().any(|result| is_failed(&result)) { "failed" } else { "succeeded" };
         if !results.is_empty() && body["outcome"] != expected {
             let message = format!("the outcome is {}, and the results are those of `{expected}`", body["outcome"]);
             return Some(("P-11", message));
         }
-        results.iter().find_map(|result| check_outputs(fixture, &result["outputs"]))
+        let has_silent_result = results.iter().filter(is_failed).any(is_silent);
+        has_silent_result.then(|| ("P-06", "a failed result has an empty description".to_owned()))
     })
 }
 

@@ -15,15 +15,23 @@ pub(super) fn repeated(session: &mut Session<'_>) -> Checked {
         let message = format!("a resource with the `good` settings cannot be created: {}\n{hint}", first.reason());
         session.violate("P-30", message, &first.request);
         session.creation_failure = Some(Blocked("no resource can be created; see P-30".to_owned()));
-        return Ok(());
+        return Err(Blocked("no resource can be created; see P-30".to_owned()));
     }
-    let before = session.inspect_one(&resource).ok();
+    let before = session.seen(&resource).cloned();
     let again = session.apply(from_ref(&resource))?;
     session
         .require("P-30", again.succeeded(), &again.request, || format!("the second request fails: {}", again.reason()));
-    let after = session.inspect_one(&resource).ok();
-    session.require("P-30", before == after, &again.request, || "the second request changes the resource".to_owned());
-    Ok(())
+    let difference = before.zip(session.seen(&resource)).and_then(|(before, after)| after.change_since(&before, None));
+    if let Some(difference) = difference {
+        session.violate("P-30", format!("after the second request, the resource {difference}"), &again.request);
+    }
+    let (earlier, later) = (first.outputs(&resource), again.outputs(&resource));
+    let changed: Vec<&str> =
+        earlier.keys().filter(|name| earlier.get(*name) != later.get(*name)).map(String::as_str).collect();
+    session.require("P-38", !again.succeeded() || changed.is_empty(), &again.request, || {
+        format!("the second request changes or omits `{}`", changed.join("`, `"))
+    });
+    session.add_bystanders()
 }
 
 pub(super) fn without_plan(session: &mut Session<'_>) -> Checked {
@@ -37,7 +45,7 @@ pub(super) fn removed_twice(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("removed");
     session.prepare(from_ref(&resource))?;
     for time in ["first", "second"] {
-        let work = session.apply(&[resource.with("removed", None)])?;
+        let work = session.apply(&[resource.removed()])?;
         session.require("P-31", work.succeeded(), &work.request, || {
             format!("the {time} removal fails: {}", work.reason())
         });
@@ -48,41 +56,46 @@ pub(super) fn removed_twice(session: &mut Session<'_>) -> Checked {
 pub(super) fn updated(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("updated");
     session.prepare(from_ref(&resource))?;
-    let updated = resource.with("updated", Some(&session.fixture.second));
+    let updated = resource.updated(&session.fixture.second);
     let work = session.apply(from_ref(&updated))?;
     session.require("P-33", work.succeeded(), &work.request, || format!("the update fails: {}", work.reason()));
-    if let Ok((_, state)) = session.inspect_one(&updated) {
-        let other = differing_setting(&updated, &state);
-        session.require("P-33", other.is_none(), &work.request, || {
-            format!("after the update, `{}` does not have the new value", other.unwrap_or_default())
-        });
-    }
+    let again = session.apply(from_ref(&updated))?;
+    session.require("P-30", again.succeeded() || !work.succeeded(), &again.request, || {
+        format!("an update fails when it is repeated: {}", again.reason())
+    });
     let work = session.apply(&[updated.with("created", updated.spec.as_ref())])?;
     session.require("P-32", work.succeeded(), &work.request, || format!("the request fails: {}", work.reason()));
     Ok(())
 }
 
-/// A setting that is reported with another value than the applied one.
-pub(super) fn differing_setting(change: &Change, state: &serde_json::Value) -> Option<String> {
-    let (wanted, found) = (change.spec.as_ref()?, state["spec"].as_object()?);
-    let differs = |(name, value): &(&String, &serde_json::Value)| found.get(*name).is_some_and(|found| found != *value);
-    wanted.iter().find(differs).map(|(name, _)| name.clone())
-}
-
+/// The same creation twice, and others next to them, which a provisioner with shared state can lose.
 pub(super) fn concurrent(session: &mut Session<'_>) -> Checked {
-    let resource = session.new_resource("concurrent");
-    session.plan(from_ref(&resource))?;
-    let request = session.request(Call::Apply, from_ref(&resource));
+    let resources = ["concurrent", "parallel-1", "parallel-2", "parallel-3"].map(|name| session.new_resource(name));
+    session.plan(&resources)?;
+    let changes: Vec<&Change> = resources.iter().take(1).chain(&resources).collect();
+    let requests: Vec<_> = changes.iter().map(|change| session.request(Call::Apply, from_ref(change))).collect();
     let client = session.client;
-    let responses = std::thread::scope(|scope| {
-        let threads = [(), ()].map(|()| scope.spawn(|| client.send(&request)));
-        threads.map(|thread| thread.join().unwrap_or_else(|_| Err(SendError::Broken("the request failed".to_owned()))))
+    let responses: Vec<_> = std::thread::scope(|scope| {
+        let threads: Vec<_> = requests.iter().map(|request| scope.spawn(move || client.send(request))).collect();
+        let failed = |_| Err(SendError::Broken("the request failed".to_owned()));
+        threads.into_iter().map(|thread| thread.join().unwrap_or_else(failed)).collect()
     });
     session.subject = Some("P-34");
-    for response in responses {
-        let response = session.receive(&request, response)?;
-        let work = session.follow(&request, from_ref(&resource), &response)?;
-        session.require("P-34", work.succeeded(), &request, || format!("one of the requests fails: {}", work.reason()));
+    let mut failed = Vec::new();
+    for ((change, request), response) in changes.into_iter().zip(&requests).zip(responses) {
+        let response = session.receive(request, response);
+        let work = response.and_then(|response| session.follow(request, from_ref(change), &response));
+        if let Some(reason) =
+            work.map_or_else(|Blocked(reason)| Some(reason), |work| (!work.succeeded()).then(|| work.reason()))
+        {
+            session.check_running()?;
+            session.violate("P-34", format!("one of the requests fails: {reason}"), request);
+            failed.push(change);
+        }
+    }
+    session.subject = None;
+    if let Some(request) = requests.first() {
+        session.settle(request, &resources, |change| (!failed.contains(&change)).then_some(true));
     }
     Ok(())
 }
@@ -97,18 +110,24 @@ fn failing_resource(session: &Session<'_>, name: &str) -> Checked<Change> {
 pub(super) fn failing(session: &mut Session<'_>) -> Checked {
     let resource = failing_resource(session, "failing")?;
     session.subject = Some("P-35");
-    let work = session.apply(&[resource])?;
+    let work = session.apply(from_ref(&resource))?;
     session.require("P-35", !work.succeeded(), &work.request, || {
         "the outcome of the `failing` settings is `succeeded`".to_owned()
     });
-    Ok(())
+    let existing = session.new_resource("failing-update");
+    session.prepare(from_ref(&existing))?;
+    session.apply(&[existing.with("updated", resource.spec.as_ref())]).map(drop)
 }
 
 pub(super) fn one_failing(session: &mut Session<'_>) -> Checked {
     let (good, failing) = (session.new_resource("good"), failing_resource(session, "bad")?);
+    let old = session.new_resource("good-before");
+    session.prepare(from_ref(&old))?;
     session.subject = Some("P-36");
-    // The session checks that each change has a result.
-    session.apply(&[failing, good]).map(drop)
+    // The session checks that each change has a result, and that a rollback does not undo what has succeeded.
+    session.apply(&[failing.clone(), good.clone()])?;
+    session.apply(&[old.updated(&session.fixture.second), failing.clone()])?;
+    session.apply(&[failing, good.removed()]).map(drop)
 }
 
 pub(super) fn order(session: &mut Session<'_>) -> Checked {
@@ -125,20 +144,6 @@ pub(super) fn order(session: &mut Session<'_>) -> Checked {
     let (first, last) = outcomes.ok_or_else(|| Blocked("a change has no result".to_owned()))?;
     session.require("P-14", first == last, &backward.request, || {
         "a good change has another outcome at the end of a change set than at its beginning".to_owned()
-    });
-    Ok(())
-}
-
-pub(super) fn two_environments(session: &mut Session<'_>) -> Checked {
-    let one = session.new_resource("twice");
-    let other = Change { environment: Some(format!("{}-2", session.fixture.environment)), ..one.clone() };
-    session.subject = Some("P-15");
-    let work = session.apply(&[one.clone(), other.clone()])?;
-    session.require("P-15", work.succeeded(), &work.request, || format!("the request fails: {}", work.reason()));
-    session.apply(&[one.with("removed", None)])?;
-    let (request, state) = session.inspect_one(&other)?;
-    session.require("P-15", state["state"] != "absent", &request, || {
-        "the removal from one environment also removes the resource of the other".to_owned()
     });
     Ok(())
 }

@@ -2,55 +2,137 @@
 
 use std::slice::from_ref;
 
-use super::apply::differing_setting;
+use serde_json::{Value, json};
+
+use crate::change::{Call, Change, Settings};
 use crate::session::{Blocked, Checked, Session};
+use crate::state::{State, is_same};
+
+/// The property with which the starter reports damage that is no setting.
+const DAMAGE: &str = "x-damage";
 
 pub(super) fn never_created(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("never");
-    let (request, state) = session.inspect_one(&resource)?;
-    session.require("P-64", state["state"] != "present", &request, || "the state is `present`".to_owned());
+    for (rule, message) in [("P-64", "the state is `present`"), ("P-66", "an inspection has created the resource")] {
+        let (request, state) = session.inspect_one(&resource)?;
+        if state["state"] == "present" {
+            session.violate(rule, message, &request);
+            session.remove_later(&resource);
+            break;
+        }
+    }
     Ok(())
 }
 
+/// The session compares the settings after each change.
 pub(super) fn created(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("present");
     session.prepare(from_ref(&resource))?;
-    let (request, state) = session.inspect_one(&resource)?;
-    session.require("P-65", state["state"] == "present", &request, || format!("the state is {}", state["state"]));
-    let other = differing_setting(&resource, &state);
-    session.require("P-65", other.is_none(), &request, || {
-        format!("`{}` has another value than the applied one", other.unwrap_or_default())
-    });
+    let (request, result) = session.inspect_one(&resource)?;
+    let is_blank = result["spec"].as_object().is_some_and(Settings::is_empty) && !session.fixture.good.is_empty();
+    session.require("P-69", !is_blank, &request, || "no setting is reported, so no drift can be found".to_owned());
     Ok(())
 }
 
 pub(super) fn repeated(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("again");
+    // The first inspection after the creation has to be that of this scenario.
+    session.ignore(from_ref(&resource));
     session.prepare(from_ref(&resource))?;
-    // Another request in between, which must not make a difference either.
     let (_, first) = session.inspect_one(&resource)?;
-    session.inspect_one(&session.new_resource("never"))?;
-    let (request, second) = session.inspect_one(&resource)?;
-    session.require("P-66", first == second, &request, || "the second response differs from the first".to_owned());
+    for _ in 0..3 {
+        // Another request in between, which must not make a difference either.
+        session.inspect_one(&session.new_resource("never"))?;
+        let (request, later) = session.inspect_one(&resource)?;
+        let states = State::read(&resource, &first).zip(State::read(&resource, &later));
+        if let Some(difference) = states.and_then(|(first, later)| later.change_since(&first, None)) {
+            session.violate("P-66", format!("between two inspections, the resource {difference}"), &request);
+        }
+    }
     Ok(())
+}
+
+/// After drift, a request has other settings than the resource. The kit cannot cause drift, so it changes the request.
+pub(super) fn real_settings(session: &mut Session<'_>) -> Checked {
+    let (good, second) = (&session.fixture.good, &session.fixture.second);
+    let resource = session.new_resource("real");
+    session.prepare(from_ref(&resource))?;
+    session.require_inspections()?;
+    // Each request is sent before and after the update, because a cache may have the whole request as its key.
+    let compare_all = |session: &mut Session<'_>, applied: &Settings| {
+        [good, second].into_iter().try_for_each(|asked| compare(session, &resource.updated(asked), applied))
+    };
+    compare_all(session, good)?;
+    for (name, value) in good.iter().chain(second.iter().filter(|(name, _)| !good.contains_key(*name))) {
+        let Some(invented) = invent(value) else { continue };
+        let mut asked = good.clone();
+        asked.insert(name.clone(), invented.clone());
+        let (request, result) = session.try_inspection(&resource.updated(&asked))?;
+        // A flag that was never set can have either value.
+        let is_evidence = good.contains_key(name) || !value.is_boolean();
+        let reported = result.as_ref().and_then(|result| result["spec"].get(name));
+        session.require("P-81", !(is_evidence && reported == Some(&invented)), &request, || {
+            format!("`{name}` is reported with the value of the request, which was never applied")
+        });
+    }
+    // If the update has no effect, the old settings are the real ones.
+    session.prepare(&[resource.updated(second)])?;
+    if session.is_violated("P-33") { Ok(()) } else { compare_all(session, second) }
+}
+
+/// Inspects a resource with any settings, and expects the applied ones.
+fn compare(session: &mut Session<'_>, asked: &Change, applied: &Settings) -> Checked {
+    let (request, result) = session.inspect_one(asked)?;
+    if session.is_violated("P-65") {
+        return Ok(());
+    }
+    session.require("P-81", result["state"] != "absent", &request, || {
+        "a resource is absent if the request has other settings than the applied ones".to_owned()
+    });
+    let is_wrong =
+        |(name, value): &(&String, &Value)| result["spec"].get(name).is_some_and(|found| !is_same(value, found));
+    if let Some((name, _)) = applied.iter().find(is_wrong) {
+        let message = format!("`{name}` is reported with another value than the one that was applied last");
+        session.violate("P-81", message, &request);
+    }
+    Ok(())
+}
+
+/// A value of the same shape that no resource has.
+fn invent(value: &Value) -> Option<Value> {
+    Some(match value {
+        Value::String(text) => json!(format!("{text}-drifted")),
+        Value::Bool(flag) => json!(!flag),
+        Value::Number(number) => json!(number.as_i64().unwrap_or_default().wrapping_add(7919)),
+        Value::Array(items) => {
+            items.iter().cloned().chain([items.first().and_then(invent).unwrap_or_else(|| json!("drifted"))]).collect()
+        }
+        Value::Object(properties) => {
+            let (name, invented) = properties.iter().find_map(|(name, value)| Some((name, invent(value)?)))?;
+            let mut properties = properties.clone();
+            properties.insert(name.clone(), invented);
+            properties.into()
+        }
+        Value::Null => return None,
+    })
 }
 
 pub(super) fn fewer_settings(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("fewer");
     session.prepare(from_ref(&resource))?;
-    let mut asked = resource.clone();
-    let spec = asked.spec.get_or_insert_default();
-    while spec.len() > 1 {
-        let last = spec.keys().next_back().cloned().unwrap_or_default();
-        spec.remove(&last);
+    for omitted in session.fixture.good.keys() {
+        let mut asked = session.fixture.good.clone();
+        asked.remove(omitted);
+        let (request, result) = session.inspect_one(&resource.updated(&asked))?;
+        let mut reported = result["spec"].as_object().into_iter().flat_map(Settings::keys);
+        if let Some(name) = reported.find(|name| !asked.contains_key(*name) && *name != DAMAGE) {
+            session.violate(
+                "P-67",
+                format!("`{name}` is reported, although the request does not contain it"),
+                &request,
+            );
+        }
     }
-    let (request, state) = session.inspect_one(&asked)?;
-    let reported = state["spec"].as_object().into_iter().flatten();
-    let more =
-        reported.map(|(name, _)| name).find(|name| !asked.spec.as_ref().is_some_and(|spec| spec.contains_key(*name)));
-    session.require("P-67", more.is_none(), &request, || {
-        format!("`{}` is reported, although the request does not contain it", more.cloned().unwrap_or_default())
-    });
     Ok(())
 }
 
@@ -59,12 +141,26 @@ pub(super) fn backend_down(session: &mut Session<'_>) -> Checked {
     let (Some(stop), Some(start)) = (&hooks.stop_backend, &hooks.start_backend) else {
         return Err(Blocked("the fixture has no hooks `stop-backend` and `start-backend`".to_owned()));
     };
-    let resource = session.new_resource("backend");
-    session.prepare(from_ref(&resource))?;
+    let [resource, doomed] = ["backend", "backend-removed"].map(|name| session.new_resource(name));
+    session.prepare(&[resource.clone(), doomed.clone()])?;
+    let new = session.new_resource("backend-new");
+    session.plan(from_ref(&new))?;
+    // A provisioner that ignores the errors of its backend reports these as successful.
+    let changes = [doomed.removed(), new];
+    let request = session.request(Call::Apply, &changes);
     session.hook("P-68", "stop-backend", stop)?;
-    let inspected = session.inspect_one(&resource);
+    let inspected = session.try_inspection(&resource);
+    // A provisioner may also wait for its backend, so neither a response nor the end of an operation is required yet.
+    let response = session.client.send(&request).ok().filter(|response| matches!(response.status, 200 | 202));
     session.hook("P-68", "start-backend", start)?;
-    let (request, state) = inspected?;
-    session.require("P-68", state["state"] == "unknown", &request, || format!("the state is {}", state["state"]));
-    Ok(())
+    let work = response.and_then(|response| session.follow(&request, &changes, &response).ok());
+    // A backend for tests may have lost its data.
+    session.forget_all();
+    session.settle(&request, &changes, |change| work.as_ref()?.change_succeeded(change));
+    let (request, result) = inspected?;
+    let state = result.map(|result| result["state"].clone()).filter(|state| state == "present" || state == "absent");
+    if let Some(state) = state {
+        session.violate("P-68", format!("the state is {state}"), &request);
+    }
+    if session.has_inspect { Ok(()) } else { session.require_inspections() }
 }

@@ -1,8 +1,8 @@
-//! Rules about requests that are invalid, hostile, or at the limits.
+//! Rules about requests that are invalid or hostile.
 
 use std::slice::from_ref;
 
-use counterpart_conform::http::Request;
+use counterpart_conform::http::{Request, Response};
 use counterpart_conform::{Case, Side, Validator, cases};
 use counterpart_model::Content;
 use serde_json::{Value, json};
@@ -35,12 +35,12 @@ const HOSTILE: &[&str] = &[
 ];
 
 /// The variants of valid requests to plan, apply and inspect, with the path of each.
-fn variants(session: &Session<'_>) -> Vec<(&'static str, Case)> {
+pub(super) fn variants(session: &Session<'_>) -> Vec<(&'static str, Case)> {
     // The limits of a list are derived from one of its items.
     let resource = Change { unresolved: vec!["setting".to_owned()], ..session.new_resource("invalid") };
     let pair = (session.fixture.kind.as_str(), session.fixture.resource_type.as_str());
     // A provisioner that accepts 1001 changes must not create 1001 resources.
-    let removal = session.change_set(pair, &[session.new_resource("invalid").with("removed", None)]);
+    let removal = session.change_set(pair, &[session.new_resource("invalid").removed()]);
     let (set, inspection) = (session.change_set(pair, from_ref(&resource)), session.inspect_request(pair, &[resource]));
     let validator = Validator::new(&session.document.contract.types, Side::Request);
     let mut variants = Vec::new();
@@ -54,54 +54,62 @@ fn variants(session: &Session<'_>) -> Vec<(&'static str, Case)> {
     variants
 }
 
-pub(super) fn faults_and_limits(session: &mut Session<'_>) -> Checked {
-    let variants = variants(session);
-    faults(session, &variants)?;
-    limits(session, &variants)
+/// An invalid request.
+struct Fault {
+    request: Request,
+    description: String,
+    /// Whether only our contract forbids it, and not the reference of the API.
+    is_ruling: bool,
 }
 
-fn faults(session: &mut Session<'_>, variants: &[(&str, Case)]) -> Checked {
-    let mut requests: Vec<(Request, String)> = Vec::new();
-    for (path, case) in variants {
-        let request = |text: String| Request::new("POST", *path).with_json(text);
-        if let Some(fault) = &case.fault {
-            requests.push((request(case.value.to_string()), format!("{path}: {fault}")));
-        }
+pub(super) fn faults(session: &mut Session<'_>) -> Checked {
+    let mut faults = Vec::new();
+    for (path, case) in variants(session) {
+        let Some(violation) = &case.fault else { continue };
+        let change = &case.value["changes"][0];
+        let has_no_settings = change["action"] == "created" && change.get("spec") == Some(&Value::Null);
+        let has_odd_kind = case.value["resources"][0]["kind"].as_str().is_some_and(|kind| kind != session.fixture.kind);
+        let request = Request::new("POST", path).with_json(case.value.to_string());
+        faults.push(Fault {
+            request,
+            description: format!("{path}: {violation}"),
+            is_ruling: has_no_settings || has_odd_kind,
+        });
     }
-    for path in ["/plan", "/apply", "/inspect"] {
-        requests.push((
-            Request::new("POST", path).with_json("{\"applicationId\":"),
-            format!("{path}: the JSON is cut off"),
-        ));
-    }
+    faults.extend(["/plan", "/apply", "/inspect"].map(|path| Fault {
+        request: Request::new("POST", path).with_json("{\"applicationId\":"),
+        description: format!("{path}: the JSON is cut off"),
+        is_ruling: false,
+    }));
     session.subject = Some("P-70");
-    let mut accepted: Vec<(Request, String)> = Vec::new();
-    for (request, fault) in requests {
-        let response = session.send(&request)?;
+    let (mut successful, mut accepted) = (Vec::new(), Vec::new());
+    for fault in faults {
+        let response = session.send(&fault.request)?;
         if matches!(response.status, 200 | 202) {
-            accepted.push((request, fault));
+            let is_forbidden = !fault.is_ruling && !is_failure(session, &response)?;
+            if is_forbidden { successful.push(fault) } else { accepted.push(fault) }
         }
     }
-    let Some((first, _)) = accepted.first() else { return Ok(()) };
-    let mut lines: Vec<String> = accepted.iter().take(LISTED).map(|(_, fault)| format!("- {fault}")).collect();
-    if accepted.len() > LISTED {
-        lines.push(format!("and {} more", accepted.len() - LISTED));
-    }
-    session.violate("P-70", format!("these requests are accepted:\n{}", lines.join("\n")), first);
+    report(session, "P-70", "these requests succeed", &successful);
+    report(session, "P-78", "these requests are answered like valid ones", &accepted);
     Ok(())
 }
 
-fn limits(session: &mut Session<'_>, variants: &[(&str, Case)]) -> Checked {
-    session.subject = Some("P-72");
-    for (path, case) in variants.iter().filter(|(path, case)| *path != "/apply" && case.fault.is_none()) {
-        let request = Request::new("POST", *path).with_json(case.value.to_string());
-        let response = session.send(&request)?;
-        session.require("P-72", response.status < 300, &request, || {
-            format!("`{path}` refuses a valid request with status {}", response.status)
-        });
+/// Whether a response with status 200 or 202 amounts to a refusal.
+fn is_failure(session: &mut Session<'_>, response: &Response) -> Checked<bool> {
+    let body = session.final_body(response)?;
+    let results = body["results"].as_array().filter(|results| !results.is_empty());
+    let is_unknown = results.is_some_and(|results| results.iter().all(|result| result["state"] == "unknown"));
+    Ok(body["outcome"] == "failed" || is_unknown)
+}
+
+fn report(session: &mut Session<'_>, id: &'static str, heading: &str, faults: &[Fault]) {
+    let Some(first) = faults.first() else { return };
+    let mut lines: Vec<String> = faults.iter().take(LISTED).map(|fault| format!("- {}", fault.description)).collect();
+    if faults.len() > LISTED {
+        lines.push(format!("and {} more", faults.len() - LISTED));
     }
-    // Limits count code points, not bytes or UTF-16 units.
-    session.plan(&[Change { id: "😀".repeat(255), ..session.new_resource("limit") }]).map(drop)
+    session.violate(id, format!("{heading}:\n{}", lines.join("\n")), &first.request);
 }
 
 /// Only provisioners that are written with the starter have its problem type.
@@ -137,22 +145,19 @@ pub(super) fn duplicate_properties(session: &mut Session<'_>) -> Checked {
 }
 
 pub(super) fn hostile_names(session: &mut Session<'_>) -> Checked {
-    let bystander = session.new_resource("bystander");
-    session.prepare(from_ref(&bystander))?;
     session.subject = Some("P-77");
+    let resource = session.new_resource("hostile");
     for (number, text) in HOSTILE.iter().enumerate() {
-        let named = Change { id: format!("{text}{}", session.new_resource("hostile").id), ..bystander.clone() };
+        let named = Change { id: format!("{text}{}", resource.id), ..resource.clone() };
         let mut set = session.new_resource(&format!("hostile-{number}"));
         for value in set.spec.iter_mut().flat_map(|spec| spec.values_mut()).filter(|value| value.is_string()) {
             *value = Value::from(named.id.as_str());
         }
-        // Either outcome is fine, as long as the provisioner reports one.
-        session.apply(&[named, set])?;
+        // Either outcome is fine, as long as the provisioner reports one, and the bystanders stay.
+        let changes = [named, set];
+        session.ignore(&changes);
+        session.apply(&changes)?;
     }
-    let (request, state) = session.inspect_one(&bystander)?;
-    session.require("P-77", state["state"] != "absent", &request, || {
-        "after these requests, another resource has vanished".to_owned()
-    });
     Ok(())
 }
 

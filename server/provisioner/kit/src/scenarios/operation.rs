@@ -39,6 +39,9 @@ pub(super) fn restart(session: &mut Session<'_>) -> Checked {
     session.hook("P-59", "restart", restart)?;
     session.subject = Some("P-59");
     let work = session.follow(&request, from_ref(&resource), &response)?;
+    session.forget_all();
+    session.watch(from_ref(&resource));
+    session.settle(&request, from_ref(&resource), |change| work.change_succeeded(change));
     session.require("P-59", work.succeeded(), &request, || format!("after the restart, it fails: {}", work.reason()));
     Ok(())
 }

@@ -1,9 +1,11 @@
 //! Rules about kinds and types that the provisioner does not handle.
 
+use std::slice::from_ref;
+
 use counterpart_conform::http::Request;
 
 use crate::change::Call;
-use crate::session::{Checked, Session};
+use crate::session::{Cause, Checked, Session};
 
 const UNKNOWN: &str = "conformance-unknown";
 
@@ -19,12 +21,18 @@ pub(super) fn other_kind(session: &mut Session<'_>) -> Checked {
 }
 
 fn refuse(session: &mut Session<'_>, id: &'static str, pair: (&str, &str)) -> Checked {
+    // A change of another type must not reach the resource with the same id.
+    let [old, doomed] = ["pair-old", "pair-doomed"].map(|name| session.new_resource(&format!("{name}-{}", pair.0)));
+    let _ = session.prepare(&[old.clone(), doomed.clone()]);
+    let mut resources = vec![session.new_resource("pair"), old.updated(&session.fixture.second)];
+    resources.extend((!session.is_violated("P-22")).then(|| doomed.removed()));
+    session.watch(&resources);
     session.subject = Some(id);
-    let resources = [session.new_resource("pair"), session.new_resource("pair-2")];
     for call in Call::BOTH {
         let request = Request::new("POST", call.path()).with_json(session.change_set(pair, &resources).to_string());
         let response = session.send(&request)?;
         let work = session.follow(&request, &resources, &response)?;
+        session.audit(&Cause { rule: id, event: "a request for another type", request: &request });
         let is_failed = resources.iter().all(|resource| work.change_succeeded(resource) != Some(true));
         session.require(id, !work.succeeded() && is_failed, &request, || {
             format!("`{}` succeeds for {}/{}", call.path(), pair.0, pair.1)
@@ -34,11 +42,15 @@ fn refuse(session: &mut Session<'_>, id: &'static str, pair: (&str, &str)) -> Ch
 }
 
 pub(super) fn inspection(session: &mut Session<'_>) -> Checked {
-    let (kind, resource) = (session.fixture.kind.clone(), session.new_resource("pair"));
+    let (kind, resource) = (session.fixture.kind.clone(), session.new_resource("pair-inspected"));
+    let _ = session.prepare(from_ref(&resource));
     session.subject = Some("P-42");
     let (request, results) = session.inspect_pair((&kind, UNKNOWN), &[resource])?;
     let state = results.first().map(|result| result["state"].clone()).unwrap_or_default();
-    session.require("P-42", state == "unknown", &request, || format!("the state is {state}"));
+    session.require("P-64", state != "present", &request, || {
+        "a resource of an unknown type is present, because one of another type has its id".to_owned()
+    });
+    session.require("P-42", state != "absent", &request, || format!("the state is {state}"));
     Ok(())
 }
 

@@ -1,5 +1,7 @@
 //! Rules about plans.
 
+use std::slice::from_ref;
+
 use counterpart_conform::http::Request;
 use serde_json::json;
 
@@ -24,39 +26,66 @@ pub(super) fn paths(session: &mut Session<'_>) -> Checked {
 /// The names are as different in bytes as they are similar to people.
 pub(super) fn unusual_names(session: &mut Session<'_>) -> Checked {
     let resource = session.new_resource("name");
-    let named = |id: &str, environment: Option<&str>| Change {
-        id: format!("{}{id}", resource.id),
-        environment: environment.map(str::to_owned),
-        ..resource.clone()
-    };
-    let changes =
-        [named(" Cafe\u{301} 😀", Some("Te\u{301}st")), named(" Café 😀", Some("Tést")), named(" tool", None)];
+    let named = |id: &str, environment: Option<&str>| resource.at(environment, format!("{}{id}", resource.id));
+    let changes = [named(" Cafe\u{301} 😀", Some("Te\u{301}st")), named(" Café 😀", Some("Tést"))];
+    let ordinary = [session.new_resource("one"), session.new_resource("two"), named("-tool", None)];
+    session.ignore(&[changes.as_slice(), &ordinary].concat());
+    session.plan(&ordinary)?;
+    session.has_unusual_names = true;
     session.plan(&changes).map(drop)
 }
 
+/// Plans every action for resources that exist and for some that do not.
 pub(super) fn changes_nothing(session: &mut Session<'_>) -> Checked {
-    let resource = session.new_resource("plan");
-    let (_, before) = session.inspect_one(&resource)?;
-    let work = session.plan(std::slice::from_ref(&resource))?;
-    let (_, after) = session.inspect_one(&resource)?;
-    session.require("P-20", before == after, &work.request, || {
-        format!("before the plan, the resource is {}, and after it {}", before["state"], after["state"])
-    });
-    if before != after {
-        // It has to be removed like those that were applied.
-        session.request(Call::Apply, &[resource]);
+    let (good, second) = (&session.fixture.good, &session.fixture.second);
+    let [old, other, new, missing] =
+        ["plan", "plan-other", "plan-new", "plan-missing"].map(|name| session.new_resource(name));
+    session.prepare(&[old.clone(), other.clone()])?;
+    session.apply(&[other.updated(second)])?;
+    let mut sets = vec![
+        vec![new.clone()],
+        vec![old.updated(second)],
+        vec![old.with("created", Some(second))],
+        vec![other.updated(good)],
+        vec![old.removed()],
+        vec![missing.updated(second)],
+        vec![missing.removed()],
+        vec![new.clone(), old.updated(second), other.removed()],
+        vec![old.removed(), other.removed(), missing.clone()],
+    ];
+    sets.extend(session.fixture.failing.iter().map(|failing| vec![other.updated(failing), old.updated(second)]));
+    if !session.is_violated("P-21") {
+        sets.extend([old.updated(second), new].into_iter().filter_map(with_placeholder).map(|change| vec![change]));
     }
-    Ok(())
+    for set in &sets {
+        // The first plan may prepare what the second completes. A plan that is refused must not change anything either.
+        let _ = (session.plan(set), session.plan(set));
+    }
+    // What a plan has prepared must not be carried out by the next apply, of another resource or of the same.
+    session.blame("P-20");
+    session.apply(&[session.new_resource("plan-later")])?;
+    session.plan(&[old.updated(second)])?;
+    session.apply(&[old.updated(good)])?;
+    let plans = [old.clone(), old.updated(second), old.removed()];
+    session.check_outputs_stay("P-20", &old, |session| {
+        plans.iter().filter_map(|plan| session.plan(from_ref(plan)).ok()).last()
+    })?;
+    session.require_inspections()
+}
+
+/// The change with a placeholder in place of one of its settings.
+fn with_placeholder(mut change: Change) -> Option<Change> {
+    let spec = change.spec.as_mut()?;
+    let name = spec.iter().find(|(_, value)| value.is_string()).or_else(|| spec.iter().next())?.0.clone();
+    spec.insert(name.clone(), json!("${{ shop-db.password }}"));
+    change.unresolved = vec![name];
+    Some(change)
 }
 
 pub(super) fn placeholders(session: &mut Session<'_>) -> Checked {
-    let mut resource = session.new_resource("placeholder");
-    let spec = resource.spec.get_or_insert_default();
-    let name =
-        spec.iter().find(|(_, value)| value.is_string()).or_else(|| spec.iter().next()).map(|(name, _)| name.clone());
-    let name = name.ok_or_else(|| Blocked("the fixture has no settings".to_owned()))?;
-    spec.insert(name.clone(), json!("${{ shop-db.password }}"));
-    resource.unresolved = vec![name.clone()];
+    let resource = with_placeholder(session.new_resource("placeholder"));
+    let resource = resource.ok_or_else(|| Blocked("the fixture has no settings".to_owned()))?;
+    let name = resource.unresolved.join(", ");
     let work = session.plan(&[resource])?;
     session.require("P-21", work.succeeded(), &work.request, || {
         format!("with a placeholder in `{name}`, the plan fails: {}", work.reason())
@@ -65,9 +94,12 @@ pub(super) fn placeholders(session: &mut Session<'_>) -> Checked {
 }
 
 pub(super) fn removal(session: &mut Session<'_>) -> Checked {
+    let resource = session.new_resource("removal");
+    let existing = session.prepare(from_ref(&resource)).map(|_| resource);
     session.subject = Some("P-22");
-    let resource = session.new_resource("removal").with("removed", None);
-    let work = session.plan(&[resource])?;
-    session.require("P-22", work.succeeded(), &work.request, || format!("the plan fails: {}", work.reason()));
+    for resource in existing.into_iter().chain([session.new_resource("removal-missing")]) {
+        let work = session.plan(&[resource.removed()])?;
+        session.require("P-22", work.succeeded(), &work.request, || format!("the plan fails: {}", work.reason()));
+    }
     Ok(())
 }

@@ -16,7 +16,7 @@ impl Session<'_> {
         };
         let environment = resources.first().and_then(|change| change.environment.as_deref());
         json!({
-            "applicationId": self.application,
+            "applicationId": resources.first().map_or(&self.application, |change| &change.application),
             "environment": environment.unwrap_or(&self.fixture.environment),
             "resources": resources.iter().map(resource).collect::<Vec<_>>(),
         })
@@ -55,6 +55,17 @@ impl Session<'_> {
         let result = |change: &Change| results.iter().find(|result| result["id"] == *change.id).cloned();
         let found: Option<Vec<Value>> = resources.iter().map(result).collect();
         Ok((request, found.ok_or_else(|| Blocked("inspect returns no result for a resource".to_owned()))?))
+    }
+
+    /// An inspection that a provisioner may refuse; `None` if it does.
+    pub(crate) fn try_inspection(&mut self, resource: &Change) -> Checked<(Request, Option<Value>)> {
+        let body =
+            self.inspect_request((&self.fixture.kind, &self.fixture.resource_type), std::slice::from_ref(resource));
+        let request = Request::new("POST", "/inspect").with_json(body.to_string());
+        let response = self.send(&request)?;
+        let result =
+            response.json().filter(|_| response.status == 200).and_then(|body| body["results"].get(0).cloned());
+        Ok((request, result))
     }
 
     /// The result for one resource.

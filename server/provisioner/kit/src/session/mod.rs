@@ -1,9 +1,11 @@
 //! Sends requests to a provisioner, follows its operations, and records which rules it breaks.
 
+mod changes;
 mod inspections;
 mod operations;
+mod watch;
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
@@ -12,11 +14,11 @@ use counterpart_conform::http::{
 };
 use counterpart_conform::{Random, Side, Validator, uuid};
 use counterpart_model::Operation;
-use serde_json::{Value, json};
 
-use crate::change::{Call, Change, Work};
+pub(crate) use self::watch::Cause;
+use self::watch::Watch;
+use crate::change::{Change, Identity};
 use crate::fixture::Fixture;
-use crate::response_rules::{self, Source};
 use crate::rules::Rule;
 
 /// A rule cannot be checked, for this reason.
@@ -36,6 +38,8 @@ pub(crate) struct Verdict {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Existence {
     Likely,
+    /// The outcome of the creation is not known.
+    Requested,
     /// The creation has failed, but may have left parts behind.
     Unlikely,
 }
@@ -54,12 +58,16 @@ pub(crate) struct Session<'s> {
     exercised: BTreeSet<&'static str>,
     /// The rule that a scenario is about. It takes the place of general rules about results and statuses.
     pub(crate) subject: Option<&'static str>,
+    /// Whether the scenario uses names that a provisioner may refuse.
+    pub(crate) has_unusual_names: bool,
+    watch: Watch,
     application: String,
     run: String,
-    /// Resources that may exist, by id and environment.
-    resources: BTreeMap<(String, Option<String>), Existence>,
-    planned: HashSet<String>,
-    operations: HashSet<String>,
+    /// Resources that may exist.
+    resources: BTreeMap<Identity, Existence>,
+    planned: BTreeSet<Identity>,
+    /// The request that each operation was accepted for.
+    operations: HashMap<String, Request>,
     /// Why the provisioner cannot be checked any further.
     broken: Option<String>,
     /// Why no changes of the fixture's type are sent any more.
@@ -93,16 +101,23 @@ impl<'s> Session<'s> {
             verdicts: BTreeMap::new(),
             exercised: BTreeSet::new(),
             subject: None,
+            has_unusual_names: false,
+            watch: Watch::default(),
             application,
             run,
             resources: BTreeMap::new(),
-            planned: HashSet::new(),
-            operations: HashSet::new(),
+            planned: BTreeSet::new(),
+            operations: HashMap::new(),
             broken: None,
             creation_failure: None,
             has_inspect: true,
             is_cleaning: false,
         }
+    }
+
+    pub(crate) fn begin_scenario(&mut self) {
+        (self.subject, self.has_unusual_names) = (None, false);
+        self.focus("P-18");
     }
 
     pub(crate) fn progress(&mut self, activity: &str) {
@@ -112,6 +127,10 @@ impl<'s> Session<'s> {
     /// The result of a rule, if one is known.
     pub(crate) fn verdict(&self, id: &str) -> Option<&Verdict> {
         self.verdicts.get(id)
+    }
+
+    pub(crate) fn is_violated(&self, id: &str) -> bool {
+        self.verdict(id).is_some_and(|verdict| matches!(verdict.outcome, Outcome::Fail | Outcome::Warn))
     }
 
     pub(crate) fn was_exercised(&self, id: &str) -> bool {
@@ -129,11 +148,11 @@ impl<'s> Session<'s> {
 
     /// Records that a rule is broken. Only the first violation of a rule is kept.
     pub(crate) fn violate(&mut self, id: &'static str, message: impl Into<String>, request: &Request) {
+        let id = if id == "P-02" && self.has_unusual_names { "P-77" } else { id };
         let is_general = matches!((id, self.subject), ("P-02" | "P-07" | "P-53", _) | ("P-51" | "P-58", Some("P-59")));
         // If the general rule has failed before, this is the same cause again.
         let id = self.subject.filter(|_| is_general && !self.verdicts.contains_key(id)).unwrap_or(id);
-        let should = Rule::find(id).is_some_and(|rule| rule.level == Level::Should);
-        let outcome = if should { Outcome::Warn } else { Outcome::Fail };
+        let outcome = if is_advice(id) { Outcome::Warn } else { Outcome::Fail };
         if !matches!(self.verdicts.get(id), Some(known) if known.outcome != Outcome::Skip) {
             let (message, curl) = (self.client.redact(&message.into()), Some(self.client.curl(request)));
             self.verdicts.insert(id, Verdict { outcome, message, curl });
@@ -161,6 +180,7 @@ impl<'s> Session<'s> {
     /// A resource that no other check uses, to be created with the good settings.
     pub(crate) fn new_resource(&self, name: &str) -> Change {
         Change {
+            application: self.application.clone(),
             id: format!("kit-{}-{name}", self.run),
             environment: Some(self.fixture.environment.clone()),
             action: "created",
@@ -169,16 +189,7 @@ impl<'s> Session<'s> {
         }
     }
 
-    pub(crate) fn change_set(&self, pair: (&str, &str), changes: &[Change]) -> Value {
-        json!({
-            "applicationId": self.application,
-            "kind": pair.0,
-            "resourceType": pair.1,
-            "changes": changes.iter().map(Change::json).collect::<Vec<_>>(),
-        })
-    }
-
-    fn check_running(&self) -> Checked {
+    pub(crate) fn check_running(&self) -> Checked {
         if let Some(reason) = &self.broken {
             return Err(Blocked(reason.clone()));
         }
@@ -203,94 +214,6 @@ impl<'s> Session<'s> {
             self.violate("P-02", message.clone(), request);
             Blocked(message)
         })
-    }
-
-    pub(crate) fn plan(&mut self, changes: &[Change]) -> Checked<Work> {
-        self.run(Call::Plan, changes)
-    }
-
-    /// Applies changes. As a control plane does, it plans them first.
-    pub(crate) fn apply(&mut self, changes: &[Change]) -> Checked<Work> {
-        let known = changes.iter().all(|change| self.planned.contains(&change.id));
-        if !known {
-            self.plan(changes)?;
-        }
-        self.run(Call::Apply, changes)
-    }
-
-    /// Applies changes that have to succeed before a rule can be checked.
-    pub(crate) fn prepare(&mut self, changes: &[Change]) -> Checked<Work> {
-        let work = self.apply(changes)?;
-        if work.succeeded() {
-            return Ok(work);
-        }
-        Err(Blocked(format!("a change that the check needs has failed: {}", work.reason())))
-    }
-
-    pub(crate) fn run(&mut self, call: Call, changes: &[Change]) -> Checked<Work> {
-        self.check_running()?;
-        self.creation_failure.clone().map_or(Ok(()), Err)?;
-        let request = self.request(call, changes);
-        let response = self.send(&request)?;
-        let work = self.follow(&request, changes, &response)?;
-        for change in changes.iter().filter(|_| call == Call::Apply) {
-            match (change.action, work.change_succeeded(change)) {
-                ("removed", Some(true)) => self.resources.remove(&change.key()),
-                ("created", Some(false)) => self.resources.insert(change.key(), Existence::Unlikely),
-                _ => None,
-            };
-        }
-        Ok(work)
-    }
-
-    /// The request for changes of the fixture's type. Resources that it may create are removed at the end.
-    pub(crate) fn request(&mut self, call: Call, changes: &[Change]) -> Request {
-        match call {
-            Call::Plan => self.planned.extend(changes.iter().map(|change| change.id.clone())),
-            Call::Apply => {
-                let created = changes.iter().filter(|change| change.action != "removed");
-                self.resources.extend(created.map(|change| (change.key(), Existence::Likely)));
-            }
-        }
-        let set = self.change_set((&self.fixture.kind, &self.fixture.resource_type), changes);
-        Request::new("POST", call.path()).with_json(set.to_string())
-    }
-
-    /// Checks the response of plan or apply, and waits for the end of the work.
-    pub(crate) fn follow(&mut self, request: &Request, changes: &[Change], response: &Response) -> Checked<Work> {
-        self.exercise(&["P-02"]);
-        match response.status {
-            200 => self.check_outcome(request, changes, (request, response), Source::Response),
-            202 => self.wait(request, changes, response),
-            status => {
-                let text = self.client.redact(&String::from_utf8_lossy(&response.body));
-                let text: String = text.chars().take(300).collect();
-                self.violate("P-02", format!("a valid request is answered with status {status}: {text}"), request);
-                Err(Blocked(format!("`{}` answers a valid request with status {status}", request.path)))
-            }
-        }
-    }
-
-    /// Checks an outcome. `request` has started the work; the last request with its response may be a poll.
-    fn check_outcome(
-        &mut self,
-        request: &Request,
-        changes: &[Change],
-        (last, response): (&Request, &Response),
-        source: Source,
-    ) -> Checked<Work> {
-        let body = response.json().unwrap_or_default();
-        self.exercise(source.rules());
-        match (response_rules::check_outcome(self.fixture, changes, &body, source), self.compare(last, response)) {
-            // A warning must not hide a failure.
-            (None | Some(("P-11", _)), Err(mismatch)) => self.violate("P-03", mismatch, last),
-            (Some((id, message)), _) => self.violate(id, message, request),
-            (None, Ok(())) => {}
-        }
-        if !body["results"].is_array() {
-            return Err(Blocked("the response has no results".to_owned()));
-        }
-        Ok(Work { request: request.clone(), body })
     }
 
     /// Compares a response with the contract.
@@ -318,31 +241,9 @@ impl<'s> Session<'s> {
         self.set_verdict(id, Outcome::Error, message.clone());
         Err(Blocked(message))
     }
+}
 
-    /// Removes everything that may exist, even after an interruption. Returns the ids of resources that may be left.
-    pub(crate) fn clean_up(&mut self) -> Vec<String> {
-        if self.broken.take().is_some() {
-            self.limit = self.limit.min(Duration::from_mins(1));
-        }
-        (self.is_cleaning, self.creation_failure, self.subject) = (true, None, None);
-        self.progress("removing the resources of this run");
-        // Violations that occur here have nothing to do with the rule that they break.
-        let verdicts = self.verdicts.clone();
-        let removal = self.new_resource("").with("removed", None);
-        let removals =
-            self.resources.keys().cloned().map(|(id, environment)| Change { id, environment, ..removal.clone() });
-        let removals: Vec<Change> = removals.collect();
-        if !removals.is_empty() {
-            let _ = self.run(Call::Apply, &removals);
-        }
-        // A single unusual name can make the whole request fail.
-        for removal in removals {
-            if self.resources.contains_key(&removal.key()) {
-                let _ = self.run(Call::Apply, &[removal]);
-            }
-        }
-        self.verdicts = verdicts;
-        let left = self.resources.iter().filter(|(_, existence)| **existence == Existence::Likely);
-        left.map(|((id, _), _)| id.clone()).collect()
-    }
+/// Whether a violation of the rule is only a warning.
+fn is_advice(id: &str) -> bool {
+    Rule::find(id).is_some_and(|rule| rule.level == Level::Should)
 }

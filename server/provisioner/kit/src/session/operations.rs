@@ -3,6 +3,7 @@
 use std::time::{Duration, Instant};
 
 use counterpart_conform::http::{Request, Response};
+use serde_json::Value;
 
 use super::{Blocked, Checked, Session};
 use crate::change::{Change, Work};
@@ -26,7 +27,7 @@ impl Session<'_> {
                 self.violate("P-51", format!("the status is {}", response.status), &poll);
                 return Err(Blocked(format!("an operation is answered with status {}", response.status)));
             } else if response.json().is_none_or(|body| body["outcome"] != "in_progress") {
-                self.check_final(&poll, &response)?;
+                self.check_final(&poll, &response);
                 return self.check_outcome(request, changes, (&poll, &response), Source::Operation);
             } else {
                 self.check_progress(&poll, &response);
@@ -43,6 +44,22 @@ impl Session<'_> {
         }
     }
 
+    /// The body of a response, or the last one of the operation that it accepts. No rule is checked.
+    pub(crate) fn final_body(&mut self, response: &Response) -> Checked<Value> {
+        let body = response.json().unwrap_or_default();
+        let Some(id) = body["operationId"].as_str().filter(|_| response.status == 202) else { return Ok(body) };
+        let poll = Request::new("GET", format!("/operations/{id}"));
+        let (started, mut pause) = (Instant::now(), Duration::from_millis(10));
+        loop {
+            let body = self.send(&poll)?.json().unwrap_or_default();
+            if body["outcome"] != "in_progress" || started.elapsed() > self.limit {
+                return Ok(body);
+            }
+            std::thread::sleep(pause);
+            pause = (pause * 2).min(LONGEST_PAUSE);
+        }
+    }
+
     /// The id of an accepted operation.
     fn accepted(&mut self, request: &Request, response: &Response) -> Checked<String> {
         self.exercise(&["P-50", "P-57"]);
@@ -53,8 +70,10 @@ impl Session<'_> {
         let Some(id) = body["operationId"].as_str() else {
             return Err(Blocked("a 202 response has no `operationId`".to_owned()));
         };
-        if !self.operations.insert(id.to_owned()) {
-            self.violate("P-57", "two accepted requests have the same operation id", request);
+        // The same request again may be answered with the operation that it has started before.
+        let is_other = |earlier: Request| (&earlier.path, &earlier.body) != (&request.path, &request.body);
+        if self.operations.insert(id.to_owned(), request.clone()).is_some_and(is_other) {
+            self.violate("P-57", "two different requests have the same operation id", request);
             return Err(Blocked("an operation id is used twice".to_owned()));
         }
         Ok(id.to_owned())
@@ -70,13 +89,13 @@ impl Session<'_> {
         }
     }
 
-    /// Asks again for an operation that has ended.
-    fn check_final(&mut self, poll: &Request, response: &Response) -> Checked {
+    /// Asks again for an operation that has ended. Control planes do not, so it may be forgotten by now.
+    fn check_final(&mut self, poll: &Request, response: &Response) {
         self.exercise(&["P-54"]);
-        let again = self.send(poll)?;
-        if (again.status, again.json()) != (response.status, response.json()) {
-            self.violate("P-54", "a second request for an operation that has ended has another response", poll);
+        let essence =
+            |response: &Response| response.json().map(|body| (body["outcome"].clone(), body["results"].clone()));
+        if self.client.send(poll).is_ok_and(|again| again.status == 200 && essence(&again) != essence(response)) {
+            self.violate("P-54", "a second request for an operation that has ended has another outcome", poll);
         }
-        Ok(())
     }
 }

@@ -70,13 +70,17 @@ impl Request {
         Self { path: path.to_owned(), text, body, change }
     }
 
+    fn changes(&self) -> impl Iterator<Item = &Value> {
+        self.body["changes"].as_array().into_iter().flatten()
+    }
+
     /// A response with this outcome for each change.
     fn outcome(&self, outcome: &str) -> Response {
         let result = |change: &Value| {
             let (id, environment) = (&change["id"], &change["environment"]);
             json!({ "id": id, "environment": environment, "outcome": outcome, "description": "planted", "outputs": null })
         };
-        let results: Vec<Value> = self.body["changes"].as_array().into_iter().flatten().map(result).collect();
+        let results: Vec<Value> = self.changes().map(result).collect();
         Response { status: 200, body: json!({ "outcome": outcome, "description": "planted", "results": results }) }
     }
 }

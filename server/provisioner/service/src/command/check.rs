@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use counterpart_process::command::CommandResult;
 use counterpart_process::{Failure, Signal, Signals};
-use counterpart_provisioner_kit::{Format, Run, check};
+use counterpart_provisioner_kit::{Format, Rule, Run, check_rules};
 
 const HELP: &str = "\
 The checks create, change and remove resources of one type, with names that contain `kit-`. They also send invalid
@@ -20,6 +20,7 @@ Without `--fixture`, the type is `managed-resource/directory` of `counterpart-pr
   second: { flavor: large, version: '16' }     # settings to change it to
   failing: { flavor: small, version: '1' }     # optional: settings with which the work fails
   environment: test                            # optional
+  second-environment: staging                  # optional
   sensitive: [password]                        # optional: outputs that are secrets
   outputs: { type: object, properties: … }     # optional: JSON schema of the outputs
   hooks:                                       # optional: shell commands
@@ -40,6 +41,9 @@ pub(super) struct Flags {
     /// File that describes the resource type to work with
     #[arg(long, value_name = "FILE")]
     fixture: Option<PathBuf>,
+    /// Only send the requests that this rule needs, such as `P-17`. Can be repeated
+    #[arg(long, value_name = "RULE", value_parser = super::parse_rule)]
+    rule: Vec<&'static Rule>,
     /// Header field for each request, such as credentials. Can be repeated
     #[arg(short = 'H', long, value_name = "NAME: VALUE", value_parser = parse_header)]
     header: Vec<(String, String)>,
@@ -61,7 +65,7 @@ fn parse_header(text: &str) -> Result<(String, String), &'static str> {
 }
 
 pub(super) fn run(flags: Flags) -> CommandResult {
-    let Flags { url, fixture, header, operation_limit, timeout, format } = flags;
+    let Flags { url, fixture, rule, header, operation_limit, timeout, format } = flags;
     let interrupted = stop_on_signal()?;
     let run = Run {
         url,
@@ -72,7 +76,7 @@ pub(super) fn run(flags: Flags) -> CommandResult {
         format,
         interrupted,
     };
-    match check(&run) {
+    match check_rules(&run, &rule) {
         Ok(code) => Ok(code.into()),
         Err(message) => {
             eprintln!("error: {message}");

@@ -40,8 +40,31 @@ fn check(world: &World, program: &mut Command, prefix: &str, broken_rules: &[&st
 #[test]
 fn python() {
     let Some(python) = component("COUNTERPART_PYTHON") else { return };
-    let rules = ["P-08", "P-12", "P-31", "P-70", "P-73"];
+    let rules = ["P-08", "P-12", "P-31", "P-70", "P-73", "P-78"];
     check(&World::new(""), Command::new(python).arg(source("provisioner.py")), "/queues", &rules);
+}
+
+/// Runs the kit against a variant of the provisioner in Python.
+fn check_variant(flag: &str, rules: &[&str]) -> Option<Report> {
+    let (python, world) = (component("COUNTERPART_PYTHON")?, World::new(""));
+    let provisioner =
+        Provisioner::start(Command::new(python).arg(source("provisioner.py")).arg(flag), &world.file("serve.log"));
+    let mut kit = world.kit(format!("{}/queues", provisioner.address()));
+    kit.args(rules.iter().map(|rule| format!("--rule={rule}"))).arg("--fixture").arg(source("queue.yaml"));
+    Some(Report::run(&mut kit))
+}
+
+#[test]
+fn what_the_reference_allows_is_only_a_warning() {
+    let Some(report) = check_variant("--lenient", &["P-14", "P-36", "P-70", "P-72"]) else { return };
+    report.assert_findings(0, &["P-14", "P-78"]);
+}
+
+#[test]
+fn outputs_are_evidence_where_inspection_is_missing() {
+    let Some(report) = check_variant("--blind", &["P-16", "P-18", "P-20", "P-37"]) else { return };
+    report.assert_findings(1, &["P-16", "P-20", "P-80"]);
+    assert_eq!(report.check("P-37")["result"], "skip");
 }
 
 #[test]

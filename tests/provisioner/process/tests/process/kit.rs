@@ -13,7 +13,8 @@ fn check_with(fixture: &str) -> Report {
     let world = World::new("");
     world.write("fixture.yaml", &format!("{DIRECTORY}{fixture}"));
     let provisioner = world.serve(&[]);
-    Report::run(world.kit(provisioner.address()).args(["--fixture=fixture.yaml", "-HAuthorization: Bearer hunter2"]))
+    let flags = ["--fixture=fixture.yaml", "--rule=P-68", "-HAuthorization: Bearer hunter2"];
+    Report::run(world.kit(provisioner.address()).args(flags))
 }
 
 #[test]
@@ -24,7 +25,7 @@ fn a_failure_is_reported_as_text_and_as_junit() {
         ("text", ["\nfail  P-22  Plan accepts", "\n        curl -i 'http://", "\n1 failed, "]),
         ("junit", ["failures=\"1\" errors=\"0\"", "<failure message=\"a valid request", "{&quot;applicationId&quot;"]),
     ] {
-        let output = world.kit(provisioner.address()).args(["--format", format]).output().unwrap();
+        let output = world.kit(provisioner.address()).args(["--rule=P-22", "--format", format]).output().unwrap();
         let text = String::from_utf8(output.stdout).unwrap();
         assert_eq!(output.status.code(), Some(1));
         assert!(expected.iter().all(|part| text.contains(part)), "{text}");
@@ -38,7 +39,7 @@ fn the_curl_command_shows_the_fault_again() {
     for (rule, expected) in [("P-41", "HTTP/1.1 422"), ("P-75", r"\u001b[31m")] {
         let world = World::new("");
         let provisioner = world.serve(&["--broken", rule]);
-        let report = Report::run(&mut world.kit(provisioner.address()));
+        let report = Report::run(world.kit(provisioner.address()).args(["--rule", rule]));
         let line = report.check(rule)["curl"].as_str().unwrap().replacen("curl", "\"$CURL\" --noproxy '*'", 1);
         let output = Command::new("sh").args(["-c", &line]).env("CURL", &curl).output().unwrap();
         assert!(String::from_utf8_lossy(&output.stdout).contains(expected), "{line}: {output:?}");
@@ -59,6 +60,17 @@ fn a_failed_hook_is_an_error_of_the_kit() {
     let report = check_with("good: {mode: '750'}\nhooks: {stop-backend: exit 3, start-backend: exit 0}");
     report.assert_findings(2, &["P-68"]);
     assert_eq!(report.check("P-68")["result"], "error");
+}
+
+#[test]
+fn a_fixture_reads_the_same_however_it_was_saved() {
+    let world = World::new("");
+    let provisioner = world.serve(&[]);
+    let fixture = format!("\u{feff}{DIRECTORY}good: {{mode: '750'}}\nsecond-environment: staging \n\n");
+    world.write("fixture.yaml", &fixture.replace('\n', "\r\n"));
+    let report = Report::run(world.kit(provisioner.address()).args(["--fixture=fixture.yaml", "--rule=p-15"]));
+    report.assert_findings(0, &[]);
+    assert_eq!([&report.check("P-15")["result"], &report.check("P-17")["result"]], ["pass", "skip"]);
 }
 
 #[test]

@@ -52,10 +52,20 @@ fn the_correct_provisioner_passes() {
 #[test]
 fn the_correct_slow_provisioner_passes() {
     let world = World::new("");
-    let report = check(&world, &["--secrets-url=https://vault.example", "--slow"], "5m");
+    let report = check(&world, &["--secrets-url=https://vault.example", "--slow=5ms"], "5m");
     report.assert_findings(0, &[]);
     assert_eq!(report.ids(&["skip"]), ["P-04", "P-07"], "these are about outcomes without an operation");
     assert_eq!((world.count("directories"), world.count("secrets")), (0, 0));
+}
+
+#[test]
+fn faults_that_only_show_in_the_state_of_resources_are_found() {
+    for id in ["P-16", "P-17", "P-18", "P-20", "P-37", "P-81"] {
+        let world = World::new("");
+        let provisioner = world.serve(&["--broken", id]);
+        let report = Report::run(world.kit(provisioner.address()).args(["--rule", id]));
+        assert_eq!((report.code, report.check(id)["result"].as_str()), (Some(1), Some("fail")), "{id}");
+    }
 }
 
 #[test]
@@ -70,10 +80,10 @@ fn each_fault_breaks_its_rule_and_at_most_two_others() {
         assert!(check["curl"].is_string(), "{check}");
         assert!(findings.len() <= 3, "{id}: {findings:?}");
     };
-    let share = sample_or_all(15, 100);
-    let mut random = Random::new(seed());
-    let rules: &Vec<_> = &RULES.iter().filter(|_| random.percent(share)).collect();
-    assert!(!rules.is_empty());
+    let mut rules: Vec<_> = RULES.iter().collect();
+    Random::new(seed()).shuffle(&mut rules);
+    rules.truncate(sample_or_all(2, RULES.len()));
+    let rules = &rules;
     // The runs mostly wait, so several share a core.
     thread::scope(|scope| {
         for first in 0..4 {

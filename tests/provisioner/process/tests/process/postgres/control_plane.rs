@@ -1,6 +1,7 @@
 //! The whole loop, with the control plane and the kit.
 
 use counterpart_provisioner_process_tests::Report;
+use counterpart_test_support::random::sample_or_all;
 use serde_json::json;
 
 use super::scene::{Scene, assert_contains, password_file};
@@ -102,7 +103,9 @@ fn databases_pass_the_kit() {
         "failing": { "version": scene.version, "multi-az": true },
     });
     scene.world.write("fixture.yaml", &fixture.to_string());
-    Report::run(scene.world.kit(scene.address()).arg("--fixture=fixture.yaml")).assert_findings(0, &[]);
+    // All rules need more than a hundred databases.
+    let rules = sample_or_all(&["--rule=P-12", "--rule=P-20", "--rule=P-35", "--rule=P-39", "--rule=P-81"][..], &[]);
+    Report::run(scene.world.kit(scene.address()).arg("--fixture=fixture.yaml").args(rules)).assert_findings(0, &[]);
     let left = format!("SELECT count(*) FROM pg_auth_members WHERE member = '{}'::regrole", scene.administrator);
     assert_eq!((scene.sql(&left).as_str(), scene.world.count("secrets")), ("0", 0));
 }

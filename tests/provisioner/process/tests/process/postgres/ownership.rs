@@ -89,7 +89,7 @@ fn databases_of_earlier_versions_are_ours_and_get_a_mark() {
 fn a_restored_database_is_adopted_with_its_objects() {
     let Some(scene) = Scene::start() else { return };
     let (restorer, neighbour) = (scene.role("restorer"), scene.apply("neighbour").unwrap());
-    let (restored, kept) = (format!("{restorer} \"copy'"), format!("{restorer}_kept"));
+    let (copy, kept) = (format!("{restorer} \"copy'"), format!("{restorer}_kept"));
     scene.sql(&format!("CREATE DATABASE \"{restorer} \"\"copy'\" OWNER {restorer} TEMPLATE template0"));
     scene.sql(&format!("CREATE DATABASE {kept} OWNER {restorer} TEMPLATE template0"));
     let objects = "CREATE TABLE orders (id serial PRIMARY KEY, number int GENERATED ALWAYS AS IDENTITY);
@@ -109,7 +109,7 @@ fn a_restored_database_is_adopted_with_its_objects() {
     {
         assert_contains(&adopt(&["--from", source]).unwrap_err(), expected);
     }
-    adopt(&["--from", &restored]).unwrap();
+    adopt(&["--from", &copy]).unwrap();
     assert_eq!(scene.inspect("shop-db"), "present");
     let name = scene.apply("shop-db").unwrap();
     scene.assert_usable(&name);

@@ -1,7 +1,7 @@
 //! The calls to SpiceDB, each with token, deadline, span and count.
 
 use std::fmt;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use counterpart_relationships::{CheckError, WriteError};
 use counterpart_store::StoreError;
@@ -14,6 +14,9 @@ use spicedb::{permissions_service, schema_service};
 use tracing::Instrument;
 
 use crate::options::Options;
+
+/// How often a call is sent if it gets no response.
+const ATTEMPTS: u32 = 5;
 
 /// Why SpiceDB, or the database that it follows, cannot be used. The message never contains the token.
 #[derive(Debug, Clone)]
@@ -98,19 +101,19 @@ impl Client {
     }
 
     pub(crate) async fn check(&self, request: api::CheckRequest) -> Result<Vec<api::CheckResult>, Error> {
-        let call = async { self.permissions.check_bulk_permissions(traced(request)).await };
+        let call = || async { self.permissions.check_bulk_permissions(traced(request.clone())).await };
         Ok(self.call("CheckBulkPermissions", call).await?.into_inner().results)
     }
 
     /// Returns the token of the new revision.
     pub(crate) async fn write(&self, request: api::WriteRequest) -> Result<String, Error> {
-        let call = async { self.permissions.write_relationships(traced(request)).await };
+        let call = || async { self.permissions.write_relationships(traced(request.clone())).await };
         Ok(self.call("WriteRelationships", call).await?.into_inner().revision.unwrap_or_default().token)
     }
 
     pub(crate) async fn read(&self, request: api::ReadRequest) -> Result<Vec<api::Relationship>, Error> {
-        let call = async {
-            let mut responses = self.permissions.read_relationships(traced(request)).await?.into_inner();
+        let call = || async {
+            let mut responses = self.permissions.read_relationships(traced(request.clone())).await?.into_inner();
             let mut relationships = Vec::new();
             while let Some(response) = responses.message().await? {
                 relationships.extend(response.relationship);
@@ -122,7 +125,7 @@ impl Client {
 
     /// The text is empty if there is no schema.
     pub(crate) async fn read_schema(&self) -> Result<String, Error> {
-        let call = async {
+        let call = || async {
             match self.schemas.read_schema(traced(api::ReadSchemaRequest {})).await {
                 Err(error) if error.code() == Code::NotFound => Ok(String::new()),
                 response => Ok(response?.into_inner().text),
@@ -132,7 +135,7 @@ impl Client {
     }
 
     pub(crate) async fn write_schema(&self, text: String) -> Result<(), Error> {
-        let call = async { self.schemas.write_schema(traced(api::WriteSchemaRequest { text })).await };
+        let call = || async { self.schemas.write_schema(traced(api::WriteSchemaRequest { text: text.clone() })).await };
         self.call("WriteSchema", call).await.map(drop)
     }
 
@@ -147,19 +150,29 @@ impl Client {
         tokio::time::timeout(timeout, work).await.map_err(late)?
     }
 
-    async fn call<T>(
-        &self,
-        method: &'static str,
-        call: impl Future<Output = Result<T, CallError<StatusError>>>,
-    ) -> Result<T, Error> {
-        self.calls.get_or_create(&[("method", method)]).inc();
-        let span = tracing::debug_span!("spicedb", otel.kind = "client", rpc.system = "grpc", rpc.method = method);
-        // The futures of tonic are large, and would be part of that of every request.
-        Box::pin(call).instrument(span).await.map_err(|error| {
-            // A proxy might repeat the headers in its error.
-            let reason = with_causes(&error).replace(&self.token, "[token]");
-            Error { message: format!("SpiceDB at {}: {method}: {reason}", self.url), kind: classify(&error) }
-        })
+    /// Repeats a call whose connection has ended before its response. That is routine: SpiceDB closes each connection
+    /// after 30 seconds. A repeated write of relationships is safe, since its condition fails if the first took effect.
+    async fn call<T, F>(&self, method: &'static str, call: impl Fn() -> F) -> Result<T, Error>
+    where
+        F: Future<Output = Result<T, CallError<StatusError>>>,
+    {
+        let (since, mut attempts) = (Instant::now(), 0);
+        loop {
+            attempts += 1;
+            self.calls.get_or_create(&[("method", method)]).inc();
+            let span = tracing::debug_span!("spicedb", otel.kind = "client", rpc.system = "grpc", rpc.method = method);
+            // The futures of tonic are large, and would be part of that of every request.
+            match Box::pin(call()).instrument(span).await {
+                Err(CallError::Transport(_)) if attempts < ATTEMPTS && since.elapsed() < self.timeout => {}
+                result => return result.map_err(|error| self.describe(method, &error)),
+            }
+        }
+    }
+
+    fn describe(&self, method: &str, error: &CallError<StatusError>) -> Error {
+        // A proxy might repeat the headers in its error.
+        let reason = with_causes(error).replace(&self.token, "[token]");
+        Error { message: format!("SpiceDB at {}: {method}: {reason}", self.url), kind: classify(error) }
     }
 }
 

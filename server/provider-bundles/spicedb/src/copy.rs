@@ -47,7 +47,8 @@ impl<R: RelationshipLog> SpiceDb<R> {
         }
     }
 
-    pub(crate) async fn compare_and_copy(&self) -> Result<(), Error> {
+    /// Copies all changes that the database has now, however many they are.
+    pub async fn compare_and_copy(&self) -> Result<(), Error> {
         let state = self.log.log_state().await?;
         self.compare_markers(&state.copy).await?;
         self.copy_up_to(state.head).await.map(drop)

@@ -67,7 +67,7 @@ impl Server {
         Self::start_on(program, &["--datastore-engine=memory"]).await
     }
 
-    /// Like [`start`](Self::start), with the flags of a datastore.
+    /// Like [`start`](Self::start), with flags that include those of a datastore.
     ///
     /// # Panics
     ///

@@ -37,14 +37,14 @@ pub(super) fn read_sections(file: &str) -> Result<Vec<Section>, LineError> {
 
 /// A file that begins with `type:id` is no YAML mapping, where a space follows the colon.
 fn bare_lines(file: &str) -> Option<Section> {
-    let text = file.trim_start_matches('\u{feff}');
+    let text = file.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
     let first = text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with("//"))?;
     let (object_type, id) = first.split_once(':')?;
     let is_object = crate::name::is_type(object_type) && id.starts_with(|first: char| first.is_ascii_alphanumeric());
     is_object.then(|| Section {
         name: "relationships".to_owned(),
         line: 1,
-        text: Some(text.to_owned()),
+        text: Some(text.clone()),
         numbers: (1..=text.lines().count()).collect(),
     })
 }

@@ -56,6 +56,7 @@ fn files_of_the_tools_of_spicedb_are_read() {
         "relationships: \"folder:a#own@user:ada\\nfolder:a#own@folder:b#own\"",
         "relationships: |-\n  folder:a own user:ada\n  folder:a own folder:b#own\n",
         "folder:a own user:ada\nfolder:a own folder:b#own\n",
+        "folder:a own user:ada\rfolder:a own folder:b#own\r",
         "\u{feff}// mine\r\nfolder:a#own@user:ada\r\n\r\nfolder:a\town\tfolder:b#own",
     ] {
         assert_eq!(

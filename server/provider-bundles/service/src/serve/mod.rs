@@ -63,7 +63,7 @@ async fn start_on(
         None => AnyChecker::Embedded(LiveGraph::load(store.clone(), schema()?).await?),
     };
     let relationships =
-        RelationshipsFile { path: settings.relationships.clone(), store: store.clone(), writer: checker.clone() };
+        RelationshipsFile { path: settings.relationships.clone(), store: store.clone(), checker: checker.clone() };
     relationships.load().await?;
     let listener = bind(settings).await?;
     let address = listener.local_addr()?;

@@ -3,8 +3,8 @@
 use crate::checker::AnyChecker;
 use crate::relationships_text::RelationshipsText;
 use counterpart_process::Failure;
-use counterpart_relationships::{Relationship, Writer};
-use counterpart_store::{Database, RelationshipLog};
+use counterpart_relationships::Relationship;
+use counterpart_store::{Database, RelationshipLog, Relationships};
 use std::path::PathBuf;
 
 /// Adds the relationships of a file, except those that were revoked. It never removes any: `relationships delete` does
@@ -13,7 +13,7 @@ use std::path::PathBuf;
 pub(super) struct RelationshipsFile {
     pub(super) path: Option<PathBuf>,
     pub(super) store: Database,
-    pub(super) writer: AnyChecker,
+    pub(super) checker: AnyChecker,
 }
 
 impl RelationshipsFile {
@@ -35,7 +35,12 @@ impl RelationshipsFile {
             }
         }
         // The database skips the revoked ones, also those that are revoked at this moment.
-        self.writer.touch(content.effective.into_iter().collect()).await?;
+        self.store.touch(content.effective.iter().map(ToString::to_string).collect()).await?;
+        if let AnyChecker::SpiceDb(spicedb) = &self.checker
+            && let Err(error) = spicedb.compare_and_copy().await
+        {
+            tracing::warn!(%file, %error, "the relationships are stored, and take effect when SpiceDB has them");
+        }
         tracing::info!(%file, count, "relationships file loaded");
         Ok(())
     }

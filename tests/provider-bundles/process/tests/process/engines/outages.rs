@@ -2,7 +2,7 @@
 
 use counterpart_process_tests::{Caller, Engines, World, bundle, eventually, run};
 
-use super::{BUNDLES, change, is_ready, read_status};
+use super::{BUNDLES, change, is_ready, read_status, reload};
 
 /// Waits until a caller gets a decision again, which has to be the right one.
 async fn recovers_to(caller: &Caller, id: &str, expected: u16) {
@@ -33,10 +33,13 @@ async fn without_spicedb_nothing_is_decided_until_it_returns() {
 
     world.spicedb().crash();
     is_undecided().await;
+    world.write("relationships.yaml", "platform:plexsphere#auditor@user:ida");
+    reload(&server).await;
     world.spicedb().restart();
     eventually("the empty SpiceDB is filled", async || is_ready(&server).await).await;
     recovers_to(&ada, &id, 200).await;
     recovers_to(&zoe, &id, 403).await;
+    recovers_to(&world.caller(&server, "ida"), &id, 200).await;
     server.stop().await;
 }
 
@@ -55,6 +58,8 @@ async fn without_postgres_requests_fail_until_it_returns() {
         assert!(!ready);
 
         world.postgres().restart();
+        eventually("the server has its lock", async || server.said().contains("took the lock on the database again"))
+            .await;
         eventually("the server is ready", async || is_ready(&server).await).await;
         recovers_to(&ada, &id, 200).await;
         recovers_to(&eve, &id, 403).await;

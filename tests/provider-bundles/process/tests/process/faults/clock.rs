@@ -55,7 +55,7 @@ async fn the_service_survives_clock_jumps() {
     }
     let rows = world.get("ada", "/v1/provider-bundles").await.json();
     assert_eq!(rows["items"].as_array().map(Vec::len), Some(5));
-    assert!(matches!(world.sqlite().verify().await, Ok(Verdict::Sound(_))));
+    assert!(matches!(world.database().verify().await, Ok(Verdict::Sound(_))));
 }
 
 #[tokio::test(flavor = "multi_thread")]

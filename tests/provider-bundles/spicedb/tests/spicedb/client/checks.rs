@@ -5,7 +5,9 @@ use std::time::Duration;
 use counterpart_provider_bundles::{Explainer, LiveGraph};
 use counterpart_relationships::{CheckError, Checker, Decision, Object, Writer};
 use counterpart_spicedb::SpiceDb;
+use counterpart_spicedb_tests::server::Server;
 use counterpart_store::RelationshipLog;
+use counterpart_test_support::components::component;
 use tokio::task::JoinSet;
 
 use super::{World, ada, cloud, observes, parsed, schema, viewer};
@@ -65,6 +67,23 @@ async fn concurrent_checks_of_a_cycle_end_without_a_grant() {
         assert!(matches!(decision, Ok(Decision::TooDeep) | Err(CheckError::Unavailable(_))), "{decision:?}");
     }
     assert!(observes(&patient, "own").await);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn connections_that_spicedb_retires_fail_no_call() {
+    let Some(program) = component("COUNTERPART_SPICEDB") else { return };
+    let world =
+        World::on(Server::start_on(&program, &["--datastore-engine=memory", "--grpc-max-conn-age=50ms"]).await).await;
+    let mut callers = JoinSet::new();
+    for (id, replica) in std::iter::repeat_n(world.replica().await, 16).enumerate() {
+        callers.spawn(async move {
+            replica.touch(parsed([viewer(id)])).await.unwrap();
+            for _ in 0..100 {
+                assert!(observes(&replica, id).await);
+            }
+        });
+    }
+    callers.join_all().await;
 }
 
 /// Without a token, SpiceDB would answer from a revision that is up to five seconds old.

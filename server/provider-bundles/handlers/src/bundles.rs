@@ -166,9 +166,10 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
     ) -> Result<ListProviderBundleCloudsResponse, Failure<ListProviderBundleCloudsError>> {
         let limit = request.limit();
         let ListProviderBundleCloudsRequest { id, limit: _, cursor } = request;
-        self.load(id).await?.ok_or_else(|| missing(id))?;
         let after = cursor.and_then(Cursor::into_position);
         let window = self.store.bundle_clouds(id, after, limit).await?;
+        // Afterwards, since the page of a bundle that is deleted in between is empty.
+        self.load(id).await?.ok_or_else(|| missing(id))?;
         let (items, next_cursor) = responses::page(window, |row| row.id, responses::bundle_cloud);
         Ok(ListProviderBundleCloudsResponse::Ok(ProviderBundleCloudList { items, next_cursor }))
     }
@@ -180,9 +181,10 @@ impl<S: Store> ProviderBundles for BundleHandlers<S> {
     ) -> Result<ListProviderBundleVersionsResponse, Failure<ListProviderBundleVersionsError>> {
         let limit = request.limit();
         let ListProviderBundleVersionsRequest { id, limit: _, cursor } = request;
-        self.load(id).await?.ok_or_else(|| missing(id))?;
         let before = cursor.and_then(Cursor::into_position);
         let window = self.store.versions(id, before, limit).await?;
+        // Afterwards, since the page of a bundle that is deleted in between is empty.
+        self.load(id).await?.ok_or_else(|| missing(id))?;
         let (items, next_cursor) = responses::page(window, |version| version.version, responses::version);
         Ok(ListProviderBundleVersionsResponse::Ok(ProviderBundleVersionList { items, next_cursor }))
     }

@@ -59,13 +59,20 @@ impl<S> Faulty<S> {
     pub fn set(&self, fault: Option<Fault>) {
         *locked(&self.fault) = fault;
     }
-    /// Runs a future before the next transaction begins, which is between the read and the write of a patch.
+    /// Runs a future before the next transaction begins, which is between the read and the write of a patch, or
+    /// before the next page of a bundle's versions or Clouds is read.
     pub fn before_change<F: Future<Output = ()> + Send + 'static>(&self, meanwhile: F) {
         *locked(&self.meanwhile) = Some(Box::new(move || Box::pin(meanwhile)));
     }
     /// The methods that were called since the last call of this one.
     pub fn taken(&self) -> Vec<&'static str> {
         std::mem::take(&mut *locked(&self.calls))
+    }
+    async fn run_meanwhile(&self) {
+        let meanwhile = locked(&self.meanwhile).take();
+        if let Some(meanwhile) = meanwhile {
+            meanwhile().await;
+        }
     }
     fn has(&self, fault: Fault) -> bool {
         *locked(&self.fault) == Some(fault)
@@ -103,6 +110,7 @@ impl<S: Store> Store for Faulty<S> {
         limit: u32,
     ) -> Result<Page<Version>, StoreError> {
         self.called("versions", Fault::Read)?;
+        self.run_meanwhile().await;
         self.inner.versions(bundle, before, limit).await
     }
     async fn bundle_clouds(
@@ -112,6 +120,7 @@ impl<S: Store> Store for Faulty<S> {
         limit: u32,
     ) -> Result<Page<BundleCloud>, StoreError> {
         self.called("bundle_clouds", Fault::Read)?;
+        self.run_meanwhile().await;
         self.inner.bundle_clouds(bundle, after, limit).await
     }
     async fn cloud(&self, id: CloudId) -> Result<Option<Cloud>, StoreError> {
@@ -124,10 +133,7 @@ impl<S: Store> Store for Faulty<S> {
     }
     async fn begin(&self) -> Result<Self::Change, StoreError> {
         self.called("begin", Fault::Begin)?;
-        let meanwhile = locked(&self.meanwhile).take();
-        if let Some(meanwhile) = meanwhile {
-            meanwhile().await;
-        }
+        self.run_meanwhile().await;
         Ok(FaultyChange { inner: self.inner.begin().await?, store: self.clone() })
     }
 }

@@ -1,4 +1,4 @@
-//! Patches that conflict with a change between their read and their write.
+//! Requests that conflict with a change between two of their steps.
 
 use counterpart_service_tests::{World, attached, bundle, check_problem, own};
 use counterpart_store::{NewCloud, Source};
@@ -79,5 +79,19 @@ async fn concurrent_references_are_not_counted() {
         let refused = exchange(world.serve(), &delete).await;
         check_problem(slug, &refused, &path, "provider_bundle_referenced");
         assert_eq!(refused.json()["referencing_clouds"], json!(count), "what came in the race went with it");
+    }
+}
+
+#[tokio::test]
+async fn a_bundle_that_is_deleted_before_its_page_is_read_is_not_found() {
+    let world = World::new().await;
+    for list in ["versions", "clouds"] {
+        let path = format!("/v1/provider-bundles/{}", world.bundle(bundle("aws")).await);
+        let (service, delete) = (world.service.clone(), world.request("ada", "DELETE", &path));
+        world.store.before_change(async move {
+            assert_eq!(counterpart_service_tests::send(&service, &delete).await.status(), 204);
+        });
+        let page = format!("{path}/{list}");
+        check_problem(list, &world.get("ada", &page).await, &page, "provider_bundle_not_found");
     }
 }

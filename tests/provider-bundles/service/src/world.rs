@@ -98,11 +98,6 @@ impl World {
     pub fn database(&self) -> &Database {
         self.store.inner()
     }
-    /// The same as [`database`](Self::database).
-    #[must_use]
-    pub fn sqlite(&self) -> &Database {
-        self.database()
-    }
     /// Adds a relationship.
     ///
     /// # Panics

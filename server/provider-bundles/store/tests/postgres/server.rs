@@ -86,7 +86,8 @@ impl TestDatabase {
 
     /// Runs SQL in the schema of the store, and returns its values.
     pub(crate) fn query(&self, sql: &str) -> Result<String, String> {
-        self.server.query(&self.url(), &format!("SET search_path = counterpart_bundles; {sql}"))
+        let url = self.server.url_for(USER, PASSWORD, &self.name);
+        self.server.query(&url, &format!("SET search_path = counterpart_bundles; {sql}"))
     }
     /// Runs SQL in a transaction that stays open.
     pub(crate) async fn hold(&self, sql: &str) -> PgConnection {

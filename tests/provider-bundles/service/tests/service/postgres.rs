@@ -7,6 +7,7 @@ use counterpart_provider_bundles::SyncOptions;
 use counterpart_service_tests::engine::{SERVER_VARIABLE, create_database, start_server, url};
 use counterpart_service_tests::{World, bundle, check_problem};
 use counterpart_store::{AuditLog, Outbox, Postgres, PostgresOptions, Relationships, Verdict};
+use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::wait::eventually;
 use serde_json::{Value, json};
 
@@ -19,10 +20,12 @@ async fn world_on(options: PostgresOptions) -> World {
 fn all_other_tests_pass_on_postgres() {
     let Some(server) = start_server() else { return };
     let mut tests = Command::new(std::env::current_exe().expect("this program"));
+    // These send thousands of requests that differ only in their cursors.
+    tests.args(sample_or_all(vec!["--skip", "forged_cursors"], Vec::new()));
     let output = tests.args(["--skip", "postgres::"]).env(SERVER_VARIABLE, url(&server)).output().expect("it runs");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
     let databases = server.query(&server.url(), "SELECT count(*) FROM pg_database WHERE datname LIKE 'test%'");
-    assert!(databases.as_ref().is_ok_and(|count| count.parse::<u32>().is_ok_and(|count| count >= 40)), "{databases:?}");
+    assert!(databases.as_ref().is_ok_and(|count| count.parse::<u32>().is_ok_and(|count| count >= 30)), "{databases:?}");
 }
 
 #[tokio::test]

@@ -83,21 +83,38 @@ impl Run {
         match random.below(20) {
             0..4 => drop(file.volumes.insert(random.one_of(&["db", "media"]), random.one_of(&["ssd", "disk"]))),
             4 => drop(file.volumes.remove("media")),
-            5 | 6 => file.region = random.one_of(&["eu", "us"]),
-            7..11 => file.is_protected = random.percent(45),
-            11 => file.project = random.one_of(&["shop", "shop", "store"]),
-            12 | 13 => file.typo = Some(*random.one(&[Typo::Key, Typo::Indentation, Typo::Syntax])),
+            5..9 => file.region = random.one_of(&["eu", "us"]),
+            9..12 => file.is_protected = random.percent(30),
+            12 => file.project = random.one_of(&["shop", "shop", "store"]),
+            13 | 14 => file.typo = Some(*random.one(&[Typo::Key, Typo::Indentation, Typo::Syntax])),
             _ => {}
         }
         self.world.configure(&file.text());
     }
 
+    /// Prefers the commands that can break the rule in the present situation, since each step starts a provider.
+    fn choose_operation(&mut self) -> &'static str {
+        let stack = format!("{}.staging", self.file.project);
+        let present = volumes(&self.world.data(), &stack);
+        let regions: BTreeSet<_> = present.iter().map(|path| path.split('/').next()).collect();
+        let is_applied = self.stacks.get(&stack).is_some_and(|known| known.is_protected);
+        let weighted = if present.is_empty() {
+            "apply apply apply apply teardown"
+        } else if regions.len() > 1 || self.file.is_protected != is_applied {
+            "destroy destroy destroy teardown apply apply"
+        } else if !present.is_subset(&self.file.paths()) {
+            "apply apply apply apply destroy"
+        } else {
+            "apply apply destroy destroy teardown restore restore backup backup refresh"
+        };
+        self.random.one_of(&weighted.split(' ').collect::<Vec<_>>())
+    }
+
     fn choose(&mut self) -> Step {
+        let operation = self.choose_operation();
         let random = &mut self.random;
-        let weighted = "apply apply apply apply apply destroy destroy teardown teardown restore backup refresh";
-        let operation = random.one_of(&weighted.split(' ').collect::<Vec<_>>());
         let options: &[(&str, usize)] = match operation {
-            "apply" | "destroy" => &[("--yes", 65)],
+            "apply" | "destroy" => &[("--yes", 80)],
             "teardown" => &[("--yes", 75), ("--without-destroy", 40), ("--delete-backups", 30), ("--dry-run", 10)],
             "restore" => &[("copy-1", 100), ("--yes", 75), ("--despite-protection", 25)],
             _ => &[],
@@ -105,15 +122,15 @@ impl Run {
         let flags: Vec<&str> =
             options.iter().filter(|(_, chance)| random.percent(*chance)).map(|(flag, _)| *flag).collect();
         let fault = match random.below(20) {
-            0..2 => format!("{}:refuse", random.one_of(&["plan", "preview", "check"])),
-            2..8 => format!("{operation}:{}", random.one_of(&["refuse", "partly", "partly", "crash", "pause"])),
+            0..3 => format!("{}:refuse", random.one_of(checks(operation))),
+            3..9 => format!("{operation}:{}", random.one_of(&["refuse", "partly", "partly", "crash", "pause"])),
             _ => String::new(),
         };
         let project = if random.percent(90) { self.file.project } else { random.one_of(&["shop", "store", "shpo"]) };
         let stack = format!("{project}.staging");
         // Elsewhere, a stranger would rightly create a stack of its own.
         let is_live = !volumes(&self.world.data(), &stack).is_empty();
-        let is_stranger = is_live && random.percent(8) && !flags.contains(&"--without-destroy");
+        let is_stranger = is_live && random.percent(12) && !flags.contains(&"--without-destroy");
         Step { operation, stack, flags, fault, is_stranger }
     }
 
@@ -168,12 +185,9 @@ impl Run {
     fn broken_rule(&self, step: &Step, path: &str, finished: &Finished) -> Option<&'static str> {
         let parts: Vec<&str> = path.split('/').collect();
         let (region, stack, is_backup, name) = (parts[0], parts[1], parts[2] == "backups", parts[3]);
-        let checks: &[&str] = match step.operation {
-            "apply" => &["plan:refuse", "preview:refuse"],
-            "destroy" => &["preview:refuse", "check:refuse"],
-            "teardown" | "restore" => &["check:refuse"],
-            _ => return Some("the command deletes nothing"),
-        };
+        if ["backup", "refresh"].contains(&step.operation) {
+            return Some("the command deletes nothing");
+        }
         let named = match step.operation {
             "destroy" => format!("region `{region}`"),
             "restore" => "`copy-1`".to_owned(),
@@ -187,7 +201,10 @@ impl Run {
             (stack != step.stack, "it belongs to another stack"),
             (!step.has("--yes") || step.has("--dry-run"), "the operator has not agreed"),
             (is_broken, "the configuration is broken"),
-            (checks.contains(&step.fault.as_str()), "the check has failed"),
+            (
+                checks(step.operation).iter().any(|check| step.fault == format!("{check}:refuse")),
+                "the check has failed",
+            ),
             (self.is_protected(stack) && !step.has("--despite-protection"), "the stack is protected"),
             (!finished.stderr.contains("will be lost") || !finished.stderr.contains(&named), "it was not announced"),
             ((is_backup || step.operation == "teardown") && !step.has(needs_flag), "it needs another flag"),
@@ -274,6 +291,15 @@ impl File {
     fn paths(&self) -> BTreeSet<String> {
         let Self { project, region, .. } = self;
         self.volumes.iter().map(|(name, kind)| format!("{region}/{project}.staging/volumes/{name}.{kind}")).collect()
+    }
+}
+
+/// The calls that tell what an operation would delete.
+fn checks(operation: &str) -> &'static [&'static str] {
+    match operation {
+        "apply" => &["plan", "preview"],
+        "destroy" => &["preview", "check"],
+        _ => &["check"],
     }
 }
 

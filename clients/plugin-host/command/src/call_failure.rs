@@ -66,8 +66,9 @@ impl CallFailure {
         self.code == "CANCELLED"
     }
 
-    pub(crate) fn is_timeout(&self) -> bool {
-        self.code == "TIMEOUT"
+    /// Whether the call has ended without its handler. grpc-go ends a call at its deadline by resetting the stream.
+    pub(crate) fn is_cut_off(&self) -> bool {
+        ["TIMEOUT", "UNAVAILABLE"].contains(&self.code)
     }
 
     /// The line that `--json` prints.

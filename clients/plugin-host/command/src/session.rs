@@ -161,7 +161,8 @@ impl<'h> Session<'h> {
                 Some(Err(error)) => self.explain(error).await,
                 None => CallFailure::cancelled(E::METHOD, has_changes.get()),
             };
-            let is_handler_cancelled = failure.is_timeout() || self.interrupt.reason().is_some();
+            let is_handler_cancelled =
+                self.provider.is_running() && (failure.is_cut_off() || self.interrupt.reason().is_some());
             if is_handler_cancelled && self.wait_for_cleanup(E::METHOD).await == Cleanup::Killed {
                 failure.detail.message.push_str(", and the provider was killed before it had cleaned up");
             }

@@ -70,6 +70,11 @@ impl Connection {
         self.output.waiting_lines()
     }
 
+    /// Whether the provider's process has not ended yet.
+    pub fn is_running(&self) -> bool {
+        self.process.is_running()
+    }
+
     /// Explains the failure of a call, if the reason is that the provider's process has ended.
     ///
     /// [`CallError::outcome`] tells whether the operation may have changed anything.

@@ -101,7 +101,7 @@ impl Process {
     }
 
     /// Afterwards, the ID of the group is free for others.
-    fn is_running(&self) -> bool {
+    pub(crate) fn is_running(&self) -> bool {
         self.status.borrow().is_none()
     }
 }

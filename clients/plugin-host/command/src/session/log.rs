@@ -4,7 +4,7 @@ use std::convert::Infallible;
 use std::sync::LazyLock;
 
 use counterpart_plugin_launcher::{LogLevel, LogLine};
-use plugin::types::{self, log_line};
+use plugin::types::{self, log_line::Level};
 
 use super::Session;
 use crate::event::level;
@@ -34,9 +34,9 @@ impl Session<'_> {
     /// Prints a log event that the reporter skips because of its level, if `RUST_LOG` asks for it.
     pub(super) fn print_detail(&self, log: &types::LogLine) {
         let detail = match log.level() {
-            log_line::Level::Trace => LogLevel::Trace,
-            log_line::Level::Debug => LogLevel::Debug,
-            _ => return,
+            Level::Trace => LogLevel::Trace,
+            Level::Debug => LogLevel::Debug,
+            Level::Unspecified | Level::Info | Level::Warn | Level::Error => return,
         };
         if detail >= *LOWEST && !self.reporter.is_json() {
             self.reporter.note(&format!("{}: {}: {}", level(log.level()), log.source, log.message));

@@ -1,6 +1,7 @@
 //! States that a provider reports in the middle of a change.
 
 use std::fmt::Display;
+use std::time::Duration;
 
 use plugin::counterpart_grpc::MAX_MESSAGE_SIZE;
 use plugin::types::ProviderState;
@@ -9,6 +10,9 @@ use plugin_checkpoints::grpc::{Code, Messages};
 use plugin_checkpoints::types::provider::checkpoints::v1 as wire;
 
 use super::Connection;
+
+/// Time for the first message of the stream. Without a limit, a provider that omits it would block every change.
+const CONFIRMATION: Duration = Duration::from_secs(30);
 
 /// The checkpoints of a provider. Keep receiving them while a cancelled operation cleans up.
 ///
@@ -36,10 +40,11 @@ impl Connection {
             let mut messages = client.watch(wire::WatchRequest {}).await?.into_inner();
             messages.message().await.map(|_confirmation| messages)
         };
-        match confirmed.await {
-            Ok(messages) => Some(Checkpoints { client, messages }),
-            Err(error) if error.code() == Code::Unimplemented => None,
-            Err(error) => failed(&error.code()),
+        match tokio::time::timeout(CONFIRMATION, confirmed).await {
+            Ok(Ok(messages)) => Some(Checkpoints { client, messages }),
+            Ok(Err(error)) if error.code() == Code::Unimplemented => None,
+            Ok(Err(error)) => failed(&error.code()),
+            Err(elapsed) => failed(&elapsed),
         }
     }
 }
@@ -77,7 +82,7 @@ impl PendingCheckpoint {
 }
 
 /// The user learns of it from the provider, whose checkpoints fail, or from the operation on the same connection.
-fn failed<T>(code: &impl Display) -> Option<T> {
-    tracing::warn!(%code, "the stream of checkpoints has failed");
+fn failed<T>(reason: &impl Display) -> Option<T> {
+    tracing::warn!(%reason, "the stream of checkpoints has failed");
     None
 }

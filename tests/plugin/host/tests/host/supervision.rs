@@ -150,6 +150,15 @@ fn a_second_ctrl_c_terminates_and_then_kills_the_provider_and_its_children() {
 }
 
 #[test]
+fn a_provider_cleans_up_after_the_time_limit_too() {
+    let Some(mut world) = go::world() else { return };
+    world.set("PROVIDER_FAULT", "clean-up:apply");
+    let finished = world.run(&["apply", "staging", "--timeout", "8s"]);
+    assert!(finished.code == Some(1) && finished.stderr.contains(WAITING), "{}", finished.text());
+    assert_eq!(world.record(), ["waiting", "cleaning", "cleaned"]);
+}
+
+#[test]
 fn an_invalid_idle_time_is_refused_before_any_change() {
     let mut world = World::new();
     world.set("COUNTERPART_CLEANUP_IDLE", "soon");

@@ -6,7 +6,7 @@ use counterpart_provider_bundles::Explainer;
 use counterpart_relationships::{
     CheckError, Checker, Decision, Graph, Object, Relationship, Subject, arrows, check_bulk, grants,
 };
-use counterpart_store::RelationshipLog;
+use counterpart_store::{CopyProgress, RelationshipLog};
 use prost::Message;
 use spicedb::grpc::details::{Detail, ErrorInfo};
 use spicedb::types::authzed::api::v1 as api;
@@ -23,7 +23,7 @@ impl<R: RelationshipLog> SpiceDb<R> {
     /// Succeeds if SpiceDB responds and has everything that checks wait for.
     pub async fn probe(&self) -> Result<(), Error> {
         self.compare_markers(&self.log.log_state().await?.copy).await?;
-        self.required_freshness().await.map(drop)
+        self.required_copy().await.map(drop)
     }
 
     fn empty_graph(&self) -> Graph {
@@ -31,7 +31,18 @@ impl<R: RelationshipLog> SpiceDb<R> {
     }
 
     async fn decide(&self, checks: &[api::Check]) -> Result<Vec<Decision>, Error> {
-        let freshness = self.required_freshness().await?;
+        let copy = self.required_copy().await?;
+        let decisions = self.decide_with(&copy, checks).await?;
+        // If SpiceDB has lost its data since the row was read, it denies everything until it is filled again.
+        let has_denial = decisions.iter().any(|decision| *decision != Decision::Held);
+        if has_denial && self.may_have_restarted(&copy).await? {
+            return self.decide_with(&self.required_copy().await?, checks).await;
+        }
+        Ok(decisions)
+    }
+
+    async fn decide_with(&self, copy: &CopyProgress, checks: &[api::Check]) -> Result<Vec<Decision>, Error> {
+        let freshness = messages::at_least(copy.token.clone());
         let mut decisions = Vec::with_capacity(checks.len());
         let mut batches: Vec<_> = checks.chunks(BATCH).rev().collect();
         while let Some(batch) = batches.pop() {
@@ -54,7 +65,7 @@ impl<R: RelationshipLog> SpiceDb<R> {
 
     /// A graph with only those relationships that an explanation follows.
     async fn surroundings(&self, object: &Object, permission: &str) -> Result<Graph, Error> {
-        let freshness = self.required_freshness().await?;
+        let freshness = messages::at_least(self.required_copy().await?.token);
         let (mut graph, mut read) = (self.empty_graph(), HashSet::new());
         for _ in 0..EXPLAINED {
             let followed = arrows(&graph, object, permission).unwrap_or_default();

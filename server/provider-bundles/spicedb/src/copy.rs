@@ -54,12 +54,17 @@ impl<R: RelationshipLog> SpiceDb<R> {
         self.copy_up_to(state.head).await.map(drop)
     }
 
-    /// The revision that a check has to see. If a grant or a revocation by an operator is not copied yet, this does it
+    /// The copy that a check has to see. If a grant or a revocation by an operator is not copied yet, this does it
     /// first. Relationships from events need not be waited for, since their delivery includes the copy.
-    pub(crate) async fn required_freshness(&self) -> Result<api::Freshness, Error> {
+    pub(crate) async fn required_copy(&self) -> Result<CopyProgress, Error> {
         let LogState { urgent, copy, head: _ } = self.log.log_state().await?;
-        let copy = if copy.position >= urgent { copy } else { self.copy_up_to(urgent).await? };
-        Ok(messages::at_least(copy.token))
+        if copy.position >= urgent { Ok(copy) } else { self.copy_up_to(urgent).await }
+    }
+
+    /// Whether the copy may have begun again since this progress. That makes all changes urgent, as a command does.
+    pub(crate) async fn may_have_restarted(&self, earlier: &CopyProgress) -> Result<bool, Error> {
+        let LogState { urgent, copy, head: _ } = self.log.log_state().await?;
+        Ok(copy != *earlier && urgent >= earlier.position)
     }
 
     async fn copy_up_to(&self, target: i64) -> Result<CopyProgress, Error> {

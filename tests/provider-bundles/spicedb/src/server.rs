@@ -43,7 +43,7 @@ pub struct Server {
     schemas: SchemaServiceClient<Keyed>,
     permissions: PermissionsServiceClient<Keyed>,
     address: String,
-    _process: Child,
+    process: Child,
 }
 
 /// A check or a relationship: `type:id#relation@type:id`.
@@ -73,7 +73,20 @@ impl Server {
     ///
     /// If the program does not respond.
     pub async fn start_on(program: &Path, datastore: &[&str]) -> Self {
-        let address = reserve_address().to_string();
+        Self::listen(program, datastore, reserve_address().to_string()).await
+    }
+
+    /// Replaces the server with an empty one on the same address.
+    ///
+    /// # Panics
+    ///
+    /// If that does not respond.
+    pub async fn restart_empty(&mut self, program: &Path) {
+        self.process.kill().await.expect("the process is ours");
+        *self = Self::listen(program, &["--datastore-engine=memory"], self.address.clone()).await;
+    }
+
+    async fn listen(program: &Path, datastore: &[&str], address: String) -> Self {
         let process = Command::new(program)
             .args(["serve", "--http-enabled=false", "--metrics-enabled=false"])
             .args(datastore)
@@ -92,7 +105,7 @@ impl Server {
             schemas: SchemaServiceClient::with_interceptor(channel.clone(), key.clone()),
             permissions: PermissionsServiceClient::with_interceptor(channel, key),
             address,
-            _process: process,
+            process,
         }
     }
 

@@ -11,6 +11,7 @@ use counterpart_spicedb_tests::server::{Question, Server};
 use counterpart_store::{RelationshipLog, Relationships, Sqlite};
 use counterpart_test_support::components::component;
 use counterpart_test_support::postgres::Postgres;
+use counterpart_test_support::wait::eventually;
 use tokio::task::JoinSet;
 
 use super::slow_log::SlowLog;
@@ -79,6 +80,34 @@ async fn a_late_write_does_not_undo_a_revocation() {
         assert_eq!(written, Ok(()));
         assert!(!is_stored(&mut world.server, id).await);
     }
+}
+
+#[tokio::test]
+async fn a_check_that_reaches_an_emptied_spicedb_is_not_denied() {
+    let Some(mut world) = World::start().await else { return };
+    let log = SlowLog::new(&world.store);
+    let replica = world.connect(log.clone()).await.unwrap();
+    replica.touch(parsed([viewer("kept")])).await.unwrap();
+
+    log.control.stall_state.store(true, Ordering::SeqCst);
+    let lose_data = async {
+        log.control.stalled.notified().await;
+        world.server.restart_empty(&component("COUNTERPART_SPICEDB").unwrap()).await;
+        log.control.stall.store(true, Ordering::SeqCst);
+        tokio::select! {
+            () = eventually("the client reconnects", async || replica.compare_and_copy().await.is_ok()) => {
+                panic!("the copy did not stall");
+            }
+            // SpiceDB now has the schema, and no relationships.
+            () = log.control.stalled.notified() => {}
+        }
+        log.control.resume.notify_one();
+    };
+    let (subject, object) = (ada(), cloud("kept"));
+    let (decision, ()) = tokio::join!(replica.check(&subject, &object, "observe"), lose_data);
+    // A failure would be right too.
+    assert_ne!(decision, Ok(Decision::NotHeld));
+    assert!(observes(&replica, "kept").await);
 }
 
 #[tokio::test]

@@ -18,11 +18,22 @@ pub(super) struct SlowLog {
 pub(super) struct Control {
     /// The next read of changes signals `stalled`, and returns its result after `resume`.
     pub(super) stall: AtomicBool,
+    /// The same for the next read of the state.
+    pub(super) stall_state: AtomicBool,
     pub(super) stalled: Notify,
     pub(super) resume: Notify,
     /// No position from this one on can be recorded, unless it is 0.
     pub(super) fail_from: AtomicUsize,
     pub(super) changes_read: AtomicUsize,
+}
+
+impl Control {
+    async fn stall_if(&self, switch: &AtomicBool) {
+        if switch.swap(false, Ordering::SeqCst) {
+            self.stalled.notify_one();
+            self.resume.notified().await;
+        }
+    }
 }
 
 impl SlowLog {
@@ -35,10 +46,7 @@ impl RelationshipLog for SlowLog {
     async fn changes(&self, after: i64, limit: u32) -> Result<Vec<RelationshipChange>, StoreError> {
         let changes = self.store.changes(after, limit).await?;
         self.control.changes_read.fetch_add(changes.len(), Ordering::SeqCst);
-        if self.control.stall.swap(false, Ordering::SeqCst) {
-            self.control.stalled.notify_one();
-            self.control.resume.notified().await;
-        }
+        self.control.stall_if(&self.control.stall).await;
         Ok(changes)
     }
     async fn record_copy(&self, expected: &str, progress: &CopyProgress) -> Result<bool, StoreError> {
@@ -57,7 +65,9 @@ impl RelationshipLog for SlowLog {
         self.store.revoked().await
     }
     async fn log_state(&self) -> Result<LogState, StoreError> {
-        self.store.log_state().await
+        let state = self.store.log_state().await;
+        self.control.stall_if(&self.control.stall_state).await;
+        state
     }
 }
 

@@ -15,7 +15,7 @@ use tracing::Instrument;
 
 use crate::options::Options;
 
-/// How often a call is sent if it gets no response.
+/// How often a call is sent if it fails for a moment.
 const ATTEMPTS: u32 = 5;
 
 /// Why SpiceDB, or the database that it follows, cannot be used. The message never contains the token.
@@ -150,7 +150,7 @@ impl Client {
         tokio::time::timeout(timeout, work).await.map_err(late)?
     }
 
-    /// Repeats a call whose connection has ended before its response. That is routine: SpiceDB closes each connection
+    /// Repeats a call that has failed for a moment. That is routine: SpiceDB closes each connection
     /// after 30 seconds. A repeated write of relationships is safe, since its condition fails if the first took effect.
     async fn call<T, F>(&self, method: &'static str, call: impl Fn() -> F) -> Result<T, Error>
     where
@@ -163,7 +163,7 @@ impl Client {
             let span = tracing::debug_span!("spicedb", otel.kind = "client", rpc.system = "grpc", rpc.method = method);
             // The futures of tonic are large, and would be part of that of every request.
             match Box::pin(call()).instrument(span).await {
-                Err(CallError::Transport(_)) if attempts < ATTEMPTS && since.elapsed() < self.timeout => {}
+                Err(error) if is_transient(&error) && attempts < ATTEMPTS && since.elapsed() < self.timeout => {}
                 result => return result.map_err(|error| self.describe(method, &error)),
             }
         }
@@ -183,6 +183,11 @@ fn traced<T>(message: T) -> Request<T> {
         request.metadata_mut().insert("traceparent", parent);
     }
     request
+}
+
+/// SpiceDB reports a broken connection to its own database as `UNKNOWN`. Under load that happens without any outage.
+fn is_transient(error: &CallError<StatusError>) -> bool {
+    matches!(error, CallError::Transport(_)) || matches!(error.code(), Code::Unknown | Code::Unavailable)
 }
 
 fn classify(error: &CallError<StatusError>) -> ErrorKind {
@@ -216,5 +221,12 @@ mod tests {
         let kind = |code| classify(&CallError::Problem(StatusError::new(code, "")));
         assert_eq!(kind(Code::Aborted), ErrorKind::Conflict);
         assert_eq!(kind(Code::ResourceExhausted), ErrorKind::Other);
+    }
+
+    #[test]
+    fn a_failed_query_of_spicedb_is_repeated_and_a_refusal_is_not() {
+        let is_repeated = |code| is_transient(&CallError::Problem(StatusError::new(code, "")));
+        assert!(is_repeated(Code::Unknown) && is_repeated(Code::Unavailable));
+        assert!(!is_repeated(Code::PermissionDenied) && !is_repeated(Code::ResourceExhausted));
     }
 }

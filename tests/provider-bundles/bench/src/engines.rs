@@ -45,7 +45,7 @@ impl Engines {
         let spicedb = |arguments: &[&str]| {
             let mut command = Command::new(&program);
             command.args(arguments).args(["--datastore-engine=postgres", &uri, "--skip-release-check"]);
-            command.arg("--log-level=error").stdin(Stdio::null());
+            command.arg("--log-level=fatal").stdin(Stdio::null());
             command
         };
         let migrated = spicedb(&["datastore", "migrate", "head"]).output().map_err(|error| error.to_string())?;

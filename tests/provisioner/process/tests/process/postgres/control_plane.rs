@@ -45,7 +45,7 @@ fn a_database_is_created_changed_repaired_and_removed() {
     let limit = || scene.sql(&format!("SELECT datconnlimit FROM pg_database WHERE datname = '{name}'"));
     assert_eq!(limit(), "10");
     let password = world.read(&password_file(name));
-    assert!(scene.postgres.query(&scene.postgres.tls_url_for(name, "wrong", name), "SELECT 1").is_err());
+    assert!(scene.psql(&scene.postgres.tls_url_for(name, "wrong", name), "SELECT 1").is_err());
 
     declare(&scene, "shop-db", &scene.version, "20");
     assert_eq!(world.json(&["plan"])["changes"][0]["differences"][0]["to"], 20);

@@ -27,10 +27,7 @@ fn each_lock_out_is_reported_and_repaired() {
         scene.assert_usable(&name);
     }
     assert_eq!(scene.inspect("shop-db"), "present");
-    assert_contains(
-        &scene.postgres.query(&scene.postgres.tls_url_for(&other, PASSWORD, &name), "").unwrap_err(),
-        "denied",
-    );
+    assert_contains(&scene.psql(&scene.postgres.tls_url_for(&other, PASSWORD, &name), "").unwrap_err(), "denied");
 
     scene.sql_in(&name, &format!("REASSIGN OWNED BY {name} TO {other}; DROP OWNED BY {name}; DROP ROLE {name}"));
     assert_contains(&scene.plan("shop-db").unwrap(), "shop-db will be repaired: the role does not exist");
@@ -65,7 +62,7 @@ fn password_files_are_checked() {
     let Some(scene) = Scene::start() else { return };
     let name = scene.create("shop-db");
     let file = password_file(&name);
-    let log_in = |password: &str| scene.postgres.query(&scene.postgres.tls_url_for(&name, password, &name), "SELECT 1");
+    let log_in = |password: &str| scene.psql(&scene.postgres.tls_url_for(&name, password, &name), "SELECT 1");
     for (text, password) in
         [("rotated\n", "rotated"), ("\u{feff}saved\r\n\r\n", "saved"), ("a\u{308}\u{a0}b", "a%CC%88%C2%A0b")]
     {

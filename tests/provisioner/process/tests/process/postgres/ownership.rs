@@ -52,14 +52,14 @@ fn a_database_or_role_of_somebody_else_is_never_changed() {
     scene.sql(&format!("DROP DATABASE {name}"));
     scene.world.write(&password_file(&name), "left");
     assert_foreign(&scene, "shop-db", &name, "role");
-    scene.postgres.query(&scene.postgres.tls_url_for(&name, "theirs", "postgres"), "SELECT 1").unwrap();
+    scene.psql(&scene.postgres.tls_url_for(&name, "theirs", "postgres"), "SELECT 1").unwrap();
 }
 
 #[test]
 fn databases_of_earlier_versions_are_ours_and_get_a_mark() {
     let Some(scene) = Scene::start() else { return };
     let name = derived_name(&scene, "shop-db");
-    let run = |sql: &str| scene.postgres.query(&scene.url(), &sql.replace("NAME", &name)).unwrap();
+    let run = |sql: &str| scene.psql(&scene.url(), &sql.replace("NAME", &name)).unwrap();
     let create_role = || {
         scene.world.write(&password_file(&name), "old");
         run("CREATE ROLE NAME LOGIN PASSWORD 'old'; GRANT NAME TO CURRENT_USER");
@@ -100,7 +100,7 @@ fn a_restored_database_is_adopted_with_its_objects() {
         CREATE TABLE parts (a int) PARTITION BY LIST (a); CREATE TABLE part PARTITION OF parts DEFAULT;
         CREATE STATISTICS related ON id, number FROM orders; SELECT lo_create(5)";
     let url = scene.postgres.tls_url_for(&restorer, PASSWORD, &format!("{restorer}%20%22copy'"));
-    scene.postgres.query(&url, objects).unwrap();
+    scene.psql(&url, objects).unwrap();
 
     let adopt = |flags: &[&str]| scene.adopt(&scene.url(), "shop-db", flags);
     assert_contains(&adopt(&[]).unwrap_err(), "there is no database shop_db_");
@@ -122,9 +122,9 @@ fn a_restored_database_is_adopted_with_its_objects() {
 
     // A restore by the administrator, under the name of the resource.
     scene.sql(&format!("DROP DATABASE {name} WITH (FORCE)"));
-    scene.postgres.query(&scene.url(), &format!("CREATE DATABASE {name} TEMPLATE template0")).unwrap();
+    scene.psql(&scene.url(), &format!("CREATE DATABASE {name} TEMPLATE template0")).unwrap();
     let url = scene.postgres.tls_url_for(&scene.administrator, PASSWORD, &name);
-    scene.postgres.query(&url, "CREATE TABLE orders AS SELECT 7 AS id").unwrap();
+    scene.psql(&url, "CREATE TABLE orders AS SELECT 7 AS id").unwrap();
     assert_foreign(&scene, "shop-db", &name, "database");
     adopt(&[]).unwrap();
     scene.assert_usable(&name);

@@ -11,7 +11,7 @@ fn with_session(scene: &Scene, url: &str, during: impl FnOnce()) -> bool {
     let sql = format!("SELECT pg_sleep(120), '{}'", scene.administrator);
     let sessions = format!("FROM pg_stat_activity WHERE query = $${sql}$$");
     thread::scope(|scope| {
-        scope.spawn(|| scene.postgres.query(url, &sql));
+        scope.spawn(|| scene.psql(url, &sql));
         eventually_blocking("the session is open", || scene.sql(&format!("SELECT count(*) {sessions}")) == "1");
         during();
         scene.sql(&format!("SELECT pg_terminate_backend(pid, 60000) {sessions}")).is_empty()

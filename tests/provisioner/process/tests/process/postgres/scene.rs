@@ -76,6 +76,11 @@ impl Scene {
         self.version.parse::<u32>().unwrap() >= least
     }
 
+    /// Before version 15, `psql` does not find IP addresses in certificates.
+    pub(super) fn psql(&self, url: &str, sql: &str) -> Result<String, String> {
+        self.postgres.query(&url.replace("verify-full", "verify-ca"), sql)
+    }
+
     /// Runs SQL as the superuser.
     #[track_caller]
     pub(super) fn sql(&self, sql: &str) -> String {
@@ -84,20 +89,20 @@ impl Scene {
 
     #[track_caller]
     pub(super) fn sql_in(&self, database: &str, sql: &str) -> String {
-        self.postgres.query(&self.postgres.url_for("admin", "", database), sql).unwrap()
+        self.psql(&self.postgres.url_for("admin", "", database), sql).unwrap()
     }
 
     /// Creates a role that the administrator can manage, and whose privileges it does not have.
     pub(super) fn role(&self, purpose: &str) -> String {
         let role = format!("{}_{purpose}", self.administrator);
-        self.postgres.query(&self.url(), &format!("CREATE ROLE {role} LOGIN PASSWORD '{PASSWORD}'")).unwrap();
+        self.psql(&self.url(), &format!("CREATE ROLE {role} LOGIN PASSWORD '{PASSWORD}'")).unwrap();
         role
     }
 
     /// Runs SQL as the application does.
     pub(super) fn as_application(&self, name: &str, sql: &str) -> Result<String, String> {
         let password = self.world.read(&password_file(name));
-        self.postgres.query(&self.postgres.tls_url_for(name, &password, name), sql)
+        self.psql(&self.postgres.tls_url_for(name, &password, name), sql)
     }
 
     /// Creates a resource with a table, and returns the name of its database.

@@ -74,7 +74,10 @@ impl Session<'_> {
         let is_other = |earlier: Request| (&earlier.path, &earlier.body) != (&request.path, &request.body);
         if self.operations.insert(id.to_owned(), request.clone()).is_some_and(is_other) {
             self.violate("P-57", "two different requests have the same operation id", request);
-            return Err(Blocked("an operation id is used twice".to_owned()));
+            // Work whose end cannot be seen would show up as an effect of later requests.
+            let reason = "an operation id is used twice".to_owned();
+            self.give_up(reason.clone());
+            return Err(Blocked(reason));
         }
         Ok(id.to_owned())
     }

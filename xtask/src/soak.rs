@@ -18,7 +18,7 @@ pub(crate) struct Arguments {
 
 /// Tests that are repeated with other seeds.
 struct Campaign {
-    filter: &'static str,
+    filters: &'static [&'static str],
     least_rounds: u64,
 }
 
@@ -27,11 +27,11 @@ impl Campaign {
         match part {
             Part::Toolkit => None,
             // Ten kills in each round.
-            Part::Hub => Some(Self { filter: "replicas::kills", least_rounds: 20 }),
+            Part::Hub => Some(Self { filters: &["replicas::kills"], least_rounds: 20 }),
             // 10,000 mutations for each test in all.
-            Part::Plugin => Some(Self { filter: "mutations::", least_rounds: 40 }),
-            Part::ProviderBundles => Some(Self { filter: "crash::", least_rounds: 1 }),
-            Part::Provisioner => Some(Self { filter: "kills::", least_rounds: 100 }),
+            Part::Plugin => Some(Self { filters: &["mutations::", "model::"], least_rounds: 40 }),
+            Part::ProviderBundles => Some(Self { filters: &["crash::"], least_rounds: 1 }),
+            Part::Provisioner => Some(Self { filters: &["kills::", "model::"], least_rounds: 100 }),
         }
     }
 }
@@ -46,14 +46,17 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
 }
 
 fn repeat(part: Part, least_time: Duration) -> Outcome {
-    let Some(Campaign { filter, least_rounds }) = Campaign::of_part(part) else { return Ok(()) };
-    let mut tests = test::Arguments { part: Some(part), filter: Some(filter.to_owned()), ..test::Arguments::default() };
+    let Some(Campaign { filters, least_rounds }) = Campaign::of_part(part) else { return Ok(()) };
+    let mut tests = test::Arguments { part: Some(part), ..test::Arguments::default() };
     tests.variables.insert("COUNTERPART_SOAK", "1".into());
     let begun = Instant::now();
     let mut rounds = 0;
     while rounds < least_rounds || begun.elapsed() < least_time {
         tests.variables.insert("COUNTERPART_SEED", rounds.to_string().into());
-        test::run(&tests).map_err(|error| format!("{error}\nwith COUNTERPART_SEED={rounds}"))?;
+        for filter in filters {
+            tests.filter = Some((*filter).to_owned());
+            test::run(&tests).map_err(|error| format!("{error}\nwith COUNTERPART_SEED={rounds}"))?;
+        }
         rounds += 1;
         println!("{rounds} rounds passed in {} minutes", begun.elapsed().as_secs() / 60);
     }

@@ -3,12 +3,12 @@
 //! The commands only write to the database. Servers look there before each check, so nothing has to reach them or
 //! SpiceDB.
 
-use super::{change_database, read_database};
+use super::{change_database, read_database, runtime};
 use crate::relationships_text::{RelationshipsText, refuse};
 use crate::settings::DatabaseFlag;
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
-use counterpart_store::{Location, RelationshipLog, Relationships};
+use counterpart_store::{Database, Location, RelationshipLog, Relationships};
 use std::collections::{BTreeSet, HashSet};
 use std::io::Read;
 use std::path::{Path, PathBuf};
@@ -54,12 +54,11 @@ fn grant(location: &Location, file: &Path) -> CommandResult {
 
 fn revoke(location: &Location, file: &Path) -> CommandResult {
     let RelationshipsText { effective, respelled, ineffective } = read_relationships(file)?;
-    // A mistake in the path or in an id must not look like a revocation.
-    if let Location::File(path) = location
-        && !path.exists()
-    {
-        return Err(Failure::new(format!("the database `{location}` does not exist")).into());
-    }
+    // A mistake in the URL or in an id must not look like a revocation, so this creates no file and no tables.
+    runtime()?.block_on(async {
+        Database::open_to_read(location).await?.close().await;
+        Ok::<_, Failure>(())
+    })?;
     change_database(location, async |store| {
         let mut relationships: BTreeSet<_> = effective.iter().map(ToString::to_string).collect();
         if !respelled.is_empty() || !ineffective.is_empty() {

@@ -85,3 +85,10 @@ fn a_mistake_does_not_look_like_a_revocation() {
     assert!(code == Some(1) && text.contains("line 2: `aws-core` is not the id"), "{text}");
     assert_eq!(world.done(&["relationships", "revoked"]), "relationships: |-\n");
 }
+
+#[test]
+fn a_revocation_in_a_postgres_database_without_the_tables_fails() {
+    let Some(world) = World::on(Engines::POSTGRES) else { return };
+    let (code, text) = world.run(&["relationships", "delete", "relationships.yaml"]);
+    assert!(code == Some(1) && text.contains("tables are missing"), "{text}");
+}

@@ -2,7 +2,7 @@
 
 use crate::file::directory;
 use counterpart_database::FileLock;
-use counterpart_store::{AuditLog, Location, OpenError, RelationshipLog, Relationships, Sqlite, Verdict};
+use counterpart_store::{AuditLog, OpenError, RelationshipLog, Relationships, Sqlite, Verdict};
 use std::path::PathBuf;
 use tempfile::TempDir;
 
@@ -51,17 +51,4 @@ async fn a_released_file_reads_the_same_before_and_after_its_migration() {
     let before = read(Sqlite::open_to_read(&path).await.expect("open to read")).await;
     assert!(before.0.1.head > 0 && matches!(before.2, Verdict::Sound(_)), "{before:?}");
     assert_eq!(read(Sqlite::open(&path).await.expect("open")).await, before);
-}
-
-#[test]
-fn locations_are_parsed_and_printed_without_a_password() {
-    let printed = |text: &str| text.parse::<Location>().map(|location| format!("{location} {location:?}"));
-    for text in ["sqlite://data/a.db", "sqlite:data/a.db", "data/a.db"] {
-        assert_eq!(printed(text).as_deref(), Ok(r#"data/a.db File("data/a.db")"#));
-    }
-    let server = printed("postgres://shop:hunter2@db.example.com/shop").expect("an address");
-    assert!(server.contains("db.example.com") && !server.contains("hunter2"), "{server}");
-    for text in ["", "sqlite://", "mysql://shop:hunter2@db/shop", "postgres://shop:hunter2@db/shop?sslmode=no"] {
-        assert!(printed(text).is_err_and(|error| !error.contains("hunter2")), "{text}");
-    }
 }

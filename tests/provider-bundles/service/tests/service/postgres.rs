@@ -11,6 +11,9 @@ use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::wait::eventually;
 use serde_json::{Value, json};
 
+/// Tests of how requests are read and refused, which only `soak` repeats here. `pairs` still causes each problem.
+const ABOUT_REQUESTS: [&str; 4] = ["decoding::", "forged_cursors", "outside::", "precedence::"];
+
 async fn world_on(options: PostgresOptions) -> World {
     World::on(Postgres::open(options).await.expect("a database").into(), tempfile::tempdir().expect("a folder")).await
 }
@@ -20,12 +23,11 @@ async fn world_on(options: PostgresOptions) -> World {
 fn all_other_tests_pass_on_postgres() {
     let Some(server) = start_server() else { return };
     let mut tests = Command::new(std::env::current_exe().expect("this program"));
-    // These send thousands of requests that differ only in their cursors.
-    tests.args(sample_or_all(vec!["--skip", "forged_cursors"], Vec::new()));
+    tests.args(sample_or_all(&ABOUT_REQUESTS[..], &[]).iter().flat_map(|name| ["--skip", name]));
     let output = tests.args(["--skip", "postgres::"]).env(SERVER_VARIABLE, url(&server)).output().expect("it runs");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
     let databases = server.query(&server.url(), "SELECT count(*) FROM pg_database WHERE datname LIKE 'test%'");
-    assert!(databases.as_ref().is_ok_and(|count| count.parse::<u32>().is_ok_and(|count| count >= 30)), "{databases:?}");
+    assert!(databases.as_ref().is_ok_and(|count| count.parse::<u32>().is_ok_and(|count| count >= 20)), "{databases:?}");
 }
 
 #[tokio::test]

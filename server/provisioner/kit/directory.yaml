@@ -5,6 +5,7 @@ environment: conformance
 good: { mode: '750', note: first }
 second: { mode: '700', note: second }
 failing: { mode: invalid }
+refused: { mode: invalid }
 sensitive: [key]
 outputs:
   type: object

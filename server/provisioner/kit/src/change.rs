@@ -56,6 +56,13 @@ impl Change {
         Self { action, spec: spec.cloned(), ..self.clone() }
     }
 
+    /// The same change, while the value of a setting is not known yet.
+    pub(crate) fn with_placeholder(mut self, name: &str) -> Self {
+        self.spec.get_or_insert_default().insert(name.to_owned(), json!("${{ shop-db.password }}"));
+        self.unresolved.push(name.to_owned());
+        self
+    }
+
     pub(crate) fn json(&self) -> Value {
         json!({
             "id": self.id,

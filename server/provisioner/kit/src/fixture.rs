@@ -30,6 +30,8 @@ pub(crate) struct Fixture {
     pub(crate) second: Map<String, Value>,
     /// Valid JSON with which the work fails.
     pub(crate) failing: Option<Map<String, Value>>,
+    /// Settings with a value that the system does not accept, so that a plan can foresee the failure.
+    pub(crate) refused: Option<Map<String, Value>>,
     /// Names of outputs that are secrets.
     #[serde(default)]
     pub(crate) sensitive: Vec<String>,
@@ -118,7 +120,7 @@ impl Fixture {
 
     /// Values of settings whose names suggest that they are secret, at any depth.
     pub(crate) fn secrets(&self) -> Vec<&str> {
-        let settings = [&self.good, &self.second].into_iter().chain(&self.failing);
+        let settings = [&self.good, &self.second].into_iter().chain(&self.failing).chain(&self.refused);
         settings.flatten().flat_map(|(name, value)| secrets_in(name, value)).collect()
     }
 }

@@ -60,6 +60,7 @@ pub const RULES: &[Rule] = &[
     must("P-22", "Plan accepts the removal of a resource, whose `spec` is null."),
     should("P-23", "Apply works without a plan before it."),
     must("P-24", "Plan accepts a change that apply then makes."),
+    must("P-25", "Plan fails for settings that the system behind the provisioner does not accept."),
     should("P-29", "A change that fails neither removes its resource, nor looks as if it was made."),
     must("P-30", "Applying a change set again succeeds, and leads to the same state."),
     must("P-31", "Removing a resource that no longer exists succeeds."),
@@ -106,6 +107,8 @@ pub const RULES: &[Rule] = &[
     should("P-76", "Limits count code points, not units of UTF-16."),
     should("P-77", "Names and settings with special characters do no harm."),
     should("P-78", "An invalid request is refused by its status, not by a failed outcome."),
+    should("P-79", "An invalid request is not answered with a status from 500 to 599, which invites another attempt."),
     must("P-80", "`POST /inspect` exists. Without it, the provisioner implements version 0.1.0."),
     must("P-81", "Inspect reports the settings of the resource, not those of the request or of an earlier inspection."),
+    must("P-82", "Inspect does not report a setting that the request omits because its value is a reference."),
 ];

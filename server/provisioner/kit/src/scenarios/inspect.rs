@@ -40,9 +40,10 @@ pub(super) fn repeated(session: &mut Session<'_>) -> Checked {
     session.ignore(from_ref(&resource));
     session.prepare(from_ref(&resource))?;
     let (_, first) = session.inspect_one(&resource)?;
-    for _ in 0..3 {
-        // Another request in between, which must not make a difference either.
-        session.inspect_one(&session.new_resource("never"))?;
+    // Other requests in between must not make a difference either. To a provisioner, the last looks like drift.
+    let never = session.new_resource("never");
+    for between in [never.clone(), never, resource.updated(&session.fixture.second)] {
+        session.inspect_one(&between)?;
         let (request, later) = session.inspect_one(&resource)?;
         let states = State::read(&resource, &first).zip(State::read(&resource, &later));
         if let Some(difference) = states.and_then(|(first, later)| later.change_since(&first, None)) {
@@ -63,21 +64,36 @@ pub(super) fn real_settings(session: &mut Session<'_>) -> Checked {
         [good, second].into_iter().try_for_each(|asked| compare(session, &resource.updated(asked), applied))
     };
     compare_all(session, good)?;
-    for (name, value) in good.iter().chain(second.iter().filter(|(name, _)| !good.contains_key(*name))) {
+    ask_for_invented_values(session, &resource, good, second)?;
+    // If the update has no effect, the old settings are the real ones.
+    session.prepare(&[resource.updated(second)])?;
+    if session.is_violated("P-33") {
+        return Ok(());
+    }
+    compare_all(session, second)?;
+    ask_for_invented_values(session, &resource, second, good)
+}
+
+/// Inspects a resource with a value that it never had, in each of the applied settings and of the others.
+fn ask_for_invented_values(
+    session: &mut Session<'_>,
+    resource: &Change,
+    applied: &Settings,
+    others: &Settings,
+) -> Checked {
+    for (name, value) in applied.iter().chain(others.iter().filter(|(name, _)| !applied.contains_key(*name))) {
         let Some(invented) = invent(value) else { continue };
-        let mut asked = good.clone();
+        let mut asked = applied.clone();
         asked.insert(name.clone(), invented.clone());
         let (request, result) = session.try_inspection(&resource.updated(&asked))?;
-        // A flag that was never set can have either value.
-        let is_evidence = good.contains_key(name) || !value.is_boolean();
+        // A flag that is not set can have either value.
+        let is_evidence = applied.contains_key(name) || !value.is_boolean();
         let reported = result.as_ref().and_then(|result| result["spec"].get(name));
         session.require("P-81", !(is_evidence && reported == Some(&invented)), &request, || {
             format!("`{name}` is reported with the value of the request, which was never applied")
         });
     }
-    // If the update has no effect, the old settings are the real ones.
-    session.prepare(&[resource.updated(second)])?;
-    if session.is_violated("P-33") { Ok(()) } else { compare_all(session, second) }
+    Ok(())
 }
 
 /// Inspects a resource with any settings, and expects the applied ones.
@@ -115,6 +131,34 @@ fn invent(value: &Value) -> Option<Value> {
         }
         Value::Null => return None,
     })
+}
+
+/// Treats each text among the settings as a control plane treats a reference: the plan has a placeholder, the apply has the
+/// value, and the inspection has neither.
+pub(super) fn references(session: &mut Session<'_>) -> Checked {
+    let good = &session.fixture.good;
+    let names: Vec<&String> = good.iter().filter(|(_, value)| value.is_string()).map(|(name, _)| name).collect();
+    if names.is_empty() {
+        return Err(Blocked("none of the `good` settings is a string".to_owned()));
+    }
+    if session.is_violated("P-65") {
+        return Err(Blocked("inspections report wrong settings; see P-65".to_owned()));
+    }
+    for (number, name) in names.into_iter().enumerate() {
+        let resource = session.new_resource(&format!("reference-{number}"));
+        if !session.plan(&[resource.clone().with_placeholder(name)])?.succeeded() {
+            // No control plane would go on to apply this.
+            continue;
+        }
+        session.prepare(from_ref(&resource))?;
+        let mut asked = good.clone();
+        asked.remove(name);
+        let (request, result) = session.inspect_one(&resource.updated(&asked))?;
+        session.require("P-82", result["spec"].get(name).is_none(), &request, || {
+            format!("`{name}` is reported, although it was a reference and the request does not contain it")
+        });
+    }
+    session.require_inspections()
 }
 
 pub(super) fn fewer_settings(session: &mut Session<'_>) -> Checked {

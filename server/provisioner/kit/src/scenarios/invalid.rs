@@ -82,16 +82,19 @@ pub(super) fn faults(session: &mut Session<'_>) -> Checked {
         is_ruling: false,
     }));
     session.subject = Some("P-70");
-    let (mut successful, mut accepted) = (Vec::new(), Vec::new());
+    let (mut successful, mut accepted, mut crashing) = (Vec::new(), Vec::new(), Vec::new());
     for fault in faults {
         let response = session.send(&fault.request)?;
         if matches!(response.status, 200 | 202) {
             let is_forbidden = !fault.is_ruling && !is_failure(session, &response)?;
             if is_forbidden { successful.push(fault) } else { accepted.push(fault) }
+        } else if response.status >= 500 && (session.has_inspect || fault.request.path != "/inspect") {
+            crashing.push(fault);
         }
     }
     report(session, "P-70", "these requests succeed", &successful);
     report(session, "P-78", "these requests are answered like valid ones", &accepted);
+    report(session, "P-79", "these requests cause a server error", &crashing);
     Ok(())
 }
 

@@ -5,7 +5,7 @@ use std::slice::from_ref;
 use counterpart_conform::http::Request;
 
 use super::identity::compare_outputs;
-use crate::change::Change;
+use crate::change::{Change, Settings};
 use crate::session::{Cause, Checked, Session};
 
 /// Each action follows each other, and every request is sent twice, with others in between. That finds provisioners that
@@ -33,17 +33,25 @@ pub(super) fn one_resource(session: &mut Session<'_>) -> Checked {
     session.require_inspections()
 }
 
-/// Compares a resource that had other settings before with a new one.
+/// Both directions are needed, because either of the fixture's settings may have one that the other lacks.
 pub(super) fn history(session: &mut Session<'_>) -> Checked {
     let (good, second) = (&session.fixture.good, &session.fixture.second);
-    let resource = session.new_resource("history");
+    compare_with_new(session, "history", good, second)?;
+    // The fixture does not promise that a resource can be created with the second settings.
+    let _ = compare_with_new(session, "history-back", second, good);
+    Ok(())
+}
+
+/// Compares a resource that had other settings in between with a new one.
+fn compare_with_new(session: &mut Session<'_>, name: &str, own: &Settings, other: &Settings) -> Checked {
+    let resource = session.new_resource(name).with("created", Some(own));
     session.prepare(from_ref(&resource))?;
     let fresh = session.seen(&resource).cloned();
     for (steps, event) in [
-        (vec![resource.updated(good)], "an update to other settings and back"),
+        (vec![resource.updated(own)], "an update to other settings and back"),
         (vec![resource.removed(), resource.clone()], "a removal and another creation"),
     ] {
-        session.prepare(&[resource.updated(second)])?;
+        session.prepare(&[resource.updated(other)])?;
         let mut last = None;
         for step in steps {
             last = Some(session.apply(&[step])?);
@@ -55,7 +63,7 @@ pub(super) fn history(session: &mut Session<'_>) -> Checked {
             format!("a resource that was removed cannot be created again: {}", work.reason())
         });
         let now = session.seen(&resource).filter(|now| work.succeeded() && now.contradiction(&resource).is_none());
-        if let Some(difference) = now.zip(fresh.as_ref()).and_then(|(now, fresh)| now.change_since(fresh, Some(good))) {
+        if let Some(difference) = now.zip(fresh.as_ref()).and_then(|(now, fresh)| now.change_since(fresh, Some(own))) {
             session.violate("P-39", format!("after {event}, the resource {difference}"), &work.request);
         }
     }

@@ -34,6 +34,12 @@ pub(super) fn accepted(session: &mut Session<'_>) -> Checked {
         session.require("P-72", response.status < 300, &request, || {
             format!("`{path}` refuses a valid request with status {}", response.status)
         });
+        // Texts that are repeated with a few more words break the limits of the response.
+        let change = &case.value["changes"][0];
+        if let Some(id) = change["id"].as_str().filter(|_| matches!(response.status, 200 | 202)) {
+            let change = session.new_resource("limit").at(change["environment"].as_str(), id);
+            session.follow(&request, &[change], &response)?;
+        }
     }
     long_lists(session)?;
     // Limits count characters, not bytes.

@@ -3,7 +3,6 @@
 use std::slice::from_ref;
 
 use counterpart_conform::http::Request;
-use serde_json::json;
 
 use crate::change::{Call, Change};
 use crate::session::{Blocked, Checked, Session};
@@ -59,7 +58,12 @@ pub(super) fn changes_nothing(session: &mut Session<'_>) -> Checked {
     }
     for set in &sets {
         // The first plan may prepare what the second completes. A plan that is refused must not change anything either.
-        let _ = (session.plan(set), session.plan(set));
+        if let (Ok(first), Ok(again)) = (session.plan(set), session.plan(set)) {
+            // Not all effects show in an inspection: a plan may also take a lock, or reserve a name.
+            session.require("P-20", again.succeeded() || !first.succeeded(), &again.request, || {
+                format!("a plan that has succeeded fails when it is repeated: {}", again.reason())
+            });
+        }
     }
     // What a plan has prepared must not be carried out by the next apply, of another resource or of the same.
     session.blame("P-20");
@@ -74,12 +78,26 @@ pub(super) fn changes_nothing(session: &mut Session<'_>) -> Checked {
 }
 
 /// The change with a placeholder in place of one of its settings.
-fn with_placeholder(mut change: Change) -> Option<Change> {
-    let spec = change.spec.as_mut()?;
+fn with_placeholder(change: Change) -> Option<Change> {
+    let spec = change.spec.as_ref()?;
     let name = spec.iter().find(|(_, value)| value.is_string()).or_else(|| spec.iter().next())?.0.clone();
-    spec.insert(name.clone(), json!("${{ shop-db.password }}"));
-    change.unresolved = vec![name];
-    Some(change)
+    Some(change.with_placeholder(&name))
+}
+
+pub(super) fn refused_settings(session: &mut Session<'_>) -> Checked {
+    let refused = session.fixture.refused.as_ref();
+    let refused = refused.ok_or_else(|| Blocked("the fixture has no `refused` settings".to_owned()))?;
+    let [old, new] = ["refused-update", "refused"].map(|name| session.new_resource(name));
+    session.prepare(from_ref(&old))?;
+    // A refusal by the status has a rule of its own.
+    session.subject = Some("P-35");
+    for change in [new.with("created", Some(refused)), old.updated(refused)] {
+        let work = session.plan(from_ref(&change))?;
+        session.require("P-25", !work.succeeded(), &work.request, || {
+            format!("the plan succeeds for a resource that is {} with the `refused` settings", change.action)
+        });
+    }
+    Ok(())
 }
 
 pub(super) fn placeholders(session: &mut Session<'_>) -> Checked {

@@ -21,6 +21,7 @@ pub(super) fn intercept(rule: &str, request: &mut Request, seen: &mut Seen) -> O
         ("P-23", "/plan", _) => seen.extend(request.changes().map(|change| change["id"].to_string())),
         ("P-23", "/apply", "created") if !seen.contains(&request.change["id"].to_string()) => return fail(),
         ("P-24", "/plan", "updated") => return fail(),
+        ("P-25", "/plan", _) if is_failing(&request.change) => return Some(request.outcome("succeeded")),
         ("P-30" | "P-34", "/apply", "created") | ("P-31", "/apply", "removed") if !seen.insert(key.clone()) => {
             return fail();
         }
@@ -41,6 +42,7 @@ pub(super) fn intercept(rule: &str, request: &mut Request, seen: &mut Seen) -> O
         ("P-72", ..) if id.len() > 255 => return refuse(400),
         ("P-76", ..) if id.encode_utf16().count() > 255 => return refuse(400),
         ("P-78", ..) if request.body["changes"] == json!([]) => return fail(),
+        ("P-79", ..) if request.body["changes"] == json!([]) => return refuse(500),
         // The last of several properties with the same name wins.
         ("P-73", ..) if !request.body.is_null() => request.text = request.body.to_string().into(),
         ("P-74", ..) if request.text.chunks(1000).any(|part| part == [b'['; 1000]) => std::process::exit(1),
@@ -168,6 +170,9 @@ fn distort_result(rule: &str, request: &Request, result: &mut Value, seen: &mut 
         ("P-67", "present") => json!({ "spec": { "unrequested": true } }),
         ("P-68", "unknown") if is_handled => json!({ "state": "absent", "reason": null }),
         ("P-69", "present") => json!({ "state": "unknown", "spec": null, "reason": "planted" }),
+        ("P-82", "present") if request.body["resources"][0]["spec"].get("note").is_none() => {
+            json!({ "spec": { "note": "first" } })
+        }
         ("P-75", "failed") => json!({ "description": request.body["resourceType"] }),
         _ => return,
     };

@@ -106,11 +106,6 @@ impl Address {
         let options = options.map_err(|_| AddressError::new("`sslmode`, `port` or `hostaddr` has an invalid value"))?;
         parameters.has_authority |= variable("PGSSLROOTCERT").is_some();
         let mode = parameters.ssl_mode(options.get_ssl_mode())?;
-        if matches!(mode, PgSslMode::VerifyCa) {
-            // In this mode, sqlx uses the default provider of the process, and panics if rustls has two to choose from.
-            // The error means that there is a default already.
-            let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
-        }
         // PgBouncer refuses `extra_float_digits`.
         let options = options.ssl_mode(mode).extra_float_digits(None).disable_statement_logging();
         Ok(Self { options, timeout: parameters.timeout })
@@ -182,18 +177,20 @@ impl Parameters {
         Ok(read)
     }
 
-    /// The mode that libpq would use with these parameters.
+    /// The mode that libpq would use with these parameters, except that the name of the host is always verified with the
+    /// certificate. sqlx trusts the public authorities next to a private one, so anybody could pass `verify-ca`.
     fn ssl_mode(&self, stated: PgSslMode) -> Result<PgSslMode, AddressError> {
         Ok(match stated {
             PgSslMode::Disable if self.requires_tls || self.uses_public_authorities => {
                 return Err(AddressError::new("`sslmode=disable` contradicts another parameter that asks for TLS"));
             }
             _ if self.uses_public_authorities => PgSslMode::VerifyFull,
-            PgSslMode::Allow | PgSslMode::Prefer if self.requires_tls && self.has_authority => PgSslMode::VerifyCa,
+            PgSslMode::Allow | PgSslMode::Prefer if self.requires_tls && self.has_authority => PgSslMode::VerifyFull,
             PgSslMode::Allow | PgSslMode::Prefer if self.requires_tls => PgSslMode::Require,
             // With `allow`, sqlx would never try TLS.
             PgSslMode::Allow => PgSslMode::Prefer,
-            PgSslMode::Require if self.has_authority => PgSslMode::VerifyCa,
+            PgSslMode::Require if self.has_authority => PgSslMode::VerifyFull,
+            PgSslMode::VerifyCa => PgSslMode::VerifyFull,
             mode => mode,
         })
     }
@@ -262,7 +259,8 @@ mod tests {
         for (query, expected) in [
             ("ssl=true", "Require"),
             ("ssl=true&sslmode=verify-full", "VerifyFull"),
-            ("sslmode=require&sslrootcert=ca.pem", "VerifyCa"),
+            ("sslmode=require&sslrootcert=ca.pem", "VerifyFull"),
+            ("sslmode=verify-ca", "VerifyFull"),
             ("sslrootcert=system", "VerifyFull"),
             ("sslmode=allow", "Prefer"),
             ("ssl=true&sslmode=disable", "`sslmode=disable` contradicts"),

@@ -71,6 +71,9 @@ async fn faults_lose_nothing_and_grant_nothing() {
     }
     println!("{} faults, {} linearizable histories", injector.outages.len(), histories.0.len());
 
+    let uncertain = Histories::new(&without_some_acknowledgements(exchanges), &audit);
+    assert_eq!(porcupine.violations(world, &uncertain), Vec::<String>::new());
+
     let damaged = lose_an_update(&cluster).await;
     let histories = Histories::new(&cluster.exchanges(), &AuditLog::read(world));
     assert_eq!(porcupine.violations(world, &histories), [damaged]);
@@ -126,6 +129,13 @@ fn assert_declared(exchange: &Exchange, outages: &[Outage]) {
         None => outages.iter().any(|outage| outage.explains_loss(exchange)),
     };
     assert!(is_declared, "unexpected response: {exchange:?}");
+}
+
+/// A fault rarely falls between a commit and its response, so most campaigns would not try the checker on that case.
+fn without_some_acknowledgements(mut exchanges: Vec<Exchange>) -> Vec<Exchange> {
+    let changes = exchanges.iter_mut().filter(|exchange| exchange.request.action.is_change() && exchange.succeeded());
+    changes.step_by(20).for_each(|exchange| exchange.response = None);
+    exchanges
 }
 
 /// Returns its id when it can be read.

@@ -3,6 +3,7 @@
 //! Writes go only to the database, which numbers each change. Before a check, the graph reads the newest number and
 //! applies what it has missed. So a revocation is in force when it is committed, whichever process has written it.
 
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, PoisonError, RwLock};
 
 use counterpart_relationships::{
@@ -24,6 +25,8 @@ pub struct LiveGraph<R> {
     view: Arc<RwLock<View>>,
     /// Held while changes are applied, to keep their order.
     following: Arc<Mutex<()>>,
+    /// See [`note_outages`](Self::note_outages).
+    outages: Arc<AtomicU64>,
 }
 
 #[derive(Debug, Clone)]
@@ -31,13 +34,15 @@ struct View {
     graph: SharedGraph,
     /// The graph contains all changes up to this one.
     position: i64,
+    /// The number of outages before it was loaded.
+    outages: u64,
 }
 
 impl View {
-    async fn load(log: &impl RelationshipLog, schema: Arc<Schema>) -> Result<Self, LoadError> {
+    async fn load(log: &impl RelationshipLog, schema: Arc<Schema>, outages: u64) -> Result<Self, LoadError> {
         // Changes between the two reads are applied a second time, which has no effect.
         let position = log.log_state().await.map_err(LoadError::Store)?.head;
-        Ok(Self { graph: PersistentGraph::load(log.clone(), schema).await?.memory().clone(), position })
+        Ok(Self { graph: PersistentGraph::load(log.clone(), schema).await?.memory().clone(), position, outages })
     }
 
     async fn apply(&self, change: &RelationshipChange) {
@@ -54,8 +59,14 @@ impl View {
 
 impl<R: RelationshipLog> LiveGraph<R> {
     pub async fn load(log: R, schema: Arc<Schema>) -> Result<Self, LoadError> {
-        let view = View::load(&log, schema).await?;
-        Ok(Self { log, view: Arc::new(RwLock::new(view)), following: Arc::default() })
+        let view = View::load(&log, schema, 0).await?;
+        Ok(Self { log, view: Arc::new(RwLock::new(view)), following: Arc::default(), outages: Arc::default() })
+    }
+
+    /// Takes the number of outages of the database so far. After each new one, the next check loads all relationships again:
+    /// a standby that has taken over may lack changes, and gives their numbers to others.
+    pub fn note_outages(&self, outages: u64) {
+        self.outages.fetch_max(outages, Ordering::Relaxed);
     }
 
     fn view(&self) -> View {
@@ -66,7 +77,7 @@ impl<R: RelationshipLog> LiveGraph<R> {
     async fn current(&self) -> Result<SharedGraph, CheckError> {
         let view = self.view();
         let state = self.log.log_state().await.map_err(|error| CheckError::Unavailable(error.to_string()))?;
-        if state.head == view.position {
+        if state.head == view.position && view.outages == self.outages.load(Ordering::Relaxed) {
             return Ok(view.graph);
         }
         self.follow().await.map_err(|error| match error {
@@ -79,9 +90,10 @@ impl<R: RelationshipLog> LiveGraph<R> {
         let _guard = self.following.lock().await;
         let mut view = self.view();
         let head = self.log.log_state().await.map_err(LoadError::Store)?.head;
-        if head < view.position {
-            tracing::warn!("the database has an older state than before; loading all relationships again");
-            view = View::load(&self.log, view.graph.schema().clone()).await?;
+        let outages = self.outages.load(Ordering::Relaxed);
+        if head < view.position || outages > view.outages {
+            tracing::warn!("the database may have an older state than before; loading all relationships again");
+            view = View::load(&self.log, view.graph.schema().clone(), outages).await?;
             self.publish(&view);
         }
         while view.position < head {

@@ -56,9 +56,19 @@ pub(crate) struct MeasuredChecker {
     pub(crate) metrics: ServiceMetrics,
 }
 
+impl MeasuredChecker {
+    fn require_lock(&self) -> Result<(), CheckError> {
+        let outages = self.lock.require().map_err(|reason| CheckError::Unavailable(reason.to_owned()))?;
+        if let AnyChecker::Embedded(graph) = &self.checker {
+            graph.note_outages(outages);
+        }
+        Ok(())
+    }
+}
+
 impl Checker for MeasuredChecker {
     async fn check(&self, subject: &Subject, object: &Object, permission: &str) -> Result<Decision, CheckError> {
-        self.lock.require().map_err(|reason| CheckError::Unavailable(reason.to_owned()))?;
+        self.require_lock()?;
         let since = Instant::now();
         let decision = either!(&self.checker, checker => checker.check(subject, object, permission).await);
         self.metrics.observe_check(since.elapsed());
@@ -71,7 +81,7 @@ impl Checker for MeasuredChecker {
         objects: &[Object],
         permission: &str,
     ) -> Result<Vec<Decision>, CheckError> {
-        self.lock.require().map_err(|reason| CheckError::Unavailable(reason.to_owned()))?;
+        self.require_lock()?;
         let since = Instant::now();
         let decisions = either!(&self.checker, checker => checker.check_bulk(subject, objects, permission).await);
         self.metrics.observe_check(since.elapsed());

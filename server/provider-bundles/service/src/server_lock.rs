@@ -6,7 +6,7 @@
 use counterpart_process::Failure;
 use counterpart_store::{Database, ServerLock, ServerRole};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 use tokio::sync::oneshot;
 use tokio::task::JoinHandle;
@@ -27,13 +27,19 @@ pub(crate) struct KeptLock {
     keeper: JoinHandle<()>,
 }
 
-/// Whether the server has the lock. Clones share it.
-#[derive(Debug, Clone)]
-pub(crate) struct LockStatus(Arc<AtomicBool>);
+/// Counts each loss and each return of the lock, so it is even while the server has the lock. Clones share it.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct LockStatus(Arc<AtomicU64>);
 
 impl LockStatus {
-    pub(crate) fn require(&self) -> Result<(), &'static str> {
-        if self.0.load(Ordering::Relaxed) { Ok(()) } else { Err("this server has lost its lock on the database") }
+    /// Returns how often the lock was lost before, or fails if it is lost now.
+    pub(crate) fn require(&self) -> Result<u64, &'static str> {
+        let changes = self.0.load(Ordering::Relaxed);
+        if changes.is_multiple_of(2) { Ok(changes / 2) } else { Err("this server has lost its lock on the database") }
+    }
+
+    fn toggle(&self) {
+        self.0.fetch_add(1, Ordering::Relaxed);
     }
 }
 
@@ -47,7 +53,7 @@ impl KeptLock {
                 None => return Err(Failure::new(TAKEN)),
             }
         };
-        let status = LockStatus(Arc::new(AtomicBool::new(true)));
+        let status = LockStatus::default();
         let (stop, stopped) = oneshot::channel();
         let keeper = Keeper { store, role, status: status.clone() };
         Ok(Self { status, stop, keeper: tokio::spawn(keeper.run(lock, stopped)) })
@@ -78,13 +84,13 @@ impl Keeper {
                 _ = &mut stopped => return lock.release().await,
                 () = lock.lost() => drop(lock),
             }
-            self.status.0.store(false, Ordering::Relaxed);
+            self.status.toggle();
             tracing::error!("lost the lock on the database; not serving until it is taken again");
             lock = tokio::select! {
                 _ = &mut stopped => return,
                 lock = self.take_again() => lock,
             };
-            self.status.0.store(true, Ordering::Relaxed);
+            self.status.toggle();
             tracing::info!("took the lock on the database again");
         }
     }

@@ -96,3 +96,21 @@ async fn wrong_credentials_stop_the_start_and_are_not_printed() {
     }
     world.serve().stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_embedded_checker_follows_a_standby_that_has_other_relationships() {
+    let Some(world) = World::on(Engines::POSTGRES) else { return };
+    let server = world.serve();
+    let (id, zoe) =
+        (world.caller(&server, "ada").create(BUNDLES, bundle("kept", 0)).await, world.caller(&server, "zoe"));
+    assert_eq!(read_status(&zoe, &id).await, 200);
+
+    // The number of the last change stays the same.
+    let sql = "DELETE FROM counterpart_bundles.relationships WHERE relationship LIKE '%@user:zoe'";
+    world.postgres().query(world.database_url(), sql).unwrap();
+    world.postgres().crash();
+    world.postgres().restart();
+    eventually("the server has its lock again", async || server.said().contains("took the lock")).await;
+    recovers_to(&zoe, &id, 403).await;
+    server.stop().await;
+}

@@ -19,6 +19,7 @@ Without `--fixture`, the type is `managed-resource/directory` of `counterpart-pr
   good: { flavor: small, version: '16' }       # settings to create a resource
   second: { flavor: large, version: '16' }     # settings to change it to
   failing: { flavor: small, version: '1' }     # optional: settings with which the work fails
+  refused: { flavor: none, version: '16' }     # optional: settings with which the plan fails
   environment: test                            # optional
   second-environment: staging                  # optional
   sensitive: [password]                        # optional: outputs that are secrets

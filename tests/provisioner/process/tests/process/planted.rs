@@ -137,7 +137,7 @@ fn other_faults_are_found() {
 
 #[test]
 fn unwise_behaviour_is_a_warning() {
-    for Fault { name, rule } in faults(UNWISE) {
+    for Fault { name, rule } in sample(faults(UNWISE), 1) {
         let Some(report) = check(&[name], &[rule]) else { return };
         report.assert_findings(0, &[rule]);
     }

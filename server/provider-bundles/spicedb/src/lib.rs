@@ -11,6 +11,7 @@ mod client;
 mod copy;
 mod messages;
 mod options;
+mod owner;
 mod schema;
 
 use std::sync::Arc;
@@ -30,6 +31,7 @@ pub struct SpiceDb<R> {
     log: R,
     client: Arc<Client>,
     schema: Arc<Schema>,
+    installation: Option<Arc<str>>,
     /// Tasks of one process would only make each other's writes fail.
     copying: Arc<Mutex<()>>,
 }
@@ -37,13 +39,23 @@ pub struct SpiceDb<R> {
 impl<R: RelationshipLog> SpiceDb<R> {
     /// Connects, checks the schema and adds its missing definitions, and copies the relationships that SpiceDB lacks.
     pub async fn connect(options: &Options, log: R, schema: Arc<Schema>) -> Result<Self, Error> {
-        let spicedb = Self { log, client: Arc::new(Client::new(options)?), schema, copying: Arc::default() };
-        schema::install(&spicedb.client, &spicedb.schema).await?;
+        let (client, installation) = (Arc::new(Client::new(options)?), options.installation.clone());
+        let spicedb = Self { log, client, schema, installation, copying: Arc::default() };
+        spicedb.install().await?;
         spicedb.compare_and_copy().await?;
         Ok(spicedb)
     }
 
     pub fn register_metrics(&self, registry: &mut Registry) {
         registry.register("counterpart_spicedb_round_trips", "Calls to SpiceDB", self.client.calls.clone());
+    }
+
+    /// Adds the missing definitions, and makes sure that SpiceDB belongs to this installation.
+    async fn install(&self) -> Result<(), Error> {
+        schema::install(&self.client, &self.schema).await?;
+        match &self.installation {
+            Some(installation) => owner::claim(&self.client, installation).await,
+            None => Ok(()),
+        }
     }
 }

@@ -1,6 +1,7 @@
 //! How to reach a SpiceDB server.
 
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::time::Duration;
 
 use spicedb::grpc::tonic::transport::{Certificate, Channel, ClientTlsConfig, Endpoint, Uri};
@@ -17,6 +18,7 @@ pub struct Options {
     token_file: PathBuf,
     authority_file: Option<PathBuf>,
     pub(crate) timeout: Duration,
+    pub(crate) installation: Option<Arc<str>>,
 }
 
 impl Options {
@@ -29,7 +31,8 @@ impl Options {
         if has_user || url.path() != "/" || url.query().is_some() {
             return Err("may only contain a host and a port");
         }
-        Ok(Self { url, token_file: token_file.into(), authority_file: None, timeout: Duration::from_secs(5) })
+        let timeout = Duration::from_secs(5);
+        Ok(Self { url, token_file: token_file.into(), authority_file: None, timeout, installation: None })
     }
 
     /// Trusts the certificates in this PEM file instead of those of the system. Fails for an `http://` address.
@@ -45,6 +48,12 @@ impl Options {
     #[must_use]
     pub fn timeout(self, timeout: Duration) -> Self {
         Self { timeout, ..self }
+    }
+
+    /// Refuses a SpiceDB that was used with another name than this one, which identifies the database.
+    #[must_use]
+    pub fn installation(self, name: &str) -> Self {
+        Self { installation: Some(name.into()), ..self }
     }
 
     fn is_secure(&self) -> bool {

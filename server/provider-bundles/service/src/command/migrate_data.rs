@@ -40,8 +40,10 @@ pub(super) fn run(flags: &Flags) -> CommandResult {
     let rows: u64 = report.tables.iter().map(|table| table.copied).sum();
     let cursors = if keys.is_some() { "copied" } else { "none next to the file; keep using --cursor-keys-file" };
     print(&format!(
-        "copied {rows} rows to `{to}`\naudit log: sound: {}\ncursor keys: {cursors}\n",
-        audit_head(&report.head)
+        "copied {rows} rows to `{to}`\naudit log: sound: {}\ncursor keys: {cursors}\n\
+         give the new URL to the server and to all commands; a revocation in `{}` no longer has effect\n",
+        audit_head(&report.head),
+        from.display()
     ))
 }
 

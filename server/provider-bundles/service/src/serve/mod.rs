@@ -59,7 +59,10 @@ async fn start_on(
     let lock = KeptLock::take(store.clone(), role).await?;
     let cursors = load_cursor_keys(&store, settings).await?;
     let checker = match &options.spicedb {
-        Some(spicedb) => AnyChecker::SpiceDb(SpiceDb::connect(spicedb, store.clone(), schema()?).await?),
+        Some(spicedb) => {
+            let spicedb = spicedb.clone().installation(&store.installation().await?);
+            AnyChecker::SpiceDb(SpiceDb::connect(&spicedb, store.clone(), schema()?).await?)
+        }
         None => AnyChecker::Embedded(LiveGraph::load(store.clone(), schema()?).await?),
     };
     let relationships =

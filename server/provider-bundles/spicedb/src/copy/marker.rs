@@ -3,14 +3,14 @@
 use spicedb::types::authzed::api::v1 as api;
 
 use crate::client::{Client, Error};
-use crate::messages;
+use crate::{messages, owner};
 
-const TYPE: &str = "counterpart_copy";
-const ID: &str = "relationships";
+pub(crate) const TYPE: &str = "counterpart_copy";
+pub(crate) const ID: &str = "relationships";
 const RELATION: &str = "last_write";
 
 pub(crate) fn definition() -> String {
-    format!("definition {TYPE} {{\n\trelation {RELATION}: {TYPE}\n}}")
+    format!("definition {TYPE} {{\n\trelation {RELATION}: {TYPE}\n\trelation {}: {TYPE}\n}}", owner::RELATION)
 }
 
 /// A random name of a write, a hyphen, and the name of the write before it. It is empty before the first write.

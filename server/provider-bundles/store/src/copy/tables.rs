@@ -45,7 +45,7 @@ pub(super) const TABLES: [Table; 10] = [
     ),
     table!("relationships", "relationship, object"),
     table!("relationship_changes", "relationship, sequence, state"),
-    table!("relationship_head", "id, head, urgent, copy_position, copy_marker, copy_token"),
+    table!("relationship_head", "id, head, urgent, copy_position, copy_marker, copy_token, installation"),
     table!("deletions", "object, at"),
     table!("outbox", "id, name, aggregate, body, request_id, at, next_at, attempts, state, last_error"),
     table!(

@@ -67,6 +67,22 @@ impl Database {
         }
     }
 
+    /// Those of the relationships that are not stored, in the same order.
+    pub async fn absent(&self, relationships: &[String]) -> Result<Vec<String>, StoreError> {
+        match self {
+            Self::Sqlite(sqlite) => sqlite.absent(relationships).await,
+            Self::Postgres(postgres) => postgres.absent(relationships).await,
+        }
+    }
+
+    /// A random name that the database got with its tables. Its backups and its copy on PostgreSQL have the same one.
+    pub async fn installation(&self) -> Result<String, StoreError> {
+        match self {
+            Self::Sqlite(sqlite) => sqlite.installation().await,
+            Self::Postgres(postgres) => postgres.installation().await,
+        }
+    }
+
     /// Moves new audit rows into the hash chain, and never returns. A server runs it in a task.
     pub async fn keep_sealing(self) {
         match self {

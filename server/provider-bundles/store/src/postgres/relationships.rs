@@ -5,6 +5,15 @@ use crate::error::StoreError;
 use crate::queries::relationships;
 use crate::relationships::{CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships};
 
+impl Postgres {
+    pub(crate) async fn absent(&self, relationships: &[String]) -> Result<Vec<String>, StoreError> {
+        relationships::absent(&mut self.session(Purpose::Background).await?, relationships).await
+    }
+    pub(crate) async fn installation(&self) -> Result<String, StoreError> {
+        relationships::installation(&mut self.session(Purpose::Background).await?).await
+    }
+}
+
 impl Relationships for Postgres {
     async fn load(&self) -> Result<Vec<String>, StoreError> {
         relationships::load(&mut self.session(Purpose::Background).await?).await

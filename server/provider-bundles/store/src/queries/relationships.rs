@@ -112,6 +112,25 @@ pub(crate) async fn revoked(session: &mut impl Session) -> Result<Vec<String>, S
     texts(&session.rows(SQL, &[]).await?)
 }
 
+pub(crate) async fn absent<S: Session>(session: &mut S, relationships: &[String]) -> Result<Vec<String>, StoreError> {
+    const SQL: Dialects = with_given!(
+        "SELECT relationship FROM given \
+         WHERE (SELECT 1 FROM relationships WHERE relationships.relationship = given.relationship) IS NULL \
+         ORDER BY number"
+    );
+    let given: Vec<_> = relationships.iter().map(String::as_str).collect();
+    let mut absent = Vec::new();
+    for batch in given.chunks(BATCH as usize) {
+        absent.extend(texts(&session.rows(S::dialect(&SQL), &[Arg::Texts(batch)]).await?)?);
+    }
+    Ok(absent)
+}
+
+pub(crate) async fn installation(session: &mut impl Session) -> Result<String, StoreError> {
+    const SQL: &str = "SELECT installation FROM relationship_head WHERE id = 1";
+    Ok(session.row(SQL, &[]).await?.ok_or_else(no_head)?.text(0)?.to_owned())
+}
+
 pub(crate) async fn changes(
     session: &mut impl Session,
     after: i64,

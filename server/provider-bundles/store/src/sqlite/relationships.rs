@@ -5,6 +5,15 @@ use crate::error::StoreError;
 use crate::queries::relationships;
 use crate::relationships::{CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships};
 
+impl Sqlite {
+    pub(crate) async fn absent(&self, relationships: &[String]) -> Result<Vec<String>, StoreError> {
+        relationships::absent(&mut self.0.readers.get().await?, relationships).await
+    }
+    pub(crate) async fn installation(&self) -> Result<String, StoreError> {
+        relationships::installation(&mut self.0.readers.get().await?).await
+    }
+}
+
 impl Relationships for Sqlite {
     async fn load(&self) -> Result<Vec<String>, StoreError> {
         relationships::load(&mut self.0.readers.get().await?).await

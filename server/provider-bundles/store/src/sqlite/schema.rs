@@ -12,7 +12,8 @@ const VIEWS_FOR_FIRST: &str = "
     CREATE TEMP VIEW relationship_changes AS
     SELECT relationship, row_number() OVER (ORDER BY relationship) AS sequence, 'present' AS state FROM relationships;
     CREATE TEMP VIEW relationship_head AS
-    SELECT 1 AS id, count(*) AS head, count(*) AS urgent, 0 AS copy_position, '' AS copy_marker, '' AS copy_token
+    SELECT 1 AS id, count(*) AS head, count(*) AS urgent, 0 AS copy_position, '' AS copy_marker, '' AS copy_token,
+           lower(hex(randomblob(16))) AS installation
     FROM relationships;
     CREATE TEMP VIEW revivals AS SELECT object FROM deletions;";
 

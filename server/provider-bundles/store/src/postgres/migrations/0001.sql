@@ -89,10 +89,12 @@ CREATE TABLE relationship_head (
     urgent bigint NOT NULL,
     copy_position bigint NOT NULL,
     copy_marker text NOT NULL,
-    copy_token text NOT NULL
+    copy_token text NOT NULL,
+    -- A random name that backups and copies of this database keep.
+    installation text NOT NULL
 );
 
-INSERT INTO relationship_head VALUES (1, 0, 0, 0, '', '');
+INSERT INTO relationship_head VALUES (1, 0, 0, 0, '', '', replace(gen_random_uuid()::text, '-', ''));
 
 -- Deleted objects that may have relationships.
 CREATE TABLE revivals (

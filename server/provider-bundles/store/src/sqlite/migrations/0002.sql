@@ -18,10 +18,12 @@ CREATE TABLE relationship_head (
     urgent INTEGER NOT NULL,
     copy_position INTEGER NOT NULL,
     copy_marker TEXT NOT NULL,
-    copy_token TEXT NOT NULL
+    copy_token TEXT NOT NULL,
+    -- A random name that backups and copies of this database keep.
+    installation TEXT NOT NULL
 ) STRICT;
 
-INSERT INTO relationship_head SELECT 1, count(*), count(*), 0, '', '' FROM relationships;
+INSERT INTO relationship_head SELECT 1, count(*), count(*), 0, '', '', lower(hex(randomblob(16))) FROM relationships;
 
 -- Deleted objects that may have relationships.
 CREATE TABLE revivals (

@@ -96,6 +96,25 @@ async fn cursors_revocations_and_denials_survive_both_moves() {
     assert_eq!(read_status(&world.caller(&server, "oscar"), &id).await, 403);
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn spicedb_follows_its_database_and_refuses_another() {
+    let Some(world) = World::on(Engines::POSTGRES_AND_SPICEDB) else { return };
+    let server = world.serve_with(&[("DATABASE_URL", "sqlite://bundles.db")]);
+    let id = world.caller(&server, "ada").create(BUNDLES, bundle("amber", 0)).await;
+    server.stop().await;
+
+    // The operator has forgotten `migrate-data`, or sets up a second installation.
+    world.write("other.txt", "platform:plexsphere#admin@user:eve");
+    let (code, text) = run(world.serving().env("COUNTERPART_RELATIONSHIPS_FILE", "other.txt"));
+    assert!(code == Some(1) && text.contains("has the relationships of another database"), "{text}");
+
+    let output = world.done(&["migrate-data", "--from", "sqlite://bundles.db", "--to", world.database_url()]);
+    assert!(output.contains("a revocation in `bundles.db` no longer has effect"), "{output}");
+    let server = world.serve();
+    assert_eq!(read_status(&world.caller(&server, "ada"), &id).await, 200);
+    assert_eq!(read_status(&world.caller(&server, "eve"), &id).await, 403);
+}
+
 async fn explanation(caller: &Caller, id: &str) -> Value {
     let denial = caller.ask("DELETE", &format!("{BUNDLES}/{id}"), Value::Null).await;
     denial.check(403, "permission_denied");

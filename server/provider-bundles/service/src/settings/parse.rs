@@ -98,7 +98,8 @@ pub(crate) fn parse_database_url(setting: &str, url: Option<&str>) -> Result<Loc
             "{setting} {reason}; set it to a file, such as `sqlite://bundles.db`, or to `postgres://user@host/name`"
         )
     };
-    let url = url.ok_or_else(|| invalid("is required"))?;
+    // A variable can have the whole content of a file, as from a Secret of Kubernetes.
+    let url = url.ok_or_else(|| invalid("is required"))?.trim_start_matches('\u{feff}');
     if Address::is_url(url) {
         return url.parse().map(Location::Server).map_err(|error| format!("{setting}: {error}"));
     }

@@ -131,3 +131,9 @@ fn mistakes_about_engines_are_named_without_secrets() {
         assert!(invalid.contains(expected) && !invalid.contains("hunter22"), "{text}: {invalid}");
     }
 }
+
+#[test]
+fn a_database_url_can_be_the_content_of_a_file() {
+    let read = |url: &str| parse_database_url("--to", Some(url)).unwrap().to_string();
+    assert_eq!(read("\u{feff}postgres://bundles@db/bundles\r\n"), read("postgres://bundles@db/bundles"));
+}

@@ -32,7 +32,10 @@ impl ControlPlane {
         let unconfirmed = |reason: &str| ControlError::Unconfirmed(format!("`{name}` cannot be imported: {reason}"));
         let actual = match self.inspect_subjects(vec![subject]).await.remove(key) {
             Some(Inspection::Present(actual)) => actual,
-            Some(Inspection::Absent) => return Err(unconfirmed(&format!("the provisioner has no `{known_as}`"))),
+            Some(Inspection::Absent) => {
+                let reason = format!("the provisioner has no `{known_as}`; `--known-as` gives the name that it knows");
+                return Err(unconfirmed(&reason));
+            }
             Some(Inspection::Unknown(reason)) => return Err(unconfirmed(&reason)),
             None => return Err(refused("tools cannot be inspected".to_owned())),
         };

@@ -2,15 +2,16 @@
 
 use serde::Deserialize;
 
-use crate::plan::PlannedChange;
+use crate::plan::{PlannedChange, Presence};
 use crate::secrets::replace_quotations;
 
-/// The beginnings of words that announce a loss. A false alarm costs a question, so "nothing is lost" counts too.
+/// The beginnings of words that announce a loss. A false alarm only costs a question, so "is not deleted" counts too.
 const STEMS: &[&str] = &[
     "delet",
     "destr",
     "discard",
     "drop",
+    "emptie",
     "eras",
     "lose",
     "losing",
@@ -20,13 +21,19 @@ const STEMS: &[&str] = &[
     "purg",
     "rebuil",
     "recreat",
+    "reformat",
     "reinitiali",
     "remov",
     "replac",
+    "reprovision",
     "truncat",
     "wipe",
     "wiping",
 ];
+
+/// With one more word, these are whole clauses that announce no loss, as in "1 to change, 0 to destroy".
+const DENIALS: &[&str] =
+    &["0", "0 to", "no data", "no data is", "no data will be", "nothing is", "nothing to", "nothing will be"];
 
 /// What the catalogue says about the updates of a type.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
@@ -44,9 +51,10 @@ impl Updates {
         let settings = change.settings.keys().chain(change.differences.iter().map(|difference| &difference.setting));
         let names: Vec<&String> = settings.chain([&change.known_as.id]).chain(&change.known_as.environment).collect();
         match self {
-            Self::AsDescribed => texts.iter().any(|text| announces_loss(text, &names)),
             Self::KeepData => false,
-            Self::MayDeleteData => true,
+            // Without a record or an inspection, only the text tells a creation from an update.
+            Self::MayDeleteData if change.presence != Presence::Unconfirmed => true,
+            Self::AsDescribed | Self::MayDeleteData => texts.iter().any(|text| announces_loss(text, &names)),
         }
     }
 }
@@ -56,11 +64,21 @@ fn announces_loss(text: &str, names: &[&String]) -> bool {
     // With an odd number of quotes, it is unclear which part is quoted.
     let is_paired = text.replace("\\\\", "").replace("\\\"", "").matches('"').count().is_multiple_of(2);
     let text = if is_paired { replace_quotations(text, " ") } else { text.to_owned() };
-    let tokens = text.split([' ', '\n', '\t', '/']).map(|token| token.trim_matches(|c: char| !c.is_alphanumeric()));
+    let text = text.replace(". ", "\n").replace(": ", "\n");
+    let clauses = text.split([',', ';', '\n']).filter(|clause| !is_denial(clause));
+    let tokens = clauses.flat_map(|clause| clause.split([' ', '\t', '/']));
+    let tokens = tokens.map(|token| token.trim_matches(|c: char| !c.is_alphanumeric()));
     let tokens = tokens.filter(|token| !names.iter().any(|name| name == token));
     tokens.map(|token| token.to_lowercase().replace("re-", "re")).any(|token| {
         token.split(|c: char| !c.is_alphabetic()).any(|word| STEMS.iter().any(|stem| word.starts_with(stem)))
     })
+}
+
+fn is_denial(clause: &str) -> bool {
+    let clause = clause.trim().trim_end_matches('.').to_lowercase();
+    clause
+        .rsplit_once(' ')
+        .is_some_and(|(start, word)| DENIALS.contains(&start) && word.chars().all(char::is_alphabetic))
 }
 
 #[cfg(test)]
@@ -78,6 +96,14 @@ mod tests {
             ("drop-box will change: deletion-window from 1 to 2", false),
             ("note from \"a \\\" b\" to \"delete me\"", false),
             ("Handled the database, and closed its connections.", false),
+            ("Plan: 0 to add, 1 to change, 0 to destroy.", false),
+            ("1 updated, 0 removed", false),
+            ("The disk grows. No data is lost.", false),
+            ("Plan: 1 to add, 0 to change, 10 to destroy.", true),
+            ("a size of 0 deletes", true),
+            ("Version 2.0 replaced", true),
+            ("Nothing is lost if you have a backup.", true),
+            ("Nothing is deleted; the disk is reformatted.", true),
         ] {
             assert_eq!(announces_loss(text, &names), expected, "{text}");
         }

@@ -38,6 +38,11 @@ impl MoveEntry {
         }
         key.renamed(self.to_environment.as_deref().or(key.environment.as_deref()), self.to.as_ref().unwrap_or(&key.id))
     }
+
+    fn reversed(&self) -> Self {
+        let Self { from, to, from_environment, to_environment } = self.clone();
+        Self { from: to, to: from, from_environment: to_environment, to_environment: from_environment }
+    }
 }
 
 /// The entries of a file with the names by which records remember them.
@@ -66,6 +71,16 @@ impl Moves {
     pub(crate) fn destination(&self, record: &Record) -> ResourceKey {
         let entries = self.0.iter().filter(|(name, _)| !record.past_moves.contains(name));
         entries.fold(record.key.clone(), |key, (_, entry)| entry.follow(key))
+    }
+
+    /// The other names from which the entries lead to a resource.
+    pub(crate) fn former_names(&self, key: &ResourceKey) -> BTreeSet<ResourceKey> {
+        let mut names = BTreeSet::from([key.clone()]);
+        for entry in self.0.iter().rev().map(|(_, entry)| entry.reversed()) {
+            names.extend(names.clone().into_iter().map(|name| entry.follow(name)));
+        }
+        names.retain(|name| name != key && self.0.iter().fold(name.clone(), |name, (_, it)| it.follow(name)) == *key);
+        names
     }
 
     /// The moves that lead to declared resources.

@@ -94,6 +94,8 @@ pub enum Presence {
     Unrecorded,
     /// The resource was imported, and not applied since.
     Imported,
+    /// The resource has no record and could not be inspected. Another state may have created it.
+    Unconfirmed,
 }
 
 impl Presence {
@@ -105,7 +107,8 @@ impl Presence {
         match (record, inspection) {
             (None, Some(Inspection::Present(_))) => Self::Unrecorded,
             (Some(record), Some(Inspection::Absent)) if record.should_exist() => Self::Vanished,
-            (None, _) | (_, Some(Inspection::Absent)) => Self::Absent,
+            (_, Some(Inspection::Absent)) => Self::Absent,
+            (None, _) => Self::Unconfirmed,
             (Some(record), _) if record.imported => Self::Imported,
             (Some(_), Some(Inspection::Present(_))) => Self::Present,
             (Some(_), _) => Self::Unknown,

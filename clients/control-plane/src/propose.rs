@@ -37,8 +37,9 @@ impl ControlPlane {
         let records: Records = next_records.clone().into_iter().filter(|(key, _)| includes(key)).collect();
         let resources: Vec<&Resource> = self.resources.iter().filter(|resource| includes(&resource.key)).collect();
 
-        let new_names = moves::name_new(&self.unrecorded(&all_records), &all_records);
+        let mut new_names = moves::name_new(&self.unrecorded(&all_records), &all_records);
         let mut inspections = self.inspect_subjects(subjects(&resources, &records, &new_names)).await;
+        self.find_under_former_names(&resources, &all_records, &mut new_names, &mut inspections).await;
         self.confirm_missing_inspection(&resources, &records, &mut inspections).await;
         let seal = |key: &ResourceKey, settings: &_| self.seal(key, settings);
         let knowledge = Knowledge {
@@ -95,6 +96,33 @@ impl ControlPlane {
 
     fn unrecorded(&self, records: &Records) -> Vec<&ResourceKey> {
         self.resources.iter().map(|resource| &resource.key).filter(|key| !records.contains_key(key)).collect()
+    }
+
+    /// A state that is lost or wrong does not know the name under which a provisioner keeps a moved resource. Unless it is
+    /// found there, an empty one would take its place without a question.
+    async fn find_under_former_names(
+        &self,
+        resources: &[&Resource],
+        records: &Records,
+        new_names: &mut BTreeMap<ResourceKey, ResourceKey>,
+        found: &mut Inspections,
+    ) {
+        let used: BTreeSet<&ResourceKey> = records.values().map(|it| &it.known_as).chain(new_names.values()).collect();
+        let (mut subjects, mut successors) = (Vec::new(), BTreeMap::new());
+        for Resource { key, settings, .. } in resources {
+            if new_names.contains_key(key) && found.get(key) == Some(&Inspection::Absent) {
+                for name in self.lifecycle.moves.former_names(key).into_iter().filter(|name| !used.contains(name)) {
+                    subjects.push(Subject { key: name.clone(), known_as: name.clone(), settings: settings.clone() });
+                    successors.insert(name, key);
+                }
+            }
+        }
+        for (name, inspection) in self.inspect_subjects(subjects).await {
+            if let (Inspection::Present(_), Some(&key)) = (&inspection, successors.get(&name)) {
+                new_names.insert(key.clone(), name);
+                found.insert(key.clone(), inspection);
+            }
+        }
     }
 
     /// A wrong address responds with 404 as a provisioner without `inspect` does, but it does so for `plan` too.

@@ -78,7 +78,7 @@ fn the_text_of_the_provisioner_is_shown_and_a_loss_needs_agreement() {
 #[test]
 fn the_catalogue_can_say_what_updates_do() {
     for (updates, text, code) in
-        [("may-delete-data", "Die Daten gehen verloren.", 2), ("keep-data", "Nothing is lost.", 0)]
+        [("may-delete-data", "Die Daten gehen verloren.", 2), ("keep-data", "The old data is not deleted.", 0)]
     {
         let site = Site::applied(&["db"]);
         site.edit("catalogue.yaml", "  type: disk\n", &format!("  type: disk\n  updates: {updates}\n"));
@@ -99,4 +99,21 @@ fn a_loss_that_only_the_value_of_a_reference_reveals_is_not_applied() {
     );
     assert_eq!(site.data(), [1, 2]);
     site.expect(2, "apply", "Update `prod/web`?");
+}
+
+#[test]
+fn a_creation_that_replaces_what_could_not_be_inspected_needs_agreement() {
+    for status in [404, 500] {
+        let site = Site::applied(&["db, settings: {engine: a}"]).colleague();
+        site.cloud().fault = Some(Fault::Status("/inspect", status));
+        site.declare(&["db, settings: {engine: b}"], "");
+        site.expect(2, "apply", "+ create prod/db (managed-resource/disk), which may delete its data");
+        site.declare(&["db, protected: true, settings: {engine: b}"], "");
+        site.expect(1, ANYTHING, "not possible: it is protected");
+        assert_eq!(site.data(), [1]);
+
+        site.edit("catalogue.yaml", "  type: disk\n", "  type: disk\n  updates: may-delete-data\n");
+        site.declare(&["new, protected: true, settings: {peer: '${{ other.host }}'}", "other"], "");
+        site.expect(0, "apply", "2 to create");
+    }
 }

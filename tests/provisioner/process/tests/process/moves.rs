@@ -148,3 +148,21 @@ fn a_forgotten_resource_stays_and_can_be_imported() {
     site.expect(0, "apply", "known as prod/db), which was imported\n    size: 1 → 2");
     assert_eq!(site.names(), ["prod/copy=2", "prod/main=1"]);
 }
+
+#[test]
+fn a_state_that_does_not_know_a_moved_resource_finds_it_under_its_former_name() {
+    let site = Site::applied(&["db"]);
+    let rest = "environments: [live]
+moved: [{from: old, to: db}, {from: db, to: main}, {from-environment: prod, to-environment: live}]";
+    site.declare(&["main"], rest);
+    site.expect(0, "apply", "1 to move");
+    let other = site.colleague();
+    other.expect(2, "apply", "Take over `live/main`?");
+    other.expect(0, "apply --yes", "known as prod/db), which exists already and is taken over");
+    assert_eq!(other.names(), ["live/main=1"]);
+
+    // A name that a record has is not taken from it.
+    site.declare(&["main", "copy"], "environments: [prod, live]\nmoved: [{from: db, to: copy}]");
+    site.expect(0, "apply", "3 to create");
+    assert_eq!(site.data(), [1, 2, 3, 4]);
+}

@@ -15,6 +15,8 @@ pub struct YesFlag {
 impl YesFlag {
     /// Asks a question on the terminal. Everything except `y` and `yes` means no.
     ///
+    /// On Unix, what was typed before the question is discarded: it cannot be an agreement to what has just been shown.
+    ///
     /// # Errors
     ///
     /// If there is no terminal to ask on.
@@ -28,8 +30,15 @@ impl YesFlag {
                 "{question} There is no terminal to ask on; use `--yes` to confirm in advance"
             )));
         }
+        #[cfg(unix)]
+        discard_typed(&input)?;
         ask(question, &mut input.lock(), &mut output)
     }
+}
+
+#[cfg(unix)]
+fn discard_typed(terminal: impl std::os::fd::AsFd) -> std::io::Result<()> {
+    Ok(nix::sys::termios::tcflush(terminal, nix::sys::termios::FlushArg::TCIFLUSH)?)
 }
 
 fn ask(question: &str, input: &mut impl BufRead, output: &mut impl Write) -> Result<bool, Failure> {
@@ -53,6 +62,22 @@ mod tests {
             assert_eq!(ask("Remove it?", &mut answer.as_bytes(), &mut shown), Ok(expected), "{answer:?}");
             assert_eq!(shown, b"Remove it? [y/N] ");
         }
+    }
+
+    #[cfg(unix)]
+    #[test]
+    fn a_line_that_was_typed_earlier_is_no_answer() {
+        use std::fs::File;
+        use std::io::BufReader;
+
+        let pair = nix::pty::openpty(None, None).unwrap();
+        let (mut keyboard, terminal) = (File::from(pair.master), File::from(pair.slave));
+        keyboard.write_all(b"yes\n").unwrap();
+        // The echo shows that the line has arrived.
+        BufReader::new(&keyboard).read_line(&mut String::new()).unwrap();
+        discard_typed(&terminal).unwrap();
+        keyboard.write_all(b"no\n").unwrap();
+        assert_eq!(ask("Remove it?", &mut BufReader::new(terminal), &mut Vec::new()), Ok(false));
     }
 
     #[test]

@@ -17,7 +17,9 @@ impl Postgres {
         if source != site.name {
             site.survey.database = Some(site.find_source(&source).await?);
         }
-        if site.survey.database.is_none() && site.survey.role.is_none() {
+        // A role can be adopted without a database, but one that is ours already means that `--from` was forgotten.
+        let has_foreign_role = site.survey.role.as_ref().is_some_and(|role| !is_marked(&role.comment, &site.name));
+        if site.survey.database.is_none() && !has_foreign_role {
             let reason = format!("there is no database {}; `--from` selects one with another name", site.name);
             return Err(Failure::new(reason));
         }
@@ -62,6 +64,10 @@ impl Site<'_> {
             && !matches!(self.postgres.secrets.read(&secret_name(source)).await?, Stored::Missing);
         if is_marked(&database.comment, source) || is_unmarked_resource {
             return Err(refuse("belongs to another resource; to move it, rename it with `ALTER DATABASE` first"));
+        }
+        if !database.owner.is_inherited && !database.owner.is_manageable {
+            let owner = identifier(&database.owner.name);
+            return Err(refuse(&format!("belongs to {owner}; repeat this command with the URL of a superuser")));
         }
         Ok(database)
     }

@@ -103,7 +103,7 @@ impl Resource for Postgres {
         }
         let history = match (&site.password, &site.survey.role) {
             (Stored::Missing, _) => "",
-            (_, Some(_)) => ". Its role exists already: it was dropped, or its creation was interrupted",
+            (_, Some(_)) => ". Its role exists already: it was dropped or renamed, or its creation was interrupted",
             (_, None) => {
                 ". It has existed before, since its password file is there: it was dropped, or it is on another server"
             }

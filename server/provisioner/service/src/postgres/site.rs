@@ -66,16 +66,17 @@ impl<'p> Site<'p> {
 
     /// Checks that the administrator can change the role and the database.
     pub(super) fn check_rights(&self) -> Result<(), Failure> {
-        let Survey { administrator, role, version, .. } = &self.survey;
+        let Survey { administrator, role, .. } = &self.survey;
         let (user, name) = (identifier(&administrator.name), &self.name);
         let missing = if !administrator.creates_roles {
             format!("may not create roles; run `ALTER ROLE {user} CREATEROLE`")
         } else if !administrator.inherits {
             format!("does not inherit the privileges of the roles that it creates; run `ALTER ROLE {user} INHERIT`")
+        } else if role.as_ref().is_some_and(|role| !role.is_manageable && role.is_superuser) {
+            format!("may not change the role {name}, a superuser; run `ALTER ROLE {} NOSUPERUSER`", identifier(name))
         } else if role.as_ref().is_some_and(|role| !role.is_manageable) {
             let grant = format!("GRANT {} TO {user} WITH ADMIN OPTION", identifier(name));
-            let advice = if *version >= 16 { format!("; run `{grant}`") } else { String::new() };
-            format!("may not change the role {name}, which must not be a superuser{advice}")
+            format!("may not change the role {name}; run `{grant}`")
         } else if let Some(owner) = self.other_owner().filter(|owner| !owner.is_inherited && !owner.is_manageable) {
             let (owner, command) = (identifier(&owner.name), self.adopt_command());
             format!("cannot act for {owner}, who owns the database {name}; with the URL of a superuser, run {command}")

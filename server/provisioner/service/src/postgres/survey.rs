@@ -29,6 +29,7 @@ pub(super) struct Administrator {
 pub(super) struct Role {
     pub(super) name: String,
     pub(super) comment: String,
+    pub(super) is_superuser: bool,
     pub(super) can_log_in: bool,
     pub(super) has_expired: bool,
     pub(super) connection_limit: i32,

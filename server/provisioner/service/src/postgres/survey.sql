@@ -7,6 +7,7 @@ WITH me AS (
     SELECT r.oid, r.rolname, json_build_object(
         'name', r.rolname,
         'comment', coalesce(shobj_description(r.oid, 'pg_authid'), ''),
+        'is_superuser', r.rolsuper,
         'can_log_in', r.rolcanlogin,
         'has_expired', coalesce(r.rolvaliduntil < now(), false),
         'connection_limit', r.rolconnlimit,

@@ -170,3 +170,23 @@ fn an_administrator_without_enough_rights_leaves_nothing_behind() {
         scene.sql(&format!("ALTER ROLE {administrator} {right}"));
     }
 }
+
+#[test]
+fn mistakes_in_a_restore_get_advice_that_works() {
+    let Some(scene) = Scene::start() else { return };
+    let (name, boss) = (scene.create("shop-db"), scene.role("boss"));
+    let adopt = |flags: &[&str]| scene.adopt(&scene.url(), "shop-db", flags);
+    scene.sql(&format!("ALTER DATABASE {name} RENAME TO {boss}; ALTER ROLE {boss} SUPERUSER"));
+    assert_contains(&scene.plan("shop-db").unwrap(), "dropped or renamed");
+    assert_contains(&adopt(&[]).unwrap_err(), "`--from` selects one");
+
+    scene.sql(&format!("ALTER DATABASE {boss} OWNER TO {boss}"));
+    assert_contains(&adopt(&["--from", &boss]).unwrap_err(), "repeat this command with the URL of a superuser");
+
+    scene.sql(&format!("ALTER DATABASE {boss} OWNER TO {name}; ALTER ROLE {name} SUPERUSER"));
+    let advice = format!("ALTER ROLE \"{name}\" NOSUPERUSER");
+    assert_contains(&adopt(&["--from", &boss]).unwrap_err(), &advice);
+    scene.sql(&advice);
+    adopt(&["--from", &boss]).unwrap();
+    scene.assert_usable(&name);
+}

@@ -1,7 +1,7 @@
 //! Progress on standard error: lines that change on a terminal, and lines that follow each other elsewhere.
 
 use std::fmt;
-use std::io::{IsTerminal, Write};
+use std::io::Write;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
@@ -30,12 +30,11 @@ impl Progress {
     /// Shows progress on standard error, or nothing with `--json`.
     pub fn new(flag: JsonFlag) -> Self {
         if flag.json {
-            Self::silent()
-        } else if std::io::stderr().is_terminal() {
-            Self(Target::Terminal(MultiProgress::new()))
-        } else {
-            Self::plain(std::io::stderr())
+            return Self::silent();
         }
+        // Bars are also hidden on a terminal if `TERM` is `dumb` or missing, and then they drop each printed line.
+        let bars = MultiProgress::new();
+        if bars.is_hidden() { Self::plain(std::io::stderr()) } else { Self(Target::Terminal(bars)) }
     }
     pub fn silent() -> Self {
         Self(Target::Silent)

@@ -29,7 +29,7 @@ pub(crate) struct Backups {
 /// The description of a backup, in a file next to its content.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Backup {
-    id: Uuid,
+    pub(crate) id: Uuid,
     pub(crate) class: i32,
     /// Whether the content is a tar archive of the data folder of a command.
     #[serde(default)]

@@ -65,6 +65,7 @@ impl Local {
         if !state.adopts && is_foreign(&stack, &state)? {
             return Err(Integrity::new(Outcome::NothingChanged, foreign_message(&stack)));
         }
+        check_place(&stack, &state).map_err(|message| Integrity::new(Outcome::NothingChanged, message))?;
         Ok((stack, state))
     }
 
@@ -94,6 +95,7 @@ pub(crate) fn check_owner<E: From<Integrity> + From<Invalid>>(
     stack: &Stack,
     state: &StackState,
 ) -> Result<Option<Problem>, E> {
+    check_place(stack, state).map_err(|message| Invalid::new(Outcome::NothingChanged, message))?;
     match (is_foreign(stack, state)?, state.adopts) {
         (true, false) => Err(Invalid::new(Outcome::NothingChanged, foreign_message(stack)).into()),
         (true, true) => {
@@ -106,6 +108,19 @@ pub(crate) fn check_owner<E: From<Integrity> + From<Invalid>>(
         }
         (false, false) => Ok(None),
     }
+}
+
+/// Fails if the stack was applied elsewhere. A folder that was moved here, or mounted on a new machine, is accepted.
+fn check_place(stack: &Stack, state: &StackState) -> Result<(), String> {
+    let here = stack.place();
+    let Some(there) = state.place.as_ref().filter(|there| **there != here && !stack.site().exists()) else {
+        return Ok(());
+    };
+    Err(format!(
+        "the stack was applied in {there}, and is not in {here}; \
+         run the command on that machine, with the same user and `COUNTERPART_LOCAL_ROOT`; \
+         if the stack is gone, remove it with `state forget`"
+    ))
 }
 
 fn is_foreign(stack: &Stack, state: &StackState) -> Result<bool, Integrity> {

@@ -69,6 +69,7 @@ impl Provider for Local {
         let stack = Stack::new(&self.root, &envelope.stack)?;
         let state = StackState::new(settings, prior).map_err(machine(Outcome::NothingChanged))?;
         warnings.extend(check_owner::<PlanError>(&stack, &state)?.into_iter().chain(ignored(&request)));
+        let state = StackState { place: Some(stack.place()), ..state };
         let site = stack.site();
         let gigabytes = blocking(move || site.data_size()).await / 1_000_000_000 + 1;
         let cost = |sku: &str, unit: &str, quantity, resource: &str| types::CostInput {
@@ -149,6 +150,7 @@ impl Provider for Local {
         steps.next(Action::Delete, "database", "").await?;
         blocking(move || site.delete()).await.map_err(machine(Outcome::PartlyChanged))?;
         let counts = types::ChangeCounts { delete, ..types::ChangeCounts::default() };
+        let state = StackState { place: None, ..state };
         Ok(types::StackResult { counts: Some(counts), state: Some(state.store()?), warnings: Vec::new() })
     }
 
@@ -288,7 +290,7 @@ impl Provider for Local {
         if request.verify_only {
             return Ok(types::RestoreResult { restored, state: Some(state.store()?) });
         }
-        steps.next(Action::Replace, "database", "").await?;
+        steps.next(Action::Replace, restore.resource(), "").await?;
         let state = restore.run(&self.program).await?;
         Ok(types::RestoreResult { restored, state: Some(state.store()?) })
     }
@@ -304,7 +306,12 @@ impl Provider for Local {
         let (_lock, site, backups) = (stack.lock()?, stack.site(), stack.backups());
         let mut steps = Steps::start(events, PROFILE.started(request.context.as_ref()), 2).await?;
         let mut result = types::TeardownResult::default();
-        steps.next(Action::Delete, WORKLOAD, "").await?;
+        let action = |deletes: bool| match (request.dry_run, deletes) {
+            (true, _) => Action::Read,
+            (false, true) => Action::Delete,
+            (false, false) => Action::Same,
+        };
+        steps.next(action(site.folder.exists()), WORKLOAD, "").await?;
         if site.folder.exists() {
             result.deleted.push(owned_folder("application", &site.folder, false));
             if !request.dry_run {
@@ -312,7 +319,7 @@ impl Provider for Local {
                 site.delete().map_err(machine(Outcome::PartlyChanged))?;
             }
         }
-        steps.next(Action::Delete, "backups", "").await?;
+        steps.next(action(request.delete_backups && backups.exist()), "backups", "").await?;
         if backups.exist() && !request.delete_backups {
             result.left.push(owned_folder("backups", &backups.folder, true));
         } else if backups.exist() {

@@ -11,7 +11,7 @@ use crate::backups::Backup;
 use crate::site::{Site, blocking};
 use crate::stack::{Stack, StackState, machine};
 
-/// Backups that fit together and to the stack. Of several with the same class, the last one counts.
+/// Backups that fit together and to the stack.
 pub(crate) struct Restore {
     stack: Stack,
     data: Option<Backup>,
@@ -21,21 +21,26 @@ pub(crate) struct Restore {
 
 impl Restore {
     pub(crate) fn new(stack: &Stack, present: &StackState, backups: &[Backup]) -> Result<Self, RestoreError> {
-        let last = |class: DataClass| backups.iter().rfind(|backup| backup.class == i32::from(class)).cloned();
-        let restored = match last(DataClass::StackState) {
+        let mut restored = match only(backups, DataClass::StackState)? {
             Some(backup) => {
                 let stored = stack.backups().state(&backup).map_err(machine(Outcome::NothingChanged))?;
                 StackState { owner: present.owner, adopts: false, ..StackState::load(Some(&stored))? }
             }
             None => present.clone(),
         };
-        let data = last(DataClass::Database);
+        restored.place = Some(stack.place());
+        let data = only(backups, DataClass::Database)?;
         if data.as_ref().is_some_and(|backup| backup.is_folder != restored.command.is_some()) {
             let message = "a command and the list of notes cannot use each other's data; \
                            also restore the backup of the state from the same time";
             return Err(Invalid::new(Outcome::NothingChanged, message).into());
         }
         Ok(Self { stack: stack.clone(), data, present: present.clone(), restored })
+    }
+
+    /// What is replaced, for the progress.
+    pub(crate) fn resource(&self) -> &'static str {
+        if self.data.is_some() { "database" } else { "state" }
     }
 
     /// Returns the new state. An application that was running is started again.
@@ -80,4 +85,15 @@ impl Restore {
         };
         Upstream { outcome, message: format!("with the backup, {}; {result}", error.message), ..error }
     }
+}
+
+/// The backup of a class. A second one would overwrite it, and both would be reported as restored.
+fn only(backups: &[Backup], class: DataClass) -> Result<Option<Backup>, Invalid> {
+    let mut found = backups.iter().filter(|backup| backup.class == i32::from(class));
+    let Some(first) = found.next() else { return Ok(None) };
+    if let Some(second) = found.find(|other| other.id != first.id) {
+        let message = format!("`{}` and `{}` are backups of the same data; name one of them", first.id, second.id);
+        return Err(Invalid::new(Outcome::NothingChanged, message));
+    }
+    Ok(Some(first.clone()))
 }

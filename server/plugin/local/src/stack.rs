@@ -1,5 +1,6 @@
 //! The state of a stack, and its place on the machine.
 
+use std::fmt;
 use std::fs::{DirBuilder, File};
 use std::io;
 use std::os::unix::fs::DirBuilderExt;
@@ -30,6 +31,24 @@ pub(crate) struct StackState {
     pub(crate) adopts: bool,
     #[serde(default)]
     pub(crate) deletes_expired_backups: bool,
+    /// Where the stack was planned, until it is destroyed. A shared state also reaches other users and machines, where
+    /// a missing folder does not mean that the stack is gone.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) place: Option<Place>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Place {
+    folder: String,
+    /// Only known on Linux.
+    machine: Option<String>,
+}
+
+impl fmt::Display for Place {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "`{}`", self.folder)?;
+        self.machine.as_ref().map_or(Ok(()), |machine| write!(f, " on `{machine}`"))
+    }
 }
 
 impl State for StackState {
@@ -42,6 +61,7 @@ impl StackState {
     pub(crate) fn new(settings: Settings, prior: Option<Self>) -> io::Result<Self> {
         let command = UserCommand::new(&settings)?;
         let owner = prior.as_ref().map_or_else(|| Some(Uuid::new_v4()), |prior| prior.owner);
+        let place = prior.as_ref().and_then(|prior| prior.place.clone());
         let password = settings.password.or_else(|| prior.map(|prior| prior.password));
         Ok(Self {
             title: settings.title.unwrap_or_else(|| "Notes".to_owned()),
@@ -51,6 +71,7 @@ impl StackState {
             owner,
             adopts: settings.adopt,
             deletes_expired_backups: settings.delete_expired_backups,
+            place,
         })
     }
 
@@ -77,6 +98,11 @@ impl Stack {
             return Err(Invalid::new(Outcome::NothingChanged, message));
         }
         Ok(Self { folder: root.join(name) })
+    }
+
+    pub(crate) fn place(&self) -> Place {
+        let machine = std::fs::read_to_string("/proc/sys/kernel/hostname").ok().map(|name| name.trim().to_owned());
+        Place { folder: self.folder.display().to_string(), machine }
     }
 
     pub(crate) fn site(&self) -> Site {

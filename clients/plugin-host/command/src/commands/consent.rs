@@ -2,14 +2,19 @@
 //!
 //! The stack stays locked from the check to the end of the deletion, so no other host changes it in between.
 
+use std::collections::BTreeMap;
+
 use counterpart_console::{Failure, YesFlag, printable};
 use counterpart_grpc::{CallError, EventMessage, EventStream, Method, MethodError};
 use plugin::client::Client;
 use plugin::method::VALIDATE_CONFIG;
-use plugin::types::{ChangeReport, OperationError, OwnedResource, StoredPlan, TeardownRequest, TeardownResult};
+use plugin::types::{
+    BackupItem, ChangeReport, OperationError, OwnedResource, StoredPlan, TeardownRequest, TeardownResult,
+};
 use tokio::sync::oneshot;
 use uuid::Uuid;
 
+use super::data::{backup_name, class};
 use crate::host::Project;
 use crate::session::Session;
 use crate::stack::{call_context, stack_request};
@@ -117,12 +122,18 @@ pub(super) fn resource_line(verb: &str, resource: &OwnedResource) -> String {
     format!("  {verb} {type} `{id}`{location}")
 }
 
-/// The latest backup in words, since it decides what a deletion costs.
+/// The latest backups in words, since they decide what a deletion costs. One of the secrets says nothing about the database.
 pub(super) fn backup_line(record: &Record) -> String {
-    match record.facts.backups.last() {
-        Some(backup) => {
-            format!("the latest backup is `{}` of {}", backup.item.id, backup.item.taken_at.unwrap_or_default())
-        }
-        None => "the state knows no backup of it".to_owned(),
-    }
+    let latest: BTreeMap<i32, &BackupItem> =
+        record.facts.backups.iter().map(|backup| (backup.item.data_class, &backup.item)).collect();
+    let parts = latest.values().map(|item| format!("the latest backup of {} is {}", class(item), backup_name(item)));
+    parts.reduce(|line, part| format!("{line}; {part}")).unwrap_or_else(|| "the state knows no backup of it".to_owned())
+}
+
+/// Warns that the provider finds nothing of a stack of which the state knows resources or backups.
+pub(super) fn note_missing(session: &Session<'_>, stack: &str, consequence: &str) {
+    session.reporter.note(&format!(
+        "warning: the provider finds nothing of `{stack}`, although the state knows it; \
+         if it looks in the wrong place, such as another account, {consequence}"
+    ));
 }

@@ -109,8 +109,7 @@ fn show_losses(session: &Session<'_>, stack: &str, verified: &RestoreResult) {
         .reporter
         .note(&format!("`restore` will replace data of `{stack}`, and all changes since the backup will be lost:"));
     for item in &verified.restored {
-        let taken_at = item.taken_at.map(|at| format!(" of {at}")).unwrap_or_default();
-        session.reporter.note(&format!("  replace {} by the backup `{}`{taken_at}", class(item), item.id));
+        session.reporter.note(&format!("  replace {} by the backup {}", class(item), backup_name(item)));
     }
 }
 
@@ -118,7 +117,13 @@ fn report(session: &Session<'_>, summary: &str, done: &RestoreResult) -> Result<
     session.reporter.done(&Report::new(summary).table("backups", COLUMNS, done.restored.iter().map(row)))
 }
 
-fn class(item: &BackupItem) -> String {
+/// The ID, and the time if the provider has told it.
+pub(super) fn backup_name(item: &BackupItem) -> String {
+    let taken_at = item.taken_at.map(|at| format!(" of {at}")).unwrap_or_default();
+    format!("`{}`{taken_at}", item.id)
+}
+
+pub(super) fn class(item: &BackupItem) -> String {
     label(item.data_class().as_str_name(), "DATA_CLASS_")
 }
 

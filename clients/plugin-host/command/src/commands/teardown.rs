@@ -51,6 +51,11 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
                  pass `--without-destroy` to delete it even if it is live"
             )));
         }
+        let forgets =
+            |record: &Record| record.has_resources() || arguments.delete_backups && !record.facts.backups.is_empty();
+        if is_empty && arguments.region.is_none() && record.as_ref().is_some_and(forgets) {
+            consent::note_missing(session, &name, "its resources and backups stay, but count as deleted");
+        }
         let backups = if arguments.delete_backups { " and its backups" } else { "" };
         let question = format!("Delete all remaining resources and data of `{name}`{backups}?");
         consent::require_agreement(session, arguments.yes, &question).await?;
@@ -61,7 +66,11 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
         } else {
             unrecorded(session, &client, &requests).await?
         };
-        report(session, "deleted what remained", &done)
+        report(
+            session,
+            if done.deleted.is_empty() { "found nothing to delete" } else { "deleted what remained" },
+            &done,
+        )
     };
     project.with_provider(provider, &[&TEARDOWN], work).await
 }

@@ -27,6 +27,9 @@ fn health(health: Health) -> String {
 pub(super) async fn status(project: &Project, arguments: &Status) -> Result<(), Failure> {
     let record = project.existing(&arguments.stack.environment).await?;
     let (plan, name) = (&record.plan, project.stack_name(&arguments.stack.environment));
+    if record.facts.is_destroyed {
+        project.host.reporter.note(&format!("note: `{name}` was destroyed; `apply` creates it again"));
+    }
     let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) };
     let work = async |session: &Session<'_>| {
         let status = session.read(|| session.provider.status(request.clone())).await?;

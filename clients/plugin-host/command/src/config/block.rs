@@ -99,6 +99,9 @@ impl Block {
                 ValidationErrorKind::Type { .. } if self.is_reference(at) => {
                     problems.push(Problem::error(at, format!("{message}; `!env` and `!file` always give text")));
                 }
+                ValidationErrorKind::Type { .. } if message.contains("\"string\"") && error.instance().is_number() => {
+                    problems.push(Problem::error(at, format!("{message}; put the number in quotes")));
+                }
                 _ if self.depends_on_unread(&block, path) => {}
                 _ => problems.push(Problem::error(at, message)),
             }

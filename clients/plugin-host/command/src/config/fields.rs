@@ -40,6 +40,13 @@ impl<'n, 'p> Fields<'n, 'p> {
         self.entries.iter().find(|entry| entry.name == name && entry.node.value != Yaml::Null)
     }
 
+    /// Reports a key without value, for keys whose default is dangerous. An empty variable in a template leaves one.
+    pub(super) fn refuse_empty(&mut self, name: &str) {
+        if let Some(entry) = self.entries.iter().find(|entry| entry.name == name && entry.node.value == Yaml::Null) {
+            self.report(entry.at, format!("`{name}` has no value; give it one, or remove the key"));
+        }
+    }
+
     fn typed<T>(&mut self, name: &'static str, expected: &str, read: impl FnOnce(&'n Yaml) -> Option<T>) -> Option<T> {
         let entry = self.value(name)?;
         let value = read(&entry.node.value);

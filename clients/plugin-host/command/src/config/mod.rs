@@ -76,6 +76,7 @@ fn read_root(root: &Node, references: &References, problems: &mut Vec<Problem>) 
     let _ = fields.require("environments", environments.first());
     let targets = fields.named("target");
     let _ = fields.require("target", targets.first());
+    fields.refuse_empty("state");
     let state = fields.text("state");
     fields.finish();
 
@@ -139,6 +140,7 @@ struct Settings {
 
 impl Settings {
     fn read(fields: &mut Fields<'_, '_>) -> Self {
+        fields.refuse_empty("protected");
         Self {
             target: fields.name("target"),
             runtime: fields.text("runtime"),

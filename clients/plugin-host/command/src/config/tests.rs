@@ -66,6 +66,8 @@ fn files_that_are_no_configuration() {
         ("a: [", "1:4: error: unclosed bracket"),
         ("- a\n", "1:1: error: expected the settings of the file, as `key: value`\n"),
         ("project: shop\n", "1:1: error: `environments` is missing in the file\n"),
+        ("state:\nproject: a\nenvironments: {b: }\ntarget: {c: }", "1:1: error: `state` has no value"),
+        ("environments: {b: {protected: }}\nproject: a\ntarget: {c: }", "1:20: error: `protected` has no value"),
     ] {
         let found = problems(text);
         assert!(found.starts_with(expected), "{text:?}: {found}");
@@ -88,6 +90,15 @@ fn the_schema_of_a_provider_is_checked_without_showing_values() {
     let mut found = configuration.environments[0].target.check(&schema).unwrap();
     found.sort();
     insta::assert_snapshot!(found.iter().map(|problem| format!("{problem}\n")).collect::<Vec<_>>().concat());
+}
+
+#[test]
+fn a_number_in_place_of_text_needs_quotes() {
+    let configuration = Configuration::read("project: a\nenvironments: {b: }\ntarget: {c: {d: 1.10}}").ok().unwrap();
+    for (kind, has_hint) in [(json!(["string", "integer"]), true), (json!("array"), false)] {
+        let found = configuration.environments[0].target.check(&json!({"properties": {"d": {"type": kind}}})).unwrap();
+        assert_eq!(found[0].message.ends_with("put the number in quotes"), has_hint, "{kind}");
+    }
 }
 
 #[test]

@@ -113,6 +113,11 @@ impl Record {
         )))
     }
 
+    /// Whether the last change has left resources in the cloud for certain.
+    pub(crate) fn has_resources(&self) -> bool {
+        !self.facts.is_destroyed && self.facts.unsettled.is_none()
+    }
+
     /// The present plan, and then those for other places.
     pub(crate) fn plans(&self) -> impl Iterator<Item = &StoredPlan> {
         std::iter::once(&self.plan).chain(&self.facts.elsewhere)

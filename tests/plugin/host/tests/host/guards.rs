@@ -2,6 +2,7 @@
 
 use counterpart_plugin_sdk::types::Outcome;
 
+use crate::cloud::{STATUS, Terminal};
 use crate::world::World;
 
 const DESTROY: &[&str] = &["destroy", "staging", "--yes"];
@@ -73,4 +74,29 @@ fn a_state_goes_only_to_the_provider_that_made_it() {
     }
     world.succeed(&["outputs", "staging"]);
     assert_eq!(world.record().len(), 1);
+}
+
+#[test]
+fn a_dumb_terminal_shows_what_is_lost_too() {
+    let mut world = World::live_cloud();
+    world.set("TERM", "dumb");
+    world.succeed(&["backup", "staging"]);
+    let (mut terminal, host) = Terminal::start(&world, &["destroy", "staging"]);
+    let shown = terminal.read_until("[y/N]");
+    terminal.press("\n");
+    assert_eq!(world.finish(host).code, Some(1));
+    // This provider does not tell the time of a backup.
+    assert!(shown.contains("`db.ssd`") && shown.contains("the latest backup of database is `copy-1`\r\n"), "{shown}");
+}
+
+#[test]
+fn a_teardown_that_finds_nothing_says_so() {
+    let mut world = World::live_cloud();
+    world.set("CLOUD_ROOT", world.path("other-account").to_str().unwrap());
+    let warning = "the provider finds nothing of `shop.staging`, although the state knows it";
+    world.refuse(&["teardown", "staging", "--without-destroy"], 2, &[warning]);
+    world.succeed(DESTROY);
+    assert!(world.run(STATUS).stderr.contains("`shop.staging` was destroyed"));
+    let finished = world.run(TEARDOWN);
+    assert!(finished.stdout.contains("found nothing to delete") && !finished.stderr.contains(warning), "{finished:?}");
 }

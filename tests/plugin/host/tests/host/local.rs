@@ -92,6 +92,44 @@ fn settings_without_effect_are_named() {
 }
 
 #[test]
+fn questions_and_progress_name_the_data_that_is_affected() {
+    let world = World::with_provider(&LOCAL, "local: {}");
+    world.succeed(&["apply", "staging"]);
+    let back_up =
+        |class| result(&world, &["backup", "staging", class])["backups"][0]["id"].as_str().unwrap().to_owned();
+    let [older, newer, state] = ["database", "database", "stack-state"].map(back_up);
+    let both = world.run(&["restore", "staging", &newer, &older, "--yes"]);
+    assert!(both.code == Some(1) && both.stderr.contains("are backups of the same data"), "{both:?}");
+    let restored = world.run(&["restore", "staging", &state, "--yes"]).stderr;
+    assert!(restored.contains("replace state") && !restored.contains("database"), "{restored}");
+    let checked = world.run(&["teardown", "staging", "--dry-run"]).stderr;
+    assert!(checked.contains("read backups") && !checked.contains("delete"), "{checked}");
+    let destroyed = world.run(&["destroy", "staging", "--yes"]).stderr;
+    assert!(destroyed.contains(&format!("the latest backup of database is `{newer}` of 2")), "{destroyed}");
+    let removed = world.run(&["teardown", "staging", "--yes"]).stderr;
+    assert!(removed.contains("same backups") && !removed.contains("delete backups"), "{removed}");
+}
+
+#[test]
+fn a_stack_under_another_root_is_neither_reported_nor_created_again() {
+    let mut world = World::with_provider(&LOCAL, "local: {}");
+    let [first, second, moved] = ["sites", "other", "moved"].map(|name| world.path(name).to_str().unwrap().to_owned());
+    world.succeed(&["apply", "staging"]);
+    world.set("COUNTERPART_LOCAL_ROOT", &second);
+    for command in [&["status", "staging"][..], &["apply", "staging"], &["destroy", "staging", "--yes"]] {
+        let refused = world.run(command);
+        assert!(refused.code == Some(1) && refused.stderr.contains(&format!("applied in `{first}/")), "{refused:?}");
+    }
+    // The folder itself may move, and a destroyed stack may be created anywhere.
+    fs::rename(&first, &moved).unwrap();
+    world.set("COUNTERPART_LOCAL_ROOT", &moved);
+    assert!(world.succeed(&["destroy", "staging", "--yes"]).contains("2 deleted"));
+    world.set("COUNTERPART_LOCAL_ROOT", &second);
+    world.succeed(&["apply", "staging"]);
+    world.succeed(&["destroy", "staging", "--yes"]);
+}
+
+#[test]
 fn a_checkout_without_the_state_does_not_take_over() {
     let first = World::with_provider(&LOCAL, "local: {}");
     let mut second = World::with_provider(&LOCAL, "local: {}");

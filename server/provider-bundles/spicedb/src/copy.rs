@@ -20,7 +20,7 @@ use spicedb::types::authzed::api::v1 as api;
 
 use self::marker::Marker;
 use crate::client::{Error, ErrorKind};
-use crate::{SpiceDb, messages, schema};
+use crate::{SpiceDb, messages};
 
 /// SpiceDB accepts 1,000 updates in a write, and the marker takes two.
 const BATCH: u32 = 998;
@@ -103,7 +103,7 @@ impl<R: RelationshipLog> SpiceDb<R> {
         }
         // Only after the record makes checks wait: with a schema, an empty SpiceDB would deny them.
         if lacks_schema {
-            schema::install(&self.client, &self.schema).await?;
+            self.install().await?;
         }
         Ok(found == expected)
     }

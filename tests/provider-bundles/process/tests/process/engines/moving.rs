@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use counterpart_process_tests::{Caller, Engines, Server, World, bundle, run};
+use counterpart_process_tests::{Caller, Engines, Server, World, bundle, eventually, run};
 use counterpart_test_support::root;
 use serde_json::Value;
 
@@ -113,6 +113,13 @@ async fn spicedb_follows_its_database_and_refuses_another() {
     let server = world.serve();
     assert_eq!(read_status(&world.caller(&server, "ada"), &id).await, 200);
     assert_eq!(read_status(&world.caller(&server, "eve"), &id).await, 403);
+
+    // A running server takes a SpiceDB back that has lost its data.
+    world.spicedb().restart();
+    let ada = world.caller(&server, "ada");
+    eventually("SpiceDB is filled again", async || read_status(&ada, &id).await == 200).await;
+    let (code, text) = run(world.serving().env("COUNTERPART_DATABASE_URL", "sqlite://other.db"));
+    assert!(code == Some(1) && text.contains("has the relationships of another database"), "{text}");
 }
 
 async fn explanation(caller: &Caller, id: &str) -> Value {

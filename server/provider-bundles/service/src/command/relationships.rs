@@ -10,7 +10,7 @@ use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
 use counterpart_store::{Database, Location, RelationshipLog, Relationships};
 use std::collections::{BTreeSet, HashSet};
-use std::io::Read;
+use std::io::{Read, Write};
 use std::path::{Path, PathBuf};
 
 #[derive(Debug, clap::Subcommand)]
@@ -68,9 +68,21 @@ fn revoke(location: &Location, file: &Path) -> CommandResult {
             let as_written = respelled.iter().chain(ineffective.iter().map(|line| &line.relationship));
             relationships.extend(as_written.map(ToString::to_string).filter(|text| stored.contains(text)));
         }
-        store.revoke(relationships.into_iter().collect()).await?;
+        let relationships = Vec::from_iter(relationships);
+        let absent = store.absent(&relationships).await?;
+        store.revoke(relationships).await?;
+        warn_of_absent(location, &absent);
         print(&format!("relationships deleted or already absent: {}\n", effective.len() + ineffective.len()))
     })
+}
+
+/// This is no error, since a revocation can be repeated, or precede the event that would grant the relationship.
+fn warn_of_absent(location: &Location, absent: &[String]) {
+    let help = "compare its spelling with `relationships export`";
+    for relationship in absent {
+        // The revocation is stored, whether or not this can be written.
+        let _ = writeln!(std::io::stderr(), "warning: `{relationship}` was not granted in `{location}`; {help}");
+    }
 }
 
 fn print_document(relationships: &[String]) -> CommandResult {
@@ -85,5 +97,8 @@ fn read_relationships(file: &Path) -> Result<RelationshipsText, Failure> {
     }
     let mut text = String::new();
     std::io::stdin().read_to_string(&mut text).map_err(|error| Failure::in_file(file, &error))?;
+    if text.trim().is_empty() {
+        return Err(Failure::new("standard input contains no relationships"));
+    }
     RelationshipsText::parse(file, &text)
 }

@@ -1,6 +1,6 @@
 //! A revocation is in force when its command returns, and only `touch` undoes it.
 
-use counterpart_process_tests::{Engines, Server, World, bundle, eventually, own};
+use counterpart_process_tests::{Engines, Server, World, bundle, eventually, own, run};
 
 use super::{BUNDLES, change, read_status, reload};
 
@@ -91,4 +91,22 @@ fn a_revocation_in_a_postgres_database_without_the_tables_fails() {
     let Some(world) = World::on(Engines::POSTGRES) else { return };
     let (code, text) = world.run(&["relationships", "delete", "relationships.yaml"]);
     assert!(code == Some(1) && text.contains("tables are missing"), "{text}");
+}
+
+#[test]
+fn a_misspelled_subject_is_reported() {
+    const TYPO: &str = "platform:plexsphere#admin@user:Zoe";
+    for engines in [Engines::EMBEDDED, Engines::POSTGRES] {
+        let Some(world) = World::on(engines) else { return };
+        change(&world, "touch", ZOE);
+        let output = change(&world, "delete", &format!("{TYPO}\n{ZOE}"));
+        assert!(output.contains(&format!("warning: `{TYPO}` was not granted")) && !output.contains(ZOE), "{output}");
+    }
+}
+
+#[test]
+fn a_pipe_without_lines_is_reported() {
+    let world = World::new();
+    let (code, text) = run(world.command(&["relationships", "delete", "-"]).stdin(std::process::Stdio::null()));
+    assert!(code == Some(1) && text.contains("standard input contains no relationships"), "{text}");
 }

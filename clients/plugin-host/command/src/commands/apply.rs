@@ -92,8 +92,8 @@ impl Review<'_> {
         if stack.record.is_none() && !arguments.take_over {
             renames::refuse_take_over(project, &stack.name, changes.as_ref()).await?;
         }
-        // A truncated list without counts does not tell what is lost.
-        let changes = changes.filter(|changes| changes.counts.is_some() || !changes.truncated);
+        // An incomplete preview can show a loss, but cannot rule one out.
+        let changes = changes.filter(|changes| is_complete(changes) || announced_losses(changes) > 0);
         let for_names = renames::note_orphans(project, &mut stack.store, plan, stack.record.as_ref()).await?;
         let for_data = match &changes {
             Some(changes) => self.show_losses(stack, changes)?,
@@ -133,6 +133,9 @@ impl Review<'_> {
         if count > listed.len() {
             reporter.note(&format!("  {} that the provider does not name", count - listed.len()));
         }
+        if !is_complete(changes) {
+            reporter.note("  and possibly more, since the provider has truncated this list");
+        }
         if let Some(record) = &stack.record {
             reporter.note(&consent::backup_line(record));
         }
@@ -159,6 +162,11 @@ impl Review<'_> {
         reporter.note(&format!("`{name}` is protected, but only the provider can enforce that for this change"));
         Ok(Agreement::Required)
     }
+}
+
+/// Whether a preview lists or counts all changes.
+fn is_complete(changes: &ChangeReport) -> bool {
+    changes.counts.is_some() || !changes.truncated
 }
 
 fn is_loss(change: &ResourceChange) -> bool {

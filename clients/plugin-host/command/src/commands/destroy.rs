@@ -3,7 +3,7 @@
 use counterpart_console::Failure;
 use plugin::client::Client;
 use plugin::method::{DESTROY, PREVIEW, TEARDOWN};
-use plugin::types::{StackResult, TeardownRequest};
+use plugin::types::{StackResult, StoredPlan, TeardownRequest};
 
 use super::{client, consent, renames, report};
 use crate::arguments::Destroy;
@@ -71,7 +71,7 @@ async fn destroy_everywhere(
 ) -> Result<StackResult, CallFailure> {
     let mut total = StackResult::default();
     for (index, plan) in record.plans().enumerate() {
-        let call = client.destroy(stack_request(change.context(), plan.clone()));
+        let call = client.destroy(stack_request(change.context(), without_protection(plan.clone())));
         let done = change.call(index, call, |done: &StackResult| done.state.clone()).await?;
         let deleted = done.counts.unwrap_or_default().delete;
         match &mut total.counts {
@@ -81,4 +81,12 @@ async fn destroy_everywhere(
         total.warnings.extend(done.warnings);
     }
     Ok(total)
+}
+
+/// A plan can be older than the end of the protection, as after `state unprotect`, and its provider would then refuse.
+fn without_protection(mut plan: StoredPlan) -> StoredPlan {
+    if let Some(envelope) = &mut plan.envelope {
+        envelope.protected = false;
+    }
+    plan
 }

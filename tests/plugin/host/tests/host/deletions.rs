@@ -5,7 +5,7 @@ use std::fs;
 use nix::sys::signal::Signal;
 
 use crate::cloud::{APPLY, DESTROY, Terminal};
-use crate::world::{World, signal};
+use crate::world::{LOCAL, World, signal};
 
 const APPLY_YES: &[&str] = &["apply", "staging", "--yes"];
 const TEARDOWN: &[&str] = &["teardown", "staging", "--without-destroy", "--delete-backups", "--yes"];
@@ -93,6 +93,29 @@ fn a_protected_stack_can_only_grow() {
     world.refuse(&["state", "unprotect", "staging"], 2, &["`--yes`"]);
     world.succeed(&["state", "unprotect", "staging", "--yes"]);
     world.succeed(APPLY_YES);
+}
+
+/// The local provider refuses by itself to destroy what its plan calls protected.
+#[test]
+fn the_provider_learns_that_the_protection_has_ended() {
+    let world = World::with_provider(&LOCAL, "local: {}");
+    let file = "project: shop\nenvironments: {staging: {protected: true}}\ntarget: {local: {}}";
+    world.configure(file);
+    world.succeed(APPLY);
+    world.configure(&file.replace("true", "false"));
+    world.succeed(&["state", "unprotect", "staging", "--yes"]);
+    world.succeed(DESTROY);
+    assert!(!world.path("sites/shop.staging/site").exists());
+}
+
+#[test]
+fn a_loss_in_a_truncated_preview_needs_agreement() {
+    let mut world = World::live_cloud();
+    world.set("CLOUD_TRUNCATED", "1");
+    world.declare("region: eu", "");
+    world.refuse(APPLY, 2, &["delete volume `db.ssd`", "and possibly more", "`--yes`"]);
+    world.declare("region: eu, protected: true", "");
+    world.refuse(APPLY_YES, 1, &["is protected"]);
 }
 
 #[test]

@@ -10,6 +10,7 @@
 //! | `CLOUD_FAULT=apply:crash` | the process ends after the first half |
 //! | `CLOUD_FAULT=apply:pause` | after the first half, it creates `CLOUD_ROOT/paused` and waits until that is deleted |
 //! | `CLOUD_NO_PREVIEW=1` | it does not offer `Preview` |
+//! | `CLOUD_TRUNCATED=1` | its preview has no counts, and calls its list truncated |
 //! | `CLOUD_HEALTH=unknown` | `status` cannot tell the health |
 
 mod operations;

@@ -108,10 +108,11 @@ impl Provider for Cloud {
             action: step.action.into(),
             changed_paths: Vec::new(),
         };
+        let truncated = !variable("CLOUD_TRUNCATED").is_empty();
         Ok(types::ChangeReport {
-            counts: Some(counts(&steps)),
+            counts: (!truncated).then(|| counts(&steps)),
             changes: steps.iter().map(change).collect(),
-            truncated: false,
+            truncated,
         })
     }
 

@@ -58,7 +58,9 @@ impl Session<'_> {
             method.operation
         ));
         if method.effect != Effect::Mutate {
-            self.cleanup_after_read().await;
+            // After a time limit nobody may be there to press Ctrl-C, and a script must not hang on a mere read.
+            let limit = if self.interrupt.reason().is_some() { Duration::MAX } else { self.idle_time };
+            let _ = tokio::time::timeout(limit, self.cleanup_after_read()).await;
         } else if !self.provider.drain().await {
             let time = humantime::format_duration(self.idle_time);
             self.reporter.note(&format!(

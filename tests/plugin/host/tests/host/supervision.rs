@@ -159,6 +159,18 @@ fn a_provider_cleans_up_after_the_time_limit_too() {
 }
 
 #[test]
+fn a_read_that_never_ends_does_not_outlast_its_time_limit() {
+    let mut world = World::new();
+    world.set("EXAMPLE_WAIT", "preview");
+    world.set("COUNTERPART_CLEANUP_IDLE", "100ms");
+    close_gate(&mut world);
+    let mut host = world.command(&["preview", "staging", "--timeout", "1s"]).spawn().unwrap();
+    eventually_blocking("the end of the host", || host.try_wait().unwrap());
+    let finished = world.finish(host);
+    assert!(finished.code == Some(1) && finished.stderr.contains("`preview` failed"), "{finished:?}");
+}
+
+#[test]
 fn an_invalid_idle_time_is_refused_before_any_change() {
     let mut world = World::new();
     world.set("COUNTERPART_CLEANUP_IDLE", "soon");

@@ -16,8 +16,9 @@ const ACTIONS: [&str; 9] = ["*", "admin", "create", "delete", "get", "list", "re
 ///
 /// The word must end where a word of the name ends: `clientSecretId` has one, but `secretsmanager` has none.
 static NAME: LazyLock<Regex> = LazyLock::new(|| {
+    // These patterns avoid `\w`: it has all letters of Unicode, which each command would have to compile.
     let words = SECRET_WORDS.join("|").replace('_', "[_.-]?");
-    let name = format!(r"[\w.-]*(?i:(?:{words})s?)(?:[A-Z0-9_.-][\w.-]*)?");
+    let name = format!("[[:word:].-]*(?i:(?:{words})s?)(?:[A-Z0-9_.-][[:word:][:^ascii:].-]*)?");
     expression(&format!(r#"(?P<name>{name})(?P<sign>["']?\s*[:=]\s*)"#))
 });
 
@@ -28,8 +29,8 @@ static VALUE: LazyLock<Regex> =
 static UNNAMED: LazyLock<Regex> = LazyLock::new(|| {
     let patterns = [
         r"(?P<login>://[^/\s:@]*:)[^/\s@]+@",
-        r"(?P<bearer>\b(?i:bearer)\s+)[\w.~+/=-]{8,}",
-        r"\beyJ[\w-]+\.[\w-]+\.[\w-]*",
+        r"(?P<bearer>\b(?i:bearer)\s+)[[:word:].~+/=-]{8,}",
+        r"\beyJ[[:word:]-]+\.[[:word:]-]+\.[[:word:]-]*",
         r"\b(?:AKIA|ASIA)[A-Z0-9]{16}\b",
     ];
     expression(&patterns.join("|"))
@@ -121,6 +122,7 @@ mod tests {
             ("key AKIAIOSFODNN7EXAMPLE", "key [redacted]"),
             ("got eyJhbGci.eyJzdWIi.c2ln", "got [redacted]"),
             ("passphrase=a access-key=b key=c", "passphrase=[redacted] access-key=[redacted] key=c"),
+            ("ältere_password_für_db=abc", "ältere_password_für_db=[redacted]"),
             ("token='cut off", "token=[redacted]"),
         ] {
             assert_eq!(redact(text), expected);

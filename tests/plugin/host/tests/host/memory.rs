@@ -9,14 +9,20 @@ use nix::sys::signal::Signal;
 
 use crate::world::{World, check_no_secret, read_until, signal};
 
+fn kilobytes(process: &str, name: &str) -> u64 {
+    let status = std::fs::read_to_string(format!("/proc/{process}/status")).unwrap();
+    let line = status.lines().find_map(|line| line.strip_prefix(name)).unwrap();
+    line.split_whitespace().next().unwrap().parse().unwrap()
+}
+
 /// Peak of resident memory in kB, without the pages of the executable and its libraries.
 fn peak(process: &str) -> u64 {
-    let status = std::fs::read_to_string(format!("/proc/{process}/status")).unwrap();
-    let kilobytes = |name: &str| -> u64 {
-        let line = status.lines().find_map(|line| line.strip_prefix(name)).unwrap();
-        line.split_whitespace().next().unwrap().parse().unwrap()
-    };
-    kilobytes("VmHWM:").saturating_sub(kilobytes("RssFile:") + kilobytes("RssShmem:"))
+    kilobytes(process, "VmHWM:").saturating_sub(kilobytes(process, "RssFile:") + kilobytes(process, "RssShmem:"))
+}
+
+/// Allocated memory in kB. Unlike [`peak`], it does not grow when a busy machine evicts pages of the executable.
+fn allocated(process: &str) -> u64 {
+    kilobytes(process, "RssAnon:") + kilobytes(process, "VmSwap:")
 }
 
 #[test]
@@ -42,22 +48,24 @@ fn endless_events_and_an_endless_log_with_a_reader_that_pauses() {
     assert!(peaks.iter().all(|peak| *peak < 40_000));
 }
 
-/// Reads all events of an `apply`, with two pauses, and returns the peaks of host and provider.
+/// Reads all events of an `apply`, with two pauses, and returns the most memory that host and provider had in use.
 fn read_flood(world: &mut World, count: usize) -> [u64; 2] {
     let gate = world.path(&format!("gate-{count}"));
     world.set("EXAMPLE_GATE", gate.to_str().unwrap());
     world.set("PROVIDER_EVENTS", &count.to_string());
     let mut host = world.command(&["--json", "apply", "staging"]).spawn().unwrap();
     let mut lines = BufReader::new(host.stdout.take().unwrap()).lines().map(Result::unwrap);
+    let (id, mut most) = (host.id().to_string(), 0);
     for step in 1..=count {
         let line = lines.find(|line| line.contains("\"step ") || line.contains("\"failed\"")).unwrap();
         assert!(line.contains(&format!("\"step {step}\"")), "expected step {step}: {line}");
         if step == 1 || step == count / 2 {
             // Without back-pressure, the events would pile up meanwhile, or break the connection.
             std::thread::sleep(Duration::from_secs(2));
+            most = most.max(allocated(&id));
         }
     }
-    let peaks = [peak(&host.id().to_string()), peak(&world.recorded("flooded "))];
+    let peaks = [most.max(allocated(&id)), allocated(&world.recorded("flooded "))];
     std::fs::write(gate, "").unwrap();
     assert!(lines.last().unwrap().contains(r#""event":"done""#));
     assert_eq!(world.finish(host).code, Some(0));

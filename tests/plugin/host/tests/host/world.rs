@@ -2,12 +2,13 @@
 //!
 //! Whatever the program prints or stores is searched for secrets, and no test may leave a process or a socket.
 
-use std::fs;
+use std::collections::BTreeMap;
+use std::fs::{self, Permissions};
 use std::io::Read;
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock, Mutex};
 
 use counterpart_test_signing::{Authority, Signer};
 use counterpart_test_support::programs::program;
@@ -27,6 +28,35 @@ const SIGNER: Signer<'_> = Signer { identity: "release@example.com", issuer: "ht
 static PROGRAM: LazyLock<PathBuf> = LazyLock::new(|| program("counterpart-plugins"));
 pub(crate) static LOCAL: LazyLock<PathBuf> = LazyLock::new(|| program("counterpart-plugin-local"));
 pub(crate) const EXAMPLE: &str = env!("CARGO_BIN_EXE_counterpart-test-provider");
+
+/// Each provider is installed by the first test that needs it. The others get a copy, which takes far less time.
+static INSTALLATIONS: Mutex<BTreeMap<PathBuf, Arc<[Item]>>> = Mutex::new(BTreeMap::new());
+
+/// A file or a folder of an installation.
+struct Item {
+    name: PathBuf,
+    permissions: Permissions,
+    /// Nothing for a folder.
+    content: Option<Vec<u8>>,
+}
+
+impl Item {
+    /// A folder comes before its content.
+    fn read(world: &World, name: PathBuf) -> Vec<Self> {
+        let path = world.folder.path().join(&name);
+        let inside = fs::read_dir(&path).into_iter().flatten().map(|entry| name.join(entry.unwrap().file_name()));
+        let inside: Vec<Self> = inside.flat_map(|name| Self::read(world, name)).collect();
+        let content = path.is_file().then(|| fs::read(&path).unwrap());
+        let item = Self { name, permissions: path.metadata().unwrap().permissions(), content };
+        std::iter::once(item).chain(inside).collect()
+    }
+
+    fn write(&self, world: &World) {
+        let path = world.folder.path().join(&self.name);
+        self.content.as_ref().map_or_else(|| fs::create_dir(&path), |content| fs::write(&path, content)).unwrap();
+        fs::set_permissions(path, self.permissions.clone()).unwrap();
+    }
+}
 
 pub(crate) struct World {
     pub(crate) folder: TempDir,
@@ -50,12 +80,25 @@ impl World {
         world.configure(&format!(
             "project: shop\nenvironments:\n  staging: {{region: moon-1, domain: moon.example}}\ntarget:\n  {settings}\n"
         ));
-        let (authority, bytes) = (Authority::new(), fs::read(provider).unwrap());
-        fs::write(world.path("trust-root.json"), authority.trust_root()).unwrap();
-        fs::write(world.path("provider.sigstore.json"), authority.sign(&bytes, SIGNER)).unwrap();
         std::os::unix::fs::symlink(provider, world.path("provider")).unwrap();
-        world.succeed(&["install", "provider", "--identity", SIGNER.identity, "--issuer", SIGNER.issuer]);
+        let known = INSTALLATIONS.lock().unwrap().get(provider).cloned();
+        if let Some(installation) = known {
+            installation.iter().for_each(|item| item.write(&world));
+        } else {
+            let installation = world.install(provider).into();
+            INSTALLATIONS.lock().unwrap().insert(provider.to_owned(), installation);
+        }
         world
+    }
+
+    /// Signs and installs a provider, and returns what that has created.
+    fn install(&self, provider: &Path) -> Vec<Item> {
+        let (authority, bytes) = (Authority::new(), fs::read(provider).unwrap());
+        fs::write(self.path("trust-root.json"), authority.trust_root()).unwrap();
+        fs::write(self.path("provider.sigstore.json"), authority.sign(&bytes, SIGNER)).unwrap();
+        self.succeed(&["install", "provider", "--identity", SIGNER.identity, "--issuer", SIGNER.issuer]);
+        let names = ["trust-root.json", "provider.sigstore.json", "providers.lock.json", ".counterpart"];
+        names.into_iter().flat_map(|name| Item::read(self, name.into())).collect()
     }
 
     pub(crate) fn path(&self, name: &str) -> PathBuf {

@@ -15,7 +15,7 @@ use crate::host::Project;
 use crate::planning::require_same_provider;
 use crate::session::Session;
 use crate::stack::{Stack, stack_request};
-use crate::store::record::{Record, is_same_place, place};
+use crate::store::record::{Record, envelope, is_same_place, place};
 
 pub(super) async fn apply(project: &Project, arguments: &Apply) -> Result<(), Failure> {
     let environment = project.environment(&arguments.stack.environment)?;
@@ -99,6 +99,9 @@ impl Review<'_> {
             Some(changes) => self.show_losses(stack, changes)?,
             None => self.without_preview(stack)?,
         };
+        if let Some(record) = &stack.record {
+            self.note_surprises(record, changes.as_ref());
+        }
         let is_terminal = std::io::stdin().is_terminal() && std::io::stderr().is_terminal();
         match for_names.max(for_data) {
             Agreement::Needless => {}
@@ -108,6 +111,18 @@ impl Review<'_> {
             }
         }
         Ok(changes.as_ref().map(announced_losses))
+    }
+
+    /// Warns about effects that delete nothing, but that the operator may not intend.
+    fn note_surprises(&self, record: &Record, changes: Option<&ChangeReport>) {
+        let planned = envelope(self.plan);
+        if record.facts.is_protected && !planned.protected {
+            self.session.reporter.note(&format!("warning: this `apply` ends the protection of `{}`", planned.stack));
+        }
+        let finds_nothing = changes.is_some_and(|changes| renames::existing_resources(changes) == 0);
+        if finds_nothing && record.has_resources() && is_same_place(&record.plan, self.plan) {
+            consent::note_missing(self.session, &planned.stack, "`apply` creates a second stack without its data");
+        }
     }
 
     fn show_losses(&self, stack: &Stack, changes: &ChangeReport) -> Result<Agreement, Failure> {

@@ -42,6 +42,9 @@ async fn show_losses(session: &Session<'_>, client: &Client, record: &Record) ->
     if consent::offers(session, &PREVIEW) {
         let count = renames::existing_resources(&consent::preview(session, client, &record.plan).await?);
         lines.push(format!("  number of resources that the provider finds: {count}"));
+        if count == 0 && record.has_resources() {
+            consent::note_missing(session, &ours.stack, "the stack stays, but counts as destroyed");
+        }
     }
     if consent::offers(session, &TEARDOWN) {
         let request = TeardownRequest {

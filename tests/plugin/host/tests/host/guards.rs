@@ -2,7 +2,7 @@
 
 use counterpart_plugin_sdk::types::Outcome;
 
-use crate::cloud::{STATUS, Terminal};
+use crate::cloud::{APPLY, STATUS, Terminal};
 use crate::world::World;
 
 const DESTROY: &[&str] = &["destroy", "staging", "--yes"];
@@ -99,4 +99,23 @@ fn a_teardown_that_finds_nothing_says_so() {
     assert!(world.run(STATUS).stderr.contains("`shop.staging` was destroyed"));
     let finished = world.run(TEARDOWN);
     assert!(finished.stdout.contains("found nothing to delete") && !finished.stderr.contains(warning), "{finished:?}");
+}
+
+#[test]
+fn apply_and_destroy_warn_if_the_provider_looks_in_the_wrong_place() {
+    let mut world = World::live_cloud();
+    world.set("CLOUD_ROOT", world.path("other-account").to_str().unwrap());
+    let warning = "the provider finds nothing of `shop.staging`, although the state knows it";
+    world.refuse(&["destroy", "staging"], 2, &[warning]);
+    assert!(world.run(APPLY).stderr.contains(warning));
+    assert!(!world.run(DESTROY).stderr.contains(warning));
+}
+
+#[test]
+fn apply_tells_that_it_ends_the_protection() {
+    let world = World::cloud();
+    for (environment, ends) in [("region: eu, protected: true", false), ("region: eu", true), ("region: eu", false)] {
+        world.declare(environment, "db: ssd");
+        assert_eq!(world.run(APPLY).stderr.contains("ends the protection of `shop.staging`"), ends, "{environment}");
+    }
 }

@@ -40,7 +40,8 @@ const EXPECTED: &[(&str, &str, &str)] = &[
     // One line in each client names the version.
     ("clients/control-plane/src/control_plane.rs", "default", "E0277"),
     // The caller matches on the enumeration.
-    ("clients/control-plane/src/control_plane.rs", "verb", "E0004"),
+    ("clients/control-plane/src/remote.rs", "verb", "E0004"),
+    ("clients/control-plane/src/state/record.rs", "should_exist", "E0004"),
     // The handlers convert and construct the response.
     ("server/provisioner/starter/src/outcome.rs", "operation_outcome", "E0027"),
     ("server/provisioner/starter/src/outcome.rs", "summarize", "E0063"),

@@ -73,7 +73,7 @@ async fn concurrent_checks_of_a_cycle_end_without_a_grant() {
 async fn connections_that_spicedb_retires_fail_no_call() {
     let Some(program) = component("COUNTERPART_SPICEDB") else { return };
     let world =
-        World::on(Server::start_on(&program, &["--datastore-engine=memory", "--grpc-max-conn-age=50ms"]).await).await;
+        World::on(Server::start_on(&program, &["--datastore-engine=memory", "--grpc-max-conn-age=200ms"]).await).await;
     let mut callers = JoinSet::new();
     for (id, replica) in std::iter::repeat_n(world.replica().await, 16).enumerate() {
         callers.spawn(async move {

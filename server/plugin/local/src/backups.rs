@@ -59,7 +59,7 @@ pub(crate) fn classes(request: &BackupRequest) -> Result<Vec<DataClass>, Invalid
 
 impl Backups {
     pub(crate) fn exist(&self) -> bool {
-        std::fs::read_dir(&self.folder).is_ok_and(|mut files| files.next().is_some())
+        may_have_files(&self.folder)
     }
 
     /// A command must not run while its data is copied.
@@ -171,4 +171,27 @@ fn digest(path: &Path) -> io::Result<Vec<u8>> {
         sha256.update(&buffer[..length]);
     }
     Ok(sha256.finalize().to_vec())
+}
+
+/// A folder that cannot be read counts, so that a teardown keeps it.
+fn may_have_files(folder: &Path) -> bool {
+    match std::fs::read_dir(folder) {
+        Ok(mut files) => files.next().is_some(),
+        Err(error) => error.kind() != io::ErrorKind::NotFound,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_missing_or_empty_folder_has_no_backups() {
+        let folder = tempfile::tempdir().unwrap();
+        let path = folder.path().join("backups");
+        assert!(!may_have_files(folder.path()) && !may_have_files(&path));
+        // Unlike missing permissions, this also keeps root from listing it.
+        std::fs::write(&path, "").unwrap();
+        assert!(may_have_files(&path));
+    }
 }

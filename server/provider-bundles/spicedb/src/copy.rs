@@ -109,6 +109,10 @@ impl<R: RelationshipLog> SpiceDb<R> {
     }
 
     async fn copy_batch(&self, state: &LogState) -> Result<(), Error> {
+        // Another installation may have claimed an emptied SpiceDB first. Checks wait for this copy, so they fail too.
+        if state.copy.position == 0 {
+            self.claim().await?;
+        }
         let changes = self.log.changes(state.copy.position, BATCH).await?;
         let position = changes.last().map_or(state.head, |last| last.sequence);
         let previous = Marker(state.copy.marker.clone());

@@ -53,6 +53,10 @@ impl<R: RelationshipLog> SpiceDb<R> {
     /// Adds the missing definitions, and makes sure that SpiceDB belongs to this installation.
     async fn install(&self) -> Result<(), Error> {
         schema::install(&self.client, &self.schema).await?;
+        self.claim().await
+    }
+
+    async fn claim(&self) -> Result<(), Error> {
         match &self.installation {
             Some(installation) => owner::claim(&self.client, installation).await,
             None => Ok(()),

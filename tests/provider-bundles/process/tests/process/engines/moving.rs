@@ -127,3 +127,21 @@ async fn explanation(caller: &Caller, id: &str) -> Value {
     denial.check(403, "permission_denied");
     denial.json()["relation_path"].clone()
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_running_server_leaves_a_spicedb_alone_that_another_has_claimed() {
+    use nix::sys::signal::Signal;
+    let Some(world) = World::on(Engines::SPICEDB) else { return };
+    let server = world.serve();
+    let ada = world.caller(&server, "ada");
+    let id = ada.create(BUNDLES, bundle("amber", 0)).await;
+
+    server.signal(Signal::SIGSTOP);
+    world.spicedb().restart();
+    world.write("other.txt", "platform:plexsphere#admin@user:eve");
+    let other = world.serve_with(&[("DATABASE_URL", "sqlite://other.db"), ("RELATIONSHIPS_FILE", "other.txt")]);
+    server.signal(Signal::SIGCONT);
+    eventually("the server notices it", async || server.said().contains("of another database")).await;
+    assert_eq!(read_status(&world.caller(&server, "eve"), &id).await, 503);
+    assert_eq!(world.caller(&other, "ada").ask("POST", BUNDLES, bundle("birch", 0)).await.status, 403);
+}

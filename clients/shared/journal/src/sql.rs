@@ -4,10 +4,9 @@
 
 use std::collections::BTreeMap;
 
-use sqlx::postgres::{PgConnection, PgRow};
+use sqlx::postgres::PgConnection;
 use sqlx::query::Query;
-use sqlx::sqlite::SqliteRow;
-use sqlx::{AssertSqlSafe, Column, Database, Encode, Row as _, SqliteConnection, Type};
+use sqlx::{AssertSqlSafe, Column, ColumnIndex, Database, Decode, Encode, SqliteConnection, Type};
 
 use crate::JournalError;
 
@@ -101,12 +100,12 @@ impl Executor<'_> {
         let rows: Result<Vec<Row>, sqlx::Error> = match self {
             Self::Sqlite(connection) => {
                 let query = parameters.iter().fold(sqlx::query(sql), bind);
-                query.fetch_all(connection).await?.iter().map(sqlite_row).collect()
+                query.fetch_all(connection).await?.iter().map(read_row).collect()
             }
             Self::Postgres(connection) => {
                 // A pooler may give the next transaction another session, which lacks the prepared statement.
                 let query = parameters.iter().fold(sqlx::query(sql).persistent(false), bind);
-                query.fetch_all(connection).await?.iter().map(postgres_row).collect()
+                query.fetch_all(connection).await?.iter().map(read_row).collect()
             }
         };
         Ok(rows?)
@@ -127,15 +126,13 @@ where
     }
 }
 
-fn sqlite_row(row: &SqliteRow) -> Result<Row, sqlx::Error> {
-    let value = |index: usize| {
-        let text = row.try_get::<Option<String>, _>(index).map(Value::from);
-        text.or_else(|_| row.try_get(index).map(Value::Integer)).or_else(|_| row.try_get(index).map(Value::Bytes))
-    };
-    row.columns().iter().map(|column| Ok((column.name(), value(column.ordinal())?))).collect()
-}
-
-fn postgres_row(row: &PgRow) -> Result<Row, sqlx::Error> {
+fn read_row<'r, R: sqlx::Row>(row: &'r R) -> Result<Row, sqlx::Error>
+where
+    usize: ColumnIndex<R>,
+    i64: Decode<'r, R::Database> + Type<R::Database>,
+    Option<String>: Decode<'r, R::Database> + Type<R::Database>,
+    Vec<u8>: Decode<'r, R::Database> + Type<R::Database>,
+{
     let value = |index: usize| {
         let text = row.try_get::<Option<String>, _>(index).map(Value::from);
         text.or_else(|_| row.try_get(index).map(Value::Integer)).or_else(|_| row.try_get(index).map(Value::Bytes))

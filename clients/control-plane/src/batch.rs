@@ -15,7 +15,7 @@ pub(crate) fn json_bytes(settings: &Settings) -> usize {
     serde_json::to_vec(settings).map_or(0, |json| json.len())
 }
 
-/// Divides items into requests with at most `most` of them. A large item gets a request of its own.
+/// Splits items into requests of at most `most` items. A large item is sent in a separate request.
 pub(crate) fn batches<T>(items: &[T], most: usize, bytes: impl Fn(&T) -> usize) -> Vec<&[T]> {
     let (mut batches, mut rest) = (Vec::new(), items);
     while !rest.is_empty() {

@@ -6,7 +6,7 @@ use std::fmt;
 
 use http::Uri;
 
-/// Why the export cannot start. It contains no URL, which may have credentials.
+/// An error in the settings of the export. It omits URLs, because they can contain credentials.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct InvalidSettings(pub(crate) String);
 

@@ -1,4 +1,4 @@
-//! What is known about a resource, and its row in the state.
+//! The record of a resource, and its row in the state.
 
 use std::collections::BTreeSet;
 use std::fmt::Display;

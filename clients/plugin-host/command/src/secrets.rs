@@ -51,7 +51,7 @@ impl Secrets {
         if FREE_TEXT.contains(&column) { self.printable(text) } else { printable(text, usize::MAX) }
     }
 
-    /// Removes secrets from the free text of an object. Nested objects are left alone: their keys can be anything.
+    /// Removes secrets from the free text of an object. Nested objects are skipped, because their keys are arbitrary.
     pub(crate) fn clean(&self, object: &mut Json) {
         for name in FREE_TEXT {
             if let Some(Json::String(text)) = object.get_mut(name) {

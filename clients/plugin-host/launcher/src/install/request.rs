@@ -15,7 +15,7 @@ pub struct InstallRequest {
     pub(super) executable: Option<String>,
     pub(super) platforms: Vec<String>,
     pub(super) may_update: bool,
-    /// Whether the lock file gets the source and the trust root.
+    /// Controls whether the lock file records the source and the trust root.
     pub(super) records_origin: bool,
 }
 

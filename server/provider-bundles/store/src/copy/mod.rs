@@ -34,7 +34,7 @@ pub struct CopyReport {
     pub head: AuditHead,
 }
 
-/// Why a copy has failed. The file is unchanged.
+/// An error of a copy. The source file is unchanged.
 #[derive(Debug)]
 #[non_exhaustive]
 pub enum CopyError {

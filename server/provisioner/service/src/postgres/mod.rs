@@ -33,7 +33,7 @@ pub(crate) struct Postgres {
     login_check: LoginCheck,
 }
 
-/// Whether inspections log in as the role of a database. Only superusers could read its password instead.
+/// Controls whether inspections log in as the role of a database. Only superusers could read its password instead.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum LoginCheck {
     Made,

@@ -74,7 +74,7 @@ fn read_flood(world: &mut World, count: usize) -> [u64; 2] {
     peaks
 }
 
-/// grpc-go sends each event in a frame of its own, and faster than the host prints them.
+/// grpc-go sends each event in a separate frame, faster than the host prints them.
 #[test]
 fn a_flood_of_a_go_provider_reaches_a_reader_that_pauses_in_constant_memory() {
     let Some(mut world) = crate::go::world() else { return };

@@ -6,6 +6,7 @@ use clap::{Args, Parser, Subcommand, ValueEnum};
 use counterpart_build::{Enums, Interface, Language, Sides};
 use serde::{Deserialize, Serialize};
 
+use crate::conform::Conform;
 use crate::input::{Dependency, ExternPackage};
 use crate::new::template::{self, Template};
 use crate::runtime::RuntimeSource;
@@ -208,72 +209,6 @@ pub(crate) struct Publish {
     /// Format of diagnostics.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
-}
-
-const CONFORM_HELP: &str = "\
-Each operation gets a few valid requests, and then requests with exactly one fault each, such as a missing property or a text
-that is one character too long. Reported are
-  - responses whose status, header fields, media type or body the document does not declare
-  - invalid requests that are accepted, or that cause a status from 500
-  - requests without a response
-
-Only GET and HEAD are sent, unless you add `--all`. It also sends POST, PUT, PATCH and DELETE, with invented data: use it on a
-server for tests. Each failure has a `curl` command that shows it again; credentials are variables in it.
-
-Examples:
-  counterpart conform http://localhost:8080 openapi.yaml
-  counterpart conform http://localhost:8080/v1 openapi.yaml --all --value petId=7
-  counterpart conform https://api.example.com openapi.yaml --header \"Authorization: Bearer $TOKEN\"
-
-Exit codes:
-  0  no difference was found
-  1  the server differs from the document
-  2  wrong usage, an unreadable document, or no connection to the server";
-
-#[derive(Debug, Args)]
-#[command(after_help = CONFORM_HELP)]
-pub(crate) struct Conform {
-    /// Address of the server, to which the paths of the document are added.
-    pub(crate) url: String,
-    /// OpenAPI 3 document, YAML or JSON.
-    pub(crate) document: PathBuf,
-    /// Also call operations that may change data.
-    #[arg(long)]
-    pub(crate) all: bool,
-    /// Header field for each request, such as credentials. Can be repeated.
-    #[arg(short = 'H', long, value_name = "NAME: VALUE", value_parser = header)]
-    pub(crate) header: Vec<(String, String)>,
-    /// Value for parameters with this name, such as the id of an existing resource. Can be repeated.
-    #[arg(long, value_name = "NAME=VALUE", value_parser = value)]
-    pub(crate) value: Vec<(String, String)>,
-    /// Maximum number of requests to each operation.
-    #[arg(long, value_name = "NUMBER", default_value_t = 100)]
-    pub(crate) requests: usize,
-    /// Maximum duration of the whole run, in seconds.
-    #[arg(long, value_name = "SECONDS", default_value_t = 60)]
-    pub(crate) time: u64,
-    /// Maximum time to wait for a response, in seconds.
-    #[arg(long, value_name = "SECONDS", default_value_t = 10)]
-    pub(crate) timeout: u64,
-    /// Seed of the generated values. The same seed yields the same requests.
-    #[arg(long, value_name = "NUMBER", default_value_t = 1)]
-    pub(crate) seed: u64,
-    /// Form of the report: `text`, `json` or `junit`.
-    #[arg(long, default_value = "text", value_name = "FORMAT")]
-    pub(crate) format: counterpart_conform::http::Format,
-}
-
-fn header(text: &str) -> Result<(String, String), &'static str> {
-    split(text, ':').ok_or("expected a name, a colon and a value: `Authorization: Bearer 123`")
-}
-
-fn value(text: &str) -> Result<(String, String), &'static str> {
-    split(text, '=').ok_or("expected a name, an equals sign and a value: `petId=7`")
-}
-
-fn split(text: &str, separator: char) -> Option<(String, String)> {
-    let (name, value) = text.split_once(separator)?;
-    Some((name.trim().to_owned(), value.trim().to_owned()))
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, Serialize, Deserialize)]

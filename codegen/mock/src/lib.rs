@@ -1,0 +1,1 @@
+//! Serves an OpenAPI document with examples or generated values.

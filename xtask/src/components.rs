@@ -206,6 +206,28 @@ pub(crate) const ALL: &[Component] = &[
     },
 ];
 
+/// Tools that our commands are compared with. Only `cargo xtask soak` and `cargo xtask bench` use them, so CI needs none.
+pub(crate) const PEERS: &[Component] = &[
+    Component {
+        name: "oasdiff",
+        variable: "COUNTERPART_OASDIFF",
+        program: Some("oasdiff"),
+        needs: "`go install github.com/oasdiff/oasdiff@v1.39.0`",
+    },
+    Component {
+        name: "buf",
+        variable: "COUNTERPART_BUF",
+        program: Some("buf"),
+        needs: "conda-forge's package `buf`, version 1.66",
+    },
+    Component {
+        name: "Prism",
+        variable: "COUNTERPART_PRISM",
+        program: Some("prism"),
+        needs: "`npm install @stoplight/prism-cli@5.16.0`, and Node.js 24",
+    },
+];
+
 /// The variable that names a kcp program. It is no component: without it, the hub runs on the embedded control plane.
 pub(crate) const KCP: &str = "KCP_BIN";
 
@@ -229,7 +251,8 @@ impl Component {
 
 /// The path of the component with this variable, or a sentence on how to install it.
 pub(crate) fn require(variable: &str) -> Result<PathBuf, String> {
-    let component = ALL.iter().find(|component| component.variable == variable).expect("the component is listed");
+    let mut listed = ALL.iter().chain(PEERS);
+    let component = listed.find(|component| component.variable == variable).expect("the component is listed");
     let Component { name, needs, .. } = component;
     component.find().ok_or_else(|| format!("{name} was not found; it needs {needs}, and {variable} can name its path"))
 }

@@ -101,7 +101,8 @@ fn variables(arguments: &Arguments) -> Outcome<Variables> {
 
     variables.insert("COUNTERPART_SLOW_TESTS", "1".into());
     let mut missing = String::new();
-    for component in components::ALL {
+    let peers = if variables.contains_key("COUNTERPART_SOAK") { components::PEERS } else { &[] };
+    for component in components::ALL.iter().chain(peers) {
         // Each program runs in the folder of its package, where a relative path would name something else.
         match component.find().and_then(|path| std::path::absolute(path).ok()) {
             Some(path) => _ = variables.insert(component.variable, path.into()),

@@ -108,7 +108,7 @@ impl Suite {
                 command.args((!variables.contains_key("COUNTERPART_SOAK")).then_some("--quick"));
             }
         }
-        for component in components::ALL {
+        for component in components::ALL.iter().chain(components::PEERS) {
             command.env_remove(component.variable);
         }
         command.envs(variables).current_dir(&self.folder);

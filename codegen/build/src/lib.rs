@@ -52,6 +52,7 @@
 
 mod build;
 mod dependencies;
+mod diff;
 mod language;
 mod own_types;
 mod ownership;
@@ -70,11 +71,13 @@ mod usage;
 pub mod write;
 
 pub use build::Build;
+pub use counterpart_check::verdict;
 pub use counterpart_diagnostic::{self as diagnostic, Diagnostics, Severity, Sources};
 pub use counterpart_emit::{Enums, Interface, Layout, Membership, Package, Runtime, Sides};
 #[cfg(feature = "progenitor")]
 pub use counterpart_progenitor::InterfaceStyle;
 pub use counterpart_proto::Role;
+pub use diff::{Compared, Diff};
 pub use language::Language;
 pub use own_types::RustType;
 pub use product::{Changes, ContractFile, Generation, Product, Stage, triples};

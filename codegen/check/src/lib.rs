@@ -1,7 +1,7 @@
 //! Compares versions of a contract, and checks contracts for mistakes that are not errors.
 //!
-//! [`evolution`] finds the changes between two versions and the implementations that they affect. [`lint`] has the
-//! warnings about a single version.
+//! [`evolution`] finds the changes between two versions and the implementations that they affect. [`verdict`] judges
+//! whom they break. [`lint`] has the warnings about a single version.
 //!
 //! ```
 //! # use counterpart_document::{load::{Version, Workspace}, resolve::Resolver};
@@ -32,3 +32,4 @@
 
 pub mod evolution;
 pub mod lint;
+pub mod verdict;

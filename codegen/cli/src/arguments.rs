@@ -7,7 +7,9 @@ use counterpart_build::{Enums, Interface, Language, Sides};
 use serde::{Deserialize, Serialize};
 
 use crate::conform::Conform;
+use crate::diff::Diff;
 use crate::input::{Dependency, ExternPackage};
+use crate::mock::Mock;
 use crate::new::template::{self, Template};
 use crate::runtime::RuntimeSource;
 
@@ -47,6 +49,10 @@ pub(crate) enum Command {
     Check(Check),
     /// Publish the present version of a contract, so that later changes of the API are noticed.
     Publish(Publish),
+    /// Compare two versions of a contract, and report whom each change breaks.
+    Diff(Diff),
+    /// Serve an OpenAPI document with its examples or with generated values.
+    Mock(Mock),
     /// Check whether a running server keeps to an OpenAPI document.
     Conform(Conform),
     /// Explain a diagnostic code, or list all codes.

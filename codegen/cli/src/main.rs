@@ -17,9 +17,11 @@ mod arguments;
 mod check;
 mod config;
 mod conform;
+mod diff;
 mod explain;
 mod generate;
 mod input;
+mod mock;
 mod new;
 mod own_types;
 mod path;
@@ -57,6 +59,8 @@ fn main() -> ExitCode {
         Command::Generate(generate) => generate::run(generate),
         Command::Check(check) => check::run(check),
         Command::Publish(publish) => publish::run(publish),
+        Command::Diff(diff) => diff::run(diff),
+        Command::Mock(mock) => mock::run(mock),
         Command::Conform(conform) => conform::run(conform),
         Command::Explain { code } => explain::run(code.as_deref()),
         Command::Completions { shell } => {

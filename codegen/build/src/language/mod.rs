@@ -7,8 +7,11 @@ mod proto;
 use std::fmt;
 use std::path::Path;
 
+use counterpart_check::verdict::Rule;
+
 use crate::build::Build;
-use crate::pipeline;
+use crate::diff::{self, Diff};
+use crate::pipeline::{self, Stages as _};
 use crate::product::{Generation, Stage};
 use crate::usage::UsageError;
 
@@ -69,6 +72,23 @@ impl Language {
             Self::Crd => pipeline::run::<crd::Definitions>(build, &mut generation, progress),
         }
         generation
+    }
+
+    pub(crate) fn diff(self, old: &Build, new: &Build) -> Diff {
+        match self {
+            Self::OpenApi => diff::run::<openapi::OpenApi>(self, old, new),
+            Self::Proto => diff::run::<proto::Protos>(self, old, new),
+            Self::Crd => diff::run::<crd::Definitions>(self, old, new),
+        }
+    }
+
+    /// The rules by which [`Build::diff`] judges contracts of this language.
+    pub fn rules(self) -> Vec<&'static Rule> {
+        match self {
+            Self::OpenApi => openapi::OpenApi::rules(),
+            Self::Proto => proto::Protos::rules(),
+            Self::Crd => crd::Definitions::rules(),
+        }
     }
 }
 

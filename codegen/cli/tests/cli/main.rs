@@ -2,9 +2,11 @@
 
 mod command;
 mod conform;
+mod diff;
 mod documents;
 mod foreign;
 mod hostile;
+mod mock;
 mod own_types;
 mod protos;
 mod terminal;

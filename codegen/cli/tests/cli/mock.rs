@@ -1,0 +1,1 @@
+//! `counterpart mock`.

@@ -173,6 +173,13 @@ impl Service {
     pub fn is_pass_through(&self, method: &Method, uri: &Uri) -> bool {
         self.inner.routes.is_pass_through(method.as_str(), uri.path(), uri.query().unwrap_or_default())
     }
+    /// The operation that a request would reach, if any.
+    pub fn operation_for(&self, method: &Method, uri: &Uri) -> Option<&'static Operation> {
+        match self.inner.routes.find(method.as_str(), uri.path(), uri.query().unwrap_or_default()) {
+            Found::Operation(index, _) => self.inner.surface.operations.get(index),
+            Found::OtherMethods(_) | Found::Nothing => None,
+        }
+    }
 
     /// Handles a request. Unlike the method of the tower service, it needs no mutable reference.
     pub fn handle(&self, request: Request<Body>) -> ResponseFuture {

@@ -82,7 +82,7 @@ impl<S: Stages> Loaded<S> {
     fn new(language: Language, build: &Build, sources: &mut Sources) -> Self {
         let mut generation = Generation::new(language);
         generation.product.sources = std::mem::take(sources);
-        let stages = S::load(build, &mut generation, &mut |_| ());
+        let stages = S::load_to_compare(build, &mut generation);
         *sources = std::mem::take(&mut generation.product.sources);
         Self { stages, generation }
     }

@@ -18,6 +18,11 @@ pub(crate) trait Stages: Sized {
     /// Reads and lowers the present version. Records the files that it reads even if they have errors.
     fn load(build: &Build, generation: &mut Generation, progress: &mut dyn FnMut(Stage)) -> Option<Self>;
 
+    /// Like [`load`](Self::load), for a comparison, which needs no generated code.
+    fn load_to_compare(build: &Build, generation: &mut Generation) -> Option<Self> {
+        Self::load(build, generation, &mut |_| ())
+    }
+
     /// Finds the versions that are published next to the input, oldest first.
     fn published_versions(build: &Build) -> Vec<PathBuf>;
 

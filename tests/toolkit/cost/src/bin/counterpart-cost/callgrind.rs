@@ -1,0 +1,136 @@
+//! Runs this program under callgrind, and reads the profile.
+//!
+//! The child calls [`checkpoint`] after its warm-up and after the measured work. Callgrind writes a file at each call, so
+//! the second file has only the measured work, of all threads.
+
+use std::path::{Path, PathBuf};
+use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
+
+use crate::Outcome;
+
+/// Ends a part of the profile. Callgrind finds this function by its name.
+#[inline(never)]
+pub(crate) fn checkpoint() {
+    // The constant keeps the compiler from merging this function with another empty one.
+    std::hint::black_box("checkpoint");
+}
+
+/// The warm-up before a number of measured repetitions. It fills caches, and grows buffers to their final size.
+pub(crate) fn warm_up(repetitions: u32) -> u32 {
+    repetitions / 4
+}
+
+/// A child process under callgrind. Dropping it stops the process and removes its files.
+#[derive(Debug)]
+pub(crate) struct Run {
+    child: Child,
+    folder: PathBuf,
+}
+
+impl Run {
+    pub(crate) fn start(arguments: &[&str]) -> Outcome<Self> {
+        let program = std::env::current_exe()?;
+        let folder = program.with_file_name(format!("callgrind-{}", std::process::id()));
+        std::fs::create_dir_all(&folder)?;
+        let mut command = Command::new("valgrind");
+        command.args(["--tool=callgrind", "--quiet", "--compress-strings=no", "--callgrind-out-file=profile"]);
+        command.arg("--dump-before=counterpart_cost::callgrind::checkpoint").arg(program).args(arguments);
+        match command.current_dir(&folder).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn() {
+            Ok(child) => Ok(Self { child, folder }),
+            Err(error) => {
+                std::fs::remove_dir(&folder)?;
+                Err(format!("cannot start valgrind: {error}").into())
+            }
+        }
+    }
+
+    pub(crate) fn pipes(&mut self) -> Outcome<(ChildStdin, ChildStdout)> {
+        Ok(self.child.stdin.take().zip(self.child.stdout.take()).ok_or("the pipes are already in use")?)
+    }
+
+    /// Waits for the child, which did its work `repetitions` times between the two checkpoints.
+    pub(crate) fn finish(mut self, repetitions: u32) -> Outcome<Profile> {
+        let status = self.child.wait()?;
+        if !status.success() {
+            return Err(format!("the measured process failed: {status}").into());
+        }
+        let text = std::fs::read_to_string(self.folder.join("profile.2"));
+        let text = text.map_err(|error| format!("callgrind wrote no profile; is the program stripped? {error}"))?;
+        Ok(Profile { text, repetitions })
+    }
+}
+
+impl Drop for Run {
+    fn drop(&mut self) {
+        let _ = self.child.kill();
+        let _ = self.child.wait();
+        let _ = std::fs::remove_dir_all(&self.folder);
+    }
+}
+
+#[derive(Debug)]
+pub(crate) struct Profile {
+    text: String,
+    repetitions: u32,
+}
+
+/// The average cost of one repetition.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(crate) struct Counts {
+    /// In user space.
+    pub(crate) instructions: f64,
+    /// Calls of [`ALLOCATORS`].
+    pub(crate) allocations: f64,
+}
+
+const ALLOCATORS: [&str; 4] = ["malloc", "calloc", "realloc", "posix_memalign"];
+
+impl Profile {
+    pub(crate) fn save(&self, path: &Path) -> Outcome {
+        let saved =
+            path.parent().map_or(Ok(()), std::fs::create_dir_all).and_then(|()| std::fs::write(path, &self.text));
+        Ok(saved.map_err(|error| format!("cannot write {}: {error}", path.display()))?)
+    }
+
+    pub(crate) fn counts(&self) -> Outcome<Counts> {
+        let (mut instructions, mut allocations, mut callee) = (None, 0.0, "");
+        for line in self.text.lines() {
+            if let Some(total) = line.strip_prefix("totals:") {
+                instructions = Some(first_number(total)?);
+            } else if let Some(name) = line.strip_prefix("cfn=") {
+                // Symbols may have a version, as in `malloc@@GLIBC_2.2.5`, or a depth of recursion, as in `malloc'2`.
+                callee = name.split(['@', '\'']).next().unwrap_or(name);
+            } else if let Some(calls) = line.strip_prefix("calls=")
+                && ALLOCATORS.contains(&callee)
+            {
+                allocations += first_number(calls)?;
+            }
+        }
+        let instructions = instructions.ok_or("the profile has no line `totals:`")?;
+        let repetitions = f64::from(self.repetitions);
+        Ok(Counts { instructions: instructions / repetitions, allocations: allocations / repetitions })
+    }
+}
+
+fn first_number(text: &str) -> Outcome<f64> {
+    let number = text.split_whitespace().next().and_then(|number| number.parse().ok());
+    Ok(number.ok_or_else(|| format!("expected a number in the profile, found `{text}`"))?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Counts, Profile};
+
+    #[test]
+    fn counts_are_averages_and_include_only_calls_of_the_allocator() {
+        let text = "fn=main\ncfn=malloc\ncalls=6 0\n0 90\ncfn=free\ncalls=6 0\n0 60\ncfn=realloc@@GLIBC_2.2.5\ncalls=2 0\n0 50\n\
+                    fn=malloc\ncfn=_int_malloc\ncalls=4 0\n0 40\n\ntotals: 300\n";
+        let counts = Profile { text: text.to_owned(), repetitions: 2 }.counts().unwrap();
+        assert_eq!(counts, Counts { instructions: 150.0, allocations: 4.0 });
+    }
+
+    #[test]
+    fn a_truncated_profile_is_an_error() {
+        assert!(Profile { text: "fn=main\n0 10\n".to_owned(), repetitions: 1 }.counts().is_err());
+    }
+}

@@ -1,0 +1,62 @@
+//! The load generator: one HTTP/1.1 connection, with one request at a time.
+
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::{SocketAddr, TcpStream};
+use std::time::Duration;
+
+use crate::Outcome;
+
+#[derive(Debug)]
+pub(crate) struct Connection(BufReader<TcpStream>);
+
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(crate) struct Response {
+    pub(crate) status: u16,
+    pub(crate) content_type: String,
+    pub(crate) body: String,
+}
+
+impl Connection {
+    pub(crate) fn open(address: SocketAddr) -> Outcome<Self> {
+        let stream = TcpStream::connect(address)?;
+        stream.set_nodelay(true)?;
+        stream.set_read_timeout(Some(Duration::from_mins(2)))?;
+        Ok(Self(BufReader::new(stream)))
+    }
+
+    /// Sends a request and reads the response, which must have a `Content-Length`.
+    pub(crate) fn send(&mut self, request: &[u8]) -> Outcome<Response> {
+        self.0.get_mut().write_all(request)?;
+        let status = self.line()?.split(' ').nth(1).ok_or("the response has no status")?.parse()?;
+        let (mut response, mut length) = (Response { status, ..Response::default() }, None);
+        while let Some((name, value)) = self.line()?.split_once(':') {
+            if name.eq_ignore_ascii_case("content-length") {
+                length = Some(value.trim().parse()?);
+            } else if name.eq_ignore_ascii_case("content-type") {
+                value.trim().clone_into(&mut response.content_type);
+            }
+        }
+        let length = length.ok_or("the response has no `Content-Length`")?;
+        self.0.by_ref().take(length).read_to_string(&mut response.body)?;
+        Ok(response)
+    }
+
+    /// Sends a request repeatedly. Fails unless each response has the status 200.
+    pub(crate) fn repeat(&mut self, request: &[u8], times: u32) -> Outcome {
+        for _ in 0..times {
+            let Response { status, body, .. } = self.send(request)?;
+            if status != 200 {
+                return Err(format!("the server responded with {status}: {body}").into());
+            }
+        }
+        Ok(())
+    }
+
+    fn line(&mut self) -> Outcome<String> {
+        let mut line = String::new();
+        if self.0.read_line(&mut line)? == 0 {
+            return Err("the server closed the connection".into());
+        }
+        Ok(line)
+    }
+}

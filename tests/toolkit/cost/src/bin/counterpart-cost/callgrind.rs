@@ -87,8 +87,10 @@ const ALLOCATORS: [&str; 4] = ["malloc", "calloc", "realloc", "posix_memalign"];
 
 impl Profile {
     pub(crate) fn save(&self, path: &Path) -> Outcome {
-        let saved =
-            path.parent().map_or(Ok(()), std::fs::create_dir_all).and_then(|()| std::fs::write(path, &self.text));
+        // Calls that began before the checkpoint have the count 0. `callgrind_annotate` would add their inclusive cost to
+        // the caller's self cost, and show one function with 100 %.
+        let text = self.text.replace("\ncalls=0 ", "\ncalls=1 ");
+        let saved = path.parent().map_or(Ok(()), std::fs::create_dir_all).and_then(|()| std::fs::write(path, text));
         Ok(saved.map_err(|error| format!("cannot write {}: {error}", path.display()))?)
     }
 

@@ -19,6 +19,8 @@ pub(crate) type ByteStream = Pin<Box<dyn Stream<Item = Result<Bytes, BodyError>>
 pub(crate) const LARGE: usize = 1 << 20;
 /// A watched body yields complete content in pieces of this size.
 const PIECE: usize = 64 << 10;
+/// The number of announced bytes for which memory is reserved, for each byte that has arrived.
+const ADVANCE: usize = 15;
 
 /// The reason why a body is incomplete.
 #[derive(Debug)]
@@ -274,15 +276,25 @@ impl Gathered {
     }
     /// Adds a chunk. The error is the limit that it exceeds.
     pub(crate) fn add(&mut self, bytes: Bytes) -> Result<(), u64> {
-        if (self.first.len() + self.more.len() + bytes.len()) as u64 > self.limit {
+        self.add_before(bytes, || 0)
+    }
+    /// Like [`add`](Self::add). `announced` returns the number of bytes that will follow the chunk.
+    pub(crate) fn add_before(&mut self, bytes: Bytes, announced: impl FnOnce() -> u64) -> Result<(), u64> {
+        let received = self.first.len() + self.more.len() + bytes.len();
+        if received as u64 > self.limit {
             return Err(self.limit);
         }
-        if self.first.is_empty() && self.more.is_empty() {
+        if received == bytes.len() {
             self.first = bytes;
-        } else {
-            self.more.extend_from_slice(&std::mem::take(&mut self.first));
-            self.more.extend_from_slice(&bytes);
+            return Ok(());
         }
+        if received > self.more.capacity() {
+            // Announcing a length is free, so the peer gets memory only in proportion to the bytes that it has sent.
+            let expected = usize::try_from(announced()).unwrap_or(usize::MAX).min(received.saturating_mul(ADVANCE));
+            self.more.reserve(received.saturating_add(expected) - self.more.len());
+        }
+        self.more.extend_from_slice(&std::mem::take(&mut self.first));
+        self.more.extend_from_slice(&bytes);
         Ok(())
     }
     pub(crate) fn take(&mut self) -> Bytes {

@@ -2,7 +2,7 @@
 
 use super::pairs::{of_cookies, of_query};
 use super::unstyle::{Found, push_pairs, push_text};
-use super::{Parameter, Place};
+use super::{Parameter, Place, plain};
 use crate::body::Body;
 use crate::error_text;
 use crate::tape::Tape;
@@ -103,19 +103,31 @@ impl Fields {
     }
     /// Reads the parameters of a request, or the header fields of a response.
     pub(crate) fn read(parameters: &'static [Parameter], sources: &Sources<'_>) -> Self {
+        let path = |name: &str| sources.path.iter().find(|(own, _)| *own == name).map(|(_, raw)| &**raw);
+        Self::read_with(parameters, &path, sources.query, sources.headers)
+    }
+    /// Like [`read`](Self::read), with a function that returns path parameters by name.
+    pub(crate) fn read_with<'s>(
+        parameters: &'static [Parameter],
+        captured: &dyn Fn(&str) -> Option<&'s str>,
+        query: &str,
+        headers: &HeaderMap,
+    ) -> Self {
         if parameters.iter().all(|parameter| matches!(parameter.place, Place::Body | Place::Status)) {
             return Self::none();
         }
-        let has = |place| parameters.iter().any(|parameter| parameter.place == place);
-        let query = if has(Place::Query) { of_query(sources.query) } else { Vec::new() };
-        let cookies = if has(Place::Cookie) { cookies(sources.headers) } else { String::new() };
-        let cookies = of_cookies(&cookies);
+        let cookies = parameters.iter().any(|parameter| parameter.place == Place::Cookie).then(|| cookies(headers));
+        let (mut pairs, cookies) = (None, cookies.as_deref().map(of_cookies).unwrap_or_default());
         let mut fields = Self::with(Cow::Borrowed(parameters));
         for parameter in parameters {
             fields.push(|out| match parameter.place {
-                Place::Path => path(out, parameter, sources),
-                Place::Header => header(out, parameter, sources.headers),
-                Place::Query => push_pairs(out, parameter, &query, parameters),
+                Place::Path => captured(parameter.name).map_or(Ok(false), |raw| path(out, parameter, raw)),
+                Place::Header => header(out, parameter, headers),
+                Place::Query => {
+                    let pairs = pairs.get_or_insert_with(|| of_query(query));
+                    plain::push_pair(out, parameter, pairs)
+                        .map_or_else(|| push_pairs(out, parameter, pairs, parameters), Ok)
+                }
                 Place::Body | Place::Status => Ok(false),
                 _ => push_pairs(out, parameter, &cookies, parameters),
             });
@@ -201,14 +213,16 @@ impl Fields {
     }
 }
 
-fn path(out: &mut String, parameter: &Parameter, sources: &Sources<'_>) -> Found {
-    let found = sources.path.iter().find(|(name, _)| *name == parameter.name);
-    let Some((_, raw)) = found else { return Ok(false) };
+fn path(out: &mut String, parameter: &Parameter, raw: &str) -> Found {
     if parameter.is_passed {
         parameter.kind.push(out, raw);
         return Ok(true);
     }
-    push_text(out, parameter, raw)
+    single(out, parameter, raw)
+}
+
+fn single(out: &mut String, parameter: &Parameter, raw: &str) -> Found {
+    if plain::push_text(out, parameter, raw) { Ok(true) } else { push_text(out, parameter, raw) }
 }
 
 fn header(out: &mut String, parameter: &Parameter, headers: &HeaderMap) -> Found {
@@ -218,7 +232,7 @@ fn header(out: &mut String, parameter: &Parameter, headers: &HeaderMap) -> Found
         return set_cookie(out, parameter, headers);
     }
     let first = std::str::from_utf8(first.as_bytes()).map_err(|_| error_text::parameter::UTF_8)?;
-    let Some(second) = values.next() else { return push_text(out, parameter, first) };
+    let Some(second) = values.next() else { return single(out, parameter, first) };
     if parameter.kind.is_scalar() && !LISTS.iter().any(|name| name.eq_ignore_ascii_case(parameter.name)) {
         return Err(error_text::REPEATED);
     }

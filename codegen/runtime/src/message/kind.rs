@@ -94,7 +94,11 @@ impl Kind {
 
     /// Writes a text as JSON. Text that does not match the kind becomes a string, which the type then rejects.
     pub(crate) fn push(self, out: &mut String, text: &str) {
-        let bare = match self {
+        if self.is_unquoted(text) { out.push_str(text) } else { push_quoted(out, text) }
+    }
+    /// Whether a text is its own JSON.
+    pub(super) fn is_unquoted(&self, text: &str) -> bool {
+        match self {
             Self::Whole => is_whole(text),
             Self::Bare => is_bare(text),
             Self::Guess => is_bare(text) || text == "null",
@@ -103,14 +107,11 @@ impl Kind {
             Self::Boolean => is_boolean(text),
             Self::Number => is_number(text),
             Self::Text | Self::Words(_) => false,
-            Self::Either(kinds) => {
-                if let Some(kind) = kinds.iter().find(|kind| kind.takes(text)) {
-                    return kind.push(out, text);
-                }
-                !self.is_scalar() && is_json(text)
-            }
-        };
-        if bare { out.push_str(text) } else { push_quoted(out, text) }
+            Self::Either(kinds) => match kinds.iter().find(|kind| kind.takes(text)) {
+                Some(kind) => kind.is_unquoted(text),
+                None => !self.is_scalar() && is_json(text),
+            },
+        }
     }
 }
 

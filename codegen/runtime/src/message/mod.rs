@@ -11,6 +11,7 @@ mod parameter;
 pub(crate) mod parts;
 mod parts_draft;
 pub(crate) mod percent;
+mod plain;
 pub(crate) mod reader;
 pub(crate) mod received;
 mod restyle;

@@ -10,7 +10,6 @@ use super::rejection::Rejection;
 use super::response_text;
 use super::surface::Fault;
 use crate::Encode;
-use std::sync::Arc;
 use tracing::Instrument;
 
 /// The reason why a response cannot be completed. It has already been logged.
@@ -41,9 +40,9 @@ fn panicked(_: Panicked) -> CompletionError {
 /// Completes a response.
 pub struct Completion<'a> {
     pub(super) handler: &'a dyn Handler,
-    pub(super) context: Arc<Context>,
-    pub(super) caller: Caller,
-    pub(super) object: Option<String>,
+    pub(super) context: &'a Context,
+    pub(super) caller: &'a Caller,
+    pub(super) object: Option<&'a str>,
 }
 
 impl Completion<'_> {
@@ -61,7 +60,7 @@ impl Completion<'_> {
         let (object, permission, operation) = (rule.object, rule.permission, self.context.operation().id);
         let check = RowCheck { object, ids, permission, operation };
         let span = tracing::debug_span!("gate", object, permission, rows = ids.len());
-        let decisions = guarded(|| self.handler.check_rows(&self.caller, check)).instrument(span);
+        let decisions = guarded(|| self.handler.check_rows(self.caller, check)).instrument(span);
         let decisions = decisions.await.map_err(panicked)?;
         let decisions = decisions.map_err(unavailable(Fault::GateUnavailable))?;
         if decisions.len() != ids.len() {
@@ -72,7 +71,7 @@ impl Completion<'_> {
     }
     /// Writes the audit entry. The response waits until it is stored.
     pub async fn audit(&self, context: impl Encode) -> Result<(), CompletionError> {
-        let entry = AuditEntry::of(&self.context, &self.caller, self.object.clone(), AuditOutcome::Succeeded);
+        let entry = AuditEntry::of(self.context, self.caller, self.object.map(str::to_owned), AuditOutcome::Succeeded);
         let Some(entry) = entry.map(|entry| entry.with_context(&context)) else { return Ok(()) };
         let written = guarded(|| self.handler.audit(entry)).await.map_err(panicked)?;
         written.map_err(unavailable(Fault::Panic))
@@ -95,7 +94,7 @@ impl Completion<'_> {
     #[cfg(feature = "cursors")]
     fn sealed(&self, position: &[u8]) -> Option<String> {
         let rule = self.context.operation().cursor?;
-        let binding = super::cursor_keys::Binding::of(&self.context, &rule, &self.caller);
+        let binding = super::cursor_keys::Binding::of(self.context, &rule, self.caller);
         self.handler.cursors()?.seal(position, rule.length, &binding)
     }
 }

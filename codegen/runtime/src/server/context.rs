@@ -1,11 +1,13 @@
 //! The parts of a request that are known before its body arrives.
 
+use super::captures::Captures;
 use super::phase_groups::Plan;
 use super::policy::{Canonical, GateId};
 use super::request_id::RequestId;
 use super::surface::Operation;
 use crate::body_watch::Watch;
 use crate::message::Place;
+use crate::message::fields::Fields;
 use crate::message::percent::{Plus, decode};
 use crate::tape::Tape;
 use crate::value::Value;
@@ -19,8 +21,7 @@ use std::time::Instant;
 pub struct Context {
     pub(super) plan: Arc<Plan>,
     pub(super) parts: http::request::Parts,
-    /// Path parameters, still percent-encoded.
-    pub(super) captures: Vec<(&'static str, String)>,
+    pub(super) captures: Captures,
     pub(super) request_id: RequestId,
     pub(super) deadline: Option<Instant>,
     pub(super) checks_responses: bool,
@@ -52,14 +53,21 @@ impl Context {
     pub(super) fn instance(&self) -> &str {
         sent_path(&self.parts)
     }
+    /// Converts the parameters to JSON.
+    pub(super) fn parameters(&self) -> Fields {
+        let query = self.parts.uri.query().unwrap_or_default();
+        Fields::read_with(self.operation().request.fields, &|name| self.capture(name), query, &self.parts.headers)
+    }
+    fn capture(&self, name: &str) -> Option<&str> {
+        self.captures.get(name, self.parts.uri.path())
+    }
     /// The text of a path parameter.
     pub(super) fn path(&self, name: &str) -> Option<String> {
-        let (_, raw) = self.captures.iter().find(|(own, _)| *own == name)?;
-        decode(raw, Plus::Itself).map(Cow::into_owned)
+        decode(self.capture(name)?, Plus::Itself).map(Cow::into_owned)
     }
     /// The text of a path parameter in the canonical form of its type.
     pub(super) fn typed_path(&self, name: &str, canonical: Canonical) -> Option<String> {
-        let (_, raw) = self.captures.iter().find(|(own, _)| *own == name)?;
+        let raw = self.capture(name)?;
         let rule = self
             .operation()
             .request

@@ -159,7 +159,7 @@ impl Binding {
             push(&mut scope, context.operation().id.as_bytes());
         }
         if bound(Bind::Path) {
-            for (name, _) in &context.captures {
+            for name in context.captures.names() {
                 push(&mut scope, name.as_bytes());
                 push(&mut scope, context.path(name).unwrap_or_default().to_ascii_lowercase().as_bytes());
             }

@@ -14,9 +14,12 @@ use super::response_check::is_valid;
 use super::response_text;
 use super::surface::{Fault, decode};
 use crate::PassedResponse;
-use crate::message::received::Message;
+use crate::message::received::{Message, Received};
 use crate::message::{Read, Reader, Response, Write};
+use pin_project_lite::pin_project;
+use std::pin::Pin;
 use std::sync::Arc;
+use std::task::Poll;
 
 /// Takes the place of an implementation in a generated router with several services, for example in tests. Its
 /// operations respond like those that [`Service::without`](super::Service::without) disables, by default with status 501.
@@ -30,11 +33,11 @@ pub type OriginalRequest = http::Request<axum::body::Body>;
 /// [`operation`](Self::operation).
 pub struct Exchange<'a> {
     pub(super) handler: &'a dyn Handler,
-    pub(super) context: Arc<Context>,
-    pub(super) caller: Caller,
+    pub(super) context: &'a Arc<Context>,
+    pub(super) caller: &'a Caller,
     /// The id of the object for which the caller has the required permission.
-    pub(super) object: Option<String>,
-    pub(super) message: Message,
+    pub(super) object: Option<&'a str>,
+    pub(super) message: &'a mut Message,
     /// The phases that are checked while the request is decoded.
     pub(super) phases: &'static [Phase],
 }
@@ -52,7 +55,7 @@ impl<'a> Exchange<'a> {
 
     /// Decodes the request, calls the handler, and encodes its response.
     // This is compiled for every operation, so everything that needs no type parameter is in other functions.
-    pub fn respond<Q, W, R, E, F>(self, handler: impl FnOnce(Call<W>, Q) -> F) -> HandlerFuture<'a>
+    pub fn respond<Q, W, R, E, F>(mut self, handler: impl FnOnce(Call<W>, Q) -> F) -> HandlerFuture<'a>
     where
         Q: Read,
         W: Witness,
@@ -63,21 +66,16 @@ impl<'a> Exchange<'a> {
         let mut request = None;
         let rejection = self.read(&mut |reader| request = Q::read(reader));
         let (Some(request), Some(call), None) = (request, self.call(), &rejection) else { return reject(rejection) };
-        let context = self.context;
-        let outcome = handler(call, request);
-        Box::pin(async move {
-            match outcome.await {
-                Ok(response) => checked::<R>(&context, write_response(&context, &response, true)),
-                Err(failure) => {
-                    checked::<E>(&context, write_response(&context, &failure.into_problem(&context)?, false))
-                }
-            }
-        })
+        let encode = |context: &Context, outcome: Result<R, Failure<E>>| match outcome {
+            Ok(response) => checked::<R>(context, write_response(context, &response, true)),
+            Err(failure) => checked::<E>(context, write_response(context, &failure.into_problem(context)?, false)),
+        };
+        Box::pin(Responding { outcome: handler(call, request), context: self.context, encode })
     }
 
     /// Like [`respond`](Self::respond), but `complete` changes the response before it is encoded.
     pub fn respond_then<Q, W, R, E, F, G>(
-        self,
+        mut self,
         handler: impl FnOnce(Call<W>, Q) -> F,
         complete: impl FnOnce(R, Completion<'a>) -> G + Send + 'a,
     ) -> HandlerFuture<'a>
@@ -92,25 +90,24 @@ impl<'a> Exchange<'a> {
         let mut request = None;
         let rejection = self.read(&mut |reader| request = Q::read(reader));
         let (Some(request), Some(call), None) = (request, self.call(), &rejection) else { return reject(rejection) };
-        let context = self.context.clone();
-        let completion =
-            Completion { handler: self.handler, context: self.context, caller: self.caller, object: self.object };
+        let context = self.context;
+        let completion = Completion { handler: self.handler, context, caller: self.caller, object: self.object };
         let outcome = handler(call, request);
         Box::pin(async move {
             let response = match outcome.await {
                 Ok(response) => response,
                 Err(failure) => {
-                    return checked::<E>(&context, write_response(&context, &failure.into_problem(&context)?, false));
+                    return checked::<E>(context, write_response(context, &failure.into_problem(context)?, false));
                 }
             };
             let response = complete(response, completion).await?;
-            checked::<R>(&context, write_response(&context, &response, true))
+            checked::<R>(context, write_response(context, &response, true))
         })
     }
 
     /// Like [`respond`](Self::respond), but the handler also receives the original request, and its response is not checked.
     pub fn pass_through<Q, W, R, E, F>(
-        self,
+        mut self,
         handler: impl FnOnce(Call<W>, Q, OriginalRequest) -> F,
     ) -> HandlerFuture<'a>
     where
@@ -127,10 +124,8 @@ impl<'a> Exchange<'a> {
         let outcome = handler(call, request, OriginalRequest::from_parts(context.parts.clone(), body.into()));
         Box::pin(async move {
             match outcome.await {
-                Ok(response) => Ok(HandlerResponse::passed(&context, response.into())),
-                Err(failure) => {
-                    checked::<E>(&context, write_response(&context, &failure.into_problem(&context)?, false))
-                }
+                Ok(response) => Ok(HandlerResponse::passed(context, response.into())),
+                Err(failure) => checked::<E>(context, write_response(context, &failure.into_problem(context)?, false)),
             }
         })
     }
@@ -147,14 +142,38 @@ impl<'a> Exchange<'a> {
         reject(None)
     }
 
-    fn read(&self, read: &mut dyn FnMut(&mut Reader<'_>)) -> Option<Rejection> {
-        check_content(&self.context, &self.message, self.phases, read)
+    /// Decodes the request, and frees its bytes, which the handler does not need.
+    fn read(&mut self, read: &mut dyn FnMut(&mut Reader<'_>)) -> Option<Rejection> {
+        let rejection = check_content(self.context, self.message, self.phases, read);
+        if !self.context.plan.is_pass_through {
+            self.message.received = Received::Absent;
+        }
+        rejection
     }
 
     fn call<W: Witness>(&self) -> Option<Call<W>> {
-        let witness = W::take(&self.context, &self.caller, self.object.clone())?;
-        let (context, caller, object) = (self.context.clone(), self.caller.clone(), self.object.clone());
+        let witness = W::take(self.context, self.caller, self.object.map(str::to_owned))?;
+        let (context, caller, object) = (self.context.clone(), self.caller.clone(), self.object.map(str::to_owned));
         Some(Call { context, caller, object, witness })
+    }
+}
+
+pin_project! {
+    /// The future of a handler, followed by the encoding of its result. An `async` block would have room for the future
+    /// twice, and with it for the request; allocating and filling that took 300 more instructions.
+    struct Responding<'a, F: Future> {
+        #[pin]
+        outcome: F,
+        context: &'a Context,
+        encode: fn(&Context, F::Output) -> Result<HandlerResponse, Rejection>,
+    }
+}
+
+impl<F: Future> Future for Responding<'_, F> {
+    type Output = Result<HandlerResponse, Rejection>;
+    fn poll(self: Pin<&mut Self>, task: &mut std::task::Context<'_>) -> Poll<Self::Output> {
+        let this = self.project();
+        this.outcome.poll(task).map(|outcome| (this.encode)(this.context, outcome))
     }
 }
 

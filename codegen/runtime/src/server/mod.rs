@@ -9,6 +9,7 @@ mod audit;
 mod authorization;
 mod call;
 mod caller;
+mod captures;
 mod challenge;
 mod completion;
 mod content_check;

@@ -5,6 +5,7 @@
 
 use super::security::{Access, access};
 use super::surface::{Fault, Operation, Surface};
+use crate::message::Format;
 
 /// A check of a request before its handler is called.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -57,6 +58,8 @@ pub(super) struct Plan {
     pub(super) groups: Vec<&'static [Phase]>,
     /// The phases that are checked while the request is decoded for the handler.
     pub(super) last: &'static [Phase],
+    /// True if the check of the parameters may be left to the decoding for the handler.
+    pub(super) postpones_parameters: bool,
 }
 
 impl Plan {
@@ -79,7 +82,9 @@ impl Plan {
             let count = rest.iter().take_while(|phase| phase.checks_content() || is_idle(**phase, &access)).count();
             let (content, others) = rest.split_at(count);
             let Some((next, others)) = others.split_at_checked(1) else {
-                return Self { operation, access, is_pass_through: operation.is_pass_through(), groups, last: content };
+                let is_pass_through = operation.is_pass_through();
+                let postpones_parameters = can_postpone_parameters(operation, &groups);
+                return Self { operation, access, is_pass_through, groups, last: content, postpones_parameters };
             };
             if content.iter().any(|phase| phase.checks_content()) {
                 groups.push(content);
@@ -88,6 +93,16 @@ impl Plan {
             rest = others;
         }
     }
+}
+
+/// Whether nothing between the check of the parameters and the handler calls the application or starts an upload.
+fn can_postpone_parameters(operation: &Operation, groups: &[&[Phase]]) -> bool {
+    let mut later = groups.iter().skip_while(|group| **group != [Phase::Parameter]).skip(1);
+    let mut formats = operation.request.body().into_iter().flat_map(|body| body.media).map(|media| media.format);
+    later.all(|group| matches!(group, [Phase::NotAcceptable | Phase::MediaType | Phase::TooLarge]))
+        && formats.all(|format| !format.is_streamed() && !matches!(format, Format::Multipart(_)))
+        && operation.cursor.is_none()
+        && !operation.is_pass_through()
 }
 
 /// Whether a phase has nothing to check, because the contract does not use it for this operation.

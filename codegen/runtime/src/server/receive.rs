@@ -12,7 +12,7 @@ use crate::message::media::choose;
 use crate::violation::{DecodeError, ViolationKind};
 use bytes::Bytes;
 use futures_core::Stream;
-use http::header::{ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE};
+use http::header::{ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE, EXPECT};
 use http::{HeaderName, Method};
 use std::pin::Pin;
 use std::sync::Arc;
@@ -34,8 +34,20 @@ pub(super) fn is_absent(context: &Context, body: &axum::body::Body) -> bool {
     http_body::Body::is_end_stream(body) && !context.parts.headers.contains_key(CONTENT_TYPE)
 }
 
-/// The index of the media type that matches the request.
-pub(super) fn choose_media(context: &Context, media: &[Media]) -> Result<usize, Rejection> {
+/// Whether the body has a known length, and reading it does not ask the client to send it with `100 Continue`.
+pub(super) fn arrives_unasked(context: &Context, body: &axum::body::Body) -> bool {
+    let length = http_body::Body::size_hint(body).exact();
+    length.is_some_and(|length| length == 0 || !context.parts.headers.contains_key(EXPECT))
+}
+
+/// The media type of a request, among those of its operation.
+#[derive(Clone, Copy)]
+pub(super) struct ChosenMedia<'c> {
+    pub(super) index: usize,
+    pub(super) sent: &'c str,
+}
+
+pub(super) fn choose_media<'c>(context: &'c Context, media: &[Media]) -> Result<ChosenMedia<'c>, Rejection> {
     let reject = || {
         let expected: Vec<_> = media.iter().map(|media| media.media_type).collect();
         let rejection = Rejection::fault(Fault::MediaType, response_text::media_type(&expected));
@@ -58,7 +70,7 @@ pub(super) fn choose_media(context: &Context, media: &[Media]) -> Result<usize, 
         (None, None) if media.iter().any(|media| media.media_type.starts_with("*/*")) => UNKNOWN,
         _ => return Err(reject()),
     };
-    choose(media_type, media).ok_or_else(reject)
+    choose(media_type, media).map(|index| ChosenMedia { index, sent: media_type }).ok_or_else(reject)
 }
 
 fn too_large(limit: u64) -> Rejection {
@@ -113,31 +125,52 @@ pub(super) struct Whole {
     timer: Option<Pin<Box<Sleep>>>,
 }
 
-impl Future for Whole {
-    type Output = Result<Bytes, Rejection>;
-    fn poll(mut self: Pin<&mut Self>, context: &mut TaskContext<'_>) -> Poll<Self::Output> {
-        let this = &mut *self;
+impl Whole {
+    /// Polls the body. If it is late or fails, `precede` is called first, and its rejection takes precedence.
+    pub(super) fn poll_with(
+        &mut self,
+        context: &mut TaskContext<'_>,
+        precede: &mut dyn FnMut() -> Result<(), Rejection>,
+    ) -> Poll<Result<Bytes, Rejection>> {
         loop {
-            let Poll::Ready(frame) = http_body::Body::poll_frame(Pin::new(&mut this.body), context) else {
-                // Small bodies usually arrive right after the headers, so yield once before creating a timer.
-                if !std::mem::replace(&mut this.is_late, true) {
-                    context.waker().wake_by_ref();
-                    return Poll::Pending;
+            match http_body::Body::poll_frame(Pin::new(&mut self.body), context) {
+                Poll::Pending => {
+                    precede()?;
+                    return self.poll_timeout(context).map(|()| Err(rejection(BodyError::TimedOut)));
                 }
-                let timeout = this.timeout;
-                let timer = this.timer.get_or_insert_with(|| Box::pin(sleep(timeout)));
-                return timer.as_mut().poll(context).map(|()| Err(rejection(BodyError::TimedOut)));
-            };
-            match frame {
-                None => return Poll::Ready(Ok(this.gathered.take())),
-                Some(Err(error)) => return Poll::Ready(Err(incomplete(&error))),
-                Some(Ok(frame)) => {
+                Poll::Ready(None) => return Poll::Ready(Ok(self.gathered.take())),
+                Poll::Ready(Some(Err(error))) => {
+                    precede()?;
+                    return Poll::Ready(Err(incomplete(&error)));
+                }
+                Poll::Ready(Some(Ok(frame))) => {
                     if let Ok(bytes) = frame.into_data() {
-                        this.gathered.add(bytes).map_err(too_large)?;
+                        let announced = || http_body::Body::size_hint(&self.body).lower();
+                        self.gathered.add_before(bytes, announced).map_err(too_large)?;
+                    }
+                    // Polling hyper's channel once more for its end takes 200 instructions.
+                    if http_body::Body::is_end_stream(&self.body) {
+                        return Poll::Ready(Ok(self.gathered.take()));
                     }
                 }
             }
         }
+    }
+
+    fn poll_timeout(&mut self, context: &mut TaskContext<'_>) -> Poll<()> {
+        // Small bodies usually arrive right after the headers, so yield once before creating a timer.
+        if !std::mem::replace(&mut self.is_late, true) {
+            context.waker().wake_by_ref();
+            return Poll::Pending;
+        }
+        self.timer.get_or_insert_with(|| Box::pin(sleep(self.timeout))).as_mut().poll(context)
+    }
+}
+
+impl Future for Whole {
+    type Output = Result<Bytes, Rejection>;
+    fn poll(mut self: Pin<&mut Self>, context: &mut TaskContext<'_>) -> Poll<Self::Output> {
+        self.poll_with(context, &mut || Ok(()))
     }
 }
 

@@ -29,7 +29,7 @@ impl RequestId {
 /// Whether an id from a caller is kept: it must be short and consist of characters that are harmless in logs and
 /// shells.
 pub fn is_request_id(id: &[u8]) -> bool {
-    let is_sane = |byte: &u8| byte.is_ascii_alphanumeric() || b"-_.:+/=".contains(byte);
+    let is_sane = |byte: &u8| matches!(byte, b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'_' | b'.' | b':' | b'+' | b'/' | b'=');
     (1..=128).contains(&id.len()) && id.iter().all(is_sane)
 }
 
@@ -39,18 +39,8 @@ fn new() -> HeaderValue {
     static NEXT: AtomicU64 = AtomicU64::new(0);
     let next = NEXT.fetch_add(1, Ordering::Relaxed);
     let (random, process) = &*STATE;
-    let mut id = String::with_capacity(32);
-    push_hex(&mut id, *process);
-    push_hex(&mut id, random.hash_one(next));
-    HeaderValue::try_from(id).unwrap_or(HeaderValue::from_static(""))
-}
-
-fn push_hex(id: &mut String, number: u64) {
-    for byte in number.to_be_bytes() {
-        for nibble in [byte >> 4, byte & 15] {
-            id.push(char::from(if nibble < 10 { b'0' + nibble } else { b'a' + nibble - 10 }));
-        }
-    }
+    let id = uuid::Uuid::from_u64_pair(*process, random.hash_one(next)).simple();
+    HeaderValue::from_str(id.encode_lower(&mut [0; uuid::fmt::Simple::LENGTH])).unwrap_or(HeaderValue::from_static(""))
 }
 
 #[cfg(test)]

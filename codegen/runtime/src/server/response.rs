@@ -6,16 +6,34 @@ use crate::PassedResponse;
 use crate::message::Write;
 use crate::message::draft::{Draft, Payload};
 use axum::body::Body;
-use http::{HeaderValue, Method, StatusCode};
+use http::request::Parts;
+use http::{Extensions, HeaderMap, HeaderValue, Method, StatusCode};
 use std::pin::Pin;
 
 /// A response that is written but not sent yet.
 #[derive(Debug)]
 pub struct HandlerResponse {
-    pub(super) draft: Draft,
+    /// Boxed, because the response is moved through several futures, at 64 instructions for each move of a draft.
+    pub(super) draft: Box<Draft>,
     pub(super) is_success: bool,
     /// The response of a pass-through operation, which is sent instead of the draft.
     pub(super) passed: Option<Box<PassedResponse>>,
+}
+
+/// Memory for the header fields and extensions of a response.
+#[derive(Default)]
+pub(super) struct EmptyMaps {
+    headers: HeaderMap,
+    extensions: Extensions,
+}
+
+impl EmptyMaps {
+    /// Takes the maps of a request that is finished, which saves four allocations.
+    pub(super) fn take_from(request: &mut Parts) -> Self {
+        request.headers.clear();
+        request.extensions.clear();
+        Self { headers: std::mem::take(&mut request.headers), extensions: std::mem::take(&mut request.extensions) }
+    }
 }
 
 /// The future of a handler's response.
@@ -24,7 +42,7 @@ pub type HandlerFuture<'a> = Pin<Box<dyn Future<Output = Result<HandlerResponse,
 /// Writes a message as the response to a request.
 pub(super) fn write_response(context: &Context, message: &dyn Write, is_success: bool) -> HandlerResponse {
     // only problems contain the path of the request
-    let mut draft = if is_success { Draft::default() } else { Draft::response_to(context.instance()) };
+    let mut draft = if is_success { Box::default() } else { Box::new(Draft::response_to(context.instance())) };
     message.write(&mut draft);
     HandlerResponse { draft, is_success, passed: None }
 }
@@ -36,12 +54,18 @@ impl HandlerResponse {
         if context.parts.method == Method::HEAD && http_body::Body::size_hint(response.body()).exact() == Some(0) {
             *response.body_mut() = Body::from_stream(crate::Body::empty());
         }
-        Self { draft: Draft::default(), is_success: true, passed: Some(Box::new(response.map(crate::Body::from))) }
+        Self { draft: Box::default(), is_success: true, passed: Some(Box::new(response.map(crate::Body::from))) }
     }
     pub(super) fn status(&self) -> u16 {
         self.draft.status
     }
-    pub(super) fn into_http(mut self) -> http::Response<Body> {
+    pub(super) fn into_http(self) -> http::Response<Body> {
+        self.into_http_with(EmptyMaps::default())
+    }
+    pub(super) fn into_http_with(mut self, maps: EmptyMaps) -> http::Response<Body> {
+        if self.draft.headers.is_empty() {
+            self.draft.headers = maps.headers;
+        }
         let status = StatusCode::from_u16(self.draft.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
         let bodiless = status.is_informational() || matches!(status.as_u16(), 204 | 304);
         let body = match std::mem::take(&mut self.draft.payload) {
@@ -51,6 +75,7 @@ impl HandlerResponse {
         };
         let mut response = http::Response::new(body);
         *response.status_mut() = status;
+        *response.extensions_mut() = maps.extensions;
         *response.headers_mut() = self.draft.take_headers();
         set_problem_code(&mut response, self.draft.code);
         if bodiless {

@@ -5,17 +5,20 @@
 //!
 //! Pass-through operations have a tree of their own, which is searched only for requests that no other operation takes.
 
+use super::captures::Captures;
 use super::surface::Operation;
 use crate::message::RequestSpec;
 use crate::message::percent::{Plus, decode};
 use crate::message::template::{Part, capture, normal, parts};
 use std::borrow::Cow;
+use std::cmp::Ordering;
+use std::ops::Range;
 
 /// The result of a search.
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Found {
-    /// The index of the operation, and its path parameters, still percent-encoded.
-    Operation(usize, Vec<(&'static str, String)>),
+    /// The index of the operation, and its path parameters.
+    Operation(usize, Captures),
     /// The path exists with these methods only.
     OtherMethods(Vec<&'static str>),
     /// No operation has this path.
@@ -63,13 +66,13 @@ impl Routes {
 
     /// Finds the operation of a request. `GET` operations also handle `HEAD`, unless the path has an operation for it.
     pub(super) fn find(&self, method: &str, path: &str, query: &str) -> Found {
-        self.find_spelled(method, path, query, normal)
+        self.find_spelled(method, path, query, if is_encoded(path) { normal } else { as_sent })
     }
 
     /// Whether a path leads to its operation only after percent-decoding, as `/pets/%6Dine` does to `/pets/mine`.
     pub(super) fn needs_decoding(&self, method: &str, path: &str, query: &str) -> bool {
         let operation = |spelling| self.find_spelled(method, path, query, spelling).operation();
-        path.contains('%') && operation(normal) != operation(|path| Cow::Borrowed(path))
+        is_encoded(path) && operation(normal) != operation(as_sent)
     }
 
     pub(super) fn is_pass_through(&self, method: &str, path: &str, query: &str) -> bool {
@@ -78,7 +81,14 @@ impl Routes {
     }
 
     fn find_spelled(&self, method: &str, path: &str, query: &str, spelling: Spelling) -> Found {
-        let mut others = match self.paths.find(method, &spelling(path), query) {
+        let spelled = spelling(path);
+        let mut others = match self.paths.find(method, &spelled, query) {
+            Found::Operation(index, mut captures) => {
+                if let Cow::Owned(spelled) = &spelled {
+                    captures.keep(spelled);
+                }
+                return Found::Operation(index, captures);
+            }
             Found::OtherMethods(others) if self.depth > 0 => others,
             Found::Nothing if self.depth > 0 => Vec::new(),
             found => return found,
@@ -88,10 +98,13 @@ impl Routes {
         let slashes: Vec<usize> = closed.match_indices('/').take(self.depth).map(|(at, _)| at).collect();
         for slash in slashes.into_iter().rev() {
             let (prefix, rest) = (closed.get(..=slash).unwrap_or_default(), path.get(slash + 1..).unwrap_or_default());
-            match self.prefixes.find(method, &spelling(prefix), query) {
+            let prefix = spelling(prefix);
+            match self.prefixes.find(method, &prefix, query) {
                 Found::Operation(index, mut captures) => {
-                    let parameter = self.operations.get(index).and_then(|operation| operation.request.rest());
-                    captures.extend(parameter.map(|parameter| (parameter.name, rest.to_owned())));
+                    captures.keep(&prefix);
+                    if let Some(parameter) = self.operations.get(index).and_then(|operation| operation.request.rest()) {
+                        captures.append(parameter.name, rest);
+                    }
                     return Found::Operation(index, captures);
                 }
                 Found::OtherMethods(mut more) => {
@@ -108,6 +121,21 @@ impl Routes {
 /// Converts a path to the form in which it is compared with templates.
 type Spelling = fn(&str) -> Cow<'_, str>;
 
+fn as_sent(path: &str) -> Cow<'_, str> {
+    Cow::Borrowed(path)
+}
+
+// For a path of four segments, `memchr` saves 400 instructions over `str::contains` and `str::split_once`.
+fn is_encoded(path: &str) -> bool {
+    memchr::memchr(b'%', path.as_bytes()).is_some()
+}
+
+/// The first segment, and the others if there are any.
+fn split_segment(path: &str) -> (&str, Option<&str>) {
+    let (segment, rest) = path.split_at(memchr::memchr(b'/', path.as_bytes()).unwrap_or(path.len()));
+    (segment, rest.strip_prefix('/'))
+}
+
 /// A tree of path segments.
 #[derive(Debug)]
 struct Tree {
@@ -116,7 +144,7 @@ struct Tree {
 
 #[derive(Debug, Default)]
 struct Node {
-    /// Literal segments, sorted for binary search.
+    /// Literal segments, sorted by [`order`].
     literals: Vec<(&'static str, usize)>,
     /// Segments with text around a parameter, the longest text first.
     partial: Vec<(Vec<Part>, usize)>,
@@ -167,7 +195,7 @@ impl Tree {
         let next = self.nodes.len();
         let node = &mut self.nodes[at];
         let child = match &*parts {
-            [Part::Literal(literal)] => match node.literals.binary_search_by_key(literal, |(own, _)| own) {
+            [Part::Literal(literal)] => match node.literals.binary_search_by(|(own, _)| order(own, literal)) {
                 Ok(found) => node.literals.get(found).map_or(next, |(_, child)| *child),
                 Err(place) => {
                     node.literals.insert(place, (literal, next));
@@ -206,17 +234,22 @@ impl Tree {
     }
 
     fn find_exactly(&self, method: &str, path: &str, query: &str) -> Found {
-        let Some(path) = path.strip_prefix('/') else { return Found::Nothing };
-        let mut search = Search { tree: self, method, query, others: Vec::new(), captures: Vec::with_capacity(4) };
-        match search.within(0, Some(path)) {
+        let Some(segments) = path.strip_prefix('/') else { return Found::Nothing };
+        let mut search = Search { tree: self, method, path, query, others: Vec::new(), captures: Vec::new() };
+        match search.within(0, Some(segments)) {
             Some((operation, names)) => {
-                let values = search.captures.into_iter().map(str::to_owned);
-                Found::Operation(operation, names.iter().copied().zip(values).collect())
+                search.captures.iter_mut().zip(names).for_each(|((own, _), name)| *own = name);
+                Found::Operation(operation, Captures::new(search.captures))
             }
             None if search.others.is_empty() => Found::Nothing,
             None => Found::OtherMethods(search.others),
         }
     }
+}
+
+/// Orders segments by their length first, so that a search compares the text of few of them.
+fn order(left: &str, right: &str) -> Ordering {
+    left.len().cmp(&right.len()).then_with(|| left.cmp(right))
 }
 
 fn literal_length(parts: &[Part]) -> usize {
@@ -236,40 +269,51 @@ fn alike(left: &[Part], right: &[Part]) -> bool {
 struct Search<'s> {
     tree: &'s Tree,
     method: &'s str,
+    path: &'s str,
     query: &'s str,
     others: Vec<&'static str>,
-    captures: Vec<&'s str>,
+    /// Ranges of the path. Their names are known once the operation is.
+    captures: Vec<(&'static str, Range<usize>)>,
 }
 
 impl<'s> Search<'s> {
     fn within(&mut self, at: usize, path: Option<&'s str>) -> Option<(usize, &'s [&'static str])> {
         let node = self.tree.nodes.get(at)?;
         let Some(path) = path else { return self.end(node) };
-        let (segment, rest) = path.split_once('/').map_or((path, None), |(segment, rest)| (segment, Some(rest)));
+        let (segment, rest) = split_segment(path);
         let before = self.captures.len();
-        let literal = node.literals.binary_search_by(|(own, _)| (*own).cmp(segment)).ok();
+        let literal = node.literals.binary_search_by(|(own, _)| order(own, segment)).ok();
         if let Some((_, child)) = literal.and_then(|literal| node.literals.get(literal))
             && let Some(found) = self.within(*child, rest)
         {
             return Some(found);
         }
         for (parts, child) in &node.partial {
-            if capture(parts, segment, &mut self.captures)
-                && let Some(found) = self.within(*child, rest)
-            {
+            let mut values = Vec::new();
+            if !capture(parts, segment, &mut values) {
+                continue;
+            }
+            for value in values {
+                self.capture(value);
+            }
+            if let Some(found) = self.within(*child, rest) {
                 return Some(found);
             }
             self.captures.truncate(before);
         }
-        if segment.is_empty() {
-            return None;
-        }
-        self.captures.push(segment);
-        let found = node.parameter.and_then(|child| self.within(child, rest));
+        let child = node.parameter.filter(|_| !segment.is_empty())?;
+        self.capture(segment);
+        let found = self.within(child, rest);
         if found.is_none() {
             self.captures.truncate(before);
         }
         found
+    }
+
+    /// Records a value, which is a part of the path.
+    fn capture(&mut self, value: &str) {
+        let start = value.as_ptr().addr() - self.path.as_ptr().addr();
+        self.captures.push(("", start..start + value.len()));
     }
 
     fn end(&mut self, node: &'s Node) -> Option<(usize, &'s [&'static str])> {
@@ -312,7 +356,8 @@ mod tests {
         let (path, query) = target.split_once('?').unwrap_or((target, ""));
         let found = match routes.find(method, path, query) {
             Found::Operation(index, captures) => {
-                let captures: Vec<_> = captures.iter().map(|(name, value)| format!(" {name}={value}")).collect();
+                let captures: Vec<_> =
+                    captures.names().map(|name| format!(" {name}={}", captures.get(name, path).unwrap())).collect();
                 format!("{index}{}", captures.concat())
             }
             Found::OtherMethods(methods) => format!("405 {}", methods.join(", ")),

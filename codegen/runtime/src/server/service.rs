@@ -1,5 +1,6 @@
 //! The tower service of a contract.
 
+use super::captures::Captures;
 use super::challenge::add_challenges;
 use super::context::{Context, sent_path};
 use super::error_response::ErrorContext;
@@ -13,7 +14,7 @@ use super::receiver::SelectedPath;
 use super::refusal::{Refusal, RefusalHook};
 use super::rejection::Rejection;
 use super::request_id::{self, RequestId};
-use super::response::{HandlerResponse, header};
+use super::response::{EmptyMaps, HandlerResponse, header};
 use super::response_stream::prepare_stream;
 use super::response_text;
 use super::route::{Found, Routes};
@@ -231,8 +232,7 @@ pub(super) enum Entrance {
 struct Target<'s> {
     plan: &'s Arc<Plan>,
     layers: Option<&'s axum::Router>,
-    /// Path parameters, still percent-encoded.
-    captures: Vec<(&'static str, String)>,
+    captures: Captures,
 }
 
 impl Inner {
@@ -260,7 +260,10 @@ impl Inner {
             Entrance::Fallback => false,
         };
         let found = match self.routes.find(method, path, query) {
-            Found::Operation(index, captures) if may_run => self.plans.get(index).map(|plan| {
+            Found::Operation(index, mut captures) if may_run => self.plans.get(index).map(|plan| {
+                if selected.is_some() {
+                    captures.keep(path);
+                }
                 let layers = self.layers.get(index).and_then(Option::as_ref);
                 Target { plan, layers, captures }
             }),
@@ -333,23 +336,25 @@ impl Running {
         let _entered = self.span.enter();
         let outcome = ready!(Pin::new(&mut self.outcome).poll(context));
         let (outcome, has_unread_body) = outcome.unwrap_or_else(|_| (Err(Rejection::internal()), true));
-        let context = &self.context;
+        let operation = self.context.operation();
         let mut response = match outcome {
             Ok(HandlerResponse { passed: Some(response), .. }) => response.map(Body::from),
             Ok(mut response) => {
-                prepare_stream(&mut response, context, self.inner.options.heartbeat);
-                let mut response = response.into_http();
-                add_challenges(&mut response, self.inner.surface, Some(context.operation()));
+                prepare_stream(&mut response, &self.context, self.inner.options.heartbeat);
+                // The handler may have kept its `Call`.
+                let maps = Arc::get_mut(&mut self.context).map(|context| EmptyMaps::take_from(&mut context.parts));
+                let mut response = response.into_http_with(maps.unwrap_or_default());
+                add_challenges(&mut response, self.inner.surface, Some(operation));
                 response
             }
             Err(rejection) => {
-                let (operation, request_id) = (Some(context.operation()), context.request_id.as_str());
-                self.inner.error_context(operation, context.instance(), request_id).response(rejection)
+                let (instance, request_id) = (self.context.instance(), self.context.request_id.as_str());
+                self.inner.error_context(Some(operation), instance, request_id).response(rejection)
             }
         };
         self.span.record("status", response.status().as_u16());
-        response.extensions_mut().insert(context.operation());
-        Poll::Ready(finish(response, &context.parts, &context.request_id, has_unread_body))
+        response.extensions_mut().insert(operation);
+        Poll::Ready(finish(response, &self.context.parts, &self.context.request_id, has_unread_body))
     }
 }
 

@@ -20,6 +20,7 @@ mod operations;
 mod outgoing;
 mod ping;
 mod policies;
+mod postponed;
 mod problem;
 mod server;
 mod serving;

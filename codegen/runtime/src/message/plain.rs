@@ -1,0 +1,135 @@
+//! The fast path for a parameter that is a single text without special characters, as most are.
+//!
+//! It writes the same JSON as `unstyle.rs`, in about 200 instead of 430 instructions for a short text.
+
+use super::pairs::Pair;
+use super::{Kind, Parameter, Style};
+use crate::scan::same_bytes;
+
+/// The bytes that are decoded, trimmed or escaped in some place.
+const SPECIAL: [bool; 256] = {
+    let mut special = [false; 256];
+    let mut byte = 0_u8;
+    while byte < 128 {
+        special[byte as usize] = matches!(byte, 0..=b' ' | b'%' | b'+' | b'"' | b'\\');
+        byte += 1;
+    }
+    special
+};
+
+/// Writes the JSON of a path parameter or header field. Returns false, and writes nothing, if the text is not plain.
+pub(super) fn push_text(out: &mut String, parameter: &Parameter, raw: &str) -> bool {
+    is_simple(parameter) && push(out, parameter, raw)
+}
+
+/// Writes the JSON of a parameter in a query. Returns whether it was sent; `None`, and writes nothing, if it is not plain.
+pub(super) fn push_pair(out: &mut String, parameter: &Parameter, pairs: &[Pair<'_>]) -> Option<bool> {
+    if !is_simple(parameter) {
+        return None;
+    }
+    let mut value = None;
+    for pair in pairs {
+        if same_bytes(pair.name.as_bytes(), parameter.name.as_bytes()) && value.replace(pair.value).is_some() {
+            return None;
+        }
+    }
+    value.map_or(Some(false), |raw| push(out, parameter, raw).then_some(true))
+}
+
+fn is_simple(parameter: &Parameter) -> bool {
+    matches!(parameter.style, Style::Simple | Style::Form)
+        && !matches!(parameter.kind, Kind::Array(_) | Kind::Object(..) | Kind::Either(_))
+}
+
+fn push(out: &mut String, parameter: &Parameter, raw: &str) -> bool {
+    // Without an early exit, the compiler unrolls the loop.
+    if raw.bytes().fold(raw.is_empty(), |found, byte| found | SPECIAL[usize::from(byte)]) {
+        return false;
+    }
+    if parameter.kind.is_unquoted(raw) {
+        out.push_str(raw);
+    } else {
+        out.push('"');
+        out.push_str(raw);
+        out.push('"');
+    }
+    true
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::pairs::of_query;
+    use super::super::unstyle;
+    use super::*;
+    use counterpart_test_support::random::{Random, sample_or_all, seed};
+
+    fn parameter(random: &mut Random, place: fn(&'static str) -> Parameter) -> Parameter {
+        const KINDS: &[Kind] = &[
+            Kind::Text,
+            Kind::Whole,
+            Kind::Bare,
+            Kind::Guess,
+            Kind::Boolean,
+            Kind::Number,
+            Kind::Words(&["a"]),
+            Kind::Array(&Kind::Whole),
+            Kind::Object(&[("a", Kind::Text)], None),
+            Kind::Either(&[Kind::Words(&["1"]), Kind::Whole]),
+        ];
+        let changes: [fn(Parameter) -> Parameter; 8] = [
+            |own| own,
+            Parameter::flat,
+            Parameter::empty,
+            Parameter::reserved,
+            Parameter::label,
+            Parameter::pipes,
+            Parameter::deep,
+            |own| own.content("application/json"),
+        ];
+        random.one(&changes)(place("a").kind(*random.one(KINDS)))
+    }
+
+    fn text(random: &mut Random) -> String {
+        let pieces =
+            ["1", "0", "-", ".", "a", "true", "null", ",", "=", "é", "%31", "%", "+", " ", "\t", "\"", "\\", "\x7f"];
+        (0..random.below(3)).map(|_| random.one_of(&pieces)).collect()
+    }
+
+    #[test]
+    fn texts_are_written_as_by_the_general_code() {
+        let (mut random, mut plain) = (Random::new(seed()), 0);
+        for _ in 0..sample_or_all(20_000, 1_000_000) {
+            let place = if random.percent(50) { Parameter::path } else { Parameter::header };
+            let (parameter, raw) = (parameter(&mut random, place), text(&mut random));
+            let (mut fast, mut general) = (String::new(), String::new());
+            if push_text(&mut fast, &parameter, &raw) {
+                assert_eq!(unstyle::push_text(&mut general, &parameter, &raw), Ok(true), "{parameter:?} {raw}");
+                plain += 1;
+            }
+            assert_eq!(fast, general, "{parameter:?} {raw}");
+        }
+        assert!(plain > 1000, "{plain}");
+    }
+
+    #[test]
+    fn pairs_are_written_as_by_the_general_code() {
+        let (mut random, mut plain) = (Random::new(seed()), 0);
+        for _ in 0..sample_or_all(20_000, 1_000_000) {
+            let parameter = parameter(&mut random, Parameter::query);
+            let mut query = String::new();
+            for _ in 0..=random.below(3) {
+                query += random.one_of(&["&a=", "&a=", "&%61=", "&b=", "&a", "&a[a]="]);
+                query += &text(&mut random);
+            }
+            let pairs = of_query(&query);
+            let (mut fast, mut general) = (String::new(), String::new());
+            if let Some(found) = push_pair(&mut fast, &parameter, &pairs) {
+                let expected = unstyle::push_pairs(&mut general, &parameter, &pairs, &[parameter]);
+                assert_eq!(Ok(found), expected, "{parameter:?} {query}");
+                plain += usize::from(found);
+            }
+            assert_eq!(fast, general, "{parameter:?} {query}");
+        }
+        assert!(plain > 500, "{plain}");
+    }
+}

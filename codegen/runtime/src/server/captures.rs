@@ -1,0 +1,40 @@
+//! The values of path parameters, as ranges of the path.
+
+use std::ops::Range;
+
+/// The path parameters of a request, still percent-encoded.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(super) struct Captures {
+    /// The text that the ranges refer to, unless that is the path of the request.
+    text: Option<String>,
+    values: Vec<(&'static str, Range<usize>)>,
+}
+
+impl Captures {
+    pub(super) fn new(values: Vec<(&'static str, Range<usize>)>) -> Self {
+        Self { text: None, values }
+    }
+
+    /// Keeps a copy of the text in which the values were found, unless they already have one.
+    pub(super) fn keep(&mut self, text: &str) {
+        self.text.get_or_insert_with(|| text.to_owned());
+    }
+
+    /// Adds a value behind the text that is kept.
+    pub(super) fn append(&mut self, name: &'static str, value: &str) {
+        let text = self.text.get_or_insert_default();
+        self.values.push((name, text.len()..text.len() + value.len()));
+        text.push_str(value);
+    }
+
+    #[cfg(any(feature = "cursors", test))]
+    pub(super) fn names(&self) -> impl Iterator<Item = &'static str> {
+        self.values.iter().map(|(name, _)| *name)
+    }
+
+    /// The value of a parameter of the request with this path.
+    pub(super) fn get<'a>(&'a self, name: &str, path: &'a str) -> Option<&'a str> {
+        let (_, range) = self.values.iter().find(|(own, _)| *own == name)?;
+        self.text.as_deref().unwrap_or(path).get(range.clone())
+    }
+}

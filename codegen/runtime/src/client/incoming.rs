@@ -85,6 +85,15 @@ struct Candidate {
     side: Side,
     variant: usize,
     spec: &'static ResponseSpec,
+    /// Greater for `404` than for `4XX` and `default`.
+    fit: u8,
+}
+
+impl Candidate {
+    /// The most specific responses come first, and among those the coded ones.
+    fn rank(&self) -> impl Ord + use<> {
+        (Reverse(self.fit), self.spec.code.is_none())
+    }
 }
 
 impl ExpectedResponses {
@@ -92,18 +101,20 @@ impl ExpectedResponses {
     pub(super) fn may_be_retried(self) -> bool {
         self.problems.iter().any(|problem| problem.retry.is_some())
     }
-    /// The responses that cover a status: the most specific ones first, and among those the coded ones first.
-    fn of(self, status: u16) -> Vec<Candidate> {
-        let side = |side, list: &'static [ResponseSpec]| {
-            let all = list.iter().enumerate().map(move |(variant, spec)| Candidate { side, variant, spec });
-            all.filter(move |candidate| candidate.spec.statuses.fit(status) > 0)
+    /// The responses that cover a status, in the order of the contract.
+    fn covering(self, status: u16) -> impl Iterator<Item = Candidate> {
+        let side = move |side, list: &'static [ResponseSpec]| {
+            let candidate = move |(variant, spec): (usize, &'static ResponseSpec)| Candidate {
+                side,
+                variant,
+                spec,
+                fit: spec.statuses.fit(status),
+            };
+            list.iter().enumerate().map(candidate).filter(|candidate| candidate.fit > 0)
         };
         // `default` can be among the successful responses, and covers errors too
         let successes = if status < 400 { self.responses } else { &[] };
-        let mut all: Vec<_> = side(Side::Response, successes).chain(side(Side::Problem, self.problems)).collect();
-        let coded = |candidate: &Candidate| candidate.spec.code.is_some();
-        all.sort_by_key(|candidate| (Reverse(candidate.spec.statuses.fit(status)), !coded(candidate)));
-        all
+        side(Side::Response, successes).chain(side(Side::Problem, self.problems))
     }
 }
 
@@ -119,7 +130,9 @@ pub(super) enum Arrived {
 /// The part of a match that is known before the body has arrived.
 pub(super) struct Awaited {
     head: Head,
-    candidates: Vec<Candidate>,
+    expected: ExpectedResponses,
+    /// The response and the index of its media type, unless they depend on a code in the body.
+    settled: Option<(Candidate, usize)>,
 }
 
 /// Matches a response by status and media type.
@@ -127,13 +140,15 @@ pub(super) fn arrived(response: http::Response<Body>, expected: ExpectedResponse
     let (parts, body) = response.into_parts();
     let head = Head { status: parts.status, headers: parts.headers };
     let body = if head_only { Body::empty() } else { body };
-    let candidates = expected.of(head.status.as_u16());
-    let streamed = || {
-        let first = candidates.first().filter(|first| first.spec.code.is_none())?;
-        let media = choose_lenient(head.media_type(), first.spec.media())?;
-        first.spec.media().get(media).is_some_and(|media| media.format.is_streamed()).then_some((*first, media))
+    let first = expected.covering(head.status.as_u16()).min_by_key(Candidate::rank);
+    let uncoded = first.filter(|first| first.spec.code.is_none());
+    let settled = uncoded.and_then(|first| Some((first, choose_lenient(head.media_type(), first.spec.media())?)));
+    let is_streamed = |(first, media): &(Candidate, usize)| {
+        first.spec.media().get(*media).is_some_and(|media| media.format.is_streamed())
     };
-    let Some((candidate, media)) = streamed() else { return Arrived::Awaited(Awaited { head, candidates }, body) };
+    let Some((candidate, media)) = settled.filter(is_streamed) else {
+        return Arrived::Awaited(Awaited { head, expected, settled }, body);
+    };
     let received = Received::streamed(body, head.media_type());
     Arrived::Streamed(Box::new(incoming(candidate, head, media, received, Bytes::new())))
 }
@@ -141,7 +156,7 @@ pub(super) fn arrived(response: http::Response<Body>, expected: ExpectedResponse
 impl Awaited {
     /// Completes the match with the body.
     pub(super) fn with(self, body: Bytes) -> Result<Incoming, Failure> {
-        let Some((candidate, media)) = self.chosen(&body) else {
+        let Some((candidate, media)) = self.settled.or_else(|| self.chosen(&body)) else {
             let Head { status, headers } = self.head;
             return Err(Failure::Undocumented(Box::new(UndocumentedResponse { status, headers, body })));
         };
@@ -156,14 +171,16 @@ impl Awaited {
     }
     /// The first response with the code and the media type that were received.
     fn chosen(&self, body: &Bytes) -> Option<(Candidate, usize)> {
+        let mut candidates: Vec<_> = self.expected.covering(self.head.status.as_u16()).collect();
+        candidates.sort_by_key(Candidate::rank);
         let media_type = self.head.media_type();
         // the body is only parsed here if a code has to be found in it; decoding then judges a byte order mark
-        let coded = self.candidates.iter().any(|candidate| candidate.spec.code.is_some());
+        let coded = candidates.iter().any(|candidate| candidate.spec.code.is_some());
         let tape = if coded && media_type.is_none_or(is_json) { Mode::Tolerant.tape(body).ok() } else { None };
         let code = |name: &str| {
             tape.as_ref().and_then(|tape| Value::root(tape).get(name)).and_then(crate::message::plain_text)
         };
-        self.candidates.iter().find_map(|candidate| {
+        candidates.iter().find_map(|candidate| {
             let spec = candidate.spec;
             if let Some(own) = spec.code {
                 return code(spec.discriminator).is_some_and(|code| code == own).then_some((*candidate, 0));

@@ -141,34 +141,41 @@ fn target(spec: &RequestSpec, draft: &mut Draft) -> Cow<'static, str> {
     if draft.query.is_empty() && !spec.path.contains('{') {
         return Cow::Borrowed(spec.path);
     }
-    let (path, fixed) = spec.path.split_once('?').unwrap_or((spec.path, ""));
-    let mut target = String::with_capacity(path.len() + 32);
-    let mut rest = path;
-    while let Some((literal, after)) = rest.split_once('{') {
-        let (name, after) = after.split_once('}').unwrap_or((after, ""));
+    let values: usize = draft.path.iter().map(|(_, text)| text.len()).sum();
+    let mut target = String::with_capacity(spec.path.len() + values + 1 + draft.query.len());
+    let (mut rest, mut fixed) = (spec.path, "");
+    let mut shares_a_segment = false;
+    // One pass over the bytes: the searchers of `str` take longer to set up than a path takes to scan.
+    while let Some(at) = rest.bytes().position(|byte| matches!(byte, b'{' | b'?')) {
+        let (literal, after) = rest.split_at(at);
+        if let Some(query) = after.strip_prefix('?') {
+            (rest, fixed) = (literal, query);
+            break;
+        }
+        let end = after.bytes().position(|byte| byte == b'}').unwrap_or(after.len());
+        let name = after.get(1..end).unwrap_or_default();
+        shares_a_segment |= !literal.bytes().any(|byte| byte == b'/');
         target.push_str(literal);
         match draft.path.iter().find(|(own, _)| *own == name) {
             Some((_, text)) => target.push_str(text),
             None if spec.fields.iter().any(|field| field.place == Place::Path && field.name == name) => {}
             None => draft.faults.push(format!("path parameter `{name}` is missing")),
         }
-        rest = after;
+        rest = after.get(end + 1..).unwrap_or_default();
     }
     target.push_str(rest);
-    if let Some(name) = misread(path, &draft.path) {
+    let template = || spec.path.split_once('?').map_or(spec.path, |(path, _)| path);
+    if shares_a_segment && let Some(name) = misread(template(), &draft.path) {
         draft.faults.push(format!("path parameter `{name}` contains text that separates it from the next one"));
     }
     if let Some(rival) = spec.rivals.iter().find(|rival| fits(&target, rival)) {
         draft.faults.push(format!("the path parameters select another operation, `{} {rival}`", spec.method));
     }
-    let mut query = fixed.to_owned();
-    if !draft.query.is_empty() {
-        query.push_str(if query.is_empty() { "" } else { "&" });
-        query.push_str(&draft.query);
-    }
-    if !query.is_empty() {
-        target.push('?');
-        target.push_str(&query);
+    let mut separator = '?';
+    for query in [fixed, &draft.query].into_iter().filter(|query| !query.is_empty()) {
+        target.push(separator);
+        target.push_str(query);
+        separator = '&';
     }
     Cow::Owned(target)
 }
@@ -181,17 +188,20 @@ fn describes_encoded_bytes(expected: ExpectedResponses) -> bool {
 
 /// The `Accept` header with all media types of the documented responses.
 fn accept(expected: ExpectedResponses) -> Option<HeaderValue> {
-    let mut types: Vec<&'static str> = Vec::new();
-    for media in expected.responses.iter().chain(expected.problems).flat_map(ResponseSpec::media) {
-        if !types.contains(&media.media_type) {
-            types.push(media.media_type);
+    let all = expected.responses.iter().chain(expected.problems).flat_map(ResponseSpec::media);
+    let mut all = all.map(|media| media.media_type);
+    let first = all.next()?;
+    let mut others = Vec::new();
+    for media_type in all {
+        if media_type != first && !others.contains(&media_type) {
+            others.push(media_type);
         }
     }
-    match *types {
-        [] => None,
-        [only] => header_value(only),
-        // the usual case, without an allocation for each call
-        ["application/json", "application/problem+json"] => header_value("application/json, application/problem+json"),
-        _ => HeaderValue::try_from(types.join(", ")).ok(),
+    match (first, others.as_slice()) {
+        (only, []) => header_value(only),
+        ("application/json", ["application/problem+json"]) => {
+            Some(const { HeaderValue::from_static("application/json, application/problem+json") })
+        }
+        _ => HeaderValue::try_from(format!("{first}, {}", others.join(", "))).ok(),
     }
 }

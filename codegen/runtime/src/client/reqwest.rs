@@ -4,6 +4,7 @@ use super::error::TransportError;
 use super::gzip;
 use super::transport::{Transport, TransportFuture};
 use crate::body::{Body, LARGE};
+use crate::message::draft::has_any;
 use crate::message::percent::{Plus, decode};
 use ::reqwest::Url;
 use base64::Engine;
@@ -28,6 +29,8 @@ struct Server {
     client: ::reqwest::Client,
     /// The base URL without credentials and query. It is parsed once, because parsing a host is expensive.
     base: Url,
+    /// The same with a long path, so that a clone has room for the path and query of most requests.
+    blank: Url,
     /// The path of the base URL without its trailing `/`, which precedes the path of every operation.
     prefix: String,
     /// The query of the base URL.
@@ -118,15 +121,21 @@ impl Server {
         let _ = (base.set_username(""), base.set_password(None));
         base.set_query(None);
         let prefix = base.path().trim_end_matches('/').to_owned();
-        Self { client, base, prefix, query, login }
+        let mut blank = base.clone();
+        blank.set_path(&"_".repeat(256));
+        Self { client, base, blank, prefix, query, login }
     }
     fn url(&self, target: &http::Uri) -> Url {
-        let mut url = self.base.clone();
+        let mut url = self.blank.clone();
         match &*self.prefix {
             "" => url.set_path(target.path()),
             prefix => url.set_path(&format!("{prefix}{}", target.path())),
         }
         let own = target.query().unwrap_or_default();
+        if self.query.is_empty() {
+            url.set_query(Some(own).filter(|own| !own.is_empty()));
+            return url;
+        }
         let is_replaced = |pair: &str| own.split('&').any(|own| own.split('=').next() == pair.split('=').next());
         let pairs = self.query.split('&').filter(|pair| !is_replaced(pair)).chain([own]);
         let query = pairs.filter(|pair| !pair.is_empty()).collect::<Vec<_>>().join("&");
@@ -173,9 +182,9 @@ impl Transport for ReqwestTransport {
             Err(sentence) => return Box::pin(std::future::ready(Err(TransportError::not_sent(sentence.clone())))),
         };
         // A range would refer to the compressed bytes.
-        let asks_for_gzip = !request.headers().contains_key(ACCEPT_ENCODING) && !request.headers().contains_key(RANGE);
+        let asks_for_gzip = !has_any(request.headers(), [&ACCEPT_ENCODING, &RANGE]);
         if asks_for_gzip {
-            request.headers_mut().insert(ACCEPT_ENCODING, HeaderValue::from_static("gzip"));
+            request.headers_mut().insert(ACCEPT_ENCODING, const { HeaderValue::from_static("gzip") });
         }
         let sending = server.client.execute(server.request(request));
         Box::pin(async move {

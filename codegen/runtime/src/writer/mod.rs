@@ -1,8 +1,9 @@
 //! Encoding JSON.
 
+mod strings;
+
 use crate::json::Json;
 use crate::pin::Pin;
-use crate::scan::plain_len;
 use crate::tape::Tape;
 use crate::value::Value;
 use std::collections::BTreeMap;
@@ -16,26 +17,37 @@ pub trait Encode {
 
 /// Encodes a value as JSON.
 pub fn encode(value: &(impl Encode + ?Sized)) -> Vec<u8> {
-    encode_to_string(value).into_bytes()
+    written(value).into_bytes()
 }
 
 /// Encodes a value as a JSON string.
 pub fn encode_to_string(value: &(impl Encode + ?Sized)) -> String {
-    written(value).out
+    written(value).into_text()
 }
 
 pub(crate) fn written(value: &(impl Encode + ?Sized)) -> Writer {
+    written_into(Vec::new(), value)
+}
+
+/// Encodes a value into a buffer that was used before.
+pub(crate) fn written_into(mut buffer: Vec<u8>, value: &(impl Encode + ?Sized)) -> Writer {
+    buffer.clear();
     // large enough for most bodies, because reallocating costs more than unused capacity
-    let mut w = Writer { out: String::with_capacity(128), ..Writer::default() };
+    buffer.reserve(256);
+    let mut w = Writer { out: buffer, ..Writer::default() };
     value.encode(&mut w);
     w
+}
+
+fn text_of(bytes: Vec<u8>) -> String {
+    String::from_utf8(bytes).expect("a writer appends only whole characters")
 }
 
 /// Formats a value for `Debug` output: the name of the type and its JSON, without secrets.
 pub fn debug(name: &str, value: &dyn Encode, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let mut w = Writer { redacts: true, ..Writer::default() };
     value.encode(&mut w);
-    write!(f, "{name} {}", w.out)
+    write!(f, "{name} {}", w.into_text())
 }
 
 /// Whether two values have the same encoding. Free-form JSON is compared by value.
@@ -46,14 +58,15 @@ pub fn same(left: &dyn Encode, right: &dyn Encode) -> bool {
         (w.free_form, w.out)
     };
     let ((free_form, left), (_, right)) = (write(left), write(right));
-    left == right || free_form && crate::json::same_texts(left.as_bytes(), right.as_bytes())
+    left == right || free_form && crate::json::same_texts(&left, &right)
 }
 
 /// A JSON text that is being written.
 #[derive(Default)]
 #[expect(clippy::struct_excessive_bools, reason = "independent facts about the text")]
 pub struct Writer {
-    out: String,
+    /// UTF-8. Unlike a `String`, bytes can be overwritten, which short strings use.
+    out: Vec<u8>,
     /// Whether secrets are omitted, for `Debug` output.
     pub(crate) redacts: bool,
     /// Whether it contains free-form JSON, whose spelling can vary.
@@ -72,8 +85,9 @@ pub struct Writer {
 }
 
 impl Writer {
+    #[inline]
     pub(crate) fn raw(&mut self, text: &str) {
-        self.out.push_str(text);
+        self.out.extend_from_slice(text.as_bytes());
     }
     pub(crate) fn free_form(&mut self, text: &str) {
         self.free_form = true;
@@ -87,11 +101,14 @@ impl Writer {
     }
     /// The JSON text.
     pub fn into_text(self) -> String {
+        text_of(self.out)
+    }
+    pub(crate) fn into_bytes(self) -> Vec<u8> {
         self.out
     }
     /// Starts an object.
     pub fn begin(&mut self) {
-        self.out.push('{');
+        self.out.push(b'{');
         if let Some((name, pin)) = self.first.take() {
             self.required(name, &pin);
         }
@@ -102,15 +119,15 @@ impl Writer {
     }
     /// Ends an object.
     pub fn end(&mut self) {
-        self.out.push('}');
+        self.out.push(b'}');
     }
     /// Starts an array.
     pub fn begin_array(&mut self) {
-        self.out.push('[');
+        self.out.push(b'[');
     }
     /// Ends an array.
     pub fn end_array(&mut self) {
-        self.out.push(']');
+        self.out.push(b']');
     }
     /// Writes the separator before the next item.
     pub(crate) fn next_item(&mut self) {
@@ -132,15 +149,15 @@ impl Writer {
         values.iter().for_each(|value| self.item(value));
     }
     fn comma(&mut self, open: u8) {
-        if self.out.as_bytes().last() != Some(&open) {
-            self.out.push(',');
+        if self.out.last() != Some(&open) {
+            self.out.push(b',');
         }
     }
     /// Writes the name of a property.
     pub(crate) fn name(&mut self, name: &str) {
         self.comma(b'{');
-        self.string(name);
-        self.out.push(':');
+        strings::push_quoted(&mut self.out, name);
+        self.out.push(b':');
     }
     /// Writes a property of a map.
     pub(crate) fn member(&mut self, name: &str, value: &(impl Encode + ?Sized)) {
@@ -213,7 +230,7 @@ impl Writer {
     pub(crate) fn aside(&mut self, value: &(impl Encode + ?Sized)) -> String {
         let start = self.out.len();
         value.encode(self);
-        self.out.split_off(start)
+        text_of(self.out.split_off(start))
     }
     /// Writes a whole number without `.0`, which servers with a stricter type than their document refuse.
     fn number(&mut self, text: &str) {
@@ -225,30 +242,7 @@ impl Writer {
     }
     /// Writes a string.
     pub fn string(&mut self, text: &str) {
-        self.out.reserve(text.len() + 3);
-        self.out.push('"');
-        let mut rest = text;
-        // all characters that need escapes are single bytes
-        while let Some((plain, special)) = rest.split_at_checked(plain_len(rest.as_bytes())) {
-            self.out.push_str(plain);
-            let Some(byte) = special.bytes().next() else { break };
-            self.escape(byte);
-            rest = special.get(1..).unwrap_or_default();
-        }
-        self.out.push('"');
-    }
-    #[cold]
-    fn escape(&mut self, byte: u8) {
-        match byte {
-            b'"' => self.raw("\\\""),
-            b'\\' => self.raw("\\\\"),
-            b'\n' => self.raw("\\n"),
-            b'\r' => self.raw("\\r"),
-            b'\t' => self.raw("\\t"),
-            8 => self.raw("\\b"),
-            12 => self.raw("\\f"),
-            _ => self.raw(&format!("\\u{byte:04x}")),
-        }
+        strings::push_quoted(&mut self.out, text);
     }
 }
 

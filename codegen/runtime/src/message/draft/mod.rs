@@ -1,16 +1,17 @@
 //! Writing a message field by field, then its content.
 
+mod fields;
+
 use super::media::{essence, parameter};
-use super::percent::{Plus, decode, is_cookie_octet};
-use super::restyle::{exploded, members, pairs, scalar, text};
+use super::restyle::{exploded, members, pairs, scalar};
 use super::unsaid::objection;
-use super::{Format, Media, Parameter, Place, Statuses, charset};
+use super::{Format, Media, Parameter, Statuses, charset};
 use crate::body::Body;
 use crate::error_text;
 use crate::streams::{Events, Lines};
 use crate::tape::Tape;
 use crate::value::{Kind, Value};
-use crate::writer::{Encode, Writer, written};
+use crate::writer::{Encode, Writer, written_into};
 use bytes::Bytes;
 use http::header::{CONTENT_LENGTH, CONTENT_TYPE, COOKIE, TRANSFER_ENCODING};
 use http::{HeaderMap, HeaderName, HeaderValue};
@@ -70,6 +71,8 @@ pub struct Draft {
     pub(crate) faults: Vec<String>,
     /// The fields of a request that have not been written yet.
     unwritten: &'static [Parameter],
+    /// Holds the JSON of one field after the other, and then becomes the content.
+    buffer: Vec<u8>,
 }
 
 impl Draft {
@@ -96,108 +99,10 @@ impl Draft {
     pub fn under(&mut self, statuses: &str) {
         self.status = Statuses::of(statuses).typical();
     }
-    /// Writes the next parameter of a request. Null is skipped.
-    pub fn parameter(&mut self, value: &(impl Encode + ?Sized)) {
-        // the body is written separately
-        let mut unwritten = self.unwritten.iter();
-        let next = unwritten.find(|field| field.place != Place::Body);
-        self.unwritten = unwritten.as_slice();
-        let Some(parameter) = next else { return };
-        let w = written(value);
-        if w.has_non_finite {
-            return self.fault(parameter, error_text::NOT_FINITE);
-        }
-        if w.has_unfit {
-            return self.fault(parameter, error_text::UNFIT);
-        }
-        let (unsealed, json) = (w.unsealed, w.into_text());
-        // without the parameter, the request would ask for the first page
-        if unsealed && json == "null" {
-            return self.fault(parameter, "contains a position instead of a cursor from the server");
-        }
-        self.field(parameter, json.as_bytes());
-    }
-    /// Writes a header field of a response. Null is skipped.
-    pub fn header_field(&mut self, field: &'static Parameter, value: &(impl Encode + ?Sized)) {
-        let w = written(value);
-        if w.has_unfit { self.fault(field, error_text::UNFIT) } else { self.field(field, w.into_text().as_bytes()) }
-    }
-    fn field(&mut self, parameter: &'static Parameter, json: &[u8]) {
-        let Ok(tape) = Tape::new(json) else {
-            return self.fault(parameter, error_text::TOO_DEEP);
-        };
-        let value = Value::root(&tape);
-        if value.is_null() && parameter.place != Place::Path {
-            return;
-        }
-        if parameter.is_set_cookie() && value.kind() == Kind::Array {
-            let cookies = value.tape.elements(value.node).map(|item| text(parameter, value.at(item)));
-            return cookies.for_each(|cookie| self.header(parameter, cookie));
-        }
-        if let Some(objection) = objection(parameter, value) {
-            return self.fault(parameter, objection);
-        }
-        match parameter.place {
-            Place::Path if parameter.is_passed => self.rest(parameter, &scalar(value).unwrap_or_default()),
-            Place::Path => self.path(parameter, text(parameter, value)),
-            Place::Header => self.header(parameter, text(parameter, value)),
-            Place::Cookie => {
-                for (name, text) in pairs(parameter, value) {
-                    let given = self.keeps_percent_signs.then(|| decode(&text, Plus::Itself)).flatten();
-                    let allowed = given.filter(|given| given.bytes().all(is_cookie_octet));
-                    add(&mut self.cookies, "; ", &name, allowed.as_deref().unwrap_or(&text));
-                }
-            }
-            _ => {
-                for (name, text) in pairs(parameter, value) {
-                    add(&mut self.query, "&", &name, &text);
-                }
-            }
-        }
-    }
-    fn fault(&mut self, parameter: &Parameter, message: &str) {
-        self.faults.push(format!("{} `{}` {message}", parameter.place.noun(), parameter.name));
-    }
-    fn path(&mut self, parameter: &'static Parameter, text: Option<String>) {
-        let text = text.unwrap_or_default();
-        // these segments would change the path
-        match &*text {
-            "" => self.fault(parameter, "must not be empty"),
-            "." | ".." => self.fault(parameter, "must not be a dot segment"),
-            _ => self.path.push((parameter.name, text)),
-        }
-    }
-    /// The rest of a path is written as it is. It must not end the path, or leave it when a URL parser normalizes it.
-    fn rest(&mut self, parameter: &'static Parameter, text: &str) {
-        let is_dots = |segment| matches!(decode(segment, Plus::Itself).as_deref(), Some("." | ".."));
-        if !text.bytes().all(|byte| byte.is_ascii_graphic() && !b"?#\\".contains(&byte)) {
-            self.fault(parameter, "contains characters that must be percent-encoded");
-        } else if text.split('/').any(is_dots) {
-            self.fault(parameter, "must not contain a dot segment");
-        } else {
-            self.path.push((parameter.name, text.to_owned()));
-        }
-    }
-    fn header(&mut self, parameter: &Parameter, text: Option<String>) {
-        let Some(text) = text else { return };
-        let name = HeaderName::from_bytes(parameter.name.as_bytes());
-        match (name, HeaderValue::from_bytes(text.as_bytes())) {
-            (Ok(name), Ok(value)) => {
-                self.headers.append(name, value);
-            }
-            _ => self.fault(parameter, "contains characters that are not allowed in headers"),
-        }
-    }
-    /// Writes a header field with a constant value.
-    pub fn pinned_header(&mut self, name: &'static str, value: &'static str) {
-        if let (Ok(name), Ok(value)) = (HeaderName::from_bytes(name.as_bytes()), HeaderValue::from_str(value)) {
-            self.headers.append(name, value);
-        }
-    }
 
     /// Encodes content. A server would take the null that replaces NaN as the caller's intention.
     fn written(&mut self, value: &(impl Encode + ?Sized)) -> Writer {
-        let w = written(value);
+        let w = written_into(std::mem::take(&mut self.buffer), value);
         if w.has_non_finite && self.direction == Direction::Request {
             self.faults.push(format!("the body {}", error_text::NOT_FINITE));
         }
@@ -214,7 +119,7 @@ impl Draft {
         if w.unsealed {
             self.faults.push("the body contains a cursor that was not sealed".to_owned());
         }
-        self.whole(media_type, Format::Json, w.into_text().into_bytes());
+        self.whole(media_type, Format::Json, w.into_bytes());
     }
     /// Writes a problem with its code. `members` writes the properties and receives the path of the request.
     pub fn problem(&mut self, media_type: &'static str, code: &'static str, members: &dyn Fn(&mut Writer, &str)) {
@@ -222,7 +127,7 @@ impl Draft {
         let mut w = Writer::default();
         members(&mut w, &self.instance);
         self.faults.extend(w.has_unfit.then(|| format!("the body {}", error_text::UNFIT)));
-        self.whole(media_type, Format::Json, w.into_text().into_bytes());
+        self.whole(media_type, Format::Json, w.into_bytes());
     }
     /// Sets content that is already encoded.
     pub(crate) fn whole(&mut self, media_type: &'static str, format: Format, bytes: Vec<u8>) {
@@ -230,8 +135,8 @@ impl Draft {
     }
     /// Writes text content.
     pub fn text(&mut self, media_type: &'static str, value: &(impl Encode + ?Sized)) {
-        let json = self.written(value).into_text();
-        let text = Tape::new(json.as_bytes()).ok().and_then(|tape| scalar(Value::root(&tape)).map(Cow::into_owned));
+        let json = self.written(value).into_bytes();
+        let text = Tape::new(&json).ok().and_then(|tape| scalar(Value::root(&tape)).map(Cow::into_owned));
         let text = text.unwrap_or_default();
         let media_type = Media::new(media_type, Format::text()).written();
         // Without the parameter, many recipients assume ISO-8859-1. ASCII is the same in both, and some servers accept
@@ -257,7 +162,7 @@ impl Draft {
         if w.unsealed {
             self.faults.push("the body contains a cursor that was not sealed".to_owned());
         }
-        let text = super::xml::write(w.into_text().as_bytes(), document);
+        let text = super::xml::write(&w.into_bytes(), document);
         let text = text.unwrap_or_else(|why| {
             self.faults.push(format!("the body {why}"));
             String::new()
@@ -266,8 +171,8 @@ impl Draft {
     }
     /// Writes `application/x-www-form-urlencoded` content.
     pub fn form(&mut self, media_type: &'static str, fields: &'static [Parameter], value: &(impl Encode + ?Sized)) {
-        let json = self.written(value).into_text();
-        let form = self.pairs(fields, json.as_bytes());
+        let json = self.written(value).into_bytes();
+        let form = self.pairs(fields, &json);
         self.whole(media_type, Format::Form(fields), form.into_bytes());
     }
     /// The properties of an object as form pairs. Properties without a field description are written as text.
@@ -358,14 +263,25 @@ impl Draft {
 /// Replaces the length of the body that a header field declares by its actual length, if that is known. After a wrong
 /// one, the recipient looks for the next message at the wrong place.
 pub(crate) fn correct_length(headers: &mut HeaderMap, length: Option<u64>) {
+    if !has_any(headers, [&TRANSFER_ENCODING, &CONTENT_LENGTH]) {
+        return;
+    }
     headers.remove(TRANSFER_ENCODING);
     if let Some(length) = length.filter(|_| headers.contains_key(CONTENT_LENGTH)) {
         headers.insert(CONTENT_LENGTH, length.into());
     }
 }
 
+/// Returns true if one of these fields is set. Among the few fields of a message, comparing is quicker than hashing.
+pub(crate) fn has_any(headers: &HeaderMap, names: [&HeaderName; 2]) -> bool {
+    headers.keys().any(|name| names.contains(&name))
+}
+
 /// The media type as a header value. The generator ensures that it is a valid one.
 pub(crate) fn header_value(media_type: &'static str) -> Option<HeaderValue> {
+    if media_type == "application/json" {
+        return Some(const { HeaderValue::from_static("application/json") });
+    }
     let held = media_type.bytes().all(|byte| (0x20..0x7f).contains(&byte));
     held.then(|| HeaderValue::from_static(media_type))
 }

@@ -1,0 +1,187 @@
+//! Writing the parameters and header fields of a message.
+
+use super::{Draft, add};
+use crate::error_text;
+use crate::message::percent::{Keep, Plus, decode, is_cookie_octet, is_plain, push};
+use crate::message::restyle::{pairs, scalar, text};
+use crate::message::unsaid::objection;
+use crate::message::{Parameter, Place, Style};
+use crate::tape::Tape;
+use crate::value::{Kind, Value};
+use crate::writer::{Encode, written_into};
+use http::{HeaderName, HeaderValue};
+
+/// Most queries have fewer bytes, and so are never reallocated.
+const USUAL_QUERY: usize = 128;
+
+impl Draft {
+    /// Writes the next parameter of a request. Null is skipped.
+    pub fn parameter(&mut self, value: &(impl Encode + ?Sized)) {
+        // the body is written separately
+        let mut unwritten = self.unwritten.iter();
+        let next = unwritten.find(|field| field.place != Place::Body);
+        self.unwritten = unwritten.as_slice();
+        let Some(parameter) = next else { return };
+        let w = written_into(std::mem::take(&mut self.buffer), value);
+        if w.has_non_finite {
+            return self.fault(parameter, error_text::NOT_FINITE);
+        }
+        if w.has_unfit {
+            return self.fault(parameter, error_text::UNFIT);
+        }
+        let (unsealed, json) = (w.unsealed, w.into_bytes());
+        // without the parameter, the request would ask for the first page
+        if unsealed && json == b"null" {
+            return self.fault(parameter, "contains a position instead of a cursor from the server");
+        }
+        self.field(parameter, &json);
+        self.buffer = json;
+    }
+    /// Writes a header field of a response. Null is skipped.
+    pub fn header_field(&mut self, field: &'static Parameter, value: &(impl Encode + ?Sized)) {
+        let w = written_into(std::mem::take(&mut self.buffer), value);
+        if w.has_unfit {
+            return self.fault(field, error_text::UNFIT);
+        }
+        let json = w.into_bytes();
+        self.field(field, &json);
+        self.buffer = json;
+    }
+    /// Writes a field from its JSON. Most are scalars in the default style, which need no tape: that takes a quarter of
+    /// the instructions.
+    fn field(&mut self, parameter: &'static Parameter, json: &[u8]) {
+        let text = unquoted(json).filter(|_| parameter.kind.is_scalar() && !parameter.is_passed);
+        let plain = || str::from_utf8(text.filter(|text| is_plain(text))?).ok();
+        match (parameter.place, parameter.style) {
+            (Place::Path, Style::Simple) if let Some(text) = plain() => self.path(parameter, Some(text.to_owned())),
+            (Place::Query, Style::Form) if let Some(text) = plain() => {
+                if self.query.is_empty() {
+                    self.query.reserve(USUAL_QUERY);
+                } else {
+                    self.query.push('&');
+                }
+                push(&mut self.query, parameter.name, Keep::Unreserved);
+                self.query.push('=');
+                self.query.push_str(text);
+            }
+            (Place::Header, Style::Simple) if text.is_some_and(|text| !text.contains(&b'\\')) => {
+                self.header(parameter, text);
+            }
+            _ => self.styled_field(parameter, json),
+        }
+    }
+    fn styled_field(&mut self, parameter: &'static Parameter, json: &[u8]) {
+        let Ok(tape) = Tape::new(json) else {
+            return self.fault(parameter, error_text::TOO_DEEP);
+        };
+        let value = Value::root(&tape);
+        if value.is_null() && parameter.place != Place::Path {
+            return;
+        }
+        if parameter.is_set_cookie() && value.kind() == Kind::Array {
+            let cookies = value.tape.elements(value.node).map(|item| text(parameter, value.at(item)));
+            return cookies.for_each(|cookie| self.header(parameter, cookie.as_deref().map(str::as_bytes)));
+        }
+        if let Some(objection) = objection(parameter, value) {
+            return self.fault(parameter, objection);
+        }
+        match parameter.place {
+            Place::Path if parameter.is_passed => self.rest(parameter, &scalar(value).unwrap_or_default()),
+            Place::Path => self.path(parameter, text(parameter, value)),
+            Place::Header => self.header(parameter, text(parameter, value).as_deref().map(str::as_bytes)),
+            Place::Cookie => {
+                for (name, text) in pairs(parameter, value) {
+                    let given = self.keeps_percent_signs.then(|| decode(&text, Plus::Itself)).flatten();
+                    let allowed = given.filter(|given| given.bytes().all(is_cookie_octet));
+                    add(&mut self.cookies, "; ", &name, allowed.as_deref().unwrap_or(&text));
+                }
+            }
+            _ => {
+                for (name, text) in pairs(parameter, value) {
+                    add(&mut self.query, "&", &name, &text);
+                }
+            }
+        }
+    }
+    pub(super) fn fault(&mut self, parameter: &Parameter, message: &str) {
+        self.faults.push(format!("{} `{}` {message}", parameter.place.noun(), parameter.name));
+    }
+    fn path(&mut self, parameter: &'static Parameter, text: Option<String>) {
+        let text = text.unwrap_or_default();
+        // these segments would change the path
+        match &*text {
+            "" => self.fault(parameter, "must not be empty"),
+            "." | ".." => self.fault(parameter, "must not be a dot segment"),
+            _ => self.path.push((parameter.name, text)),
+        }
+    }
+    /// The rest of a path is written as it is. It must not end the path, or leave it when a URL parser normalizes it.
+    fn rest(&mut self, parameter: &'static Parameter, text: &str) {
+        let is_dots = |segment| matches!(decode(segment, Plus::Itself).as_deref(), Some("." | ".."));
+        if !text.bytes().all(|byte| byte.is_ascii_graphic() && !b"?#\\".contains(&byte)) {
+            self.fault(parameter, "contains characters that must be percent-encoded");
+        } else if text.split('/').any(is_dots) {
+            self.fault(parameter, "must not contain a dot segment");
+        } else {
+            self.path.push((parameter.name, text.to_owned()));
+        }
+    }
+    fn header(&mut self, parameter: &Parameter, text: Option<&[u8]>) {
+        let Some(text) = text else { return };
+        let name = HeaderName::from_bytes(parameter.name.as_bytes());
+        match (name, HeaderValue::from_bytes(text)) {
+            (Ok(name), Ok(value)) => {
+                self.headers.append(name, value);
+            }
+            _ => self.fault(parameter, "contains characters that are not allowed in headers"),
+        }
+    }
+    /// Writes a header field with a constant value.
+    pub fn pinned_header(&mut self, name: &'static str, value: &'static str) {
+        if let (Ok(name), Ok(value)) = (HeaderName::from_bytes(name.as_bytes()), HeaderValue::from_str(value)) {
+            self.headers.append(name, value);
+        }
+    }
+}
+
+/// The text of a boolean or a number, or that of a string with its escapes.
+fn unquoted(json: &[u8]) -> Option<&[u8]> {
+    match json {
+        [b'"', text @ .., b'"'] => Some(text),
+        [b't' | b'f' | b'-' | b'0'..=b'9', ..] => Some(json.strip_suffix(b".0").unwrap_or(json)),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::message::Kind as ParameterKind;
+
+    #[test]
+    fn scalars_are_written_as_by_the_general_code() {
+        static PARAMETERS: &[Parameter] = &[
+            Parameter::path("a b"),
+            Parameter::path("a").label(),
+            Parameter::path("a").matrix(),
+            Parameter::query("a[]"),
+            Parameter::query("a").reserved(),
+            Parameter::query("a").spaces(),
+            Parameter::query("a").content("application/json"),
+            Parameter::header("X-A"),
+            Parameter::header("X-A").array(&ParameterKind::Text),
+            Parameter::cookie("a"),
+        ];
+        let strings = [r#""""#, r#""a""#, r#""..""#, r#""1.0""#, r#""a b,c/ü%&=""#, r#""a\nb""#, "\"\u{7f}\""];
+        for parameter in PARAMETERS {
+            for json in strings.into_iter().chain(["true", "false", "null", "-7", "1.0", "1e+30", "[1]"]) {
+                let (mut quick, mut general) = (Draft::default(), Draft::default());
+                for _ in 0..2 {
+                    quick.field(parameter, json.as_bytes());
+                    general.styled_field(parameter, json.as_bytes());
+                }
+                assert_eq!(format!("{quick:?}"), format!("{general:?}"), "{parameter:?} {json}");
+            }
+        }
+    }
+}

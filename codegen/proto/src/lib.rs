@@ -1,7 +1,7 @@
 //! Compiles Protocol Buffers files, and converts gRPC contracts to their model.
 //!
 //! [`Search`] finds the files that a user means. [`load`] compiles them without `protoc`, and returns a [`counterpart_model::rpc::Contract`].
-//! Problems are reported as diagnostics with positions in the files.
+//! Problems are reported as diagnostics with positions in the files. [`judge`] compares two versions of a [`Model`].
 //!
 //! This crate is a part of Counterpart's code generator. To generate code, use the command `counterpart` or the library
 //! `counterpart-build`.
@@ -19,11 +19,13 @@
 
 mod compile;
 mod declarations;
+mod diff;
 mod documents;
 mod failure;
 mod input;
 mod library;
 mod lower;
+mod model;
 mod name;
 mod options;
 mod place;
@@ -33,8 +35,10 @@ mod text;
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_model::rpc::Contract;
 
+pub use diff::{RULES, judge};
 pub use documents::Documents;
 pub use input::{Input, InputFile, Role, Search, has_protos, is_proto_file};
+pub use model::{Model, Purpose};
 
 /// The contract to load.
 #[derive(Debug)]
@@ -58,14 +62,5 @@ pub struct Loaded {
 
 /// Compiles a contract. Returns `None` if there are errors in `diagnostics`.
 pub fn load(request: &Request<'_>, sources: &mut Sources, diagnostics: &mut Diagnostics) -> Option<Loaded> {
-    let mut found = Diagnostics::default();
-    let compiled = compile::compile(request.roots, &request.documents, sources, &mut found);
-    let loaded = compiled.map(|compiled| {
-        let contract = lower::lower(request, &compiled, &mut found);
-        Loaded { contract, descriptors: compiled.encoded }
-    });
-    let failed = found.has_errors();
-    found.sort();
-    diagnostics.extend(found);
-    loaded.filter(|_| !failed)
+    Model::load(request, Purpose::Generation, sources, diagnostics).map(Model::into_loaded)
 }

@@ -2,10 +2,11 @@
 
 use std::path::{Path, PathBuf};
 
+use counterpart_check::verdict::{Report, Rule};
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_emit::{Layout, Options, Runtime, rpc};
 use counterpart_model::rpc::Contract;
-use counterpart_proto::{Input, Loaded, Request, Role, Search};
+use counterpart_proto::{Input, Model, Purpose, Request, Role, Search};
 
 use super::{UNVERSIONED, count};
 use crate::build::Build;
@@ -16,12 +17,15 @@ use crate::publish::Publisher;
 use crate::published::{snapshot_folder, snapshots, version_of};
 use crate::snapshot::Manifest;
 
-pub(super) struct Protos(Loaded);
+pub(super) struct Protos(Model);
 
-impl Stages for Protos {
-    type Contract = Contract;
-
-    fn load(build: &Build, generation: &mut Generation, progress: &mut dyn FnMut(Stage)) -> Option<Self> {
+impl Protos {
+    fn read(
+        build: &Build,
+        purpose: Purpose,
+        generation: &mut Generation,
+        progress: &mut dyn FnMut(Stage),
+    ) -> Option<Self> {
         let product = &mut generation.product;
         if let Some(project) = build.project.as_ref().filter(|project| project.version.is_none()) {
             let diagnostic = project_without_version(project, product);
@@ -43,18 +47,30 @@ impl Stages for Protos {
             files.map(|file| ContractFile { path: file.name, bytes: file.bytes, role: file.role }).collect();
 
         progress(Stage::Lower);
-        let loaded = lower(build, input, build.version.as_deref().unwrap_or(UNVERSIONED), product)?;
+        let model = lower(build, input, build.version.as_deref().unwrap_or(UNVERSIONED), purpose, product)?;
         let of_project = || build.project.as_ref().map(|project| project.version_place(&mut product.sources));
-        generation.version_place = loaded.contract.version_span.or_else(of_project);
-        generation.summary = Some(summary(&loaded.contract));
-        Some(Self(loaded))
+        generation.version_place = model.contract().version_span.or_else(of_project);
+        generation.summary = Some(summary(model.contract()));
+        Some(Self(model))
+    }
+}
+
+impl Stages for Protos {
+    type Contract = Model;
+
+    fn load(build: &Build, generation: &mut Generation, progress: &mut dyn FnMut(Stage)) -> Option<Self> {
+        Self::read(build, Purpose::Generation, generation, progress)
+    }
+
+    fn load_to_compare(build: &Build, generation: &mut Generation) -> Option<Self> {
+        Self::read(build, Purpose::Comparison, generation, &mut |_| ())
     }
 
     fn published_versions(build: &Build) -> Vec<PathBuf> {
         snapshots(&snapshot_folder(&build.inputs))
     }
 
-    fn load_published(build: &Build, folder: &Path, product: &mut Product) -> Option<Contract> {
+    fn load_published(build: &Build, folder: &Path, product: &mut Product) -> Option<Model> {
         let root = vec![folder.to_owned()];
         let files = if let Some(ProjectKind::Proto { document }) = build.project.as_ref().map(|project| &project.kind) {
             Search::new(vec![folder.join(document)], root)
@@ -63,22 +79,30 @@ impl Stages for Protos {
             Search::new(entries, root).with_declarations(declarations)
         };
         let input = search(&files, product);
-        lower(build, input, &version_of(folder), product).map(|loaded| loaded.contract)
+        lower(build, input, &version_of(folder), Purpose::Generation, product)
     }
 
-    fn contract(&mut self) -> &mut Contract {
-        &mut self.0.contract
+    fn contract(&mut self) -> &mut Model {
+        &mut self.0
+    }
+
+    fn judge(old: &Model, new: &Model) -> Report {
+        counterpart_proto::judge(old, new)
+    }
+
+    fn rules() -> Vec<&'static Rule> {
+        counterpart_proto::RULES.to_vec()
     }
 
     fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) {
-        let Loaded { contract, descriptors, .. } = &self.0;
+        let (contract, descriptors) = (self.0.contract(), self.0.descriptors());
         let input = rpc::Input { contract, descriptors, options: &with_grpc_runtime(options) };
         product.files = rpc::emit_with_interface(input, build.interface, &mut product.diagnostics);
         product.page = Some(rpc::page(contract));
     }
 
     fn finish(self, generation: &mut Generation) {
-        generation.grpc = Some(self.0.contract);
+        generation.grpc = Some(self.0.into_loaded().contract);
     }
 }
 
@@ -88,14 +112,14 @@ fn search(search: &Search, product: &mut Product) -> Input {
     input
 }
 
-fn lower(build: &Build, input: Input, version: &str, product: &mut Product) -> Option<Loaded> {
+fn lower(build: &Build, input: Input, version: &str, purpose: Purpose, product: &mut Product) -> Option<Model> {
     if product.has_errors() {
         return None;
     }
     let externs = build.extern_packages.iter();
     let documents = externs.fold(input.documents, |all, (package, module)| all.with_extern_package(package, module));
     let request = Request { name: &build.contract_name(), version, roots: &input.roots, documents };
-    counterpart_proto::load(&request, &mut product.sources, &mut product.diagnostics)
+    Model::load(&request, purpose, &mut product.sources, &mut product.diagnostics)
 }
 
 /// A path names the folder of `counterpart`. That of `counterpart-grpc` is next to it, in a checkout and in the output of

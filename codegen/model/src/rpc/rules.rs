@@ -1,6 +1,7 @@
 //! Validation rules of messages: those of protovalidate, and `google.api.field_behavior`.
 
 use std::collections::BTreeMap;
+use std::fmt;
 
 use super::Scalar;
 
@@ -115,6 +116,27 @@ pub enum Literal {
         translated: String,
     },
     List(Vec<Literal>),
+}
+
+/// The value for messages. A pattern is in backticks, or in quotes with the flag `#`.
+impl fmt::Display for Literal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Bool(value) => write!(f, "{value}"),
+            Self::Integer(value) => write!(f, "{value}"),
+            Self::Float(value) => write!(f, "{value}"),
+            Self::Double(value) => write!(f, "{value}"),
+            Self::Text(text) => write!(f, "{text:?}"),
+            Self::Bytes(bytes) => write!(f, "\"{}\"", bytes.escape_ascii()),
+            Self::Duration { seconds, nanos: 0 } | Self::Timestamp { seconds, nanos: 0 } => write!(f, "{seconds} s"),
+            Self::Duration { seconds, nanos } | Self::Timestamp { seconds, nanos } => {
+                write!(f, "{seconds} s {nanos} ns")
+            }
+            Self::Pattern { original, translated: _ } if f.alternate() => write!(f, "\"{original}\""),
+            Self::Pattern { original, translated: _ } => write!(f, "`{original}`"),
+            Self::List(items) => write!(f, "[{}]", items.iter().map(Self::to_string).collect::<Vec<_>>().join(", ")),
+        }
+    }
 }
 
 impl RuleGroup {

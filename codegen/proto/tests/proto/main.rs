@@ -1,5 +1,7 @@
 //! Tests of reading protos.
 
+mod diff;
+mod evolution;
 mod fixtures;
 mod inputs;
 mod load;

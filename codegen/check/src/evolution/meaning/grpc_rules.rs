@@ -68,31 +68,14 @@ fn add_value(ValueRules { skip_zero, rules, nested }: &ValueRules, kind: &'stati
             // The values of an enum are compared as a part of the enum.
             _ if arguments.is_empty() || *name == "defined_only" => node.value(kind, Some(rule(name))),
             [Literal::List(items)] if *name != "const" => {
-                node.values(format!("{kind} {}", rule(name)), items.iter().map(text));
+                node.values(format!("{kind} {}", rule(name)), items.iter().map(Literal::to_string));
             }
-            [argument] => node.value(format!("{kind} {}", rule(name)), Some(text(argument))),
+            [argument] => node.value(format!("{kind} {}", rule(name)), Some(argument)),
             bounds => {
                 for (name, bound) in name.split('_').zip(bounds) {
-                    node.value(format!("{kind} {}", rule(name)), Some(text(bound)));
+                    node.value(format!("{kind} {}", rule(name)), Some(bound));
                 }
             }
         }
-    }
-}
-
-fn text(literal: &Literal) -> String {
-    match literal {
-        Literal::Bool(value) => value.to_string(),
-        Literal::Integer(value) => value.to_string(),
-        Literal::Float(value) => value.to_string(),
-        Literal::Double(value) => value.to_string(),
-        Literal::Text(text) => format!("{text:?}"),
-        Literal::Bytes(bytes) => format!("\"{}\"", bytes.escape_ascii()),
-        Literal::Duration { seconds, nanos: 0 } | Literal::Timestamp { seconds, nanos: 0 } => format!("{seconds} s"),
-        Literal::Duration { seconds, nanos } | Literal::Timestamp { seconds, nanos } => {
-            format!("{seconds} s {nanos} ns")
-        }
-        Literal::Pattern { original, translated: _ } => format!("`{original}`"),
-        Literal::List(items) => format!("[{}]", items.iter().map(text).collect::<Vec<_>>().join(", ")),
     }
 }

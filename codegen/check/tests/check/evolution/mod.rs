@@ -1,7 +1,6 @@
 //! Versions of a contract: which changes are reported, in which words, and for which operations.
 
 mod changes;
-mod grpc;
 mod versions;
 
 use std::collections::BTreeMap;

@@ -130,7 +130,7 @@ impl MessageReader<'_> {
 }
 
 /// The value of a custom option, if it is set.
-fn option_value<'o>(options: &'o DynamicMessage, full_name: &str) -> Option<&'o Value> {
+pub(crate) fn option_value<'o>(options: &'o DynamicMessage, full_name: &str) -> Option<&'o Value> {
     options.extensions().find(|(extension, _)| extension.full_name() == full_name).map(|(_, value)| value)
 }
 

@@ -1,4 +1,4 @@
-//! Contracts of gRPC.
+//! Changes since a published version, as the compiler reports them.
 
 use std::path::Path;
 
@@ -7,10 +7,11 @@ use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_model::rpc::Contract;
 use counterpart_proto::{Documents, Request, load};
 
-use super::Edit;
+/// Text of the document, and its replacement.
+type Edit = (&'static str, &'static str);
 
 fn base() -> String {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../proto/tests/fixtures/whole.proto");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures/whole.proto");
     std::fs::read_to_string(path).expect("a fixture")
 }
 

@@ -1,0 +1,154 @@
+//! Services and methods, as the protos define them.
+
+use std::collections::BTreeSet;
+
+use prost_reflect::{DynamicMessage, Kind, MessageDescriptor, MethodDescriptor, ServiceDescriptor, Value};
+
+use super::difference::{Difference, Effect, Subject};
+use super::field_types::{Fit, fit};
+use super::usage::Usage;
+use super::version::Version;
+use super::{Comparison, declared, rules};
+use crate::lower::option_value;
+use crate::options::flag;
+
+/// Groups of differences, each with the direction in which its data is sent.
+pub(super) fn differences(comparison: &Comparison<'_>) -> Vec<(Usage, Vec<Difference>)> {
+    let Comparison { old, new, matching } = comparison;
+    let (mut groups, mut kept) = (Vec::new(), BTreeSet::new());
+    for before in &old.services {
+        let usage = Usage { methods: before.methods().map(|method| path(&method)).collect(), ..Usage::unknown() };
+        let Some(after) = matching.service(before, new) else {
+            groups.push((usage, vec![service_subject(before, old).is(&rules::SERVICE_REMOVED, "was removed")]));
+            continue;
+        };
+        kept.insert(after.full_name());
+        groups.push((usage, declared::service_differences(comparison, &service_subject(after, new), [before, after])));
+        groups.extend(methods(comparison, before, after));
+    }
+    let added = new.services.iter().filter(|service| !kept.contains(service.full_name()));
+    let added = added.map(|service| service_subject(service, new).is(&rules::SERVICE_ADDED, "was added"));
+    groups.push((Usage::unknown(), added.collect()));
+    groups
+}
+
+fn methods(
+    comparison: &Comparison<'_>,
+    old: &ServiceDescriptor,
+    new: &ServiceDescriptor,
+) -> Vec<(Usage, Vec<Difference>)> {
+    let mut groups = Vec::new();
+    for before in old.methods() {
+        let usage = Usage::of_method(&path(&before));
+        let Some(after) = new.methods().find(|after| after.name() == before.name()) else {
+            groups.push((
+                usage,
+                vec![method_subject(&before, &comparison.old).is(&rules::METHOD_REMOVED, "was removed")],
+            ));
+            continue;
+        };
+        let subject = method_subject(&after, &comparison.new);
+        let request = message(comparison, &subject, "request", [before.input(), after.input()]);
+        groups.push((Usage { in_responses: false, ..usage.clone() }, request.into_iter().collect()));
+        let response = message(comparison, &subject, "response", [before.output(), after.output()]);
+        groups.push((Usage { in_requests: false, ..usage.clone() }, response.into_iter().collect()));
+        let mut differences = options(&subject, [&before, &after]);
+        differences.extend(declared::method_differences(comparison, &subject, [&before, &after]));
+        groups.push((usage, differences));
+    }
+    for added in new.methods().filter(|after| old.methods().all(|before| before.name() != after.name())) {
+        let difference = method_subject(&added, &comparison.new).is(&rules::METHOD_ADDED, "was added");
+        groups.push((Usage::of_method(&path(&added)), vec![difference]));
+    }
+    groups
+}
+
+fn path(method: &MethodDescriptor) -> String {
+    format!("{}/{}", method.parent_service().full_name(), method.name())
+}
+
+fn service_subject(service: &ServiceDescriptor, version: &Version<'_>) -> Subject {
+    let position = version.position(&service.parent_file(), service.path());
+    Subject { noun: "service", name: service.full_name().to_owned(), position }
+}
+
+fn method_subject(method: &MethodDescriptor, version: &Version<'_>) -> Subject {
+    Subject { noun: "method", name: path(method), position: version.position(&method.parent_file(), method.path()) }
+}
+
+fn message(
+    comparison: &Comparison<'_>,
+    subject: &Subject,
+    role: &str,
+    [old, new]: [MessageDescriptor; 2],
+) -> Option<Difference> {
+    let (from, to) = (old.full_name().to_owned(), new.full_name().to_owned());
+    let fit = fit(comparison, &Kind::Message(old), &Kind::Message(new));
+    if matches!(fit, Fit::Same) {
+        return None;
+    }
+    let difference = subject.has(&rules::METHOD_TYPE_CHANGED, format!("{role} changed from `{from}` to `{to}`"));
+    Some(fit.add_to(difference.values(format!("{role} {from}"), to).on_data(Effect::NONE)))
+}
+
+fn options(subject: &Subject, methods: [&MethodDescriptor; 2]) -> Vec<Difference> {
+    let mut differences = Vec::new();
+    let requests = methods.map(MethodDescriptor::is_client_streaming);
+    let responses = methods.map(MethodDescriptor::is_server_streaming);
+    for (role, [old, new]) in [("request", requests), ("response", responses)] {
+        let clause = format!("{role} is {} a stream", if new { "now" } else { "no longer" });
+        differences.extend((old != new).then(|| subject.has(&rules::STREAMING_CHANGED, clause).values(role, new)));
+    }
+
+    let [(old_rank, old_level), (new_rank, new_level)] = methods.map(idempotency);
+    let rule = if new_rank < old_rank { &rules::IDEMPOTENCY_LOWERED } else { &rules::IDEMPOTENCY_RAISED };
+    differences.extend(subject.changed(rule, "idempotency level", [old_level, new_level]));
+
+    let [old, new] = methods.map(routes);
+    let route = |rule, route: &String, verb| subject.has(rule, format!("route `{route}` was {verb}")).values(route, "");
+    differences.extend(old.difference(&new).map(|one| route(&rules::HTTP_ROUTE_REMOVED, one, "removed")));
+    differences.extend(new.difference(&old).map(|one| route(&rules::HTTP_ROUTE_ADDED, one, "added")));
+
+    let deprecated = methods
+        .map(|method| flag(&method.options(), "deprecated") || flag(&method.parent_service().options(), "deprecated"));
+    differences.extend(subject.became(&rules::DEPRECATION_CHANGED, "deprecated", deprecated));
+    differences
+}
+
+/// The level, and a rank that grows with what it promises.
+fn idempotency(method: &MethodDescriptor) -> (u8, &'static str) {
+    match method.options().get_field_by_name("idempotency_level").and_then(|level| level.as_enum_number()) {
+        Some(1) => (2, "NO_SIDE_EFFECTS"),
+        Some(2) => (1, "IDEMPOTENT"),
+        _ => (0, "IDEMPOTENCY_UNKNOWN"),
+    }
+}
+
+/// The routes of `google.api.http`: `POST /v1/orders, body: *`.
+fn routes(method: &MethodDescriptor) -> BTreeSet<String> {
+    let options = method.options();
+    let Some(first) = option_value(&options, "google.api.http").and_then(Value::as_message) else {
+        return BTreeSet::new();
+    };
+    let more = first.get_field_by_name("additional_bindings");
+    let more = more.as_deref().and_then(Value::as_list).unwrap_or_default().iter().filter_map(Value::as_message);
+    more.chain([first]).map(route).collect()
+}
+
+fn route(rule: &DynamicMessage) -> String {
+    let text = |message: &DynamicMessage, name: &str| {
+        message.get_field_by_name(name).and_then(|value| value.as_str().map(str::to_owned)).unwrap_or_default()
+    };
+    let (mut target, mut bodies) = (String::new(), String::new());
+    for (field, value) in rule.fields() {
+        match (field.name(), value) {
+            ("body" | "response_body", Value::String(body)) => bodies.push_str(&format!(", {}: {body}", field.name())),
+            ("get" | "put" | "post" | "delete" | "patch", Value::String(path)) => {
+                target = format!("{} {path}", field.name().to_uppercase());
+            }
+            ("custom", Value::Message(custom)) => target = format!("{} {}", text(custom, "kind"), text(custom, "path")),
+            _ => {}
+        }
+    }
+    target + &bodies
+}

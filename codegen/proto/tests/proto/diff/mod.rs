@@ -1,0 +1,142 @@
+//! Verdicts on changes. The tests of the command compare them with those of `buf breaking`.
+
+mod cases;
+
+use std::collections::BTreeSet;
+
+use counterpart_check::verdict::{Change, Report, Side};
+use counterpart_diagnostic::render::{Style, text};
+use counterpart_diagnostic::{Diagnostics, Sources};
+use counterpart_proto::{Documents, Model, Purpose, RULES, Request, judge};
+
+/// Text of a contract, and its replacement.
+type Edit = (&'static str, &'static str);
+
+/// Edits of a contract, each of which is compared with the original.
+struct Group {
+    name: &'static str,
+    base: &'static str,
+    edits: &'static [&'static [Edit]],
+}
+
+/// The options that the tests use. They are read by name, so their numbers do not matter.
+const LIBRARIES: [(&str, &str); 3] = [
+    ("buf/validate/validate.proto", include_str!("validate.proto")),
+    (
+        "google/api/annotations.proto",
+        "syntax = 'proto3'; package google.api; import 'google/protobuf/descriptor.proto';
+        message Http { string get = 1; string post = 2; string body = 3; repeated Http additional_bindings = 4; }
+        enum Behavior { NONE = 0; REQUIRED = 2; }
+        extend google.protobuf.MethodOptions { Http http = 5000; }
+        extend google.protobuf.FieldOptions { repeated Behavior field_behavior = 5001; }",
+    ),
+    (
+        "validate/validate.proto",
+        "syntax = 'proto3'; package validate; import 'google/protobuf/descriptor.proto';
+        extend google.protobuf.FieldOptions { int32 rules = 5002; }",
+    ),
+];
+
+/// Loads `shop.proto`. A line `=== NAME` begins another entry file or the declarations, and `$` is `(buf.validate.field)`.
+fn load(contract: &str, sources: &mut Sources) -> Model {
+    let contract = format!("shop.proto\n{}", contract.replace('$', "(buf.validate.field)"));
+    let files = contract.split("\n=== ").filter_map(|file| file.split_once('\n'));
+    let (protos, declarations): (Vec<_>, Vec<_>) = files.partition(|(name, _)| name.contains(".proto"));
+    let roots: Vec<String> = protos.iter().map(|(name, _)| (*name).to_owned()).collect();
+    let documents = Documents::texts(protos.into_iter().chain(LIBRARIES));
+    let documents = declarations.into_iter().fold(documents, |all, (name, text)| all.with_declarations(name, text));
+    let mut diagnostics = Diagnostics::default();
+    let request = Request { name: "shop", version: "1.0.0", roots: &roots, documents };
+    let model = Model::load(&request, Purpose::Comparison, sources, &mut diagnostics);
+    assert!(model.is_some(), "{}", text(&diagnostics, sources, Style::Plain));
+    model.expect("checked above")
+}
+
+fn edited(base: &str, edits: &[Edit]) -> String {
+    edits.iter().fold(base.to_owned(), |text, (from, to)| {
+        assert!(text.contains(from), "the contract contains {from:?}");
+        text.replace(from, to)
+    })
+}
+
+/// Compares two contracts, and checks the properties that every report has.
+fn compare(old: &str, new: &str) -> Report {
+    let mut sources = Sources::default();
+    let (old, new) = (load(old, &mut sources), load(new, &mut sources));
+    assert_eq!(judge(&new, &new).changes, []);
+    let report = judge(&old, &new);
+    let ids: BTreeSet<String> = report.changes.iter().map(Change::id).collect();
+    assert_eq!(ids.len(), report.changes.len());
+    assert!(report.changes.iter().all(|change| change.position.is_some()));
+    report
+}
+
+fn line(change: &Change) -> String {
+    let breaks: Vec<&str> = change.breaks.names().collect();
+    format!("  {} [{}] {}: {}\n", change.rule.id, breaks.join(", "), change.step, change.sentence)
+}
+
+#[test]
+fn each_rule_has_a_case() {
+    let mut unused: BTreeSet<&str> = RULES.iter().map(|rule| rule.id).collect();
+    assert_eq!(unused.len(), RULES.len());
+    for Group { name, base, edits } in cases::GROUPS {
+        let mut output = String::new();
+        for edits in *edits {
+            let report = compare(base, &edited(base, edits));
+            output.extend(edits.iter().map(|(from, to)| format!("{from:?} -> {to:?}\n")));
+            output.extend(report.changes.iter().map(line));
+            output.extend(report.not_compared.iter().map(|gap| format!("  not compared: {}\n", gap.sentence)));
+            output.push('\n');
+            unused.retain(|id| report.changes.iter().all(|change| change.rule.id != *id));
+        }
+        insta::assert_snapshot!(*name, output);
+    }
+    assert_eq!(unused, BTreeSet::new());
+}
+
+#[test]
+fn a_change_has_its_methods_its_position_and_an_id_that_survives_other_edits() {
+    let base = cases::SHOP;
+    let edit = ("string note = 2;", "bool note = 2;");
+    let mut sources = Sources::default();
+    let old = load(base, &mut sources);
+    let report = judge(&old, &load(&edited(base, &[edit, ("int32 size = 1;", "")]), &mut sources));
+    let places = report.changes.iter().map(|change| {
+        let position = change.position.expect("a position");
+        let text = sources.get(position.span.source).text();
+        let written = &text[position.span.start as usize..position.span.end as usize];
+        (change.place.as_str(), position.side, written, change.operations.join(" "))
+    });
+    assert_eq!(
+        places.collect::<Vec<_>>(),
+        [
+            ("shop.Item.note", Side::New, "bool note = 2;", "shop.Shop/Get shop.Shop/Put".to_owned()),
+            ("shop.Query.size", Side::Old, "int32 size = 1;", "shop.Shop/Get".to_owned()),
+        ]
+    );
+    let moved = compare(base, &edited(base, &[edit, ("package shop;", "package shop;\n\n// Comment.\n")]));
+    assert_eq!(moved.changes[0].id(), report.changes[0].id());
+    let other = compare(base, &edited(base, &[("string note = 2;", "float note = 2;")]));
+    assert_ne!(other.changes[0].id(), report.changes[0].id());
+}
+
+#[test]
+fn protos_without_rust_code_are_compared() {
+    let old = "syntax = 'proto3'; message Stack { int32 a = 1; } message Stack_ {}";
+    let rules = |new: &str| compare(old, new).changes.iter().map(|change| change.rule.id).collect::<Vec<_>>();
+    assert_eq!(rules(&old.replace("int32", "string")), ["field-type-changed"]);
+    assert_eq!(rules("syntax = 'proto3';"), ["payload-removed"; 2]);
+}
+
+#[test]
+fn long_and_cyclic_chains_of_replaced_messages_end() {
+    let chain = |prefix: &str, last: &str| {
+        let links = (0..100).map(|at| format!("message {prefix}{at} {{ repeated {prefix}{} next = 1; }}\n", at + 1));
+        format!("{}message {prefix}100 {{ repeated {prefix}0 first = 1; {last} last = 2; }}", links.collect::<String>())
+    };
+    let old =
+        format!("syntax = 'proto3'; message Top {{ A0 start = 1; }} {} {}", chain("A", "bool"), chain("B", "string"));
+    let report = compare(&old, &old.replace("A0 start", "B0 start"));
+    insta::assert_snapshot!(report.changes.iter().map(line).collect::<String>(), @"  field-type-replaced [callers, binary, json, source] major: field `Top.start`: type changed from `A0` to `B0`; for example, field `B100.last`: type changed from `bool` to `string`");
+}

@@ -22,6 +22,7 @@
 //! | [`Validator`] | checks a JSON value against a type of the contract, and explains the first violation |
 //! | [`Sampler`] | generates valid values |
 //! | [`cases()`] | derives values with exactly one fault, and valid ones at the limits |
+//! | [`witness`] | finds a value that an old version of a contract accepts and a new one rejects |
 //! | `http`, with the feature `http` | sends requests, compares responses with the contract, and prints reports |
 
 #![warn(missing_docs)]
@@ -33,6 +34,7 @@ mod random;
 mod regular;
 mod sampler;
 mod validator;
+pub mod witness;
 
 pub use cases::{Case, cases};
 pub use random::Random;

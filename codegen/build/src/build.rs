@@ -46,6 +46,7 @@ pub struct Build {
     pub(crate) command: String,
     pub(crate) shown: Option<String>,
     pub(crate) published: Option<Vec<PathBuf>>,
+    pub(crate) is_judged: bool,
     /// The `contract.toml` that the options come from.
     pub(crate) project: Option<Project>,
 }
@@ -85,6 +86,7 @@ impl Build {
             command: "counterpart-build".to_owned(),
             shown: None,
             published: None,
+            is_judged: false,
             project: None,
         }
     }
@@ -228,6 +230,14 @@ impl Build {
     #[must_use]
     pub fn published(mut self, versions: Vec<PathBuf>) -> Self {
         self.published = Some(versions);
+        self
+    }
+
+    /// Judges the changes since the last published version, for [`Generation::verdict`], and warns if the version number
+    /// does not fit them.
+    #[must_use]
+    pub fn judged(mut self) -> Self {
+        self.is_judged = true;
         self
     }
 

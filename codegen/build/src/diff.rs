@@ -1,17 +1,16 @@
 //! Comparison of two versions of a contract that are given as files.
 
-use std::path::PathBuf;
-
 use counterpart_check::evolution::Versioned as _;
 use counterpart_check::verdict::Report;
-use counterpart_diagnostic::{Diagnostics, Sources};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, Span, codes};
 use counterpart_model::Contract;
 
 use crate::build::Build;
 use crate::language::Language;
 use crate::pipeline::Stages;
-use crate::product::Generation;
+use crate::product::{Generation, is_fault};
 use crate::usage::{self, UsageError};
+use crate::version_step::{Fit, VersionStep};
 
 /// Result of [`Build::diff`].
 #[derive(Debug)]
@@ -25,8 +24,44 @@ pub struct Diff {
     pub old: Compared,
     /// The new version.
     pub new: Compared,
-    /// The changes; `None` if a version has errors.
-    pub report: Option<Report>,
+    /// `None` if a version has errors.
+    pub verdict: Option<Verdict>,
+}
+
+/// The changes between two versions, and the version step that they need.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Verdict {
+    /// The changes, and the parts that were not compared.
+    pub report: Report,
+    /// The step that is needed, and the one that the versions take.
+    pub step: VersionStep,
+}
+
+impl Verdict {
+    pub(crate) fn new(report: Report, old: Option<&str>, new: Option<&str>) -> Self {
+        Self { step: VersionStep::new(old, new, report.step()), report }
+    }
+
+    /// The warning about a version number that does not fit the changes since a published one.
+    pub(crate) fn warning(&self, place: Span) -> Option<Diagnostic> {
+        let VersionStep { old: Some(old), new: Some(new), needed, fit, suggested } = &self.step else { return None };
+        let warning = match fit {
+            Fit::Lower => {
+                let message = format!("version {new} is lower than the published version {old}");
+                Diagnostic::warning(codes::evolution::VERSION_LOWER, message)
+            }
+            Fit::TooSmall => {
+                let message =
+                    format!("the changes since version {old} need a {} step, and the version is {new}", (*needed)?);
+                Diagnostic::warning(codes::evolution::STEP_TOO_SMALL, message)
+            }
+            Fit::Enough | Fit::Unknown => return None,
+        };
+        let help =
+            suggested.as_ref().map_or_else(|| "raise the version".to_owned(), |next| format!("use version {next}"));
+        Some(warning.at(place, "the version is here").help(help))
+    }
 }
 
 /// One of the two versions of a [`Diff`].
@@ -35,13 +70,9 @@ pub struct Diff {
 pub struct Compared {
     /// The version that the contract declares.
     pub version: Option<String>,
-    /// Problems, in the order of the document.
-    pub diagnostics: Diagnostics,
-    /// True if the contract has an error or a broken reference.
-    pub is_faulty: bool,
-    /// Files of the contract, the root document first.
-    pub documents: Vec<PathBuf>,
-    /// The model of an OpenAPI document.
+    /// Errors and broken references. Warnings and unsupported parts are not among them.
+    pub faults: Diagnostics,
+    /// The model of an OpenAPI document, or the schemas of CustomResourceDefinitions in the same form.
     pub contract: Option<Contract>,
 }
 
@@ -70,7 +101,9 @@ pub(crate) fn run<S: Stages>(language: Language, old: &Build, new: &Build) -> Di
     let mut old = Loaded::<S>::new(language, old, &mut sources);
     let mut new = Loaded::<S>::new(language, new, &mut sources);
     let report = old.contract().zip(new.contract()).map(|(old, new)| S::judge(old, new));
-    Diff { language, sources, old: old.finish(), new: new.finish(), report }
+    let (old, new) = (old.finish(), new.finish());
+    let verdict = report.map(|report| Verdict::new(report, old.version.as_deref(), new.version.as_deref()));
+    Diff { language, sources, old, new, verdict }
 }
 
 struct Loaded<S> {
@@ -98,13 +131,14 @@ impl<S: Stages> Loaded<S> {
         if let Some(stages) = stages {
             stages.finish(&mut generation);
         }
-        let product = generation.product;
-        Compared {
-            version: version.filter(|_| generation.version_place.is_some()),
-            is_faulty: product.is_faulty(),
-            diagnostics: product.diagnostics,
-            documents: product.documents,
-            contract: product.contract,
-        }
+        let mut faults = Diagnostics::default();
+        generation
+            .product
+            .diagnostics
+            .iter()
+            .filter(|found| is_fault(found))
+            .for_each(|found| faults.push(found.clone()));
+        let version = version.filter(|_| generation.version_place.is_some());
+        Compared { version, faults, contract: generation.product.contract }
     }
 }

@@ -68,6 +68,7 @@ mod script;
 mod settings;
 mod snapshot;
 mod usage;
+mod version_step;
 pub mod write;
 
 pub use build::Build;
@@ -77,7 +78,7 @@ pub use counterpart_emit::{Enums, Interface, Layout, Membership, Package, Runtim
 #[cfg(feature = "progenitor")]
 pub use counterpart_progenitor::InterfaceStyle;
 pub use counterpart_proto::Role;
-pub use diff::{Compared, Diff};
+pub use diff::{Compared, Diff, Verdict};
 pub use language::Language;
 pub use own_types::RustType;
 pub use product::{Changes, ContractFile, Generation, Product, Stage, triples};
@@ -89,3 +90,4 @@ pub use script::compile;
 pub use settings::generate_progenitor_client;
 pub use settings::{Settings, generate, generate_proto, generate_proto_with_interface, generate_with_interface};
 pub use usage::UsageError;
+pub use version_step::{Fit, VersionStep};

@@ -8,6 +8,7 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_emit::{Evolution, Options};
 
 use crate::build::Build;
+use crate::diff::Verdict;
 use crate::product::{Changes, Generation, Product, Stage};
 
 /// The steps that differ between languages. A value is the present version of a contract.
@@ -69,11 +70,23 @@ pub(crate) fn run<S: Stages>(build: &Build, generation: &mut Generation, progres
         generation.published_versions = build.published.clone().unwrap_or_else(|| S::published_versions(build));
     }
     let product = &mut generation.product;
+    let is_judged = build.is_judged && !product.has_errors();
     let published = load_published::<S>(build, &generation.published_versions, product);
     if let Some(last) = published.last() {
         S::keep_names(present.contract(), last);
     }
     compare(present.contract(), &published, generation.version_place, product);
+    if let Some(last) = published.last().filter(|_| is_judged) {
+        let new = generation.version_place.map(|_| present.contract().version().text.clone());
+        let verdict = Verdict::new(S::judge(last, present.contract()), Some(&last.version().text), new.as_deref());
+        // A version that is used again is an error already.
+        if let Some(warning) = generation.version_place.and_then(|place| verdict.warning(place))
+            && !product.has_errors()
+        {
+            product.diagnostics.push(warning);
+        }
+        generation.verdict = Some(verdict);
+    }
     product.diagnostics.extend(present.lint(build));
 
     if !product.has_errors() {

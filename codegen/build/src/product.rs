@@ -8,6 +8,7 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, Span, c
 use counterpart_emit::File;
 use counterpart_model::{Contract, Version};
 
+use crate::diff::Verdict;
 use crate::language::Language;
 use crate::publish::{Publication, Publisher};
 
@@ -21,6 +22,7 @@ pub struct Generation {
     /// The place where the contract declares its version.
     pub(crate) version_place: Option<Span>,
     pub(crate) published_versions: Vec<PathBuf>,
+    pub(crate) verdict: Option<Verdict>,
     pub(crate) publisher: Option<Publisher>,
     /// The protos or definitions, for a copy of the contract.
     pub(crate) copy: Vec<ContractFile>,
@@ -54,6 +56,7 @@ impl Generation {
             version: None,
             version_place: None,
             published_versions: Vec::new(),
+            verdict: None,
             publisher: None,
             copy: Vec::new(),
             folders: Vec::new(),
@@ -91,6 +94,12 @@ impl Generation {
     /// The published versions that the contract was compared with, oldest first.
     pub fn published_versions(&self) -> &[PathBuf] {
         &self.published_versions
+    }
+
+    /// The verdict on the changes since the last published version, if there is one and the build is
+    /// [`judged`](crate::Build::judged).
+    pub fn verdict(&self) -> Option<&Verdict> {
+        self.verdict.as_ref()
     }
 
     /// A self-contained copy of a contract in protos or CustomResourceDefinitions. Empty for OpenAPI, where
@@ -172,16 +181,20 @@ impl Product {
     /// Returns true if the document itself is wrong: it has an error, or a part was skipped because of a broken reference. Parts that
     /// are only unsupported do not count.
     pub fn is_faulty(&self) -> bool {
-        let reading = || codes::load::ALL.iter().chain(codes::resolve::ALL);
-        let broken =
-            |found: &Diagnostic| found.severity == Severity::Skipped && reading().any(|code| *code == found.code);
-        self.has_errors() || self.diagnostics.iter().any(broken)
+        self.diagnostics.iter().any(is_fault)
     }
 
     /// Number of diagnostics with a severity.
     pub fn count(&self, severity: Severity) -> usize {
         self.diagnostics.iter().filter(|diagnostic| diagnostic.severity == severity).count()
     }
+}
+
+/// Whether a diagnostic is an error, or reports a part that was skipped because of a broken reference.
+pub(crate) fn is_fault(found: &Diagnostic) -> bool {
+    let mut reading = codes::load::ALL.iter().chain(codes::resolve::ALL);
+    found.severity == Severity::Error
+        || (found.severity == Severity::Skipped && reading.any(|code| *code == found.code))
 }
 
 /// Number of combinations of operation, status and problem code in a contract.

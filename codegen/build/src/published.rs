@@ -96,6 +96,10 @@ fn root_document(version: &Path, document: &Path) -> Option<PathBuf> {
     ends.into_iter().find(|path| path.is_file())
 }
 
+pub(crate) fn compare_versions(left: &str, right: &str) -> std::cmp::Ordering {
+    order(left).cmp(&order(right))
+}
+
 /// One part of a version. Text is that of a pre-release, which comes before the release: `1.0.0-rc.1`, `1.0.0`.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Part {

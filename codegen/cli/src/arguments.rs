@@ -20,12 +20,14 @@ Examples:
   counterpart generate shop.proto -I protos --output my-api
   counterpart generate crds --output my-kinds
   counterpart check openapi.yaml
+  counterpart diff main:openapi.yaml openapi.yaml
+  counterpart mock openapi.yaml
   counterpart conform http://localhost:8080 openapi.yaml
   counterpart explain CP1001
 
 Exit codes:
   0  done
-  1  the contract has errors, a server differs from it, or `--check` found outdated files
+  1  the contract has errors, a change breaks callers, a server differs from it, or `--check` found outdated files
   2  wrong usage, or a file that cannot be read or written";
 
 /// Generate a Rust server and a typed client from an OpenAPI document or protos, or types from Kubernetes CRDs.
@@ -45,7 +47,7 @@ pub(crate) enum Command {
     New(New),
     /// Generate a crate from an OpenAPI document, protos or CustomResourceDefinitions.
     Generate(Generate),
-    /// Report problems of a contract and changes since its last published version.
+    /// Report problems of a contract, and whom the changes since its last published version break.
     Check(Check),
     /// Publish the present version of a contract, so that later changes of the API are noticed.
     Publish(Publish),
@@ -202,7 +204,9 @@ Protos are copied with their imports and declarations: `shop.proto` or the folde
 version is `version = \"1.0.0\"` in `shop.counterpart.toml`. CustomResourceDefinitions are copied in the same way.
 
 From then on, trait implementations and clients name the version that they were written for. After a change that concerns
-them, the compiler rejects the old version and lists the changes.";
+them, the compiler rejects the old version and lists the changes.
+
+A warning is given if the version takes a smaller step than the changes need, or is lower than a published one.";
 
 #[derive(Debug, Args)]
 #[command(after_help = PUBLISH_HELP)]

@@ -10,8 +10,9 @@
 //! the document; code that no longer fits does not compile.
 //!
 //! `counterpart new` creates a whole service. `counterpart help` lists the other commands: `check` reports problems of a
-//! document, `publish` freezes a version of it, `conform` compares a running server with it, and `explain` describes a
-//! diagnostic. Build scripts use the crate `counterpart-build` instead.
+//! document, `diff` reports whom the changes between two versions break, `publish` freezes a version, `mock` serves a
+//! document without any code, `conform` compares a running server with it, and `explain` describes a diagnostic.
+//! Build scripts use the crate `counterpart-build` instead.
 
 mod arguments;
 mod check;
@@ -44,7 +45,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum ExitStatus {
     Success,
-    /// The document has errors, a server differs from it, or generated files are outdated.
+    /// The document has errors, a change breaks callers, a server differs from it, or generated files are outdated.
     Failure,
 }
 

@@ -7,7 +7,7 @@ use crate::{ExitStatus, input, report};
 
 pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
     let build = arguments.version.iter().fold(input::for_inspection(&arguments.input)?, Build::version);
-    let mut generation = report::with_progress(&build)?;
+    let mut generation = report::with_progress(&build.judged())?;
     let publication = generation.publish().map_err(|error| format!("the contract cannot be published: {error}"))?;
     report::print(&generation, arguments.format);
     match publication {

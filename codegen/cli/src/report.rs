@@ -2,11 +2,12 @@
 
 use std::io::{IsTerminal, Write};
 
-use counterpart_build::{Build, Changes, Generation, Product, Stage};
+use counterpart_build::{Build, Changes, Generation, Product, Stage, Verdict};
 use counterpart_diagnostic::Losses;
 use counterpart_diagnostic::render::{self, Style};
 
 use crate::arguments::Format;
+use crate::diff::{self, Finding, Findings};
 
 /// Changes that are listed in a terminal. Scripts get all of them.
 const LISTED_CHANGES: usize = 20;
@@ -14,6 +15,10 @@ const LISTED_CHANGES: usize = 20;
 /// Prints diagnostics, changes since the last published version, and a summary.
 pub(crate) fn print(generation: &Generation, format: Format) {
     print_diagnostics(generation.product(), format);
+    match generation.verdict().filter(|verdict| !verdict.report.changes.is_empty()) {
+        Some(verdict) => print_verdict(verdict, generation.product(), format),
+        None => generation.product().changes.iter().for_each(|found| print_changes(found, format)),
+    }
     anstream::eprintln!("{}", summary(generation));
 }
 
@@ -37,19 +42,43 @@ pub(crate) fn print_losses(product: &Product) {
 
 fn print_diagnostics(product: &Product, format: Format) {
     match format {
+        // `anstream` removes the colours if the output is no terminal.
+        Format::Text => anstream::eprint!("{}", render::text(&product.diagnostics, &product.sources, Style::Coloured)),
+        Format::Json => anstream::print!("{}", render::json(&product.diagnostics, &product.sources)),
+    }
+}
+
+fn print_changes(found: &Changes, format: Format) {
+    match format {
+        Format::Text => anstream::eprint!("{}", changes(found)),
+        Format::Json => found.notes.iter().for_each(|note| {
+            anstream::println!("{}", render::json_object(&[("since", &found.since), ("change", note)]));
+        }),
+    }
+}
+
+/// Prints the changes like [`print_changes`], with whom each one breaks, the most serious first.
+fn print_verdict(verdict: &Verdict, product: &Product, format: Format) {
+    let findings = Findings::new(verdict, &product.sources, &str::to_owned);
+    let since = verdict.step.old.clone().unwrap_or_default();
+    match format {
         Format::Text => {
-            // `anstream` removes the colours if the output is no terminal.
-            anstream::eprint!("{}", render::text(&product.diagnostics, &product.sources, Style::Coloured));
-            anstream::eprint!("{}", product.changes.as_ref().map(changes).unwrap_or_default());
-        }
-        Format::Json => {
-            anstream::print!("{}", render::json(&product.diagnostics, &product.sources));
-            if let Some(Changes { since, notes }) = &product.changes {
-                notes.iter().for_each(|note| {
-                    anstream::println!("{}", render::json_object(&[("since", since), ("change", note)]));
-                });
+            let note = |finding: &Finding<'_>| format!("{} [{}]", finding.with_operations(), finding.verdict());
+            anstream::eprint!("{}", changes(&Changes { since, notes: findings.changes.iter().map(note).collect() }));
+            if !findings.gaps.is_empty() {
+                anstream::eprintln!(
+                    "parts that were not compared: {}; `counterpart diff` lists them",
+                    findings.gaps.len()
+                );
             }
+            anstream::eprintln!("{}", render::escape(&verdict.step.to_string()));
         }
+        Format::Json => findings.changes.iter().for_each(|finding| {
+            let mut line = diff::json::change(finding);
+            line["since"] = since.as_str().into();
+            line["change"] = finding.with_operations().into();
+            anstream::println!("{}", diff::json::to_text(&line));
+        }),
     }
 }
 

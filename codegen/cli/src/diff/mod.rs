@@ -1,62 +1,153 @@
 //! `counterpart diff`: compares two versions of a contract, and reports whom each change breaks.
 
+mod accepted;
+mod example;
+mod findings;
+mod git;
+pub(crate) mod json;
+mod markdown;
+mod rules;
+mod text;
+mod version;
+
 use std::path::PathBuf;
 
-use clap::Args;
-use counterpart_build::verdict::{Position, Side};
-use counterpart_build::{Build, Sources};
+use clap::{Args, ValueEnum};
+use counterpart_build::verdict::Breaks;
+use counterpart_build::{Build, Compared, Sources};
 use counterpart_diagnostic::render::{self, Style};
-use serde_json::{Value, json};
 
 use crate::ExitStatus;
-use crate::arguments::{Format, InterfaceName};
+use crate::arguments::InterfaceName;
+use accepted::Accepted;
+pub(crate) use findings::{Finding, Findings};
+use version::Version;
 
+const HELP: &str = "\
+Examples:
+  counterpart diff old.yaml new.yaml
+  counterpart diff main:openapi.yaml openapi.yaml             the old version is in a git revision
+  counterpart diff v1.4.0: protos -I vendor                   the same path as NEW, at a tag
+  counterpart diff main: crds --format markdown               for a comment on a pull request
+  counterpart diff main: openapi.yaml --accept accepted.txt   some breaking changes are intended
+
+A file of accepted changes has one line for each: its id, and then a reason. `--format accepted` prints such lines.
+
+Exit codes:
+  0  no change breaks callers, or those that do are accepted
+  1  a change breaks callers; for protos, the binary or the JSON format counts too
+  2  the versions cannot be compared";
+
+/// Arguments of `counterpart diff`.
 #[derive(Debug, Args)]
+#[command(after_help = HELP)]
 pub(crate) struct Diff {
-    /// The old version.
-    old: PathBuf,
-    /// The new version.
-    new: PathBuf,
-    /// Folder in which the imports of protos are looked up. Can be repeated.
-    #[arg(short = 'I', long, value_name = "FOLDER")]
+    /// The old version: a file or folder, or `REVISION:PATH` in the git repository of the current folder.
+    #[arg(required_unless_present = "rules")]
+    old: Option<PathBuf>,
+    /// The new version: an OpenAPI document; a `.proto` file, a folder of them or a descriptor set; or a file or folder
+    /// with CustomResourceDefinitions. Can also be `REVISION:PATH`.
+    #[arg(required_unless_present = "rules")]
+    new: Option<PathBuf>,
+    /// Folder in which the imports of protos are looked up. Can be repeated. For a revision, it is taken from there.
+    #[arg(short = 'I', long, value_name = "FOLDER", aliases = ["proto_path", "proto-path"])]
     include: Vec<PathBuf>,
-    /// Format of the report.
+    /// Like `-I`, for the old version, where it replaces `-I`.
+    #[arg(long, value_name = "FOLDER")]
+    old_include: Vec<PathBuf>,
+    /// Apply a file in the format OpenAPI Overlay to both versions. Can be repeated.
+    #[arg(long, value_name = "FILE")]
+    overlay: Vec<PathBuf>,
+    /// File with the ids of changes that must not fail the command.
+    #[arg(long, value_name = "FILE")]
+    accept: Option<PathBuf>,
+    /// Also fail for changes that break these, and not only callers.
+    #[arg(long, value_enum, value_name = "WHOM", value_delimiter = ',')]
+    fail_on: Vec<Party>,
+    /// Format of the report, which is on the standard output.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     format: Format,
+    /// List the rules by which changes are judged, and compare nothing.
+    #[arg(long, conflicts_with_all = ["old", "new", "include", "old_include", "overlay", "accept", "fail_on"])]
+    rules: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum Format {
+    /// For people
+    Text,
+    /// For scripts, one JSON object
+    Json,
+    /// For a comment on a pull request
+    Markdown,
+    /// A line for the file of `--accept` for each change that fails the command
+    Accepted,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum Party {
+    /// Servers that were written for the old version
+    Implementations,
+    /// Code that uses what is generated from protos
+    Source,
+    /// Code that uses the generated crate
+    RustNames,
+}
+
+impl From<Party> for Breaks {
+    fn from(party: Party) -> Self {
+        match party {
+            Party::Implementations => Self::IMPLEMENTATIONS,
+            Party::Source => Self::SOURCE,
+            Party::RustNames => Self::RUST_NAMES,
+        }
+    }
 }
 
 pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
-    let interface = InterfaceName::newest(Build::new(&arguments.new).language()?).into();
-    let build = |path| arguments.include.iter().fold(Build::new(path), Build::include).interface(interface);
-    let diff = build(&arguments.new).diff(&build(&arguments.old))?;
-    let Some(report) = &diff.report else {
-        for version in [&diff.old, &diff.new] {
-            anstream::eprint!("{}", render::text(&version.diagnostics, &diff.sources, Style::Coloured));
-        }
-        return Err("a version has errors, so nothing was compared".to_owned());
+    let (Some(old), Some(new)) = (&arguments.old, &arguments.new) else {
+        anstream::print!("{}", rules::list(arguments.format)?);
+        return Ok(ExitStatus::Success);
     };
-    let changes = report.changes.iter().map(|change| {
-        json!({
-            "id": change.id(), "rule": change.rule.id, "place": change.place, "operations": change.operations,
-            "message": change.sentence, "position": position(change.position, &diff.sources),
-            "breaks": change.breaks.names().collect::<Vec<_>>(), "step": change.step.to_string(),
-        })
-    });
-    let gaps = report.not_compared.iter();
-    let gaps = gaps.map(|gap| json!({ "message": gap.sentence, "position": position(gap.position, &diff.sources) }));
-    let all = json!({ "changes": changes.collect::<Value>(), "not_compared": gaps.collect::<Value>() });
-    match arguments.format {
-        Format::Json => anstream::println!("{all}"),
-        Format::Text => anstream::println!("{all:#}"),
+    let accepted = arguments.accept.as_deref().map(Accepted::read).transpose()?;
+    let old_includes = if arguments.old_include.is_empty() { &arguments.include } else { &arguments.old_include };
+    let new = Version::open(new, None, &arguments.include)?;
+    let old = Version::open(old, Some(&new), old_includes)?;
+    let shown = |text: &str| new.shown(&old.shown(text));
+    let diff = compare(&old, &new, &arguments.overlay).map_err(|error| shown(&error))?;
+
+    print_faults(&diff.old, &diff.sources, &shown);
+    print_faults(&diff.new, &diff.sources, &shown);
+    let Some(verdict) = &diff.verdict else {
+        let faulty = if diff.new.faults.has_errors() { "new" } else { "old" };
+        return Err(format!("the {faulty} version has errors, so nothing was compared"));
+    };
+    // A reference that was broken before must not block every later change, nor the one that repairs it.
+    if diff.new.faults.len() > diff.old.faults.len() {
+        return Err("the new version has broken references, so nothing was compared".to_owned());
     }
-    let breaks_callers = report.changes.iter().any(|change| change.breaks.hurts_callers());
-    Ok(if breaks_callers { ExitStatus::Failure } else { ExitStatus::Success })
+
+    let mut findings = Findings::new(verdict, &diff.sources, &shown);
+    findings.fail_on(arguments.fail_on.iter().fold(Breaks::NOTHING, |all, party| all.and((*party).into())));
+    findings.search_examples(&diff);
+    accepted.iter().for_each(|accepted| findings.accept(accepted));
+    let report = match arguments.format {
+        Format::Text => text::report(&findings),
+        Format::Json => json::report(&findings),
+        Format::Markdown => markdown::report(&findings),
+        Format::Accepted => accepted::entries(&findings),
+    };
+    anstream::print!("{report}");
+    Ok(if findings.changes.iter().any(Finding::fails) { ExitStatus::Failure } else { ExitStatus::Success })
 }
 
-fn position(position: Option<Position>, sources: &Sources) -> Option<Value> {
-    let Position { side, span } = position?;
-    let source = sources.get(span.source);
-    let at = source.position(span.start);
-    let side = if side == Side::Old { "old" } else { "new" };
-    Some(json!({ "version": side, "file": source.name(), "line": at.line, "column": at.column }))
+fn compare(old: &Version, new: &Version, overlays: &[PathBuf]) -> Result<counterpart_build::Diff, String> {
+    let [old, new] = [old.build(new), new.build(old)];
+    let interface = InterfaceName::newest(new.language()?).into();
+    let [old, new] = [old, new].map(|build| overlays.iter().fold(build.interface(interface), Build::overlay));
+    Ok(new.diff(&old)?)
+}
+
+fn print_faults(version: &Compared, sources: &Sources, shown: &dyn Fn(&str) -> String) {
+    anstream::eprint!("{}", shown(&render::text(&version.faults, sources, Style::Coloured)));
 }

@@ -137,8 +137,8 @@ fn a_published_version_needs_nothing_outside_its_folder() {
     project.write("vendor/money/money.proto", &MONEY.replace("int32", "int64"));
     project.run(&format!("check {BOTH}"), 1, "differs from its published version 1.0.0");
     project.write("protos/shop/v1/orders.counterpart.toml", "version = \"2.0.0\"\n");
-    project.run(&format!("check {BOTH}"), 0, "`Money.cents`");
-    project.run("check protos/shop/v1/orders.proto -I protos -I vendor", 0, "shop.v1.Stock/Get: operation was removed");
+    project.run(&format!("check {BOTH}"), 0, "`money.Money.cents`");
+    project.run("check protos/shop/v1/orders.proto -I protos -I vendor", 0, "`shop.v1.Stock` was removed");
 
     fs::remove_file(project.0.join("protos/shop/v1/published/orders/1.0.0/money/money.proto")).unwrap();
     project.run(&format!("check {BOTH}"), 1, "CP3003");

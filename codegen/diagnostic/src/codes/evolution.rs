@@ -31,4 +31,21 @@ crate::code::codes! {
     ///
     /// Use letters, digits, `.`, `-`, `_` and `+`: `2.0-beta`.
     VERSION_NAME = "CP3005" "version cannot be a file name";
+    /// The version number takes a smaller step than the changes since the last published version need.
+    ///
+    /// A change that breaks callers needs a major step, and an addition a minor one. Below 1.0.0, the first
+    /// number that is not zero counts as the major one.
+    ///
+    /// ```yaml
+    /// info:
+    ///   version: 1.0.1   # an operation of 1.0.0 was removed
+    /// ```
+    ///
+    /// Raise the version, or take the change back. `counterpart check` lists whom each change breaks.
+    STEP_TOO_SMALL = "CP3006" "version step is too small for the changes";
+    /// The version is lower than the highest published one.
+    ///
+    /// The contract is always compared with the highest published version. Raise the version, unless you are
+    /// maintaining an older line on purpose.
+    VERSION_LOWER = "CP3007" "version is lower than a published one";
 }

@@ -141,6 +141,9 @@ fn run(fixture: &Fixture) -> Product {
         let build = Build::new(folder.join("openapi.yaml")).overlay(folder.join("overlay.yaml"));
         return build.generate(&mut |_| ()).unwrap().into_product();
     }
+    if [codes::evolution::STEP_TOO_SMALL, codes::evolution::VERSION_LOWER].iter().any(|code| code.id == fixture.code) {
+        return Build::new(folder.join("openapi.yaml")).judged().generate(&mut |_| ()).unwrap().into_product();
+    }
     let projects = counterpart_build::projects(folder.parent().unwrap()).unwrap();
     let Some(project) = projects.iter().find(|project| project.folder == folder) else {
         return of_document(&fixture.code, &folder.join("openapi.yaml"), Vec::new());

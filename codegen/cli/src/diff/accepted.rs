@@ -1,0 +1,88 @@
+//! The file of accepted changes.
+//!
+//! ```text
+//! # Agreed with the only caller.
+//! request-max-length-decreased:3f1c09a2b7de@1.4.0  no stored name is longer
+//! ```
+//!
+//! An id covers the rule, the place and the old and new value, so an entry accepts no other change. `@VERSION` also ties
+//! it to the old version, in case the very same change is taken back and made again.
+
+use std::path::Path;
+
+use counterpart_diagnostic::render::escape;
+
+use super::Findings;
+
+/// The number of hexadecimal digits at the end of an id.
+const HASH_LENGTH: usize = 12;
+
+pub(super) struct Accepted {
+    pub(super) file: String,
+    pub(super) entries: Vec<Entry>,
+}
+
+pub(super) struct Entry {
+    pub(super) line: usize,
+    pub(super) id: String,
+    pub(super) old_version: Option<String>,
+    pub(super) reason: String,
+}
+
+impl Accepted {
+    pub(super) fn read(path: &Path) -> Result<Self, String> {
+        let file = path.display().to_string();
+        let bytes = std::fs::read(path).map_err(|error| format!("`{file}` cannot be read: {error}"))?;
+        let text = decode(&bytes).replace("\r\n", "\n").replace(['\u{feff}', '\u{200b}'], "");
+        let lines = (1..).zip(text.split(['\n', '\r']).map(str::trim));
+        let entries = lines.filter(|(_, text)| !text.is_empty() && !text.starts_with('#')).map(|(line, text)| {
+            Entry::parse(line, text).ok_or_else(|| {
+                format!(
+                    "{file}:{line}: expected the id of a change, such as `request-max-length-decreased:3f1c09a2b7de`, or a \
+                     comment that begins with `#`, found `{}`",
+                    escape(text)
+                )
+            })
+        });
+        Ok(Self { entries: entries.collect::<Result<_, _>>()?, file })
+    }
+}
+
+impl Entry {
+    /// Also reads an id that was copied from a report, with `id:` or backticks.
+    fn parse(line: usize, text: &str) -> Option<Self> {
+        let text = text.trim_start_matches("- ").trim_start_matches("id: ").trim_start();
+        let (key, reason) =
+            text.split_at(text.find(|found: char| found.is_whitespace() || found == '#').unwrap_or(text.len()));
+        let key = key.trim_matches(['`', ':', ',']);
+        let (id, old_version) = key.split_once('@').map_or((key, None), |(id, version)| (id, Some(version.to_owned())));
+        let (rule, hash) = id.split_once(':')?;
+        let is_id = !rule.is_empty() && hash.len() == HASH_LENGTH && hash.bytes().all(|byte| byte.is_ascii_hexdigit());
+        let reason = reason.trim_start().trim_start_matches('#').trim().to_owned();
+        is_id.then(|| Self { line, id: id.to_ascii_lowercase(), old_version, reason })
+    }
+
+    pub(super) fn accepts(&self, id: &str, old_version: Option<&str>) -> bool {
+        self.id == id && self.old_version.as_deref().is_none_or(|version| Some(version) == old_version)
+    }
+}
+
+/// An entry for each change that fails the command, below a comment that describes it.
+pub(super) fn entries(findings: &Findings<'_>) -> String {
+    let is_word = |version: &&str| version.chars().all(|found| found.is_alphanumeric() || ".-_+".contains(found));
+    let version = findings.step.old.as_deref().filter(is_word).map(|version| format!("@{version}")).unwrap_or_default();
+    let failing = findings.changes.iter().filter(|finding| finding.fails());
+    failing.fold(String::new(), |text, finding| {
+        text + &format!("# {}\n{}{version}\n", escape(&finding.with_operations()), finding.id)
+    })
+}
+
+/// Windows PowerShell writes UTF-16 for `>`. Other encodings only affect the reasons, since ids are ASCII.
+fn decode(bytes: &[u8]) -> String {
+    let unit: fn([u8; 2]) -> u16 = match bytes {
+        [0xFF, 0xFE, ..] => u16::from_le_bytes,
+        [0xFE, 0xFF, ..] => u16::from_be_bytes,
+        _ => return String::from_utf8_lossy(bytes).into_owned(),
+    };
+    String::from_utf16_lossy(&bytes.as_chunks().0.iter().copied().map(unit).collect::<Vec<_>>())
+}

@@ -1,0 +1,214 @@
+//! The content of a report, which all formats share.
+
+use std::fmt;
+
+use counterpart_build::verdict::{Breaks, Change, Position, Side};
+use counterpart_build::{Diff, Sources, Verdict, VersionStep};
+use counterpart_conform::witness::Search;
+
+use super::accepted::Accepted;
+use super::example::Example;
+
+/// The number of operations that a sentence names.
+const NAMED_OPERATIONS: usize = 3;
+
+pub(crate) struct Findings<'a> {
+    /// The most serious first, and otherwise in the order of the contract.
+    pub(crate) changes: Vec<Finding<'a>>,
+    /// The parts that were not compared.
+    pub(crate) gaps: Vec<Gap>,
+    pub(super) unused: Vec<UnusedEntry>,
+    pub(super) step: &'a VersionStep,
+}
+
+pub(crate) struct Finding<'a> {
+    pub(super) change: &'a Change,
+    pub(super) id: String,
+    pub(super) sentence: String,
+    pub(super) location: Option<Location>,
+    pub(super) example: Option<Example<'a>>,
+    /// The reason in the file of accepted changes, which can be empty.
+    pub(super) accepted: Option<String>,
+    /// Whether it fails the command unless it is accepted.
+    is_serious: bool,
+}
+
+pub(crate) struct Gap {
+    pub(super) sentence: String,
+    pub(super) location: Option<Location>,
+}
+
+/// An entry of the file of accepted changes that matches no change.
+pub(super) struct UnusedEntry {
+    pub(super) file: String,
+    pub(super) line: usize,
+    pub(super) id: String,
+}
+
+pub(super) struct Location {
+    pub(super) side: Side,
+    pub(super) file: String,
+    pub(super) line: usize,
+    pub(super) column: usize,
+}
+
+impl<'a> Findings<'a> {
+    /// `shown` replaces temporary paths in a text.
+    pub(crate) fn new(verdict: &'a Verdict, sources: &Sources, shown: &dyn Fn(&str) -> String) -> Self {
+        let locate = |Position { side, span }| {
+            let source = sources.get(span.source);
+            let at = source.position(span.start);
+            Location { side, file: shown(source.name()), line: at.line, column: at.column }
+        };
+        let changes = verdict.report.changes.iter().map(|change| Finding {
+            change,
+            id: change.id(),
+            sentence: shown(&change.sentence),
+            location: change.position.map(locate),
+            example: None,
+            accepted: None,
+            is_serious: change.breaks.hurts_callers(),
+        });
+        let gaps = verdict.report.not_compared.iter();
+        let gaps = gaps.map(|gap| Gap { sentence: shown(&gap.sentence), location: gap.position.map(locate) });
+        let mut findings =
+            Self { changes: changes.collect(), gaps: gaps.collect(), unused: Vec::new(), step: &verdict.step };
+        findings.sort();
+        findings
+    }
+
+    /// Makes changes that break these parties fail the command too.
+    pub(super) fn fail_on(&mut self, parties: Breaks) {
+        self.changes.iter_mut().for_each(|finding| finding.is_serious |= finding.change.breaks.intersects(parties));
+        self.sort();
+    }
+
+    pub(super) fn search_examples(&mut self, diff: &'a Diff) {
+        let Some((old, new)) = diff.old.contract.as_ref().zip(diff.new.contract.as_ref()) else { return };
+        let mut search = Search::new(old, new);
+        for finding in &mut self.changes {
+            let found = finding.change.narrowing.as_ref().and_then(|narrowing| search.example(narrowing));
+            finding.example = found.map(|found| Example { found, language: diff.language });
+        }
+    }
+
+    pub(super) fn accept(&mut self, accepted: &Accepted) {
+        for entry in &accepted.entries {
+            match self.changes.iter_mut().find(|finding| entry.accepts(&finding.id, self.step.old.as_deref())) {
+                Some(finding) => finding.accepted = Some(entry.reason.clone()),
+                None => self.unused.push(UnusedEntry {
+                    file: accepted.file.clone(),
+                    line: entry.line,
+                    id: entry.id.clone(),
+                }),
+            }
+        }
+        self.sort();
+    }
+
+    /// `5 changes: 2 break callers (1 accepted), 1 breaks only others, 2 are compatible`
+    pub(super) fn summary(&self) -> String {
+        let part = |group, one, many| {
+            let members = || self.changes.iter().filter(|finding| finding.group() == group);
+            let accepted = match members().filter(|finding| finding.accepted.is_some()).count() {
+                0 => String::new(),
+                count => format!(" ({count} accepted)"),
+            };
+            Some(members().count()).filter(|count| *count > 0).map(|count| counted(count, one, many) + &accepted)
+        };
+        let parts = [
+            part(Group::Callers, "breaks callers", "break callers"),
+            part(Group::Others, "breaks only implementations or code", "break only implementations or code"),
+            part(Group::Compatible, "is compatible", "are compatible"),
+        ];
+        let mut text = match self.changes.len() {
+            0 => "no changes".to_owned(),
+            count => format!(
+                "{}: {}",
+                counted(count, "change", "changes"),
+                parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
+            ),
+        };
+        if !self.gaps.is_empty() {
+            text += &format!("; {} not compared", counted(self.gaps.len(), "part was", "parts were"));
+        }
+        text
+    }
+
+    fn sort(&mut self) {
+        self.changes.sort_by_key(|finding| {
+            let worst = Breaks::NAMED.iter().position(|(party, _)| finding.change.breaks.intersects(*party));
+            (!finding.fails(), finding.group(), worst, std::cmp::Reverse(finding.change.step))
+        });
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Group {
+    Callers,
+    Others,
+    Compatible,
+}
+
+impl Finding<'_> {
+    pub(super) fn fails(&self) -> bool {
+        self.is_serious && self.accepted.is_none()
+    }
+
+    pub(super) fn group(&self) -> Group {
+        match self.change.breaks {
+            Breaks::NOTHING => Group::Compatible,
+            breaks if breaks.hurts_callers() => Group::Callers,
+            _ => Group::Others,
+        }
+    }
+
+    /// `breaks callers, Rust names`, or `compatible`.
+    pub(crate) fn verdict(&self) -> String {
+        verdict(self.change.breaks)
+    }
+
+    /// `listPets, getPet, addPet and 2 more`
+    pub(super) fn operations(&self) -> Option<String> {
+        let all = &self.change.operations;
+        let named = all.iter().take(NAMED_OPERATIONS).map(String::as_str).collect::<Vec<_>>().join(", ");
+        match all.len().saturating_sub(NAMED_OPERATIONS) {
+            _ if all.is_empty() => None,
+            0 => Some(named),
+            more => Some(format!("{named} and {more} more")),
+        }
+    }
+
+    /// `listPets: SENTENCE`
+    pub(crate) fn with_operations(&self) -> String {
+        self.operations().map_or_else(|| self.sentence.clone(), |operations| format!("{operations}: {}", self.sentence))
+    }
+}
+
+pub(super) fn verdict(breaks: Breaks) -> String {
+    let words = breaks.names().map(|name| match name {
+        "binary" => "the binary format",
+        "json" => "JSON",
+        "source" => "source code",
+        "rust-names" => "Rust names",
+        other => other,
+    });
+    let words: Vec<&str> = words.collect();
+    if words.is_empty() { "compatible".to_owned() } else { format!("breaks {}", words.join(", ")) }
+}
+
+pub(super) fn counted(count: usize, one: &str, many: &str) -> String {
+    format!("{count} {}", if count == 1 { one } else { many })
+}
+
+impl fmt::Display for Location {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}:{}:{}", self.file, self.line, self.column)
+    }
+}
+
+impl fmt::Display for UnusedEntry {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "`{}:{}` accepts `{}`, which matches no change; remove the line", self.file, self.line, self.id)
+    }
+}

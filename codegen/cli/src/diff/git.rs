@@ -1,0 +1,311 @@
+//! Copies the files of a contract from a git revision to a temporary folder.
+//!
+//! Only the plumbing commands `rev-parse`, `ls-tree` and `cat-file` are used, so no hook or filter runs, and neither the
+//! index nor the working tree changes. The user's text is an argument of git only once, as the name of the revision.
+
+use std::cell::RefCell;
+use std::hash::{BuildHasher, RandomState};
+use std::io::{self, BufRead, BufReader, Read, Write};
+use std::path::{Component, Path, PathBuf};
+use std::process::{Child, ChildStdout, Command, Stdio};
+
+use counterpart_build::{Build, Diagnostics, Language, Sources};
+use counterpart_document::load::{Disk, Files, MAX_BYTES, Workspace};
+
+/// Files by which the reader of protos recognises folders to pass over. They are copied with the protos.
+const MARKERS: [&str; 4] = ["CACHEDIR.TAG", "published.toml", "Cargo.toml", "contract.toml"];
+
+/// The mode of a symbolic link in a tree.
+const LINK: &str = "120000";
+
+/// A revision, and a folder with those of its files that were asked for. The folder is removed on drop.
+pub(super) struct Export {
+    revision: String,
+    /// The id of the revision's tree.
+    tree: String,
+    /// The top folder of the working tree.
+    top: PathBuf,
+    folder: PathBuf,
+    objects: RefCell<Objects>,
+}
+
+enum Object {
+    File(Vec<u8>),
+    /// With the id of its tree.
+    Folder(String),
+    Missing,
+}
+
+impl Export {
+    pub(super) fn new(revision: &str) -> Result<Self, String> {
+        let top = git(&["rev-parse", "--show-toplevel"]).map_err(|error| {
+            format!("no file has this name, and `{revision}` cannot be read as a git revision: {error}")
+        })?;
+        let top = Path::new(top.trim_end_matches(['\r', '\n'])).canonicalize().map_err(|error| error.to_string())?;
+        let tree = tree_of(revision).ok_or_else(|| unknown_revision(revision))?;
+        let objects = RefCell::new(Objects::start().map_err(|error| format!("git cannot be started: {error}"))?);
+        let folder = temporary_folder().map_err(|error| format!("a temporary folder cannot be created: {error}"))?;
+        let export = Self { revision: revision.to_owned(), tree, top, folder, objects };
+        // The search for the imports of protos ends at the top of a repository.
+        std::fs::create_dir(export.folder.join(".git")).map_err(|error| export.failure(&error))?;
+        Ok(export)
+    }
+
+    /// Copies a contract with the files that it refers to, and returns its path in the copy.
+    pub(super) fn contract(&self, typed: &Path, includes: &[PathBuf]) -> Result<PathBuf, String> {
+        let path = self.locate(typed, includes).map_err(|error| self.failure(&error))?;
+        let path = path.ok_or_else(|| format!("`{}` is outside the git repository", typed.display()))?;
+        match self.copy_contract(&path) {
+            Ok(true) => Ok(self.folder.join(path)),
+            Ok(false) => Err(format!(
+                "`{}` does not exist in the revision `{}`; if it is new, there is nothing to compare, and if it was moved, \
+                 name its old path",
+                path.display(),
+                self.revision
+            )),
+            Err(error) => Err(self.failure(&error)),
+        }
+    }
+
+    /// The copy of an include folder. One that is not in the revision, such as downloaded protos, is used as it is.
+    pub(super) fn include(&self, typed: &Path) -> Result<PathBuf, String> {
+        let Some(path) = self.in_repository(typed) else { return Ok(typed.to_owned()) };
+        match self.copy(&path).map_err(|error| self.failure(&error))? {
+            Object::Folder(_) => Ok(self.folder.join(path)),
+            Object::File(_) | Object::Missing => Ok(typed.to_owned()),
+        }
+    }
+
+    /// Replaces the paths of the copy in a text by `REVISION:PATH`.
+    pub(super) fn shown(&self, text: &str) -> String {
+        // Paths below the current folder can be relative.
+        let current = Path::new(".").canonicalize().unwrap_or_default();
+        let spellings = [self.folder.as_path(), self.folder.strip_prefix(current).unwrap_or(&self.folder)];
+        let prefix = format!("{}:", self.revision);
+        let replace = |text: String, form: &Path| text.replace(&form.join("").display().to_string(), &prefix);
+        spellings.into_iter().fold(text.to_owned(), replace)
+    }
+
+    /// The path in the repository. Like every other argument, it is relative to the current folder or to an include
+    /// folder. If it is in neither, it is relative to the top, as for git.
+    fn locate(&self, typed: &Path, includes: &[PathBuf]) -> io::Result<Option<PathBuf>> {
+        let in_folders = includes.iter().map(|folder| folder.join(typed));
+        let from_top = (!typed.starts_with(".") && !typed.starts_with("..")).then(|| self.top.join(typed));
+        for candidate in std::iter::once(typed.to_owned()).chain(in_folders).chain(from_top) {
+            if let Some(path) = self.in_repository(&candidate)
+                && (candidate.exists() || !matches!(self.object(&path)?, Object::Missing))
+            {
+                return Ok(Some(path));
+            }
+        }
+        Ok(self.in_repository(typed))
+    }
+
+    fn in_repository(&self, path: &Path) -> Option<PathBuf> {
+        let mut absolute = Path::new(".").canonicalize().ok()?;
+        for part in path.components() {
+            match part {
+                Component::CurDir => {}
+                Component::ParentDir => drop(absolute.pop()),
+                other => absolute.push(other),
+            }
+            // A link above the repository leads into it. One inside it may have had another target in the revision.
+            if !absolute.starts_with(&self.top) {
+                absolute = absolute.canonicalize().unwrap_or(absolute);
+            }
+        }
+        Some(absolute.strip_prefix(&self.top).ok()?.to_owned())
+    }
+
+    /// Returns false if the revision has nothing at this path.
+    fn copy_contract(&self, path: &Path) -> io::Result<bool> {
+        let copy = self.folder.join(path);
+        match self.copy(path)? {
+            Object::Missing => return Ok(false),
+            // CustomResourceDefinitions are directly in their folder.
+            Object::Folder(tree) => {
+                let documents =
+                    list(&tree, &[])?.into_iter().filter(|entry| entry.has_extension(&["yaml", "yml", "json"]));
+                documents.into_iter().try_for_each(|entry| self.copy(&path.join(entry.path)).map(drop))?;
+            }
+            Object::File(_) => {}
+        }
+        match Build::new(&copy).language() {
+            Ok(Language::OpenApi) => self.copy_references(&copy),
+            Ok(Language::Crd) => {}
+            _ => self.copy_protos(&self.tree, Path::new(""))?,
+        }
+        Ok(true)
+    }
+
+    /// Copies each file that the reader of documents asks for. Problems are reported when it reads the copy.
+    fn copy_references(&self, document: &Path) {
+        let read = |file: &Path| {
+            self.copy(file.strip_prefix(&self.folder).map_err(|_| io::ErrorKind::NotFound)?)?;
+            Disk.read(file, MAX_BYTES)
+        };
+        Workspace::load(document, &read, &mut Sources::default(), &mut Diagnostics::default());
+    }
+
+    /// Copies all protos of a tree, since an import can be in any folder above its importer.
+    fn copy_protos(&self, tree: &str, below: &Path) -> io::Result<()> {
+        for entry in list(tree, &["-r"])? {
+            let path = below.join(&entry.path);
+            let is_marker = MARKERS.iter().any(|marker| path.ends_with(marker));
+            if entry.has_extension(&["proto"]) || entry.path.ends_with(".counterpart.toml") || is_marker {
+                self.copy(&path)?;
+            // Links can form a cycle, so those in a linked folder are not followed.
+            } else if entry.is_link
+                && below == Path::new("")
+                && let Object::Folder(linked) = self.object(&path)?
+                && !path
+                    .ancestors()
+                    .skip(1)
+                    .any(|above| matches!(self.object(above), Ok(Object::Folder(id)) if id == linked))
+            {
+                self.copy_protos(&linked, &path)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Writes a file, or creates a folder without its content. A link becomes a copy of its target.
+    fn copy(&self, path: &Path) -> io::Result<Object> {
+        let (object, target) = (self.object(path)?, self.folder.join(path));
+        match &object {
+            Object::File(content) => {
+                target.parent().into_iter().try_for_each(std::fs::create_dir_all)?;
+                std::fs::write(target, content)?;
+            }
+            Object::Folder(_) => std::fs::create_dir_all(target)?,
+            Object::Missing => {}
+        }
+        Ok(object)
+    }
+
+    fn object(&self, path: &Path) -> io::Result<Object> {
+        // `..` would lead out of the copy, and a line break would end the request.
+        let names = path.components().map(|part| match part {
+            Component::Normal(name) => name.to_str().filter(|name| !name.contains(['\n', '\r'])),
+            _ => None,
+        });
+        match names.collect::<Option<Vec<_>>>() {
+            Some(names) if names.is_empty() => Ok(Object::Folder(self.tree.clone())),
+            Some(names) => self.objects.borrow_mut().read(&format!("{}:{}", self.tree, names.join("/"))),
+            None => Ok(Object::Missing),
+        }
+    }
+
+    fn failure(&self, error: &io::Error) -> String {
+        format!("the files of the revision `{}` cannot be copied: {error}", self.revision)
+    }
+}
+
+impl Drop for Export {
+    fn drop(&mut self) {
+        let _ = std::fs::remove_dir_all(&self.folder);
+    }
+}
+
+fn tree_of(revision: &str) -> Option<String> {
+    // Git allows no name that looks like an option.
+    if revision.is_empty() || revision.starts_with('-') {
+        return None;
+    }
+    let id = git(&["rev-parse", "--verify", "--quiet", &format!("{revision}^{{tree}}")]).ok()?;
+    Some(id.trim().to_owned()).filter(|id| id.bytes().all(|byte| byte.is_ascii_hexdigit()))
+}
+
+fn unknown_revision(revision: &str) -> String {
+    let remote = format!("origin/{revision}");
+    let advice = if tree_of(&remote).is_some() {
+        format!("did you mean `{remote}`?")
+    } else if git(&["rev-parse", "--is-shallow-repository"]).is_ok_and(|answer| answer.trim() == "true") {
+        "this is a shallow clone: fetch the revision first, or set `fetch-depth: 0` for `actions/checkout`".to_owned()
+    } else {
+        "check its name, or fetch it first".to_owned()
+    };
+    format!("the git repository has no revision `{revision}`; {advice}")
+}
+
+struct Entry {
+    path: String,
+    is_link: bool,
+}
+
+impl Entry {
+    fn has_extension(&self, extensions: &[&str]) -> bool {
+        Path::new(&self.path)
+            .extension()
+            .is_some_and(|found| extensions.iter().any(|one| found.eq_ignore_ascii_case(one)))
+    }
+}
+
+fn list(tree: &str, options: &[&str]) -> io::Result<Vec<Entry>> {
+    let listing = git(&[&["ls-tree", "-z", "--full-tree"], options, &[tree]].concat())?;
+    // Each entry is `MODE TYPE ID\tPATH`.
+    let entries = listing.split('\0').filter_map(|entry| entry.split_once('\t'));
+    Ok(entries.map(|(facts, path)| Entry { path: path.to_owned(), is_link: facts.starts_with(LINK) }).collect())
+}
+
+/// Runs git, and returns its output.
+fn git(arguments: &[&str]) -> io::Result<String> {
+    let output = Command::new("git").args(arguments).stdin(Stdio::null()).output();
+    let output = output.map_err(|error| io::Error::other(format!("git cannot be started: {error}")))?;
+    if !output.status.success() {
+        return Err(io::Error::other(String::from_utf8_lossy(&output.stderr).trim().trim_start_matches("fatal: ")));
+    }
+    Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+}
+
+/// A running `git cat-file`, which responds to one name after the other.
+struct Objects {
+    child: Child,
+    output: BufReader<ChildStdout>,
+}
+
+impl Objects {
+    fn start() -> io::Result<Self> {
+        let mut command = Command::new("git");
+        command.args(["cat-file", "--batch", "--follow-symlinks"]).stdin(Stdio::piped()).stdout(Stdio::piped());
+        let mut child = command.spawn()?;
+        let output = BufReader::new(child.stdout.take().expect("the output is piped"));
+        Ok(Self { child, output })
+    }
+
+    fn read(&mut self, name: &str) -> io::Result<Object> {
+        writeln!(self.child.stdin.as_mut().expect("the input is piped"), "{name}")?;
+        let mut header = String::new();
+        self.output.read_line(&mut header)?;
+        // `ID TYPE SIZE`; `REASON SIZE` for a link that leads nowhere; `NAME missing` or `ID submodule` without content.
+        let words: Vec<&str> = header.split_whitespace().collect();
+        let last = words.last().ok_or_else(|| io::Error::other("git ended early"))?;
+        let Ok(size) = last.parse::<u64>() else { return Ok(Object::Missing) };
+        let mut content = Vec::new();
+        self.output.by_ref().take(size).read_to_end(&mut content)?;
+        self.output.read_exact(&mut [0])?;
+        Ok(match words.as_slice() {
+            [_, "blob", _] => Object::File(content),
+            [id, "tree", _] => Object::Folder((*id).to_owned()),
+            _ => Object::Missing,
+        })
+    }
+}
+
+impl Drop for Objects {
+    fn drop(&mut self) {
+        // This closes the input first, which ends git.
+        let _ = self.child.wait();
+    }
+}
+
+/// Creates a new folder that only the user can read.
+fn temporary_folder() -> io::Result<PathBuf> {
+    let name = format!("counterpart-{:016x}", RandomState::new().hash_one(std::process::id()));
+    let folder = std::env::temp_dir().canonicalize()?.join(name);
+    let mut builder = std::fs::DirBuilder::new();
+    #[cfg(unix)]
+    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
+    builder.create(&folder)?;
+    Ok(folder)
+}

@@ -30,16 +30,19 @@ pub fn parse_date_time(text: &str) -> Option<(i64, u32)> {
 /// Parses a date into year, month and day.
 #[inline]
 pub fn parse_date(bytes: &[u8]) -> Option<(u32, u32, u32)> {
-    let (year, month, day) = (number(bytes, 0, 4)?, number(bytes, 5, 2)?, number(bytes, 8, 2)?);
-    let is_leap_year = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0);
-    let days = match month {
-        2 => 28 + u32::from(is_leap_year),
+    let [tens, ones, rest @ ..] = *<&[u8; 10]>::try_from(bytes).ok()?;
+    let [year_of_century, month, day] = three_numbers(rest, b'-')?;
+    let year = number(tens, ones)? * 100 + year_of_century;
+    let is_valid = (1..=12).contains(&month) && day >= 1 && (day <= 28 || day <= days_in_month(year, month));
+    is_valid.then_some((year, month, day))
+}
+
+fn days_in_month(year: u32, month: u32) -> u32 {
+    match month {
+        2 => 28 + u32::from(year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400))),
         4 | 6 | 9 | 11 => 30,
-        1..=12 => 31,
-        _ => 0,
-    };
-    let has_dashes = bytes.get(4) == Some(&b'-') && bytes.get(7) == Some(&b'-');
-    (bytes.len() == 10 && has_dashes && (1..=days).contains(&day)).then_some((year, month, day))
+        _ => 31,
+    }
 }
 
 struct Time {
@@ -52,12 +55,11 @@ struct Time {
 
 #[inline]
 fn parse_time(bytes: &[u8]) -> Option<Time> {
-    let (hour, minute, second) = (number(bytes, 0, 2)?, number(bytes, 3, 2)?, number(bytes, 6, 2)?);
-    let has_colons = bytes.get(2) == Some(&b':') && bytes.get(5) == Some(&b':');
-    if !has_colons || hour > 23 || minute > 59 || second > 60 {
+    let (clock, mut rest) = bytes.split_first_chunk()?;
+    let [hour, minute, second] = three_numbers(*clock, b':')?;
+    if hour > 23 || minute > 59 || second > 60 {
         return None;
     }
-    let mut rest = bytes.get(8..)?;
     let mut nanoseconds = 0;
     if let Some(fraction) = rest.strip_prefix(b".") {
         let digits = fraction.iter().take_while(|digit| digit.is_ascii_digit()).count();
@@ -68,43 +70,50 @@ fn parse_time(bytes: &[u8]) -> Option<Time> {
         nanoseconds = places.fold(0, |number, digit| number * 10 + u32::from(digit - b'0'));
         rest = fraction.get(digits..)?;
     }
-    let offset = parse_offset(rest)?;
+    let offset = if matches!(rest, b"Z" | b"z") { 0 } else { parse_offset(rest)? };
     let seconds = i64::from(hour * 3600 + minute * 60 + second);
     // Leap seconds are at the end of a day in UTC.
     let is_valid = second < 60 || (seconds - offset).rem_euclid(86400) == 0;
     is_valid.then_some(Time { seconds, nanoseconds, offset })
 }
 
-/// Parses `Z` or `+01:00` into seconds east of UTC.
+/// Parses `+01:00` into seconds east of UTC.
 #[inline]
 fn parse_offset(bytes: &[u8]) -> Option<i64> {
-    if matches!(bytes, b"Z" | b"z") {
-        return Some(0);
-    }
-    let (hour, minute) = (number(bytes, 1, 2)?, number(bytes, 4, 2)?);
+    let [sign @ (b'+' | b'-'), h0, h1, b':', m0, m1] = *bytes else { return None };
+    let (hour, minute) = (number(h0, h1)?, number(m0, m1)?);
     let seconds = i64::from(hour * 3600 + minute * 60);
-    let is_valid = bytes.len() == 6 && bytes.get(3) == Some(&b':') && hour <= 23 && minute <= 59;
-    match bytes.first() {
-        Some(b'+') if is_valid => Some(seconds),
-        Some(b'-') if is_valid => Some(-seconds),
-        _ => None,
-    }
+    (hour <= 23 && minute <= 59).then_some(if sign == b'+' { seconds } else { -seconds })
 }
 
-/// Parses a number with a fixed number of digits.
+/// Parses eight bytes of the form `12:30:00`, with this separator.
 #[inline]
-fn number(bytes: &[u8], at: usize, digits: usize) -> Option<u32> {
-    let digits = bytes.get(at..at + digits)?;
-    digits.iter().try_fold(0, |number, digit| Some(number * 10 + char::from(*digit).to_digit(10)?))
+fn three_numbers(bytes: [u8; 8], separator: u8) -> Option<[u32; 3]> {
+    // All bytes are checked at once. Digits become 0 to 9 and separators 0; adding the limits carries anything greater into
+    // the highest bit of its byte.
+    const LIMITS: u64 = u64::from_le_bytes([0x76, 0x76, 0x7F, 0x76, 0x76, 0x7F, 0x76, 0x76]);
+    let zero = u64::from_le_bytes([b'0', b'0', separator, b'0', b'0', separator, b'0', b'0']);
+    let digits = u64::from_le_bytes(bytes) ^ zero;
+    if (digits | digits.wrapping_add(LIMITS)) & u64::from_le_bytes([0x80; 8]) != 0 {
+        return None;
+    }
+    let [first, _, _, second, _, _, third, _] = (digits * 10 + (digits >> 8)).to_le_bytes();
+    Some([first.into(), second.into(), third.into()])
+}
+
+/// Parses a number of two digits.
+#[inline]
+fn number(tens: u8, ones: u8) -> Option<u32> {
+    Some(char::from(tens).to_digit(10)? * 10 + char::from(ones).to_digit(10)?)
 }
 
 /// Converts a date into days since 1970. Years start in March here, so that leap days are at their end.
 #[inline]
 pub fn days_since_1970(year: u32, month: u32, day: u32) -> i64 {
-    let year = i64::from(year) - i64::from(month <= 2);
-    let (era, year_of_era) = (year.div_euclid(400), year.rem_euclid(400));
-    let day_of_year = i64::from((153 * ((month + 9) % 12) + 2) / 5 + day - 1);
-    era * 146_097 + year_of_era * 365 + year_of_era / 4 - year_of_era / 100 + day_of_year - 719_468
+    // One cycle of 400 years is added, so that the year is never negative, and unsigned divisions suffice.
+    let year = u64::from(year) + 400 - u64::from(month <= 2);
+    let day_of_year = u64::from((153 * ((month + 9) % 12) + 2) / 5 + day - 1);
+    (year * 365 + year / 4 - year / 100 + year / 400 + day_of_year).cast_signed() - 146_097 - 719_468
 }
 
 /// Converts days since 1970 into year, month and day.
@@ -159,6 +168,19 @@ mod tests {
         let valid = ["12:30:00Z", "12:30:00.0z", "23:59:60Z", "00:59:60+01:00"];
         let invalid = ["", "12:30Z", "12:30:00.", "12:00:60Z", "12:30:00+01:60", "12:30:00+0100", "12-30-00Z"];
         check(is_time, &valid, &invalid);
+    }
+
+    #[test]
+    fn only_digits_and_separators_form_three_numbers() {
+        for (position, byte) in (0..8).flat_map(|position| (0..=u8::MAX).map(move |byte| (position, byte))) {
+            for mut bytes in [*b"00:00:00", *b"99:99:99", *b"12:34:56"] {
+                bytes[position] = byte;
+                let numbers =
+                    || Some([number(bytes[0], bytes[1])?, number(bytes[3], bytes[4])?, number(bytes[6], bytes[7])?]);
+                let expected = numbers().filter(|_| bytes[2] == b':' && bytes[5] == b':');
+                assert_eq!(three_numbers(bytes, b':'), expected, "{bytes:?}");
+            }
+        }
     }
 
     #[test]

@@ -1,15 +1,34 @@
 //! `email` (RFC 5321) and `idn-email` (RFC 6531).
 
+use crate::byte_set::ByteSet;
 use crate::hostname::is_hostname;
 use crate::ip_address::{is_ipv4, is_ipv6};
 
+static ATOM: ByteSet = ByteSet::ALPHANUMERIC.with(b"!#$%&'*+-/=?^_`{|}~");
+
 /// Whether a string is an e-mail address of ASCII characters.
 pub fn is_email(text: &str) -> bool {
-    text.is_ascii() && is_idn_email(text)
+    is_usual(text) || text.is_ascii() && is_any_form(text)
 }
 
 /// Whether a string is an e-mail address.
 pub fn is_idn_email(text: &str) -> bool {
+    is_usual(text) || is_any_form(text)
+}
+
+/// Accepts ASCII atoms before a host name, in one pass.
+fn is_usual(text: &str) -> bool {
+    let mut rest = text.as_bytes();
+    loop {
+        match ATOM.split(rest) {
+            ([_, ..], [b'.', next @ ..]) => rest = next,
+            ([_, ..], [b'@', domain @ ..]) => return text.get(text.len() - domain.len()..).is_some_and(is_hostname),
+            _ => return false,
+        }
+    }
+}
+
+fn is_any_form(text: &str) -> bool {
     text.rsplit_once('@').is_some_and(|(local, domain)| is_local_part(local) && is_domain(domain))
 }
 
@@ -17,7 +36,7 @@ fn is_local_part(text: &str) -> bool {
     if let Some(quoted) = text.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')) {
         return is_quoted(quoted);
     }
-    let is_atom = |c: char| c.is_ascii_alphanumeric() || "!#$%&'*+-/=?^_`{|}~".contains(c) || !c.is_ascii();
+    let is_atom = |c: char| !c.is_ascii() || ATOM.contains_char(c);
     text.split('.').all(|part| !part.is_empty() && part.chars().all(is_atom))
 }
 
@@ -63,6 +82,13 @@ mod tests {
     fn email() {
         check(super::is_email, VALID, INVALID);
         check(super::is_email, &[], &["ä@ö.example"]);
+    }
+
+    #[test]
+    fn the_shortcut_accepts_exactly_the_addresses_of_ascii_atoms() {
+        for text in crate::texts(&["a", "+", ".", "-", "@", " ", "é"], 6) {
+            assert_eq!(super::is_usual(&text), text.is_ascii() && super::is_any_form(&text), "{text}");
+        }
     }
 
     #[test]

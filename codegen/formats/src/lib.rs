@@ -17,6 +17,7 @@
 #![warn(missing_docs)]
 
 pub mod base64;
+mod byte_set;
 pub mod date_time;
 pub mod duration;
 pub mod email;
@@ -127,4 +128,12 @@ fn check(is_valid: fn(&str) -> bool, valid: &[&str], invalid: &[&str]) {
     for text in invalid {
         assert!(!is_valid(text), "accepted {text:?}");
     }
+}
+
+/// All texts of up to `most` tokens.
+#[cfg(test)]
+fn texts(tokens: &[&str], most: usize) -> Vec<String> {
+    let shorter = if most == 0 { Vec::new() } else { texts(tokens, most - 1) };
+    let longer = shorter.iter().flat_map(|text| tokens.iter().map(move |token| format!("{text}{token}")));
+    longer.chain([String::new()]).collect()
 }

@@ -1,6 +1,15 @@
 //! `uri`, `uri-reference` (RFC 3986), `iri` and `iri-reference` (RFC 3987).
 
+use crate::byte_set::ByteSet;
 use crate::ip_address::is_ipv6;
+
+static SCHEME: ByteSet = ByteSet::ALPHANUMERIC.with(b"+-.");
+/// Unreserved characters and sub-delimiters.
+static HOST: ByteSet = ByteSet::ALPHANUMERIC.with(b"-._~!$&'()*+,;=");
+static USER: ByteSet = HOST.with(b":");
+static PATH: ByteSet = USER.with(b"@/");
+/// The characters of a query or a fragment.
+static QUERY: ByteSet = PATH.with(b"?");
 
 /// Whether a string is a URI with a scheme, such as `https://example.com/a?b#c`.
 pub fn is_uri(text: &str) -> bool {
@@ -41,10 +50,40 @@ enum Characters {
 }
 
 fn is_absolute(text: &str, characters: Characters) -> bool {
+    is_usual(text) || is_any_absolute(text, characters)
+}
+
+/// Accepts the form `scheme://host/path?query#fragment` in one pass. The host has no escapes, and may have a port.
+fn is_usual(text: &str) -> bool {
+    let ([first, ..], [b':', b'/', b'/', rest @ ..]) = SCHEME.split(text.as_bytes()) else { return false };
+    let (_, mut rest) = HOST.split(rest);
+    if let [b':', port @ ..] = rest {
+        rest = ByteSet::DIGITS.split(port).1;
+    }
+    // A path ends at the first `?`, and a query has all characters of a path.
+    if let [b'/' | b'?', path_and_query @ ..] = rest {
+        rest = after_query(path_and_query);
+    }
+    if let [b'#', fragment @ ..] = rest {
+        rest = after_query(fragment);
+    }
+    first.is_ascii_alphabetic() && rest.is_empty()
+}
+
+/// Skips the ASCII characters and percent-encoded bytes that a query can have.
+fn after_query(mut bytes: &[u8]) -> &[u8] {
+    loop {
+        match QUERY.split(bytes).1 {
+            [b'%', high, low, rest @ ..] if high.is_ascii_hexdigit() && low.is_ascii_hexdigit() => bytes = rest,
+            rest => return rest,
+        }
+    }
+}
+
+fn is_any_absolute(text: &str, characters: Characters) -> bool {
     let Some((scheme, rest)) = text.split_once(':') else { return false };
-    let is_known = |c: char| c.is_ascii_alphanumeric() || matches!(c, '+' | '-' | '.');
     scheme.starts_with(|c: char| c.is_ascii_alphabetic())
-        && scheme.chars().all(is_known)
+        && scheme.chars().all(|c| SCHEME.contains_char(c))
         && is_after_scheme(rest, characters)
 }
 
@@ -61,24 +100,24 @@ fn is_after_scheme(text: &str, characters: Characters) -> bool {
         Some(rest) => rest.split_at_checked(rest.find('/').unwrap_or(rest.len())).unwrap_or_default(),
         None => ("", text),
     };
-    consists_of(fragment, ":@/?", characters)
-        && consists_of(query, ":@/?", characters)
-        && consists_of(path, ":@/", characters)
+    consists_of(fragment, &QUERY, characters)
+        && consists_of(query, &QUERY, characters)
+        && consists_of(path, &PATH, characters)
         && is_authority(authority, characters)
 }
 
 fn is_authority(text: &str, characters: Characters) -> bool {
     let (user, host) = text.rsplit_once('@').unwrap_or(("", text));
     let (host, port) = match host.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
-        Some((address, "")) => return is_ip_literal(address, characters) && consists_of(user, ":", characters),
+        Some((address, "")) => return is_ip_literal(address, characters) && consists_of(user, &USER, characters),
         Some((address, port)) if is_ip_literal(address, characters) => match port.strip_prefix(':') {
             Some(port) => ("", port),
             None => return false,
         },
         _ => host.rsplit_once(':').unwrap_or((host, "")),
     };
-    consists_of(user, ":", characters)
-        && consists_of(host, "", characters)
+    consists_of(user, &USER, characters)
+        && consists_of(host, &HOST, characters)
         && (characters != Characters::AsciiWithZones || escapes_are_utf8(host))
         && port.bytes().all(|digit| digit.is_ascii_digit())
 }
@@ -87,24 +126,27 @@ fn is_authority(text: &str, characters: Characters) -> bool {
 fn is_ip_literal(text: &str, characters: Characters) -> bool {
     if let (Characters::AsciiWithZones, Some((address, zone))) = (characters, text.split_once("%25")) {
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~%".contains(&byte);
-        let is_zone = !zone.is_empty() && zone.bytes().all(is_allowed) && consists_of(zone, "", characters);
+        let is_zone = !zone.is_empty() && zone.bytes().all(is_allowed) && consists_of(zone, &HOST, characters);
         return is_ipv6(address) && is_zone && escapes_are_utf8(zone);
     }
     let is_later_version = || {
         let (version, address) = text.strip_prefix(['v', 'V'])?.split_once('.')?;
         let is_version = !version.is_empty() && version.bytes().all(|digit| digit.is_ascii_hexdigit());
         Some(
-            is_version && !address.is_empty() && !address.contains('%') && consists_of(address, ":", Characters::Ascii),
+            is_version
+                && !address.is_empty()
+                && !address.contains('%')
+                && consists_of(address, &USER, Characters::Ascii),
         )
     };
     is_ipv6(text) || is_later_version().unwrap_or(false)
 }
 
-/// Whether a part consists of unreserved characters, sub-delimiters, percent-encoded bytes and the given characters.
-fn consists_of(part: &str, others: &str, characters: Characters) -> bool {
+/// Whether a part consists of the given characters and percent-encoded bytes.
+fn consists_of(part: &str, plain: &ByteSet, characters: Characters) -> bool {
     let mut rest = part.chars();
     while let Some(c) = rest.next() {
-        let is_plain = c.is_ascii_alphanumeric() || "-._~!$&'()*+,;=".contains(c) || others.contains(c);
+        let is_plain = plain.contains_char(c);
         let is_foreign = characters == Characters::Unicode && c >= '\u{a0}' && !is_excluded(c);
         let mut is_hex_digit = || rest.next().is_some_and(|digit| digit.is_ascii_hexdigit());
         if !(is_plain || is_foreign || c == '%' && is_hex_digit() && is_hex_digit()) {
@@ -175,6 +217,18 @@ mod tests {
         check(super::is_uri, URIS, INVALID);
         check(super::is_uri, &[], RELATIVE);
         check(super::is_uri, &[], &["a:ü"]);
+    }
+
+    #[test]
+    fn the_shortcut_accepts_only_uris() {
+        use super::{Characters, is_any_absolute, is_usual};
+        assert!(is_usual("https://a.example:80/b%20c/@d?e=/?#f?"));
+        for rest in crate::texts(&["a", "1", ":", "/", "?", "#", "@", "%", "%C3", "[", "é"], 4) {
+            for text in ["a://", "a://b/", "1://", "a:", ""].map(|start| format!("{start}{rest}")) {
+                let kinds = [Characters::Ascii, Characters::AsciiWithZones, Characters::Unicode];
+                assert!(!is_usual(&text) || kinds.iter().all(|kind| is_any_absolute(&text, *kind)), "{text}");
+            }
+        }
     }
 
     #[test]

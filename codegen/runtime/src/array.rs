@@ -46,8 +46,8 @@ impl<'t> Value<'t> {
     pub fn array<T>(self, min: usize, max: usize, read: fn(Self) -> Option<T>) -> Option<Vec<T>> {
         let count = self.counted(min, max)?;
         // A small text can contain many items of a large type, so the capacity is bounded by the length of the text.
-        let affordable = 8 * self.tape.raw_len(self.node) / size_of::<T>().max(1);
-        let mut items = Vec::with_capacity(count.min(affordable.max(4)));
+        let affordable = || 8 * self.tape.raw_len(self.node) / size_of::<T>().max(1);
+        let mut items = Vec::with_capacity(if count <= 4 { count } else { count.min(affordable().max(4)) });
         let mut node = self.node + 1;
         for _ in 0..count {
             if let Some(item) = read(self.at(node)) {
@@ -68,13 +68,17 @@ impl<'t> Value<'t> {
         if unique { Some(read) } else { None }
     }
     /// The length of an array; `None` if the value is not an array or is too long.
+    #[inline]
     fn counted(self, min: usize, max: usize) -> Option<usize> {
         if self.byte() != b'[' {
             return self.shape(&error_text::ARRAY);
         }
         let count = self.tape.elements(self.node).count();
-        let fits = (min..=max).contains(&count) || self.tolerates_or_notes(&error_text::items(min, max));
-        (fits || count <= max).then_some(count)
+        ((min..=max).contains(&count) || self.reads_despite_length(count, min, max)).then_some(count)
+    }
+    #[cold]
+    fn reads_despite_length(self, count: usize, min: usize, max: usize) -> bool {
+        self.tolerates_or_notes(&error_text::items(min, max)) || count <= max
     }
     /// Starts decoding a tuple.
     pub fn tuple(self) -> Positions<'t> {

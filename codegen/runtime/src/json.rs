@@ -17,7 +17,7 @@ use std::str::FromStr;
 /// The text is valid: at most 128 levels deep, without duplicate properties, with numbers that fit into a double and
 /// strings that are valid Unicode.
 #[derive(Clone)]
-pub struct Json(Short);
+pub struct Json(Short<22>);
 
 impl Json {
     /// The value `null`.
@@ -145,14 +145,8 @@ impl Value<'_> {
     }
 
     fn check_names(self) {
-        const FEW: usize = 8;
         let tape = self.tape;
-        if tape.keys(self.node).nth(FEW).is_none() {
-            for (count, key) in tape.keys(self.node).enumerate() {
-                if tape.keys(self.node).take(count).any(|earlier| tape.same_key(earlier, key)) {
-                    let _: Option<()> = self.at(key + 1).shape(&error_text::REPEATED);
-                }
-            }
+        if !tape.has_duplicate_keys(self.node) {
             return;
         }
         let mut seen = HashSet::new();
@@ -254,8 +248,11 @@ impl Decode for JsonObject {
             return value.shape(&error_text::OBJECT);
         }
         // the discriminator of a union is not a property of the variant
-        let is_arm = value.tape.set_aside.get().is_some_and(|(node, _)| node == value.node);
-        if is_arm { value.map().map(Self::from_members) } else { Json::decode(value).map(Self) }
+        if value.tag_set_aside().is_some() {
+            value.map().map(Self::from_members)
+        } else {
+            Json::decode(value).map(Self)
+        }
     }
 }
 impl Encode for JsonObject {

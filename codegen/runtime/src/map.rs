@@ -54,7 +54,7 @@ impl Value<'_> {
         if self.byte() != b'{' {
             return self.shape(&error_text::OBJECT);
         }
-        let set_aside = self.tape.set_aside.get().filter(|(node, _)| *node == self.node).map(|(_, name)| name);
+        let set_aside = self.tag_set_aside();
         let (mut map, mut count, has_rules) = (BTreeMap::new(), 0, names.has_rules());
         for key in self.tape.keys(self.node) {
             let (name, value) = (self.tape.str(key), self.at(key + 1));

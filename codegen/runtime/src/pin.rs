@@ -54,7 +54,12 @@ impl fmt::Display for Pin {
 }
 
 impl Pin {
+    #[inline]
     pub(crate) fn holds(self, value: Value<'_>) -> bool {
+        matches!(self, Self::Text(text) if value.tape.is_plain_string(value.node, text)) || self.check(value)
+    }
+
+    fn check(self, value: Value<'_>) -> bool {
         let holds = match (self, value.kind()) {
             (Self::Text(text), Kind::String) => value.tape.key_is(value.node, text),
             (Self::Integer(integer), Kind::Number) => {

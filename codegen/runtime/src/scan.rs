@@ -4,16 +4,29 @@ use crate::error_text::json as error_text;
 use crate::violation::SyntaxError;
 
 /// The next byte that is not white space, without consuming it; 0 at the end.
+#[expect(clippy::inline_always, reason = "a call costs more than the usual cases")]
+#[inline(always)]
 pub(crate) fn significant(bytes: &[u8], at: &mut usize) -> u8 {
-    loop {
-        match bytes.get(*at) {
-            // most bytes are not white space, and one comparison finds that out
-            Some(byte) if *byte > b' ' => return *byte,
-            Some(b' ' | b'\n' | b'\r' | b'\t') => *at += 1,
-            Some(byte) => return *byte,
-            None => return 0,
-        }
+    // Most tokens follow the previous one directly, or after one space.
+    match bytes.get(*at) {
+        Some(&byte) if byte > b' ' => return byte,
+        Some(b' ') => match bytes.get(*at + 1) {
+            Some(&byte) if byte > b' ' => {
+                *at += 1;
+                return byte;
+            }
+            _ => {}
+        },
+        _ => {}
     }
+    std::hint::cold_path();
+    while let Some(&byte) = bytes.get(*at) {
+        if byte != b' ' && !matches!(byte, b'\n' | b'\r' | b'\t') {
+            return byte;
+        }
+        *at += 1;
+    }
+    0
 }
 
 /// Skips from an escape in a string to its closing quote.
@@ -29,8 +42,40 @@ pub(crate) fn skip_escapes(bytes: &[u8], mut at: usize) -> Result<usize, SyntaxE
             [] => Err(error_text::UNTERMINATED),
         };
         at += skipped.map_err(|message| SyntaxError { at, message })?;
-        at += plain_len(bytes.get(at..).unwrap_or_default());
+        at = plain_end(bytes, at);
     }
+}
+
+/// The position of the next quote, backslash or control character, or the end.
+#[expect(clippy::inline_always, reason = "a call costs as much as a short string")]
+#[inline(always)]
+pub(crate) fn plain_end(bytes: &[u8], mut at: usize) -> usize {
+    while let Some(chunk) = bytes.get(at..).and_then(<[u8]>::first_chunk::<16>) {
+        // The compiler turns this loop into five vector instructions, provided that `black_box` keeps the marks in memory.
+        let (mut marks, mut lane) = ([0; 16], 0);
+        while lane < 16 {
+            let byte = chunk[lane];
+            // Flipping one bit makes the quote the byte after the control characters.
+            let is_special = byte ^ (b'"' ^ b' ') <= b' ' || byte == b'\\';
+            marks[lane] = if is_special { u8::MAX } else { 0 };
+            lane += 1;
+        }
+        std::hint::black_box(&mut marks);
+        for half in marks.as_chunks().0 {
+            let half = u64::from_le_bytes(*half);
+            if half != 0 {
+                return at + half.trailing_zeros() as usize / 8;
+            }
+            at += 8;
+        }
+    }
+    plain_end_of_tail(bytes, at)
+}
+
+#[cold]
+#[inline(never)]
+fn plain_end_of_tail(bytes: &[u8], at: usize) -> usize {
+    at + plain_len(bytes.get(at..).unwrap_or_default())
 }
 
 /// Repeats a byte eight times.
@@ -74,7 +119,7 @@ fn len_before(bytes: &[u8], hits: impl Fn(u64) -> u64, is_meant: impl Fn(u8) -> 
 }
 
 /// Whether two texts are equal. Optimised for short texts such as property names.
-#[inline]
+#[inline(always)]
 pub(crate) fn same_bytes(left: &[u8], right: &[u8]) -> bool {
     fn ends<const N: usize>(bytes: &[u8]) -> Option<([u8; N], [u8; N])> {
         Some((*bytes.first_chunk()?, *bytes.last_chunk()?))
@@ -82,11 +127,16 @@ pub(crate) fn same_bytes(left: &[u8], right: &[u8]) -> bool {
     if left.len() != right.len() {
         return false;
     }
-    match left.len() {
-        8..=16 => ends::<8>(left) == ends::<8>(right),
-        4..8 => ends::<4>(left) == ends::<4>(right),
-        2..4 => ends::<2>(left) == ends::<2>(right),
-        _ => left == right,
+    // Without a call of `memcmp`, callers need not save registers.
+    if left.len() >= 8 {
+        let mut words = left.as_chunks::<8>().0.iter().zip(right.as_chunks::<8>().0);
+        left.last_chunk::<8>() == right.last_chunk::<8>() && words.all(|(left, right)| left == right)
+    } else if left.len() >= 4 {
+        ends::<4>(left) == ends::<4>(right)
+    } else if left.len() >= 2 {
+        ends::<2>(left) == ends::<2>(right)
+    } else {
+        left.first() == right.first()
     }
 }
 
@@ -144,26 +194,37 @@ pub(crate) fn unescape(text: &str) -> String {
     out
 }
 
-/// The length of the `true`, `false`, `null` or number at the start of `bytes`.
-pub(crate) fn scalar_len(bytes: &[u8]) -> Option<usize> {
-    let word = |word: &[u8]| bytes.starts_with(word).then_some(word.len());
-    match bytes.first()? {
-        b't' => word(b"true"),
-        b'f' => word(b"false"),
-        b'n' => word(b"null"),
-        _ => number_len(bytes),
+/// The end of the `true`, `false`, `null` or number at a position.
+#[expect(clippy::inline_always, reason = "a call costs as much as a literal")]
+#[inline(always)]
+pub(crate) fn scalar_end(bytes: &[u8], at: usize) -> Option<usize> {
+    let has = |at: usize, word: &[u8; 4]| bytes.get(at..at + 4).is_some_and(|found| found == word);
+    match bytes.get(at)? {
+        b't' => has(at, b"true").then_some(at + 4),
+        b'f' => has(at + 1, b"alse").then_some(at + 5),
+        b'n' => has(at, b"null").then_some(at + 4),
+        _ => number_end(bytes, at),
     }
 }
 
 /// The length of the number at the start of `bytes`.
 pub(crate) fn number_len(bytes: &[u8]) -> Option<usize> {
+    number_end(bytes, 0)
+}
+
+#[expect(clippy::inline_always, reason = "a call costs as much as a short number")]
+#[inline(always)]
+fn number_end(bytes: &[u8], at: usize) -> Option<usize> {
     let digits = |at: usize| {
-        let count = bytes.get(at..)?.iter().take_while(|byte| byte.is_ascii_digit()).count();
-        (count > 0).then_some(at + count)
+        let mut end = at;
+        while bytes.get(end).is_some_and(u8::is_ascii_digit) {
+            end += 1;
+        }
+        (end > at).then_some(end)
     };
-    let start = usize::from(bytes.first() == Some(&b'-'));
+    let start = at + usize::from(bytes.get(at) == Some(&b'-'));
     let mut at = digits(start)?;
-    if bytes.get(start) == Some(&b'0') && at > start + 1 {
+    if at > start + 1 && bytes.get(start) == Some(&b'0') {
         return None;
     }
     if bytes.get(at) == Some(&b'.') {
@@ -174,4 +235,34 @@ pub(crate) fn number_len(bytes: &[u8]) -> Option<usize> {
         at = digits(at + 1 + usize::from(sign))?;
     }
     Some(at)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{plain_end, same_bytes};
+
+    #[test]
+    fn each_byte_at_each_position_ends_plain_text_or_not() {
+        for byte in 0..=u8::MAX {
+            for position in 1..40 {
+                let mut bytes = [b'a'; 40];
+                (bytes[0], bytes[position]) = (b'"', byte);
+                let is_special = byte < b' ' || byte == b'"' || byte == b'\\';
+                assert_eq!(plain_end(&bytes, 1), if is_special { position } else { 40 }, "{byte} at {position}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_difference_at_any_position_is_found() {
+        for length in 0..40 {
+            let text = vec![b'a'; length];
+            assert!(same_bytes(&text, &text.clone()) && !same_bytes(&text, &[b'a'; 40]));
+            for position in 0..length {
+                let mut other = text.clone();
+                other[position] = b'b';
+                assert!(!same_bytes(&text, &other), "{position} of {length}");
+            }
+        }
+    }
 }

@@ -1,16 +1,14 @@
-//! Strings that are stored in place if they are short, which most free-form values are.
+//! Strings that are stored in place if they are short, which most free-form values and timestamps are.
 
-/// The maximum length of a string that is stored in place.
-const ROOM: usize = 22;
-
+/// `ROOM` is the maximum length of a string that is stored in place. The type takes two more bytes.
 #[derive(Clone)]
-pub(crate) enum Short {
+pub(crate) enum Short<const ROOM: usize> {
     /// The length and the bytes.
     InPlace(u8, [u8; ROOM]),
     Apart(Box<str>),
 }
 
-impl Short {
+impl<const ROOM: usize> Short<ROOM> {
     pub(crate) fn as_str(&self) -> &str {
         match self {
             // the bytes were copied from a `str`
@@ -22,7 +20,8 @@ impl Short {
     }
 }
 
-impl From<&str> for Short {
+impl<const ROOM: usize> From<&str> for Short<ROOM> {
+    #[inline]
     fn from(text: &str) -> Self {
         let mut bytes = [0; ROOM];
         match (u8::try_from(text.len()), bytes.get_mut(..text.len())) {
@@ -43,7 +42,7 @@ mod tests {
     fn texts_of_every_length_are_kept() {
         for len in 0..40 {
             let text = "ä\u{1F600}x".chars().cycle().take(len).collect::<String>();
-            assert_eq!(Short::from(text.as_str()).as_str(), text);
+            assert_eq!(Short::<22>::from(text.as_str()).as_str(), text);
         }
     }
 }

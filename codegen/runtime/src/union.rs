@@ -135,7 +135,17 @@ impl<'t> Value<'t> {
     }
     /// The discriminator of a union.
     pub fn tag(self, name: &'static str) -> Option<Cow<'t, str>> {
+        let found = if self.tag_set_aside().is_none() { self.get(name) } else { None };
+        found.and_then(Self::plain).map_or_else(|| self.unusual_tag(name), |tag| Some(Cow::Borrowed(tag)))
+    }
+    #[cold]
+    fn unusual_tag(self, name: &'static str) -> Option<Cow<'t, str>> {
         self.object().require(name)?.str()
+    }
+    /// The name of the discriminator, if a union has read it and now decodes this value as a variant without it.
+    #[inline]
+    pub(crate) fn tag_set_aside(self) -> Option<&'static str> {
+        self.tape.set_aside.get().filter(|(node, _)| *node == self.node).map(|(_, name)| name)
     }
     /// Records that no variant has this discriminator value.
     #[cold]

@@ -10,7 +10,11 @@ const FEW: usize = 4;
 
 impl Value<'_> {
     /// Whether all items are different. Duplicates are recorded.
+    #[inline]
     pub(crate) fn is_unique(self) -> bool {
+        self.tape.has_distinct_strings(self.node) || self.has_distinct_items()
+    }
+    fn has_distinct_items(self) -> bool {
         self.repeats(&Parts { count: 1, part: |item, _| Some(item) }, &error_text::DUPLICATE_ITEM)
     }
     /// Whether no two items have equal values for all these properties. Items without any of them are not compared.
@@ -149,6 +153,15 @@ mod tests {
             (r#"{"else":1},{"else":1},7,7"#, &[]),
         ] {
             check(few, |value| value.is_unique_by(&["id", "in"]).then_some(()), expected);
+        }
+        for count in [0, 3, 30, 300] {
+            let strings: Vec<_> = (0..count).map(|n| format!(r#""same-start-{n}-same-end","#)).collect();
+            let check = |last: &str| {
+                repeated(&format!("[{}{last}]", strings.concat()), |value| value.is_unique().then_some(()))
+            };
+            assert!(check(r#""a","","ab","ac""#).is_empty());
+            assert_eq!(check(r#""a","","a""#), [format!("/{}", count + 2)]);
+            assert_eq!(check(r#""\u0061","a""#), [format!("/{}", count + 1)]);
         }
         check(r#"[1,"1"],["1",1],[1.0,"1"],null"#, |value| value.is_unique().then_some(()), &["/2"]);
     }

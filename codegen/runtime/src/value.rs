@@ -2,6 +2,7 @@
 
 use crate::decimal::Decimal;
 use crate::error_text;
+use crate::number::{short_float, short_integer};
 use crate::pattern::Text;
 use crate::scan::number_len;
 use crate::tape::Tape;
@@ -59,11 +60,22 @@ impl fmt::Debug for Value<'_> {
     }
 }
 
-/// Generates methods for an integer type: with limits, and as a multiple.
+/// Copies a text. `to_owned` allocates through a general function, which costs 40 instructions more.
+#[inline]
+pub(crate) fn owned(text: &str) -> String {
+    Box::<str>::from(text).into_string()
+}
+
+/// Generates methods for an integer type: with limits, its general case with any notation, and as a multiple.
 macro_rules! integers {
-    ($($type:ident $multiple:ident;)*) => { $(
+    ($($type:ident $any:ident $multiple:ident;)*) => { $(
         /// An integer with inclusive limits.
         pub fn $type(self, minimum: $type, maximum: $type) -> Option<$type> {
+            let short = self.tape.scalar_bytes(self.node).and_then(short_integer).and_then(|short| short.try_into().ok());
+            short.filter(|integer| (minimum..=maximum).contains(integer)).or_else(|| self.$any(minimum, maximum))
+        }
+        #[inline(never)]
+        fn $any(self, minimum: $type, maximum: $type) -> Option<$type> {
             let integer = self.digits()?.parse().ok().or_else(|| self.written_otherwise()?.try_into().ok());
             if let Some(integer) = integer.filter(|integer| minimum <= *integer && *integer <= maximum) {
                 return Some(integer);
@@ -89,9 +101,11 @@ impl<'t> Value<'t> {
     pub fn root(tape: &'t Tape<'t>) -> Self {
         Self { tape, node: 0 }
     }
+    #[inline]
     pub(crate) fn at(self, node: u32) -> Self {
         Self { tape: self.tape, node }
     }
+    #[inline]
     pub(crate) fn byte(self) -> u8 {
         self.tape.byte(self.node)
     }
@@ -150,20 +164,27 @@ impl<'t> Value<'t> {
         if self.is_null() { Some(None) } else { read(self).map(Some) }
     }
     /// A property, if the value is an object that has it.
+    #[inline]
     pub(crate) fn get(self, name: &str) -> Option<Self> {
         self.tape.member(self.node, name).map(|node| self.at(node))
     }
     /// A string, borrowed if it contains no escapes.
+    #[inline]
     pub fn str(self) -> Option<Cow<'t, str>> {
-        if self.byte() == b'"' { Some(self.tape.str(self.node)) } else { self.shape(&error_text::STRING) }
+        if let Some(text) = self.plain() { Some(Cow::Borrowed(text)) } else { self.unescaped().map(Cow::Owned) }
     }
     /// A string without escapes.
-    fn plain(self) -> Option<&'t str> {
-        if self.byte() == b'"' { self.tape.plain_str(self.node) } else { None }
+    #[inline]
+    pub(crate) fn plain(self) -> Option<&'t str> {
+        self.tape.as_plain_str(self.node)
+    }
+    #[inline(never)]
+    fn unescaped(self) -> Option<String> {
+        if self.byte() == b'"' { Some(self.tape.str(self.node).into_owned()) } else { self.shape(&error_text::STRING) }
     }
     /// A string.
     pub fn string(self) -> Option<String> {
-        self.str().map(Cow::into_owned)
+        if let Some(text) = self.plain() { Some(owned(text)) } else { self.unescaped() }
     }
     /// A string with a minimum and maximum number of characters.
     #[inline]
@@ -176,6 +197,10 @@ impl<'t> Value<'t> {
         if let Some(text) = self.plain().filter(|text| crate::pattern::fits(text, min, max)) {
             return Some(text.into());
         }
+        self.any_boxed_text(min, max)
+    }
+    #[inline(never)]
+    fn any_boxed_text(self, min: usize, max: usize) -> Option<Box<str>> {
         let text = self.str()?;
         let fits = crate::pattern::fits(&text, min, max) || self.tolerates_or_notes(&error_text::characters(min, max));
         fits.then(|| text.into())
@@ -210,10 +235,10 @@ impl<'t> Value<'t> {
         self.shape(&error_text::NUMBER)
     }
     integers! {
-        i32 i32_multiple;
-        i64 i64_multiple;
-        u32 u32_multiple;
-        u64 u64_multiple;
+        i32 any_i32 i32_multiple;
+        i64 any_i64 i64_multiple;
+        u32 any_u32 u32_multiple;
+        u64 any_u64 u64_multiple;
     }
     /// Parses notations such as `1.0` and `1e2`, which are integers in JSON Schema.
     #[cold]
@@ -233,6 +258,11 @@ impl<'t> Value<'t> {
     }
     /// A number with constraints.
     pub fn f64_where(self, number: &Number) -> Option<f64> {
+        let short = self.tape.scalar_bytes(self.node).and_then(short_float);
+        short.filter(|value| number.is_plainly_met(*value)).or_else(|| self.any_f64(number))
+    }
+    #[inline(never)]
+    fn any_f64(self, number: &Number) -> Option<f64> {
         let digits = self.digits()?;
         let value = digits.parse().unwrap_or(f64::INFINITY);
         if number.holds(self, digits, value) { Some(value) } else { None }

@@ -1,6 +1,7 @@
 //! `format: date-time`.
 
 use super::spellings::Timestamp;
+use crate::short::Short;
 use crate::{Invalid, ViolationKind};
 use counterpart_formats::Format;
 use counterpart_formats::date_time::{date_from_days, parse_date_time};
@@ -20,12 +21,14 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 /// ```
 #[derive(Clone)]
 pub struct DateTime {
-    text: Box<str>,
+    /// Milliseconds with an offset, and nanoseconds in UTC, need no allocation.
+    text: Short<30>,
     /// Seconds since 1970 and nanoseconds.
     instant: (i64, u32),
 }
 
 impl DateTime {
+    #[inline]
     fn parse(text: &str) -> Option<Self> {
         parse_date_time(text).map(|instant| Self { text: text.into(), instant })
     }
@@ -38,12 +41,12 @@ impl DateTime {
     }
     /// The string as it was received or written.
     pub fn as_str(&self) -> &str {
-        &self.text
+        self.text.as_str()
     }
     /// Returns true if the string has an offset from UTC. Only tolerant clients accept one without, which then counts
     /// as UTC in conversions and comparisons.
     pub fn has_offset(&self) -> bool {
-        Timestamp::parse(&self.text).is_none_or(|timestamp| timestamp.has_offset)
+        Timestamp::parse(self.as_str()).is_none_or(|timestamp| timestamp.has_offset)
     }
     /// Whole seconds since 1970-01-01T00:00:00Z.
     pub fn unix_seconds(&self) -> i64 {
@@ -52,9 +55,8 @@ impl DateTime {
     fn of(seconds: i64, nanoseconds: u32) -> Self {
         let ((year, month, day), time) = (date_from_days(seconds.div_euclid(86400)), seconds.rem_euclid(86400));
         let (hour, minute, second) = (time / 3600, time / 60 % 60, time % 60);
-        // Pages of items contain many instants, and `format!` takes several times as long. The capacity is exact, so that
-        // `into_boxed_str` does not reallocate.
-        let mut text = String::with_capacity(if nanoseconds == 0 { 20 } else { 30 });
+        // Pages of items contain many instants, and `format!` takes several times as long.
+        let mut text = String::with_capacity(30);
         for (pair, behind) in
             [(year / 100, ""), (year % 100, "-"), (month, "-"), (day, "T"), (hour, ":"), (minute, ":"), (second, "")]
         {
@@ -68,7 +70,7 @@ impl DateTime {
             text.truncate(text.trim_end_matches('0').len());
         }
         text.push('Z');
-        Self { text: text.into(), instant: (seconds, nanoseconds) }
+        Self { text: text.as_str().into(), instant: (seconds, nanoseconds) }
     }
 }
 

@@ -1,13 +1,23 @@
 //! Constraints of strings: length, pattern and format.
 
+#[cfg(feature = "pattern")]
+mod runs;
+
 use crate::Format;
 use crate::error_text;
-use crate::value::Value;
+use crate::value::{Value, owned};
 use std::borrow::Cow;
 
 /// Whether a text has `min` to `max` characters.
+#[inline]
 pub(crate) fn fits(text: &str, min: usize, max: usize) -> bool {
-    (text.len() <= max && text.len() >= min.saturating_mul(4)) || (min..=max).contains(&text.chars().count())
+    // A character has one to four bytes, so most limits need no counting.
+    (text.len() <= max && (text.len() + 3) >> 2 >= min) || (min..=max).contains(&characters(text))
+}
+
+#[inline(never)]
+fn characters(text: &str) -> usize {
+    if text.is_ascii() { text.len() } else { text.chars().count() }
 }
 
 /// The constraints of a string.
@@ -30,6 +40,20 @@ impl Text {
     pub const ANY: Self = Self { min: 0, max: usize::MAX, pattern: None, format: None, trim: false };
 
     pub(crate) fn read(&self, value: Value<'_>) -> Option<String> {
+        let Some(text) = value.plain().filter(|_| !self.trim) else { return self.read_unusual(value) };
+        if self.accepts(text) { Some(owned(text)) } else { self.read_unusual(value) }
+    }
+
+    #[inline]
+    fn accepts(&self, text: &str) -> bool {
+        fits(text, self.min, self.max)
+            && self.pattern.is_none_or(|pattern| pattern.is_match(text))
+            && self.format.is_none_or(|format| format.is_match(text))
+    }
+
+    /// Reads a string that has escapes, is trimmed, or is invalid.
+    #[inline(never)]
+    fn read_unusual(&self, value: Value<'_>) -> Option<String> {
         let mut text = value.str()?;
         if self.trim {
             text = Cow::Owned(text.trim().to_owned());
@@ -56,6 +80,8 @@ pub struct Pattern {
     #[cfg(feature = "pattern")]
     rewritten: &'static str,
     #[cfg(feature = "pattern")]
+    runs: std::sync::OnceLock<Option<runs::Runs>>,
+    #[cfg(feature = "pattern")]
     compiled: std::sync::OnceLock<Option<regex::Regex>>,
 }
 
@@ -63,7 +89,7 @@ impl Pattern {
     /// Creates a pattern from the text in the contract and its translation for the crate `regex`.
     #[cfg(feature = "pattern")]
     pub const fn new(original: &'static str, rewritten: &'static str) -> Self {
-        Self { original, rewritten, compiled: std::sync::OnceLock::new() }
+        Self { original, rewritten, runs: std::sync::OnceLock::new(), compiled: std::sync::OnceLock::new() }
     }
     /// The pattern as written in the contract.
     pub fn as_str(&self) -> &'static str {
@@ -72,6 +98,12 @@ impl Pattern {
     /// Whether a part of the text matches the pattern.
     #[cfg(feature = "pattern")]
     pub fn is_match(&self, text: &str) -> bool {
+        let runs = self.runs.get_or_init(|| runs::Runs::parse(self.rewritten));
+        runs.as_ref().is_some_and(|runs| runs.accept(text.as_bytes())) || self.is_regex_match(text)
+    }
+    #[cfg(feature = "pattern")]
+    #[inline(never)]
+    fn is_regex_match(&self, text: &str) -> bool {
         let compiled = self.compiled.get_or_init(|| regex::Regex::new(self.rewritten).ok());
         // the generator has compiled the pattern already; if it fails here, nothing matches
         compiled.as_ref().is_some_and(|regex| regex.is_match(text))
@@ -83,5 +115,21 @@ impl Pattern {
     }
     pub(crate) fn holds(&self, value: Value<'_>, text: &str) -> bool {
         self.is_match(text) || value.tolerates_or_notes(&error_text::pattern(self.original))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn limits_count_characters() {
+        for text in ["a", "é", "😀", "a😀"].into_iter().flat_map(|unit| (0..5).map(|count| unit.repeat(count))) {
+            for (min, max) in (0..10).flat_map(|min| (min..20).map(move |max| (min, max))) {
+                assert_eq!(
+                    super::fits(&text, min, max),
+                    (min..=max).contains(&text.chars().count()),
+                    "{text} {min} {max}"
+                );
+            }
+        }
     }
 }

@@ -1,17 +1,20 @@
 //! A tape: the structure of a JSON text, written in a single pass. Values are decoded from it afterwards.
 
+mod build;
+mod index;
+
+pub(crate) use index::{Child, FEW, Index, NameFilter};
+
 use crate::decode::Mode;
 use crate::enumeration::Listing;
 use crate::error_text::json as error_text;
 use crate::notes::Notes;
-use crate::scan::{plain_len, same_bytes, scalar_len, significant, skip_escapes, unescape};
+use crate::scan::{same_bytes, significant, unescape};
 use crate::violation::SyntaxError;
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::ops::Range;
 
-/// The maximum depth of arrays and objects.
-const MAX_DEPTH: usize = 128;
 const FLAG: u32 = 1 << 31;
 /// Marks texts in which strings may stand for values of any type, as in parameters and forms.
 const LAX: bool = true;
@@ -80,16 +83,22 @@ impl<'a> Tape<'a> {
             return Err(refuse(0, error_text::BYTE_ORDER_MARK));
         }
         let text = std::str::from_utf8(bytes).map_err(|error| refuse(error.valid_up_to(), error_text::UTF_8))?;
-        let mut scan = Scan::new(bytes);
-        scan.run()?;
-        let nodes = scan.nodes;
+        Ok(Self::of_nodes(text, build::nodes(bytes)?, lax))
+    }
+
+    #[inline]
+    fn of_nodes(text: &'a str, nodes: Vec<Node>, lax: bool) -> Self {
         let (set_aside, mode, listing) = (Cell::new(None), Cell::new(Mode::Strict), Cell::new(Listing::Optional));
-        Ok(Self { text, notes: Notes::new(nodes.len()), nodes, lax: Cell::new(lax), set_aside, mode, listing })
+        Self { text, notes: Notes::new(nodes.len()), nodes, lax: Cell::new(lax), set_aside, mode, listing }
     }
 
     #[inline]
     fn node(&self, node: u32) -> Node {
-        self.nodes.get(node as usize).copied().unwrap_or(Node::NONE)
+        let Some(node) = self.nodes.get(node as usize) else {
+            std::hint::cold_path();
+            return Node::NONE;
+        };
+        *node
     }
     /// The first byte of a value or key.
     #[inline]
@@ -97,6 +106,7 @@ impl<'a> Tape<'a> {
         self.text.as_bytes().get(self.node(node).bytes().start).copied().unwrap_or(b'n')
     }
     /// The node after the last descendant of an array or object.
+    #[inline]
     pub(crate) fn end(&self, node: u32) -> u32 {
         self.node(node).end
     }
@@ -121,71 +131,120 @@ impl<'a> Tape<'a> {
         let Node { at, end } = self.node(node);
         if end & FLAG == 0 { self.text.get(at as usize + 1..end as usize) } else { None }
     }
+    /// The value at `node`, if it is a string without escapes.
+    #[inline]
+    pub(crate) fn as_plain_str(&self, node: u32) -> Option<&str> {
+        // The flags of escapes, arrays and objects put the range outside of the text.
+        let Node { at, end } = *self.nodes.get(node as usize)?;
+        let (at, end, bytes) = (at as usize, end as usize, self.text.as_bytes());
+        // With both quotes known, the compiler omits the slower checks for character boundaries.
+        if bytes.get(end) != Some(&b'"') || at >= end || bytes.get(at) != Some(&b'"') {
+            return None;
+        }
+        self.text.get(at..end)?.strip_prefix('"')
+    }
+    /// The text of a number or literal. Other values yield nothing, or bytes that start with a quote.
+    #[inline]
+    pub(crate) fn scalar_bytes(&self, node: u32) -> Option<&[u8]> {
+        let Node { at, end } = *self.nodes.get(node as usize)?;
+        self.text.as_bytes().get(at as usize..end as usize)
+    }
+    #[inline]
+    fn plain_bytes(&self, Node { at, end }: Node) -> Option<&[u8]> {
+        self.text.as_bytes().get(at as usize + 1..end as usize)
+    }
+    /// Whether a string or key equals `name`.
     #[inline]
     pub(crate) fn key_is(&self, node: u32, name: &str) -> bool {
         self.is(self.node(node), name)
     }
-    /// Whether a string or key equals `name`.
-    #[expect(clippy::inline_always, reason = "asked of every member, most often to be told no by one comparison")]
+    #[expect(clippy::inline_always, reason = "one comparison rules out most keys")]
     #[inline(always)]
-    fn is(&self, Node { at, end }: Node, name: &str) -> bool {
-        // Most other keys differ in length, and one comparison finds that out. The flag of keys with escapes makes them
-        // seem huge.
-        if end.wrapping_sub(at) as usize != name.len() + 1 {
-            return end & FLAG != 0 && self.is_escaped(Node { at, end }, name);
-        }
-        let bytes = self.text.as_bytes().get(at as usize + 1..end as usize);
-        bytes.is_some_and(|bytes| same_bytes(bytes, name.as_bytes()))
+    fn is(&self, node: Node, name: &str) -> bool {
+        self.is_plain(node, name) || node.end & FLAG != 0 && self.is_escaped(node, name)
+    }
+    /// Whether a string or key has no escapes and equals `name`.
+    #[expect(clippy::inline_always, reason = "one comparison rules out most keys")]
+    #[inline(always)]
+    fn is_plain(&self, node: Node, name: &str) -> bool {
+        let start = node.at as usize + 1;
+        // Most other keys differ in length. The flag of keys with escapes makes them seem huge.
+        start + name.len() == node.end as usize
+            && self.text.as_bytes().get(start..start + name.len()).is_some_and(|key| same_bytes(key, name.as_bytes()))
     }
     #[cold]
     fn is_escaped(&self, node: Node, name: &str) -> bool {
         self.text.get(node.inside()).is_some_and(|text| unescape(text) == name)
     }
-    /// Whether a property has this name, and the node after the property.
+    /// Whether a value is a string without escapes that equals `text`.
     #[inline]
-    pub(crate) fn member_at(&self, key: u32, name: &str) -> (bool, u32) {
-        (self.is(self.node(key), name), self.after(key + 1))
+    pub(crate) fn is_plain_string(&self, node: u32, text: &str) -> bool {
+        matches!(self.scalar_bytes(node), Some([b'"', inside @ ..]) if same_bytes(inside, text.as_bytes()))
+    }
+    /// Whether a key has escapes and equals `name`.
+    #[inline]
+    pub(crate) fn is_escaped_key(&self, key: u32, name: &str) -> bool {
+        self.node(key).end & FLAG != 0 && self.is_escaped(self.node(key), name)
+    }
+    /// The node after a property, if its key has no escapes and equals `name`.
+    #[inline]
+    pub(crate) fn after_property(&self, key: u32, name: &str) -> Option<u32> {
+        let [name_node, value] = *self.nodes.get(key as usize..key as usize + 2)? else { return None };
+        self.is_plain(name_node, name).then(|| value.after(key + 1))
     }
     /// The value of a property, if the value at `node` is an object that has it.
+    #[inline]
     pub(crate) fn member(&self, node: u32, name: &str) -> Option<u32> {
         let end = if self.byte(node) == b'{' { self.end(node) } else { 0 };
-        let mut rest = self.nodes.get(node as usize + 1..end as usize).unwrap_or_default();
-        while let [key, value, behind @ ..] = rest {
-            if self.is(*key, name) {
-                #[expect(clippy::cast_possible_truncation, reason = "a tape has fewer nodes than its text has bytes")]
-                return Some(end - rest.len() as u32 + 1);
-            }
-            rest = behind;
-            if value.at & FLAG != 0 {
-                rest = self.nodes.get(value.end as usize..end as usize).unwrap_or_default();
+        self.search(Child { node: node + 1, position: 0 }, end, name).map(|key| key.node + 1)
+    }
+    /// The first key with this name, from the key `from` to the node `end`.
+    #[expect(clippy::inline_always, reason = "most searches end after a few keys")]
+    #[inline(always)]
+    pub(crate) fn search(&self, from: Child, end: u32, name: &str) -> Option<Child> {
+        for (position, (node, key)) in (from.position..).zip(self.key_nodes(from.node, end)) {
+            if self.is(key, name) {
+                return Some(Child { node, position });
             }
         }
         None
+    }
+    /// The keys from `key` to the node `end`.
+    #[inline]
+    fn key_nodes(&self, key: u32, end: u32) -> impl Iterator<Item = (u32, Node)> {
+        let (nodes, mut next) = (self.nodes.get(..end as usize).unwrap_or_default(), key);
+        std::iter::from_fn(move || {
+            let [key, value] = *nodes.get(next as usize..next as usize + 2)? else { return None };
+            let after = value.after(next + 1);
+            Some((std::mem::replace(&mut next, after), key))
+        })
     }
     pub(crate) fn same_key(&self, left: u32, right: u32) -> bool {
         let (one, other) = (self.node(left), self.node(right));
         if (one.end | other.end) & FLAG == 0 && one.bytes().len() != other.bytes().len() {
             return false;
         }
-        match (self.plain_str(left), self.plain_str(right)) {
-            (Some(left), Some(right)) => left == right,
+        match (self.plain_bytes(one), self.plain_bytes(other)) {
+            (Some(left), Some(right)) => same_bytes(left, right),
             _ => self.str(left) == self.str(right),
         }
     }
     /// The keys of an object.
+    #[inline]
     pub(crate) fn keys(&self, node: u32) -> impl Iterator<Item = u32> {
         self.children(node, 1)
     }
     /// The items of an array.
+    #[inline]
     pub(crate) fn elements(&self, node: u32) -> impl Iterator<Item = u32> {
         self.children(node, 0)
     }
+    #[inline]
     fn children(&self, node: u32, key: u32) -> impl Iterator<Item = u32> {
-        let (end, mut next) = (self.end(node), node + 1);
+        let (nodes, mut next) = (self.nodes.get(..self.end(node) as usize).unwrap_or_default(), node + 1);
         std::iter::from_fn(move || {
-            let child = Some(next).filter(|child| *child < end)?;
-            next = self.after(child + key);
-            Some(child)
+            let after = nodes.get((next + key) as usize)?.after(next + key);
+            Some(std::mem::replace(&mut next, after))
         })
     }
     /// The text of a value.
@@ -220,136 +279,5 @@ impl<'a> Tape<'a> {
             byte += 1;
         }
         byte
-    }
-}
-
-/// The state while a tape is written. The position in the text is passed as an argument, which keeps it in a register.
-struct Scan<'a> {
-    bytes: &'a [u8],
-    nodes: Vec<Node>,
-    open: Open,
-    /// The enclosing arrays and objects.
-    outer: Vec<Open>,
-}
-
-/// An open array or object: its node, and the byte that closes it; 0 at the top level.
-#[derive(Clone, Copy)]
-struct Open {
-    node: usize,
-    closing: u8,
-}
-
-/// Aborts the scan with a position and a message.
-fn fault<T>(at: usize, message: &'static str) -> Result<T, SyntaxError> {
-    Err(SyntaxError { at, message })
-}
-
-impl<'a> Scan<'a> {
-    fn new(bytes: &'a [u8]) -> Self {
-        let nodes = Vec::with_capacity(bytes.len() / 12 + 4);
-        Self { bytes, nodes, open: Open { node: 0, closing: 0 }, outer: Vec::with_capacity(16) }
-    }
-
-    fn run(&mut self) -> Result<(), SyntaxError> {
-        let mut at = 0;
-        loop {
-            let mut byte = significant(self.bytes, &mut at);
-            if self.open.closing == b'}' {
-                byte = self.key(byte, &mut at)?;
-            }
-            if self.value(byte, &mut at)? {
-                continue;
-            }
-            if self.close(&mut at)? {
-                return Ok(());
-            }
-        }
-    }
-
-    #[expect(clippy::cast_possible_truncation, reason = "texts and tapes are shorter than 2^31")]
-    fn push(&mut self, at: usize, end: usize, flags: (u32, u32)) {
-        self.nodes.push(Node { at: at as u32 | flags.0, end: end as u32 | flags.1 });
-    }
-
-    #[inline]
-    fn key(&mut self, byte: u8, at: &mut usize) -> Result<u8, SyntaxError> {
-        if byte != b'"' {
-            return fault(*at, error_text::PROPERTY_NAME);
-        }
-        self.string(at)?;
-        if significant(self.bytes, at) != b':' {
-            return fault(*at, error_text::COLON);
-        }
-        *at += 1;
-        Ok(significant(self.bytes, at))
-    }
-
-    #[expect(clippy::inline_always, reason = "half of a text is strings, and most of them are short")]
-    #[inline(always)]
-    fn string(&mut self, at: &mut usize) -> Result<(), SyntaxError> {
-        let mut end = *at + 1 + plain_len(self.bytes.get(*at + 1..).unwrap_or_default());
-        let mut flags = (0, 0);
-        if self.bytes.get(end) != Some(&b'"') {
-            (end, flags.1) = (skip_escapes(self.bytes, end)?, FLAG);
-        }
-        self.push(*at, end, flags);
-        *at = end + 1;
-        Ok(())
-    }
-
-    /// Reads a scalar, or opens an array or object. Returns whether it opened one that is not empty.
-    #[inline]
-    fn value(&mut self, byte: u8, at: &mut usize) -> Result<bool, SyntaxError> {
-        match byte {
-            b'"' => self.string(at)?,
-            b'{' | b'[' => {
-                if self.outer.len() >= MAX_DEPTH {
-                    return fault(*at, error_text::TOO_DEEP);
-                }
-                self.push(*at, self.nodes.len() + 1, (FLAG, 0));
-                *at += 1;
-                if significant(self.bytes, at) != byte + 2 {
-                    self.outer.push(self.open);
-                    self.open = Open { node: self.nodes.len() - 1, closing: byte + 2 };
-                    return Ok(true);
-                }
-                *at += 1;
-            }
-            _ => {
-                let Some(len) = scalar_len(self.bytes.get(*at..).unwrap_or_default()) else {
-                    return fault(*at, error_text::VALUE);
-                };
-                self.push(*at, *at + len, (0, 0));
-                *at += len;
-            }
-        }
-        Ok(false)
-    }
-
-    /// Continues after a value, closing arrays and objects that end. Returns whether the text ends.
-    #[inline]
-    fn close(&mut self, at: &mut usize) -> Result<bool, SyntaxError> {
-        loop {
-            let byte = significant(self.bytes, at);
-            let Open { node, closing } = self.open;
-            if closing == 0 {
-                let ended = *at == self.bytes.len();
-                return if ended { Ok(true) } else { fault(*at, error_text::TRAILING) };
-            }
-            if byte == b',' {
-                *at += 1;
-                return Ok(false);
-            }
-            if byte != closing {
-                return fault(*at, error_text::COMMA);
-            }
-            *at += 1;
-            #[expect(clippy::cast_possible_truncation, reason = "a tape has fewer nodes than its text has bytes")]
-            let end = self.nodes.len() as u32;
-            if let Some(node) = self.nodes.get_mut(node) {
-                node.end = end;
-            }
-            self.open = self.outer.pop().unwrap_or(Open { node: 0, closing: 0 });
-        }
     }
 }

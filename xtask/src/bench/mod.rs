@@ -4,6 +4,7 @@ mod compile;
 mod generation;
 mod install;
 mod plugin;
+mod run_time;
 mod service;
 mod step;
 
@@ -39,7 +40,7 @@ impl Arguments {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
 enum Part {
-    /// Requests, calls, encoding and decoding, and gRPC; with COUNTERPART_PROTOS, also generating gRPC code.
+    /// Requests, calls, routing, encoding and decoding, and gRPC; with COUNTERPART_PROTOS, also generating gRPC code.
     RunTime,
     /// Generating and compiling.
     Generation,
@@ -57,7 +58,7 @@ enum Part {
 pub(crate) fn run(arguments: &Arguments) -> Outcome {
     let wanted = |part| arguments.part.is_none_or(|only| only == part);
     if wanted(Part::RunTime) {
-        run_time(arguments)?;
+        run_time::run(arguments)?;
     }
     if wanted(Part::Generation) {
         generation::run(arguments)?;
@@ -84,15 +85,4 @@ fn hub(arguments: &Arguments) -> Outcome {
     run_command(cargo().args(["build", "--release", "--quiet"]).args(packages.concat()))?;
     let mut bench = Command::new(target().join("release/counterpart-hub-bench"));
     run_command(bench.args(arguments.quick.then_some("--quick")).envs(kcp().map(|program| (KCP, program))))
-}
-
-/// Runs `tests/toolkit/bench`, built with optimisations.
-fn run_time(arguments: &Arguments) -> Outcome {
-    let mut command = cargo();
-    command.args(["run", "--profile", "comparison", "--quiet", "--package", "counterpart-bench", "--"]);
-    command.args(arguments.quick.then_some("--quick"));
-    if let Some(only) = &arguments.only {
-        command.args(["--only", only]);
-    }
-    run_command(&mut command)
 }

@@ -2,12 +2,12 @@
 
 use provisioner::types;
 
-use crate::body::{Size, free_form, typed};
+use crate::body::{free_form, typed};
 use crate::measure::{compare, here};
 use crate::{Case, by_hand};
 
 pub(crate) fn cases() -> Vec<Case> {
-    let (free, typed) = (free_form(Size::Large), typed(Size::Large));
+    let (free, typed) = (free_form(), typed());
     let named = |what: &str, text: &str, kind: &str| format!("{what}, {} KB, {kind}", text.len() / 1000);
     let (free_kind, typed_kind) = ("free-form members, against derive with Value", "all typed, against derive");
     vec![

@@ -1,17 +1,14 @@
-//! Measures generated code against handwritten code with serde, axum, reqwest and tonic, as ratios of CPU time.
+//! Measures generated code against handwritten code with serde and tonic, as ratios of CPU time.
 //!
 //! Both sides run in one process and take turns, so that other load on the machine affects both. A ratio is the median
 //! over all rounds. A bad ratio is no failure.
 
 mod body;
 mod by_hand;
-mod client;
 mod codec;
 mod grpc;
 mod measure;
-mod server;
 mod table;
-mod wire;
 
 use std::process::ExitCode;
 
@@ -23,7 +20,7 @@ use table::Row;
 /// The error is a message for the user.
 type Outcome<T = ()> = Result<T, String>;
 
-/// Measures generated code against handwritten code with serde, axum, reqwest and tonic, as ratios of CPU time.
+/// Measures generated code against handwritten code with serde and tonic, as ratios of CPU time.
 #[derive(Debug, Parser)]
 struct Arguments {
     /// Run fewer and shorter rounds: seconds instead of minutes, with less precise results.
@@ -70,9 +67,7 @@ fn run(arguments: &Arguments) -> Outcome {
 }
 
 fn cases() -> Vec<Case> {
-    let mut cases = server::cases();
-    cases.extend(codec::cases());
-    cases.extend(client::cases());
+    let mut cases = codec::cases();
     cases.extend(grpc::cases());
     cases
 }

@@ -1,8 +1,12 @@
-//! Generated and handwritten code for the same contracts, and the requests with which they are compared.
+//! Generated and handwritten code for the same contracts, and the means to compare them.
 
 pub mod by_hand;
+pub mod callgrind;
 pub mod generated;
 pub mod requests;
+pub mod table;
+
+pub type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
 
 /// The modules for `contracts/orders.yaml`.
 #[allow(clippy::wildcard_imports, reason = "generated code")]

@@ -11,18 +11,18 @@ use axum::http::header::CONTENT_TYPE;
 use axum::http::{HeaderMap, HeaderValue, Method, Uri};
 use counterpart::client::ReqwestTransport;
 use counterpart_cost::by_hand::types::{Bulk, BulkResult, Order, OrderPut, State};
+use counterpart_cost::callgrind::{Profile, Run, checkpoint, warm_up};
 use counterpart_cost::listing::operations::{ListOrdersRequest, ListOrdersResponse};
 use counterpart_cost::orders::operations::{BulkOrdersRequest, BulkOrdersResponse, PutOrderRequest, PutOrderResponse};
 use counterpart_cost::orders::types::PutOrderState;
 use counterpart_cost::requests::{ORDER, REQUEST_ID, Request, TENANT};
-use counterpart_cost::{listing, orders};
+use counterpart_cost::table::{Side, argument};
+use counterpart_cost::{Outcome, listing, orders};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use uuid::Uuid;
 
-use crate::callgrind::{Profile, Run, checkpoint, warm_up};
 use crate::server::Server;
-use crate::{Outcome, Side, argument};
 
 #[derive(Debug, Clone, Copy, clap::ValueEnum)]
 pub(crate) enum Call {
@@ -66,7 +66,7 @@ pub(crate) fn check_agreement(call: Call) -> Outcome {
     let (sender, requests) = mpsc::channel();
     let server = start_server(call, Some(sender))?;
     let expected: Value = serde_json::from_str(&call.response())?;
-    for side in [Side::Generated, Side::ByHand] {
+    for side in [Side::Ours, Side::Baseline] {
         let decoded: Value = serde_json::from_slice(&perform(side, call, server.address, &[])?)?;
         if decoded != expected {
             return Err(format!("the client `{}` decodes {decoded}", argument(&side)).into());
@@ -111,8 +111,8 @@ fn perform(side: Side, call: Call, address: SocketAddr, rounds: &[u32]) -> Outco
     let base = format!("http://{address}");
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     match side {
-        Side::Generated => runtime.block_on(generated(call, ReqwestTransport::with_client(http, base), rounds)),
-        Side::ByHand => runtime.block_on(by_hand(call, &http, &base, rounds)),
+        Side::Ours => runtime.block_on(generated(call, ReqwestTransport::with_client(http, base), rounds)),
+        Side::Baseline => runtime.block_on(by_hand(call, &http, &base, rounds)),
     }
 }
 

@@ -4,7 +4,7 @@ use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::time::Duration;
 
-use crate::Outcome;
+use counterpart_cost::Outcome;
 
 #[derive(Debug)]
 pub(crate) struct Connection(BufReader<TcpStream>);

@@ -1,31 +1,35 @@
-//! Counts the instructions and allocations of generated servers and clients, and of handwritten ones.
+//! Measures generated servers and clients next to handwritten ones.
 //!
-//! Each side runs in a child process under callgrind, and talks to this process over a socket. A bad ratio is no failure.
+//! Each side runs in a child process, and talks to this process over a socket: under callgrind for its instructions and
+//! allocations, and on its own for CPU time and latency.
 
-mod callgrind;
 mod client;
 mod connection;
 mod server;
+mod timing;
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
-use clap::{Parser, Subcommand, ValueEnum};
+use clap::{Parser, Subcommand};
+use counterpart_cost::Outcome;
+use counterpart_cost::table::{Case, Selection, Side};
 
-use callgrind::Counts;
+use client::Call;
+use server::Load;
 
-type Outcome<T = ()> = Result<T, Box<dyn std::error::Error>>;
-
-/// Counts the instructions and allocations of generated servers and clients, and of handwritten ones.
+/// Measures generated servers and clients next to handwritten ones.
 #[derive(Debug, Parser)]
 struct Arguments {
-    /// Only measurements whose name contains this text.
-    #[arg(long, value_name = "TEXT")]
-    only: Option<String>,
-    /// Keep the profiles in this folder, for `callgrind_annotate`.
-    #[arg(long, value_name = "FOLDER")]
-    keep: Option<PathBuf>,
+    #[command(flatten)]
+    selection: Selection,
+    /// Time fewer requests.
+    #[arg(long)]
+    quick: bool,
+    /// Also time this server, which is built from the folder `ogen`.
+    #[arg(long, value_name = "PROGRAM")]
+    ogen: Option<PathBuf>,
     #[command(subcommand)]
     child: Option<Child>,
 }
@@ -37,36 +41,8 @@ enum Child {
     Serve { side: Side },
     /// Call the server of the parent process.
     #[command(hide = true)]
-    Call { side: Side, call: client::Call, address: SocketAddr },
+    Call { side: Side, call: Call, address: SocketAddr },
 }
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-enum Side {
-    Generated,
-    ByHand,
-}
-
-#[derive(Debug)]
-struct Case {
-    name: &'static str,
-    /// The highest acceptable ratio of instructions.
-    aim: f64,
-    work: Work,
-}
-
-#[derive(Debug, Clone, Copy)]
-enum Work {
-    Server(server::Load),
-    Client(client::Call),
-}
-
-const CASES: &[Case] = &[
-    Case { name: "server-small", aim: 0.95, work: Work::Server(server::Load::Small) },
-    Case { name: "server-large", aim: 0.6, work: Work::Server(server::Load::Large) },
-    Case { name: "client-small", aim: 1.0, work: Work::Client(client::Call::Small) },
-    Case { name: "client-large-request", aim: 0.6, work: Work::Client(client::Call::LargeRequest) },
-    Case { name: "client-large-response", aim: 0.6, work: Work::Client(client::Call::LargeResponse) },
-];
 
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
@@ -83,49 +59,23 @@ fn main() -> ExitCode {
 }
 
 fn compare(arguments: &Arguments) -> Outcome {
-    let only = arguments.only.as_deref().unwrap_or_default();
-    let cases: Vec<&Case> = CASES.iter().filter(|case| case.name.contains(only)).collect();
-    if cases.is_empty() {
-        let names: Vec<&str> = CASES.iter().map(|case| case.name).collect();
-        return Err(format!("no measurement has `{only}` in its name; there are {}", names.join(", ")).into());
-    }
-    println!("{:<24}{:^44}{:^22}", "", "instructions", "allocations");
-    println!(
-        "{:<24}{:>11}{:>11}{:>7}{:>6}{:9}{:>11}{:>11}",
-        "", "ours", "by hand", "ratio", "aim", "", "ours", "by hand"
-    );
-    for case in cases {
-        compare_case(case, arguments).map_err(|error| format!("{}: {error}", case.name))?;
-    }
-    Ok(())
+    server::check_agreement()?;
+    let servers = vec![server_case("server-small", 0.95, Load::Small), server_case("server-large", 0.6, Load::Large)];
+    arguments.selection.count("One request, compared with axum, serde and the same validation by hand", servers)?;
+    timing::compare(arguments)?;
+    let clients = vec![
+        client_case("client-small", 1.0, Call::Small),
+        client_case("client-large-request", 0.6, Call::LargeRequest),
+        client_case("client-large-response", 0.6, Call::LargeResponse),
+    ];
+    arguments.selection.count("One call, compared with reqwest and serde without validation or timeout", clients)
 }
 
-fn compare_case(case: &Case, arguments: &Arguments) -> Outcome {
-    match case.work {
-        Work::Server(_) => server::check_agreement()?,
-        Work::Client(call) => client::check_agreement(call)?,
-    }
-    let count = |side: Side| -> Outcome<Counts> {
-        let profile = match case.work {
-            Work::Server(load) => server::profile(side, load)?,
-            Work::Client(call) => client::profile(side, call)?,
-        };
-        if let Some(folder) = &arguments.keep {
-            profile.save(&folder.join(format!("{}.{}.callgrind", case.name, argument(&side))))?;
-        }
-        profile.counts()
-    };
-    let (ours, theirs) = (count(Side::Generated)?, count(Side::ByHand)?);
-    let ratio = ours.instructions / theirs.instructions;
-    let verdict = if ratio <= case.aim { "met" } else { "not met" };
-    println!(
-        "{:<24}{:>11.0}{:>11.0}{ratio:>7.3}{:>6.2}  {verdict:<7}{:>11.1}{:>11.1}",
-        case.name, ours.instructions, theirs.instructions, case.aim, ours.allocations, theirs.allocations
-    );
-    Ok(())
+fn server_case(name: &str, aim: f64, load: Load) -> Case {
+    Case { name: name.to_owned(), aim: Some(aim), profile: Box::new(move |side| server::profile(side, load)) }
 }
 
-/// The spelling of a value on the command line.
-fn argument(value: &impl ValueEnum) -> String {
-    value.to_possible_value().map(|value| value.get_name().to_owned()).unwrap_or_default()
+fn client_case(name: &str, aim: f64, call: Call) -> Case {
+    let profile = move |side| client::check_agreement(call).and_then(|()| client::profile(side, call));
+    Case { name: name.to_owned(), aim: Some(aim), profile: Box::new(profile) }
 }

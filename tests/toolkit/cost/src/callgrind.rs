@@ -10,25 +10,39 @@ use crate::Outcome;
 
 /// Ends a part of the profile. Callgrind finds this function by its name.
 #[inline(never)]
-pub(crate) fn checkpoint() {
+pub fn checkpoint() {
     // The constant keeps the compiler from merging this function with another empty one.
     std::hint::black_box("checkpoint");
 }
 
 /// The warm-up before a number of measured repetitions. It fills caches, and grows buffers to their final size.
-pub(crate) fn warm_up(repetitions: u32) -> u32 {
+pub fn warm_up(repetitions: u32) -> u32 {
     repetitions / 4
+}
+
+/// Does some work in rounds, with a checkpoint after the warm-up and after the repetitions.
+pub fn repeat<T>(repetitions: u32, mut work: impl FnMut() -> T) {
+    for times in [warm_up(repetitions), repetitions] {
+        for _ in 0..times {
+            std::hint::black_box(work());
+        }
+        checkpoint();
+    }
+}
+
+pub fn is_installed() -> bool {
+    Command::new("valgrind").arg("--version").output().is_ok_and(|output| output.status.success())
 }
 
 /// A child process under callgrind. Dropping it stops the process and removes its files.
 #[derive(Debug)]
-pub(crate) struct Run {
+pub struct Run {
     child: Child,
     folder: PathBuf,
 }
 
 impl Run {
-    pub(crate) fn start(arguments: &[&str]) -> Outcome<Self> {
+    pub fn start(arguments: &[&str]) -> Outcome<Self> {
         let program = std::env::current_exe()?;
         let folder = program.with_file_name(format!("callgrind-{}", std::process::id()));
         std::fs::create_dir_all(&folder)?;
@@ -44,12 +58,12 @@ impl Run {
         }
     }
 
-    pub(crate) fn pipes(&mut self) -> Outcome<(ChildStdin, ChildStdout)> {
+    pub fn pipes(&mut self) -> Outcome<(ChildStdin, ChildStdout)> {
         Ok(self.child.stdin.take().zip(self.child.stdout.take()).ok_or("the pipes are already in use")?)
     }
 
     /// Waits for the child, which did its work `repetitions` times between the two checkpoints.
-    pub(crate) fn finish(mut self, repetitions: u32) -> Outcome<Profile> {
+    pub fn finish(mut self, repetitions: u32) -> Outcome<Profile> {
         let status = self.child.wait()?;
         if !status.success() {
             return Err(format!("the measured process failed: {status}").into());
@@ -69,24 +83,24 @@ impl Drop for Run {
 }
 
 #[derive(Debug)]
-pub(crate) struct Profile {
+pub struct Profile {
     text: String,
     repetitions: u32,
 }
 
 /// The average cost of one repetition.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(crate) struct Counts {
+pub struct Counts {
     /// In user space.
-    pub(crate) instructions: f64,
+    pub instructions: f64,
     /// Calls of [`ALLOCATORS`].
-    pub(crate) allocations: f64,
+    pub allocations: f64,
 }
 
 const ALLOCATORS: [&str; 4] = ["malloc", "calloc", "realloc", "posix_memalign"];
 
 impl Profile {
-    pub(crate) fn save(&self, path: &Path) -> Outcome {
+    pub fn save(&self, path: &Path) -> Outcome {
         // Calls that began before the checkpoint have the count 0. `callgrind_annotate` would add their inclusive cost to
         // the caller's self cost, and show one function with 100 %.
         let text = self.text.replace("\ncalls=0 ", "\ncalls=1 ");
@@ -94,7 +108,7 @@ impl Profile {
         Ok(saved.map_err(|error| format!("cannot write {}: {error}", path.display()))?)
     }
 
-    pub(crate) fn counts(&self) -> Outcome<Counts> {
+    pub fn counts(&self) -> Outcome<Counts> {
         let (mut instructions, mut allocations, mut callee) = (None, 0.0, "");
         for line in self.text.lines() {
             if let Some(total) = line.strip_prefix("totals:") {

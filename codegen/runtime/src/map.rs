@@ -57,7 +57,7 @@ impl Value<'_> {
         let set_aside = self.tag_set_aside();
         let (mut map, mut count, has_rules) = (BTreeMap::new(), 0, names.has_rules());
         for key in self.tape.keys(self.node) {
-            let (name, value) = (self.tape.str(key), self.at(key + 1));
+            let (name, value) = (self.at(key).string()?, self.at(key + 1));
             if set_aside == Some(&*name) {
                 continue;
             }
@@ -66,7 +66,7 @@ impl Value<'_> {
             if has_rules {
                 names.holds(value, &name);
             }
-            match map.entry(name.into_owned()) {
+            match map.entry(name) {
                 Entry::Occupied(_) => return value.shape(&error_text::REPEATED),
                 Entry::Vacant(entry) => {
                     let _excuse = value.excuse_null();

@@ -7,17 +7,10 @@ use crate::violation::SyntaxError;
 #[expect(clippy::inline_always, reason = "a call costs more than the usual cases")]
 #[inline(always)]
 pub(crate) fn significant(bytes: &[u8], at: &mut usize) -> u8 {
-    // Most tokens follow the previous one directly, or after one space.
-    match bytes.get(*at) {
-        Some(&byte) if byte > b' ' => return byte,
-        Some(b' ') => match bytes.get(*at + 1) {
-            Some(&byte) if byte > b' ' => {
-                *at += 1;
-                return byte;
-            }
-            _ => {}
-        },
-        _ => {}
+    if let Some(&byte) = bytes.get(*at)
+        && byte > b' '
+    {
+        return byte;
     }
     std::hint::cold_path();
     while let Some(&byte) = bytes.get(*at) {
@@ -27,6 +20,14 @@ pub(crate) fn significant(bytes: &[u8], at: &mut usize) -> u8 {
         *at += 1;
     }
     0
+}
+
+/// `N` bytes from a position in a text that is shorter than 2^32 bytes.
+#[inline]
+pub(crate) fn window<const N: usize>(bytes: &[u8], at: usize) -> Option<&[u8; N]> {
+    // With a small position, the bounds check needs no test for an overflow.
+    let at = at & u32::MAX as usize;
+    bytes.get(at..at + N)?.first_chunk()
 }
 
 /// Skips from an escape in a string to its closing quote.
@@ -50,7 +51,7 @@ pub(crate) fn skip_escapes(bytes: &[u8], mut at: usize) -> Result<usize, SyntaxE
 #[expect(clippy::inline_always, reason = "a call costs as much as a short string")]
 #[inline(always)]
 pub(crate) fn plain_end(bytes: &[u8], mut at: usize) -> usize {
-    while let Some(chunk) = bytes.get(at..).and_then(<[u8]>::first_chunk::<16>) {
+    while let Some(chunk) = window::<16>(bytes, at) {
         // The compiler turns this loop into five vector instructions, provided that `black_box` keeps the marks in memory.
         let (mut marks, mut lane) = ([0; 16], 0);
         while lane < 16 {
@@ -235,6 +236,18 @@ fn number_end(bytes: &[u8], at: usize) -> Option<usize> {
         at = digits(at + 1 + usize::from(sign))?;
     }
     Some(at)
+}
+
+/// Validates UTF-8.
+pub(crate) fn utf8(bytes: &[u8]) -> Result<&str, std::str::Utf8Error> {
+    // This crate uses vector instructions. Without HTTP, it is not a dependency.
+    #[cfg(any(feature = "client", feature = "server"))]
+    if let Some(std::borrow::Cow::Borrowed(text)) =
+        encoding_rs::UTF_8.decode_without_bom_handling_and_without_replacement(bytes)
+    {
+        return Ok(text);
+    }
+    std::str::from_utf8(bytes)
 }
 
 #[cfg(test)]

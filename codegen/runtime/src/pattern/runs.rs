@@ -43,12 +43,17 @@ impl Runs {
     pub(super) fn accept(&self, mut text: &[u8]) -> bool {
         let Some(mut spare) = text.len().checked_sub(self.min_len) else { return false };
         for run in &self.sequence {
-            let Some(room) = text.get(..run.min + run.optional.min(spare)) else { return false };
-            let len = room.iter().position(|byte| !run.bytes[usize::from(*byte)]).unwrap_or(room.len());
-            let Some(optional) = len.checked_sub(run.min) else { return false };
-            spare -= optional;
-            let Some(rest) = text.get(len..) else { return false };
+            let is_allowed = |byte: &u8| run.bytes[usize::from(*byte)];
+            let Some((required, rest)) = text.split_at_checked(run.min) else { return false };
+            if !required.iter().all(is_allowed) {
+                return false;
+            }
             text = rest;
+            if run.optional > 0 {
+                let room = text.get(..run.optional.min(spare)).unwrap_or_default();
+                let len = room.iter().position(|byte| !is_allowed(byte)).unwrap_or(room.len());
+                (text, spare) = (text.get(len..).unwrap_or_default(), spare - len);
+            }
         }
         text.is_empty() || !self.is_anchored
     }

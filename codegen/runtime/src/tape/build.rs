@@ -3,12 +3,14 @@
 //! Each function takes a position in the text, and returns the position after what it has read. After an error, that
 //! position is beyond the text, where every further step fails. Only the first error is kept, so no step has to check
 //! the result of the previous one.
+//!
+//! The usual spellings are tested first: no white space before a colon or comma, and at most one space after it.
 #![expect(clippy::inline_always, reason = "only arrays and objects are worth a call")]
 #![expect(clippy::cast_possible_truncation, reason = "texts and tapes are shorter than 2^31")]
 
 use super::{FLAG, Node};
 use crate::error_text::json as error_text;
-use crate::scan::{plain_end, scalar_end, significant, skip_escapes};
+use crate::scan::{plain_end, scalar_end, significant, skip_escapes, window};
 use crate::violation::SyntaxError;
 
 /// The maximum depth of arrays and objects.
@@ -37,6 +39,7 @@ struct Scan {
 
 impl Scan {
     #[cold]
+    #[inline(never)]
     fn fail(&mut self, at: usize, message: &'static str) -> usize {
         self.error.get_or_insert(SyntaxError { at, message });
         BEYOND_TEXT
@@ -44,11 +47,11 @@ impl Scan {
 
     #[inline(always)]
     fn value(&mut self, bytes: &[u8], mut at: usize) -> usize {
-        let first = significant(bytes, &mut at);
-        if first == b'"' {
+        if bytes.get(at) == Some(&b'"') {
             return self.string(bytes, at, plain_end(bytes, at + 1));
         }
-        match first {
+        match significant(bytes, &mut at) {
+            b'"' => self.indented_string(bytes, at),
             b'{' => self.container::<b'}'>(bytes, at),
             b'[' => self.container::<b']'>(bytes, at),
             _ => {
@@ -75,15 +78,15 @@ impl Scan {
                     at = self.key(bytes, at);
                 }
                 at = self.value(bytes, at);
-                // White space is rare before a comma.
-                let byte = if bytes.get(at) == Some(&b',') { b',' } else { significant(bytes, &mut at) };
-                if byte == CLOSING {
-                    break;
+                if let Some(&[b',', next]) = window(bytes, at) {
+                    at += 1 + usize::from(next == b' ');
+                    continue;
                 }
-                if byte != b',' {
-                    return self.fail(at, error_text::COMMA);
+                match significant(bytes, &mut at) {
+                    byte if byte == CLOSING => break,
+                    b',' => at += 1,
+                    _ => return self.fail(at, error_text::COMMA),
                 }
-                at += 1;
             }
         }
         let end = self.nodes.len() as u32;
@@ -97,13 +100,13 @@ impl Scan {
     /// Reads a name and its colon.
     #[inline(always)]
     fn key(&mut self, bytes: &[u8], mut at: usize) -> usize {
-        if significant(bytes, &mut at) != b'"' {
+        if bytes.get(at) != Some(&b'"') && significant(bytes, &mut at) != b'"' {
             return self.fail(at, error_text::PROPERTY_NAME);
         }
         let end = plain_end(bytes, at + 1);
-        if bytes.get(end..end + 2) == Some(b"\":") {
+        if let Some(&[b'"', b':', next]) = window(bytes, end) {
             self.nodes.push(Node { at: at as u32, end: end as u32 });
-            return end + 2;
+            return end + 2 + usize::from(next == b' ');
         }
         std::hint::cold_path();
         at = self.string(bytes, at, end);
@@ -118,6 +121,11 @@ impl Scan {
         }
         self.nodes.push(Node { at: at as u32, end: end as u32 });
         end + 1
+    }
+
+    #[inline(never)]
+    fn indented_string(&mut self, bytes: &[u8], at: usize) -> usize {
+        self.string(bytes, at, plain_end(bytes, at + 1))
     }
 
     #[cold]

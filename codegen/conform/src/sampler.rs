@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use counterpart_model::{
-    Array, Format, Integer, Literal, Map, Number, Object, OneWay, Shape, TaggedUnion, Text, Tuple, Type, TypeId, Types,
+    Array, Format, Integer, Literal, Map, Number, Object, Shape, TaggedUnion, Text, Tuple, Type, TypeId, Types,
     UntaggedUnion,
 };
 use serde_json::{Map as Members, Value, json};
@@ -22,7 +22,7 @@ const MAX_DEPTH: usize = 12;
 /// Maximum length of strings and arrays.
 const LONGEST: u64 = 10_000;
 
-/// Generates values that a server has to accept. The same seed yields the same values.
+/// Generates valid values, by default for requests. The same seed yields the same values.
 #[derive(Debug)]
 pub struct Sampler<'c> {
     validator: Validator<'c>,
@@ -36,7 +36,12 @@ pub struct Sampler<'c> {
 impl<'c> Sampler<'c> {
     /// Creates a generator for the types of a contract.
     pub fn new(types: &'c Types, seed: u64) -> Self {
-        let (validator, random) = (Validator::new(types, Side::Request), Random::new(seed));
+        Self::for_side(types, Side::Request, seed)
+    }
+
+    /// Creates a generator of values in requests or in responses.
+    pub fn for_side(types: &'c Types, side: Side, seed: u64) -> Self {
+        let (validator, random) = (Validator::new(types, side), Random::new(seed));
         Self { validator, patterns: HashMap::new(), random, steps: 0, is_complete: false }
     }
 
@@ -115,7 +120,10 @@ impl<'c> Sampler<'c> {
         for pin in &object.pins {
             members.insert(pin.wire.clone(), constant(&pin.value)?);
         }
-        for member in object.members.iter().filter(|member| member.one_way != Some(OneWay::ReadOnly)) {
+        for member in &object.members {
+            if !self.validator.is_sent(member) {
+                continue;
+            }
             let required = self.validator.requires(member);
             if !required && (depth > MAX_DEPTH / 2 || (!self.is_complete && self.random.once_in(2))) {
                 continue;

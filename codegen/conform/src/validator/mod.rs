@@ -179,7 +179,17 @@ impl<'c> Validator<'c> {
         Ok(())
     }
 
-    pub(crate) fn requires(&self, member: &Member) -> bool {
+    /// Whether a property belongs into the messages of this side.
+    pub fn is_sent(&self, member: &Member) -> bool {
+        match member.one_way {
+            None => true,
+            Some(OneWay::ReadOnly) => self.side == Side::Response,
+            Some(OneWay::WriteOnly { .. }) => self.side == Side::Request,
+        }
+    }
+
+    /// Whether the messages of this side must have a property.
+    pub fn requires(&self, member: &Member) -> bool {
         match member.one_way {
             None => member.presence == Presence::Required,
             Some(OneWay::ReadOnly) => self.side == Side::Response,

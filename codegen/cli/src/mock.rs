@@ -1,17 +1,69 @@
 //! `counterpart mock`: serves an OpenAPI document.
 
+use std::io::ErrorKind;
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::PathBuf;
 
 use clap::Args;
+use counterpart_build::{Build, Language};
+use counterpart_mock::{AllowedOrigin, Server};
 
 use crate::ExitStatus;
 
+const MOCK_HELP: &str = "\
+Requests are checked as in a generated server; any credentials are accepted. Responses have the examples of the document, or
+valid values that are the same for the same request. The document is reloaded when it changes, and is shown at /docs.
+
+A request selects another response with a header field:
+  Prefer: code=404        the response with this status
+  Prefer: example=NAME    the example with this name
+  Prefer: problem=CODE    the problem with this code
+  Prefer: dynamic=true    new generated values instead of examples
+
+Examples:
+  counterpart mock openapi.yaml
+  counterpart mock openapi.yaml --listen 0.0.0.0:8080 --allow-origin https://app.example.com
+
+Exit codes:
+  0  stopped by Ctrl-C or SIGTERM
+  2  wrong usage, an invalid document, or an address that cannot be used";
+
 #[derive(Debug, Args)]
+#[command(after_help = MOCK_HELP)]
 pub(crate) struct Mock {
-    /// An OpenAPI 3 document.
+    /// OpenAPI 3 document, YAML or JSON.
     document: PathBuf,
+    /// Address and port, or only a port on 127.0.0.1. With port 0, the system chooses a free one.
+    #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1:4010", value_parser = address)]
+    listen: SocketAddr,
+    /// Origin whose pages may call the mock, in addition to those on this machine; `*` for all. Can be repeated.
+    #[arg(long, value_name = "ORIGIN")]
+    allow_origin: Vec<AllowedOrigin>,
 }
 
-pub(crate) fn run(mock: &Mock) -> Result<ExitStatus, String> {
-    Err(format!("`{}` cannot be served yet", mock.document.display()))
+fn address(text: &str) -> Result<SocketAddr, &'static str> {
+    let port = text.strip_prefix("localhost:").unwrap_or(text).parse::<u16>();
+    let address = port.map(|port| (Ipv4Addr::LOCALHOST, port).into()).or_else(|_| text.parse());
+    address.map_err(|_| "expected an IP address and a port such as `127.0.0.1:4010`, or a port")
+}
+
+pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
+    let language = Build::new(&arguments.document).language()?;
+    if language != Language::OpenApi {
+        return Err(format!("`mock` needs an OpenAPI document, and does not support {language}"));
+    }
+    let mock = counterpart_mock::Mock::read(&arguments.document);
+    let mock = mock.map_err(|errors| format!("the document is invalid\n{errors}"))?;
+    let listener = TcpListener::bind(arguments.listen).map_err(|error| match error.kind() {
+        ErrorKind::AddrInUse => {
+            format!("{} is already in use; choose another port with `--listen`, or 0 for any", arguments.listen)
+        }
+        _ => format!("cannot listen on {}: {error}", arguments.listen),
+    })?;
+    let address = listener.local_addr().map_err(|error| error.to_string())?;
+    anstream::eprintln!("{mock}\ndocumentation at http://{address}{}", mock.docs_path());
+    anstream::println!("listening on http://{address}");
+    let server = Server::new(mock).with_origins(arguments.allow_origin.clone());
+    server.on_event(|event| anstream::eprintln!("{event}")).run(listener).map_err(|error| error.to_string())?;
+    Ok(ExitStatus::Success)
 }

@@ -116,6 +116,8 @@ fn between_layers(from: Part<'_>, to: Part<'_>, from_folder: &str, to_folder: &s
         (Part::Generator("document" | "model"), Part::Generator(other)) if other != "diagnostic" => {
             Some("documents and the model depend on diagnostics only")
         }
+        // A mock checks requests with the code that generated servers run.
+        (Part::Generator("mock"), Part::Runtime) if to_folder == "codegen/runtime" => None,
         (Part::Generator(_), Part::Runtime) if to_folder != "codegen/formats" => {
             Some("the generator does not link the runtime")
         }
@@ -170,6 +172,7 @@ mod tests {
             ("codegen/check", "codegen/emit"),
             ("codegen/document", "codegen/model"),
             ("codegen/runtime", "codegen/model"),
+            ("codegen/conform", "codegen/runtime"),
             ("generated/provisioner", "codegen/model"),
             ("server/provider-bundles/handlers", "codegen/emit"),
             ("server/provisioner/kit", "codegen/emit"),
@@ -205,6 +208,7 @@ mod tests {
             ("codegen/openapi", "codegen/document"),
             ("codegen/openapi", "codegen/formats"),
             ("codegen/build", "codegen/emit"),
+            ("codegen/mock", "codegen/runtime"),
             ("tests/compatibility", "server/plugin/sdk"),
             ("generated/provisioner", "codegen/runtime"),
             ("tests/toolkit/fuzz", "generated/provisioner"),

@@ -1,1 +1,69 @@
-//! `counterpart mock`.
+//! `counterpart mock` as a process.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::io::{Read, Write};
+use std::net::{TcpListener, TcpStream};
+use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use counterpart_test_support::programs::Program;
+
+const DOCUMENT: &str = "\u{feff}openapi: 3.1.0\r
+info: { title: Pets, version: 1.0.0 }\r
+paths:\r
+  /pets: { get: { operationId: listPets, responses: { 200: { description: '', content: { text/plain: { example: Rex } } } } } }\r
+  /silent: { get: { responses: {} } }\r
+";
+
+fn file(name: &str, text: &str) -> PathBuf {
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    std::fs::write(&path, text).unwrap();
+    path
+}
+
+fn mock(document: &Path, listen: &str) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+    command.arg("mock").arg(document).args(["--listen", listen]).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command
+}
+
+#[cfg(unix)]
+#[test]
+fn it_serves_and_logs_until_it_is_interrupted() {
+    let mut program = Program::start(&mut mock(&file("mock-served.yaml", DOCUMENT), "0"));
+    let address = program.read_address().unwrap();
+    assert!(address.starts_with("127.0.0.1:"), "{address}");
+    let (mut connection, mut response) = (TcpStream::connect(&address).unwrap(), String::new());
+    connection.write_all(b"GET /pets HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n").unwrap();
+    connection.read_to_string(&mut response).unwrap();
+    assert!(response.starts_with("HTTP/1.1 200") && response.ends_with("\r\n\r\nRex"), "{response}");
+
+    assert!(Command::new("sh").args(["-c", &format!("kill -INT {}", program.id())]).status().unwrap().success());
+    assert_eq!(program.wait().unwrap().code(), Some(0));
+    let expected = format!(
+        "Pets 1.0.0: 1 of 2 operations are mocked
+warning: GET /silent cannot be mocked: it declares no response
+documentation at http://{address}/docs
+200 GET /pets  listPets
+"
+    );
+    assert_eq!(std::io::read_to_string(program.stderr.take().unwrap()).unwrap(), expected);
+}
+
+#[test]
+fn it_names_the_reason_why_it_cannot_start() {
+    let taken = TcpListener::bind("127.0.0.1:0").unwrap();
+    let (taken, valid) = (taken.local_addr().unwrap().to_string(), file("mock-refused.yaml", DOCUMENT));
+    for (document, listen, expected) in [
+        (&valid, taken.as_str(), "is already in use; choose another port with `--listen`"),
+        (&valid, "somewhere", "expected an IP address and a port"),
+        (&file("mock-broken.yaml", "openapi: 3.1.0\npaths: ["), "0", "mock-broken.yaml:2"),
+        (&file("mock.proto", "syntax = \"proto3\";"), "0", "`mock` needs an OpenAPI document"),
+        (&PathBuf::from("missing.yaml"), "0", "`missing.yaml` does not exist"),
+    ] {
+        let output = mock(document, listen).output().unwrap();
+        let errors = String::from_utf8(output.stderr).unwrap();
+        assert!(output.status.code() == Some(2) && errors.contains(expected), "{errors}");
+    }
+}

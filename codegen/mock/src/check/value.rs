@@ -1,0 +1,233 @@
+//! Checks a value against a type. As in the runtime, `None` means that a violation was recorded.
+
+use counterpart::{Items, Json, JsonObject, Names, Pin, Unique, Value};
+use counterpart_model::{
+    Additional, Array, Bound, Definition, Enum, Integer, Literal, Map, Member, Number, Object, OneWay, Presence, Shape,
+    TaggedUnion, Text, Tuple, Type, UnionRule, UntaggedUnion, has_own_type,
+};
+
+use super::callbacks::{FIRST, checks, with_types};
+use super::rules::{DefinitionRules, size};
+use crate::document::Document;
+use crate::statics::{self, pattern};
+
+type Variant<'t> = fn(Value<'t>) -> Option<()>;
+
+#[derive(Clone, Copy)]
+pub(super) struct Checker<'d>(pub(super) &'d Document);
+
+impl Checker<'_> {
+    /// `ty` may be a copy; definitions are always those of the document.
+    pub(super) fn value(self, ty: &Type, value: Value<'_>) -> Option<()> {
+        match ty {
+            Type::Json => value.value::<Json>().map(drop),
+            Type::Null => value.value(),
+            Type::Boolean => value.boolean().map(drop),
+            Type::Integer(limits) if limits.quoted => {
+                quoted(Type::Integer(Integer { quoted: false, ..limits.clone() }), value)
+            }
+            Type::Number(limits) if limits.quoted => {
+                quoted(Type::Number(Number { quoted: false, ..limits.clone() }), value)
+            }
+            Type::Integer(limits) => integer(limits, value),
+            Type::Number(limits) => number(limits, value),
+            Type::Text(limits) => string(limits, value),
+            Type::Cursor(cursor) => string(&cursor.text, value),
+            Type::Literal(literal) => value.literal_enum(&[&literal.to_json()], &[()]),
+            Type::Array(limits) => array(limits, value),
+            Type::Tuple(tuple) => self.tuple(tuple, value),
+            Type::Map(limits) => map(limits, value),
+            Type::Named(id) | Type::Boxed(id) => self.definition(self.0.contract.types.get(*id), value),
+            Type::Nullable(_) if value.is_null() => Some(()),
+            Type::Nullable(inner) => self.value(inner, value),
+        }
+    }
+
+    fn definition(self, definition: &Definition, value: Value<'_>) -> Option<()> {
+        let derived = self.0.rules.of(definition, || DefinitionRules::of(definition));
+        match &definition.shape {
+            Shape::Object(object) => self.object(object, value),
+            Shape::Enum(values) => enumeration(values, value),
+            Shape::Tagged(union) => self.tagged(union, value),
+            Shape::Untagged(union) => self.untagged(union, &derived, value),
+            Shape::Newtype(ty) | Shape::Alias(ty) => self.value(ty, value),
+        }?;
+        (derived.rules.is_empty() || with_types(derived.types, || value.assert(derived.rules))).then_some(())
+    }
+
+    fn object(self, object: &Object, value: Value<'_>) -> Option<()> {
+        let mut members = value.object();
+        for pinned in object.pins.iter().filter(|pin| pin.required) {
+            members.pinned(statics::text(&pinned.wire), pin(&pinned.value)).then_some(())?;
+        }
+        members.count(size(object.min_members.unwrap_or(0)), object.max_members.map_or(usize::MAX, size));
+        for member in &object.members {
+            let name = statics::text(&member.name.wire);
+            if let Some(found) = if is_required(member) { members.require(name) } else { members.find(name) } {
+                self.value(&member.ty, found);
+            }
+        }
+        if let Additional::Kept { values, .. } = &object.additional {
+            with_types([values.clone()], || members.rest_with(FIRST));
+        }
+        // With `patternProperties`, the rules of the definition find unknown properties.
+        let is_closed = object.additional == Additional::Closed && object.patterns.is_empty();
+        if is_closed { members.closed() } else { members.open() }.then_some(())
+    }
+
+    fn tuple(self, tuple: &Tuple, value: Value<'_>) -> Option<()> {
+        let mut items = value.tuple();
+        for (index, ty) in tuple.prefix.iter().enumerate() {
+            if let Some(item) = if index < tuple.required { items.required() } else { items.optional() } {
+                self.value(ty, item);
+            }
+        }
+        let Some(rest) = &tuple.rest else { return items.closed().then_some(()) };
+        with_types([rest.clone()], || items.rest_with(FIRST));
+        items.open().then_some(())
+    }
+
+    fn tagged(self, union: &TaggedUnion, value: Value<'_>) -> Option<()> {
+        let name = statics::text(&union.tag);
+        let tag = value.tag(name)?;
+        match union.variants.iter().find(|variant| variant.tags.iter().any(|own| *own == tag)) {
+            Some(variant) if variant.carries_tag => self.value(&variant.ty, value),
+            Some(variant) => with_types([variant.ty.clone()], || value.without_tag(name, FIRST)),
+            None => {
+                let tags = union.variants.iter().flat_map(|variant| &variant.tags);
+                value.unknown_tag(name, &tags.map(String::as_str).collect::<Vec<_>>())
+            }
+        }
+    }
+
+    fn untagged<'t>(self, union: &UntaggedUnion, derived: &DefinitionRules, value: Value<'t>) -> Option<()> {
+        let Some(variants) = checks(union.variants.len()) else { return self.large_union(union, value) };
+        let choose: fn(Value<'t>, &[Variant<'t>]) -> Option<()> = match union.rule {
+            UnionRule::OneOf => Value::one_of,
+            UnionRule::AnyOf => Value::any_of,
+        };
+        let types: Vec<Type> = union.variants.iter().map(|variant| variant.ty.clone()).collect();
+        with_types(types, || match derived.selector {
+            Some(selector) => value.selected(selector, choose, variants),
+            None => choose(value, variants),
+        })
+    }
+
+    /// A union with more variants than there are callbacks.
+    fn large_union(self, union: &UntaggedUnion, value: Value<'_>) -> Option<()> {
+        let matching =
+            union.variants.iter().filter_map(|variant| value.attempt(|value| self.value(&variant.ty, value)));
+        match matching.count() {
+            0 => value.constraint(&"must match one of its alternatives"),
+            2.. if union.rule == UnionRule::OneOf && union.selector.is_none() => {
+                value.constraint(&"must match only one of its alternatives")
+            }
+            _ => Some(()),
+        }
+    }
+}
+
+fn is_required(member: &Member) -> bool {
+    match member.one_way {
+        None => member.presence == Presence::Required,
+        Some(OneWay::ReadOnly) => false,
+        Some(OneWay::WriteOnly { required }) => required,
+    }
+}
+
+fn pin(value: &Literal) -> Pin {
+    let json = || Pin::Json(statics::text(&value.to_json()));
+    match value {
+        Literal::Null => Pin::Null,
+        Literal::Boolean(value) => Pin::Boolean(*value),
+        Literal::Integer(value) => i64::try_from(*value).map_or_else(|_| json(), Pin::Integer),
+        Literal::String(text) => Pin::Text(statics::text(text)),
+        Literal::Number(_) | Literal::Array(_) | Literal::Object(_) => json(),
+    }
+}
+
+fn enumeration(values: &Enum, value: Value<'_>) -> Option<()> {
+    let (literals, units) = (values.variants.iter().map(|variant| &variant.value), vec![(); values.variants.len()]);
+    if let Some(names) = literals.clone().map(Literal::as_str).collect::<Option<Vec<_>>>() {
+        return value.string_enum(&names, &units);
+    }
+    let integer =
+        |literal: &Literal| if let Literal::Integer(number) = literal { i64::try_from(*number).ok() } else { None };
+    if let Some(numbers) = literals.clone().map(integer).collect::<Option<Vec<_>>>() {
+        return value.integer_enum(&numbers, &units);
+    }
+    let texts: Vec<String> = literals.map(Literal::to_json).collect();
+    value.literal_enum(&texts.iter().map(String::as_str).collect::<Vec<_>>(), &units)
+}
+
+fn quoted(number: Type, value: Value<'_>) -> Option<()> {
+    with_types([number], || value.quoted(FIRST))
+}
+
+fn integer(limits: &Integer, value: Value<'_>) -> Option<()> {
+    let factor = limits.multiple_of.unwrap_or(1);
+    if let (Ok(minimum), Ok(maximum)) = (i64::try_from(limits.minimum), i64::try_from(limits.maximum)) {
+        return value.i64_multiple(minimum, maximum, i64::try_from(factor).unwrap_or(i64::MAX)).map(drop);
+    }
+    let (minimum, maximum) = (limits.minimum.try_into().unwrap_or(0), limits.maximum.try_into().unwrap_or(u64::MAX));
+    value.u64_multiple(minimum, maximum, factor).map(drop)
+}
+
+fn number(limits: &Number, value: Value<'_>) -> Option<()> {
+    let mut number = counterpart::Number::ANY;
+    match limits.minimum {
+        Some(Bound { value, exclusive: true }) => number.exclusive_minimum = value,
+        Some(Bound { value, exclusive: false }) => number.minimum = value,
+        None => {}
+    }
+    match limits.maximum {
+        Some(Bound { value, exclusive: true }) => number.exclusive_maximum = value,
+        Some(Bound { value, exclusive: false }) => number.maximum = value,
+        None => {}
+    }
+    number.multiple_of = limits.multiple_of.as_deref().map(statics::text);
+    if limits.single { value.f32_where(&number).map(drop) } else { value.f64_where(&number).map(drop) }
+}
+
+fn string(limits: &Text, value: Value<'_>) -> Option<()> {
+    // A format with a Rust type is only checked if all other limits hold.
+    let typed = limits.format.filter(|format| has_own_type(*format));
+    value.text_where(&counterpart::Text { format: limits.format.filter(|_| typed.is_none()), ..text(limits) })?;
+    let any = counterpart::Text { trim: limits.trim, ..counterpart::Text::ANY };
+    for further in limits.patterns.iter().skip(1) {
+        value.text_where(&counterpart::Text { pattern: Some(pattern(further)), ..any })?;
+    }
+    value.text_where(&counterpart::Text { format: typed, ..counterpart::Text::ANY }).map(drop)
+}
+
+/// The limits of a string, with the first of its patterns.
+fn text(limits: &Text) -> counterpart::Text {
+    counterpart::Text {
+        min: size(limits.min_length.unwrap_or(0)),
+        max: limits.max_length.map_or(usize::MAX, size),
+        pattern: limits.patterns.first().map(pattern),
+        format: limits.format,
+        trim: limits.trim,
+    }
+}
+
+fn array(array: &Array, value: Value<'_>) -> Option<()> {
+    let unique = match (array.unique, array.unique_by.as_slice()) {
+        (false, []) => Unique::Nothing,
+        (true, []) => Unique::Items,
+        (_, names) => Unique::By(statics::texts(names)),
+    };
+    let items =
+        Items { min: size(array.min_items.unwrap_or(0)), max: array.max_items.map_or(usize::MAX, size), unique };
+    with_types([array.items.clone()], || value.array_where(&items, FIRST)).map(drop)
+}
+
+fn map(map: &Map, value: Value<'_>) -> Option<()> {
+    if let Map { values: Type::Json, keys: None, min_members: None, max_members: None } = map {
+        return value.value::<JsonObject>().map(drop);
+    }
+    let keys = map.keys.as_ref().map_or(counterpart::Text::ANY, text);
+    let (min, max) = (size(map.min_members.unwrap_or(0)), map.max_members.map_or(usize::MAX, size));
+    with_types([map.values.clone()], || value.map_where(&Names { min, max, text: &keys, patterns: &[] }, FIRST))
+        .map(drop)
+}

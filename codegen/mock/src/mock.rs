@@ -1,0 +1,226 @@
+//! One version of a document as a service.
+
+use std::fmt;
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicU64, Ordering};
+use std::sync::{Arc, Mutex};
+
+use axum::body::Body;
+use axum::extract::OriginalUri;
+use counterpart::server::{Options, ProblemCode, Refusal, Service, Token};
+use counterpart_diagnostic::render::escape;
+use counterpart_model::Contract;
+use http::{HeaderValue, Method, Request, Response, Uri};
+
+use crate::document::Document;
+use crate::gaps::{Gap, is_mocked};
+use crate::handler::MockHandler;
+use crate::pages::Pages;
+use crate::prefer::{Preferences, without_preferences};
+use crate::statics::lock;
+use crate::surface::{Route, surface};
+use crate::visit::{Remarks, Visit};
+use crate::watch::{Stamps, Watched};
+
+/// The header field with a remark for the developer.
+const NOTE: &str = "mock-note";
+
+/// Clients limit the size of header fields, and a rejection can list a hundred violations.
+const LONGEST_NOTE: usize = 500;
+
+/// Responds to the requests of an OpenAPI document.
+pub struct Mock {
+    document: Arc<Document>,
+    service: Service,
+    routes: Vec<Route>,
+    /// The paths of `servers`, the longest first.
+    prefixes: Vec<String>,
+    pages: Pages,
+    /// The number of requests that have asked for new values.
+    dynamic_requests: AtomicU64,
+    /// The file of the document, with the state of all files when they were read.
+    pub(crate) source: Option<(PathBuf, Stamps)>,
+}
+
+/// The extension of a response for the log.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Outcome {
+    pub(crate) operation: Option<String>,
+    pub(crate) code: Option<String>,
+    pub(crate) notes: Vec<String>,
+}
+
+impl Mock {
+    /// Reads a document, YAML or JSON, with the files that it refers to. The error explains what is wrong with them.
+    pub fn read(path: &Path) -> Result<Self, String> {
+        Self::read_watched(path).0
+    }
+
+    /// Parses the text of a document that refers to no other file.
+    pub fn parse(text: &str) -> Result<Self, String> {
+        Document::load("openapi.yaml".as_ref(), &|_: &Path| Ok(text.as_bytes().to_vec())).map(Self::new)
+    }
+
+    /// Also returns the files that were needed, since one of them has to change before an error disappears.
+    pub(crate) fn read_watched(path: &Path) -> (Result<Self, String>, Stamps) {
+        let files = Watched::default();
+        let document = Document::load(path, &files);
+        let stamps = files.into_stamps();
+        (
+            document.map(|document| Self { source: Some((path.to_owned(), stamps.clone())), ..Self::new(document) }),
+            stamps,
+        )
+    }
+
+    /// Refuses a new version with broken references that the previous one did not have.
+    pub(crate) fn succeeding(self, previous: &Self) -> Result<Self, String> {
+        let is_known = |message: &String| previous.document.broken.iter().any(|known| known.message == *message);
+        let new = self.document.broken.iter().filter(|broken| !is_known(&broken.message));
+        let reports: Vec<&str> = new.map(|broken| broken.report.trim_end()).collect();
+        if reports.is_empty() { Ok(self) } else { Err(reports.join("\n\n")) }
+    }
+
+    fn new(document: Document) -> Self {
+        let (surface, routes) = surface(&document);
+        let mut options = Options::default();
+        options.checks_responses = false;
+        let service = Service::new(surface, MockHandler);
+        let service = service.with_options(options).on_refusal(note_refusal);
+        let (prefixes, pages) = (prefixes(&document.contract), Pages::new(&document.contract));
+        Self {
+            document: Arc::new(document),
+            service,
+            routes,
+            prefixes,
+            pages,
+            dynamic_requests: AtomicU64::new(0),
+            source: None,
+        }
+    }
+
+    /// The number of operations that are mocked.
+    pub fn operations(&self) -> usize {
+        self.document.contract.operations.iter().filter(|operation| is_mocked(operation)).count()
+    }
+
+    /// The operations that are not mocked.
+    pub fn gaps(&self) -> &[Gap] {
+        &self.document.gaps
+    }
+
+    /// The path of the documentation: `/docs`, or `/_mock/docs` if the API needs that path.
+    pub fn docs_path(&self) -> String {
+        self.pages.docs_path()
+    }
+
+    /// Responds to a request. It must be called within a runtime of tokio.
+    pub async fn respond(&self, mut request: Request<Body>) -> Response<Body> {
+        let (method, sent) = (request.method().clone(), request.uri().clone());
+        if let Some(page) = self.pages.respond(&self.document, &method, sent.path()) {
+            return page;
+        }
+        let preferences = Preferences::of(request.headers(), &sent);
+        *request.uri_mut() = self.target(&method, &sent);
+        let visit = Arc::new(Visit {
+            document: self.document.clone(),
+            route: self.route(&method, request.uri()),
+            seed: self.seed(&request, preferences.as_ref().ok()),
+            preferences,
+            path: sent.path().to_owned(),
+            remarks: Mutex::default(),
+        });
+        request.extensions_mut().insert(OriginalUri(sent));
+        // There is no TLS, so every caller counts as having a certificate.
+        request.extensions_mut().insert(Token::new("mock"));
+        let Ok(response) = visit.clone().scope(async { self.service.handle(request).await }).await;
+        with_remarks(response, &visit)
+    }
+
+    fn route(&self, method: &Method, target: &Uri) -> Option<Route> {
+        let found = self.service.operation_for(method, target)?;
+        let index = self.service.surface().operations.iter().position(|one| std::ptr::eq(one, found))?;
+        self.routes.get(index).copied()
+    }
+
+    /// The target without the path of `servers`, unless only the whole path has an operation.
+    fn target(&self, method: &Method, sent: &Uri) -> Uri {
+        let query = sent.query().map(without_preferences).filter(|query| !query.is_empty());
+        let query = query.map_or_else(String::new, |query| format!("?{query}"));
+        let rests = self.prefixes.iter().filter_map(|prefix| match sent.path().strip_prefix(prefix)? {
+            "" => Some("/"),
+            rest => rest.starts_with('/').then_some(rest),
+        });
+        let targets: Vec<Uri> =
+            rests.chain([sent.path()]).filter_map(|path| format!("{path}{query}").parse().ok()).collect();
+        let has_operation =
+            |method: &Method| targets.iter().find(|target| self.service.operation_for(method, target).is_some());
+        // With another method, the response is 405 instead of 404.
+        let methods = [method.clone(), Method::GET, Method::POST, Method::PUT, Method::PATCH, Method::DELETE];
+        methods.iter().find_map(has_operation).or(targets.first()).unwrap_or(sent).clone()
+    }
+
+    /// FNV-1a of the target, which is the same in every run and version.
+    fn seed(&self, request: &Request<Body>, preferences: Option<&Preferences>) -> u64 {
+        let variation = match preferences {
+            Some(Preferences { seed: Some(seed), .. }) => seed.clone(),
+            Some(Preferences { is_dynamic: true, .. }) => {
+                self.dynamic_requests.fetch_add(1, Ordering::Relaxed).to_string()
+            }
+            _ => String::new(),
+        };
+        let text = format!("{} {variation}", request.uri());
+        text.bytes().fold(0xcbf2_9ce4_8422_2325, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3))
+    }
+}
+
+/// The name of the API and the number of its operations, followed by a line for each [`Gap`].
+impl fmt::Display for Mock {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (contract, mocked) = (&self.document.contract, self.operations());
+        let (title, version) = (escape(&contract.title), escape(&contract.version.text));
+        write!(f, "{title} {version}: {mocked} of {} operations are mocked", mocked + self.gaps().len())?;
+        self.gaps().iter().try_for_each(|gap| write!(f, "\nwarning: {gap}"))
+    }
+}
+
+impl fmt::Debug for Mock {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "Mock({:?})", self.document.contract.title)
+    }
+}
+
+/// Many documents have errors without a body, which would leave the developer guessing.
+fn note_refusal(refusal: &Refusal<'_>) -> Option<Response<Body>> {
+    Visit::current().note(refusal.detail());
+    None
+}
+
+fn with_remarks(mut response: Response<Body>, visit: &Visit) -> Response<Body> {
+    let Remarks { headers, code, notes } = std::mem::take(&mut *lock(&visit.remarks));
+    response.headers_mut().extend(headers);
+    for note in &notes {
+        let printable = note.chars().take(LONGEST_NOTE).map(|c| if c == ' ' || c.is_ascii_graphic() { c } else { '?' });
+        if let Ok(value) = HeaderValue::from_str(printable.collect::<String>().trim()) {
+            response.headers_mut().append(NOTE, value);
+        }
+    }
+    let code = code.or_else(|| response.extensions().get::<ProblemCode>().map(|code| code.0.to_owned()));
+    let operation = visit.operation().map(|operation| operation.names.wire.clone());
+    response.extensions_mut().insert(Outcome { operation, code, notes });
+    response
+}
+
+fn prefixes(contract: &Contract) -> Vec<String> {
+    let path = |url: String| {
+        let path = match url.split_once("//") {
+            Some((_, rest)) => rest.split_once('/').map_or("", |(_, path)| path),
+            None => url.trim_start_matches('.'),
+        };
+        let path = path.split(['?', '#']).next().unwrap_or_default().trim_matches('/');
+        (!path.is_empty()).then(|| format!("/{path}"))
+    };
+    let mut prefixes: Vec<String> =
+        contract.servers.iter().map(counterpart_model::Server::default_url).filter_map(path).collect();
+    prefixes.sort_by_key(|prefix| std::cmp::Reverse(prefix.len()));
+    prefixes
+}

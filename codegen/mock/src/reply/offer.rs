@@ -1,0 +1,195 @@
+//! The responses that an operation declares, and the choice among them.
+
+use counterpart::server::Call;
+use counterpart_document::load::Node;
+use counterpart_document::resolve::Resolver;
+use counterpart_model::{Content, ErrorKind, HeaderField, Media, Operation, Origin, Problem, Status};
+
+use crate::document::Document;
+use crate::prefer::Preferences;
+use crate::statics::text;
+use crate::values::{Example, examples_of};
+
+/// One response with one media type.
+#[derive(Clone)]
+pub(super) struct Offer<'d> {
+    pub(super) status: Status,
+    is_success: bool,
+    /// The response object.
+    pub(super) node: Option<Node<'d>>,
+    pub(super) headers: &'d [HeaderField],
+    pub(super) body: OfferedBody<'d>,
+    pub(super) examples: Vec<Example<'d>>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum OfferedBody<'d> {
+    Nothing,
+    Media(&'d Media),
+    Problem(&'d Problem),
+}
+
+/// A preference that the operation cannot satisfy.
+pub(super) struct Unmet {
+    pub(super) detail: String,
+    /// The preferences that it can satisfy, such as `code=404`.
+    pub(super) choices: Vec<String>,
+}
+
+impl Unmet {
+    pub(super) fn new(detail: String, offers: &[Offer<'_>]) -> Self {
+        Self { detail, choices: choices(offers) }
+    }
+}
+
+pub(crate) fn has_final_response(operation: &Operation) -> bool {
+    let has_only_errors = operation.responses.is_empty() && !operation.errors.is_empty();
+    has_only_errors || operation.responses.iter().any(|response| is_final(response.status))
+}
+
+fn is_final(status: Status) -> bool {
+    !matches!(status, Status::Exact(..200) | Status::Range(..2))
+}
+
+/// All responses. The one for requests without preferences is first.
+pub(super) fn offers<'d>(document: &'d Document, resolver: &Resolver<'d>, operation: &'d Operation) -> Vec<Offer<'d>> {
+    let bare = |status, is_success, origin: &Origin| Offer {
+        status,
+        is_success,
+        node: document.node(origin),
+        headers: &[],
+        body: OfferedBody::Nothing,
+        examples: Vec::new(),
+    };
+    let mut offers = Vec::new();
+    for response in operation.responses.iter().filter(|response| is_final(response.status)) {
+        let offer = Offer { headers: &response.headers, ..bare(response.status, true, &response.origin) };
+        offers.extend(offer.for_each_media(&response.media));
+    }
+    for case in &operation.errors {
+        let offer = bare(case.status, false, &case.origin);
+        match &case.kind {
+            ErrorKind::Bare { headers } => offers.push(Offer { headers, ..offer }),
+            ErrorKind::Codeless { headers, media, .. } => {
+                offers.extend(Offer { headers, ..offer }.for_each_media(media));
+            }
+            ErrorKind::Coded(id) => offers.extend(document.contract.problems.get(id.0 as usize).map(|problem| Offer {
+                headers: &problem.headers,
+                body: OfferedBody::Problem(problem),
+                ..offer
+            })),
+        }
+    }
+    for offer in &mut offers {
+        offer.examples = offer.media_node().map(|node| examples_of(resolver, node)).unwrap_or_default();
+        if let OfferedBody::Problem(problem) = offer.body {
+            let code = |example: &Example<'d>| example.value.get(&problem.discriminator)?.as_str();
+            offer.examples.retain(|example| code(example) == Some(&problem.code));
+        }
+    }
+    offers.sort_by_key(|offer| (!offer.is_success, offer.default_status(), !offer.is_json()));
+    offers
+}
+
+/// The offer for a request.
+pub(super) fn choose<'d>(all: &[Offer<'d>], preferences: &Preferences, call: &Call) -> Result<Offer<'d>, Unmet> {
+    let mut offers: Vec<&Offer<'d>> = all.iter().collect();
+    let unmet = |detail: String| Unmet::new(detail, all);
+    if let Some(code) = &preferences.problem {
+        offers.retain(|offer| offer.code() == Some(code));
+        offers.first().ok_or_else(|| unmet(format!("the operation declares no problem `{code}`")))?;
+    }
+    let subject = if preferences.problem.is_some() { "the problem" } else { "the operation" };
+    if let Some(status) = preferences.status {
+        let best = offers.iter().filter_map(|offer| offer.fit(status)).max();
+        best.ok_or_else(|| unmet(format!("{subject} has no response with the status {status}")))?;
+        offers.retain(|offer| offer.fit(status) == best);
+    }
+    if let Some(name) = &preferences.example {
+        offers.retain(|offer| offer.examples.iter().any(|example| example.name == Some(name)));
+        let subject = if preferences.status.is_some() { "the response" } else { subject };
+        offers.first().ok_or_else(|| unmet(format!("{subject} has no example `{name}`")))?;
+    }
+    let first = *offers.first().ok_or_else(|| unmet("the operation declares no response".to_owned()))?;
+    // `Accept` selects another status only if the first one has no acceptable media type, and never an error.
+    let same_status = acceptable(offers.iter().copied().filter(|offer| offer.status == first.status), call);
+    let is_alike = |offer: &&Offer<'d>| offer.default_status() / 100 == first.default_status() / 100;
+    let other_status =
+        || acceptable(offers.iter().copied().filter(is_alike), call).filter(|_| first.media_type().is_some());
+    Ok(same_status.or_else(other_status).unwrap_or(first).clone())
+}
+
+fn acceptable<'o, 'd>(mut offers: impl Iterator<Item = &'o Offer<'d>> + Clone, call: &Call) -> Option<&'o Offer<'d>> {
+    let media_types: Vec<&'static str> = offers.clone().filter_map(Offer::media_type).map(text).collect();
+    let preferred = call.preferred(&media_types)?;
+    offers.find(|offer| offer.media_type() == Some(preferred))
+}
+
+fn choices(offers: &[Offer<'_>]) -> Vec<String> {
+    let mut choices: Vec<String> = Vec::new();
+    for offer in offers {
+        let code = match offer.status {
+            Status::Exact(status) => format!("code={status}"),
+            Status::Range(digit) => format!("code={digit}XX"),
+            Status::Default => "code=XXX".to_owned(),
+        };
+        let problem = offer.code().map(|problem| format!("problem={problem}"));
+        let examples = offer.examples.iter().filter_map(|example| Some(format!("{code}, example={}", example.name?)));
+        for choice in [code.clone()].into_iter().chain(problem).chain(examples) {
+            if !choices.contains(&choice) {
+                choices.push(choice);
+            }
+        }
+    }
+    choices
+}
+
+impl<'d> Offer<'d> {
+    /// The status for requests that prefer none.
+    pub(super) fn default_status(&self) -> u16 {
+        match (self.status, self.body) {
+            (Status::Exact(status), _) => status,
+            (_, OfferedBody::Problem(problem)) => problem.status,
+            (Status::Range(3), _) => 302,
+            (Status::Range(digit), _) => u16::from(digit) * 100,
+            (Status::Default, _) if self.is_success => 200,
+            (Status::Default, _) => 500,
+        }
+    }
+
+    pub(super) fn media_type(&self) -> Option<&'d str> {
+        match self.body {
+            OfferedBody::Nothing => None,
+            OfferedBody::Media(media) => Some(&media.media_type),
+            OfferedBody::Problem(problem) => Some(&problem.media_type),
+        }
+    }
+
+    pub(super) fn media_node(&self) -> Option<Node<'d>> {
+        self.node?.get("content")?.get(self.media_type()?)
+    }
+
+    pub(super) fn code(&self) -> Option<&'d str> {
+        if let OfferedBody::Problem(problem) = self.body { Some(&problem.code) } else { None }
+    }
+
+    fn is_json(&self) -> bool {
+        matches!(self.body, OfferedBody::Problem(_) | OfferedBody::Media(Media { content: Content::Json(_), .. }))
+    }
+
+    /// Greater for a more specific declaration of the status; `None` if this response does not cover it.
+    fn fit(&self, status: u16) -> Option<u8> {
+        match self.status {
+            Status::Exact(own) => (own == status).then_some(2),
+            Status::Range(digit) => (u16::from(digit) == status / 100).then_some(1),
+            Status::Default => Some(0),
+        }
+    }
+
+    fn for_each_media(self, media: &'d [Media]) -> Vec<Self> {
+        if media.is_empty() {
+            return vec![self];
+        }
+        media.iter().map(|media| Self { body: OfferedBody::Media(media), ..self.clone() }).collect()
+    }
+}

@@ -1,0 +1,157 @@
+//! A mock on a socket, with CORS, a log and reloading.
+
+use std::sync::{Arc, Mutex, mpsc};
+use std::{fmt, io, thread};
+
+use axum::body::Body;
+use counterpart_diagnostic::render::escape;
+use http::{Request, Response};
+use tokio::net::TcpListener;
+
+use crate::cors::{Access, AllowedOrigin};
+use crate::mock::{Mock, Outcome};
+use crate::statics::lock;
+use crate::watch::watch;
+
+/// The stack of the main thread, on which the first version was read.
+const STACK: usize = 8 << 20;
+
+/// Serves a [`Mock`] over HTTP, and reloads it when its files change.
+pub struct Server {
+    mock: Mutex<Arc<Mock>>,
+    origins: Vec<AllowedOrigin>,
+    report: Box<dyn Fn(Event<'_>) + Send + Sync>,
+}
+
+/// An entry of the log. `Display` writes it, and escapes text from callers and documents.
+#[derive(Debug, Clone, Copy)]
+#[non_exhaustive]
+pub enum Event<'a> {
+    /// A response is about to be sent.
+    #[non_exhaustive]
+    Response {
+        /// The method of the request.
+        method: &'a str,
+        /// The path of the request. The query is omitted, because it can contain credentials.
+        path: &'a str,
+        /// The status code.
+        status: u16,
+        /// The id of the operation.
+        operation: Option<&'a str>,
+        /// The code of the problem.
+        code: Option<&'a str>,
+        /// The reason for a rejection, or remarks about replaced examples.
+        notes: &'a [String],
+    },
+    /// The files have changed, and this version is served from now on.
+    Reloaded(&'a Mock),
+    /// The files have changed, and have these errors. The previous version is still served.
+    ReloadFailed(&'a str),
+}
+
+impl Server {
+    /// Creates a server that logs nothing, and that only pages on this machine may call.
+    pub fn new(mock: Mock) -> Self {
+        Self { mock: Mutex::new(Arc::new(mock)), origins: Vec::new(), report: Box::new(|_| ()) }
+    }
+
+    /// Lets pages of further origins call the mock.
+    #[must_use]
+    pub fn with_origins(self, origins: Vec<AllowedOrigin>) -> Self {
+        Self { origins, ..self }
+    }
+
+    /// Sets the function that receives the log.
+    #[must_use]
+    pub fn on_event(self, report: impl Fn(Event<'_>) + Send + Sync + 'static) -> Self {
+        Self { report: Box::new(report), ..self }
+    }
+
+    /// Serves on the current thread until SIGTERM or Ctrl-C. It must not be called within a runtime of tokio.
+    pub fn run(self, listener: std::net::TcpListener) -> io::Result<()> {
+        listener.set_nonblocking(true)?;
+        let (router, _watching) = self.start()?;
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        runtime.block_on(async { counterpart::server::serve(TcpListener::from_std(listener)?, router).await })
+    }
+
+    /// Serves until a future completes, and leaves signals to the program.
+    pub async fn run_until(
+        self,
+        listener: TcpListener,
+        end: impl Future<Output = ()> + Send + 'static,
+    ) -> io::Result<()> {
+        let (router, _watching) = self.start()?;
+        counterpart::server::serve(listener, router).with_shutdown(end).await
+    }
+
+    /// The files are watched until the sender is dropped.
+    fn start(self) -> io::Result<(axum::Router, mpsc::Sender<()>)> {
+        let source = lock(&self.mock).source.clone();
+        let (server, (watching, stop)) = (Arc::new(self), mpsc::channel());
+        if let Some((path, stamps)) = source {
+            let server = server.clone();
+            thread::Builder::new()
+                .stack_size(STACK)
+                .spawn(move || watch(&path, stamps, &stop, |mock| server.replace(mock)))?;
+        }
+        let respond = move |request: Request<Body>| async move { server.respond(request).await };
+        Ok((axum::Router::new().fallback(respond), watching))
+    }
+
+    fn replace(&self, mock: Result<Mock, String>) {
+        let previous = lock(&self.mock).clone();
+        match mock.and_then(|mock| mock.succeeding(&previous)).map(Arc::new) {
+            Ok(mock) => {
+                *lock(&self.mock) = mock.clone();
+                (self.report)(Event::Reloaded(&mock));
+            }
+            Err(errors) => (self.report)(Event::ReloadFailed(&errors)),
+        }
+    }
+
+    async fn respond(&self, request: Request<Body>) -> Response<Body> {
+        let (method, target) = (request.method().clone(), request.uri().clone());
+        let access = Access::of(request.headers(), &self.origins);
+        let mock = lock(&self.mock).clone();
+        let preflight = access.preflight(&request);
+        let mut response = match preflight {
+            Some(response) => response,
+            None => mock.respond(request).await,
+        };
+        access.add_headers(response.headers_mut());
+        let Outcome { operation, code, mut notes } = response.extensions_mut().remove().unwrap_or_default();
+        notes.extend(access.note());
+        (self.report)(Event::Response {
+            method: method.as_str(),
+            path: target.path(),
+            status: response.status().as_u16(),
+            operation: operation.as_deref(),
+            code: code.as_deref(),
+            notes: &notes,
+        });
+        response
+    }
+}
+
+impl fmt::Debug for Server {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Server").field("mock", &self.mock).field("origins", &self.origins).finish_non_exhaustive()
+    }
+}
+
+impl fmt::Display for Event<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Response { method, path, status, operation, code, notes } => {
+                write!(f, "{status} {method} {}", escape(path))?;
+                operation.iter().chain(code).try_for_each(|name| write!(f, "  {}", escape(name)))?;
+                notes.iter().try_for_each(|note| write!(f, "\n    note: {}", escape(note)))
+            }
+            Self::Reloaded(mock) => write!(f, "reloaded {mock}"),
+            Self::ReloadFailed(errors) => {
+                write!(f, "{errors}\nthe document is invalid; its previous version is still served")
+            }
+        }
+    }
+}

@@ -1,0 +1,151 @@
+//! Descriptions of parameters and bodies, with which the runtime converts them to JSON and back.
+
+use counterpart::message::{Format, Kind, Media, Parameter, PartRule, xml};
+use counterpart_model::{self as model, Content, ParameterStyle, Place, Type, Types};
+
+use crate::statics::{list, one, text, texts};
+use crate::values::underlying;
+
+pub(super) fn parameter(operation: &model::Operation, parameter: &model::Parameter) -> Parameter {
+    let name = text(&parameter.name.wire);
+    let plain = match parameter.place {
+        Place::Path => Parameter::path(name),
+        Place::Query => Parameter::query(name),
+        Place::Header => Parameter::header(name),
+        Place::Cookie => Parameter::cookie(name),
+    };
+    let rest = operation.policy.pass_through.as_ref().map(|passing| &passing.rest);
+    let is_rest = parameter.place == Place::Path && rest == Some(&parameter.name.wire);
+    let options = [
+        (Parameter::rest as fn(Parameter) -> Parameter, is_rest),
+        (Parameter::any_method, is_rest && operation.has_any_method()),
+        (Parameter::reserved, parameter.allow_reserved),
+        (Parameter::empty, parameter.allow_empty),
+    ];
+    let styled = styled(plain, &parameter.style, &parameter.kind);
+    options.into_iter().filter(|(_, applies)| *applies).fold(styled, |field, (set, _)| set(field))
+}
+
+pub(super) fn body(types: &Types, body: &model::RequestBody) -> Parameter {
+    let media = body.media.iter().map(|media| Media::new(text(&media.media_type), format(types, &media.content)));
+    let field = Parameter::body(list(media));
+    if body.required { field } else { field.optional() }
+}
+
+pub(crate) fn format(types: &Types, content: &Content) -> Format {
+    match content {
+        Content::Json(_) => Format::Json,
+        Content::Form { fields, others, .. } => Format::Form(form(fields, others.as_ref())),
+        Content::Xml { xml, .. } => {
+            Format::Xml(one(xml::Document(xml_name(&xml.root), list(xml.forms.iter().map(xml_form)))))
+        }
+        Content::Multipart(parts) => Format::Multipart(list(parts.iter().map(|one| part(types, one)))),
+        Content::Text(ty) => text_format(types, ty),
+        Content::Bytes => Format::Bytes,
+        Content::EventStream(ty) => Format::Events { plain: matches!(underlying(types, ty), Type::Text(_)) },
+        Content::JsonLines(_) => Format::Lines,
+        Content::Empty => Format::Empty,
+    }
+}
+
+fn text_format(types: &Types, ty: &Type) -> Format {
+    match underlying(types, ty) {
+        Type::Integer(_) => Format::text().whole(),
+        Type::Number(_) | Type::Boolean => Format::text().bare(),
+        _ => Format::text(),
+    }
+}
+
+fn part(types: &Types, part: &model::Part) -> PartRule {
+    let format = match &part.content {
+        Content::Text(ty) => text_format(types, ty),
+        Content::Bytes | Content::Multipart(_) | Content::Empty => Format::Bytes,
+        _ => Format::Json,
+    };
+    let rule = PartRule::new(text(&part.name.wire), format);
+    if part.repeated { rule.repeated() } else { rule }
+}
+
+/// Plain text in the default style needs no description.
+fn form(fields: &[model::Field], others: Option<&model::Kind>) -> &'static [Parameter] {
+    let is_plain =
+        |field: &model::Field| field.kind == model::Kind::Text && matches!(field.style, ParameterStyle::Form { .. });
+    let fields = fields.iter().filter(|field| !is_plain(field));
+    let fields = fields.map(|field| styled(Parameter::field(text(&field.wire)), &field.style, &field.kind));
+    let others = others.filter(|others| !matches!(others, model::Kind::Text | model::Kind::Guess));
+    list(fields.chain(others.map(|others| Parameter::others(one(kind(others))))))
+}
+
+fn styled(field: Parameter, style: &ParameterStyle, of: &model::Kind) -> Parameter {
+    let field = field.kind(kind(of));
+    let exploded = |field: Parameter, explode: &bool| match (is_compound(of), explode) {
+        (true, true) => field.exploded(),
+        (true, false) => field.flat(),
+        (false, _) => field,
+    };
+    match style {
+        ParameterStyle::Simple { explode } | ParameterStyle::Form { explode } => exploded(field, explode),
+        ParameterStyle::Label { explode } => exploded(field.label(), explode),
+        ParameterStyle::Matrix { explode } => exploded(field.matrix(), explode),
+        ParameterStyle::SpaceDelimited => field.spaces(),
+        ParameterStyle::PipeDelimited => field.pipes(),
+        ParameterStyle::DeepObject => field.deep(),
+        ParameterStyle::Content(media) => field.content(text(&media.media_type)),
+    }
+}
+
+fn is_compound(kind: &model::Kind) -> bool {
+    match kind {
+        model::Kind::Array(_) | model::Kind::Object(..) | model::Kind::Guess => true,
+        model::Kind::Either(kinds) => kinds.iter().any(is_compound),
+        _ => false,
+    }
+}
+
+fn kind(of: &model::Kind) -> Kind {
+    match of {
+        model::Kind::Text => Kind::Text,
+        model::Kind::Bare => Kind::Bare,
+        model::Kind::Whole => Kind::Whole,
+        model::Kind::Guess => Kind::Guess,
+        model::Kind::Boolean => Kind::Boolean,
+        model::Kind::Number => Kind::Number,
+        model::Kind::Words(words) => Kind::Words(texts(words)),
+        model::Kind::Array(items) => Kind::Array(one(kind(items))),
+        model::Kind::Either(kinds) => Kind::Either(list(kinds.iter().map(kind))),
+        model::Kind::Object(members, others) => {
+            let members = list(members.iter().map(|(name, of)| (text(name), kind(of))));
+            Kind::Object(members, others.as_deref().map(|others| one(kind(others))))
+        }
+    }
+}
+
+fn xml_name(name: &model::XmlName) -> xml::Name {
+    let local = xml::Name::new(text(&name.local));
+    name.namespace.as_ref().map_or(local, |(namespace, prefix)| local.of(text(namespace), text(prefix)))
+}
+
+fn xml_form(form: &model::XmlForm) -> xml::Form {
+    match form {
+        model::XmlForm::Text(of) => xml::Form::Text(kind(of)),
+        model::XmlForm::Items(name, form) => xml::Form::Items(xml_name(name), *form),
+        model::XmlForm::Object(members, others) => {
+            let others = match others {
+                model::XmlOthers::Closed => xml::Others::Closed,
+                model::XmlOthers::Ignored => xml::Others::Ignored,
+                model::XmlOthers::Kept(form) => xml::Others::Kept(*form),
+            };
+            xml::Form::Object(list(members.iter().map(xml_member)), others)
+        }
+    }
+}
+
+fn xml_member(member: &model::XmlMember) -> xml::Member {
+    let element = xml::Member::new(text(&member.wire), member.form).named(xml_name(&member.name));
+    match member.place {
+        model::XmlPlace::Element => element,
+        model::XmlPlace::Attribute => element.attribute(),
+        model::XmlPlace::Repeated { required: false } => element.repeated(),
+        model::XmlPlace::Repeated { required: true } => element.items(),
+    }
+}

@@ -1,0 +1,318 @@
+//! Values for responses: examples where the document has valid ones, and generated values elsewhere.
+//!
+//! A [`Composer`] walks a type of the model together with its schema in the document. An invalid example becomes a hint:
+//! its valid parts are kept, and the others are generated.
+
+mod examples;
+mod plausible;
+mod scalars;
+mod structures;
+
+use counterpart_conform::{Sampler, Side, Validator, Violation};
+use counterpart_document::load::Node;
+use counterpart_document::resolve::Resolver;
+use counterpart_model::{Content, Literal, Shape, Type, TypeId, Types};
+use serde_json::Value;
+
+use crate::document::Document;
+pub(crate) use examples::{Example, examples_of};
+use plausible::Words;
+
+/// Objects that are nested deeper only have their required properties.
+const FULL_DEPTH: usize = 4;
+
+/// After this many values, only required ones are added.
+const FULL_STEPS: usize = 2_000;
+
+/// After this many values, or at this nesting of definitions, the search is given up.
+const MAX_STEPS: usize = 20_000;
+const MAX_DEFINITIONS: usize = 64;
+
+const MAX_NOTES: usize = 3;
+
+/// The properties of a request that values depend on.
+pub(crate) struct Context {
+    pub(crate) seed: u64,
+    pub(crate) status: u16,
+    pub(crate) examples: Examples,
+    /// Values for the properties of the outermost object that have no example.
+    pub(crate) known: Vec<(String, Literal)>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Examples {
+    Used,
+    Ignored,
+}
+
+/// The position of a value.
+#[derive(Clone, Copy)]
+pub(crate) struct Place<'a, 'd> {
+    /// The nearest property.
+    name: &'a str,
+    schema: Option<Node<'d>>,
+    /// A value whose valid parts are used.
+    hint: Option<&'a Literal>,
+    /// The number of objects around the value.
+    depth: usize,
+}
+
+impl<'a, 'd> Place<'a, 'd> {
+    pub(crate) fn new(name: &'a str, schema: Option<Node<'d>>) -> Self {
+        Self { name, schema, hint: None, depth: 0 }
+    }
+
+    pub(crate) fn with_hint(self, hint: Option<&'a Literal>) -> Self {
+        Self { hint, ..self }
+    }
+}
+
+pub(crate) struct Composer<'r, 'd> {
+    pub(crate) document: &'d Document,
+    pub(crate) resolver: &'r Resolver<'d>,
+    pub(crate) context: Context,
+    /// Sentences about replaced examples and imperfect values.
+    pub(crate) notes: Vec<String>,
+    sampler: Sampler<'d>,
+    /// The definitions around the current value.
+    enclosing: Vec<TypeId>,
+    steps: usize,
+    /// Set after no valid value was found. Keywords that combine schemas are then ignored.
+    is_lenient: bool,
+}
+
+impl<'r, 'd> Composer<'r, 'd> {
+    pub(crate) fn new(document: &'d Document, resolver: &'r Resolver<'d>, context: Context) -> Self {
+        let sampler = Sampler::for_side(&document.contract.types, Side::Response, context.seed);
+        Self {
+            document,
+            resolver,
+            context,
+            notes: Vec::new(),
+            sampler,
+            enclosing: Vec::new(),
+            steps: 0,
+            is_lenient: false,
+        }
+    }
+
+    pub(crate) fn validator(&self) -> &Validator<'d> {
+        self.sampler.validator()
+    }
+
+    pub(crate) fn has_example(&self, schema: Option<Node<'d>>) -> bool {
+        !examples::of_schema(self.resolver, schema).is_empty()
+    }
+
+    /// The schema of a property.
+    pub(crate) fn property(&self, object: Option<Node<'d>>, name: &str) -> Option<Node<'d>> {
+        examples::keyword(self.resolver, object, "properties")?.get(name)
+    }
+
+    /// The first valid one of these examples, or else a value for the type. The error is the reason why there is none.
+    pub(crate) fn compose(
+        &mut self,
+        ty: &Type,
+        place: Place<'_, 'd>,
+        examples: &[Example<'d>],
+    ) -> Result<Literal, String> {
+        let invalid = match self.first_valid(ty, examples) {
+            Ok(example) => return Ok(example),
+            Err(invalid) => invalid,
+        };
+        (self.steps, self.is_lenient) = (0, false);
+        let composed = self.value(ty, Place { hint: invalid.as_ref().or(place.hint), ..place });
+        if let Some(value) = self.valid_or_sampled(ty, composed) {
+            return Ok(value);
+        }
+        // A `oneOf` whose alternatives overlap may allow no value at all. Real servers respond nevertheless.
+        (self.steps, self.is_lenient) = (0, true);
+        let value = self.value(ty, Place { hint: invalid.as_ref(), ..place });
+        let value = value.ok_or("no value was found that the schema of the response allows")?;
+        if let Err(violation) = self.check(ty, &value) {
+            self.notes.push(format!("no value was found that satisfies the whole schema: {violation}"));
+        }
+        Ok(value)
+    }
+
+    fn value(&mut self, ty: &Type, mut place: Place<'_, 'd>) -> Option<Literal> {
+        self.steps += 1;
+        if self.steps > MAX_STEPS {
+            return None;
+        }
+        if let Some(hint) = place.hint.filter(|hint| self.check(ty, hint).is_ok()) {
+            return Some(hint.clone());
+        }
+        if let (None, Some(id)) = (place.schema, definition_of(ty)) {
+            place.schema = self.document.node(&self.types().get(id).origin);
+        }
+        if let Some(status) = self.status(place).filter(|status| self.check(ty, status).is_ok()) {
+            return Some(status);
+        }
+        let invalid = match self.first_valid(ty, &examples::of_schema(self.resolver, place.schema)) {
+            Ok(example) => return Some(example),
+            Err(invalid) => invalid,
+        };
+        let given =
+            self.known(place).into_iter().chain(self.default(place)).find(|value| self.check(ty, value).is_ok());
+        given.or_else(|| self.generate(ty, Place { hint: place.hint.or(invalid.as_ref()), ..place }))
+    }
+
+    fn generate(&mut self, ty: &Type, place: Place<'_, 'd>) -> Option<Literal> {
+        match ty {
+            Type::Json => Some(Literal::Object(Vec::new())),
+            Type::Null => Some(Literal::Null),
+            Type::Literal(value) => Some(value.clone()),
+            Type::Boolean | Type::Integer(_) | Type::Number(_) | Type::Text(_) => self.scalar(ty, place),
+            Type::Cursor(cursor) => self.scalar(&Type::Text(cursor.text.clone()), place),
+            Type::Array(array) => {
+                let items = self.array(array, place);
+                if array.unique || !array.unique_by.is_empty() { self.valid_or_sampled(ty, items) } else { items }
+            }
+            Type::Tuple(tuple) => self.tuple(tuple, place),
+            Type::Map(map) => self.map(map, place).or_else(|| self.sampled(ty)),
+            Type::Named(id) | Type::Boxed(id) => self.definition(*id, place),
+            Type::Nullable(inner) if place.hint.is_none() && self.is_omitted(inner, place) => Some(Literal::Null),
+            Type::Nullable(inner) => Some(self.generate(inner, place).unwrap_or(Literal::Null)),
+        }
+    }
+
+    /// The error is the first example, if there are only invalid ones.
+    fn first_valid(&mut self, ty: &Type, examples: &[Example<'d>]) -> Result<Literal, Option<Literal>> {
+        let mut first = None;
+        for example in examples.iter().filter(|_| self.context.examples == Examples::Used).collect::<Vec<_>>() {
+            let value = counterpart_openapi::literal(example.value);
+            let Err(violation) = self.check(ty, &value) else { return Ok(value) };
+            // Some documents have their examples as strings with JSON.
+            let parsed = value.as_str().filter(|text| text.trim_start().starts_with(['{', '['])).and_then(parse);
+            match parsed.as_ref().map_or(Err(violation), |parsed| self.check(ty, parsed)) {
+                Ok(()) => return Ok(parsed.unwrap_or(value)),
+                Err(violation) => self.note_replaced(example, &violation),
+            }
+            first = first.or(parsed).or(Some(value));
+        }
+        Err(first)
+    }
+
+    fn note_replaced(&mut self, example: &Example<'d>, Violation { pointer, message }: &Violation) {
+        let subject = if pointer.is_empty() { "it".to_owned() } else { format!("`{pointer}`") };
+        self.note(format!("the example at `#{}` is replaced, because {subject} {message}", example.value.pointer()));
+    }
+
+    fn note(&mut self, note: String) {
+        if self.notes.len() < MAX_NOTES && !self.notes.contains(&note) {
+            self.notes.push(note);
+        }
+    }
+
+    /// The status in the body of an error. Errors share their schema, so an example cannot be right for all of them.
+    fn status(&self, place: Place<'_, 'd>) -> Option<Literal> {
+        let is_status = || ["status", "statuscode", "httpstatus"].contains(&&*Words::of(place.name).joined());
+        (self.context.status >= 400 && place.depth <= 1 && is_status())
+            .then(|| Literal::Integer(self.context.status.into()))
+    }
+
+    fn known(&self, place: Place<'_, 'd>) -> Option<Literal> {
+        let name = (place.depth == 1).then(|| Words::of(place.name).joined())?;
+        self.context.known.iter().find(|(known, _)| Words::of(known).joined() == name).map(|(_, value)| value.clone())
+    }
+
+    fn default(&self, place: Place<'_, 'd>) -> Option<Literal> {
+        let default = examples::keyword(self.resolver, place.schema, "default");
+        // Empty values and `null` show nothing.
+        let is_telling = |node: &Node<'d>| !node.is_null() && node.scalar_text().is_some_and(|text| !text.is_empty());
+        default
+            .filter(|node| self.context.examples == Examples::Used && is_telling(node))
+            .map(counterpart_openapi::literal)
+    }
+
+    /// Whether a value is absent or null if its schema allows that.
+    fn is_omitted(&self, ty: &Type, place: Place<'_, 'd>) -> bool {
+        let ty = underlying(self.types(), ty);
+        let is_next_page =
+            matches!(ty, Type::Cursor(_)) || *ty != Type::Boolean && Words::of(place.name).is_next_page();
+        let is_recursive = definition_of(ty).is_some_and(|id| self.enclosing.contains(&id));
+        is_next_page || is_recursive || place.depth > FULL_DEPTH || self.steps > FULL_STEPS
+    }
+
+    fn valid_or_sampled(&mut self, ty: &Type, value: Option<Literal>) -> Option<Literal> {
+        value.filter(|value| self.is_lenient || self.check(ty, value).is_ok()).or_else(|| self.sampled(ty))
+    }
+
+    /// A random value. The search is expensive, so it counts as many steps.
+    fn sampled(&mut self, ty: &Type) -> Option<Literal> {
+        self.steps += MAX_STEPS / 100;
+        self.sampler.value(ty).map(from_json)
+    }
+
+    fn check(&self, ty: &Type, value: &Literal) -> Result<(), Violation> {
+        self.validator().check(ty, &to_json(value))
+    }
+
+    fn types(&self) -> &'d Types {
+        &self.document.contract.types
+    }
+}
+
+/// The type without aliases, newtypes and null.
+pub(crate) fn underlying<'t>(types: &'t Types, ty: &'t Type) -> &'t Type {
+    let inner = |ty: &&'t Type| match ty {
+        Type::Nullable(inner) => Some(&**inner),
+        Type::Named(id) | Type::Boxed(id) => match &types.get(*id).shape {
+            Shape::Newtype(inner) | Shape::Alias(inner) => Some(inner),
+            _ => None,
+        },
+        _ => None,
+    };
+    std::iter::successors(Some(ty), inner).take(MAX_DEFINITIONS).last().unwrap_or(ty)
+}
+
+/// The type of the values in a body.
+pub(crate) fn content_type(content: &Content) -> Option<&Type> {
+    match content {
+        Content::Json(ty)
+        | Content::Text(ty)
+        | Content::Form { ty, .. }
+        | Content::Xml { ty, .. }
+        | Content::EventStream(ty)
+        | Content::JsonLines(ty) => Some(ty),
+        Content::Bytes | Content::Multipart(_) | Content::Empty => None,
+    }
+}
+
+fn definition_of(ty: &Type) -> Option<TypeId> {
+    match ty {
+        Type::Named(id) | Type::Boxed(id) => Some(*id),
+        Type::Nullable(inner) => definition_of(inner),
+        _ => None,
+    }
+}
+
+pub(crate) fn parse(json: &str) -> Option<Literal> {
+    serde_json::from_str(json).ok().map(from_json)
+}
+
+/// Values are composed as literals, because those keep the order of properties and the digits of numbers.
+fn from_json(value: Value) -> Literal {
+    match value {
+        Value::Null => Literal::Null,
+        Value::Bool(value) => Literal::Boolean(value),
+        Value::Number(number) => number.as_i128().map_or_else(|| Literal::Number(number.to_string()), Literal::Integer),
+        Value::String(text) => Literal::String(text),
+        Value::Array(items) => Literal::Array(items.into_iter().map(from_json).collect()),
+        Value::Object(members) => {
+            Literal::Object(members.into_iter().map(|(name, value)| (name, from_json(value))).collect())
+        }
+    }
+}
+
+fn to_json(value: &Literal) -> Value {
+    match value {
+        Literal::Null => Value::Null,
+        Literal::Boolean(value) => Value::Bool(*value),
+        Literal::Integer(_) | Literal::Number(_) => value.to_json().parse().unwrap_or_default(),
+        Literal::String(text) => Value::String(text.clone()),
+        Literal::Array(items) => items.iter().map(to_json).collect(),
+        Literal::Object(members) => members.iter().map(|(name, value)| (name.clone(), to_json(value))).collect(),
+    }
+}

@@ -1,0 +1,52 @@
+//! Strings, numbers and booleans.
+
+use counterpart_document::load::Node;
+use counterpart_model::{Literal, Type};
+
+use super::plausible::Words;
+use super::{Composer, Examples, Place, examples, from_json};
+
+/// Attempts to find a readable string for a pattern.
+const TRIES: usize = 12;
+
+impl<'d> Composer<'_, 'd> {
+    pub(super) fn scalar(&mut self, ty: &Type, place: Place<'_, 'd>) -> Option<Literal> {
+        // Examples often have a number in quotes, or lack the quotes of a string.
+        let converted = place.hint.and_then(|hint| match hint {
+            Literal::String(text) => super::parse(text),
+            Literal::Integer(_) | Literal::Number(_) | Literal::Boolean(_) => Some(Literal::String(hint.to_json())),
+            Literal::Null | Literal::Array(_) | Literal::Object(_) => None,
+        });
+        let candidates = [converted, self.plausible(ty, place)];
+        candidates.into_iter().flatten().find(|value| self.check(ty, value).is_ok()).or_else(|| self.readable(ty))
+    }
+
+    fn plausible(&mut self, ty: &Type, place: Place<'_, 'd>) -> Option<Literal> {
+        let words = Words::of(place.name);
+        let format = examples::keyword(self.resolver, place.schema, "format").and_then(Node::as_str);
+        let random = self.sampler.random();
+        Some(match ty {
+            Type::Boolean => {
+                Literal::Boolean(words.boolean() && (self.context.examples == Examples::Used || random.once_in(2)))
+            }
+            Type::Integer(_) if format == Some("unix-time") => Literal::Integer(Words::of("timestamp").integer(random)),
+            Type::Integer(_) => Literal::Integer(words.integer(random)),
+            Type::Number(_) => Literal::Number(format!("{}.5", random.within(1, 40))),
+            Type::Text(text) if text.format.is_none() => Literal::String(words.text(format, random)),
+            _ => return None,
+        })
+    }
+
+    /// A random value; for a pattern, preferably one with letters and digits.
+    fn readable(&mut self, ty: &Type) -> Option<Literal> {
+        let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_.:/@+= ".contains(c);
+        let mut value = self.sampler.value(ty)?;
+        for _ in 0..TRIES {
+            if value.as_str().is_none_or(|text| !text.is_empty() && text.chars().all(is_plain)) {
+                break;
+            }
+            value = self.sampler.value(ty).unwrap_or(value);
+        }
+        Some(from_json(value))
+    }
+}

@@ -1,0 +1,11 @@
+//! Tests of the mock server. `tests/toolkit` compares its rejections with those of generated servers.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+mod content;
+mod corpus;
+mod preferences;
+mod routes;
+mod server;
+mod support;
+mod values;

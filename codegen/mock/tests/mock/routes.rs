@@ -1,0 +1,76 @@
+//! The path of `servers`, the documentation, and operations that cannot be mocked.
+
+use counterpart_mock::Mock;
+use serde_json::json;
+
+use crate::support::{mock, send};
+
+const DONE: &str = "responses: { 204: { description: '' } }";
+
+#[tokio::test]
+async fn paths_work_with_and_without_the_prefix_of_servers() {
+    let servers =
+        "[{ url: 'https://{host}/api/{v}/', variables: { host: { default: a }, v: { default: v1 } } }, { url: /beta }]";
+    let mock = mock(&format!(
+        "servers: {servers}\npaths: {{ /pets: {{ get: {{ {DONE} }} }}, /beta/own: {{ get: {{ {DONE} }} }} }}"
+    ));
+    for (request, status) in [
+        ("GET /pets", 204),
+        ("GET /api/v1/pets", 204),
+        ("GET /beta/pets", 204),
+        ("GET /beta/own", 204),
+        ("PUT /beta/own", 405),
+        ("PUT /api/v1/pets", 405),
+        ("GET /api/pets", 404),
+        ("GET /betapets", 404),
+    ] {
+        assert_eq!(send(&mock, request).await.status, status, "{request}");
+    }
+}
+
+#[tokio::test]
+async fn the_viewer_sends_its_requests_to_the_mock() {
+    let servers = "servers: [{ url: 'https://api.example.com' }]";
+    let id = "parameters: [{ name: id, in: path, required: true, schema: { type: string } }]";
+    let mock = mock(&format!("{servers}\npaths: {{ '/{{id}}': {{ {servers}, get: {{ {servers}, {id}, {DONE} }} }} }}"));
+    assert_eq!(mock.docs_path(), "/docs");
+    assert!(send(&mock, "GET /docs").await.text().contains("swagger-ui-bundle.js"));
+    assert_eq!(send(&mock, "GET /docs/swagger-ui-bundle.js").await.status, 200);
+    let document = send(&mock, "GET /openapi.json").await;
+    assert_eq!(document.json()["servers"], json!([{ "url": "/" }]));
+    assert!(!document.text().contains("example.com"));
+}
+
+#[tokio::test]
+async fn an_operation_at_docs_moves_the_viewer() {
+    let mock = mock(&format!("paths: {{ /docs: {{ get: {{ {DONE} }} }} }}"));
+    assert_eq!(send(&mock, "GET /docs").await.status, 204);
+    assert_eq!(send(&mock, &format!("GET {}", mock.docs_path())).await.status, 200);
+    assert_eq!(send(&mock, "GET /_mock/openapi.json").await.json()["info"]["title"], "Pets");
+}
+
+#[tokio::test]
+async fn operations_that_cannot_be_mocked_name_the_reason() {
+    let mock = mock(&format!(
+        "paths:
+  /fine: {{ get: {{ {DONE} }} }}
+  /fine#twin: {{ get: {{ {DONE} }} }}
+  /socket: {{ get: {{ responses: {{ 101: {{ description: '' }}, 400: {{ description: '' }} }} }} }}
+  /odd: {{ get: {{ responses: {{ 200: {{ $ref: '#/components/responses/Odd' }} }} }} }}
+components: {{ responses: {{ Odd: {{ description: '', content: {{ odd: {{}} }} }} }} }}"
+    ));
+    let expected = "Pets 1.0.0: 1 of 4 operations are mocked
+warning: GET /fine#twin cannot be mocked: no request distinguishes it from `getFine`, which responds
+warning: GET /socket cannot be mocked: it only succeeds with a status below 200, as WebSockets do
+warning: GET /odd cannot be mocked: `odd` is not a valid media type (openapi.yaml:8)";
+    assert_eq!(mock.to_string(), expected);
+    let reply = send(&mock, "GET /odd").await;
+    let detail = "the operation cannot be mocked: `odd` is not a valid media type (openapi.yaml:8)";
+    assert_eq!((reply.status, &reply.json()["detail"]), (501, &json!(detail)));
+    assert_eq!((send(&mock, "GET /socket").await.status, send(&mock, "GET /fine").await.status), (501, 204));
+}
+
+#[test]
+fn an_invalid_document_is_refused_with_its_place() {
+    assert!(Mock::parse("openapi: 3.1.0\npaths: [").unwrap_err().contains("openapi.yaml:2"));
+}

@@ -1,0 +1,93 @@
+//! CORS, the log and reloading.
+
+use std::fs;
+use std::path::Path;
+use std::sync::{Arc, Mutex};
+
+use counterpart_mock::{AllowedOrigin, Mock, Server};
+use counterpart_test_support::wait::eventually;
+use http::Method;
+
+use crate::support::{HEAD, Reply, client, mock, responding, serve};
+
+type Log = Arc<Mutex<Vec<String>>>;
+
+fn logging(server: Server) -> (Server, Log) {
+    let log = Log::default();
+    let lines = log.clone();
+    (server.on_event(move |event| lines.lock().unwrap().push(event.to_string())), log)
+}
+
+#[tokio::test]
+async fn only_local_pages_and_listed_origins_may_call() {
+    let mock = responding("204: { description: '', headers: { X-Left: { schema: { type: integer } } } }");
+    let server = Server::new(mock).with_origins(vec!["https://App.example.com/".parse().unwrap()]);
+    let (url, client) = (format!("http://{}/", serve(server).await), client());
+    let allowed = [
+        "http://localhost:5173",
+        "https://app.localhost",
+        "http://127.0.0.1:3000",
+        "http://[::1]:80",
+        "https://app.example.com",
+    ];
+    let denied = ["https://example.com", "http://localhost.example.com", "http://127.0.0.1.example.com", "null"];
+    for origin in allowed.into_iter().chain(denied) {
+        let preflight = client.request(Method::OPTIONS, &url).header("origin", origin);
+        let preflight =
+            preflight.header("access-control-request-method", "GET").header("access-control-request-headers", "prefer");
+        let preflight = Reply::of(preflight.send().await.unwrap()).await;
+        let reply = Reply::of(client.get(&url).header("origin", origin).send().await.unwrap()).await;
+        let (status, echo, headers) = if allowed.contains(&origin) { (204, origin, "prefer") } else { (403, "", "") };
+        assert_eq!((preflight.status, preflight.header("access-control-allow-headers")), (status, headers), "{origin}");
+        assert_eq!([&preflight, &reply].map(|one| one.header("access-control-allow-origin")), [echo, echo]);
+        assert_eq!(reply.header("access-control-expose-headers").contains("x-left"), status == 204);
+    }
+    assert!("app.example.com".parse::<AllowedOrigin>().is_err());
+}
+
+#[tokio::test]
+async fn the_log_has_the_reason_of_a_rejection_and_no_values() {
+    let mock = mock(
+        "paths: { /pets: { get: { operationId: listPets, parameters: [{ name: key, in: query, schema: { type: integer } }],
+            responses: { 204: { description: '' }, 400: { description: '' } } } } }",
+    );
+    let (server, log) = logging(Server::new(mock));
+    let (address, client) = (serve(server).await, client());
+    for query in ["key=1", "key=secret"] {
+        client.get(format!("http://{address}/pets?{query}")).send().await.unwrap();
+    }
+    let rejected = "400 GET /pets  listPets\n    note: query parameter `key` must be a number";
+    assert_eq!(*log.lock().unwrap(), ["204 GET /pets  listPets", rejected]);
+}
+
+#[tokio::test]
+async fn changed_files_are_reloaded_unless_they_are_broken() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("mock-reload-{}", std::process::id()));
+    fs::create_dir_all(&folder).unwrap();
+    let save = |name: &str, text: &str| {
+        fs::write(folder.join("saving"), text).unwrap();
+        fs::rename(folder.join("saving"), folder.join(name)).unwrap();
+    };
+    let root =
+        |file: &str| format!("{HEAD}paths: {{ /: {{ get: {{ responses: {{ 200: {{ $ref: {file} }} }} }} }} }}\n");
+    let response = |text: &str| format!("description: ''\ncontent: {{ text/plain: {{ example: {text} }} }}\n");
+    save("openapi.yaml", &root("a.yaml"));
+    save("a.yaml", &response("one"));
+    let (server, log) = logging(Server::new(Mock::read(&folder.join("openapi.yaml")).unwrap()));
+    let (url, client) = (format!("http://{}/", serve(server).await), client());
+    let responds = async |text: &str| client.get(&url).send().await.unwrap().text().await.unwrap() == text;
+    let failures = || log.lock().unwrap().iter().filter(|line| line.ends_with("is still served")).count();
+
+    fs::write(folder.join("a.yaml"), response("in-place")).unwrap();
+    eventually("a referenced file is reloaded", async || responds("in-place").await).await;
+    for (count, (name, broken)) in
+        (1..).zip([("a.yaml", "description: ["), ("openapi.yaml", ""), ("openapi.yaml", &root("b.yaml"))])
+    {
+        save(name, broken);
+        eventually("the error is reported", async || failures() == count).await;
+        assert!(responds("in-place").await);
+    }
+    save("b.yaml", &format!("\u{feff}{}", response("created").replace('\n', "\r\n")));
+    eventually("a file that was missing is loaded", async || responds("created").await).await;
+    fs::remove_dir_all(&folder).unwrap();
+}

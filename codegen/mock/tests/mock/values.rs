@@ -1,0 +1,130 @@
+//! Examples and generated values.
+
+use serde_json::{Value, json};
+
+use crate::support::{Reply, mock, responding, send};
+
+async fn of_media(media: &str) -> Reply {
+    send(&responding(&format!("200: {{ description: '', content: {{ application/json: {media} }} }}")), "GET /").await
+}
+
+async fn of_schema(schema: &str) -> Reply {
+    of_media(&format!("{{ schema: {schema} }}")).await
+}
+
+#[tokio::test]
+async fn the_nearest_example_is_sent_as_it_is_written() {
+    let schema =
+        "{ properties: { z: { type: number, example: 3 }, a: { type: array, items: { type: string, examples: [x] } } }";
+    for (media, expected) in [
+        (
+            format!("{{ schema: {schema}, example: {{ z: 2 }} }}, example: {{ z: 1.50, a: [] }} }}"),
+            r#"{"z":1.50,"a":[]}"#,
+        ),
+        (
+            format!("{{ schema: {schema} }}, examples: {{ b: {{ value: {{ z: 1 }} }}, a: {{ value: {{}} }} }} }}"),
+            r#"{"z":1}"#,
+        ),
+        (format!("{{ schema: {schema}, examples: [{{ z: 2 }}] }} }}"), r#"{"z":2}"#),
+        (format!("{{ schema: {schema} }} }}"), r#"{"z":3,"a":["x"]}"#),
+        (format!(r#"{{ schema: {schema}, type: object }}, example: '{{"z":4}}' }}"#), r#"{"z":4}"#),
+        ("{ schema: { type: integer, default: 50 } }".to_owned(), "50"),
+        ("{ example: [1] }".to_owned(), "[1]"),
+    ] {
+        let reply = of_media(&media).await;
+        assert_eq!((reply.text(), reply.header("mock-note")), (expected, ""), "{media}");
+    }
+}
+
+#[tokio::test]
+async fn an_invalid_example_keeps_its_valid_parts_and_has_a_note() {
+    let schema = "{ type: object, required: [age], properties: { name: { type: string }, age: { type: integer, minimum: 90, maximum: 90 },
+        key: { type: string, writeOnly: true }, size: { type: integer }, other: { type: string } } }";
+    let reply =
+        of_media(&format!("{{ schema: {schema}, example: {{ name: Rex, age: -1, key: k, size: '4' }} }}")).await;
+    assert_eq!(reply.json(), json!({ "name": "Rex", "age": 90, "size": 4 }));
+    let place = "#/paths/~1/get/responses/200/content/application~1json/example";
+    assert_eq!(
+        reply.header("mock-note"),
+        format!("the example at `{place}` is replaced, because `/age` must be at least 90, not -1")
+    );
+}
+
+#[tokio::test]
+async fn read_only_properties_are_present_and_write_only_ones_absent() {
+    let properties = "{ a: { type: string, readOnly: true }, b: { type: string, readOnly: true }, c: { type: string, writeOnly: true } }";
+    let body = of_schema(&format!("{{ type: object, required: [a, c], properties: {properties} }}")).await.json();
+    assert_eq!(body.as_object().unwrap().keys().collect::<Vec<_>>(), ["a", "b"]);
+}
+
+#[tokio::test]
+async fn generated_values_satisfy_their_schemas() {
+    for schema in [
+        json!({ "type": "string", "pattern": "^[A-Z]{3}-\\d{4}$" }),
+        json!({ "type": "string", "minLength": 70, "maxLength": 70 }),
+        json!({ "type": "number", "exclusiveMinimum": 0, "exclusiveMaximum": 1 }),
+        json!({ "type": "integer", "minimum": 1000, "multipleOf": 7 }),
+        json!({ "type": "array", "minItems": 3, "uniqueItems": true, "items": { "enum": ["a", "b", "c", "d"] } }),
+        json!({ "type": "array", "prefixItems": [{ "type": "string", "format": "uuid" }, { "type": "boolean" }], "minItems": 2 }),
+        json!({ "type": "object", "minProperties": 2, "propertyNames": { "pattern": "^[a-z]{5}$" } }),
+        json!({ "type": "object", "properties": { "a": { "type": "string" }, "b": { "type": "string" } }, "maxProperties": 1 }),
+        json!({ "type": "object", "properties": { "a": { "type": "string" }, "b": { "type": "string" } }, "not": { "required": ["a", "b"] } }),
+        json!({ "type": "string", "format": "time", "enum": ["15:04:05", "15:04:05Z"] }),
+        json!({ "oneOf": [{ "type": "integer" }, { "type": "number" }] }),
+    ] {
+        let validator = jsonschema::draft202012::options().should_validate_formats(true).build(&schema).unwrap();
+        let reply = of_schema(&schema.to_string()).await;
+        assert!(reply.status == 200 && validator.is_valid(&reply.json()), "{schema}: {}", reply.text());
+    }
+}
+
+const PETS: &str = "
+paths:
+  /pets/{petId}:
+    get:
+      parameters: [{ name: petId, in: path, required: true, schema: { type: integer } }]
+      responses: { 200: { description: '', content: { application/json: { schema: { $ref: '#/components/schemas/Pet' } } } } }
+components:
+  schemas:
+    Pet:
+      type: object
+      properties:
+        id: { type: integer }
+        tag: { type: string, format: uuid }
+        kind: { type: string, example: dog }
+        ownerEmail: { type: string }
+        parent: { $ref: '#/components/schemas/Pet' }
+        has_more: { type: boolean }
+        next_cursor: { type: string }
+";
+
+#[tokio::test]
+async fn values_are_plausible_and_the_same_for_the_same_request() {
+    let pet = send(&mock(PETS), "GET /pets/7").await.json();
+    assert_eq!(pet, send(&mock(PETS), "GET /pets/7").await.json());
+    assert_ne!(pet["tag"], send(&mock(PETS), "GET /pets/8").await.json()["tag"]);
+    assert!(pet["ownerEmail"].as_str().unwrap().ends_with("@example.com"));
+    let others = ["id", "has_more", "next_cursor", "parent"].map(|name| pet[name].clone());
+    assert_eq!(others, [json!(7), json!(false), Value::Null, Value::Null]);
+}
+
+#[tokio::test]
+async fn dynamic_values_ignore_examples_and_only_repeat_with_a_seed() {
+    let mock = mock(PETS);
+    let get = async |preference: &str| send(&mock, &format!("GET /pets/7\nPrefer: {preference}")).await.json();
+    assert_eq!(get("dynamic=false").await["kind"], "dog");
+    assert_ne!(get("dynamic=true").await["kind"], "dog");
+    assert_ne!(get("dynamic=true").await, get("dynamic=true").await);
+    assert_eq!(get("dynamic=true, seed=a").await, get("dynamic=true, seed=a").await);
+}
+
+#[tokio::test]
+async fn schemas_without_a_valid_value_are_reported() {
+    let twin = |name: &str| format!("{{ type: object, title: {name}, properties: {{ {name}: {{}} }} }}");
+    let overlapping = of_schema(&format!("{{ oneOf: [{}, {}] }}", twin("a"), twin("b"))).await;
+    assert_eq!(overlapping.status, 200);
+    assert!(overlapping.header("mock-note").contains("must match one alternative"), "{overlapping:?}");
+    let impossible = of_schema("{ type: string, pattern: '^a$', minLength: 2 }").await;
+    assert_eq!(impossible.status, 501);
+    assert!(impossible.json()["detail"].as_str().unwrap().contains("no value was found"));
+}

@@ -1,4 +1,4 @@
-//! Generates the servers and clients that the tests of pass-through operations run.
+//! Generates the servers and clients that the tests of pass-through operations and of the mock run.
 
 use counterpart_build::{Build, Interface};
 
@@ -8,4 +8,5 @@ fn main() {
     // With a single tag, the code has another layout too.
     gateway("v1", Interface::V1).tag("files").compile();
     gateway("legacy", Interface::Legacy).tag("files").compile();
+    Build::new("constructs/requests.yaml").name("requests").interface(Interface::V2).compile();
 }

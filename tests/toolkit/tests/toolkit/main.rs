@@ -17,6 +17,7 @@ mod grpc_service;
 mod guide;
 #[cfg(feature = "compile-tests")]
 mod languages;
+mod mock;
 mod pass_through;
 #[cfg(feature = "compile-tests")]
 mod readme;

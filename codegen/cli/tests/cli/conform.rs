@@ -38,8 +38,8 @@ fn planted_faults_are_found_in_a_fastapi_server() {
     let Some(python) = component("COUNTERPART_FASTAPI") else { return };
     assert_eq!(findings(&python, "--correct"), (Some(0), Vec::new()));
     let expected = [
-        "POST /pets: invalid requests are accepted:\n- the body has the unknown property `unknownProperty`\n\
-         - `/age` must be at least 0, not -1",
+        "POST /pets: invalid requests are accepted:\n- `/age` must be at least 0, not -1\n\
+         - the body has the unknown property `unknownProperty`",
         "GET /pets: invalid requests are accepted:\n- the parameter `limit` must be at most 50, not 51",
         "GET /pets/{id}: in the response with status 200, the body has the unknown property `owner`",
         "DELETE /pets/{id}: status 202 is not declared; the document declares 204 and 422",

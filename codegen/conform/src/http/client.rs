@@ -10,7 +10,7 @@ use std::time::{Duration, Instant};
 
 use counterpart_diagnostic::render::escape;
 use reqwest::blocking;
-use reqwest::header::{CONTENT_TYPE, HeaderMap, HeaderName, HeaderValue};
+use reqwest::header::{CONTENT_TYPE, HeaderName, HeaderValue};
 use reqwest::{Method, Url, redirect, retry};
 use serde_json::Value;
 
@@ -87,7 +87,7 @@ impl std::fmt::Display for SendError {
 }
 
 /// Sends requests to one server. Redirects are not followed, and nothing is repeated.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Client {
     http: blocking::Client,
     /// Without a slash at its end.
@@ -109,23 +109,42 @@ impl Client {
         if !base.username().is_empty() || base.password().is_some() {
             return Err("the URL must not contain a password; pass credentials as a header field".to_owned());
         }
-        let mut fields = HeaderMap::new();
         for (name, value) in &headers {
-            let parsed = HeaderName::try_from(name).ok().zip(HeaderValue::try_from(value).ok());
-            let (parsed, value) = parsed.ok_or_else(|| format!("`{name}` is not a valid header field"))?;
-            fields.append(parsed, value);
+            if HeaderName::try_from(name).is_err() || HeaderValue::try_from(value).is_err() {
+                return Err(format!("`{name}` is not a valid header field"));
+            }
         }
-        let http = build(&base, fields, timeout)
+        let http = build(&base, timeout)
             .map_err(|error| format!("the HTTP client cannot be created: {}", innermost(&error)))?;
         // A server may repeat the token of `Bearer 123` without its scheme.
         let values = headers.iter().flat_map(|(_, value)| [Some(value.as_str()), value.rsplit(' ').next()]);
-        let secrets = values.flatten().map(str::to_owned).collect();
+        let cookies = headers.iter().filter(|(name, _)| is_cookie(name)).flat_map(|(_, value)| value.split(';'));
+        let cookies = cookies.filter_map(|cookie| Some(cookie.split_once('=')?.1.trim()));
+        let secrets = values.flatten().chain(cookies).map(str::to_owned).collect();
         Ok(Self { http, base: base.as_str().trim_end_matches('/').to_owned(), headers, timeout, secrets })
     }
 
     /// The address of the server, without a slash at its end.
     pub fn base(&self) -> &str {
         &self.base
+    }
+
+    /// A client for a path below the address.
+    pub(super) fn below(&self, path: &str) -> Self {
+        Self { base: format!("{}{path}", self.base), ..self.clone() }
+    }
+
+    /// The value of a header field that is added to each request.
+    pub(super) fn header(&self, name: &str) -> Option<&str> {
+        self.headers.iter().find(|(known, _)| known.eq_ignore_ascii_case(name)).map(|(_, value)| value.as_str())
+    }
+
+    /// The client's header fields for a request. Those of the request replace them, except that cookies add up.
+    fn added<'a>(&'a self, request: &'a Request, without: &'a [String]) -> impl Iterator<Item = &'a (String, String)> {
+        self.headers.iter().filter(move |(name, _)| {
+            let replaced = request.headers.iter().map(|(name, _)| name).filter(|name| !is_cookie(name));
+            !without.iter().chain(replaced).any(|other| other.eq_ignore_ascii_case(name))
+        })
     }
 
     /// Hides a text in everything that [`curl`](Self::curl) and [`redact`](Self::redact) return.
@@ -143,11 +162,22 @@ impl Client {
 
     /// Sends a request and reads the response.
     pub fn send(&self, request: &Request) -> Result<Response, SendError> {
+        self.send_without(request, &[])
+    }
+
+    /// Sends a request without some of the client's header fields.
+    pub(super) fn send_without(&self, request: &Request, without: &[String]) -> Result<Response, SendError> {
         let broken = |error: String| SendError::Broken(format!("the request cannot be sent: {error}"));
         let method = Method::from_bytes(request.method.as_bytes()).map_err(|error| broken(error.to_string()))?;
         let mut builder = self.http.request(method, format!("{}{}", self.base, request.path));
-        for (name, value) in &request.headers {
+        let (cookies, others): (Vec<_>, Vec<_>) =
+            self.added(request, without).chain(&request.headers).partition(|(name, _)| is_cookie(name));
+        for (name, value) in others {
             builder = builder.header(name, value);
+        }
+        if !cookies.is_empty() {
+            let cookies: Vec<&str> = cookies.iter().map(|(_, value)| value.as_str()).collect();
+            builder = builder.header("Cookie", cookies.join("; "));
         }
         builder = request.body.iter().fold(builder, |builder, body| builder.body(body.clone()));
         let response = builder.send().map_err(|error| self.describe(&error))?;
@@ -203,6 +233,11 @@ impl Client {
     /// A command line that sends the same request again. Credentials are variables of the shell, such as
     /// `$AUTHORIZATION`.
     pub fn curl(&self, request: &Request) -> String {
+        self.curl_without(request, &[])
+    }
+
+    /// The command line for [`send_without`](Self::send_without).
+    pub(super) fn curl_without(&self, request: &Request, without: &[String]) -> String {
         let mut line = "curl -i".to_owned();
         if request.method == "HEAD" {
             line += " --head";
@@ -213,18 +248,22 @@ impl Client {
             line += " --globoff";
         }
         let _ = write!(line, " {}", quoted(&format!("{}{}", self.base, request.path)));
-        for (name, _) in &self.headers {
+        let mut fields: Vec<&(String, String)> = request.headers.iter().collect();
+        for (name, _) in self.added(request, without) {
             let variable = name.to_uppercase().replace(|c: char| !c.is_ascii_alphanumeric(), "_");
             let _ = write!(line, " -H \"{name}: ${variable}\"");
+            for (_, cookies) in fields.extract_if(.., |(other, _)| is_cookie(name) && is_cookie(other)) {
+                line += &quoted(&format!("; {cookies}"));
+            }
         }
-        for (name, value) in &request.headers {
+        for (name, value) in fields {
             let _ = write!(line, " -H {}", quoted(&format!("{name}: {value}")));
         }
         line = self.redact(&line);
         if let Some(body) = &request.body {
             let text = String::from_utf8_lossy(body);
-            let is_printable = text.len() <= MAX_SHOWN_BODY && escape(&text) == text;
-            let file = if is_printable { None } else { self.write_body(&text) };
+            let is_printable = text.len() <= MAX_SHOWN_BODY && escape(&text).as_bytes() == body;
+            let file = if is_printable { None } else { self.write_body(body) };
             line += &match file {
                 Some(path) => format!(" --data-binary @{}", quoted(&path.to_string_lossy())),
                 None => format!(" --data-raw {}", quoted(&self.redact(&text))),
@@ -234,18 +273,26 @@ impl Client {
     }
 
     /// Writes a body to a new file in the folder for temporary files.
-    fn write_body(&self, text: &str) -> Option<PathBuf> {
+    fn write_body(&self, body: &[u8]) -> Option<PathBuf> {
         static NUMBER: AtomicU32 = AtomicU32::new(1);
         let number = NUMBER.fetch_add(1, Ordering::Relaxed);
         let path = std::env::temp_dir().join(format!("counterpart-request-{}-{number}.json", std::process::id()));
         // An existing file is never overwritten.
         let mut file = std::fs::File::create_new(&path).ok()?;
-        file.write_all(self.redact(text).as_bytes()).ok()?;
+        for chunk in body.utf8_chunks() {
+            file.write_all(self.redact(chunk.valid()).as_bytes())
+                .and_then(|()| file.write_all(chunk.invalid()))
+                .ok()?;
+        }
         Some(path)
     }
 }
 
-fn build(base: &Url, headers: HeaderMap, timeout: Duration) -> reqwest::Result<blocking::Client> {
+fn is_cookie(name: &str) -> bool {
+    name.eq_ignore_ascii_case("cookie")
+}
+
+fn build(base: &Url, timeout: Duration) -> reqwest::Result<blocking::Client> {
     let once = retry::never().max_retries_per_request(0);
     let agent = concat!("counterpart-conform/", env!("CARGO_PKG_VERSION"));
     let builder = blocking::Client::builder().redirect(redirect::Policy::none()).retry(once).user_agent(agent);
@@ -255,7 +302,7 @@ fn build(base: &Url, headers: HeaderMap, timeout: Duration) -> reqwest::Result<b
     // Only `https` needs certificates. Reading those of the operating system takes time, and many containers have none.
     let builder = if base.scheme() == "https" { builder } else { builder.tls_certs_only([]) };
     // Many servers close the connection after an invalid request, which must not be blamed on the next one.
-    builder.pool_max_idle_per_host(0).default_headers(headers).timeout(timeout).build()
+    builder.pool_max_idle_per_host(0).timeout(timeout).build()
 }
 
 /// The cause that the operating system or the HTTP library reports.

@@ -8,6 +8,8 @@ use counterpart_document::load::{Disk, Files, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::Contract;
 
+use super::hints::Hints;
+
 /// An OpenAPI document that a server has to keep to.
 #[derive(Debug)]
 pub struct Document {
@@ -20,31 +22,48 @@ pub struct Document {
 impl Document {
     /// Reads a document, YAML or JSON, with the files that it refers to. The error explains what is wrong with them.
     pub fn read(path: &Path) -> Result<Self, String> {
-        Self::load(path, &Disk)
+        Self::load(path, &Disk, |_, _| ()).map(|(document, ())| document)
+    }
+
+    /// Like [`read`](Self::read), and also returns the examples and links for [`Plan::hints`](super::Plan::hints).
+    pub fn read_with_hints(path: &Path) -> Result<(Self, Hints), String> {
+        Self::load(path, &Disk, Hints::collect)
     }
 
     /// Parses the text of a document that refers to no other file.
     pub fn parse(text: &str) -> Result<Self, String> {
-        Self::load("openapi.yaml".as_ref(), &|_: &Path| Ok(text.as_bytes().to_vec()))
+        let files = |_: &Path| Ok(text.as_bytes().to_vec());
+        Self::load("openapi.yaml".as_ref(), &files, |_, _| ()).map(|(document, ())| document)
     }
 
-    fn load(path: &Path, files: &dyn Files) -> Result<Self, String> {
+    /// Like [`parse`](Self::parse), and also returns the examples and links for [`Plan::hints`](super::Plan::hints).
+    pub fn parse_with_hints(text: &str) -> Result<(Self, Hints), String> {
+        Self::load("openapi.yaml".as_ref(), &|_: &Path| Ok(text.as_bytes().to_vec()), Hints::collect)
+    }
+
+    fn load<T>(path: &Path, files: &dyn Files, extract: Extract<T>) -> Result<(Self, T), String> {
         let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
-        let contract = lower(path, files, &mut sources, &mut diagnostics);
-        let Some(contract) = contract else {
+        let workspace = Workspace::load(path, files, &mut sources, &mut diagnostics);
+        let Some((contract, extracted)) = workspace.and_then(|workspace| lower(&workspace, &mut diagnostics, extract))
+        else {
             return Err(render::text(&diagnostics, &sources, Style::Plain).trim_end().to_owned());
         };
         let skipped = diagnostics.iter().filter(|found| found.severity == Severity::Skipped);
-        Ok(Self { contract, skipped: skipped.map(|found| render::escape(&found.message).into_owned()).collect() })
+        let skipped = skipped.map(|found| render::escape(&found.message).into_owned()).collect();
+        Ok((Self { contract, skipped }, extracted))
     }
 }
 
-fn lower(path: &Path, files: &dyn Files, sources: &mut Sources, diagnostics: &mut Diagnostics) -> Option<Contract> {
-    let workspace = Workspace::load(path, files, sources, diagnostics)?;
+/// Reads parts of the document that are not in the model.
+type Extract<T> = fn(&Resolver<'_>, &Contract) -> T;
+
+fn lower<T>(workspace: &Workspace, diagnostics: &mut Diagnostics, extract: Extract<T>) -> Option<(Contract, T)> {
     let version = Version::of(workspace.root(), diagnostics)?;
-    let resolver = Resolver::new(&workspace, version);
+    let resolver = Resolver::new(workspace, version);
     let settings = counterpart_openapi::Settings { name: "api".to_owned(), version: None };
     let (lowered, found) = counterpart_openapi::lower(&resolver, &settings);
     diagnostics.extend(found);
-    Some(lowered?.contract)
+    let contract = lowered?.contract;
+    let extracted = extract(&resolver, &contract);
+    Some((contract, extracted))
 }

@@ -1,174 +1,250 @@
 //! Requests as JSON values, before they are written as a path, header fields and a body.
 
-use counterpart_model::{Content, Media, Operation, Parameter, ParameterStyle, PathPart, Place};
+use std::rc::Rc;
+
+use counterpart_model::{
+    Array, Content, Media, Operation, Origin, Parameter, ParameterStyle, Part, Place, Presence, Text, Type,
+};
 use serde_json::Value;
 
-use super::client::Request;
+use super::paths::item_paths;
+use super::wire::{scalar, typed};
+use crate::Validator;
+
+/// The inputs of an operation for one media type of its request body. Parameters come first.
+#[derive(Debug)]
+pub(super) struct Layout<'c> {
+    pub(super) operation: &'c Operation,
+    pub(super) media: Option<&'c Media>,
+    pub(super) inputs: Vec<Input<'c>>,
+    /// The inputs of the path parameters, from left to right.
+    pub(super) path: Vec<usize>,
+}
+
+/// A parameter, a request body, or a part of a multipart body.
+#[derive(Debug)]
+pub(super) struct Input<'c> {
+    /// Empty for a body.
+    pub(super) name: &'c str,
+    pub(super) ty: Type,
+    pub(super) is_required: bool,
+    pub(super) origin: Option<&'c Origin>,
+    pub(super) carrier: Carrier<'c>,
+}
+
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Carrier<'c> {
+    Parameter(&'c Parameter),
+    Part(&'c Part),
+    Body(&'c Media),
+}
+
+/// The form of a value in a request.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Encoding {
+    Json,
+    /// Has no `null`, and does not distinguish `7` from `"7"`.
+    Text,
+    /// A file, whose valid contents the document does not describe.
+    Bytes,
+}
+
+impl<'c> Layout<'c> {
+    /// A layout for each media type that can be written, JSON first. Empty if there is none for a required body.
+    pub(super) fn all(operation: &'c Operation) -> Vec<Rc<Self>> {
+        let mut media: Vec<&Media> = operation.body.iter().flat_map(|body| &body.media).collect();
+        media.sort_by_key(|media| !matches!(media.content, Content::Json(_)));
+        let mut layouts: Vec<Self> = media.into_iter().filter_map(|media| Self::with_body(operation, media)).collect();
+        if layouts.is_empty() && !operation.body.as_ref().is_some_and(|body| body.required) {
+            layouts.push(Self::without_body(operation));
+        }
+        layouts.into_iter().map(Rc::new).collect()
+    }
+
+    fn without_body(operation: &'c Operation) -> Self {
+        let input = |parameter: &'c Parameter| Input {
+            name: &parameter.name.wire,
+            ty: parameter.ty.clone(),
+            is_required: parameter.presence == Presence::Required,
+            origin: Some(&parameter.origin),
+            carrier: Carrier::Parameter(parameter),
+        };
+        let inputs: Vec<Input<'c>> = operation.parameters.iter().map(input).collect();
+        let position = |name: &str| inputs.iter().position(|input| input.is_in(Place::Path) && input.name == name);
+        let path = item_paths(operation).iter().filter_map(|item| position(&item.parameter)).collect();
+        Self { operation, media: None, inputs, path }
+    }
+
+    fn with_body(operation: &'c Operation, media: &'c Media) -> Option<Self> {
+        let (body, mut layout) = (operation.body.as_ref()?, Self::without_body(operation));
+        layout.media = Some(media);
+        let Content::Multipart(parts) = &media.content else {
+            let (ty, origin) = (content_type(&media.content)?, Some(&body.origin));
+            layout.inputs.push(Input {
+                name: "",
+                ty,
+                is_required: body.required,
+                origin,
+                carrier: Carrier::Body(media),
+            });
+            return Some(layout);
+        };
+        for part in parts {
+            let is_required = part.presence == Presence::Required;
+            let ty = match content_type(&part.content) {
+                Some(ty) if part.repeated => array_of(ty),
+                Some(ty) => ty,
+                None if is_required => return None,
+                None => continue,
+            };
+            let carrier = Carrier::Part(part);
+            layout.inputs.push(Input { name: &part.name.wire, ty, is_required, origin: None, carrier });
+        }
+        Some(layout)
+    }
+}
+
+fn content_type(content: &Content) -> Option<Type> {
+    match content {
+        Content::Json(ty) | Content::Form { ty, .. } | Content::Text(ty) => Some(ty.clone()),
+        Content::JsonLines(ty) => Some(array_of(ty.clone())),
+        Content::Bytes | Content::Empty => Some(Type::Text(Text::default())),
+        Content::Xml { .. } | Content::Multipart(_) | Content::EventStream(_) => None,
+    }
+}
+
+fn array_of(items: Type) -> Type {
+    Type::Array(Box::new(Array { items, min_items: None, max_items: None, unique: false, unique_by: Vec::new() }))
+}
+
+impl Input<'_> {
+    pub(super) fn is_in(&self, place: Place) -> bool {
+        matches!(self.carrier, Carrier::Parameter(parameter) if parameter.place == place)
+    }
+
+    pub(super) fn is_parameter(&self) -> bool {
+        matches!(self.carrier, Carrier::Parameter(_))
+    }
+
+    pub(super) fn encoding(&self) -> Encoding {
+        let content = match self.carrier {
+            Carrier::Parameter(Parameter { style: ParameterStyle::Content(media), .. }) => &media.content,
+            Carrier::Parameter(_) => return Encoding::Text,
+            Carrier::Part(part) => &part.content,
+            Carrier::Body(media) => &media.content,
+        };
+        match content {
+            Content::Json(_) | Content::JsonLines(_) => Encoding::Json,
+            Content::Bytes | Content::Empty => Encoding::Bytes,
+            _ => Encoding::Text,
+        }
+    }
+
+    /// The subject of a sentence about a part of the value: ``the parameter `limit` ``, `` `/name` `` or `the body`.
+    pub(super) fn subject(&self, pointer: &str) -> String {
+        let name = self.name;
+        match (self.carrier, pointer) {
+            (Carrier::Body(_), "") => "the body".to_owned(),
+            (Carrier::Body(_), _) => format!("`{pointer}`"),
+            (Carrier::Parameter(_), _) => format!("the parameter `{name}{pointer}`"),
+            (Carrier::Part(_), _) => format!("the part `{name}{pointer}`"),
+        }
+    }
+}
+
+/// A part of the value of an input.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Spot {
+    pub(super) input: usize,
+    pub(super) pointer: String,
+}
+
+impl Spot {
+    pub(super) fn contains(&self, other: &Self) -> bool {
+        let rest = other.pointer.strip_prefix(&self.pointer);
+        self.input == other.input && rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+    }
+}
 
 /// The values of a request.
-#[derive(Debug, Clone, PartialEq)]
-pub(super) struct Draft {
-    /// In the order of the operation's parameters. `None` for those that are omitted.
-    pub(super) parameters: Vec<Option<Value>>,
-    pub(super) body: Option<Value>,
+#[derive(Debug, Clone)]
+pub(super) struct Draft<'c> {
+    pub(super) layout: Rc<Layout<'c>>,
+    /// One for each input. `None` for those that are omitted.
+    pub(super) values: Vec<Option<Value>>,
 }
 
-/// The media type in which request bodies are sent: JSON if possible. `None` if no media type is supported.
-pub(super) fn body_media(operation: &Operation) -> Option<&Media> {
-    let media = &operation.body.as_ref()?.media;
-    let find = |wanted: fn(&Content) -> bool| media.iter().find(|media| wanted(&media.content));
-    find(|content| matches!(content, Content::Json(_)))
-        .or_else(|| find(|content| matches!(content, Content::Form { .. } | Content::Text(_) | Content::Bytes)))
-}
-
-impl Draft {
-    /// Writes the request. Returns `None` if a part of it cannot be written.
-    pub(super) fn request(&self, operation: &Operation) -> Option<Request> {
-        let mut request = Request::new(operation.method.as_str(), "");
-        let mut query: Vec<(String, String)> = operation.path.query.clone();
-        let mut cookies = Vec::new();
-        for (parameter, value) in operation.parameters.iter().zip(&self.parameters) {
-            let Some(value) = value else { continue };
-            let name = &parameter.name.wire;
-            match parameter.place {
-                Place::Path => {}
-                Place::Query => query.extend(pairs(parameter, value)?),
-                Place::Header => request.headers.push((name.clone(), header_text(joined(parameter, value)?)?)),
-                Place::Cookie => cookies.push(format!("{name}={}", percent_encoded(&joined(parameter, value)?))),
-            }
-        }
-        if !cookies.is_empty() {
-            request.headers.push(("Cookie".to_owned(), cookies.join("; ")));
-        }
-        request.path = self.path(operation)?;
-        for (at, (name, value)) in query.iter().enumerate() {
-            let separator = if at == 0 { '?' } else { '&' };
-            request.path += &format!("{separator}{}={}", percent_encoded(name), percent_encoded(value));
-        }
-        match (&self.body, body_media(operation)) {
-            (Some(value), Some(media)) => {
-                request.headers.push(("Content-Type".to_owned(), concrete(&media.media_type)));
-                request.body = Some(body_text(media, value)?.into_bytes());
-            }
-            (None, _) => {}
-            (Some(_), None) => return None,
-        }
-        Some(request)
+impl<'c> Draft<'c> {
+    pub(super) fn value(&self, input: usize) -> Option<&Value> {
+        self.values.get(input)?.as_ref()
     }
 
-    fn path(&self, operation: &Operation) -> Option<String> {
-        let mut path = String::new();
-        for segment in &operation.path.segments {
-            path.push('/');
-            for part in &segment.parts {
-                match part {
-                    PathPart::Literal(text) => path += text,
-                    PathPart::Parameter(name) => {
-                        let is_this =
-                            |parameter: &Parameter| parameter.place == Place::Path && parameter.name.wire == *name;
-                        let at = operation.parameters.iter().position(is_this)?;
-                        let text = joined(operation.parameters.get(at)?, self.parameters.get(at)?.as_ref()?)?;
-                        // Clients and servers treat these segments as a part of the path's structure.
-                        if matches!(text.as_str(), "" | "." | "..") {
-                            return None;
-                        }
-                        path += &percent_encoded(&text);
-                    }
+    pub(super) fn at(&self, spot: &Spot) -> Option<&Value> {
+        self.value(spot.input)?.pointer(&spot.pointer)
+    }
+
+    pub(super) fn at_mut(&mut self, spot: &Spot) -> Option<&mut Value> {
+        self.values.get_mut(spot.input)?.as_mut()?.pointer_mut(&spot.pointer)
+    }
+
+    /// The request without an input or a property.
+    pub(super) fn without(&self, spot: &Spot) -> Option<Self> {
+        let Some((parent, name)) = spot.pointer.rsplit_once('/') else { return Some(self.with(spot.input, None)) };
+        let mut draft = self.clone();
+        let members = draft.at_mut(&Spot { input: spot.input, pointer: parent.to_owned() })?.as_object_mut()?;
+        members.remove(&name.replace("~1", "/").replace("~0", "~"))?;
+        Some(draft)
+    }
+
+    pub(super) fn set(&mut self, input: usize, value: Option<Value>) {
+        if let Some(slot) = self.values.get_mut(input) {
+            *slot = value;
+        }
+    }
+
+    #[must_use]
+    pub(super) fn with(&self, input: usize, value: Option<Value>) -> Self {
+        let mut draft = self.clone();
+        draft.set(input, value);
+        draft
+    }
+
+    /// The inputs that have a value.
+    pub(super) fn present(&self) -> impl Iterator<Item = (&Input<'c>, &Value)> {
+        self.layout.inputs.iter().zip(&self.values).filter_map(|(input, value)| Some((input, value.as_ref()?)))
+    }
+
+    /// The values of the path parameters, from left to right.
+    pub(super) fn ids(&self) -> Vec<String> {
+        let text = |value: &Value| scalar(value).unwrap_or_else(|| value.to_string());
+        self.layout.path.iter().map(|input| self.value(*input).map(text).unwrap_or_default()).collect()
+    }
+
+    /// Sets the first path parameters.
+    pub(super) fn aim(&mut self, validator: &Validator<'_>, ids: &[String]) {
+        let layout = Rc::clone(&self.layout);
+        for (at, id) in layout.path.iter().zip(ids) {
+            let value = layout.inputs.get(*at).and_then(|input| typed(validator, &input.ty, id));
+            self.set(*at, Some(value.unwrap_or_else(|| id.as_str().into())));
+        }
+    }
+
+    /// The named values outside the path: parameters, parts, and the properties of the body.
+    pub(super) fn fields(&self) -> Vec<(&str, &Value)> {
+        let mut fields = Vec::new();
+        for (input, value) in self.present().filter(|(input, _)| !input.is_in(Place::Path)) {
+            match (input.carrier, value) {
+                (Carrier::Body(_), Value::Object(members)) => {
+                    fields.extend(members.iter().map(|(name, value)| (name.as_str(), value)));
                 }
+                _ => fields.push((input.name, value)),
             }
         }
-        Some(path)
+        fields
     }
 }
 
-/// Returns true if a value can be written in the place and the style of a parameter.
-pub(super) fn is_writable(parameter: &Parameter, value: &Value) -> bool {
-    match parameter.place {
-        Place::Query => pairs(parameter, value).is_some(),
-        Place::Header => joined(parameter, value).and_then(header_text).is_some(),
-        Place::Path | Place::Cookie => joined(parameter, value).is_some(),
-    }
-}
-
-/// The parts of a parameter in the query.
-fn pairs(parameter: &Parameter, value: &Value) -> Option<Vec<(String, String)>> {
-    let name = &parameter.name.wire;
-    match (&parameter.style, value) {
-        (ParameterStyle::Form { explode: true }, Value::Array(items)) => {
-            items.iter().map(|item| Some((name.clone(), scalar(item)?))).collect()
-        }
-        (ParameterStyle::Form { explode: true }, Value::Object(members)) => {
-            members.iter().map(|(name, value)| Some((name.clone(), scalar(value)?))).collect()
-        }
-        (ParameterStyle::DeepObject, Value::Object(members)) => {
-            members.iter().map(|(member, value)| Some((format!("{name}[{member}]"), scalar(value)?))).collect()
-        }
-        _ => Some(vec![(name.clone(), joined(parameter, value)?)]),
-    }
-}
-
-/// A parameter as one text.
-fn joined(parameter: &Parameter, value: &Value) -> Option<String> {
-    let separator = match &parameter.style {
-        ParameterStyle::Content(_) => return Some(value.to_string()),
-        ParameterStyle::Simple { .. } | ParameterStyle::Form { .. } => ",",
-        ParameterStyle::SpaceDelimited => " ",
-        ParameterStyle::PipeDelimited => "|",
-        ParameterStyle::Label { .. } | ParameterStyle::Matrix { .. } | ParameterStyle::DeepObject => return None,
-    };
-    let explode = matches!(parameter.style, ParameterStyle::Simple { explode: true });
-    match value {
-        Value::Array(items) => Some(items.iter().map(scalar).collect::<Option<Vec<_>>>()?.join(separator)),
-        Value::Object(members) => {
-            let between = if explode { "=" } else { separator };
-            let member = |(name, value): (&String, &Value)| Some(format!("{name}{between}{}", scalar(value)?));
-            Some(members.iter().map(member).collect::<Option<Vec<_>>>()?.join(separator))
-        }
-        other => scalar(other),
-    }
-}
-
-/// A value without structure as text.
-fn scalar(value: &Value) -> Option<String> {
-    match value {
-        Value::String(text) => Some(text.clone()),
-        Value::Bool(_) | Value::Number(_) => Some(value.to_string()),
-        Value::Null | Value::Array(_) | Value::Object(_) => None,
-    }
-}
-
-fn header_text(text: String) -> Option<String> {
-    let fits = text.trim() == text && text.chars().all(|c| c == ' ' || c.is_ascii_graphic());
-    fits.then_some(text)
-}
-
-fn body_text(media: &Media, value: &Value) -> Option<String> {
-    match &media.content {
-        Content::Json(_) => Some(value.to_string()),
-        Content::Form { .. } => {
-            let mut pairs = Vec::new();
-            // A form has no `null`.
-            for (name, value) in value.as_object()?.iter().filter(|(_, value)| !value.is_null()) {
-                let values = value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice);
-                for value in values {
-                    pairs.push(format!("{}={}", percent_encoded(name), percent_encoded(&scalar(value)?)));
-                }
-            }
-            Some(pairs.join("&"))
-        }
-        _ => scalar(value),
-    }
-}
-
-/// A media type for a range such as `image/*`.
-fn concrete(media_type: &str) -> String {
-    if media_type.contains('*') { "application/octet-stream".to_owned() } else { media_type.to_owned() }
-}
-
-fn percent_encoded(text: &str) -> String {
-    let encode = |byte: u8| match byte {
-        b'A'..=b'Z' | b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.' | b'_' | b'~' => char::from(byte).to_string(),
-        other => format!("%{other:02X}"),
-    };
-    text.bytes().map(encode).collect()
+/// A step of a JSON pointer, with its slash.
+pub(super) fn step(name: &str) -> String {
+    format!("/{}", name.replace('~', "~0").replace('/', "~1"))
 }

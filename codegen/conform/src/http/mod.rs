@@ -2,14 +2,22 @@
 
 mod campaign;
 mod client;
+mod coverage;
 mod document;
 mod draft;
-mod operation_check;
+mod hints;
+mod names;
+mod paths;
 mod report;
+mod resources;
 mod response;
+mod values;
+mod variation;
+mod wire;
 
-pub use campaign::{Calls, Options, check_server};
+pub use campaign::{Calls, Options, Plan, Topic, check_server};
 pub use client::{Client, Request, Response, SendError};
 pub use document::Document;
+pub use hints::Hints;
 pub use report::{Check, Format, Level, Outcome, Report};
 pub use response::{Mismatch, check_response};

@@ -6,6 +6,8 @@ use std::str::FromStr;
 use counterpart_diagnostic::render::escape;
 use serde_json::json;
 
+use super::coverage::Coverage;
+
 /// The weight of a rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Level {
@@ -87,6 +89,7 @@ pub enum Format {
     #[default]
     Text,
     /// One JSON object at the end: `{"checks": [{"id", "level", "result", "message", "curl"}]}`.
+    /// [`check_server`](super::check_server) adds the property `coverage`.
     Json,
     /// An XML document at the end, for CI systems.
     Junit,
@@ -110,6 +113,7 @@ impl FromStr for Format {
 pub struct Report {
     format: Format,
     checks: Vec<Check>,
+    coverage: Option<Coverage>,
     /// The number of characters of the progress line, which is only shown in a terminal.
     progress: usize,
 }
@@ -117,7 +121,7 @@ pub struct Report {
 impl Report {
     /// An empty report.
     pub fn new(format: Format) -> Self {
-        Self { format, checks: Vec::new(), progress: 0 }
+        Self { format, checks: Vec::new(), coverage: None, progress: 0 }
     }
 
     /// The checks so far.
@@ -145,6 +149,10 @@ impl Report {
         self.checks.push(check);
     }
 
+    pub(super) fn set_coverage(&mut self, coverage: Coverage) {
+        self.coverage = Some(coverage);
+    }
+
     /// The number of checks with this outcome.
     pub fn count(&self, outcome: Outcome) -> usize {
         self.checks.iter().filter(|check| check.outcome == outcome).count()
@@ -155,7 +163,10 @@ impl Report {
     pub fn finish(&mut self, name: &str) -> u8 {
         self.progress("");
         match self.format {
-            Format::Text => print(&format!("\n{}\n", self.summary())),
+            Format::Text => {
+                let coverage = self.coverage.as_ref().map(|coverage| format!("\n{}", coverage.text()));
+                print(&format!("{}\n{}\n", coverage.unwrap_or_default(), self.summary()));
+            }
             Format::Json => print(&self.json()),
             Format::Junit => print(&self.junit(name)),
         }
@@ -194,7 +205,10 @@ impl Report {
                 "curl": check.curl,
             })
         };
-        format!("{:#}\n", json!({ "checks": self.checks.iter().map(check).collect::<Vec<_>>() }))
+        let mut report = serde_json::Map::new();
+        report.insert("checks".to_owned(), self.checks.iter().map(check).collect());
+        report.extend(self.coverage.as_ref().map(|coverage| ("coverage".to_owned(), coverage.json())));
+        format!("{:#}\n", serde_json::Value::Object(report))
     }
 
     /// The report as JUnit XML.
@@ -207,6 +221,13 @@ impl Report {
             xml_text(name),
             self.checks.len(),
         );
+        if let Some(coverage) = &self.coverage {
+            xml += "<properties>\n";
+            for (name, value) in coverage.properties() {
+                xml += &format!("<property name=\"{}\" value=\"{}\"/>\n", xml_text(&name), xml_text(&value));
+            }
+            xml += "</properties>\n";
+        }
         for check in &self.checks {
             let title = format!("{} {}", check.id, check.rule);
             xml += &format!("<testcase classname=\"{}\" name=\"{}\">", xml_text(name), xml_text(title.trim_end()));

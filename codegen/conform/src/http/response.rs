@@ -1,11 +1,12 @@
 //! Compares a response with those that the contract declares for an operation.
 
 use counterpart_model::{
-    Content, Contract, ErrorKind, HeaderField, Media, MemberSource, Method, Operation, Presence, Problem, Status,
+    Content, Contract, ErrorKind, HeaderField, Kind, Media, MemberSource, Method, Operation, Presence, Problem, Status,
 };
 use serde_json::Value;
 
 use super::client::Response;
+use super::wire::is_valid_text;
 use crate::{Validator, Violation};
 
 /// A difference between a response and the contract.
@@ -47,23 +48,79 @@ pub fn check_response(
     operation: &Operation,
     response: &Response,
 ) -> Result<(), Mismatch> {
-    let declared = declared(contract, operation);
-    let status = response.status;
-    let exact = |wanted: Status| declared.iter().filter(|one| one.status == wanted).collect::<Vec<_>>();
-    let range = Status::Range(u8::try_from(status / 100).unwrap_or_default());
-    let candidates = [Status::Exact(status), range, Status::Default].map(exact);
-    let Some(candidates) = candidates.into_iter().find(|found| !found.is_empty()) else {
-        let message = format!("status {status} is not declared; the document declares {}", statuses(&declared));
-        return Err(Mismatch::new(format!("status {status}"), message));
-    };
     let mut first = None;
-    for candidate in candidates {
-        match check_declared(validator, operation, candidate, response) {
+    for candidate in candidates(contract, operation, response)? {
+        match check_headers(&candidate, response).and_then(|()| check_body(validator, operation, &candidate, response))
+        {
             Ok(()) => return Ok(()),
             Err(mismatch) => first = first.or(Some(mismatch)),
         }
     }
     first.map_or(Ok(()), Err)
+}
+
+/// The result of [`compare`].
+#[derive(Default)]
+pub(super) struct Comparison<'c> {
+    /// The declared status or range that covers the response.
+    pub(super) status: Option<Status>,
+    /// The declared error whose code the response has.
+    pub(super) problem: Option<&'c Problem>,
+    pub(super) mismatches: Vec<Mismatch>,
+}
+
+/// Like [`check_response`], but also checks the values of header fields and of text bodies, and goes on after a mismatch.
+pub(super) fn compare<'c>(
+    contract: &'c Contract,
+    validator: &Validator<'_>,
+    operation: &'c Operation,
+    response: &Response,
+) -> Comparison<'c> {
+    let candidates = match candidates(contract, operation, response) {
+        Ok(candidates) => candidates,
+        Err(mismatch) => return Comparison { mismatches: vec![mismatch], ..Comparison::default() },
+    };
+    let has_code = |problem: &&Problem| {
+        response.json().is_some_and(|body| body.get(&problem.discriminator).is_some_and(|code| *code == *problem.code))
+    };
+    let comparisons = candidates.iter().map(|candidate| {
+        let body = check_body(validator, operation, candidate, response);
+        let body = body.and_then(|()| check_text(validator, operation, candidate, response));
+        let values = candidate.headers.iter().filter_map(|field| check_header_value(validator, field, response).err());
+        let mismatches = check_headers(candidate, response).err().into_iter().chain(values).chain(body.err()).collect();
+        let problem = if let Body::Problem(problem) = candidate.body { Some(problem).filter(has_code) } else { None };
+        Comparison { status: Some(candidate.status), problem, mismatches }
+    });
+    // The error with the response's code explains a mismatch best.
+    let distance = |one: &Comparison<'_>| (!one.mismatches.is_empty(), one.problem.is_none());
+    comparisons.min_by_key(distance).unwrap_or_default()
+}
+
+/// The declared responses for the status of a response.
+fn candidates<'c>(
+    contract: &'c Contract,
+    operation: &'c Operation,
+    response: &Response,
+) -> Result<Vec<Declared<'c>>, Mismatch> {
+    let mut declared = declared(contract, operation);
+    let status = response.status;
+    let range = Status::Range(u8::try_from(status / 100).unwrap_or_default());
+    let is_declared = |wanted: &Status| declared.iter().any(|one| one.status == *wanted);
+    let Some(closest) = [Status::Exact(status), range, Status::Default].into_iter().find(is_declared) else {
+        let message = format!("status {status} is not declared; the document declares {}", statuses(&declared));
+        return Err(Mismatch::new(format!("status {status}"), message));
+    };
+    declared.retain(|one| one.status == closest);
+    Ok(declared)
+}
+
+/// `200`, `4XX` or `default`
+pub(super) fn status_name(status: Status) -> String {
+    match status {
+        Status::Exact(status) => status.to_string(),
+        Status::Range(digit) => format!("{digit}XX"),
+        Status::Default => "default".to_owned(),
+    }
 }
 
 fn declared<'c>(contract: &'c Contract, operation: &'c Operation) -> Vec<Declared<'c>> {
@@ -88,11 +145,7 @@ fn declared<'c>(contract: &'c Contract, operation: &'c Operation) -> Vec<Declare
 fn statuses(declared: &[Declared<'_>]) -> String {
     let mut names: Vec<String> = Vec::new();
     for one in declared {
-        let name = match one.status {
-            Status::Exact(status) => status.to_string(),
-            Status::Range(digit) => format!("{digit}XX"),
-            Status::Default => "default".to_owned(),
-        };
+        let name = status_name(one.status);
         if !names.contains(&name) {
             names.push(name);
         }
@@ -104,12 +157,7 @@ fn statuses(declared: &[Declared<'_>]) -> String {
     }
 }
 
-fn check_declared(
-    validator: &Validator<'_>,
-    operation: &Operation,
-    declared: &Declared<'_>,
-    response: &Response,
-) -> Result<(), Mismatch> {
+fn check_headers(declared: &Declared<'_>, response: &Response) -> Result<(), Mismatch> {
     let status = response.status;
     let missing = declared.headers.iter().find(|field| {
         field.presence == Presence::Required && response.header(&field.name.wire.to_lowercase()).is_none()
@@ -118,7 +166,50 @@ fn check_declared(
         let message = format!("the response with status {status} lacks the header field `{}`", field.name.wire);
         return Err(Mismatch::new(format!("header {status} {}", field.name.wire), message));
     }
-    if operation.method == Method::Head || matches!(status, 100..=199 | 204 | 304) {
+    Ok(())
+}
+
+fn check_header_value(validator: &Validator<'_>, field: &HeaderField, response: &Response) -> Result<(), Mismatch> {
+    let (name, status) = (&field.name.wire, response.status);
+    let Some(text) = response.header(&name.to_lowercase()) else { return Ok(()) };
+    if matches!(field.kind, Kind::Object(..) | Kind::Either(_)) || is_valid_text(validator, &field.ty, text) {
+        return Ok(());
+    }
+    // The value is not shown, because it may be a session cookie.
+    let message = format!("in the response with status {status}, the header field `{name}` does not match its schema");
+    Err(Mismatch::new(format!("header value {status} {name}"), message))
+}
+
+fn check_text(
+    validator: &Validator<'_>,
+    operation: &Operation,
+    declared: &Declared<'_>,
+    response: &Response,
+) -> Result<(), Mismatch> {
+    let (Body::Media(media), true) = (&declared.body, has_body(operation, response)) else { return Ok(()) };
+    let media_type = response.header("content-type").unwrap_or_default();
+    let found = media.iter().find(|media| is_in_range(media_type, &media.media_type));
+    let Some(Media { content: Content::Text(ty), .. }) = found else { return Ok(()) };
+    let text = String::from_utf8_lossy(&response.body);
+    if is_valid_text(validator, ty, &text) || is_valid_text(validator, ty, text.trim_end()) {
+        return Ok(());
+    }
+    let message = format!("in the response with status {}, the text does not match its schema", response.status);
+    Err(Mismatch::new(format!("body {} ", response.status), message))
+}
+
+fn has_body(operation: &Operation, response: &Response) -> bool {
+    operation.method != Method::Head && !matches!(response.status, 100..=199 | 204 | 304)
+}
+
+fn check_body(
+    validator: &Validator<'_>,
+    operation: &Operation,
+    declared: &Declared<'_>,
+    response: &Response,
+) -> Result<(), Mismatch> {
+    let status = response.status;
+    if !has_body(operation, response) {
         return Ok(());
     }
     let media_type = response.header("content-type").unwrap_or_default();
@@ -170,7 +261,12 @@ fn parse(body: &[u8]) -> Result<Value, Violation> {
 
 fn check_content(validator: &Validator<'_>, content: &Content, body: &[u8]) -> Result<(), Violation> {
     match content {
-        Content::Json(ty) => validator.check(ty, &parse(body)?),
+        Content::Json(ty) => {
+            let mut value = parse(body)?;
+            let Err(violation) = validator.check(ty, &value) else { return Ok(()) };
+            let is_only_large = shrink_large_integers(&mut value) && validator.check(ty, &value).is_ok();
+            if is_only_large { Ok(()) } else { Err(violation) }
+        }
         Content::JsonLines(ty) => {
             let lines = body.split(|byte| *byte == b'\n').map(<[u8]>::trim_ascii).filter(|line| !line.is_empty());
             lines.map(parse).try_for_each(|value| validator.check(ty, &value?))
@@ -184,6 +280,22 @@ fn check_content(validator: &Validator<'_>, content: &Content, body: &[u8]) -> R
         | Content::Bytes
         | Content::EventStream(_)
         | Content::Empty => Ok(()),
+    }
+}
+
+/// Replaces integers beyond 64 bits, and returns true if there were any. The model limits each integer to 64 bits, but
+/// `type: integer` does not, and a server may add up the large values that it was sent.
+fn shrink_large_integers(value: &mut Value) -> bool {
+    let any = |found: bool, part: &mut Value| shrink_large_integers(part) || found;
+    match value {
+        Value::Array(items) => items.iter_mut().fold(false, any),
+        Value::Object(members) => members.values_mut().fold(false, any),
+        Value::Number(number) if !number.is_i64() => {
+            let Some(large) = number.as_f64().filter(|number| number.abs() > 9e18) else { return false };
+            *value = if large > 0.0 { i64::MAX } else { i64::MIN }.into();
+            true
+        }
+        _ => false,
     }
 }
 

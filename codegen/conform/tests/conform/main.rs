@@ -1,4 +1,7 @@
 //! Tests of the conformance check and of its validator.
 
+mod requests;
 mod server;
+mod shop;
+mod support;
 mod validator;

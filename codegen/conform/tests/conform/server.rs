@@ -2,12 +2,14 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
-use std::io::{BufRead, BufReader, Read, Write};
-use std::net::{TcpListener, TcpStream};
+use std::io::{BufRead, BufReader, Write};
+use std::net::TcpListener;
 use std::time::Duration;
 
 use counterpart_conform::http::{Calls, Client, Document, Format, Options, Report, Request, check_server};
 use serde_json::{Value, json};
+
+use crate::support::{Reply, all, listen};
 
 const DOCUMENT: &str = r"
 openapi: 3.1.0
@@ -81,40 +83,12 @@ fn respond(method: &str, target: &str, body: &[u8]) -> Answer {
     }
 }
 
-/// Serves on a free port until the test process ends.
 fn serve(respond: Handler) -> String {
-    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-    let address = listener.local_addr().unwrap();
-    std::thread::spawn(move || {
-        for stream in listener.incoming().flatten() {
-            // The client ends a connection when it needs no more.
-            let _ = exchange(stream, respond);
-        }
-    });
-    format!("http://{address}")
-}
-
-fn exchange(mut stream: TcpStream, respond: Handler) -> std::io::Result<()> {
-    let mut reader = BufReader::new(stream.try_clone()?);
-    let (mut first, mut length) = (String::new(), 0);
-    reader.read_line(&mut first)?;
-    loop {
-        let mut line = String::new();
-        reader.read_line(&mut line)?;
-        match line.to_ascii_lowercase().strip_prefix("content-length:") {
-            Some(value) => length = value.trim().parse().unwrap_or(0),
-            None if line.trim().is_empty() => break,
-            None => {}
-        }
-    }
-    let mut body = vec![0; length];
-    reader.read_exact(&mut body)?;
-    let mut words = first.split(' ');
-    let (status, body) = respond(words.next().unwrap_or_default(), words.next().unwrap_or_default(), &body);
-    let (kind, text) =
-        body.map_or(("", String::new()), |body| ("Content-Type: application/json\r\n", body.to_string()));
-    let length = text.len();
-    write!(stream, "HTTP/1.1 {status} X\r\nConnection: close\r\n{kind}Content-Length: {length}\r\n\r\n{text}")
+    listen(move |request| match respond(&request.method, &request.target, &request.body) {
+        (405, _) => Reply::empty(405).with("Allow", "GET"),
+        (status, Some(body)) => Reply::json(status, &body),
+        (status, None) => Reply::empty(status),
+    })
 }
 
 /// The checks that did not pass, with their command lines. The port is different in each run.
@@ -123,7 +97,7 @@ fn findings(respond: Handler, calls: Calls) -> String {
     let credentials = vec![("Authorization".to_owned(), "Bearer hunter2".to_owned())];
     let client = Client::new(&url, credentials, Duration::from_mins(1)).unwrap();
     let mut report = Report::new(Format::Json);
-    let options = Options { calls, ..Options::default() };
+    let options = Options { calls, ..all() };
     check_server(&client, &Document::parse(DOCUMENT).unwrap(), &options, &mut report).unwrap();
     let text = report.checks().iter().filter(|check| check.outcome.as_str() != "pass").map(|check| {
         let curl = check.curl.as_deref().unwrap_or_default();
@@ -140,7 +114,7 @@ fn a_server_that_keeps_to_its_document_passes() {
 #[test]
 fn operations_that_change_data_are_only_called_on_request() {
     fn reading(method: &str, target: &str, body: &[u8]) -> Answer {
-        assert!(matches!(method, "GET" | "UNDECLARED"), "{method}");
+        assert!(matches!(method, "GET" | "TRACE"), "{method}");
         respond(method, target, body)
     }
     assert_eq!(findings(reading, Calls::Reading), "skip POST /pets: not called, because it may change data\n");
@@ -206,7 +180,7 @@ fn only_check(method: &str, operation: &Value) -> String {
     let info = json!({ "title": "Pets", "version": "1.0.0" });
     let document = json!({ "openapi": "3.1.0", "info": info, "paths": { "/pets": { method: operation } } });
     let client = Client::new(&serve(|_, _, _| (204, None)), Vec::new(), Duration::from_mins(1)).unwrap();
-    let (mut report, options) = (Report::new(Format::Json), Options { calls: Calls::All, ..Options::default() });
+    let (mut report, options) = (Report::new(Format::Json), all());
     check_server(&client, &Document::parse(&document.to_string()).unwrap(), &options, &mut report).unwrap();
     let id = format!("{} /pets", method.to_uppercase());
     report.checks().iter().find(|check| check.id == id).unwrap().message.clone()
@@ -218,15 +192,15 @@ fn parameters_that_allow_null_do_not_prevent_requests() {
     let parameter = |number| json!({ "name": format!("p{number}"), "in": "query", "schema": schema });
     let parameters: Vec<Value> = (0..20).map(parameter).collect();
     let operation = json!({ "parameters": parameters, "responses": { "204": { "description": "Done." } } });
-    assert_eq!(only_check("get", &operation), "responses: 5 × 204");
+    assert!(only_check("get", &operation).ends_with(" × 204"));
 }
 
 #[test]
 fn a_skipped_operation_names_its_media_type() {
-    let schema = json!({ "type": "object", "properties": { "note": { "type": "string" } } });
-    let body = json!({ "required": true, "content": { "multipart/form-data": { "schema": schema } } });
+    let schema = json!({ "type": "object", "xml": { "name": "pet" }, "properties": { "note": { "type": "string" } } });
+    let body = json!({ "required": true, "content": { "application/xml": { "schema": schema } } });
     let operation = json!({ "requestBody": body, "responses": { "204": { "description": "Done." } } });
-    assert_eq!(only_check("post", &operation), "requests with a body of `multipart/form-data` cannot be generated");
+    assert_eq!(only_check("post", &operation), "requests with a body of `application/xml` cannot be generated");
 }
 
 #[test]
@@ -246,7 +220,7 @@ fn requests_that_a_pass_through_operation_takes_are_not_judged() {
     });
     let client = Client::new(&url, Vec::new(), Duration::from_mins(1)).unwrap();
     let mut report = Report::new(Format::Json);
-    check_server(&client, &document, &Options { calls: Calls::All, ..Options::default() }, &mut report).unwrap();
+    check_server(&client, &document, &all(), &mut report).unwrap();
     let others = report.checks().iter().filter(|check| check.outcome.as_str() != "pass");
     let others: Vec<_> = others.map(|check| (check.outcome.as_str(), check.id.as_str())).collect();
     assert_eq!(others, [("skip", "GET /{path}")]);

@@ -1,0 +1,216 @@
+//! Sends a request to an operation, checks the response against the document, and learns from it.
+
+use counterpart_model::{Fault, Operation, Problem, Status};
+
+use super::Campaign;
+use crate::http::client::{Request, Response, SendError};
+use crate::http::draft::Draft;
+use crate::http::report::Outcome;
+use crate::http::resources::{Address, Success};
+use crate::http::response::{Comparison, compare};
+use crate::http::wire;
+
+/// An operation is given up after this many requests without a response, since each may take until the timeout.
+const MAX_UNANSWERED: usize = 3;
+
+/// From this size on, a server or a proxy may refuse a request as too large without declaring it.
+const LARGE: usize = 1_000;
+
+const SERVER_ERRORS: &str = "requests cause a server error:";
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Purpose {
+    Valid,
+    /// A value breaks its schema.
+    Invalid,
+    /// The request may be refused before it reaches the operation, with a status that is not declared.
+    Malformed,
+    /// The credentials are missing or wrong.
+    Unauthenticated,
+    /// Removes test data.
+    CleanUp,
+}
+
+/// A request before it is written.
+#[derive(Debug, Clone)]
+pub(super) struct Probe<'c> {
+    pub(super) draft: Draft<'c>,
+    pub(super) purpose: Purpose,
+    /// A sentence about the peculiarity of the request: ``the parameter `limit` is 0``.
+    pub(super) description: String,
+    pub(super) edits: Vec<Edit>,
+}
+
+impl<'c> Probe<'c> {
+    pub(super) fn valid(draft: Draft<'c>, description: &str) -> Self {
+        Self { draft, purpose: Purpose::Valid, description: description.to_owned(), edits: Vec::new() }
+    }
+}
+
+/// A change of the written request.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum Edit {
+    RemoveHeader(String),
+    AddHeader(String, String),
+    RemoveQuery(String),
+    AddQuery(String, String),
+    Body(Vec<u8>),
+    CutLastByte,
+}
+
+/// A written request.
+pub(super) struct Sent {
+    pub(super) request: Request,
+    /// The client's header fields that are omitted.
+    pub(super) without: Vec<String>,
+}
+
+impl Sent {
+    fn apply(&mut self, edit: &Edit) {
+        match edit {
+            Edit::RemoveHeader(name) => {
+                // The cookies of the request itself are parameters.
+                self.request.headers.retain(|(known, _)| known == "Cookie" || !known.eq_ignore_ascii_case(name));
+                self.without.push(name.clone());
+            }
+            Edit::AddHeader(name, value) => self.request.headers.push((name.clone(), value.clone())),
+            Edit::RemoveQuery(name) => wire::remove_from_query(&mut self.request, name),
+            Edit::AddQuery(name, value) => wire::add_to_query(&mut self.request, name, value),
+            Edit::Body(body) => self.request.body = Some(body.clone()),
+            Edit::CutLastByte => drop(self.request.body.as_mut().and_then(Vec::pop)),
+        }
+    }
+
+    fn is_large(&self) -> bool {
+        let Request { path, headers, body, .. } = &self.request;
+        path.len() + headers.iter().map(|(_, value)| value.len()).sum::<usize>() + body.as_ref().map_or(0, Vec::len)
+            > LARGE
+    }
+}
+
+pub(super) struct Exchange {
+    pub(super) sent: Sent,
+    pub(super) response: Response,
+    pub(super) is_success: bool,
+    /// Whether the server treats the request as invalid, rather than as one that it cannot fulfil now.
+    pub(super) is_refused: bool,
+    pub(super) created: Option<Address>,
+}
+
+impl Exchange {
+    pub(super) fn is_absent(&self) -> bool {
+        matches!(self.response.status, 404 | 410)
+    }
+}
+
+impl<'c> Campaign<'c> {
+    pub(super) fn has_ended(&self) -> bool {
+        self.is_unreachable || self.is_out_of_time()
+    }
+
+    /// The number of requests that an operation may still get.
+    pub(super) fn room(&self, at: usize) -> usize {
+        self.plan.options.requests.saturating_sub(self.subjects[at].sent)
+    }
+
+    /// Returns `None` if the request is not sent, or gets no response.
+    pub(super) fn send(&mut self, at: usize, probe: &Probe<'c>) -> Option<Exchange> {
+        let is_over_limit = self.room(at) == 0 && probe.purpose != Purpose::CleanUp;
+        if self.has_ended() || is_over_limit || self.subjects[at].unanswered >= MAX_UNANSWERED {
+            return None;
+        }
+        let mut sent = Sent { request: wire::request(&probe.draft)?, without: Vec::new() };
+        if !self.is_harmless(&probe.draft) {
+            self.subjects[at].is_withheld = true;
+            return None;
+        }
+        self.query_keys(at).iter().chain(&probe.edits).for_each(|edit| sent.apply(edit));
+        self.subjects[at].sent += 1;
+        match self.client.send_without(&sent.request, &sent.without) {
+            Ok(response) => {
+                let exchange = self.receive(at, probe, sent, response);
+                self.follow_up(at, probe, &exchange);
+                Some(exchange)
+            }
+            Err(error) => {
+                self.is_unreachable = matches!(error, SendError::Unreachable(_));
+                self.subjects[at].unanswered += 1;
+                self.report(at, "no response", (Outcome::Fail, &error.to_string()), &sent);
+                None
+            }
+        }
+    }
+
+    fn receive(&mut self, at: usize, probe: &Probe<'c>, sent: Sent, response: Response) -> Exchange {
+        let (operation, status) = (self.subjects[at].operation, response.status);
+        let comparison = compare(self.contract, &self.responses, operation, &response);
+        let is_success =
+            (200..300).contains(&status) || (status < 400 && comparison.status == Some(Status::Exact(status)));
+        let is_rule = comparison.problem.is_some_and(|problem| self.is_business_rule(operation, problem));
+        let is_refused = matches!(status, 400 | 415 | 422) && !is_rule;
+        let mut exchange = Exchange { sent, response, is_success, is_refused, created: None };
+        let subject = &mut self.subjects[at];
+        subject.reach.record(status, comparison.status, comparison.problem.map(|problem| problem.code.as_str()));
+        subject.reach.has_succeeded |= is_success && probe.purpose == Purpose::Valid;
+        subject.knows_absence |= exchange.is_absent() && probe.purpose == Purpose::Valid;
+        self.report_mismatches(at, probe, &exchange, comparison);
+        if is_success {
+            let links = self.plan.hints.links.iter().filter(|link| link.source == at);
+            let links: Vec<_> =
+                links.filter_map(|link| Some((link, self.contract.operations.get(link.target)?))).collect();
+            let body = exchange.response.json().unwrap_or_default();
+            exchange.created =
+                self.resources.learn(&Success { draft: &probe.draft, response: &exchange.response, body }, &links);
+            self.subjects[at].baseline.iter_mut().for_each(|baseline| baseline.is_spent = true);
+        }
+        exchange
+    }
+
+    fn report_mismatches(&mut self, at: usize, probe: &Probe<'c>, exchange: &Exchange, comparison: Comparison<'_>) {
+        let (status, sent) = (exchange.response.status, &exchange.sent);
+        // A declared 503 may be the response to all requests, such as for a feature that is turned off.
+        let is_expected = status != 500
+            && comparison.status == Some(Status::Exact(status))
+            && (probe.purpose == Purpose::Valid || !self.subjects[at].is_established());
+        if status >= 500 && !is_expected {
+            return self.report_case(
+                at,
+                (Outcome::Fail, SERVER_ERRORS),
+                &format!("{} (status {status})", probe.description),
+                sent,
+            );
+        }
+        let needs_no_declaration = match probe.purpose {
+            _ if matches!(status, 413 | 414 | 431) && sent.is_large() => true,
+            Purpose::Malformed => (400..500).contains(&status),
+            Purpose::Unauthenticated => matches!(status, 300..=399 | 401 | 403),
+            _ => false,
+        };
+        // The response to an accepted fault may repeat it.
+        let is_echo = probe.purpose == Purpose::Invalid && exchange.is_success;
+        if is_echo || (needs_no_declaration && comparison.status.is_none()) {
+            return;
+        }
+        for mismatch in comparison.mismatches {
+            let outcome = if mismatch.is_forbidden { Outcome::Fail } else { Outcome::Warn };
+            self.report(at, &mismatch.cause, (outcome, &mismatch.message), sent);
+        }
+    }
+
+    pub(super) fn has_server_errors(&self, at: usize) -> bool {
+        self.subjects[at].findings.has(SERVER_ERRORS)
+    }
+
+    /// Whether the contract has another code than this one for requests that break their schema.
+    fn is_business_rule(&self, operation: &Operation, problem: &Problem) -> bool {
+        let faults = operation.faults.iter().filter(|answer| {
+            matches!(
+                answer.fault,
+                Fault::Parameter | Fault::Shape | Fault::Constraint | Fault::Unreadable | Fault::MediaType
+            )
+        });
+        let answers = faults.filter_map(|answer| self.contract.answers.get(answer.answer.0 as usize));
+        let codes: Vec<&String> = answers.filter_map(|answer| answer.code.as_ref()).collect();
+        !codes.is_empty() && !codes.contains(&&problem.code)
+    }
+}

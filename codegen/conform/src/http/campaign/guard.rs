@@ -1,0 +1,132 @@
+//! Keeps requests from changing or deleting resources that the run has not created.
+//!
+//! Every request to an operation passes this guard, the invalid ones too: a faulty server may accept them.
+
+use counterpart_model::{Format, Method, Operation, Type};
+use serde_json::Value;
+
+use super::Campaign;
+use crate::http::draft::Draft;
+use crate::http::names::{is_destructive, is_id, stem};
+use crate::http::paths::{ItemPath, is_reading, item_paths, template};
+use crate::http::resources::{Address, State, key_names};
+use crate::http::wire::scalar;
+
+impl<'c> Campaign<'c> {
+    pub(super) fn is_harmless(&mut self, draft: &Draft<'c>) -> bool {
+        let operation = draft.layout.operation;
+        if is_reading(operation) || self.plan.may_overwrite(operation) {
+            return true;
+        }
+        let last_segment = operation.path.text.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
+        let is_plain_post = operation.method == Method::Post && !is_destructive(last_segment);
+        if is_plain_post && self.resources.is_creator(operation) {
+            return self.has_free_key(draft);
+        }
+        let ids = self.ids_in_fields(draft);
+        if !ids
+            .iter()
+            .all(|(name, id)| self.is_own_id(name, id) || (is_unguessable(id) && !self.resources.is_foreign(id)))
+        {
+            return false;
+        }
+        match item_paths(operation).pop() {
+            Some(path) => self.has_own_target(draft, &path),
+            None if is_plain_post || !ids.is_empty() => true,
+            // The operation addresses a whole collection, or a single resource such as `/settings`.
+            None => {
+                let address = Address { template: template(operation), ids: Vec::new() };
+                operation.method == Method::Put && self.is_vacant(&address) == Some(true)
+            }
+        }
+    }
+
+    /// The ids in the query and the body that may select the resources to change. An update only refers to others.
+    fn ids_in_fields<'d>(&self, draft: &'d Draft<'c>) -> Vec<(&'d str, String)> {
+        let operation = draft.layout.operation;
+        let path = self.resources.collected_by(operation).cloned().or_else(|| item_paths(operation).pop());
+        let keys = path.as_ref().map(key_names).unwrap_or_default();
+        let headers: Vec<&str> = draft
+            .present()
+            .filter(|(input, _)| input.is_in(counterpart_model::Place::Header))
+            .map(|(input, _)| input.name)
+            .collect();
+        let selects = |name: &str| match operation.method {
+            _ if headers.contains(&name) => false,
+            _ if keys.contains(&stem(name)) || stem(name) == "id" => true,
+            Method::Put | Method::Patch => false,
+            _ => draft.layout.path.is_empty() && is_id(name),
+        };
+        let fields = draft.fields().into_iter().filter(|(name, _)| selects(name));
+        let values = |value: &'d Value| value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice);
+        fields.flat_map(|(name, value)| values(value).iter().filter_map(move |id| Some((name, scalar(id)?)))).collect()
+    }
+
+    fn is_own_id(&self, name: &str, id: &str) -> bool {
+        let has_id = |address: &Address| address.ids.last().is_some_and(|last| last == id);
+        let kinds: Vec<&ItemPath> = self.resources.referred_by(name).collect();
+        let is_kind =
+            |address: &&Address| kinds.is_empty() || kinds.iter().any(|path| path.template == address.template);
+        let mut own = self.resources.in_state(State::Own).chain(self.resources.in_state(State::Gone)).filter(is_kind);
+        self.plan.value(name) == Some(id) || own.any(has_id)
+    }
+
+    /// A `POST` with the id of an existing resource may replace it.
+    fn has_free_key(&mut self, draft: &Draft<'c>) -> bool {
+        let path = self.resources.collected_by(draft.layout.operation).cloned();
+        let keys = path.as_ref().map_or_else(|| vec!["id".to_owned()], key_names);
+        let mut ids =
+            draft.fields().into_iter().filter(|(name, _)| keys.contains(&stem(name))).filter_map(|(_, id)| scalar(id));
+        ids.all(|id| {
+            let Some(path) = &path else { return is_unguessable(&id) };
+            let address = Address::below(path, &draft.ids(), id.clone());
+            match self.resources.state(&address) {
+                Some(state) => state != State::Found,
+                None => id.is_empty() || self.is_vacant(&address).unwrap_or_else(|| is_unguessable(&id)),
+            }
+        })
+    }
+
+    fn has_own_target(&mut self, draft: &Draft<'c>, path: &ItemPath) -> bool {
+        let (operation, ids) = (draft.layout.operation, draft.ids());
+        let (address, id) = (Address::new(path, &ids), ids.last().map_or("", String::as_str));
+        if self.plan.value(&path.parameter) == Some(id) {
+            return true;
+        }
+        if let Some(state) = self.resources.state(&address) {
+            return state != State::Found;
+        }
+        let is_own = |parent: &ItemPath| self.resources.state(&Address::new(parent, &ids)) == Some(State::Own);
+        // A server may look a number up without regard to the parent in the path.
+        let is_number = id.starts_with(|c: char| c.is_ascii_digit() || c == '-');
+        if item_paths(operation).iter().any(is_own) && (!is_number || self.is_own_id(&path.parameter, id)) {
+            return true;
+        }
+        self.is_vacant(&address).unwrap_or_else(|| self.is_invented(operation, path, id))
+    }
+
+    /// Whether the server has nothing at an address. `None` if the document has no way to ask.
+    fn is_vacant(&mut self, address: &Address) -> Option<bool> {
+        let reader = self.find(Method::Get, &address.template)?;
+        let is_reliable = self.subjects[reader].is_established();
+        let Some(exchange) = self.read(address) else { return Some(false) };
+        Some(exchange.is_absent() || (is_reliable && exchange.is_refused))
+    }
+
+    /// Whether an id is random, rather than from a response, an example or an enumeration.
+    fn is_invented(&self, operation: &Operation, path: &ItemPath, id: &str) -> bool {
+        let Some(parameter) = operation.parameters.iter().find(|one| one.name.wire == path.parameter) else {
+            return false;
+        };
+        let is_example =
+            self.plan.hints.examples(&parameter.origin).iter().any(|example| scalar(example).as_deref() == Some(id));
+        let is_fixed =
+            matches!(&parameter.ty, Type::Text(text) if text.format.is_some_and(|format| format != Format::Uuid));
+        is_unguessable(id) && !is_example && !is_fixed && !self.resources.is_foreign(id)
+    }
+}
+
+/// Whether an id is too long to be that of an existing resource by chance.
+fn is_unguessable(id: &str) -> bool {
+    id.len() >= 10 && id.contains(|c: char| c.is_ascii_digit())
+}

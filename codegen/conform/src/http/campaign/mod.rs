@@ -1,0 +1,260 @@
+//! Calls the operations of a contract, and reports where the server differs from it.
+//!
+//! A run first searches for one request that succeeds for each operation, its baseline. All other requests differ from
+//! the baseline in one respect, so that a different response has only one explanation.
+
+mod baseline;
+mod exchange;
+mod findings;
+mod guard;
+mod life_cycle;
+mod options;
+mod outside;
+mod security;
+mod trials;
+mod verdict;
+
+use std::collections::HashMap;
+use std::rc::Rc;
+use std::time::Instant;
+
+use counterpart_model::{Contract, Method, Operation};
+
+use super::client::{Client, SendError};
+use super::coverage::{Coverage, Reach};
+use super::document::Document;
+use super::draft::Layout;
+use super::names::is_id;
+use super::paths::{is_reading, item_paths, template, title};
+use super::report::{Check, Outcome, Report};
+use super::resources::Resources;
+use super::values::{Builder, Recipe};
+use crate::{Sampler, Side, Validator};
+use baseline::Baseline;
+use findings::{Findings, check};
+pub use options::{Calls, Options, Plan, Topic};
+
+/// Maximum number of times that operations without a baseline are tried again with newly learned ids.
+const ROUNDS: usize = 4;
+
+/// Calls the operations of a document with valid and invalid requests, and adds a check for each difference between the
+/// server and the document. A run in which no request succeeds has a failed check, too.
+///
+/// Returns an error if the server accepts no connection. [`Plan`] has further settings.
+pub fn check_server(
+    client: &Client,
+    document: &Document,
+    options: &Options,
+    report: &mut Report,
+) -> Result<(), SendError> {
+    Plan::new(options.clone()).check_server(client, document, report)
+}
+
+impl Plan {
+    /// Like [`check_server`], with the settings of this plan.
+    pub fn check_server(&self, client: &Client, document: &Document, report: &mut Report) -> Result<(), SendError> {
+        let mut campaign = Campaign::new(self, client, &document.contract);
+        campaign.find_base_path()?;
+        campaign.undeclared_path(report)?;
+        let (removals, others): (Vec<usize>, Vec<usize>) =
+            campaign.schedule().into_iter().partition(|at| campaign.subjects[*at].operation.method == Method::Delete);
+        campaign.check_operations(&others, report);
+        campaign.undeclared_methods();
+        // Resources that the user has named are needed until here.
+        campaign.check_operations(&removals, report);
+        report.progress("checking the life cycle of resources …");
+        campaign.check_life_cycles();
+        campaign.clean_up();
+        campaign.conclude(report);
+        for reason in &document.skipped {
+            report.add(check("document", Outcome::Skip, format!("an operation is not checked: {reason}")));
+        }
+        Ok(())
+    }
+}
+
+/// The state of a run.
+struct Campaign<'c> {
+    plan: &'c Plan,
+    /// With the base path, and with all secrets.
+    client: Client,
+    contract: &'c Contract,
+    sampler: Sampler<'c>,
+    responses: Validator<'c>,
+    resources: Resources,
+    /// One for each operation of the contract. Methods take an index into both, named `at`.
+    subjects: Vec<Subject<'c>>,
+    /// The operation that has created resources, by the template of their path.
+    creators: HashMap<String, usize>,
+    /// The number of creations in progress. Resources may refer to each other in a cycle.
+    nesting: usize,
+    /// Findings for undeclared methods.
+    outside: Vec<Check>,
+    is_unreachable: bool,
+    started: Instant,
+}
+
+/// An operation, and the results for it.
+struct Subject<'c> {
+    operation: &'c Operation,
+    layouts: Vec<Rc<Layout<'c>>>,
+    /// The reason for which the operation is not called.
+    skip: Option<String>,
+    baseline: Option<Baseline<'c>>,
+    sent: usize,
+    unanswered: usize,
+    /// Whether a request was not sent, because it could have changed the data of others.
+    is_withheld: bool,
+    /// The number of requests that exceeded the limit.
+    left_out: usize,
+    /// Whether a valid request got the status 404 or 410.
+    knows_absence: bool,
+    findings: Findings,
+    reach: Reach,
+}
+
+impl<'c> Subject<'c> {
+    fn new(plan: &Plan, contract: &Contract, operation: &'c Operation) -> Self {
+        let layouts = Layout::all(operation);
+        let unwritable = operation.body.as_ref().and_then(|body| body.media.first()).filter(|_| layouts.is_empty());
+        let skip = if !operation.is_served() {
+            Some("not called, because no request distinguishes it from another operation".to_owned())
+        } else if operation.policy.pass_through.is_some() {
+            Some("not called, because a pass-through operation may return any response".to_owned())
+        } else if plan.options.calls == Calls::Reading && !is_reading(operation) {
+            Some("not called, because it may change data".to_owned())
+        } else {
+            unwritable.map(|media| format!("requests with a body of `{}` cannot be generated", media.media_type))
+        };
+        Self {
+            operation,
+            layouts,
+            skip,
+            baseline: None,
+            sent: 0,
+            unanswered: 0,
+            is_withheld: false,
+            left_out: 0,
+            knows_absence: false,
+            findings: Findings::default(),
+            reach: Reach::new(contract, operation),
+        }
+    }
+
+    /// Whether the baseline has succeeded.
+    fn is_established(&self) -> bool {
+        self.baseline.as_ref().is_some_and(|baseline| baseline.has_succeeded)
+    }
+}
+
+impl<'c> Campaign<'c> {
+    fn new(plan: &'c Plan, client: &Client, contract: &'c Contract) -> Self {
+        Self {
+            plan,
+            client: security::hiding_keys(client, contract, &plan.options.values),
+            contract,
+            sampler: Sampler::new(&contract.types, plan.options.seed),
+            responses: Validator::new(&contract.types, Side::Response),
+            resources: Resources::new(contract),
+            subjects: contract.operations.iter().map(|operation| Subject::new(plan, contract, operation)).collect(),
+            creators: HashMap::new(),
+            nesting: 0,
+            outside: Vec::new(),
+            is_unreachable: false,
+            started: Instant::now(),
+        }
+    }
+
+    /// The operations to call. Lists come first, to tell existing resources from new ones, and parents before children.
+    fn schedule(&self) -> Vec<usize> {
+        let mut order: Vec<usize> = (0..self.subjects.len()).filter(|at| self.subjects[*at].skip.is_none()).collect();
+        order.sort_by_cached_key(|at| {
+            let operation = self.subjects[*at].operation;
+            let stage = match operation.method {
+                Method::Get if self.resources.collected_by(operation).is_some() => 0,
+                _ if self.resources.is_creator(operation) => 1,
+                Method::Put => 2,
+                _ => 3,
+            };
+            let needs_id = operation.parameters.iter().any(|parameter| is_id(&parameter.name.wire));
+            (item_paths(operation).len(), stage, needs_id)
+        });
+        order
+    }
+
+    fn check_operations(&mut self, operations: &[usize], report: &mut Report) {
+        // An operation that needs the id from a later one succeeds in the next round.
+        for _ in 0..ROUNDS {
+            let before = self.resources.knowledge();
+            for at in operations {
+                if !self.subjects[*at].is_established() {
+                    report.progress(&format!("calling {} …", title(self.subjects[*at].operation)));
+                    self.establish(*at);
+                }
+            }
+            if self.resources.knowledge() == before {
+                break;
+            }
+        }
+        operations.iter().for_each(|at| self.check_security(*at));
+        // Reading comes last, so that lists contain the resources with unusual values.
+        let (reading, writing): (Vec<usize>, Vec<usize>) =
+            operations.iter().partition(|at| is_reading(self.subjects[**at].operation));
+        for at in writing.into_iter().chain(reading) {
+            report.progress(&format!("checking {} …", title(self.subjects[at].operation)));
+            self.vary(at);
+        }
+    }
+
+    fn conclude(self, report: &mut Report) {
+        let (failure, is_late) = (self.without_success(), self.is_out_of_time());
+        let mut subjects: Vec<Subject<'_>> =
+            self.subjects.into_iter().filter(|one| one.operation.is_served()).collect();
+        subjects.sort_by_key(|subject| report_order(subject.operation));
+        report.set_coverage(Coverage { operations: subjects.iter().map(|subject| subject.reach.clone()).collect() });
+        subjects
+            .into_iter()
+            .flat_map(Subject::into_checks)
+            .chain(self.outside)
+            .chain(failure)
+            .for_each(|check| report.add(check));
+        if is_late {
+            let message = "the time limit was reached, so some requests were not sent, and test data may be left";
+            report.add(check("run", Outcome::Warn, message.to_owned()));
+        }
+    }
+
+    fn is_out_of_time(&self) -> bool {
+        self.started.elapsed() > self.plan.options.time
+    }
+
+    /// The operation that is called with this method and path template.
+    fn find(&self, method: Method, wanted: &str) -> Option<usize> {
+        self.subjects.iter().position(|Subject { operation, skip, .. }| {
+            skip.is_none() && operation.method == method && template(operation) == wanted
+        })
+    }
+
+    fn builder(&mut self, at: usize, recipe: Recipe) -> Builder<'_, 'c> {
+        Builder {
+            sampler: &mut self.sampler,
+            resources: &self.resources,
+            hints: &self.plan.hints,
+            named: &self.plan.options.values,
+            operation: self.subjects[at].operation,
+            recipe,
+            opaque: 0,
+            steps: 0,
+        }
+    }
+}
+
+/// Collections come before their items, and removals last.
+fn report_order(operation: &Operation) -> (bool, usize, usize) {
+    let method = match operation.method {
+        Method::Post => 0,
+        Method::Get => 1,
+        _ => 2,
+    };
+    (operation.method == Method::Delete, operation.path.segments.len(), method)
+}

@@ -1,0 +1,124 @@
+//! Settings of a run.
+
+use std::str::FromStr;
+use std::time::Duration;
+
+use counterpart_model::Operation;
+
+use crate::http::hints::Hints;
+use crate::http::paths::title;
+
+/// The operations that are called.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum Calls {
+    /// Only `GET`, `HEAD` and the other methods that change nothing.
+    #[default]
+    Reading,
+    /// Also `POST`, `PUT`, `PATCH` and `DELETE`, for resources that the run creates or [`Options::values`] names.
+    All,
+}
+
+/// Limits and inputs of [`check_server`](super::check_server).
+#[derive(Debug, Clone)]
+pub struct Options {
+    /// The operations that are called.
+    pub calls: Calls,
+    /// The same seed yields the same requests.
+    pub seed: u64,
+    /// Maximum number of requests to each operation. Those that remove the test data at the end do not count.
+    pub requests: usize,
+    /// Maximum duration of the whole run.
+    pub time: Duration,
+    /// Values for parameters and properties by name, such as the id of an existing resource, or an API key for the query.
+    pub values: Vec<(String, String)>,
+}
+
+impl Default for Options {
+    fn default() -> Self {
+        let time = Duration::from_mins(1);
+        Self { calls: Calls::default(), seed: 1, requests: 1_000, time, values: Vec::new() }
+    }
+}
+
+/// Checks that a correct server may fail for reasons that a document cannot express.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Topic {
+    /// Requests without the right credentials are refused.
+    Security,
+    /// A new resource can be read, and a deleted one cannot.
+    LifeCycle,
+    /// Valid requests are accepted.
+    Acceptance,
+}
+
+impl FromStr for Topic {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        match text {
+            "security" => Ok(Self::Security),
+            "life-cycle" => Ok(Self::LifeCycle),
+            "acceptance" => Ok(Self::Acceptance),
+            _ => Err("expected `security`, `life-cycle` or `acceptance`".to_owned()),
+        }
+    }
+}
+
+/// All settings of a run.
+///
+/// ```no_run
+/// # use counterpart_conform::http::{Client, Document, Format, Options, Plan, Report, Topic};
+/// # let client = Client::new("http://localhost:8080", Vec::new(), std::time::Duration::from_secs(10))?;
+/// let (document, hints) = Document::read_with_hints("openapi.yaml".as_ref())?;
+/// let plan = Plan::new(Options::default()).hints(hints).skip(Topic::Security);
+/// let mut report = Report::new(Format::Text);
+/// plan.check_server(&client, &document, &mut report).map_err(|error| error.to_string())?;
+/// # Ok::<(), String>(())
+/// ```
+#[derive(Debug, Clone)]
+pub struct Plan {
+    pub(super) options: Options,
+    pub(super) hints: Hints,
+    overwritten: Vec<String>,
+    skipped: Vec<Topic>,
+}
+
+impl Plan {
+    /// A plan with all checks, and without hints.
+    pub fn new(options: Options) -> Self {
+        Self { options, hints: Hints::default(), overwritten: Vec::new(), skipped: Vec::new() }
+    }
+
+    /// Uses the examples and links of the document. They must have been read together with it.
+    #[must_use]
+    pub fn hints(self, hints: Hints) -> Self {
+        Self { hints, ..self }
+    }
+
+    /// Lets an operation change or delete data that the run has not created. It needs [`Calls::All`], too.
+    #[must_use]
+    pub fn overwrite(mut self, operation: &Operation) -> Self {
+        self.overwritten.push(title(operation));
+        self
+    }
+
+    /// Turns checks off.
+    #[must_use]
+    pub fn skip(mut self, topic: Topic) -> Self {
+        self.skipped.push(topic);
+        self
+    }
+
+    pub(super) fn may_overwrite(&self, operation: &Operation) -> bool {
+        self.overwritten.contains(&title(operation))
+    }
+
+    pub(super) fn checks(&self, topic: Topic) -> bool {
+        !self.skipped.contains(&topic)
+    }
+
+    pub(super) fn value(&self, name: &str) -> Option<&str> {
+        self.options.values.iter().find(|(known, _)| known == name).map(|(_, value)| value.as_str())
+    }
+}

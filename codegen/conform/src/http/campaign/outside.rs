@@ -1,0 +1,170 @@
+//! Requests that belong to no operation: undeclared paths and methods, and the search for the base path.
+
+use std::collections::HashSet;
+use std::rc::Rc;
+
+use counterpart_model::{Method, Outside, PathPart, Server};
+
+use super::findings::check;
+use super::{Calls, Campaign};
+use crate::http::client::{Client, Request, Response, SendError};
+use crate::http::paths::{item_paths, match_path, template};
+use crate::http::report::{Check, Outcome, Report};
+use crate::http::resources::{Address, State};
+use crate::http::response::compare;
+use crate::http::values::Recipe;
+use crate::http::wire;
+
+/// The number of paths that are requested below each possible base path.
+const SAMPLES: usize = 4;
+
+impl Campaign<'_> {
+    /// Adds the path of an entry of `servers` to a URL that has none, if more paths are found there. Hosts are ignored.
+    pub(super) fn find_base_path(&mut self) -> Result<(), SendError> {
+        let mut prefixes: Vec<String> = self.contract.servers.iter().filter_map(base_path).collect();
+        prefixes.dedup();
+        if prefixes.is_empty() || self.client.base().matches('/').count() > 2 {
+            return Ok(());
+        }
+        let mut order: Vec<usize> = (0..self.subjects.len()).collect();
+        order.sort_by_key(|at| {
+            (self.subjects[*at].operation.method != Method::Get, item_paths(self.subjects[*at].operation).len())
+        });
+        let mut samples = Vec::new();
+        for at in order.into_iter().take(SAMPLES) {
+            let layout = self.subjects[at].layouts.first().map(Rc::clone);
+            let path = layout.and_then(|layout| wire::path(&self.draft(at, &layout, Recipe::default())?));
+            samples.extend(path.map(|path| (at, Request::new("GET", path))));
+        }
+        let given = self.client.clone();
+        let mut best = self.count_found(&given, &samples)?;
+        for client in prefixes.iter().take(SAMPLES).map(|prefix| given.below(prefix)) {
+            let count = self.count_found(&client, &samples)?;
+            // If nothing tells them apart, the document is right.
+            if count > best || (count == 0 && best == 0 && self.client.base() == given.base()) {
+                (best, self.client) = (count, client);
+            }
+        }
+        Ok(())
+    }
+
+    /// A score for the responses that come from the operations, rather than from a router or a page for all paths.
+    fn count_found(&self, client: &Client, samples: &[(usize, Request)]) -> Result<usize, SendError> {
+        let mut count = 0;
+        for (at, request) in samples {
+            let response = match client.send(request) {
+                Ok(response) => response,
+                Err(SendError::Broken(_)) => continue,
+                Err(error) => return Err(error),
+            };
+            let is_declared =
+                compare(self.contract, &self.responses, self.subjects[*at].operation, &response).mismatches.is_empty();
+            count += match response.status {
+                404 => usize::from(is_declared),
+                _ => 2 + usize::from(is_declared),
+            };
+        }
+        Ok(count)
+    }
+
+    /// Requests a path that the document does not declare.
+    ///
+    /// OpenAPI does not forbid other paths, so a success is only a warning, unless the contract declares a response.
+    pub(super) fn undeclared_path(&mut self, report: &mut Report) -> Result<(), SendError> {
+        let request = Request::new("GET", format!("/undeclared-{:x}", self.sampler.random().number()));
+        let response = match self.client.send(&request) {
+            Err(error @ SendError::Unreachable(_)) => return Err(error),
+            response => response,
+        };
+        if !self.is_passed_through(&request) && !self.is_declared(&request) {
+            let (outcome, message) = self.judge_outside(Outside::NoPath, &response);
+            let check = self.outside_check("undeclared path", (outcome, message), &request);
+            report.add(Check { rule: "A path that the document does not declare is not found.".to_owned(), ..check });
+        }
+        Ok(())
+    }
+
+    /// Sends the methods that a path does not declare, and reports the first that is not refused properly.
+    pub(super) fn undeclared_methods(&mut self) {
+        let mut seen = HashSet::new();
+        for at in 0..self.subjects.len() {
+            let (subject, text) = (&self.subjects[at], &self.contract.operations[at].path.text);
+            let Some(baseline) = subject.baseline.as_ref().filter(|baseline| baseline.has_succeeded) else { continue };
+            let Some(path) = wire::path(&baseline.draft).filter(|_| seen.insert(text)) else { continue };
+            let address = item_paths(subject.operation).pop().map(|path| Address::new(&path, &baseline.draft.ids()));
+            let is_own = address.is_some_and(|address| self.resources.state(&address) == Some(State::Own));
+            let changing: &[&str] =
+                if is_own && self.plan.options.calls == Calls::All { &["POST", "PUT", "PATCH", "DELETE"] } else { &[] };
+            for method in ["GET", "TRACE"].iter().chain(changing) {
+                let request = Request::new(method, &*path);
+                if self.has_ended() || self.is_passed_through(&request) || self.is_declared(&request) {
+                    continue;
+                }
+                let (outcome, message) = self.judge_outside(Outside::NoMethod, &self.client.send(&request));
+                if outcome != Outcome::Pass {
+                    let check = self.outside_check(&format!("{method} {text}"), (outcome, message), &request);
+                    let rule = "A method that the document does not declare is refused.".to_owned();
+                    self.outside.push(Check { rule, ..check });
+                    break;
+                }
+            }
+        }
+    }
+
+    fn is_declared(&self, request: &Request) -> bool {
+        let mut operations =
+            self.contract.operations.iter().filter(|operation| operation.method.as_str() == request.method);
+        operations.any(|operation| match_path(&template(operation), &request.path).is_some())
+    }
+
+    /// Whether a pass-through operation may take a request that no other operation takes.
+    fn is_passed_through(&self, request: &Request) -> bool {
+        let mut passing = self.contract.operations.iter().filter(|operation| operation.policy.pass_through.is_some());
+        passing.any(|operation| {
+            let mut sent = request.path.split('/').skip(1);
+            let mut prefix = operation.path.segments.split_last().into_iter().flat_map(|(_, prefix)| prefix);
+            prefix.all(|segment| match (segment.parts.as_slice(), sent.next()) {
+                ([PathPart::Literal(literal)], Some(sent)) => literal == sent,
+                (_, sent) => sent.is_some(),
+            })
+        })
+    }
+
+    fn judge_outside(&self, kind: Outside, response: &Result<Response, SendError>) -> (Outcome, String) {
+        let response = match response {
+            Ok(response) => response,
+            Err(error) => return (Outcome::Fail, error.to_string()),
+        };
+        let answer = self.contract.outside.iter().find(|answer| answer.outside == kind);
+        let answer = answer.and_then(|answer| self.contract.answers.get(answer.answer.0 as usize));
+        match (response.status, answer) {
+            (status, Some(answer)) if status != answer.status => {
+                (Outcome::Fail, format!("the status is {status}; the document declares {}", answer.status))
+            }
+            (500, None) => (Outcome::Fail, "the request causes a server error (status 500)".to_owned()),
+            (status @ (0..=399 | 502..), None) => {
+                (Outcome::Warn, format!("the status is {status}, although the document does not declare this request"))
+            }
+            (405, _) if response.header("allow").is_none() => (
+                Outcome::Warn,
+                "the response with status 405 lacks the header field `Allow`, which HTTP requires".to_owned(),
+            ),
+            _ => (Outcome::Pass, String::new()),
+        }
+    }
+
+    fn outside_check(&self, id: &str, (outcome, message): (Outcome, String), request: &Request) -> Check {
+        Check { curl: (outcome != Outcome::Pass).then(|| self.client.curl(request)), ..check(id, outcome, message) }
+    }
+}
+
+/// `/v1` for `https://example.com/v1/`
+fn base_path(server: &Server) -> Option<String> {
+    let url = server.default_url();
+    let path = match url.split_once("//") {
+        Some((_, rest)) => rest.get(rest.find('/')?..)?,
+        None => url.trim_start_matches('.'),
+    };
+    let path = path.split(['?', '#']).next()?.trim_matches('/');
+    (!path.is_empty() && !path.contains(['{', '}'])).then(|| format!("/{path}"))
+}

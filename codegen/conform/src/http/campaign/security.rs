@@ -1,0 +1,157 @@
+//! Checks that an operation refuses callers without the credentials that it declares, and needs no others.
+
+use counterpart_model::{Alternative, ApiKeyPlace, Contract, Scheme, SchemeKind};
+
+use super::exchange::{Edit, Exchange, Probe, Purpose};
+use super::{Campaign, Topic};
+use crate::http::client::Client;
+use crate::http::names::is_secret;
+use crate::http::report::Outcome;
+use crate::http::wire::percent_encoded;
+
+const WRONG: &str = "wrong-credentials";
+/// `counterpart:wrong`
+const WRONG_BASIC: &str = "Y291bnRlcnBhcnQ6d3Jvbmc=";
+
+/// A client that also hides the secrets among the user's values.
+pub(super) fn hiding_keys(client: &Client, contract: &Contract, values: &[(String, String)]) -> Client {
+    let is_key = |name: &str| {
+        contract.schemes.iter().any(|scheme| matches!(&scheme.kind, SchemeKind::ApiKey(_, key) if key == name))
+    };
+    let mut client = client.clone();
+    for (_, value) in values.iter().filter(|(name, _)| is_key(name) || is_secret(name)) {
+        client.hide(&percent_encoded(value));
+        client.hide(value);
+    }
+    client
+}
+
+impl<'c> Campaign<'c> {
+    /// Adds the user's API keys for the query.
+    pub(super) fn query_keys(&self, at: usize) -> Vec<Edit> {
+        let alternatives = &self.subjects[at].operation.security.alternatives;
+        let key = |scheme: &Scheme| {
+            let SchemeKind::ApiKey(ApiKeyPlace::Query, name) = &scheme.kind else { return None };
+            Some([Edit::RemoveQuery(name.clone()), Edit::AddQuery(name.clone(), self.plan.value(name)?.to_owned())])
+        };
+        alternatives.iter().flat_map(|alternative| self.schemes(alternative)).filter_map(key).flatten().collect()
+    }
+
+    fn schemes(&self, alternative: &Alternative) -> Vec<&'c Scheme> {
+        alternative.schemes.iter().filter_map(|(id, _)| self.contract.schemes.get(id.0 as usize)).collect()
+    }
+
+    pub(super) fn check_security(&mut self, at: usize) {
+        let alternatives = &self.subjects[at].operation.security.alternatives;
+        let alternatives: Vec<Vec<&Scheme>> =
+            alternatives.iter().map(|alternative| self.schemes(alternative)).collect();
+        // A proxy in front of the server may present the certificate.
+        let is_testable = alternatives.iter().flatten().all(|scheme| scheme.kind != SchemeKind::MutualTls);
+        if !self.plan.checks(Topic::Security) || !is_testable || self.contract.schemes.is_empty() {
+            return;
+        }
+        if alternatives.is_empty() || alternatives.iter().any(Vec::is_empty) {
+            return self.check_anonymous_access(at);
+        }
+        let mut attempts = vec![("there are no credentials".to_owned(), self.only(&[]))];
+        for schemes in &alternatives {
+            for scheme in schemes {
+                let others: Vec<&Scheme> = schemes.iter().copied().filter(|other| other.name != scheme.name).collect();
+                let (name, without) = (&scheme.name.wire, self.only(&others));
+                // The other schemes may suffice by themselves.
+                if alternatives.iter().any(|other| other.iter().all(|needed| others.contains(needed))) {
+                    continue;
+                }
+                attempts.extend((!others.is_empty()).then(|| (format!("`{name}` is missing"), without.clone())));
+                for (fault, edit) in self.wrong_credentials(scheme) {
+                    attempts.push((format!("`{name}` is {fault}"), [without.clone(), vec![edit]].concat()));
+                }
+            }
+        }
+        for (description, edits) in attempts {
+            if let Some(exchange) =
+                self.send_with(at, &description, edits).filter(|exchange| exchange.response.status < 300)
+            {
+                let heading = "requests without the declared credentials are accepted:";
+                self.report_case(at, (Outcome::Fail, heading), &description, &exchange.sent);
+            }
+        }
+    }
+
+    fn check_anonymous_access(&mut self, at: usize) {
+        if !self.subjects[at].is_established() {
+            return;
+        }
+        let security = &self.subjects[at].operation.security;
+        // Without `security`, the document may just have forgotten it.
+        let is_stated = security.ignores_credentials || !security.alternatives.is_empty();
+        let exchange = self.send_with(at, "there are no credentials", self.only(&[]));
+        if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
+            let message = "a request without credentials gets status 401, although the document requires none";
+            self.report(
+                at,
+                "anonymous",
+                (if is_stated { Outcome::Fail } else { Outcome::Warn }, message),
+                &exchange.sent,
+            );
+        }
+    }
+
+    fn send_with(&mut self, at: usize, description: &str, edits: Vec<Edit>) -> Option<Exchange> {
+        let draft = self.usual(at)?;
+        self.send(at, &Probe { purpose: Purpose::Unauthenticated, edits, ..Probe::valid(draft, description) })
+    }
+
+    /// Removes all credentials but those for some schemes.
+    fn only(&self, kept: &[&Scheme]) -> Vec<Edit> {
+        let kept: Vec<Edit> = kept.iter().map(|scheme| removal(scheme)).collect();
+        let usual = ["authorization", "cookie"].map(|name| Edit::RemoveHeader(name.to_owned()));
+        self.contract.schemes.iter().map(removal).chain(usual).filter(|edit| !kept.contains(edit)).collect()
+    }
+
+    /// Credentials that no server has issued, each with an adjective for it.
+    fn wrong_credentials(&self, scheme: &Scheme) -> Vec<(&'static str, Edit)> {
+        let authorization = |value: String| Edit::AddHeader("Authorization".to_owned(), value);
+        let both = |word: &str, wrong: &str| {
+            vec![
+                ("wrong", authorization(format!("{word} {wrong}"))),
+                ("malformed", authorization(word.to_owned())),
+                ("malformed", authorization(format!("{word} %"))),
+            ]
+        };
+        match &scheme.kind {
+            SchemeKind::Bearer => both("Bearer", WRONG),
+            SchemeKind::Basic => both("Basic", WRONG_BASIC),
+            SchemeKind::Http(word) => both(word, WRONG),
+            SchemeKind::ApiKey(ApiKeyPlace::Header, name) => {
+                // Some keys follow a word, as in `Token 123`.
+                let word = self.client.header(name).and_then(|value| value.split_once(' ')).map(|(word, _)| word);
+                let word =
+                    word.filter(|word| ["token", "bearer", "apikey", "key"].contains(&word.to_lowercase().as_str()));
+                vec![(
+                    "wrong",
+                    Edit::AddHeader(
+                        name.clone(),
+                        word.map_or_else(|| WRONG.to_owned(), |word| format!("{word} {WRONG}")),
+                    ),
+                )]
+            }
+            SchemeKind::ApiKey(ApiKeyPlace::Cookie, name) => {
+                vec![("wrong", Edit::AddHeader("Cookie".to_owned(), format!("{name}={WRONG}")))]
+            }
+            SchemeKind::ApiKey(ApiKeyPlace::Query, name) => {
+                vec![("wrong", Edit::AddQuery(name.clone(), WRONG.to_owned()))]
+            }
+            SchemeKind::MutualTls => Vec::new(),
+        }
+    }
+}
+
+fn removal(scheme: &Scheme) -> Edit {
+    match &scheme.kind {
+        SchemeKind::ApiKey(ApiKeyPlace::Query, name) => Edit::RemoveQuery(name.clone()),
+        SchemeKind::ApiKey(ApiKeyPlace::Header, name) => Edit::RemoveHeader(name.to_lowercase()),
+        SchemeKind::ApiKey(ApiKeyPlace::Cookie, _) => Edit::RemoveHeader("cookie".to_owned()),
+        _ => Edit::RemoveHeader("authorization".to_owned()),
+    }
+}

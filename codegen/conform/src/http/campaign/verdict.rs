@@ -1,0 +1,220 @@
+//! Sends the variants of an operation's baseline, and decides whether the server was right to accept or refuse each.
+
+use std::rc::Rc;
+
+use counterpart_model::Type;
+
+use super::exchange::{Exchange, Probe, Purpose};
+use super::trials::{Expectation, Trial};
+use super::{Campaign, Topic};
+use crate::http::draft::{Draft, Layout, Spot};
+use crate::http::report::Outcome;
+use crate::http::values::{Fill, Recipe};
+
+/// Maximum number of requests with several valid changes at once.
+const COMBINATIONS: usize = 40;
+
+impl<'c> Campaign<'c> {
+    pub(super) fn vary(&mut self, at: usize) {
+        let subject = &self.subjects[at];
+        let is_shut_out = subject.reach.responses.keys().all(|status| matches!(status, 401 | 403));
+        let Some(baseline) = subject.baseline.clone().filter(|_| !is_shut_out && !self.has_ended()) else { return };
+        let mut others = subject.layouts.clone();
+        others.retain(|layout| !Rc::ptr_eq(layout, &baseline.draft.layout));
+        let trials = self.trials(at, &baseline.draft, 0);
+        self.run_trials(at, &baseline.draft, trials, others.len() + 1);
+        for (done, layout) in others.iter().enumerate() {
+            self.vary_media_type(at, &baseline.draft, layout, others.len() - done);
+        }
+        for probe in self.further_reads(at, &baseline.draft) {
+            self.send(at, &probe);
+        }
+    }
+
+    fn vary_media_type(&mut self, at: usize, baseline: &Draft<'c>, layout: &Rc<Layout<'c>>, shares: usize) {
+        let recipe = self.subjects[at].baseline.as_ref().map(|baseline| baseline.recipe).unwrap_or_default();
+        let (Some(mut base), Some(media)) = (self.draft(at, layout, recipe), layout.media) else { return };
+        let parameters = layout.operation.parameters.len();
+        (0..parameters).for_each(|input| base.set(input, baseline.value(input).cloned()));
+        // The content of a file may be the reason for a refusal.
+        let is_same_type =
+            layout.inputs.last().map(|input| &input.ty) == baseline.layout.inputs.last().map(|input| &input.ty);
+        let outcome = if is_same_type { Outcome::Fail } else { Outcome::Warn };
+        let probe = Probe::valid(base.clone(), &format!("the body is `{}`", media.media_type));
+        let is_accepted = self.run_trial(at, &Trial::new(probe, Expectation::Accepted(outcome)), None);
+        let mut trials = self.trials(at, &base, parameters);
+        trials.retain(|trial| is_accepted || trial.probe.purpose != Purpose::Valid);
+        self.run_trials(at, &base, trials, shares);
+    }
+
+    /// Uses one of `shares` equal parts of the requests that are left.
+    fn run_trials(&mut self, at: usize, base: &Draft<'c>, mut trials: Vec<Trial<'c>>, shares: usize) {
+        // The rest is for second opinions, and for creating and reading the resources of other operations.
+        self.select(at, &mut trials, self.room(at) * 2 / 3 / shares);
+        let full = self.full(at, base);
+        let (mut refused, mut accepted): (Vec<Spot>, Vec<&Trial<'c>>) = (Vec::new(), Vec::new());
+        for trial in &trials {
+            let is_moot = trial.spot.as_ref().is_some_and(|spot| refused.iter().any(|outer| outer.contains(spot)));
+            let is_success = match trial.expectation {
+                Expectation::Accepted(_) if is_moot => {
+                    self.run_trial(at, &Trial { expectation: Expectation::Declared, ..trial.clone() }, None)
+                }
+                _ => self.run_trial(at, trial, full.as_ref()),
+            };
+            if is_success && matches!(trial.expectation, Expectation::Accepted(_)) {
+                accepted.push(trial);
+            } else if !is_success && trial.is_addition {
+                refused.extend(trial.spot.clone());
+            }
+        }
+        // A known server error would come back in many combinations.
+        if let Some(full) = full.filter(|_| !self.has_server_errors(at)) {
+            self.combine(at, &full, &accepted);
+        }
+    }
+
+    /// Keeps the most telling trials, in their order.
+    fn select(&mut self, at: usize, trials: &mut Vec<Trial<'c>>, most: usize) {
+        let mut rank = |trial: &Trial<'_>| {
+            (!trial.is_addition, trial.expectation == Expectation::Declared, self.sampler.random().number())
+        };
+        let ranks: Vec<_> = trials.iter().map(&mut rank).collect();
+        let mut sorted = ranks.clone();
+        sorted.sort_unstable();
+        if let Some(limit) = sorted.get(most) {
+            self.subjects[at].left_out += trials.len() - most;
+            let mut ranks = ranks.iter();
+            trials.retain(|_| ranks.next().is_some_and(|rank| rank < limit));
+        }
+    }
+
+    /// The request with all optional parts.
+    fn full(&mut self, at: usize, base: &Draft<'c>) -> Option<Draft<'c>> {
+        let recipe = self.subjects[at].baseline.as_ref()?.recipe;
+        let mut full = self.draft(at, &base.layout, Recipe { fill: Fill::Most, ..recipe })?;
+        full.aim(self.sampler.validator(), &base.ids());
+        Some(full)
+    }
+
+    /// Returns true if the request has succeeded.
+    fn run_trial(&mut self, at: usize, trial: &Trial<'c>, full: Option<&Draft<'c>>) -> bool {
+        let Some(exchange) = self.send_renewed(at, trial.probe.clone(), trial.spot.as_ref()) else { return false };
+        let description = &trial.probe.description;
+        match trial.expectation {
+            Expectation::Refused(outcome) if exchange.is_success => {
+                let heading = match outcome {
+                    Outcome::Fail => "invalid requests are accepted:",
+                    _ => "invalid values are converted instead of refused:",
+                };
+                self.report_case(at, (outcome, heading), description, &exchange.sent);
+            }
+            Expectation::Accepted(outcome) if exchange.is_refused && self.is_refused_for_itself(at, trial, full) => {
+                let (outcome, heading) = match outcome {
+                    Outcome::Fail if !self.may_break_hidden_rule(at, trial) => (outcome, "valid requests are refused:"),
+                    _ => (Outcome::Warn, "requests are refused by a rule that the document lacks:"),
+                };
+                let case = format!("{description} (status {})", exchange.response.status);
+                self.report_case(at, (outcome, heading), &case, &exchange.sent);
+            }
+            _ => {}
+        }
+        exchange.is_success
+    }
+
+    fn send_renewed(&mut self, at: usize, probe: Probe<'c>, changed: Option<&Spot>) -> Option<Exchange> {
+        let draft = self.renewed(at, probe.draft, changed);
+        self.send(at, &Probe { draft, ..probe })
+    }
+
+    /// Rules out other reasons for a refusal: the value needs another one next to it, or the server's state has changed.
+    fn is_refused_for_itself(&mut self, at: usize, trial: &Trial<'c>, full: Option<&Draft<'c>>) -> bool {
+        if !self.plan.checks(Topic::Acceptance) || !self.subjects[at].is_established() {
+            return false;
+        }
+        let (draft, spot) = (&trial.probe.draft, trial.spot.as_ref());
+        let with_all = spot.zip(full).and_then(|(spot, full)| self.transplanted(draft, spot, full));
+        let levelled = spot.and_then(|spot| self.levelled(with_all.as_ref().unwrap_or(draft), spot));
+        for draft in
+            with_all.into_iter().chain(levelled).filter(|other| other.values != draft.values).collect::<Vec<_>>()
+        {
+            if self
+                .send_renewed(at, Probe { draft, ..trial.probe.clone() }, spot)
+                .is_some_and(|exchange| exchange.is_success)
+            {
+                return false;
+            }
+        }
+        self.send_usual(at).is_some_and(|exchange| exchange.is_success)
+    }
+
+    /// Whether the trial has invented text where the server may expect a currency, a time zone or the like.
+    fn may_break_hidden_rule(&self, at: usize, trial: &Trial<'c>) -> bool {
+        let needs_examples = self.subjects[at].baseline.as_ref().is_some_and(|baseline| baseline.recipe.uses_examples);
+        let Some(changed) = &trial.spot else { return false };
+        let is_container = trial
+            .probe
+            .draft
+            .at(changed)
+            .is_some_and(|value| value.is_object() || value.as_array().is_some_and(|items| items.len() == 1));
+        let is_free = |ty: &Type| matches!(ty, Type::Text(text) if text.format.is_none() && text.patterns.is_empty());
+        let mut leaves = self.leaves(&trial.probe.draft).into_iter();
+        (trial.is_addition || is_container || needs_examples)
+            && leaves.any(|(spot, leaf)| changed.contains(&spot) && is_free(leaf.ty))
+    }
+
+    /// A request with the value that another one has at a spot, if that is valid.
+    fn transplanted(&self, from: &Draft<'c>, spot: &Spot, into: &Draft<'c>) -> Option<Draft<'c>> {
+        let mut draft = into.clone();
+        draft.at_mut(spot)?.clone_from(from.at(spot)?);
+        let ty = &draft.layout.inputs.get(spot.input)?.ty;
+        self.sampler.validator().check(ty, draft.value(spot.input)?).is_ok().then_some(draft)
+    }
+
+    /// A request in which all numbers are equal to one of them where they can, so that no minimum exceeds a maximum.
+    fn levelled(&self, draft: &Draft<'c>, changed: &Spot) -> Option<Draft<'c>> {
+        let (number, mut levelled) = (draft.at(changed).filter(|value| value.is_number())?, draft.clone());
+        for (spot, leaf) in self.leaves(draft) {
+            if !crate::http::names::is_id(leaf.name) && self.sampler.validator().check(leaf.ty, number).is_ok() {
+                levelled.at_mut(&spot)?.clone_from(number);
+            }
+        }
+        Some(levelled)
+    }
+
+    /// Sends the request with all optional parts, without each of them, and with several accepted changes at once.
+    fn combine(&mut self, at: usize, full: &Draft<'c>, accepted: &[&Trial<'c>]) {
+        let mut probes = vec![Probe::valid(full.clone(), "the request has all optional parts")];
+        let additions = accepted.iter().filter(|trial| trial.is_addition).filter_map(|trial| trial.spot.as_ref());
+        for spot in additions {
+            let subject =
+                full.layout.inputs.get(spot.input).map(|input| input.subject(&spot.pointer)).unwrap_or_default();
+            let is_valid = |draft: &Draft<'c>| {
+                draft.present().all(|(input, value)| self.sampler.validator().check(&input.ty, value).is_ok())
+            };
+            let draft = full.without(spot).filter(is_valid);
+            probes.extend(
+                draft.map(|draft| Probe::valid(draft, &format!("the request has all optional parts but {subject}"))),
+            );
+        }
+        let has_several_spots = accepted.iter().any(|trial| trial.spot != accepted[0].spot);
+        for _ in 0..if has_several_spots { COMBINATIONS.min(accepted.len()) } else { 0 } {
+            let (mut draft, mut parts) = (full.clone(), Vec::<(&Spot, &str)>::new());
+            for _ in 0..self.sampler.random().within(2, 8) {
+                let Some(Trial { probe, spot: Some(spot), .. }) = self.sampler.random().pick(accepted) else {
+                    continue;
+                };
+                let is_new = !parts.iter().any(|(other, _)| other.contains(spot) || spot.contains(other));
+                if let Some(combined) = self.transplanted(&probe.draft, spot, &draft).filter(|_| is_new) {
+                    draft = combined;
+                    parts.push((spot, &probe.description));
+                }
+            }
+            probes.push(Probe::valid(draft, &parts.iter().map(|(_, text)| *text).collect::<Vec<_>>().join(", and ")));
+        }
+        for probe in probes.into_iter().filter(|probe| !probe.description.is_empty()).take(self.room(at) / 2) {
+            if !self.has_server_errors(at) {
+                self.send_renewed(at, probe, None);
+            }
+        }
+    }
+}

@@ -1,0 +1,140 @@
+//! The operations, statuses and error codes that a run has reached.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use counterpart_diagnostic::render::escape;
+use counterpart_model::{Contract, ErrorKind, Operation, Status};
+use serde_json::{Value, json};
+
+use super::paths::title;
+use super::response::status_name;
+
+#[derive(Debug)]
+pub(super) struct Coverage {
+    pub(super) operations: Vec<Reach>,
+}
+
+/// The responses of one operation.
+#[derive(Debug, Clone)]
+pub(super) struct Reach {
+    id: String,
+    /// Whether a valid request has succeeded.
+    pub(super) has_succeeded: bool,
+    /// The number of responses by status.
+    pub(super) responses: BTreeMap<u16, usize>,
+    statuses: Tally,
+    codes: Tally,
+}
+
+/// Declared statuses or codes.
+#[derive(Debug, Clone)]
+struct Tally {
+    reached: BTreeSet<String>,
+    missed: BTreeSet<String>,
+}
+
+impl Tally {
+    fn new(declared: impl Iterator<Item = String>) -> Self {
+        Self { reached: BTreeSet::new(), missed: declared.collect() }
+    }
+
+    fn reach(&mut self, name: &str) {
+        self.reached.extend(self.missed.take(name));
+    }
+
+    fn json(&self) -> Value {
+        json!({ "reached": self.reached, "missed": self.missed })
+    }
+}
+
+impl Reach {
+    pub(super) fn new(contract: &Contract, operation: &Operation) -> Self {
+        let statuses = operation.responses.iter().map(|response| response.status);
+        let statuses = statuses.chain(operation.errors.iter().map(|error| error.status));
+        let codes = operation.errors.iter().filter_map(|error| match error.kind {
+            ErrorKind::Coded(id) => Some(contract.problems.get(id.0 as usize)?.code.clone()),
+            _ => None,
+        });
+        let (statuses, codes) = (Tally::new(statuses.map(status_name)), Tally::new(codes));
+        Self { id: title(operation), has_succeeded: false, responses: BTreeMap::new(), statuses, codes }
+    }
+
+    pub(super) fn record(&mut self, status: u16, declared: Option<Status>, code: Option<&str>) {
+        *self.responses.entry(status).or_default() += 1;
+        declared.into_iter().for_each(|declared| self.statuses.reach(&status_name(declared)));
+        code.into_iter().for_each(|code| self.codes.reach(code));
+    }
+
+    /// `404, 409, stale`
+    fn missed(&self) -> String {
+        listed(self.statuses.missed.iter().chain(&self.codes.missed))
+    }
+}
+
+/// The number of reached and of declared things of one kind.
+struct Total {
+    name: &'static str,
+    reached: usize,
+    declared: usize,
+}
+
+impl Coverage {
+    fn totals(&self) -> [Total; 3] {
+        let total = |name, tally: fn(&Reach) -> &Tally| {
+            let reached: usize = self.operations.iter().map(|reach| tally(reach).reached.len()).sum();
+            let missed: usize = self.operations.iter().map(|reach| tally(reach).missed.len()).sum();
+            Total { name, reached, declared: reached + missed }
+        };
+        let reached = self.operations.iter().filter(|reach| reach.has_succeeded).count();
+        let operations = Total { name: "operations", reached, declared: self.operations.len() };
+        [operations, total("statuses", |reach| &reach.statuses), total("codes", |reach| &reach.codes)]
+    }
+
+    pub(super) fn text(&self) -> String {
+        let totals = self.totals().into_iter().filter(|total| total.declared > 0);
+        let totals: Vec<String> =
+            totals.map(|Total { name, reached, declared }| format!("{reached} of {declared} {name}")).collect();
+        let mut text =
+            format!("reached {}\n", if totals.is_empty() { "nothing".to_owned() } else { totals.join(", ") });
+        for reach in &self.operations {
+            match reach.missed() {
+                _ if reach.responses.is_empty() => text += &format!("        {}: not called\n", escape(&reach.id)),
+                missed if missed.is_empty() => {}
+                missed => text += &format!("        {}: not reached: {}\n", escape(&reach.id), escape(&missed)),
+            }
+        }
+        text
+    }
+
+    pub(super) fn json(&self) -> Value {
+        let operation = |reach: &Reach| {
+            json!({
+                "id": reach.id,
+                "succeeded": reach.has_succeeded,
+                "responses": reach.responses,
+                "statuses": reach.statuses.json(),
+                "codes": reach.codes.json(),
+            })
+        };
+        let total = |total: Total| (total.name, json!({ "reached": total.reached, "declared": total.declared }));
+        let totals: Value = self.totals().into_iter().map(total).collect();
+        json!({ "totals": totals, "operations": self.operations.iter().map(operation).collect::<Vec<_>>() })
+    }
+
+    /// Names and values for the `properties` of a JUnit test suite.
+    pub(super) fn properties(&self) -> Vec<(String, String)> {
+        let total =
+            |total: Total| (format!("reached {}", total.name), format!("{} of {}", total.reached, total.declared));
+        let mut properties = Vec::from(self.totals().map(total));
+        for reach in &self.operations {
+            let reached = listed(reach.statuses.reached.iter().chain(&reach.codes.reached));
+            properties.push((format!("{} reached", reach.id), reached));
+            properties.push((format!("{} not reached", reach.id), reach.missed()));
+        }
+        properties
+    }
+}
+
+fn listed<'n>(names: impl Iterator<Item = &'n String>) -> String {
+    names.map(String::as_str).collect::<Vec<_>>().join(", ")
+}

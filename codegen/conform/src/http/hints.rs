@@ -1,0 +1,134 @@
+//! Parts of a document that help to build requests, and that the model does not keep.
+
+use std::collections::{HashMap, HashSet};
+
+use counterpart_diagnostic::{Diagnostics, Span};
+use counterpart_document::load::{Kind, Node};
+use counterpart_document::resolve::{Position, Resolver};
+use counterpart_model::{Contract, Operation, Origin, Shape};
+use serde_json::Value;
+
+/// The examples, links and `readOnly` properties of a document, from
+/// [`Document::read_with_hints`](super::Document::read_with_hints).
+#[derive(Debug, Clone, Default)]
+pub struct Hints {
+    /// By the position of a parameter, a request body or a property.
+    examples: HashMap<Span, Vec<Value>>,
+    read_only: HashSet<Span>,
+    pub(super) links: Vec<Link>,
+}
+
+/// An entry of `links`. Operations are indices into those of the contract.
+#[derive(Debug, Clone)]
+pub(super) struct Link {
+    pub(super) source: usize,
+    pub(super) target: usize,
+    /// Names of parameters and of properties of the request body, each with a runtime expression or a constant.
+    pub(super) values: Vec<(String, Value)>,
+}
+
+impl Hints {
+    pub(super) fn collect(resolver: &Resolver<'_>, contract: &Contract) -> Self {
+        let (reader, mut hints) = (Reader { resolver, contract }, Self::default());
+        for (source, operation) in contract.operations.iter().enumerate() {
+            let parameters = operation.parameters.iter().map(|parameter| &parameter.origin);
+            for origin in parameters.chain(operation.body.as_ref().map(|body| &body.origin)) {
+                let Some(node) = reader.node(origin).and_then(|node| reader.follow(node)) else { continue };
+                let media = node.get("content").into_iter().flat_map(Node::members).map(|media| media.value);
+                let examples = [node].into_iter().chain(media).flat_map(|holder| reader.examples(holder));
+                hints.examples.insert(origin.span, examples.collect());
+            }
+            hints.links.extend(reader.links(source, operation));
+        }
+        for (_, definition) in contract.types.iter().filter(|(_, definition)| definition.direction.request) {
+            let Shape::Object(object) = &definition.shape else { continue };
+            for origin in object.members.iter().map(|member| &member.origin) {
+                let schemas = reader.node(origin).map(|node| reader.schemas(node)).unwrap_or_default();
+                if schemas.iter().any(|schema| schema.get("readOnly").and_then(Node::as_bool) == Some(true)) {
+                    hints.read_only.insert(origin.span);
+                }
+                hints.examples.insert(origin.span, schemas.into_iter().flat_map(schema_examples).collect());
+            }
+        }
+        hints
+    }
+
+    /// The examples of a parameter, a request body or a property. They need not be valid.
+    pub(super) fn examples(&self, origin: &Origin) -> &[Value] {
+        self.examples.get(&origin.span).map_or(&[], Vec::as_slice)
+    }
+
+    pub(super) fn is_read_only(&self, property: &Origin) -> bool {
+        self.read_only.contains(&property.span)
+    }
+}
+
+struct Reader<'r, 'w> {
+    resolver: &'r Resolver<'w>,
+    contract: &'r Contract,
+}
+
+impl<'w> Reader<'_, 'w> {
+    fn node(&self, origin: &Origin) -> Option<Node<'w>> {
+        self.resolver.workspace().document(origin.span.source)?.root().at(&origin.pointer)
+    }
+
+    /// Broken references were reported when the contract was read.
+    fn follow(&self, node: Node<'w>) -> Option<Node<'w>> {
+        Some(self.resolver.follow(node, Position::Object, &mut Diagnostics::default())?.node)
+    }
+
+    /// A schema, and the one to which it refers.
+    fn schemas(&self, node: Node<'w>) -> Vec<Node<'w>> {
+        let target = self.resolver.follow(node, Position::Schema, &mut Diagnostics::default());
+        [node].into_iter().chain(target.map(|target| target.node).filter(|target| *target != node)).collect()
+    }
+
+    /// The examples of a parameter or a media type, and then those of its schema.
+    fn examples(&self, holder: Node<'w>) -> Vec<Value> {
+        let named = holder.get("examples").into_iter().flat_map(Node::members);
+        let named = named.filter_map(|example| self.follow(example.value)?.get("value"));
+        let schemas = holder.get("schema").map(|schema| self.schemas(schema)).unwrap_or_default();
+        let direct = holder.get("example").into_iter().chain(named).map(json);
+        direct.chain(schemas.into_iter().flat_map(schema_examples)).collect()
+    }
+
+    fn links(&self, source: usize, operation: &Operation) -> Vec<Link> {
+        let responses = operation.responses.iter().filter_map(|response| self.follow(self.node(&response.origin)?));
+        let links = responses.filter_map(|response| response.get("links")).flat_map(Node::members);
+        links.filter_map(|link| self.link(source, self.follow(link.value)?)).collect()
+    }
+
+    fn link(&self, source: usize, link: Node<'w>) -> Option<Link> {
+        let text = |name: &str| link.get(name).and_then(Node::as_str);
+        let pointer = text("operationRef").and_then(|reference| reference.split_once('#'));
+        let pointer = pointer.map(|(_, pointer)| super::wire::percent_decoded(pointer));
+        let target = self.contract.operations.iter().position(|operation| {
+            text("operationId") == Some(&operation.names.wire) || pointer.as_ref() == Some(&operation.origin.pointer)
+        })?;
+        let members =
+            ["parameters", "requestBody"].into_iter().filter_map(|name| link.get(name)).flat_map(Node::members);
+        let values = members.map(|member| {
+            let places = ["path.", "query.", "header.", "cookie."];
+            let name = places.iter().find_map(|place| member.name.strip_prefix(place)).unwrap_or(member.name);
+            (name.to_owned(), json(member.value))
+        });
+        Some(Link { source, target, values: values.collect() })
+    }
+}
+
+fn schema_examples(schema: Node<'_>) -> Vec<Value> {
+    let listed = schema.get("examples").filter(|examples| examples.is_array()).into_iter().flat_map(Node::items);
+    schema.get("example").into_iter().chain(listed).map(json).collect()
+}
+
+fn json(node: Node<'_>) -> Value {
+    match node.kind() {
+        Kind::Null => Value::Null,
+        Kind::Bool(value) => value.into(),
+        Kind::Number(text) => text.parse().unwrap_or_default(),
+        Kind::String(text) => text.into(),
+        Kind::Array => node.items().map(json).collect(),
+        Kind::Object => node.members().map(|member| (member.name, json(member.value))).collect(),
+    }
+}

@@ -1,0 +1,56 @@
+//! Guesses the meaning of parameters, properties and path segments from their names.
+
+/// The words of a name in lower case: `owner` and `id` for `ownerId`, `owner_id` and `Owner-ID`.
+pub(super) fn words(name: &str) -> Vec<String> {
+    let (mut spaced, mut after_lower) = (String::new(), false);
+    for c in name.chars() {
+        if c.is_uppercase() && after_lower {
+            spaced.push(' ');
+        }
+        after_lower = c.is_lowercase() || c.is_numeric();
+        spaced.push(if c.is_alphanumeric() { c.to_ascii_lowercase() } else { ' ' });
+    }
+    spaced.split_whitespace().map(str::to_owned).collect()
+}
+
+pub(super) fn has_word(name: &str, among: &[&str]) -> bool {
+    words(name).iter().any(|word| among.contains(&word.as_str()))
+}
+
+/// A form in which the spellings, the singular and the plural of a name are equal.
+pub(super) fn stem(name: &str) -> String {
+    words(name).iter().map(|word| singular(word)).collect()
+}
+
+/// Need not be a word, as long as singular and plural agree: `box` for `boxes`, and `hous` for `house` and `houses`.
+fn singular(word: &str) -> String {
+    let stem = word.trim_end_matches(['s', 'e']);
+    match stem.strip_suffix('y') {
+        Some(start) => format!("{start}i"),
+        None if stem.is_empty() => word.to_owned(),
+        None => stem.to_owned(),
+    }
+}
+
+pub(super) fn is_id(name: &str) -> bool {
+    words(name).last().is_some_and(|word| ["id", "ids", "uuid", "guid", "ref"].contains(&word.as_str()))
+}
+
+pub(super) fn is_secret(name: &str) -> bool {
+    let secret = ["token", "secret", "password", "key", "apikey", "signature", "session", "jwt", "authorization"];
+    has_word(name, &secret) && !has_word(name, &["next", "page", "continuation"])
+}
+
+/// Whether only the server knows the values that it accepts, whatever the schema allows.
+pub(super) fn is_opaque(name: &str) -> bool {
+    is_id(name) || is_secret(name) || has_word(name, &["cursor", "token", "etag", "if", "marker", "continue"])
+}
+
+/// Whether a `POST` to a path with this last segment is likely to remove something.
+pub(super) fn is_destructive(segment: &str) -> bool {
+    let verbs = [
+        "delete", "remove", "purge", "reset", "clear", "wipe", "destroy", "drop", "flush", "prune", "truncate",
+        "restore", "revoke", "rotate", "logout", "signout", "shutdown",
+    ];
+    has_word(segment, &verbs)
+}

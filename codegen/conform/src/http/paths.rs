@@ -1,0 +1,88 @@
+//! The resources that the paths of a contract address.
+
+use counterpart_model::{Method, Operation, PathPart};
+
+use super::names::stem;
+use super::wire::percent_decoded;
+
+/// A kind of resource: the start of a path, up to one of its parameters.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct ItemPath {
+    /// Without the names of parameters, which may differ between operations: `/pets/{}/notes/{}`.
+    pub(super) template: String,
+    /// The stem of the segment before the last parameter.
+    pub(super) noun: String,
+    /// The name of the last parameter.
+    pub(super) parameter: String,
+    /// The number of parameters.
+    pub(super) depth: usize,
+}
+
+impl ItemPath {
+    /// The template of the path that lists and creates these resources.
+    pub(super) fn collection(&self) -> &str {
+        self.template.strip_suffix("/{}").unwrap_or(&self.template)
+    }
+}
+
+/// The path of an operation in the form of [`ItemPath::template`].
+pub(super) fn template(operation: &Operation) -> String {
+    walk(operation).0
+}
+
+/// One item path for each path parameter, from left to right.
+pub(super) fn item_paths(operation: &Operation) -> Vec<ItemPath> {
+    walk(operation).1
+}
+
+fn walk(operation: &Operation) -> (String, Vec<ItemPath>) {
+    let (mut template, mut noun, mut items) = (String::new(), String::new(), Vec::new());
+    for segment in &operation.path.segments {
+        template.push('/');
+        for part in &segment.parts {
+            match part {
+                PathPart::Literal(text) => {
+                    template += text;
+                    noun = stem(text);
+                }
+                PathPart::Parameter(name) => {
+                    template += "{}";
+                    let (template, noun, depth) = (template.clone(), noun.clone(), items.len() + 1);
+                    items.push(ItemPath { template, noun, parameter: name.clone(), depth });
+                }
+            }
+        }
+    }
+    (template.trim_end_matches('/').to_owned(), items)
+}
+
+/// The values of the parameters, if a path without a query matches a template.
+pub(super) fn match_path(template: &str, path: &str) -> Option<Vec<String>> {
+    let (wanted, found) = (template.split('/'), path.trim_end_matches('/').split('/'));
+    if wanted.clone().count() != found.clone().count() {
+        return None;
+    }
+    let mut values = Vec::new();
+    for (wanted, found) in wanted.zip(found) {
+        let mut literals = wanted.split("{}");
+        let mut rest = found.strip_prefix(literals.next()?)?;
+        for literal in literals {
+            let (value, after) = if literal.is_empty() { (rest, "") } else { rest.split_once(literal)? };
+            values.push(percent_decoded(value));
+            rest = after;
+        }
+        if !rest.is_empty() {
+            return None;
+        }
+    }
+    Some(values)
+}
+
+pub(super) fn is_reading(operation: &Operation) -> bool {
+    matches!(operation.method, Method::Get | Method::Head | Method::Options | Method::Trace)
+}
+
+/// `GET /pets/{petId}`
+pub(super) fn title(operation: &Operation) -> String {
+    format!("{} {}", operation.method.as_str(), operation.path.text)
+}

@@ -1,0 +1,359 @@
+//! Builds valid values that a server is likely to accept: plausible ones, with the ids of existing resources.
+
+use std::rc::Rc;
+
+use counterpart_model::{
+    Additional, Array, Format, Literal, Member, Method, Object, OneWay, Operation, Origin, Place, Shape, Text, Type,
+    TypeId, Types, UnionVariant,
+};
+use serde_json::{Map, Value, json};
+
+use super::draft::{Draft, Input, Layout, step};
+use super::hints::Hints;
+use super::names::{has_word, is_id, is_opaque, stem};
+use super::paths::{ItemPath, is_reading, item_paths};
+use super::resources::{Address, Resources, State, key_names};
+use super::wire::typed;
+use crate::{Sampler, Validator};
+
+/// Optional properties are only built down to this depth.
+const MAX_OPTIONAL_DEPTH: usize = 3;
+const MAX_DEPTH: usize = 12;
+/// Maximum number of values that one builder makes.
+const MAX_STEPS: usize = 200_000;
+
+/// The optional parameters and properties that a value has.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(super) enum Fill {
+    #[default]
+    Least,
+    Most,
+}
+
+/// The choices for a value.
+#[derive(Debug, Clone, Copy, Default)]
+pub(super) struct Recipe {
+    pub(super) fill: Fill,
+    pub(super) uses_examples: bool,
+    /// Selects among variants, enumerations and resources.
+    pub(super) choice: usize,
+}
+
+pub(super) struct Builder<'b, 'c> {
+    pub(super) sampler: &'b mut Sampler<'c>,
+    pub(super) resources: &'b Resources,
+    pub(super) hints: &'b Hints,
+    /// The user's values.
+    pub(super) named: &'b [(String, String)],
+    pub(super) operation: &'c Operation,
+    pub(super) recipe: Recipe,
+    /// The number of values so far whose acceptance depends on the server's data, such as ids.
+    pub(super) opaque: usize,
+    pub(super) steps: usize,
+}
+
+impl<'c> Builder<'_, 'c> {
+    pub(super) fn types(&self) -> &'c Types {
+        self.sampler.validator().types()
+    }
+
+    pub(super) fn is_valid(&self, ty: &Type, value: &Value) -> bool {
+        self.sampler.validator().check(ty, value).is_ok()
+    }
+
+    /// The values of a request. `is_supplied` selects the inputs that the client adds by itself.
+    pub(super) fn draft(
+        &mut self,
+        layout: &Rc<Layout<'c>>,
+        is_supplied: &dyn Fn(&Input<'_>) -> bool,
+    ) -> Option<Draft<'c>> {
+        let mut values = Vec::new();
+        for input in &layout.inputs {
+            let is_wanted = input.is_required
+                || input.name.is_empty()
+                || self.named(input.name, &input.ty).is_some()
+                || (self.recipe.fill == Fill::Most && !self.is_unknown(input.name, &input.ty));
+            if !is_wanted || is_supplied(input) {
+                values.push(None);
+                continue;
+            }
+            let value = self.input(input);
+            if value.is_none() && input.is_required {
+                return None;
+            }
+            values.push(value);
+        }
+        Some(Draft { layout: Rc::clone(layout), values })
+    }
+
+    pub(super) fn input(&mut self, input: &Input<'_>) -> Option<Value> {
+        let named = self.named(input.name, &input.ty);
+        named
+            .or_else(|| self.example(input.name, &input.ty, input.origin?))
+            .or_else(|| self.value(input.name, &input.ty, 0))
+    }
+
+    fn example(&mut self, name: &str, ty: &Type, origin: &Origin) -> Option<Value> {
+        let is_wanted = self.recipe.uses_examples && self.reference(name, ty).is_none();
+        let example = self.hints.examples(origin).iter().find(|example| is_wanted && self.is_valid(ty, example))?;
+        self.opaque += usize::from(is_opaque(name) || example.is_object() || example.is_array());
+        Some(example.clone())
+    }
+
+    /// A valid value for a parameter or property of this name.
+    pub(super) fn value(&mut self, name: &str, ty: &Type, depth: usize) -> Option<Value> {
+        self.steps += 1;
+        if depth > MAX_DEPTH || self.steps > MAX_STEPS {
+            return None;
+        }
+        match ty {
+            Type::Text(_) | Type::Integer(_) | Type::Cursor(_) => {
+                let reference = self.reference(name, ty);
+                self.opaque += usize::from(reference.is_some() || is_opaque(name));
+                reference.or_else(|| self.invented(name, ty))
+            }
+            Type::Boolean => Some((self.recipe.choice % 2 == 1).into()),
+            Type::Array(array) => {
+                self.items(name, array, array.min_items.unwrap_or(0).max(1), depth).or_else(|| self.sampler.value(ty))
+            }
+            Type::Nullable(inner) => Some(self.value(name, inner, depth).unwrap_or_default()),
+            Type::Named(id) | Type::Boxed(id) => {
+                let built = self.definition(name, *id, depth).filter(|value| self.is_valid(ty, value));
+                built.or_else(|| self.sampler.value(ty))
+            }
+            Type::Json => Some(json!("text")),
+            _ => self.sampler.value(ty),
+        }
+    }
+
+    fn definition(&mut self, name: &str, id: TypeId, depth: usize) -> Option<Value> {
+        let shape = &self.types().get(id).shape;
+        match shape {
+            Shape::Object(object) => self.object(object, depth + 1),
+            Shape::Enum(values) => constant(&self.chosen(&values.variants)?.value),
+            Shape::Tagged(_) | Shape::Untagged(_) => self.variant(name, shape, self.chosen(variants(shape))?, depth),
+            Shape::Newtype(ty) | Shape::Alias(ty) => self.value(name, ty, depth + 1),
+        }
+    }
+
+    fn chosen<'l, T>(&self, list: &'l [T]) -> Option<&'l T> {
+        list.get(self.recipe.choice.checked_rem(list.len())?)
+    }
+
+    pub(super) fn variant(&mut self, name: &str, union: &Shape, variant: &UnionVariant, depth: usize) -> Option<Value> {
+        let mut value = self.value(name, &variant.ty, depth + 1)?;
+        if let (Some(property), Some(tag), Some(members)) =
+            (tag_property(union), variant.tags.first(), value.as_object_mut())
+        {
+            let is_text = members.get(property).is_none_or(Value::is_string);
+            members.insert(property.to_owned(), if is_text { tag.as_str().into() } else { tag.parse().ok()? });
+        }
+        Some(value)
+    }
+
+    fn object(&mut self, object: &Object, depth: usize) -> Option<Value> {
+        let mut members = Map::new();
+        for pin in &object.pins {
+            members.insert(pin.wire.clone(), constant(&pin.value)?);
+        }
+        let (required, optional): (Vec<&Member>, Vec<&Member>) = object
+            .members
+            .iter()
+            .filter(|member| self.is_sent(member))
+            .partition(|member| self.sampler.validator().requires(member));
+        for member in required {
+            members.insert(member.name.wire.clone(), self.member(member, depth)?);
+        }
+        let wants_all = self.recipe.fill == Fill::Most && depth <= MAX_OPTIONAL_DEPTH;
+        // Many servers refuse an update without any property.
+        let least = object.min_members.unwrap_or(0).max((depth == 1).into());
+        for member in optional {
+            let count = members.len() as u64;
+            let is_wanted = (wants_all || count < least) && object.max_members.is_none_or(|most| count < most);
+            if is_wanted && !self.is_unknown(&member.name.wire, &member.ty) {
+                members.extend(self.member(member, depth).map(|value| (member.name.wire.clone(), value)));
+            }
+        }
+        Some(members.into())
+    }
+
+    pub(super) fn is_sent(&self, member: &Member) -> bool {
+        member.one_way != Some(OneWay::ReadOnly) && !self.hints.is_read_only(&member.origin)
+    }
+
+    pub(super) fn member(&mut self, member: &Member, depth: usize) -> Option<Value> {
+        let name = &member.name.wire;
+        self.example(name, &member.ty, &member.origin).or_else(|| self.value(name, &member.ty, depth))
+    }
+
+    /// An array with this many items, which differ as far as the type allows.
+    pub(super) fn items(&mut self, name: &str, array: &Array, count: u64, depth: usize) -> Option<Value> {
+        let (recipe, count) = (self.recipe, usize::try_from(count).ok()?);
+        let (mut items, mut seen) = (Vec::new(), std::collections::HashSet::new());
+        for offset in 0..count.saturating_mul(3).saturating_add(10) {
+            if items.len() == count {
+                break;
+            }
+            self.recipe.choice = recipe.choice + offset;
+            let Some(item) = self.value(name, &array.items, depth + 1) else { break };
+            if seen.insert(item.to_string()) {
+                items.push(item);
+            }
+        }
+        self.recipe = recipe;
+        let items: Vec<Value> =
+            items.iter().cycle().take(if array.unique { items.len() } else { count }).cloned().collect();
+        (items.len() == count).then(|| items.into())
+    }
+
+    /// A new value without regard to the server's data.
+    pub(super) fn invented(&mut self, name: &str, ty: &Type) -> Option<Value> {
+        let number = self.sampler.random().below(100_000_000);
+        let is_late = has_word(name, &["end", "ends", "until", "to", "before", "due", "expires", "out", "max"]);
+        let day = if is_late { "2036-02-03" } else { "2036-01-31" };
+        let is_plain = |text: &Text| text.format.is_none() && text.patterns.is_empty();
+        let plausible = match ty {
+            Type::Text(Text { format: Some(Format::Date), .. }) => json!(day),
+            Type::Text(Text { format: Some(Format::DateTime), .. }) => json!(format!("{day}T12:30:00Z")),
+            Type::Text(text) if !is_plain(text) => return self.patterned(ty),
+            Type::Text(_) if has_word(name, &["email"]) => json!(format!("user{number:08}@example.com")),
+            Type::Text(_) if has_word(name, &["url", "uri"]) => json!(format!("https://example.com/{number:08}")),
+            Type::Text(_) if has_word(name, &["password"]) => json!(format!("Pass-{number:08}")),
+            Type::Text(_) => json!(format!("text{number:08}")),
+            // A small number is likely to be the id of somebody's resource.
+            Type::Integer(_) if is_id(name) => json!(2_000_000_000 + number),
+            // A small amount is within the stock, the balance and the number of pages.
+            Type::Integer(_) if self.recipe.choice == 0 => json!(if is_late { 2 } else { 1 }),
+            _ => return self.sampler.value(ty),
+        };
+        Some(plausible).filter(|value| self.is_valid(ty, value)).or_else(|| self.sampler.value(ty))
+    }
+
+    /// A string for a pattern or a format. Long ones of visible characters are least likely to be refused or taken.
+    fn patterned(&mut self, ty: &Type) -> Option<Value> {
+        let rank =
+            |value: &Value| value.as_str().map(|text| (text.chars().all(|c| c.is_ascii_graphic()), text.len().min(12)));
+        (0..4).filter_map(|_| self.sampler.value(ty)).max_by_key(rank)
+    }
+
+    /// Whether only the server knows a good value, and has not shown one.
+    fn is_unknown(&self, name: &str, ty: &Type) -> bool {
+        is_opaque(name) && self.reference(name, ty).is_none()
+    }
+
+    /// The user's value for a name.
+    pub(super) fn named(&self, name: &str, ty: &Type) -> Option<Value> {
+        let (_, text) = self.named.iter().find(|(known, _)| known == name)?;
+        typed(self.sampler.validator(), ty, text)
+    }
+
+    /// The user's value, or one from an earlier response, for a parameter or property that refers to the server's data.
+    pub(super) fn reference(&self, name: &str, ty: &Type) -> Option<Value> {
+        let valid = |text: &str| typed(self.sampler.validator(), ty, text);
+        let (resources, operation) = (self.resources, self.operation);
+        let collection = resources.collected_by(operation);
+        let is_key = collection.is_some_and(|path| key_names(path).contains(&stem(name))) || stem(name) == "id";
+        let is_in_path = operation.parameters.iter().any(|one| one.place == Place::Path && one.name.wire == name);
+        if name.is_empty() || (is_key && !is_in_path && resources.is_creator(operation)) {
+            return None;
+        }
+        let given = self.named(name, ty).or_else(|| resources.linked(operation, name).and_then(valid));
+        // Every other attempt has a new path, at which a `PUT` can create something.
+        if given.is_some() || (is_in_path && self.recipe.choice % 2 == 1) {
+            return given;
+        }
+        let own = collection.cloned().or_else(|| item_paths(operation).pop());
+        let mut paths: Vec<&ItemPath> = resources.referred_by(name).collect();
+        if is_key || stem(name) == "parentid" {
+            paths.extend(&own);
+        }
+        // The ids of others are only read or referred to.
+        let is_update = matches!(operation.method, Method::Put | Method::Patch);
+        let may_be_foreign = is_reading(operation) || resources.is_creator(operation) || (is_update && !is_key);
+        let states: &[State] = if may_be_foreign { &[State::Own, State::Found] } else { &[State::Own] };
+        let first = |path: &ItemPath, skip: usize| {
+            let known: Vec<&Address> =
+                states.iter().flat_map(|state| resources.at(path, *state)).take(skip + 1).collect();
+            known.last().and_then(|address| valid(address.ids.last()?))
+        };
+        let by_path = paths.iter().find_map(|path| first(path, self.recipe.choice));
+        let is_seen = !is_key && (is_in_path || (is_opaque(name) && may_be_foreign));
+        let known = by_path.or_else(|| resources.seen(name).filter(|_| is_seen).and_then(valid));
+        // An id such as `assigneeId` may belong to any kind of resource, so later attempts try one after the other.
+        known.or_else(|| {
+            let any: Vec<Value> = resources.paths.iter().filter_map(|path| first(path, 0)).collect();
+            self.chosen(&any).filter(|_| is_id(name) && !is_key && paths.is_empty() && self.recipe.choice > 0).cloned()
+        })
+    }
+}
+
+pub(super) fn constant(literal: &Literal) -> Option<Value> {
+    serde_json::from_str(&literal.to_json()).ok()
+}
+
+pub(super) fn variants(shape: &Shape) -> &[UnionVariant] {
+    match shape {
+        Shape::Tagged(union) => &union.variants,
+        Shape::Untagged(union) => &union.variants,
+        _ => &[],
+    }
+}
+
+pub(super) fn tag_property(shape: &Shape) -> Option<&str> {
+    match shape {
+        Shape::Tagged(union) => Some(&union.tag),
+        Shape::Untagged(union) => Some(&union.selector.as_ref()?.property),
+        _ => None,
+    }
+}
+
+/// The variant of a union that a value has.
+pub(super) fn variant_of<'s>(validator: &Validator<'_>, shape: &'s Shape, value: &Value) -> Option<&'s UnionVariant> {
+    let tag = tag_property(shape).and_then(|property| super::wire::scalar(value.get(property)?));
+    let tagged = variants(shape).iter().find(|variant| tag.as_ref().is_some_and(|tag| variant.tags.contains(tag)));
+    tagged.or_else(|| variants(shape).iter().find(|variant| validator.check(&variant.ty, value).is_ok()))
+}
+
+/// A string or a number within a value.
+pub(super) struct Leaf<'t> {
+    pub(super) pointer: String,
+    /// The name of the closest parameter or property.
+    pub(super) name: &'t str,
+    pub(super) ty: &'t Type,
+}
+
+/// Adds the strings and numbers within a value that have no enumeration. The value need not be valid.
+pub(super) fn collect_leaves<'t>(validator: &Validator<'t>, at: Leaf<'t>, value: &Value, leaves: &mut Vec<Leaf<'t>>) {
+    let same = |ty: &'t Type| Leaf { pointer: at.pointer.clone(), name: at.name, ty };
+    match at.ty {
+        Type::Text(_) | Type::Integer(_) | Type::Number(_) => leaves.push(at),
+        Type::Nullable(inner) => collect_leaves(validator, same(inner), value, leaves),
+        Type::Array(array) => {
+            for (index, item) in value.as_array().into_iter().flatten().enumerate() {
+                let leaf = Leaf { pointer: format!("{}/{index}", at.pointer), ..same(&array.items) };
+                collect_leaves(validator, leaf, item, leaves);
+            }
+        }
+        Type::Named(id) | Type::Boxed(id) => match &validator.types().get(*id).shape {
+            Shape::Newtype(ty) | Shape::Alias(ty) => collect_leaves(validator, same(ty), value, leaves),
+            Shape::Object(object) => {
+                for Member { name, ty, .. } in &object.members {
+                    let Some(value) = value.get(&name.wire) else { continue };
+                    let leaf = Leaf { pointer: at.pointer.clone() + &step(&name.wire), name: &name.wire, ty };
+                    collect_leaves(validator, leaf, value, leaves);
+                }
+            }
+            union => {
+                if let Some(variant) = variant_of(validator, union, value) {
+                    collect_leaves(validator, same(&variant.ty), value, leaves);
+                }
+            }
+        },
+        _ => {}
+    }
+}
+
+/// The type of the properties that an object does not name, if the document describes them.
+pub(super) fn additional_type(object: &Object) -> Option<&Type> {
+    if let Additional::Kept { values, .. } = &object.additional { Some(values) } else { None }
+}

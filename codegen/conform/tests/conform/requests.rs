@@ -1,0 +1,245 @@
+//! The requests that are sent for the parts of a document.
+
+use std::sync::mpsc::channel;
+
+use counterpart_conform::http::{Options, Plan};
+use serde_json::{Value, json};
+
+use crate::support::{Received, Reply, all, complaints, listen, run};
+
+/// The requests of a run, and its complaints.
+struct Recording {
+    requests: Vec<Received>,
+    complaints: String,
+    json: String,
+}
+
+fn record(parts: &str, options: Options, respond: fn(&Received) -> Reply) -> Recording {
+    let (sender, receiver) = channel();
+    let url = listen(move |request| {
+        // The receiver lives until the run has ended.
+        let _ = sender.send(request.clone());
+        respond(request)
+    });
+    let document = format!("openapi: 3.1.0\ninfo: {{ title: Test, version: 1.0.0 }}\n{parts}");
+    let report = run(&url, &document, &[("Cookie", "session=hunter2")], Plan::new(options));
+    Recording {
+        requests: receiver.try_iter().collect(),
+        complaints: complaints(&report).replace(&url, "URL"),
+        json: report.json(),
+    }
+}
+
+fn accept(request: &Received) -> Reply {
+    Reply::empty(if request.method == "TRACE" || request.target.starts_with("/undeclared") { 404 } else { 204 })
+}
+
+fn with_body(content: &str) -> String {
+    format!(
+        "paths: {{ /a: {{ post: {{ requestBody: {{ required: true, content: {content} }}, responses: {{ '204': {{ description: Done. }} }} }} }} }}"
+    )
+}
+
+const PING: &str =
+    "paths: { /ping: { get: { responses: { '204': { description: Up. }, '404': { description: Not here. } } } } }";
+
+#[test]
+fn each_keyword_gets_its_limits_and_a_fault() {
+    let cases = [
+        (
+            "{ type: integer, minimum: -4, maximum: 21, multipleOf: 2 }",
+            json!([-4, 20, 0]),
+            "multiple of 2|at most 21|at least -4|an integer, not",
+        ),
+        (
+            "{ type: number, exclusiveMinimum: 0, maximum: 1.5 }",
+            json!([0.01, 1.5]),
+            "greater than 0, not 0|at most 1.5",
+        ),
+        ("{ type: string, maxLength: 1 }", json!(["", "é"]), "at most 1 character, not 2|a string, not null"),
+        ("{ type: string, pattern: '^a{2,3}$' }", json!(["aa", "aaa"]), "the pattern"),
+        ("{ type: string, format: date }", json!(["2036-02-29"]), "date"),
+        ("{ enum: [a, b, c, null] }", json!(["a", "b", "c", null]), "one of"),
+        (
+            "{ type: array, items: { type: boolean }, maxItems: 2 }",
+            json!([[], [true], [false, true]]),
+            "at most 2 items",
+        ),
+        (
+            "{ type: array, items: { type: string }, uniqueItems: true, minItems: 1 }",
+            json!([]),
+            "equal items|at least 1 item",
+        ),
+        ("{ oneOf: [{ type: boolean }, { type: integer, maximum: 3 }] }", json!([true, false, 3]), "`/v` must"),
+        (
+            "{ type: object, additionalProperties: { type: boolean }, maxProperties: 1 }",
+            json!([{}]),
+            "at most 1 property",
+        ),
+        ("{ type: integer, not: { const: 2 } }", json!([1]), "`not`"),
+    ];
+    for (schema, valid, faults) in cases {
+        let content =
+            format!("{{ application/json: {{ schema: {{ type: object, properties: {{ v: {schema} }} }} }} }}");
+        // Faults of the body as a whole would fill the list.
+        let respond =
+            |request: &Received| if request.json().get("v").is_some() { accept(request) } else { Reply::empty(404) };
+        let Recording { requests, complaints, .. } = record(&with_body(&content), all(), respond);
+        let sent: Vec<Value> = requests.iter().filter_map(|request| request.json().get("v").cloned()).collect();
+        assert!(
+            valid.as_array().is_some_and(|valid| valid.iter().all(|value| sent.contains(value))),
+            "{schema}: {sent:?}"
+        );
+        assert!(faults.split('|').all(|fault| complaints.contains(fault)), "{schema}: {complaints}");
+    }
+}
+
+#[test]
+fn parameters_get_faults_in_each_place() {
+    let parameter = |place: &str| {
+        format!("{{ name: {place}, in: {place}, required: true, schema: {{ type: integer, maximum: 5 }} }}")
+    };
+    for place in ["path", "query", "header", "cookie"] {
+        let (path, parameter) = (if place == "path" { "/a/{path}" } else { "/a" }, parameter(place));
+        let paths = format!(
+            "paths: {{ '{path}': {{ get: {{ parameters: [{parameter}], responses: {{ '204': {{ description: Done. }} }} }} }} }}"
+        );
+        let Recording { requests, complaints, .. } = record(&paths, all(), accept);
+        assert!(complaints.contains(&format!("the parameter `{place}` must be at most 5, not 6")), "{complaints}");
+        assert_eq!(complaints.contains("is missing"), place != "path", "{complaints}");
+        assert!(
+            requests
+                .iter()
+                .all(|request| request.header("cookie").is_some_and(|cookie| cookie.starts_with("session=hunter2")))
+        );
+    }
+}
+
+#[test]
+fn each_media_type_is_sent_with_faults() {
+    let schema = "{ type: object, required: [count], properties: { count: { type: integer, maximum: 5 } } }";
+    let file = "{ type: object, required: [file, size], properties: { file: { type: string, format: binary }, size: { enum: [s, m] } } }";
+    let content = format!(
+        "{{ application/x-www-form-urlencoded: {{ schema: {schema} }}, multipart/form-data: {{ schema: {file} }} }}"
+    );
+    let Recording { requests, complaints, .. } = record(&with_body(&content), all(), accept);
+    let bodies: Vec<_> = requests.iter().map(|request| String::from_utf8_lossy(&request.body)).collect();
+    assert!(bodies.iter().any(|body| body == "count=5"));
+    assert!(bodies.iter().any(
+        |body| body.contains("name=\"file\"; filename=\"file\"\r\n") && body.contains("name=\"size\"\r\n\r\nm\r\n")
+    ));
+    for fault in ["`/count` must be at most 5", "the part `file` is missing", "the part `size` must be one of"] {
+        assert!(complaints.contains(fault), "{complaints}");
+    }
+}
+
+#[test]
+fn links_and_examples_supply_values() {
+    let paths = "paths:
+  /report:
+    get:
+      operationId: report
+      parameters:
+        - { name: of, in: query, required: true, schema: { type: string } }
+        - { name: unit, in: query, required: true, schema: { type: string }, example: kg }
+      responses: { '204': { description: Done. }, '404': { description: Unknown. } }
+  /start:
+    get:
+      responses:
+        '200':
+          description: Started.
+          content: { application/json: { schema: {} } }
+          links: { next: { operationId: report, parameters: { query.of: 'job-{$response.body#/job/number}' } } }";
+    let recording = record(paths, all(), |request| match (request.method.as_str(), request.target.as_str()) {
+        ("GET", "/start") => Reply::json(200, &json!({ "job": { "number": 17 } })),
+        _ if (request.query("of"), request.query("unit")) == (Some("job-17"), Some("kg")) => Reply::empty(204),
+        _ => Reply::empty(404),
+    });
+    assert_eq!(recording.complaints, "");
+}
+
+#[test]
+fn a_value_that_needs_another_one_is_no_fault() {
+    let number = "schema: { type: integer, minimum: 1, maximum: 9 }, in: query, required: true";
+    let paths = format!(
+        "paths: {{ /a: {{ get: {{ parameters: [{{ name: min, {number} }}, {{ name: max, {number} }}], responses: {{ '204': {{ description: Done. }}, '400': {{ description: Refused. }} }} }} }} }}"
+    );
+    let recording = record(&paths, all(), |request| {
+        let number = |name| {
+            request.query(name).and_then(|text| text.parse::<u8>().ok()).filter(|number| (1..=9).contains(number))
+        };
+        Reply::empty(if number("min").zip(number("max")).is_some_and(|(min, max)| min <= max) { 204 } else { 400 })
+    });
+    assert_eq!(recording.complaints, "");
+}
+
+#[test]
+fn the_path_in_servers_is_used_if_the_server_has_it() {
+    let document = format!(
+        "servers: [{{ url: 'https://example.com/{{version}}', variables: {{ version: {{ default: v1 }} }} }}]\n{PING}"
+    );
+    let below = |request: &Received| if request.target == "/v1/ping" { accept(request) } else { Reply::empty(404) };
+    assert_eq!(record(&document, all(), below).complaints, "");
+    let at_root = |request: &Received| if request.target == "/ping" { accept(request) } else { Reply::empty(404) };
+    assert_eq!(record(&document, all(), at_root).complaints, "");
+}
+
+#[test]
+fn a_run_with_a_wrong_base_path_fails() {
+    let expected =
+        "fail run: no request succeeded (2 × 404); check the base path: the paths of the document were added to URL";
+    let complaints = record(PING, all(), |_| Reply::empty(404)).complaints;
+    assert!(complaints.ends_with(expected), "{complaints}");
+}
+
+#[test]
+fn a_key_in_the_query_is_sent_and_not_shown() {
+    let document = format!(
+        "security: [{{ key: [] }}]\ncomponents: {{ securitySchemes: {{ key: {{ type: apiKey, in: query, name: k }} }} }}\n{PING}"
+    );
+    let options = Options { values: vec![("k".to_owned(), "open sesame".to_owned())], ..all() };
+    let recording = record(&document, options, |request| {
+        Reply::empty(if request.query("k") == Some("open%20sesame") { 202 } else { 401 })
+    });
+    assert!(recording.complaints.contains("status 202 is not declared"), "{}", recording.complaints);
+    assert!(recording.json.contains("/ping?k=***") && !recording.json.contains("sesame"), "{}", recording.json);
+}
+
+#[test]
+fn only_a_named_resource_is_deleted_if_none_can_be_created() {
+    let paths = "paths:
+  /pets:
+    get: { responses: { '200': { description: All., content: { application/json: { schema: {} } } } } }
+    delete: { responses: { '204': { description: Done. } } }
+  /pets/{id}:
+    delete:
+      parameters: [{ name: id, in: path, required: true, schema: { type: integer, minimum: 1, maximum: 99 }, example: 3 }]
+      responses: { '204': { description: Done. }, '404': { description: Unknown. } }
+  /reset:
+    post: { responses: { '204': { description: Done. } } }";
+    let changed = |values: Vec<(String, String)>| {
+        let respond = |request: &Received| {
+            if request.method == "GET" { Reply::json(200, &json!([{ "id": 5 }])) } else { accept(request) }
+        };
+        let requests = record(paths, Options { values, ..all() }, respond).requests.into_iter();
+        let targets = requests
+            .filter(|request| ["DELETE", "POST"].contains(&request.method.as_str()))
+            .map(|request| request.target);
+        targets.filter(|target| !target.contains("not-a-number")).collect::<std::collections::BTreeSet<_>>()
+    };
+    assert_eq!(changed(Vec::new()), [].into());
+    assert_eq!(changed(vec![("id".to_owned(), "7".to_owned())]), ["/pets/7".to_owned()].into());
+}
+
+#[test]
+fn the_report_names_the_codes_that_were_not_reached() {
+    let problem =
+        |code: &str| format!("{{ type: object, required: [code], properties: {{ code: {{ const: {code} }} }} }}");
+    let schema = format!("{{ oneOf: [{}, {}] }}", problem("busy"), problem("stale"));
+    let paths = format!(
+        "paths: {{ /a: {{ get: {{ responses: {{ '204': {{ description: Done. }}, '409': {{ description: No., content: {{ application/json: {{ schema: {schema} }} }} }} }} }} }} }}"
+    );
+    let recording = record(&paths, all(), |_| Reply::json(409, &json!({ "code": "stale" })));
+    let report: Value = recording.json.parse().unwrap_or_default();
+    assert_eq!(report["coverage"]["operations"][0]["codes"], json!({ "reached": ["stale"], "missed": ["busy"] }));
+}

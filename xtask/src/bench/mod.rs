@@ -1,5 +1,6 @@
 //! `cargo xtask bench`: measures generated code against handwritten code, and how long generating and compiling take.
 
+mod commands;
 mod compile;
 mod generation;
 mod install;
@@ -50,6 +51,8 @@ enum Part {
     Plugin,
     /// The hub with up to 1,000 providers and 10,000 bindings; with KCP_BIN, also a small platform on that kcp.
     Hub,
+    /// `diff`, `mock` and `conform`, compared with oasdiff, Prism and Schemathesis where these are installed.
+    Commands,
     /// Installing the command and generating with it, compared with the last release. Runs only if it is named.
     Install,
 }
@@ -71,6 +74,9 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     }
     if wanted(Part::Hub) {
         hub(arguments)?;
+    }
+    if wanted(Part::Commands) {
+        commands::run(arguments)?;
     }
     // Two builds from nothing take half an hour of CPU time.
     if arguments.part == Some(Part::Install) {

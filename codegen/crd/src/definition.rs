@@ -26,6 +26,18 @@ pub(crate) struct Definition {
     /// Those that are served or stored, or else all. Never empty.
     pub versions: Vec<KindVersion>,
     pub release: Option<Release>,
+    pub extras: Extras,
+}
+
+/// The parts of a definition that do not affect generated code.
+#[derive(Debug)]
+pub(crate) struct Extras {
+    /// Further names of the kind, each with its role: "short name `gr`".
+    pub names: Vec<String>,
+    /// `None` or `Webhook`.
+    pub conversion: String,
+    /// The names of all versions, including those that are neither served nor stored.
+    pub version_names: Vec<String>,
 }
 
 /// A definition as a document of its own.
@@ -54,6 +66,10 @@ pub(crate) struct KindVersion {
     /// The warning, if the version is deprecated.
     pub deprecation: Option<String>,
     pub subresources: Vec<String>,
+    /// Selectable fields and the paths of the subresource `scale`, in words: "selectable field `.spec.color`".
+    pub features: Vec<String>,
+    /// The position of the name.
+    pub place: Span,
     pub schema: Schema,
 }
 
@@ -94,6 +110,7 @@ pub(crate) fn read(
     let label = root.at("/metadata/labels/app.kubernetes.io~1version");
     Some(Definition {
         text,
+        extras: extras(root),
         place: root.at("/spec/names/kind")?.span(),
         group: group?,
         kind: kind?,
@@ -102,6 +119,34 @@ pub(crate) fn read(
         versions: versions?,
         release: label.and_then(|label| Some(Release { text: label.scalar_text()?.to_owned(), place: label.span() })),
     })
+}
+
+fn extras(root: Node<'_>) -> Extras {
+    let text = |pointer: &str| root.at(pointer).and_then(Node::as_str);
+    let items = |pointer: &str| root.at(pointer).into_iter().flat_map(Node::items);
+    let kind = text("/spec/names/kind").unwrap_or_default();
+    let mut names = vec![
+        format!("singular name `{}`", text("/spec/names/singular").unwrap_or(&kind.to_lowercase())),
+        format!("kind of lists `{}`", text("/spec/names/listKind").unwrap_or(&format!("{kind}List"))),
+    ];
+    for (role, pointer) in [("short name", "/spec/names/shortNames"), ("category", "/spec/names/categories")] {
+        names.extend(items(pointer).filter_map(Node::as_str).map(|name| format!("{role} `{name}`")));
+    }
+    let version_names = items("/spec/versions").filter_map(|version| version.get("name")?.as_str());
+    Extras {
+        names,
+        conversion: text("/spec/conversion/strategy").unwrap_or("None").to_owned(),
+        version_names: version_names.map(str::to_owned).collect(),
+    }
+}
+
+fn features(version: Node<'_>) -> Vec<String> {
+    let fields = version.get("selectableFields").into_iter().flat_map(Node::items);
+    let fields = fields.filter_map(|field| Some(format!("selectable field `{}`", field.get("jsonPath")?.as_str()?)));
+    let paths = version.at("/subresources/scale").into_iter().flat_map(Node::members);
+    fields
+        .chain(paths.filter_map(|path| Some(format!("`{}: {}` of `scale`", path.name, path.value.as_str()?))))
+        .collect()
 }
 
 /// Adds the kind and API version, which items of a `CustomResourceDefinitionList` lack, and removes what a cluster has added.
@@ -189,6 +234,8 @@ impl Reader<'_> {
                 is_stored,
                 deprecation: (flag(node, "deprecated") == Some(true)).then(|| warning.to_owned()),
                 subresources: subresources.map(|member| member.name.to_owned()).collect(),
+                features: features(node),
+                place: node.get("name").unwrap_or(node).span(),
                 schema: schema::read(schema, self.findings),
             });
         }

@@ -31,7 +31,7 @@ pub(crate) fn differ(one: &Definition, other: &Definition) -> bool {
 
 fn groups<'d>(definitions: impl IntoIterator<Item = &'d Definition>) -> BTreeMap<&'d str, Outline> {
     let mut kinds: BTreeMap<(&str, &str), Outline> = BTreeMap::new();
-    for Definition { group, kind, plural, scope, versions, text: _, place: _, release: _ } in definitions {
+    for Definition { group, kind, plural, scope, versions, text: _, place: _, release: _, extras: _ } in definitions {
         let outline = kinds.entry((group, kind)).or_default();
         outline.facts.extend([("plural", format!("`{plural}`")), ("scope", format!("`{scope:?}`"))]);
         outline
@@ -46,7 +46,17 @@ fn groups<'d>(definitions: impl IntoIterator<Item = &'d Definition>) -> BTreeMap
 }
 
 fn version(version: &KindVersion) -> Outline {
-    let KindVersion { is_served, is_stored, subresources, schema, name: _, index: _, deprecation: _ } = version;
+    let KindVersion {
+        is_served,
+        is_stored,
+        subresources,
+        schema,
+        name: _,
+        index: _,
+        deprecation: _,
+        place: _,
+        features: _,
+    } = version;
     let mut outline = outline(schema);
     outline.states.extend(is_served.then_some("served").into_iter().chain(is_stored.then_some("stored")));
     outline.facts.extend(quoted("subresource", subresources));
@@ -72,6 +82,10 @@ fn outline(schema: &Schema) -> Outline {
         rules,
         place: _,
         description: _,
+        // Only `diff` compares these, since generated code does not depend on them.
+        rules_without_old: _,
+        is_atomic: _,
+        is_cut_off: _,
     } = schema;
     let json = |value: &Literal| value.sorted().to_json();
     let mut facts = vec![("type", ty.unwrap_or("any value").to_owned())];

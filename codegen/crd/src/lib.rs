@@ -2,6 +2,7 @@
 //!
 //! [`definitions_at`] finds the files, [`load`] reads them into a [`Model`], and [`emit`] returns code with a struct for
 //! each served version of each kind. The definitions are a part of the output, so that a program can install them.
+//! [`judge`] compares two versions of a model.
 //!
 //! ```
 //! use counterpart_crd::{Settings, definitions_at, emit, load};
@@ -29,6 +30,7 @@
 //! `counterpart-build`.
 
 mod definition;
+mod diff;
 mod evolution;
 mod findings;
 mod input;
@@ -44,6 +46,7 @@ use std::path::PathBuf;
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_emit::{Enums, File, Interface, Layout, Options, Package, Sides};
 
+pub use diff::{RULES, judge, object_contract};
 pub use input::{definitions_at, definitions_in, holds_definitions};
 pub use layout::emit;
 pub use model::{Model, Settings, load};

@@ -12,7 +12,7 @@ use crate::findings::Findings;
 use crate::pattern;
 
 /// Deeper values stay JSON. The compiler's recursion limit would not suffice for their types.
-const MAX_DEPTH: usize = 32;
+pub(crate) const MAX_DEPTH: usize = 32;
 
 /// Keywords with a number, and their words in a sentence.
 pub(crate) const LIMITS: [(&str, &str); 9] = [
@@ -31,11 +31,11 @@ const TYPES: [&str; 6] = ["object", "array", "string", "integer", "number", "boo
 const CONDITIONS: [&str; 4] = ["allOf", "anyOf", "oneOf", "not"];
 
 /// Keywords that restrict no value.
-const ANNOTATIONS: [&str; 4] = ["title", "example", "externalDocs", "x-kubernetes-map-type"];
+const ANNOTATIONS: [&str; 3] = ["title", "example", "externalDocs"];
 
 /// Formats that the API server checks and `counterpart-kube` does not, without hyphens. The API server ignores formats
 /// that it does not know, so these need no diagnostic.
-const UNCHECKED_FORMATS: [&str; 5] = ["isbn", "isbn10", "isbn13", "creditcard", "rgbcolor"];
+pub(crate) const UNCHECKED_FORMATS: [&str; 5] = ["isbn", "isbn10", "isbn13", "creditcard", "rgbcolor"];
 
 #[derive(Debug, Default)]
 pub(crate) struct Schema {
@@ -62,6 +62,12 @@ pub(crate) struct Schema {
     pub conditions: Vec<(&'static str, Vec<Schema>)>,
     /// Expressions in CEL.
     pub rules: Vec<String>,
+    /// Those of `rules` that have `optionalOldSelf`, and so also apply if there is no old value.
+    pub rules_without_old: Vec<String>,
+    /// `x-kubernetes-map-type: atomic`
+    pub is_atomic: bool,
+    /// The schema is below [`MAX_DEPTH`], and was not read.
+    pub is_cut_off: bool,
 }
 
 /// A keyword that is `true`.
@@ -141,6 +147,7 @@ impl Reader<'_> {
                 format!("values below {MAX_DEPTH} levels have no types, and are not checked by generated code");
             self.findings.unsupported(message, node.place());
             schema.flags.push(Flag::Nullable);
+            schema.is_cut_off = true;
             return schema;
         }
         if !node.is_object() && !node.is_null() {
@@ -180,8 +187,13 @@ impl Reader<'_> {
             "properties" | "items" => return None,
             "x-kubernetes-list-type" => schema.flags.extend((value.as_str()? == "set").then_some(Flag::UniqueItems)),
             "x-kubernetes-list-map-keys" => schema.keys = names(value)?,
+            "x-kubernetes-map-type" => schema.is_atomic = value.as_str() == Some("atomic"),
             "x-kubernetes-validations" => {
-                schema.rules = array(value)?.filter_map(|rule| rule.get("rule")?.as_str()).map(str::to_owned).collect();
+                let expression = |rule: Node<'_>| rule.get("rule")?.as_str().map(str::to_owned);
+                let is_without_old =
+                    |rule: &Node<'_>| rule.get("optionalOldSelf").and_then(Node::as_bool) == Some(true);
+                schema.rules = array(value)?.filter_map(expression).collect();
+                schema.rules_without_old = array(value)?.filter(is_without_old).filter_map(expression).collect();
                 self.findings.unsupported("`x-kubernetes-validations` is not checked by generated code", name_span);
             }
             _ => return self.listed_keyword(member, schema),

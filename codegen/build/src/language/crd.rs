@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use counterpart_check::evolution::Versioned as _;
+use counterpart_check::verdict::{Report, Rule};
 use counterpart_crd::{Model, Settings, definitions_at, definitions_in, holds_definitions};
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_emit::Options;
@@ -52,6 +53,12 @@ impl Stages for Definitions {
         Some(Self(model))
     }
 
+    fn load_to_compare(build: &Build, generation: &mut Generation) -> Option<Self> {
+        let loaded = Self::load(build, generation, &mut |_| ())?;
+        generation.product.contract = counterpart_crd::object_contract(&loaded.0);
+        Some(loaded)
+    }
+
     fn published_versions(build: &Build) -> Vec<PathBuf> {
         snapshots(&snapshot_folder(&build.inputs))
     }
@@ -63,6 +70,14 @@ impl Stages for Definitions {
 
     fn contract(&mut self) -> &mut Model {
         &mut self.0
+    }
+
+    fn judge(old: &Model, new: &Model) -> Report {
+        counterpart_crd::judge(old, new)
+    }
+
+    fn rules() -> Vec<&'static Rule> {
+        counterpart_crd::RULES.to_vec()
     }
 
     fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) {

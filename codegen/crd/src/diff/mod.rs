@@ -1,0 +1,30 @@
+//! Verdicts on the changes between two versions of definitions.
+//!
+//! Callers write objects and read their `status`. Implementations are the controllers, which read objects and write their
+//! `status`. So a narrower schema hurts callers outside of `status`, and a wider one can hurt them inside it.
+
+mod conditions;
+mod kinds;
+mod objects;
+mod rules;
+mod schemas;
+mod site;
+mod values;
+
+use std::collections::BTreeSet;
+
+use counterpart_check::verdict::Report;
+
+pub use self::objects::object_contract;
+pub use self::rules::RULES;
+use crate::Model;
+
+/// Compares two versions of a contract. Both must have been loaded into the same `Sources`.
+pub fn judge(old: &Model, new: &Model) -> Report {
+    let mut report = Report::default();
+    kinds::compare(old, new, &mut report);
+    // A definition can repeat a rule or a value, and a kind can be spread over several definitions.
+    let mut ids = BTreeSet::new();
+    report.changes.retain(|change| ids.insert(change.id()));
+    report
+}

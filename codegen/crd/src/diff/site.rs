@@ -1,0 +1,103 @@
+//! A place in the objects of a version, and the changes there.
+
+use counterpart_check::verdict::{Breaks, Change, Narrowing, Rule, Segment, Side, Start};
+use counterpart_diagnostic::Span;
+
+use super::objects::MEDIA_TYPE;
+use crate::schema::Schema;
+
+#[derive(Clone)]
+pub(super) struct Site<'a> {
+    /// `Greeting.example.com/v1`
+    version: &'a str,
+    /// The indices of the old and the new operation in [`object_contract`](super::object_contract).
+    operations: [usize; 2],
+    path: Vec<Segment>,
+    side: Side,
+    span: Span,
+}
+
+impl<'a> Site<'a> {
+    pub(super) fn root(version: &'a str, operations: [usize; 2], span: Span) -> Self {
+        Self { version, operations, path: Vec::new(), side: Side::New, span }
+    }
+
+    pub(super) fn inner(&self, segment: Segment) -> Self {
+        let mut inner = self.clone();
+        inner.path.push(segment);
+        inner
+    }
+
+    /// Moves the position to a schema, if that is written in a file.
+    pub(super) fn at(&self, side: Side, schema: &Schema) -> Self {
+        schema.place.map_or_else(|| self.clone(), |span| Self { side, span, ..self.clone() })
+    }
+
+    pub(super) fn is_root(&self) -> bool {
+        self.path.is_empty()
+    }
+
+    pub(super) fn is_in_status(&self) -> bool {
+        matches!(self.path.first(), Some(Segment::Property(name)) if name == "status")
+    }
+
+    /// "`spec.rules[].host`", or "the object".
+    pub(super) fn subject(&self) -> String {
+        if self.is_root() { "the object".to_owned() } else { format!("`{}`", self.dotted()) }
+    }
+
+    /// A change with the verdict of its rule, whose parties are swapped in `status`. `rest` continues the subject.
+    pub(super) fn change(&self, rule: &'static Rule, rest: &str) -> Change {
+        let place = format!("{} {}", self.version, self.dotted());
+        let change = Change::new(rule, place.trim_end(), self.subject() + rest);
+        let change = change.operations([self.version]).at(self.side, self.span);
+        let breaks = self.verdict(rule.breaks);
+        if breaks == rule.breaks { change } else { change.breaking(breaks) }
+    }
+
+    /// Swaps callers and implementations in `status`.
+    fn verdict(&self, breaks: Breaks) -> Breaks {
+        if !self.is_in_status() {
+            return breaks;
+        }
+        let swaps = [
+            (Breaks::CALLERS, Breaks::IMPLEMENTATIONS),
+            (Breaks::IMPLEMENTATIONS, Breaks::CALLERS),
+            (Breaks::RUST_NAMES, Breaks::RUST_NAMES),
+        ];
+        swaps.into_iter().filter(|(from, _)| breaks.intersects(*from)).fold(Breaks::NOTHING, |all, (_, to)| all.and(to))
+    }
+
+    /// A change that allows more values of the same shape. Readers of `status` do not check limits, so it spares them.
+    pub(super) fn tolerated(&self, rule: &'static Rule, rest: &str) -> Change {
+        let change = self.change(rule, rest);
+        if self.is_in_status() { change.breaking(Breaks::NOTHING) } else { change }
+    }
+
+    /// Asks for an example of an object that `keyword` now refuses. `value` is the JSON text of a lost value of an `enum`.
+    pub(super) fn with_example(&self, mut change: Change, keyword: &'static str, value: Option<String>) -> Change {
+        change.narrowing = (!self.is_in_status()).then(|| Narrowing {
+            operations: vec![self.operations],
+            start: Start::Body(MEDIA_TYPE.to_owned()),
+            path: self.path.clone(),
+            keyword,
+            value,
+        });
+        change
+    }
+
+    fn dotted(&self) -> String {
+        let mut text = String::new();
+        for segment in &self.path {
+            match segment {
+                // Such a name would look like a path.
+                Segment::Property(name) if name.contains(['.', '[', '*']) => text.push_str(&format!("[{name:?}]")),
+                Segment::Property(name) if text.is_empty() => text.push_str(name),
+                Segment::Property(name) => text.push_str(&format!(".{name}")),
+                Segment::Others => text.push_str(".*"),
+                Segment::Items | Segment::Item(_) => text.push_str("[]"),
+            }
+        }
+        text
+    }
+}

@@ -2,6 +2,8 @@
 
 mod build;
 mod index;
+#[cfg(any(feature = "client", feature = "server"))]
+mod scalars;
 
 pub(crate) use index::{Child, FEW, Index, NameFilter};
 
@@ -9,7 +11,7 @@ use crate::decode::Mode;
 use crate::enumeration::Listing;
 use crate::error_text::json as error_text;
 use crate::notes::Notes;
-use crate::scan::{same_bytes, significant, unescape};
+use crate::scan::{same_bytes, significant, unescape, utf8};
 use crate::violation::SyntaxError;
 use std::borrow::Cow;
 use std::cell::Cell;
@@ -82,7 +84,7 @@ impl<'a> Tape<'a> {
         if bytes.starts_with(&[0xEF, 0xBB, 0xBF]) {
             return Err(refuse(0, error_text::BYTE_ORDER_MARK));
         }
-        let text = std::str::from_utf8(bytes).map_err(|error| refuse(error.valid_up_to(), error_text::UTF_8))?;
+        let text = utf8(bytes).map_err(|error| refuse(error.valid_up_to(), error_text::UTF_8))?;
         Ok(Self::of_nodes(text, build::nodes(bytes)?, lax))
     }
 

@@ -29,8 +29,6 @@ pub struct Sampler<'c> {
     patterns: HashMap<String, Option<Regular>>,
     random: Random,
     steps: usize,
-    /// Whether objects have all their optional properties, instead of half of them.
-    pub(crate) is_complete: bool,
 }
 
 impl<'c> Sampler<'c> {
@@ -42,7 +40,7 @@ impl<'c> Sampler<'c> {
     /// Creates a generator of values in requests or in responses.
     pub fn for_side(types: &'c Types, side: Side, seed: u64) -> Self {
         let (validator, random) = (Validator::new(types, side), Random::new(seed));
-        Self { validator, patterns: HashMap::new(), random, steps: 0, is_complete: false }
+        Self { validator, patterns: HashMap::new(), random, steps: 0 }
     }
 
     /// The validator that checks the values.
@@ -125,7 +123,7 @@ impl<'c> Sampler<'c> {
                 continue;
             }
             let required = self.validator.requires(member);
-            if !required && (depth > MAX_DEPTH / 2 || (!self.is_complete && self.random.once_in(2))) {
+            if !required && (depth > MAX_DEPTH / 2 || self.random.once_in(2)) {
                 continue;
             }
             match self.propose(&member.ty, depth) {

@@ -61,6 +61,8 @@ pub(crate) fn find(resolver: &Resolver<'_>, contract: &Contract, found: &Diagnos
                 None => {
                     let mut places = reachable(resolver, [node].into_iter().chain(item.get("parameters")).collect());
                     places.push(path.name_span);
+                    // Operations refer to security schemes by name.
+                    places.extend(resolver.workspace().root().at("/components/securitySchemes").map(Node::span));
                     explanation(&places, found, sources)
                 }
             };

@@ -51,7 +51,7 @@ impl Reply {
             offer.examples.retain(|example| example.name == Some(name));
         }
         if let Some(media_type) = offer.media_type().filter(|own| call.preferred(&[text(own)]).is_none()) {
-            visit.note(format!("the response has no media type that `Accept` allows, so it is `{media_type}`"));
+            visit.note(format!("no media type that `Accept` allows can be sent, so the response is `{media_type}`"));
         }
         let payload = match offer.body {
             OfferedBody::Nothing => Ok(None),

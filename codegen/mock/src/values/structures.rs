@@ -122,7 +122,10 @@ impl<'d> Composer<'_, 'd> {
         order.rotate_left(self.first_choice(variants.len()));
         order.sort_by_cached_key(|variant| {
             let is_last = variant.ty == Type::Null || self.is_omitted(&variant.ty, Place::new("", None));
-            (std::cmp::Reverse(self.likeness(variant, tag, place.hint)), is_last)
+            // A property that is an id or a whole resource is usually an id, unless the caller asks for more.
+            let is_text = place.depth > 0 && matches!(super::underlying(self.types(), &variant.ty), Type::Text(_));
+            let is_text = is_text && self.context.examples == Examples::Used;
+            (std::cmp::Reverse(self.likeness(variant, tag, place.hint)), is_last, !is_text)
         });
         let mut ambiguous = None;
         for variant in order {
@@ -187,7 +190,7 @@ impl<'d> Composer<'_, 'd> {
         for index in 0..wanted.min(max).max(min) {
             let hint = hints.and_then(|hints| hints.get(index));
             let Some(item) = self.value(&array.items, Place { hint, ..inner }) else { break };
-            if index < min || hint.is_some() || !items.contains(&item) {
+            if index < min || hint.is_some() || !items.iter().any(|other| is_same_item(other, &item)) {
                 items.push(item);
             }
         }
@@ -223,6 +226,12 @@ impl<'d> Composer<'_, 'd> {
 
 fn has_limits(object: &Object) -> bool {
     object.min_members.is_some() || object.max_members.is_some() || !object.patterns.is_empty()
+}
+
+/// Examples of properties would give all items of a list one id.
+fn is_same_item(left: &Literal, right: &Literal) -> bool {
+    let (Literal::Object(own), Literal::Object(other)) = (left, right) else { return left == right };
+    left == right || property(own, "id").is_some_and(|id| property(other, "id") == Some(id))
 }
 
 fn property<'m>(members: &'m Members, name: &str) -> Option<&'m Literal> {

@@ -128,3 +128,16 @@ async fn schemas_without_a_valid_value_are_reported() {
     assert_eq!(impossible.status, 501);
     assert!(impossible.json()["detail"].as_str().unwrap().contains("no value was found"));
 }
+
+#[tokio::test]
+async fn lists_have_distinct_ids_and_references_are_not_expanded() {
+    let item = |id: &str| {
+        format!("{{ type: array, items: {{ type: object, properties: {{ id: {id}, name: {{ type: string }} }} }} }}")
+    };
+    assert_eq!(of_schema(&item("{ type: integer }")).await.json().as_array().unwrap().len(), 2);
+    assert_eq!(of_schema(&item("{ type: integer, example: 1 }")).await.json().as_array().unwrap().len(), 1);
+    let owner = "{ anyOf: [{ type: object, properties: { name: { type: string } } }, { type: string }] }";
+    assert!(
+        of_schema(&format!("{{ type: object, properties: {{ owner: {owner} }} }}")).await.json()["owner"].is_string()
+    );
+}

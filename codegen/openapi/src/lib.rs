@@ -30,11 +30,13 @@
 mod expand;
 pub mod identifiers;
 pub mod lower;
+mod remainder;
 
 pub use expand::expand;
 pub use lower::names::keep::keep_names;
 pub use lower::schema::literal;
 pub use lower::{Lowered, Options, Selection, Settings, lower, lower_with_options, lower_with_patterns};
+pub use remainder::remainder;
 
 // These modules were a part of this crate. See `docs/upgrading.md`.
 #[doc(hidden)]

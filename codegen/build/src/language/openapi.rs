@@ -2,12 +2,15 @@
 
 use std::path::{Path, PathBuf};
 
+use counterpart_check::evolution::judge::{self, Document};
+use counterpart_check::evolution::{Change, Versioned};
 use counterpart_check::lint;
+use counterpart_check::verdict::{Report, Rule};
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Disk, Node, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_emit::{File, Interface, Layout, Options, Sides};
-use counterpart_model::Contract;
+use counterpart_model::{Contract, Remainder};
 
 use crate::build::Build;
 use crate::pipeline::Stages;
@@ -16,7 +19,7 @@ use crate::publish::Publisher;
 use crate::published::published_versions;
 
 pub(super) struct OpenApi {
-    contract: Contract,
+    model: Model,
     /// The document as one JSON text. It takes a while for large contracts, and is only made if it is needed.
     expanded: Option<String>,
     /// The number of operations outside the selection.
@@ -25,59 +28,81 @@ pub(super) struct OpenApi {
     unknown_selections: Vec<String>,
 }
 
+pub(super) struct Model {
+    contract: Contract,
+    /// Empty unless changes are judged.
+    remainder: Remainder,
+}
+
+impl Versioned for Model {
+    fn version(&self) -> &counterpart_model::Version {
+        self.contract.version()
+    }
+
+    fn services(&self) -> Vec<&str> {
+        self.contract.services()
+    }
+
+    fn changes_since(&self, earlier: &Self) -> Vec<Change> {
+        self.contract.changes_since(&earlier.contract)
+    }
+}
+
 /// The version to lower.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Subject {
     Present,
     Published,
+    /// One side of a comparison, from which nothing is generated.
+    Compared,
 }
 
 impl Stages for OpenApi {
-    type Contract = Contract;
+    type Contract = Model;
 
     fn load(build: &Build, generation: &mut Generation, progress: &mut dyn FnMut(Stage)) -> Option<Self> {
-        let product = &mut generation.product;
-        let loaded = lower(build, build.first_input(), Subject::Present, product, progress);
-        let operations = loaded.as_ref().map_or(0, |loaded| loaded.contract.operations.len());
-        let selected = product.declared.saturating_sub(loaded.as_ref().map_or(0, |loaded| loaded.unselected));
-        let kind = if build.selection.is_empty() { "" } else { "selected " };
-        let webhooks =
-            loaded.as_ref().filter(|loaded| loaded.selected_webhooks > 0).map_or_else(String::new, |loaded| {
-                format!(" and {} of {} webhooks", loaded.contract.webhooks.operations.len(), loaded.selected_webhooks)
-            });
-        generation.summary = Some(format!("{operations} of {selected} {kind}operations{webhooks} are supported"));
-        generation.unknown_selections = loaded.iter().flat_map(|loaded| loaded.unknown_selections.clone()).collect();
-        generation.version_place = loaded.as_ref().map(|loaded| loaded.contract.origin.span);
-        generation.publisher = Some(Publisher::Document(build.first_input().to_owned()));
-        loaded
+        load(build, Subject::Present, generation, progress)
+    }
+
+    fn load_to_compare(build: &Build, generation: &mut Generation) -> Option<Self> {
+        load(build, Subject::Compared, generation, &mut |_| ())
     }
 
     fn published_versions(build: &Build) -> Vec<PathBuf> {
         published_versions(build.first_input())
     }
 
-    fn load_published(build: &Build, path: &Path, product: &mut Product) -> Option<Contract> {
-        lower(build, path, Subject::Published, product, &mut |_| ()).map(|loaded| loaded.contract)
+    fn load_published(build: &Build, path: &Path, product: &mut Product) -> Option<Model> {
+        lower(build, path, Subject::Published, product, &mut |_| ()).map(|loaded| loaded.model)
     }
 
-    fn contract(&mut self) -> &mut Contract {
-        &mut self.contract
+    fn contract(&mut self) -> &mut Model {
+        &mut self.model
     }
 
-    fn keep_names(contract: &mut Contract, earlier: &Contract) {
-        counterpart_openapi::keep_names(contract, earlier);
+    fn keep_names(model: &mut Model, earlier: &Model) {
+        counterpart_openapi::keep_names(&mut model.contract, &earlier.contract);
+    }
+
+    fn judge(old: &Model, new: &Model) -> Report {
+        let [old, new] = [old, new].map(|Model { contract, remainder }| Document { contract, remainder });
+        judge::judge(old, new)
+    }
+
+    fn rules() -> Vec<&'static Rule> {
+        judge::rules()
     }
 
     fn lint(&self, build: &Build) -> Diagnostics {
         if build.is_for_progenitor() {
             return Diagnostics::default();
         }
-        let mut diagnostics = lint::errors_without_codes(&self.contract);
+        let mut diagnostics = lint::errors_without_codes(&self.model.contract);
         if build.sides != Sides::Client {
-            diagnostics.extend(lint::undocumented_refusals(&self.contract));
+            diagnostics.extend(lint::undocumented_refusals(&self.model.contract));
         }
         if build.interface != Interface::V2 {
-            diagnostics.extend(lint::lossy_unions(&self.contract));
+            diagnostics.extend(lint::lossy_unions(&self.model.contract));
         }
         diagnostics
     }
@@ -85,16 +110,43 @@ impl Stages for OpenApi {
     fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) {
         #[cfg(feature = "progenitor")]
         if build.is_for_progenitor() {
-            return crate::progenitor::emit(&self.contract, self.expanded.as_deref(), build.client, options, product);
+            return crate::progenitor::emit(
+                &self.model.contract,
+                self.expanded.as_deref(),
+                build.client,
+                options,
+                product,
+            );
         }
-        product.files = counterpart_emit::emit_with_settings(&self.contract, options, &build.settings());
+        product.files = counterpart_emit::emit_with_settings(&self.model.contract, options, &build.settings());
         product.files.extend(self.expanded.take().map(|text| File { path: "openapi.json".to_owned(), text }));
-        product.page = Some(counterpart_emit::page(&self.contract));
+        product.page = Some(counterpart_emit::page(&self.model.contract));
     }
 
     fn finish(self, generation: &mut Generation) {
-        generation.product.contract = Some(self.contract);
+        generation.product.contract = Some(self.model.contract);
     }
+}
+
+fn load(
+    build: &Build,
+    subject: Subject,
+    generation: &mut Generation,
+    progress: &mut dyn FnMut(Stage),
+) -> Option<OpenApi> {
+    let product = &mut generation.product;
+    let loaded = lower(build, build.first_input(), subject, product, progress);
+    let operations = loaded.as_ref().map_or(0, |loaded| loaded.model.contract.operations.len());
+    let selected = product.declared.saturating_sub(loaded.as_ref().map_or(0, |loaded| loaded.unselected));
+    let kind = if build.selection.is_empty() { "" } else { "selected " };
+    let webhooks = loaded.as_ref().filter(|loaded| loaded.selected_webhooks > 0).map_or_else(String::new, |loaded| {
+        format!(" and {} of {} webhooks", loaded.model.contract.webhooks.operations.len(), loaded.selected_webhooks)
+    });
+    generation.summary = Some(format!("{operations} of {selected} {kind}operations{webhooks} are supported"));
+    generation.unknown_selections = loaded.iter().flat_map(|loaded| loaded.unknown_selections.clone()).collect();
+    generation.version_place = loaded.as_ref().map(|loaded| loaded.model.contract.origin.span);
+    generation.publisher = Some(Publisher::Document(build.first_input().to_owned()));
+    loaded
 }
 
 fn lower(
@@ -111,23 +163,27 @@ fn lower(
     progress(Stage::Lower);
     let version = Version::of(workspace.root(), &mut product.diagnostics)?;
     let resolver = Resolver::new(&workspace, version);
-    let is_present = subject == Subject::Present;
-    let version = build.version.clone().filter(|_| is_present);
+    let version = build.version.clone().filter(|_| subject != Subject::Published);
     let settings = counterpart_openapi::Settings { name: build.contract_name(), version };
     let mut options = counterpart_openapi::Options::default();
     options.selection = build.selection.clone();
     options.format_types = build.own.format_types();
     options.knows_frameworks = build.interface == Interface::V2 && !build.is_for_progenitor();
-    options.has_webhooks = build.interface == Interface::V2 && !build.is_for_progenitor();
+    // Webhooks matter to callers even if the interface has no code for them.
+    options.has_webhooks = options.knows_frameworks || subject == Subject::Compared;
     let (lowered, diagnostics) = counterpart_openapi::lower_with_options(&resolver, &settings, &options);
     product.diagnostics.extend(diagnostics);
     let lowered = lowered?;
     // A crate contains its document, and progenitor reads one.
-    let expands = is_present && (matches!(build.layout, Layout::Crate(_)) || build.is_for_progenitor());
+    let expands =
+        subject == Subject::Present && (matches!(build.layout, Layout::Crate(_)) || build.is_for_progenitor());
     let expanded = expands.then(|| counterpart_openapi::expand(&lowered));
+    let is_judged = build.is_judged || subject == Subject::Compared;
+    let remainder = if is_judged { counterpart_openapi::remainder(&lowered) } else { Remainder::default() };
     let (unselected, unknown_selections) = (lowered.unselected.len(), lowered.unknown_selections);
     let selected_webhooks = lowered.selected_webhooks;
-    Some(OpenApi { contract: lowered.contract, expanded, unselected, selected_webhooks, unknown_selections })
+    let model = Model { contract: lowered.contract, remainder };
+    Some(OpenApi { model, expanded, unselected, selected_webhooks, unknown_selections })
 }
 
 /// The number of operations in a document, before any is skipped.

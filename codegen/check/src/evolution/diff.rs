@@ -3,9 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use super::compare::{Comparison, Note, Site, Way};
+use super::compare::{Comparison, Pairing, Site};
 use super::graph::Graph;
-use super::meaning::{Meaning, Operation};
+use super::judge::Judge;
+use super::meaning::{Meaning, Operation, facts};
+use super::note::{Flow, Note, Sentence, Way};
+use crate::verdict::Breaks;
 
 /// One difference between two contracts.
 ///
@@ -15,7 +18,9 @@ use super::meaning::{Meaning, Operation};
 pub struct Change {
     /// The operations that it reaches, in the order of the contract. None: it concerns responses outside any operation.
     pub affected: Vec<Affected>,
-    note: Note,
+    sentence: Sentence,
+    /// False if the change certainly breaks neither callers nor their Rust code.
+    concerns_clients: bool,
 }
 
 /// An operation that a change reaches.
@@ -52,34 +57,71 @@ fn renamed<'c>(meaning: &Meaning<'c>, names: &'c [String]) -> Meaning<'c> {
     Meaning { operations: operations.collect(), outside: meaning.outside, components: meaning.components.clone() }
 }
 
-/// Compares two contracts that are in one graph. Operations are matched by their names.
+/// Pairs the operations of two versions, as indices into [`Meaning::operations`].
+///
+/// Operations of HTTP correspond if they have the same method and path. The others, and methods of gRPC, correspond if
+/// they have the same name.
+pub(super) fn pair_operations(graph: &Graph, old: &Meaning<'_>, new: &Meaning<'_>) -> Pairing<usize> {
+    let [old, new] = [old, new].map(|meaning| meaning.operations.iter().enumerate().collect());
+    let mut pairing: Pairing<(usize, &Operation<'_>)> = Pairing::new(old, new);
+    let is_webhook = |operation: &Operation<'_>| graph.node(operation.node).has(facts::WEBHOOK);
+    let route = |operation: &Operation<'_>| {
+        let fact = |words: &str| graph.node(operation.node).facts.get(words);
+        Some((is_webhook(operation), fact(facts::METHOD)?, fact(facts::PATH)?, fact(facts::FIXED_QUERY)))
+    };
+    // Several operations can share a route.
+    pairing.by(|(_, operation)| Some((route(operation)?, operation.name)));
+    pairing.by(|(_, operation)| route(operation));
+    pairing.by(|(_, operation)| Some((is_webhook(operation), operation.name)));
+    let indices = |operations: Vec<(usize, _)>| operations.into_iter().map(|(at, _)| at).collect();
+    let mut pairs: Vec<[usize; 2]> = pairing.pairs.iter().map(|pair| pair.map(|(at, _)| at)).collect();
+    pairs.sort_by_key(|[_, new]| *new);
+    Pairing { pairs, gone: indices(pairing.gone), come: indices(pairing.come) }
+}
+
+/// Compares two contracts that are in one graph.
 pub(super) fn diff(graph: &Graph, old: &Meaning<'_>, new: &Meaning<'_>) -> Vec<Change> {
     let common = old.components.intersection(&new.components).copied().collect();
     let mut comparison = Comparison::new(graph, common);
-    let mut changes = Changes::default();
-    let earlier: BTreeMap<&str, &Operation<'_>> = old.operations.iter().map(|one| (one.name, one)).collect();
-    for operation in &new.operations {
-        let Some(earlier) = earlier.get(operation.name) else {
-            changes.add("operation was added", operation.affected());
+    let (mut changes, mut judge) = (Changes::default(), Judge::default());
+    let pairing = pair_operations(graph, old, new);
+    let partners: BTreeMap<usize, usize> = pairing.pairs.iter().map(|[old, new]| (*new, *old)).collect();
+    for (at, operation) in new.operations.iter().enumerate() {
+        let node = graph.node(operation.node);
+        let (is_http, is_webhook) = (node.has(facts::METHOD), node.has(facts::WEBHOOK));
+        let Some(earlier) = partners.get(&at).and_then(|at| old.operations.get(*at)) else {
+            let concerns_clients = !is_http || is_webhook;
+            changes.add(Change { concerns_clients, ..operation.change("operation was added") });
             continue;
         };
-        if let (Some(from), Some(to)) = (earlier.service, operation.service)
-            && from != to
-        {
-            changes.add(&format!("operation moved from `{from}` to `{to}`"), operation.affected());
+        if let Some(text) = moved(earlier, operation) {
+            changes.add(operation.change(&text));
         }
         let site = comparison.operation(earlier.node, operation.node);
         // The trait that had a method for the operation is told that it is gone.
         let reached = Operation { service: operation.service.or(earlier.service), ..*operation };
-        changes.site(&site, &comparison.sites, &reached);
+        changes.add_notes(&comparison.reached(&site), &reached, |flow, note| {
+            let parties = Breaks::CALLERS.and(Breaks::RUST_NAMES);
+            !is_http
+                || judge.ruling(&comparison, note, flow, node).is_some_and(|ruling| ruling.breaks.intersects(parties))
+        });
     }
-    let kept: BTreeSet<&str> = new.operations.iter().map(|operation| operation.name).collect();
-    for operation in old.operations.iter().filter(|operation| !kept.contains(operation.name)) {
-        changes.add("operation was removed", operation.affected());
+    for operation in pairing.gone.iter().filter_map(|at| old.operations.get(*at)) {
+        changes.add(operation.change("operation was removed"));
     }
-    let outside = comparison.operation(old.outside, new.outside);
-    changes.all.extend(outside.notes.into_iter().map(|note| Change { affected: Vec::new(), note }));
+    let outside = comparison.operation(old.outside, new.outside).notes.into_iter();
+    changes.all.extend(outside.map(|note| Change {
+        affected: Vec::new(),
+        sentence: note.sentence,
+        concerns_clients: true,
+    }));
     changes.all
+}
+
+/// Describes the move of an operation to another trait.
+pub(super) fn moved(old: &Operation<'_>, new: &Operation<'_>) -> Option<String> {
+    let (from, to) = old.service.zip(new.service).filter(|(from, to)| from != to)?;
+    Some(format!("operation moved from `{from}` to `{to}`"))
 }
 
 impl Operation<'_> {
@@ -87,66 +129,75 @@ impl Operation<'_> {
         let service = self.service.map(str::to_owned);
         Affected { operation: self.name.to_owned(), service, ways: BTreeSet::new() }
     }
+
+    fn change(&self, text: &str) -> Change {
+        let sentence = Sentence { text: text.to_owned(), is_in_schema: false };
+        Change { affected: vec![self.affected()], sentence, concerns_clients: true }
+    }
 }
 
 /// Changes by their text, in the order in which they are found.
 #[derive(Debug, Default)]
 struct Changes {
     all: Vec<Change>,
-    known: BTreeMap<Note, usize>,
+    known: BTreeMap<Sentence, usize>,
 }
 
 impl Changes {
-    fn add(&mut self, text: &str, affected: Affected) {
-        self.note(&Note { text: text.to_owned(), is_in_schema: false }, affected);
-    }
-
-    fn note(&mut self, note: &Note, affected: Affected) {
-        if let Some(change) = self.known.get(note).and_then(|at| self.all.get_mut(*at)) {
-            change.affected.push(affected);
+    fn add(&mut self, change: Change) {
+        if let Some(known) = self.known.get(&change.sentence).and_then(|at| self.all.get_mut(*at)) {
+            known.affected.extend(change.affected);
+            known.concerns_clients |= change.concerns_clients;
             return;
         }
-        self.known.insert(note.clone(), self.all.len());
-        self.all.push(Change { affected: vec![affected], note: note.clone() });
+        self.known.insert(change.sentence.clone(), self.all.len());
+        self.all.push(change);
     }
 
-    /// Adds the differences of an operation and of every component that it reaches.
-    fn site(&mut self, site: &Site, sites: &[Site], operation: &Operation<'_>) {
-        let mut found: BTreeMap<&Note, BTreeSet<Way>> = site.notes.iter().map(|note| (note, BTreeSet::new())).collect();
-        let mut reached: BTreeSet<(Way, usize)> = BTreeSet::new();
-        let mut open: Vec<(Way, usize)> =
-            site.inner.iter().map(|(way, at)| (way.unwrap_or(Way::Inside), *at)).collect();
-        while let Some((way, at)) = open.pop() {
-            let Some(site) = sites.get(at).filter(|_| reached.insert((way, at))) else { continue };
-            for note in &site.notes {
-                found.entry(note).or_default().insert(way);
-            }
-            open.extend(site.inner.iter().map(|(_, at)| (way, *at)));
+    /// Adds the differences that an operation reaches.
+    fn add_notes(
+        &mut self,
+        notes: &[(Flow, &Note)],
+        operation: &Operation<'_>,
+        mut concerns_clients: impl FnMut(Flow, &Note) -> bool,
+    ) {
+        let mut found: BTreeMap<&Sentence, (BTreeSet<Way>, bool)> = BTreeMap::new();
+        for (flow, note) in notes {
+            let (ways, is_of_concern) = found.entry(&note.sentence).or_default();
+            ways.extend(flow.way);
+            *is_of_concern = *is_of_concern || concerns_clients(*flow, note);
         }
-        if found.is_empty() {
-            found.extend(site.dependent.iter().map(|note| (note, BTreeSet::new())));
-        }
-        for (note, ways) in found {
-            self.note(note, Affected { ways, ..operation.affected() });
+        for (sentence, (ways, concerns_clients)) in found {
+            let affected = vec![Affected { ways, ..operation.affected() }];
+            self.add(Change { affected, sentence: sentence.clone(), concerns_clients });
         }
     }
 }
 
 impl Change {
+    pub(super) fn concerns_clients(&self) -> bool {
+        self.concerns_clients
+    }
+
     /// The change as one trait sees it: only the operations of this tag are named. `None` where it reaches none of
     /// them.
     #[must_use]
     pub fn of_service(&self, service: &str) -> Option<Self> {
         let own = self.affected.iter().filter(|affected| affected.service.as_deref() == Some(service));
         let affected: Vec<Affected> = own.cloned().collect();
-        (!affected.is_empty()).then(|| Self { affected, note: self.note.clone() })
+        (!affected.is_empty()).then(|| Self { affected, sentence: self.sentence.clone(), ..*self })
     }
 }
 
 /// The differences of something that takes the place of an operation in sentences.
 pub(super) fn of_subject(name: &str, site: Site) -> impl Iterator<Item = Change> {
     let affected = Affected { operation: name.to_owned(), service: None, ways: BTreeSet::new() };
-    site.notes.into_iter().map(move |note| Change { affected: vec![affected.clone()], note })
+    let sentences: BTreeSet<Sentence> = site.notes.into_iter().map(|note| note.sentence).collect();
+    sentences.into_iter().map(move |sentence| Change {
+        affected: vec![affected.clone()],
+        sentence,
+        concerns_clients: true,
+    })
 }
 
 /// The number of operations that a sentence names.
@@ -160,7 +211,7 @@ impl fmt::Display for Change {
             0 => write!(f, "{}: ", names.join(", "))?,
             more => write!(f, "{} and {more} more: ", names.join(", "))?,
         }
-        if self.note.is_in_schema {
+        if self.sentence.is_in_schema {
             let ways: BTreeSet<Way> = self.affected.iter().flat_map(|affected| affected.ways.iter().copied()).collect();
             f.write_str(match (ways.contains(&Way::Request), ways.contains(&Way::Response)) {
                 (true, true) => "request and response ",
@@ -169,6 +220,6 @@ impl fmt::Display for Change {
                 (false, false) => "",
             })?;
         }
-        f.write_str(&self.note.text)
+        f.write_str(&self.sentence.text)
     }
 }

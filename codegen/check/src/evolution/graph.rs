@@ -1,20 +1,24 @@
-//! A graph that contains the meaning of two contracts and nothing else.
+//! A graph that contains the meaning of two contracts.
 //!
 //! A node has facts (`maximum length` is `60`) and parts (the property `slug`), both with names from the document. The
-//! graph does not contain the place of a schema, the name of a component or names in Rust, so these cannot make a
-//! difference.
+//! position of a schema and the name of a component are not compared, so they cannot make a difference.
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet};
+
+use counterpart_diagnostic::Span;
+use counterpart_model::{Place, Status, TypeId};
 
 /// An index into the nodes of a [`Graph`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct NodeId(usize);
+pub(super) struct NodeId(pub usize);
 
 /// The nodes of both contracts.
 #[derive(Debug, Default)]
 pub(super) struct Graph {
     nodes: Vec<Node>,
+    /// The patterns in the syntax of the crate `regex`, by their value in a fact.
+    pub patterns: BTreeMap<String, String>,
 }
 
 /// One operation, response, property, schema and so on.
@@ -23,9 +27,54 @@ pub(super) struct Node {
     /// The component that it is. Differences inside are described by this name; it is not compared.
     pub name: Option<Component>,
     /// By the words that name them in a sentence.
-    pub facts: BTreeMap<Cow<'static, str>, Fact>,
+    pub facts: Facts,
+    /// Facts without an effect on requests and responses, such as names in Rust. Only a graph for verdicts has them.
+    pub remarks: Facts,
     /// Most parts are one node; the variants of a union are several, without names to tell them apart.
     pub parts: BTreeMap<Part, Vec<NodeId>>,
+    /// The words for the node in a sentence, if its [`Part`] has a normalized name. They are not compared.
+    pub label: Option<String>,
+    /// Not compared.
+    pub origin: Option<Span>,
+    /// Not compared.
+    pub role: Role,
+}
+
+pub(super) type Facts = BTreeMap<Cow<'static, str>, Fact>;
+
+/// The kind of a node in an OpenAPI document, with the data that a verdict needs besides the facts.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(super) enum Role {
+    /// A property, a schema without a definition, or any node of another language.
+    #[default]
+    Value,
+    Definition {
+        id: TypeId,
+        /// True for a union whose discriminator does not select a variant for every value.
+        has_selector: bool,
+    },
+    /// Everything outside the operations.
+    Document,
+    Scheme,
+    Operation {
+        /// For each alternative of `security`, the schemes and scopes that it requires.
+        credentials: Vec<BTreeSet<String>>,
+    },
+    Parameter(Place, String),
+    Body,
+    Media(String),
+    Header,
+    /// A response without error codes.
+    Response {
+        status: Status,
+        is_error: bool,
+    },
+    /// An error with a code.
+    Problem(Status),
+    Event,
+    Audit,
+    /// Pagination or long-running work, which callers take part in.
+    Protocol,
 }
 
 /// A part of the document with a name of its own. Differences inside are described by that name.
@@ -50,7 +99,7 @@ impl Component {
 }
 
 /// The value of a fact decides in which words a difference is told.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(super) enum Fact {
     /// "maximum length changed from 60 to 40", "pattern `^a` was added". Most facts have one value. Where `allOf`
     /// brings two limits of a kind together, both are kept.
@@ -64,6 +113,39 @@ pub(super) enum Fact {
     /// Usually comes and goes with something else, and is then not worth a sentence: there is a response to an invalid
     /// parameter as soon as there is a parameter.
     Dependent(String),
+    /// A value with several spellings.
+    Spelled(Spelled),
+}
+
+/// A value that is compared by its key, and shown by its text: `/pets/{}` and `/pets/{id}`.
+#[derive(Debug, Clone, Eq)]
+pub(super) struct Spelled {
+    pub key: String,
+    pub text: String,
+}
+
+impl PartialEq for Spelled {
+    fn eq(&self, other: &Self) -> bool {
+        self.key == other.key
+    }
+}
+
+impl std::hash::Hash for Spelled {
+    fn hash<H: std::hash::Hasher>(&self, state: &mut H) {
+        self.key.hash(state);
+    }
+}
+
+impl Fact {
+    /// The values as a sentence shows them.
+    pub(super) fn texts(&self) -> Vec<&str> {
+        match self {
+            Self::Values(values) | Self::Allowed(values) => values.iter().map(String::as_str).collect(),
+            Self::Order(values) => values.iter().map(String::as_str).collect(),
+            Self::Dependent(text) | Self::Spelled(Spelled { text, .. }) => vec![text],
+            Self::State(_) => Vec::new(),
+        }
+    }
 }
 
 /// A step from a node to a part of it.
@@ -108,6 +190,10 @@ impl Part {
     pub(super) fn is_media(&self) -> bool {
         matches!(self, Self::Media(_))
     }
+
+    pub(super) fn is_variant(&self) -> bool {
+        matches!(self, Self::OneOf | Self::AnyOf(_) | Self::Variant(_))
+    }
 }
 
 impl Node {
@@ -143,6 +229,26 @@ impl Node {
     pub(super) fn part(&mut self, part: Part, node: NodeId) {
         self.parts.entry(part).or_default().push(node);
     }
+
+    pub(super) fn has(&self, words: &str) -> bool {
+        self.facts.contains_key(words)
+    }
+
+    /// The values of a fact. Empty if the node lacks it.
+    pub(super) fn texts(&self, words: &str) -> Vec<&str> {
+        self.facts.get(words).map(Fact::texts).unwrap_or_default()
+    }
+
+    /// The first node of a part.
+    pub(super) fn first(&self, part: &Part) -> Option<NodeId> {
+        self.parts.get(part)?.first().copied()
+    }
+
+    /// Returns true if a keyword of the schema depends on the properties or items that its other keywords evaluate.
+    pub(super) fn has_unevaluated(&self) -> bool {
+        let keywords = ["unevaluatedProperties", "unevaluatedItems"];
+        keywords.into_iter().any(|keyword| self.parts.contains_key(&Part::Condition(keyword)))
+    }
 }
 
 impl Graph {
@@ -164,75 +270,7 @@ impl Graph {
         self.nodes.get(id.0).expect("ids are made by `add`, and nodes are never removed")
     }
 
-    /// Finds out which nodes mean the same.
-    ///
-    /// Nodes with the same facts and the same kinds of parts begin in one class. A class is then split as long as parts
-    /// of its nodes are of different classes. Schemas that contain themselves need no special treatment in this way.
-    /// The number of rounds is the greatest distance between a difference and a node that it sets apart.
-    pub(super) fn classes(&self) -> Classes {
-        let mut numbers = HashMap::new();
-        let facts = self.nodes.iter().map(|node| number(&mut numbers, (&node.facts, kinds_of_parts(node))));
-        let mut classes: Vec<usize> = facts.collect();
-        let first = numbers.len();
-        let mut count = 0;
-        // Nodes without parts stay in their class.
-        let outer: Vec<(usize, &Node)> =
-            self.nodes.iter().enumerate().filter(|(_, node)| !node.parts.is_empty()).collect();
-        loop {
-            let mut numbers = HashMap::new();
-            let next: Vec<usize> = outer
-                .iter()
-                .map(|(at, node)| first + number(&mut numbers, classes_of_parts(node, *at, &classes)))
-                .collect();
-            for ((at, _), class) in outer.iter().zip(next) {
-                if let Some(slot) = classes.get_mut(*at) {
-                    *slot = class;
-                }
-            }
-            if numbers.len() == count {
-                return Classes(classes);
-            }
-            count = numbers.len();
-        }
+    pub(super) fn nodes(&self) -> &[Node] {
+        &self.nodes
     }
-}
-
-/// The result of [`Graph::classes`]: nodes with the same number mean the same.
-#[derive(Debug)]
-pub(super) struct Classes(Vec<usize>);
-
-impl Classes {
-    /// The number of a node's class.
-    pub(super) fn of(&self, id: NodeId) -> usize {
-        self.0.get(id.0).copied().unwrap_or(usize::MAX)
-    }
-
-    /// Whether two nodes mean the same.
-    pub(super) fn same(&self, one: NodeId, other: NodeId) -> bool {
-        self.of(one) == self.of(other)
-    }
-}
-
-/// Numbers keys in the order in which they are met.
-fn number<K: std::hash::Hash + Eq>(numbers: &mut HashMap<K, usize>, key: K) -> usize {
-    let next = numbers.len();
-    *numbers.entry(key).or_insert(next)
-}
-
-fn kinds_of_parts(node: &Node) -> Vec<(&Part, usize)> {
-    node.parts.iter().map(|(part, nodes)| (part, nodes.len())).collect()
-}
-
-/// The class of a node, followed by those of its parts.
-fn classes_of_parts(node: &Node, at: usize, classes: &[usize]) -> Vec<usize> {
-    let class = |at: usize| classes.get(at).copied().unwrap_or(usize::MAX);
-    let mut key = vec![class(at)];
-    for (part, nodes) in &node.parts {
-        let start = key.len();
-        key.extend(nodes.iter().map(|id| class(id.0)));
-        if !matches!(part, Part::AnyOf(_)) {
-            key.get_mut(start..).unwrap_or_default().sort_unstable();
-        }
-    }
-    key
 }

@@ -6,14 +6,20 @@
 //!
 //! 1. `meaning` turns both contracts into one `graph`, in which only what has a meaning is left. `maxLength: 60` is
 //!    there; where the schema is written down, its description and its name in Rust are not.
-//! 2. `compare` walks through both versions of an operation side by side and tells each difference in a sentence.
+//! 2. `compare` walks through both versions of an operation side by side and makes a `note` of each difference.
 //! 3. `diff` collects the differences with the operations that they reach.
 //! 4. `versions` decides per trait, and for clients, which published versions are still accepted.
+//!
+//! [`judge`] gives each note about an OpenAPI document a verdict.
 
+mod classes;
 mod compare;
 mod diff;
 mod graph;
+mod inclusion;
+pub mod judge;
 mod meaning;
+mod note;
 pub mod outline;
 mod place;
 mod versions;

@@ -1,6 +1,6 @@
 //! Places as an API owner names them: "request property `Bundle.slug`", "response 200, header `Age`".
 
-use super::graph::{Component, Part};
+use super::graph::{Component, Node, Part};
 
 /// The way from an operation or a component to a part of it.
 #[derive(Debug, Clone, Default)]
@@ -13,6 +13,7 @@ pub(super) struct Place {
     noun: &'static str,
     /// Whether the path begins with the name of a schema or message.
     is_component: bool,
+    is_in_problem: bool,
     is_in_xml: bool,
 }
 
@@ -24,7 +25,7 @@ impl Place {
             Component::Message(_) => "message",
             Component::Enum(_) => "enum",
             Component::Problem(code) => {
-                return Self { sections: vec![format!("problem `{code}`")], ..Self::default() };
+                return Self { sections: vec![format!("problem `{code}`")], is_in_problem: true, ..Self::default() };
             }
         };
         Self { path: component.name().to_owned(), noun, is_component: true, ..Self::default() }
@@ -35,9 +36,20 @@ impl Place {
         self.is_component
     }
 
+    /// Returns true for places in a component, which do not depend on an operation.
+    pub(super) fn is_shared(&self) -> bool {
+        self.is_component || self.is_in_problem
+    }
+
     /// Whether it is in the XML form of a schema.
     pub(super) fn is_in_xml(&self) -> bool {
         self.is_in_xml
+    }
+
+    /// The place of a part whose node has a label.
+    pub(super) fn step_to(&self, part: &Part, node: &Node) -> Self {
+        let Some(label) = &node.label else { return self.step(part) };
+        self.step(&Part::Section(label.clone()))
     }
 
     /// The place of a part.

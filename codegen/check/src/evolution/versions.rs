@@ -29,9 +29,9 @@ impl Versioned for Contract {
     }
 
     fn changes_since(&self, earlier: &Self) -> Vec<Change> {
-        let shared = meaning::shared_kinds([earlier, self]);
+        let schemes = meaning::Schemes::new([earlier, self]);
         let mut graph = Graph::default();
-        let [old, new] = [earlier, self].map(|contract| meaning::add(contract, &shared, &mut graph));
+        let [old, new] = [earlier, self].map(|contract| meaning::add(contract, &schemes, &mut graph));
         diff::diff(&graph, &old, &new)
     }
 }
@@ -58,7 +58,8 @@ impl Versioned for rpc::Contract {
 pub struct ServiceEvolution {
     /// The tag of the trait; `None`: the client, which sees the whole contract.
     pub service: Option<String>,
-    /// Earlier versions that mean the same for it, oldest first.
+    /// Earlier versions that mean the same for it, oldest first. For the client, also those since which no change
+    /// breaks callers or Rust code.
     pub accepted: Vec<Version>,
     /// Every difference from the newest version that does not.
     pub changes: Vec<Change>,
@@ -101,8 +102,9 @@ fn of_service(service: Option<&str>, earlier: &[(&Version, Vec<Change>)]) -> Ser
     let mut changes = Vec::new();
     // From the newest back: a version before one that differs is not accepted, even where a change was taken back.
     for (version, differences) in earlier.iter().rev() {
-        changes = own(differences);
-        if !changes.is_empty() {
+        let differences: Vec<Change> = own(differences);
+        if differences.iter().any(|change| service.is_some() || change.concerns_clients()) {
+            changes = differences;
             break;
         }
         accepted.push((*version).clone());

@@ -1,8 +1,8 @@
-//! The sentences in which differing facts are told.
+//! The differences between the facts of two nodes, and their sentences.
 
 use std::collections::BTreeSet;
 
-use super::graph::{Fact, Node};
+use super::graph::{Fact, Facts};
 
 /// The order of variants changed.
 pub(super) const VARIANTS_MOVED: &str = "order of the variants changed, and the first one that accepts a value is used";
@@ -11,15 +11,46 @@ pub(super) const VARIANTS_MOVED: &str = "order of the variants changed, and the 
 const LONGEST: usize = 80;
 const MOST: usize = 8;
 
+/// A difference in one fact. A fact that gains some values and loses others has two.
+#[derive(Debug, Clone)]
+pub(super) struct Difference {
+    /// The name of the fact.
+    pub words: String,
+    pub verb: Verb,
+    /// The values that were removed or replaced.
+    pub old: Vec<String>,
+    /// The values that were added, or that replace the old ones.
+    pub new: Vec<String>,
+    /// "maximum length changed from 60 to 40"
+    pub text: String,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Verb {
+    Added,
+    Removed,
+    Changed,
+}
+
+impl std::fmt::Display for Verb {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(match self {
+            Self::Added => "added",
+            Self::Removed => "removed",
+            Self::Changed => "changed",
+        })
+    }
+}
+
 /// Describes the differing facts of two nodes.
-pub(super) fn differences(old: &Node, new: &Node) -> Vec<String> {
-    let words: BTreeSet<_> = old.facts.keys().chain(new.facts.keys()).collect();
+pub(super) fn differences(old: &Facts, new: &Facts) -> Vec<Difference> {
+    let words: BTreeSet<_> = old.keys().chain(new.keys()).collect();
     let mut all = Vec::new();
     for words in words {
-        match (old.facts.get(words), new.facts.get(words)) {
+        match (old.get(words), new.get(words)) {
             (Some(before), Some(after)) if before != after => all.extend(changes(words, before, after)),
-            (None, Some(after)) => all.extend(added(words, after)),
-            (Some(before), None) => all.extend(removed(words, before)),
+            (None, Some(after)) => all.extend(whole(words, after, Verb::Added)),
+            (Some(before), None) => all.extend(whole(words, before, Verb::Removed)),
             _ => {}
         }
     }
@@ -27,74 +58,96 @@ pub(super) fn differences(old: &Node, new: &Node) -> Vec<String> {
 }
 
 /// Dependent facts that only one of two nodes has.
-pub(super) fn dependent(old: &Node, new: &Node) -> Vec<String> {
-    let only = |node: &Node, other: &Node, verb: &str| -> Vec<String> {
-        let facts = node.facts.iter().filter(|(words, _)| !other.facts.contains_key(*words));
+pub(super) fn dependent(old: &Facts, new: &Facts) -> Vec<Difference> {
+    let only = |facts: &Facts, others: &Facts, verb: Verb| -> Vec<Difference> {
+        let facts = facts.iter().filter(|(words, _)| !others.contains_key(*words));
         let facts = facts.filter_map(|(words, fact)| match fact {
-            Fact::Dependent(value) => Some(format!("{words} was {verb}: {value}")),
+            Fact::Dependent(value) => Some(one_sided(words, verb, &[value], format!("{words} was {verb}: {value}"))),
             _ => None,
         });
         facts.collect()
     };
-    [only(old, new, "removed"), only(new, old, "added")].concat()
+    [only(old, new, Verb::Removed), only(new, old, Verb::Added)].concat()
 }
 
 /// Describes the difference of a fact that both nodes have.
-pub(super) fn changes(words: &str, before: &Fact, after: &Fact) -> Vec<String> {
+pub(super) fn changes(words: &str, before: &Fact, after: &Fact) -> Vec<Difference> {
+    let changed = |text: String| {
+        let (old, new) = (owned(&before.texts()), owned(&after.texts()));
+        vec![Difference { words: words.to_owned(), verb: Verb::Changed, old, new, text }]
+    };
     match (before, after) {
-        (Fact::Values(before) | Fact::Allowed(before), Fact::Values(after) | Fact::Allowed(after)) => {
-            if let (1, 1, Some(before), Some(after)) = (before.len(), after.len(), before.first(), after.first()) {
-                return vec![format!("{words} changed from {} to {}", cut(before), cut(after))];
-            }
-            let come = verb(words, after.difference(before), "added");
-            come.into_iter().chain(verb(words, before.difference(after), "removed")).collect()
-        }
         (Fact::Order(before), Fact::Order(after)) => {
-            let common = |list: &[String], other: &[String]| -> Vec<String> {
-                list.iter().filter(|element| other.contains(element)).cloned().collect()
-            };
             let (before, after) = (common(before, after), common(after, before));
-            if before == after { Vec::new() } else { vec![format!("order of {words} changed to {}", after.join(", "))] }
+            if before == after {
+                Vec::new()
+            } else {
+                changed(format!("order of {words} changed to {}", after.join(", ")))
+            }
         }
-        (Fact::Dependent(before), Fact::Dependent(after)) => vec![format!("{words} changed from {before} to {after}")],
-        _ => vec![format!("{words} changed")],
+        (Fact::Values(before) | Fact::Allowed(before), Fact::Values(after) | Fact::Allowed(after))
+            if before.len() > 1 || after.len() > 1 =>
+        {
+            let come = listed(words, &only_in(after, before), Verb::Added);
+            come.into_iter().chain(listed(words, &only_in(before, after), Verb::Removed)).collect()
+        }
+        (Fact::Dependent(before), Fact::Dependent(after)) => {
+            changed(format!("{words} changed from {before} to {after}"))
+        }
+        _ => match (before.texts().as_slice(), after.texts().as_slice()) {
+            ([before], [after]) => changed(format!("{words} changed from {} to {}", cut(before), cut(after))),
+            _ => changed(format!("{words} changed")),
+        },
     }
 }
 
-fn added(words: &str, fact: &Fact) -> Option<String> {
+/// Describes a fact that only one node has.
+fn whole(words: &str, fact: &Fact, verb: Verb) -> Option<Difference> {
+    let (values, time) = (fact.texts(), if verb == Verb::Added { "now" } else { "no longer" });
     match fact {
-        Fact::Values(values) => verb(words, values, "added"),
-        Fact::State(state) => Some(format!("is now {state}")),
-        Fact::Allowed(values) => Some(format!("is now limited to {}", list(values))),
+        Fact::Values(_) | Fact::Spelled(_) => listed(words, &values, verb),
+        Fact::State(state) => Some(one_sided(words, verb, &[], format!("is {time} {state}"))),
+        Fact::Allowed(_) => Some(one_sided(words, verb, &values, format!("is {time} limited to {}", list(&values)))),
         Fact::Order(_) | Fact::Dependent(_) => None,
     }
 }
 
-fn removed(words: &str, fact: &Fact) -> Option<String> {
-    match fact {
-        Fact::Values(values) => verb(words, values, "removed"),
-        Fact::State(state) => Some(format!("is no longer {state}")),
-        Fact::Allowed(values) => Some(format!("is no longer limited to {}", list(values))),
-        Fact::Order(_) | Fact::Dependent(_) => None,
-    }
-}
-
-fn verb<'v>(words: &str, values: impl IntoIterator<Item = &'v String>, verb: &str) -> Option<String> {
-    let values: Vec<&String> = values.into_iter().collect();
+fn listed(words: &str, values: &[&str], verb: Verb) -> Option<Difference> {
     let were = if values.len() > 1 { "were" } else { "was" };
-    (!values.is_empty()).then(|| format!("{words} {} {were} {verb}", list(values)))
+    (!values.is_empty()).then(|| one_sided(words, verb, values, format!("{words} {} {were} {verb}", list(values))))
+}
+
+fn one_sided(words: &str, verb: Verb, values: &[&str], text: String) -> Difference {
+    let (old, new) = if verb == Verb::Added { (Vec::new(), owned(values)) } else { (owned(values), Vec::new()) };
+    Difference { words: words.to_owned(), verb, old, new, text }
+}
+
+fn only_in<'v>(values: &'v BTreeSet<String>, others: &'v BTreeSet<String>) -> Vec<&'v str> {
+    values.difference(others).map(String::as_str).collect()
+}
+
+fn common<'v>(list: &'v [String], other: &[String]) -> Vec<&'v str> {
+    let other: BTreeSet<&String> = other.iter().collect();
+    list.iter().filter(|element| other.contains(element)).map(String::as_str).collect()
+}
+
+fn owned(values: &[&str]) -> Vec<String> {
+    values.iter().copied().map(str::to_owned).collect()
 }
 
 /// `"up", "down" and 12 more`
-fn list<'v>(values: impl IntoIterator<Item = &'v String>) -> String {
-    let values: Vec<String> = values.into_iter().map(|value| cut(value)).collect();
-    let shown = values.iter().take(MOST).cloned().collect::<Vec<_>>().join(", ");
+pub(super) fn list(values: &[&str]) -> String {
+    let shown = values.iter().take(MOST).map(|value| cut(value)).collect::<Vec<_>>().join(", ");
     if values.len() > MOST { format!("{shown} and {} more", values.len() - MOST) } else { shown }
 }
 
 fn cut(value: &str) -> String {
     match value.char_indices().nth(LONGEST) {
-        Some((end, _)) => format!("{}…", value.get(..end).unwrap_or_default()),
+        Some((end, _)) => {
+            // Reports rely on pairs of backticks.
+            let quote = if value.starts_with('`') { "`" } else { "" };
+            format!("{}…{quote}", value.get(..end).unwrap_or_default())
+        }
         None => value.to_owned(),
     }
 }

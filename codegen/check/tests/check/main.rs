@@ -2,3 +2,4 @@
 
 mod evolution;
 mod properties;
+mod verdicts;

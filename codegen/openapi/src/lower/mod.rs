@@ -22,8 +22,10 @@ mod service;
 mod status;
 pub(crate) mod x_counterpart;
 
+use crate::remainder::Omissions;
 use context::{Lowering, docs, origin};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, SourceId, codes};
+use counterpart_document::load::Identity;
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Contract, Method, Operation, Shape, Type, TypeId, Types, Webhooks, references};
 use operation::{Draft, Site};
@@ -31,7 +33,7 @@ pub use pattern::Dialect;
 use pattern::Patterns;
 pub use selection::Selection;
 use service::Untagged;
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 /// Properties of a contract that its documents do not contain.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -67,6 +69,7 @@ pub struct Lowered<'w> {
     pub unselected: Vec<(&'w str, Method)>,
     /// The number of selected webhooks and callbacks, including those that are skipped.
     pub selected_webhooks: usize,
+    pub(crate) omissions: Omissions,
     pub(crate) resolver: &'w Resolver<'w>,
     pub(crate) registry: Option<x_counterpart::Registry<'w>>,
 }
@@ -180,7 +183,8 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>, settings: &S
     let schemes = std::mem::take(&mut lowering.schemes.all);
     let is_whole = lowering.options.selection.is_empty();
     let (problems, finished) = finish(lowering, drafts);
-    let Finished { types, mut operations, mut webhooks, answers, outside, registry, diagnostics } = finished;
+    let Finished { types, mut operations, mut webhooks, answers, outside, registry, unenforced, diagnostics } =
+        finished;
     let services = service::services(&declared, &Untagged { name: &name, summary: &title }, &mut operations, &tags);
     let receivers = service::receivers(&declared, &mut webhooks, &webhook_tags);
     let mut contract = Contract {
@@ -207,7 +211,12 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>, settings: &S
         contract.prune_components();
     }
     let (unknown_selections, unselected) = (Vec::new(), Vec::new());
-    (Lowered { contract, unknown_selections, unselected, selected_webhooks: 0, resolver, registry }, diagnostics)
+    let omissions = Omissions::new(unenforced, &diagnostics, is_whole);
+    let selected_webhooks = 0;
+    (
+        Lowered { contract, unknown_selections, unselected, selected_webhooks, omissions, resolver, registry },
+        diagnostics,
+    )
 }
 
 /// The main name of each type that is an alias and not a component.
@@ -227,6 +236,7 @@ struct Finished<'a> {
     answers: Vec<counterpart_model::PreparedAnswer>,
     outside: Vec<counterpart_model::OutsideAnswer>,
     registry: Option<x_counterpart::Registry<'a>>,
+    unenforced: HashSet<Identity>,
     diagnostics: Diagnostics,
 }
 
@@ -234,7 +244,7 @@ struct Finished<'a> {
 fn finish<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>) -> (Vec<counterpart_model::Problem>, Finished<'a>) {
     let mut diagnostics = std::mem::take(&mut lowering.diagnostics);
     let registered = |code: &str| lowering.problems.registered(code);
-    let mut types = lowering.schemas.finish(&mut diagnostics);
+    let schema::FinishedSchemas { mut types, unenforced } = lowering.schemas.finish(&mut diagnostics);
     let main = main_names(&types, lowering.root.source());
     let use_main = &mut |id: &mut TypeId| *id = main.get(id).copied().unwrap_or(*id);
     let cursors: Vec<_> = drafts.iter().filter_map(|draft| draft.pending.cursor.as_ref()).collect();
@@ -272,5 +282,5 @@ fn finish<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>) -> (Vec<counte
     faults::report_gaps(&prepared.gaps, &mut diagnostics);
     diagnostics.sort();
     let (answers, registry) = (prepared.all, lowering.notation.registry);
-    (problems, Finished { types, operations, webhooks, answers, outside, registry, diagnostics })
+    (problems, Finished { types, operations, webhooks, answers, outside, registry, unenforced, diagnostics })
 }

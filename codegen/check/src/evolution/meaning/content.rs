@@ -1,16 +1,17 @@
 //! Parameters, header fields and the content of media types.
 
 use counterpart_model::{
-    Content, Field, HeaderField, Media, Parameter, ParameterStyle, Part as FormPart, Place, Xml, XmlForm, XmlMember,
-    XmlName, XmlOthers, XmlPlace,
+    Content, Field, HeaderField, Media, Parameter, ParameterStyle, Part as FormPart, PathTemplate, Place, Xml, XmlForm,
+    XmlMember, XmlName, XmlOthers, XmlPlace,
 };
 
-use super::super::graph::{Node, NodeId, Part};
-use super::{Builder, schema};
+use super::super::graph::{Node, NodeId, Part, Role};
+use super::operation::position_in_path;
+use super::{Builder, facts, schema};
 
 impl<'c> Builder<'c, '_> {
     /// Adds a parameter to its operation.
-    pub(super) fn parameter(&mut self, operation: &mut Node, parameter: &'c Parameter) {
+    pub(super) fn parameter(&mut self, operation: &mut Node, parameter: &'c Parameter, path: &PathTemplate) {
         // The conversion of the text follows from the type.
         let Parameter {
             name,
@@ -20,12 +21,15 @@ impl<'c> Builder<'c, '_> {
             presence,
             allow_reserved,
             allow_empty,
+            origin,
+            deprecated,
             kind: _,
             docs: _,
-            origin: _,
-            deprecated: _,
         } = parameter;
-        let mut node = Node::default();
+        let mut node = Node { role: Role::Parameter(*place, name.wire.clone()), ..Node::default() };
+        self.locate(&mut node, origin.span);
+        self.remark(&mut node, facts::RUST_NAME, &name.rust);
+        self.remark_state(&mut node, facts::DEPRECATED, *deprecated);
         schema::presence(&mut node, presence);
         self.style(&mut node, style);
         node.state("allowed to hold reserved characters", *allow_reserved);
@@ -37,7 +41,16 @@ impl<'c> Builder<'c, '_> {
             Place::Header => "header parameter",
             Place::Cookie => "cookie parameter",
         };
-        operation.part(Part::Request(format!("{words} `{}`", name.wire)), self.graph.add(node));
+        let key = match place {
+            Place::Path => {
+                node.value(facts::NAME, Some(format!("`{}`", name.wire)));
+                position_in_path(path, &name.wire).map_or_else(|| name.wire.clone(), |position| position.to_string())
+            }
+            Place::Header => name.wire.to_ascii_lowercase(),
+            Place::Query | Place::Cookie => name.wire.clone(),
+        };
+        node.label = Some(format!("{words} `{}`", name.wire));
+        operation.part(Part::Request(format!("{words} `{key}`")), self.graph.add(node));
     }
 
     fn style(&mut self, node: &mut Node, style: &'c ParameterStyle) {
@@ -51,23 +64,25 @@ impl<'c> Builder<'c, '_> {
     /// Adds the header fields of a response or of a part of a form.
     pub(super) fn headers(&mut self, node: &mut Node, headers: &'c [HeaderField]) {
         for HeaderField { name, ty, explode, presence, docs: _, kind: _ } in headers {
-            let mut header = Node::default();
+            let label = Some(format!("header `{}`", name.wire));
+            let mut header = Node { role: Role::Header, label, ..Node::default() };
+            self.remark(&mut header, facts::RUST_NAME, &name.rust);
             schema::presence(&mut header, presence);
             header.value("style", explode.then_some("simple, exploded"));
             self.schema(&mut header, ty);
-            node.part(Part::Section(format!("header `{}`", name.wire)), self.graph.add(header));
+            node.part(header_part(&name.wire), self.graph.add(header));
         }
     }
 
     /// Adds the media types of a request body, response or error.
     pub(super) fn media(&mut self, node: &mut Node, media: &'c [Media]) {
         for Media { media_type, content, rust: _ } in media {
-            let content = self.content(content);
-            node.part(Part::Media(media_type.clone()), content);
+            let content = Node { role: Role::Media(media_type.clone()), ..self.content(content) };
+            node.part(Part::Media(media_type.clone()), self.graph.add(content));
         }
     }
 
-    fn content(&mut self, content: &'c Content) -> NodeId {
+    fn content(&mut self, content: &'c Content) -> Node {
         let mut node = Node::default();
         let mut holds = |words, ty| {
             node.value("content", Some(words));
@@ -98,18 +113,18 @@ impl<'c> Builder<'c, '_> {
             Content::Bytes => node.value("content", Some("bytes")),
             Content::Empty => {}
         }
-        self.graph.add(node)
+        node
     }
 
     fn form_part(&mut self, part: &'c FormPart) -> NodeId {
         let FormPart { media_type, content, repeated, presence, headers, name: _, docs: _ } = part;
         let mut node = Node::default();
         schema::presence(&mut node, presence);
-        node.value("media type", Some(format!("`{media_type}`")));
+        node.value(facts::MEDIA_TYPE, Some(format!("`{media_type}`")));
         node.state("repeatable", *repeated);
         self.headers(&mut node, headers);
         let content = self.content(content);
-        node.part(Part::Schema, content);
+        node.part(Part::Schema, self.graph.add(content));
         self.graph.add(node)
     }
 
@@ -150,6 +165,11 @@ impl<'c> Builder<'c, '_> {
             self.graph.fill(*id, node);
         }
     }
+}
+
+/// Names of header fields are compared regardless of case.
+pub(super) fn header_part(name: &str) -> Part {
+    Part::Section(format!("header `{}`", name.to_ascii_lowercase()))
 }
 
 fn xml_name(name: &XmlName) -> String {

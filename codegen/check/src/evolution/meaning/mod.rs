@@ -2,9 +2,11 @@
 //!
 //! All structs of the model are destructured without `..`, so that a new field does not compile until it is decided
 //! whether a change of it is a change of the contract. Four kinds of fields are skipped: texts for people, positions in
-//! documents, names in Rust, and everything that follows from other fields.
+//! documents, names in Rust, and everything that follows from other fields. A graph for verdicts also has [`extras`].
 
 mod content;
+mod extras;
+pub(super) mod facts;
 mod grpc;
 mod grpc_rules;
 mod operation;
@@ -13,14 +15,16 @@ mod problem;
 mod response;
 mod rule;
 mod schema;
+mod security;
 
 use std::collections::BTreeSet;
 
-use counterpart_model::{Contract, Outside, OutsideAnswer, PreparedId, Scheme, SchemeKind, TypeId};
+use counterpart_model::{Contract, Outside, OutsideAnswer, PreparedId, Remainder, TypeId};
 
-use super::graph::{Graph, Node, NodeId};
+use super::graph::{Graph, Node, NodeId, Role};
+use facts::TYPE;
 pub(super) use grpc::add as add_grpc;
-pub(super) use schema::TYPE;
+pub(super) use security::Schemes;
 
 /// A contract in the graph.
 #[derive(Debug)]
@@ -42,59 +46,28 @@ pub(super) struct Operation<'c> {
     pub node: NodeId,
 }
 
-/// Adds a contract to the graph. `shared` are the kinds of authentication that [`shared_kinds`] found.
-pub(super) fn add<'c>(contract: &'c Contract, shared: &BTreeSet<String>, graph: &mut Graph) -> Meaning<'c> {
-    let Contract {
-        types,
-        problems,
-        outside,
-        operations,
-        webhooks,
-        // Servers say where the API is deployed, not what it does.
-        servers: _,
-        // These are looked up by the operations that use them.
-        answers: _,
-        schemes: _,
-        services: _,
-        phases: _,
-        // Names, versions and texts.
-        name: _,
-        title: _,
-        docs: _,
-        origin: _,
-        version: _,
-        compact: _,
-    } = contract;
-    let mut builder = Builder {
-        contract,
-        shared,
-        graph,
-        definitions: vec![None; types.len()],
-        problems: vec![None; problems.len()],
-        waiting: Vec::new(),
-    };
-    let operations = operations.iter().map(|operation| {
-        let service = contract.services.get(operation.service.0 as usize).filter(|_| operation.is_served());
-        let node = builder.operation(operation);
-        Operation { name: &operation.names.wire, service: service.map(|service| service.wire.as_str()), node }
-    });
-    let mut operations: Vec<_> = operations.collect();
-    // Callers receive webhooks, so their changes concern the version of clients.
-    let webhook = |one: &'c counterpart_model::Operation| Operation {
-        node: builder.operation(one),
-        name: &one.names.wire,
-        service: None,
-    };
-    operations.extend(webhooks.operations.iter().map(webhook));
-    let outside = builder.outside(outside);
-    builder.finish();
-    let components = types.iter().map(|(_, definition)| definition.name.wire.as_str()).collect();
-    Meaning { operations, outside, components }
+/// Adds a contract to the graph, with the facts that the compiler's check of versions considers.
+pub(super) fn add<'c>(contract: &'c Contract, schemes: &Schemes, graph: &mut Graph) -> Meaning<'c> {
+    Builder::new(contract, None, schemes, graph).meaning()
+}
+
+/// Adds a whole document to the graph. Returns its meaning, and a node with all schemas under `components`.
+pub(super) fn add_for_verdicts<'c>(
+    contract: &'c Contract,
+    remainder: &'c Remainder,
+    schemes: &Schemes,
+    graph: &mut Graph,
+) -> (Meaning<'c>, NodeId) {
+    let mut builder = Builder::new(contract, Some(remainder), schemes, graph);
+    let catalog = builder.catalog();
+    (builder.meaning(), catalog)
 }
 
 struct Builder<'c, 'g> {
     contract: &'c Contract,
-    shared: &'g BTreeSet<String>,
+    /// Set if the graph is for verdicts.
+    remainder: Option<&'c Remainder>,
+    schemes: &'g Schemes,
     graph: &'g mut Graph,
     /// The node of each definition that was referred to.
     definitions: Vec<Option<NodeId>>,
@@ -103,7 +76,64 @@ struct Builder<'c, 'g> {
     waiting: Vec<(TypeId, NodeId)>,
 }
 
-impl<'c> Builder<'c, '_> {
+impl<'c, 'g> Builder<'c, 'g> {
+    fn new(
+        contract: &'c Contract,
+        remainder: Option<&'c Remainder>,
+        schemes: &'g Schemes,
+        graph: &'g mut Graph,
+    ) -> Self {
+        let (definitions, problems) = (vec![None; contract.types.len()], vec![None; contract.problems.len()]);
+        Self { contract, remainder, schemes, graph, definitions, problems, waiting: Vec::new() }
+    }
+
+    fn meaning(mut self) -> Meaning<'c> {
+        let Contract {
+            types,
+            outside,
+            operations,
+            webhooks,
+            services,
+            // The remainder has the servers, with all values of their variables.
+            servers: _,
+            // These are looked up by the operations that use them.
+            problems: _,
+            answers: _,
+            schemes: _,
+            phases: _,
+            // Names, versions and texts.
+            name: _,
+            title: _,
+            docs: _,
+            origin: _,
+            version: _,
+            compact: _,
+        } = self.contract;
+        let mut all = Vec::new();
+        for operation in operations {
+            let service = services.get(operation.service.0 as usize).filter(|_| operation.is_served());
+            let node = self.operation(operation);
+            let (name, service) = (&operation.names.wire, service.map(|service| service.wire.as_str()));
+            all.push(Operation { name, service, node: self.graph.add(node) });
+        }
+        // Callers receive webhooks, so their changes concern the version of clients.
+        for webhook in &webhooks.operations {
+            let mut node = self.operation(webhook);
+            node.state(facts::WEBHOOK, true);
+            if let Some(receiver) = webhooks.services.get(webhook.service.0 as usize) {
+                self.remark(&mut node, "Rust trait", &receiver.rust);
+            }
+            all.push(Operation { name: &webhook.names.wire, service: None, node: self.graph.add(node) });
+        }
+        for skipped in self.remainder.into_iter().flat_map(|remainder| &remainder.skipped) {
+            all.push(self.skipped_operation(skipped));
+        }
+        let outside = self.outside(outside);
+        self.finish();
+        let components = types.iter().map(|(_, definition)| definition.name.wire.as_str()).collect();
+        Meaning { operations: all, outside, components }
+    }
+
     fn finish(&mut self) {
         while let Some((id, node)) = self.waiting.pop() {
             let filled = self.definition(id);
@@ -119,7 +149,8 @@ impl<'c> Builder<'c, '_> {
     }
 
     fn outside(&mut self, answers: &[OutsideAnswer]) -> NodeId {
-        let mut node = Node::default();
+        let mut node = Node { role: Role::Document, origin: Some(self.contract.origin.span), ..Node::default() };
+        self.deployment(&mut node);
         for OutsideAnswer { outside, answer } in answers {
             let when = match outside {
                 Outside::NoPath => "an unknown path",
@@ -139,36 +170,5 @@ impl<'c> Builder<'c, '_> {
         let answer = self.contract.answers.get(id.0 as usize)?;
         let code = answer.code.as_ref().map(|code| format!(" `{code}`"));
         Some(format!("{}{}", answer.status, code.unwrap_or_default()))
-    }
-}
-
-/// The kinds of authentication that several security schemes of one contract share: only those schemes need their name
-/// to be told apart, and may therefore not be renamed.
-pub(super) fn shared_kinds(contracts: [&Contract; 2]) -> BTreeSet<String> {
-    let mut shared = BTreeSet::new();
-    for contract in contracts {
-        let mut seen = BTreeSet::new();
-        let kinds = contract.schemes.iter().map(|scheme| kind_of(&scheme.kind));
-        shared.extend(kinds.filter(|kind| !seen.insert(kind.clone())));
-    }
-    shared
-}
-
-fn scheme(scheme: &Scheme, shared: &BTreeSet<String>) -> String {
-    let Scheme { name, kind, docs: _, origin: _ } = scheme;
-    let kind = kind_of(kind);
-    if shared.contains(&kind) { format!("{kind} (`{}`)", name.wire) } else { kind }
-}
-
-fn kind_of(kind: &SchemeKind) -> String {
-    use counterpart_model::ApiKeyPlace::{Cookie, Header, Query};
-    match kind {
-        SchemeKind::Bearer => "HTTP Bearer".to_owned(),
-        SchemeKind::Basic => "HTTP Basic".to_owned(),
-        SchemeKind::Http(scheme) => format!("HTTP {scheme}"),
-        SchemeKind::ApiKey(Query, name) => format!("API key in query parameter `{name}`"),
-        SchemeKind::ApiKey(Header, name) => format!("API key in header `{name}`"),
-        SchemeKind::ApiKey(Cookie, name) => format!("API key in cookie `{name}`"),
-        SchemeKind::MutualTls => "mutual TLS".to_owned(),
     }
 }

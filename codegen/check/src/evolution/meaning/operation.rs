@@ -1,18 +1,15 @@
 //! Operations, and the responses that generated code sends for them.
 
-use std::collections::BTreeSet;
-
 use counterpart_model::{
-    Alternative, Fault, FaultAnswer, Operation, PathTemplate, Phase, PreparedId, RejectRule, RequestBody, Security,
-    Served,
+    Fault, FaultAnswer, Operation, PathPart, PathTemplate, Phase, PreparedId, RejectRule, RequestBody, Served,
 };
 
-use super::super::graph::{Fact, Node, NodeId, Part};
-use super::{Builder, scheme};
+use super::super::graph::{Fact, Node, Part, Role, Spelled};
+use super::{Builder, facts};
 
 impl<'c> Builder<'c, '_> {
     /// The node of an operation.
-    pub(super) fn operation(&mut self, operation: &'c Operation) -> NodeId {
+    pub(super) fn operation(&mut self, operation: &'c Operation) -> Node {
         let Operation {
             method,
             path: PathTemplate { text, query, segments: _ },
@@ -24,24 +21,26 @@ impl<'c> Builder<'c, '_> {
             faults,
             security,
             policy,
-            // Operations are found by their name. A new trait is a difference of its own.
-            names: _,
+            names,
+            origin,
+            deprecated,
+            // A new trait is a difference of its own.
             service: _,
             docs: _,
-            origin: _,
-            deprecated: _,
         } = operation;
         let mut node = Node::default();
-        node.value("method", Some(method.as_str()));
-        node.value("path", Some(format!("`{text}`")));
-        node.values("fixed query parameter", query.iter().map(|(name, value)| format!("`{name}={value}`")));
+        route(&mut node, method.as_str(), text);
+        node.values(facts::FIXED_QUERY, query.iter().map(|(name, value)| format!("`{name}={value}`")));
+        node.value(facts::OPERATION_ID, Some(format!("`{}`", names.wire)));
+        self.remark(&mut node, facts::RUST_NAME, &format!("{}, {}", names.method, names.request));
+        self.remark_state(&mut node, facts::DEPRECATED, *deprecated);
         let handler = match served {
             Served::Itself => "its own".to_owned(),
             Served::By(other) => format!("the one of `{other}`"),
         };
         node.value("handler", Some(handler));
         self.security(&mut node, security);
-        parameters.iter().for_each(|parameter| self.parameter(&mut node, parameter));
+        parameters.iter().for_each(|parameter| self.parameter(&mut node, parameter, &operation.path));
         if let Some(body) = body {
             self.body(&mut node, body);
         }
@@ -51,34 +50,18 @@ impl<'c> Builder<'c, '_> {
         errors.for_each(|case| self.error(&mut node, case));
         self.faults(&mut node, faults);
         order_of_checks(&mut node, &self.contract.phases, operation);
-        self.policy(&mut node, policy);
-        self.graph.add(node)
+        self.policy(&mut node, policy, &operation.path);
+        self.locate(&mut node, origin.span);
+        node
     }
 
     fn body(&mut self, operation: &mut Node, body: &'c RequestBody) {
-        let RequestBody { required, media, field: _, choice: _, docs: _, origin: _ } = body;
-        let mut node = Node::default();
-        node.state("required", *required);
+        let RequestBody { required, media, origin, field: _, choice: _, docs: _ } = body;
+        let mut node = Node { role: Role::Body, ..Node::default() };
+        node.state(facts::REQUIRED, *required);
         self.media(&mut node, media);
+        self.locate(&mut node, origin.span);
         operation.part(Part::Request("request body".to_owned()), self.graph.add(node));
-    }
-
-    fn security(&mut self, node: &mut Node, security: &Security) {
-        // With or without `security: []`, every caller is accepted.
-        let Security { alternatives, ignores_credentials: _ } = security;
-        let words = alternatives.iter().map(|Alternative { schemes }| {
-            let schemes: BTreeSet<String> = schemes.iter().map(|(id, scopes)| self.scheme(id.0, scopes)).collect();
-            let words: Vec<String> = schemes.into_iter().collect();
-            if words.is_empty() { "none".to_owned() } else { words.join(" and ") }
-        });
-        node.values("authentication", words.collect::<Vec<_>>());
-    }
-
-    fn scheme(&self, id: u32, scopes: &[String]) -> String {
-        let words = self.contract.schemes.get(id as usize).map(|found| scheme(found, self.shared)).unwrap_or_default();
-        let scopes: BTreeSet<&str> = scopes.iter().map(String::as_str).collect();
-        let scopes: Vec<&str> = scopes.into_iter().collect();
-        if scopes.is_empty() { words } else { format!("{words} with scopes {}", scopes.join(", ")) }
     }
 
     /// Adds what generated code responds when a request cannot be handled.
@@ -102,6 +85,21 @@ impl<'c> Builder<'c, '_> {
             node.fact("parameters", Fact::Order(names.collect()));
         }
     }
+}
+
+/// Adds method and path. The names of path parameters are not sent, so they make no difference here.
+pub(super) fn route(node: &mut Node, method: &str, path: &str) {
+    node.value(facts::METHOD, Some(method));
+    let literals = path.split('{').map(|piece| piece.split_once('}').map_or(piece, |(_, literal)| literal));
+    let key = literals.collect::<Vec<_>>().join("{}");
+    node.fact(facts::PATH, Fact::Spelled(Spelled { key, text: format!("`{path}`") }));
+}
+
+/// The position of a parameter among those of the path, counted from 1.
+pub(super) fn position_in_path(path: &PathTemplate, name: &str) -> Option<usize> {
+    let parts = path.segments.iter().flat_map(|segment| &segment.parts);
+    let mut names = parts.filter_map(|part| if let PathPart::Parameter(name) = part { Some(name) } else { None });
+    names.position(|other| other == name).map(|at| at + 1)
 }
 
 /// Adds the order of the checks that can fail for the operation.

@@ -2,16 +2,17 @@
 
 use counterpart_model::{
     Aggregate, Audit, AuditPlace, AuditWhen, Bind, Cursor, Event, Gate, GateId, LongRunning, Page, PassThrough,
-    PassedMethods, Policy, Reject, RejectRule, Rows,
+    PassedMethods, PathTemplate, Policy, Reject, RejectRule, Rows,
 };
 
-use super::super::graph::{Fact, Node, Part};
+use super::super::graph::{Fact, Node, Part, Role, Spelled};
 use super::Builder;
+use super::operation::position_in_path;
 use super::schema::json;
 
 impl<'c> Builder<'c, '_> {
     /// Adds the policies of an operation.
-    pub(super) fn policy(&mut self, node: &mut Node, policy: &'c Policy) {
+    pub(super) fn policy(&mut self, node: &mut Node, policy: &'c Policy, path: &PathTemplate) {
         let Policy {
             body_limit,
             gate,
@@ -25,7 +26,9 @@ impl<'c> Builder<'c, '_> {
             pass_through,
         } = policy;
         node.value("maximum size of the request body", body_limit.map(|limit| format!("{limit} bytes")));
-        node.value("required permission", gate.as_ref().map(gate_words));
+        if let Some(gate) = gate {
+            node.fact("required permission", permission(gate, path));
+        }
         node.value("permission that filters the items", rows.as_ref().map(rows_words));
         if let Some(audit) = audit {
             self.audit(node, audit);
@@ -47,7 +50,7 @@ impl<'c> Builder<'c, '_> {
 
     fn audit(&mut self, operation: &mut Node, audit: &'c Audit) {
         let Audit { relation, when, place, context } = audit;
-        let mut node = Node::default();
+        let mut node = Node { role: Role::Audit, ..Node::default() };
         node.value("relation", Some(format!("`{relation}`")));
         node.value("time", Some(audit_time(*when)));
         node.value("writer", Some(audit_writer(*place)));
@@ -60,7 +63,7 @@ impl<'c> Builder<'c, '_> {
 
     fn event(&mut self, operation: &mut Node, event: &'c Event) {
         let Event { name, ty, aggregate } = event;
-        let mut node = Node::default();
+        let mut node = Node { role: Role::Event, ..Node::default() };
         let aggregate = match aggregate {
             Aggregate::Path(parameter) => format!("path parameter `{parameter}`"),
             Aggregate::Const(id) => format!("always `{id}`"),
@@ -74,7 +77,7 @@ impl<'c> Builder<'c, '_> {
     fn page(&mut self, operation: &mut Node, page: &'c Page) {
         // The type of an item follows from the response.
         let Page { items, next, limit, cursor: Cursor { parameter, position, bind }, item: _ } = page;
-        let mut node = Node::default();
+        let mut node = Node { role: Role::Protocol, ..Node::default() };
         node.value("property with the items", Some(format!("`{}`", items.wire)));
         node.value("property with the next cursor", Some(format!("`{}`", next.wire)));
         node.value("parameter that limits a page", limit.as_ref().map(|limit| format!("`{}`", limit.wire)));
@@ -86,7 +89,7 @@ impl<'c> Builder<'c, '_> {
 
     fn long_running(&mut self, operation: &mut Node, work: &LongRunning) {
         let LongRunning { status, id, poll, poll_parameter, running_field, running_value, interval_ms, wait_ms } = work;
-        let mut node = Node::default();
+        let mut node = Node { role: Role::Protocol, ..Node::default() };
         let poll = self.contract.operations.get(*poll).map(|poll| poll.names.wire.as_str()).unwrap_or_default();
         node.value("status of the first response", Some(status));
         node.value("property with the id", Some(format!("`{}`", id.wire)));
@@ -115,13 +118,14 @@ impl<'c> Builder<'c, '_> {
     }
 }
 
-fn gate_words(gate: &Gate) -> String {
+fn permission(gate: &Gate, path: &PathTemplate) -> Fact {
     let Gate { object, id, permission } = gate;
-    let id = match id {
-        GateId::Path(parameter) => format!("path parameter `{parameter}`"),
-        GateId::Const(id) => format!("`{id}`"),
+    let words = |id: String| format!("`{}` for `{}` ({id})", permission.wire, object.wire);
+    let (key, text) = match id {
+        GateId::Path(name) => (format!("{:?}", position_in_path(path, name)), format!("path parameter `{name}`")),
+        GateId::Const(id) => (format!("`{id}`"), format!("`{id}`")),
     };
-    format!("`{}` for `{}` ({id})", permission.wire, object.wire)
+    Fact::Spelled(Spelled { key: words(key), text: words(text) })
 }
 
 fn pass_through_words(pass_through: &PassThrough) -> String {

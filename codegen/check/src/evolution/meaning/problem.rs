@@ -1,10 +1,10 @@
 //! Problems with a code. Operations share them, as they share schemas.
 
-use counterpart_model::{Effect, Literal, MemberSource, Problem, ProblemId, ProblemMember, Retry, RetryWhen};
+use counterpart_model::{Effect, Literal, MemberSource, Problem, ProblemId, ProblemMember, Retry, RetryWhen, Status};
 
-use super::super::graph::{Component, Fact, Node, NodeId, Part};
-use super::Builder;
-use super::schema::{CLOSED, json};
+use super::super::graph::{Component, Fact, Node, NodeId, Part, Role};
+use super::schema::json;
+use super::{Builder, facts};
 
 impl<'c> Builder<'c, '_> {
     /// The node of a problem.
@@ -22,17 +22,19 @@ impl<'c> Builder<'c, '_> {
             headers,
             retry,
             effect,
-            status: _,
+            status,
+            rust,
+            origin,
             title: _,
             detail: _,
-            rust: _,
             docs: _,
-            origin: _,
         } = problem;
-        let mut node = Node { name: Some(Component::Problem(code.clone())), ..Node::default() };
+        let (name, role) = (Some(Component::Problem(code.clone())), Role::Problem(Status::Exact(*status)));
+        let mut node = Node { name, role, origin: Some(origin.span), ..Node::default() };
+        self.remark(&mut node, facts::RUST_NAME, rust);
         node.value("property with the code", Some(format!("`{discriminator}`")));
-        node.value("media type", Some(format!("`{media_type}`")));
-        node.state(CLOSED, *closed);
+        node.value(facts::MEDIA_TYPE, Some(format!("`{media_type}`")));
+        node.state(facts::CLOSED, *closed);
         node.value("advice to clients", retry.as_ref().map(advice));
         node.value("effect of the failed request", effect.map(effect_words));
         for member in members {
@@ -52,7 +54,7 @@ impl<'c> Builder<'c, '_> {
         let mut node = Node::default();
         match source {
             MemberSource::Pinned(value) => pinned(&mut node, value),
-            MemberSource::Instance => node.value("value", Some("the path of the request")),
+            MemberSource::Instance => node.value(facts::VALUE, Some(facts::REQUEST_PATH)),
             MemberSource::Field(member) => return self.member(member),
         }
         self.graph.add(node)
@@ -60,7 +62,7 @@ impl<'c> Builder<'c, '_> {
 }
 
 fn pinned(node: &mut Node, value: &Literal) {
-    node.fact("value", Fact::Allowed([json(value)].into()));
+    node.fact(facts::VALUE, Fact::Allowed([json(value)].into()));
 }
 
 fn advice(retry: &Retry) -> String {

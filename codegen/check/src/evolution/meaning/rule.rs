@@ -32,7 +32,7 @@ impl<'c> Builder<'c, '_> {
             Assertion::MultipleOf(step) => node.value("`multipleOf`", Some(step)),
             Assertion::MinLength(limit) => node.value("minimum length", Some(limit)),
             Assertion::MaxLength(limit) => node.value("maximum length", Some(limit)),
-            Assertion::Pattern(pattern) => node.value("pattern", Some(format!("`{}`", pattern.ecma))),
+            Assertion::Pattern(pattern) => self.pattern(node, pattern),
             Assertion::Format(format) => node.value("format", Some(format!("`{}`", format.name()))),
             Assertion::MinItems(limit) => node.value("minimum number of items", Some(limit)),
             Assertion::MaxItems(limit) => node.value("maximum number of items", Some(limit)),

@@ -5,21 +5,20 @@
 
 use counterpart_model::{
     Additional, Array, Bound, CursorType, Definition, Enum, Integer, IntegerRepr, Literal, Map, Member, Number, Object,
-    OneWay, PatternMembers, Pin, Presence, Shape, TaggedUnion, Text, Tuple, Type, TypeId, UnionRule, UnionVariant,
-    UntaggedUnion, Variant,
+    OneWay, Pattern, PatternMembers, Pin, Presence, Shape, TaggedUnion, Text, Tuple, Type, TypeId, UnionRule,
+    UnionVariant, UntaggedUnion, Variant,
 };
 
-use super::super::graph::{Component, Fact, Node, NodeId, Part};
+use super::super::graph::{Component, Fact, Node, NodeId, Part, Role};
 use super::Builder;
-
-/// The fact that decides whether two schemas can be compared at all.
-pub(in super::super) const TYPE: &str = "type";
+use super::facts::{self, ANY_VALUE, CLOSED, TYPE};
 
 impl<'c> Builder<'c, '_> {
     /// Adds the schema of a property, parameter, header or media type to its node.
     pub(super) fn schema(&mut self, node: &mut Node, ty: &'c Type) {
-        node.state("nullable", self.is_nullable(ty));
+        node.state(facts::NULLABLE, self.is_nullable(ty));
         let ty = without_null(ty);
+        self.remark_state(node, "in a `Box` in Rust", matches!(ty, Type::Boxed(_)));
         let schema = if let Some(id) = reference(ty) {
             self.reference(id)
         } else {
@@ -68,7 +67,7 @@ impl<'c> Builder<'c, '_> {
     }
 
     pub(super) fn definition(&mut self, id: TypeId) -> Node {
-        let mut node = Node::default();
+        let mut node = Node { role: Role::Definition { id, has_selector: false }, ..Node::default() };
         let mut id = id;
         for _ in 0..=self.contract.types.len() {
             // The direction follows from the operations that use the definition.
@@ -76,6 +75,10 @@ impl<'c> Builder<'c, '_> {
                 self.contract.types.get(id);
             if node.name.is_none() && is_component(&origin.pointer) {
                 node.name = Some(Component::Schema(name.wire.clone()));
+                node.origin = Some(origin.span);
+            }
+            if !matches!(shape, Shape::Alias(_)) && !node.remarks.contains_key(facts::RUST_NAME) {
+                self.remark(&mut node, facts::RUST_NAME, &name.rust);
             }
             self.rules(&mut node, assertions);
             match shape {
@@ -88,8 +91,10 @@ impl<'c> Builder<'c, '_> {
                 },
                 Shape::Object(object) => self.object(&mut node, object),
                 Shape::Enum(Enum { variants }) => {
-                    let value = |Variant { value, rust: _, docs: _ }: &'c Variant| value;
-                    values(&mut node, variants.iter().map(value));
+                    for Variant { value, rust, docs: _ } in variants {
+                        self.dependent_remark(&mut node, || format!("Rust name of {}", json(value)), rust);
+                    }
+                    values(&mut node, variants.iter().map(|variant| &variant.value));
                 }
                 Shape::Tagged(union) => self.tagged(&mut node, union),
                 Shape::Untagged(union) => self.untagged(&mut node, union),
@@ -111,7 +116,7 @@ impl<'c> Builder<'c, '_> {
             values(&mut schema, [value]);
             let mut property = Node::default();
             property.part(Part::Schema, self.graph.add(schema));
-            property.state("required", *required);
+            property.state(facts::REQUIRED, *required);
             node.part(Part::Property(wire.clone()), self.graph.add(property));
         }
         match additional {
@@ -126,12 +131,19 @@ impl<'c> Builder<'c, '_> {
     }
 
     pub(super) fn member(&mut self, member: &'c Member) -> NodeId {
-        let Member { ty, presence, one_way, secret, name: _, docs: _, origin: _, deprecated: _ } = member;
+        let Member { ty, presence, one_way, secret, name, origin, deprecated, docs: _ } = member;
         let mut node = Node::default();
+        self.locate(&mut node, origin.span);
+        self.remark(&mut node, facts::RUST_NAME, &name.rust);
+        self.remark_state(&mut node, facts::DEPRECATED, *deprecated);
+        if self.is_for_verdicts() {
+            node.state(facts::READ_ONLY, *one_way == Some(OneWay::ReadOnly));
+            node.state(facts::WRITE_ONLY, matches!(one_way, Some(OneWay::WriteOnly { .. })));
+        }
         match one_way {
             None | Some(OneWay::WriteOnly { required: false }) => self::presence(&mut node, presence),
-            Some(OneWay::ReadOnly) => node.state("required in responses", true),
-            Some(OneWay::WriteOnly { required: true }) => node.state("required in requests", true),
+            Some(OneWay::ReadOnly) => node.state(facts::REQUIRED_IN_RESPONSES, true),
+            Some(OneWay::WriteOnly { required: true }) => node.state(facts::REQUIRED_IN_REQUESTS, true),
         }
         node.state(SECRET, *secret);
         self.schema(&mut node, ty);
@@ -142,30 +154,44 @@ impl<'c> Builder<'c, '_> {
         let TaggedUnion { tag, variants } = union;
         kind(node, "oneOf");
         node.value("discriminator", Some(format!("`{tag}`")));
-        for UnionVariant { ty, tags, rust: _, docs: _, carries_tag: _ } in variants {
-            let variant = self.holding(ty);
-            tags.iter().for_each(|tag| node.part(Part::Variant(tag.clone()), variant));
+        for variant in variants {
+            let id = self.variant(variant);
+            variant.tags.iter().for_each(|tag| node.part(Part::Variant(tag.clone()), id));
         }
+    }
+
+    fn variant(&mut self, variant: &'c UnionVariant) -> NodeId {
+        let UnionVariant { ty, rust, tags: _, docs: _, carries_tag: _ } = variant;
+        let mut node = Node::default();
+        self.remark(&mut node, "Rust variant", rust);
+        self.schema(&mut node, ty);
+        self.graph.add(node)
     }
 
     fn untagged(&mut self, node: &mut Node, union: &'c UntaggedUnion) {
         let UntaggedUnion { rule, variants, selector } = union;
         node.value("discriminator", selector.as_ref().map(|selector| format!("`{}`", selector.property)));
+        if let Role::Definition { has_selector, .. } = &mut node.role {
+            *has_selector = selector.is_some();
+        }
+        let is_open = selector.as_ref().is_some_and(|selector| !selector.is_closed);
+        node.state("open to other values of its discriminator", is_open && self.is_for_verdicts());
         let types: Vec<Option<&str>> = variants.iter().map(|variant| self.json_type(&variant.ty)).collect();
         kind(node, if *rule == UnionRule::OneOf { "oneOf" } else { "anyOf" });
-        for (UnionVariant { ty, tags, rust: _, docs: _, carries_tag: _ }, own) in variants.iter().zip(&types) {
-            if !tags.is_empty() {
-                let variant = self.holding(ty);
-                tags.iter().for_each(|tag| node.part(Part::Variant(tag.clone()), variant));
+        let has_several_types = types.contains(&None);
+        for (variant, own) in variants.iter().zip(&types) {
+            let id = self.variant(variant);
+            if !variant.tags.is_empty() {
+                variant.tags.iter().for_each(|tag| node.part(Part::Variant(tag.clone()), id));
                 continue;
             }
             let part = match rule {
                 UnionRule::OneOf => Part::OneOf,
                 // A variant of several types may take a value from each of the others.
-                UnionRule::AnyOf if types.contains(&None) => Part::AnyOf("any"),
+                UnionRule::AnyOf if has_several_types => Part::AnyOf("any"),
                 UnionRule::AnyOf => Part::AnyOf(own.unwrap_or("any")),
             };
-            node.part(part, self.holding(ty));
+            node.part(part, id);
         }
     }
 
@@ -197,14 +223,17 @@ impl<'c> Builder<'c, '_> {
 
     fn type_in_place(&mut self, node: &mut Node, ty: &'c Type) {
         match ty {
-            Type::Json => kind(node, "any value"),
+            Type::Json => kind(node, ANY_VALUE),
             Type::Null => kind(node, "null"),
             Type::Boolean => kind(node, "boolean"),
-            Type::Integer(integer) => self::integer(node, integer),
+            Type::Integer(integer) => {
+                self::integer(node, integer);
+                self.remark(node, facts::RUST_TYPE, &format!("{:?}", integer.repr).to_ascii_lowercase());
+            }
             Type::Number(number) => self::number(node, number),
             Type::Text(text) => {
                 kind(node, "string");
-                self::text(node, text);
+                self.text(node, text);
             }
             Type::Literal(value) => values(node, [value]),
             Type::Array(array) => self.array(node, array),
@@ -213,11 +242,26 @@ impl<'c> Builder<'c, '_> {
             Type::Cursor(cursor) => {
                 let CursorType { position, text } = &**cursor;
                 kind(node, "string");
-                self::text(node, text);
+                self.text(node, text);
                 node.part(Part::Section("position that the cursor stands for".to_owned()), self.holding(position));
             }
             Type::Named(_) | Type::Boxed(_) | Type::Nullable(_) => node.part(Part::Schema, self.holding(ty)),
         }
+    }
+
+    fn text(&mut self, node: &mut Node, text: &Text) {
+        let Text { format, min_length, max_length, patterns, trim, secret, own: _ } = text;
+        node.value("format", format.map(|format| format!("`{}`", format.name())));
+        range(node, "length", *min_length, *max_length);
+        patterns.iter().for_each(|pattern| self.pattern(node, pattern));
+        node.state("trimmed before it is checked", *trim);
+        node.state(SECRET, *secret);
+    }
+
+    pub(super) fn pattern(&mut self, node: &mut Node, pattern: &Pattern) {
+        let value = format!("`{}`", pattern.ecma);
+        node.value("pattern", Some(&value));
+        self.graph.patterns.entry(value).or_insert_with(|| pattern.rust.clone());
     }
 
     fn array(&mut self, node: &mut Node, array: &'c Array) {
@@ -233,6 +277,7 @@ impl<'c> Builder<'c, '_> {
         let Tuple { prefix, required, rest, max_items } = tuple;
         kind(node, "array");
         range(node, "number of items", u64::try_from(*required).ok(), *max_items);
+        self.remark(node, facts::RUST_TYPE, &format!("{required} items without Option"));
         for (at, item) in prefix.iter().enumerate() {
             node.part(Part::Item(at + 1), self.holding(item));
         }
@@ -248,7 +293,7 @@ impl<'c> Builder<'c, '_> {
         range(node, "number of properties", *min_members, *max_members);
         if let Some(keys) = keys {
             let mut names = Node::default();
-            text(&mut names, keys);
+            self.text(&mut names, keys);
             node.part(Part::Section("property names".to_owned()), self.graph.add(names));
         }
         node.part(Part::Others, self.holding(values));
@@ -258,14 +303,12 @@ impl<'c> Builder<'c, '_> {
 /// Adds whether a property or parameter has to be there.
 pub(super) fn presence(node: &mut Node, presence: &Presence) {
     match presence {
-        Presence::Required => node.state("required", true),
+        Presence::Required => node.state(facts::REQUIRED, true),
         Presence::Optional => {}
         Presence::Defaulted(value) => node.value("default", Some(json(value))),
     }
 }
 
-/// The state of an object without `additionalProperties`.
-pub(super) const CLOSED: &str = "closed to properties that it does not name";
 const SECRET: &str = "secret";
 
 /// Whether a schema is where schemas have names that other documents can refer to.
@@ -305,8 +348,8 @@ fn kind(node: &mut Node, word: &'static str) {
 /// A closed set of values, with the type that they have in common.
 fn values<'l>(node: &mut Node, literals: impl IntoIterator<Item = &'l Literal>) {
     let literals: Vec<&Literal> = literals.into_iter().collect();
-    kind(node, type_of(literals.iter().copied()).unwrap_or("any value"));
-    node.fact("value", Fact::Allowed(literals.iter().copied().map(json).collect()));
+    kind(node, type_of(literals.iter().copied()).unwrap_or(ANY_VALUE));
+    node.fact(facts::VALUE, Fact::Allowed(literals.iter().copied().map(json).collect()));
 }
 
 fn type_of<'l>(literals: impl IntoIterator<Item = &'l Literal>) -> Option<&'static str> {
@@ -335,7 +378,7 @@ pub(super) fn range(node: &mut Node, words: &'static str, min: Option<u64>, max:
 
 fn integer(node: &mut Node, integer: &Integer) {
     let Integer { repr, minimum, maximum, multiple_of, quoted, own: _ } = integer;
-    node.state("accepted as a string", *quoted);
+    node.state(facts::QUOTED, *quoted);
     kind(node, "integer");
     let (format, least, greatest) = match repr {
         IntegerRepr::I32 | IntegerRepr::U32 => (Some("int32"), i128::from(i32::MIN), i128::from(i32::MAX)),
@@ -350,7 +393,7 @@ fn integer(node: &mut Node, integer: &Integer) {
 
 fn number(node: &mut Node, number: &Number) {
     let Number { single, minimum, maximum, multiple_of, quoted, own: _ } = number;
-    node.state("accepted as a string", *quoted);
+    node.state(facts::QUOTED, *quoted);
     kind(node, "number");
     node.value("format", single.then_some("float"));
     node.value("minimum", minimum.as_ref().map(bound));
@@ -361,13 +404,4 @@ fn number(node: &mut Node, number: &Number) {
 pub(super) fn bound(bound: &Bound) -> String {
     let Bound { value, exclusive } = bound;
     if *exclusive { format!("{value} (exclusive)") } else { value.to_string() }
-}
-
-fn text(node: &mut Node, text: &Text) {
-    let Text { format, min_length, max_length, patterns, trim, secret, own: _ } = text;
-    node.value("format", format.map(|format| format!("`{}`", format.name())));
-    range(node, "length", *min_length, *max_length);
-    node.values("pattern", patterns.iter().map(|pattern| format!("`{}`", pattern.ecma)));
-    node.state("trimmed before it is checked", *trim);
-    node.state(SECRET, *secret);
 }

@@ -237,13 +237,14 @@ impl<'a> Schemas<'a> {
     }
 
     /// Returns all definitions.
-    pub(crate) fn finish(mut self, diagnostics: &mut Diagnostics) -> Types {
+    pub(crate) fn finish(mut self, diagnostics: &mut Diagnostics) -> FinishedSchemas {
         self.settle();
         let aliases = self.unify();
         finish::finish(&mut self);
         for (alias, main) in aliases {
             self.types.get_mut(alias).direction = self.types.get(main).direction;
         }
+        let unenforced = self.reader.report.unenforced();
         for node in std::mem::take(&mut self.reader.xml) {
             if !self.modelled.contains(&node.identity()) {
                 self.reader.report_unsupported(keywords::Keyword::Xml, node);
@@ -251,8 +252,14 @@ impl<'a> Schemas<'a> {
         }
         self.reader.report.finish(diagnostics);
         self.names.assign(&mut self.types);
-        self.types
+        FinishedSchemas { types: self.types, unenforced }
     }
+}
+
+pub(crate) struct FinishedSchemas {
+    pub(crate) types: Types,
+    /// The values of the keywords that are not enforced.
+    pub(crate) unenforced: HashSet<Identity>,
 }
 
 /// The title or summary, and the description.

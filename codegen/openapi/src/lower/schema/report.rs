@@ -1,11 +1,22 @@
 //! Collects diagnostics about schemas. Schemas are read several times, but each problem is reported once.
 
-use counterpart_diagnostic::{Code, Diagnostic, Diagnostics};
+use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, codes::lower as codes};
 use counterpart_document::load::{Identity, Node};
 use std::collections::{HashMap, HashSet};
 
 /// Maximum number of positions in a grouped diagnostic.
 const SHOWN: usize = 3;
+
+/// The codes that report a keyword which restricts values, but is not enforced.
+const UNENFORCED: &[&Code] = &[
+    codes::UNKNOWN_FORMAT,
+    codes::UNKNOWN_ENCODING,
+    codes::UNSUPPORTED_KEYWORD,
+    codes::PATTERN_SYNTAX,
+    codes::PATTERN_NOT_LINEAR,
+    codes::PATTERN_TOO_LARGE,
+    codes::MULTIPLE,
+];
 
 /// A diagnostic for the same problem at several positions.
 struct Group {
@@ -60,6 +71,12 @@ impl Report {
         let (diagnostic, label) = make();
         self.index.insert(key, self.groups.len());
         self.groups.push(Group { diagnostic: diagnostic.at(node.place(), label), places: 1 });
+    }
+
+    /// The values of all keywords that are not enforced. A grouped diagnostic only has the first few.
+    pub(super) fn unenforced(&self) -> HashSet<Identity> {
+        let found = self.reported.iter().filter(|(id, _)| UNENFORCED.iter().any(|code| code.id == *id));
+        found.map(|(_, value)| *value).collect()
     }
 
     pub(super) fn finish(self, diagnostics: &mut Diagnostics) {

@@ -28,7 +28,7 @@ fn lower(file: &Path) {
     let mut seen = HashSet::new();
     places(&resolver, workspace.root(), &mut schemas, "Root", &mut seen, 0);
     let mut found = Diagnostics::default();
-    let types = schemas.finish(&mut found);
+    let types = schemas.finish(&mut found).types;
     let elapsed = begin.elapsed();
     let members: usize = types
         .iter()

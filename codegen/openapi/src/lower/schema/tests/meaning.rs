@@ -36,7 +36,7 @@ fn judge(schema: &Value, values: &[&Value]) -> Judged {
     let mut schemas = Schemas::new(&resolver, workspace.root(), Version::V3_1);
     let thing = workspace.root().at("/components/schemas/Thing").expect("it is there");
     let ty = schemas.lower(thing, &Hint::new("Thing", "Schema"), Direction::default());
-    let types = schemas.finish(&mut diagnostics);
+    let types = schemas.finish(&mut diagnostics).types;
     let validator = Validator::new(&types, Side::Request);
     let unsupported = diagnostics.iter().any(|diagnostic| diagnostic.severity != Severity::Warning);
     let printed = super::print::types(&types)

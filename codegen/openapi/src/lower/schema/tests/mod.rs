@@ -63,7 +63,7 @@ fn lower_files(version: Version, files: &BTreeMap<PathBuf, Vec<u8>>) -> String {
             let response = component.name.starts_with("Response");
             schemas.lower(component.value, &Hint::new(component.name, "Schema"), Direction { request, response });
         }
-        let types = schemas.finish(&mut diagnostics);
+        let types = schemas.finish(&mut diagnostics).types;
         out = print::types(&types);
     }
     for diagnostic in &diagnostics {

@@ -1,0 +1,116 @@
+//! Walks through two nodes of the graph side by side, and notes how they differ.
+//!
+//! A pair of components is compared once, however many operations reach it, and however often it contains itself: a
+//! [`Site`] holds its own differences and refers to the pairs of components inside.
+
+mod pairing;
+mod walk;
+
+use std::collections::{BTreeSet, HashMap, HashSet};
+
+use super::classes::Classes;
+use super::graph::{Graph, NodeId};
+use super::note::{Edit, Flow, Location, Note};
+use super::words;
+pub(super) use pairing::Pairing;
+use walk::Walk;
+
+/// The differences of one operation, or of one component, from its earlier version.
+#[derive(Debug, Default)]
+pub(super) struct Site {
+    /// Its own differences, in the order of their sentences.
+    pub notes: Vec<Note>,
+    /// Differences that usually follow from others, and are only worth a sentence if there are no others.
+    dependent: Vec<Note>,
+    /// Components inside that differ, as indices into [`Comparison::sites`], each with the way to it.
+    inner: BTreeSet<(Flow, usize)>,
+}
+
+/// Compares nodes of one graph.
+#[derive(Debug)]
+pub(super) struct Comparison<'g> {
+    pub graph: &'g Graph,
+    /// Nodes that accept and send the same values.
+    pub on_wire: Classes,
+    /// Nodes whose remarks are equal too.
+    classes: Classes,
+    /// Names that schemas have in both contracts.
+    common: BTreeSet<&'g str>,
+    /// The components that were met.
+    sites: Vec<Site>,
+    known: HashMap<[NodeId; 2], usize>,
+    waiting: Vec<(usize, [NodeId; 2])>,
+    /// The number of pairs of nodes that were compared.
+    steps: usize,
+    notes: usize,
+}
+
+impl<'g> Comparison<'g> {
+    /// Prepares a comparison. `common` are the names that schemas have in both contracts.
+    pub(super) fn new(graph: &'g Graph, common: BTreeSet<&'g str>) -> Self {
+        let on_wire = Classes::by_facts(graph);
+        let classes = on_wire.split_by_remarks(graph);
+        let (sites, known, waiting) = Default::default();
+        Self { graph, on_wire, classes, common, sites, known, waiting, steps: 0, notes: 0 }
+    }
+
+    /// The differences between two versions of an operation.
+    pub(super) fn operation(&mut self, old: NodeId, new: NodeId) -> Site {
+        let graph = self.graph;
+        let location = Location { origins: [old, new].map(|node| graph.node(node).origin), ..Location::default() };
+        let mut site = Walk::run(self, [old, new], &location);
+        for difference in words::dependent(&graph.node(old).facts, &graph.node(new).facts) {
+            let text = difference.text.clone();
+            site.dependent.push(self.note([old, new], &location, Edit::Fact(difference), &text));
+        }
+        while let Some((at, nodes)) = self.waiting.pop() {
+            let [old, new] = nodes.map(|node| graph.node(node));
+            let location = new.name.as_ref().map(|name| Location::component(name, old)).unwrap_or_default();
+            let found = Walk::run(self, nodes, &Location { origins: [old.origin, new.origin], ..location });
+            if let Some(slot) = self.sites.get_mut(at) {
+                *slot = found;
+            }
+        }
+        site
+    }
+
+    /// The differences of an operation and of every component that it reaches, each with the way to it.
+    pub(super) fn reached<'s>(&'s self, operation: &'s Site) -> Vec<(Flow, &'s Note)> {
+        let mut found: Vec<(Flow, &Note)> = operation.notes.iter().map(|note| (note.location.flow, note)).collect();
+        let mut seen = HashSet::new();
+        let mut open: Vec<(Flow, usize)> = operation.inner.iter().rev().copied().collect();
+        while let Some((flow, at)) = open.pop() {
+            let Some(site) = self.sites.get(at).filter(|_| seen.insert((flow, at))) else { continue };
+            found.extend(site.notes.iter().map(|note| (flow.then(note.location.flow), note)));
+            open.extend(site.inner.iter().rev().map(|(inner, at)| (flow.then(*inner), *at)));
+        }
+        if found.is_empty() {
+            found.extend(operation.dependent.iter().map(|note| (note.location.flow, note)));
+        }
+        found
+    }
+
+    /// Counts a pair of nodes, and returns false if there were too many. Two cycles of schemas can have as many pairs as
+    /// the product of their lengths.
+    fn step(&mut self) -> bool {
+        self.steps += 1;
+        let size = self.graph.nodes().len();
+        self.sites.len() < 10_000 + size && self.steps < 200_000 + 8 * size
+    }
+
+    /// The index of the site for a pair of components.
+    fn component(&mut self, nodes: [NodeId; 2]) -> usize {
+        let next = self.sites.len();
+        let at = *self.known.entry(nodes).or_insert(next);
+        if at == next {
+            self.sites.push(Site::default());
+            self.waiting.push((at, nodes));
+        }
+        at
+    }
+
+    fn note(&mut self, nodes: [NodeId; 2], location: &Location, edit: Edit, text: &str) -> Note {
+        self.notes += 1;
+        Note { number: self.notes, sentence: location.sentence(text), edit, nodes, location: location.clone() }
+    }
+}

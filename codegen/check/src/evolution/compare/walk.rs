@@ -1,0 +1,229 @@
+//! The comparison within one operation or component.
+
+use std::collections::{BTreeSet, HashSet};
+
+use super::super::classes::Classes;
+use super::super::graph::{Component, Node, NodeId, Part, Role};
+use super::super::inclusion::Values;
+use super::super::meaning::facts::{self, TYPE};
+use super::super::note::{Edit, Flow, Location};
+use super::super::words::{self, Difference, Verb};
+use super::{Comparison, Pairing, Site};
+
+/// Maximum number of steps within a site. References to places other than components can nest without end.
+const DEEPEST: usize = 200;
+
+pub(super) struct Walk<'c, 'g> {
+    comparison: &'c mut Comparison<'g>,
+    site: Site,
+    /// Pairs that were compared, since an inline schema can contain itself or occur at many places.
+    seen: HashSet<([NodeId; 2], Flow)>,
+}
+
+impl<'c, 'g> Walk<'c, 'g> {
+    pub(super) fn run(comparison: &'c mut Comparison<'g>, nodes: [NodeId; 2], location: &Location) -> Site {
+        let mut walk = Self { comparison, site: Site::default(), seen: HashSet::new() };
+        walk.nodes(nodes, location);
+        walk.site.notes.sort_by(|one, other| one.sentence.cmp(&other.sentence));
+        walk.site
+    }
+
+    fn node(&self, id: NodeId) -> &'g Node {
+        self.comparison.graph.node(id)
+    }
+
+    fn tell(&mut self, nodes: [NodeId; 2], location: &Location, edit: Edit, text: &str) {
+        let note = self.comparison.note(nodes, location, edit, text);
+        self.site.notes.push(note);
+    }
+
+    fn nodes(&mut self, nodes: [NodeId; 2], location: &Location) {
+        if self.comparison.classes.same(nodes[0], nodes[1]) || !self.seen.insert((nodes, location.flow)) {
+            return;
+        }
+        let [old, new] = nodes.map(|node| self.node(node));
+        if old.has(facts::FINGERPRINT) || new.has(facts::FINGERPRINT) {
+            return self.tell(nodes, location, Edit::Unknown, "is not supported, and has changed");
+        }
+        if location.depth > DEEPEST || !self.comparison.step() {
+            return self.tell(nodes, location, Edit::Unknown, "is too deep or too large to compare, and has changed");
+        }
+        let location = &self.facts(nodes, location);
+        let mut parts: BTreeSet<&Part> = old.parts.keys().chain(new.parts.keys()).collect();
+        if matches!(new.role, Role::Operation { .. }) {
+            self.codes(nodes, location, &mut parts);
+        }
+        self.renamed_fields(nodes, location, &mut parts);
+        for part in parts {
+            self.part(part, nodes, location);
+        }
+    }
+
+    /// Notes the facts and remarks that differ, and returns the location for the parts.
+    fn facts(&mut self, nodes: [NodeId; 2], location: &Location) -> Location {
+        let [old, new] = nodes.map(|node| self.node(node));
+        let differences = words::differences(&old.facts, &new.facts);
+        let remarks = words::differences(&old.remarks, &new.remarks);
+        let has_new_name = differences.iter().any(|fact| matches!(&*fact.words, facts::NAME | facts::OPERATION_ID));
+        let follows_name = has_new_name || location.is_renamed && matches!(new.role, Role::Definition { .. });
+        let is_rename = |remark: &Difference| remark.words == facts::RUST_NAME && remark.verb == Verb::Changed;
+        let is_renamed = location.is_renamed || has_new_name || remarks.iter().any(is_rename);
+        // The verdict on a fact includes its effect on Rust types.
+        let is_implied = |remark: &Difference| match &*remark.words {
+            _ if is_rename(remark) => follows_name,
+            facts::RUST_NAME | facts::RUST_TYPE => !differences.is_empty(),
+            _ => false,
+        };
+        for remark in remarks.into_iter().filter(|remark| !is_implied(remark)) {
+            self.tell(nodes, location, Edit::Remark(remark.clone()), &remark.text);
+        }
+        for difference in differences {
+            self.tell(nodes, location, Edit::Fact(difference.clone()), &difference.text);
+        }
+        Location { is_renamed, ..location.clone() }
+    }
+
+    /// Notes error responses that have codes in only one version, and removes their parts from `parts`.
+    fn codes(&mut self, nodes: [NodeId; 2], location: &Location, parts: &mut BTreeSet<&'g Part>) {
+        let [old, new] = nodes.map(|node| self.node(node));
+        for (plain, coded, verb) in [(old, new, Verb::Added), (new, old, Verb::Removed)] {
+            for (part, response) in only_in(plain, coded) {
+                let Role::Response { status, .. } = self.node(response).role else { continue };
+                let has_status = |(_, problem): &(&Part, NodeId)| self.node(*problem).role == Role::Problem(status);
+                let (replaced, problems): (Vec<&Part>, Vec<NodeId>) = only_in(coded, plain).filter(has_status).unzip();
+                let Some(first) = problems.first().map(|problem| self.node(*problem)) else { continue };
+                parts.retain(|other| *other != part && !replaced.contains(other));
+                let names = problems.iter().filter_map(|problem| self.node(*problem).name.as_ref());
+                let codes: Vec<String> = names.map(|code| format!("`{}`", code.name())).collect();
+                let codes = words::list(&codes.iter().map(String::as_str).collect::<Vec<_>>());
+                let (time, location) = match verb {
+                    Verb::Added => ("now", location.step(part, self.node(response), first)),
+                    _ => ("no longer", location.step(part, first, self.node(response))),
+                };
+                let text = format!("{time} has the code{} {codes}", if problems.len() > 1 { "s" } else { "" });
+                self.tell(nodes, &location, Edit::Codes { response, problems, verb }, &text);
+            }
+        }
+    }
+
+    /// Compares fields of a message that kept their number under another name, and removes them from `parts`.
+    fn renamed_fields(&mut self, holders: [NodeId; 2], location: &Location, parts: &mut BTreeSet<&'g Part>) {
+        let [old, new] = holders.map(|node| self.node(node));
+        let fields = |node, other| only_in(node, other).filter(|(part, _)| matches!(part, Part::Field(_))).collect();
+        let mut pairing = Pairing::new(fields(old, new), fields(new, old));
+        pairing.by(|(_, field)| self.node(field).facts.get("number"));
+        for [(part, old), (new_part, new)] in pairing.pairs {
+            let Part::Field(name) = new_part else { continue };
+            parts.remove(part);
+            parts.remove(new_part);
+            let at = location.step(part, self.node(old), self.node(new));
+            let edit = Edit::Part { part: part.clone(), node: new, verb: Verb::Changed };
+            self.tell(holders, &at, edit, &format!("was renamed to `{name}`"));
+            self.pair(new_part, holders, [old, new], location);
+        }
+    }
+
+    /// Compares the nodes of one part pair by pair where the pairs are clear. The others were added or removed.
+    fn part(&mut self, part: &Part, holders: [NodeId; 2], location: &Location) {
+        let [old, new] = holders.map(|node| self.node(node).parts.get(part).map(Vec::as_slice).unwrap_or_default());
+        let (classes, on_wire) = (&self.comparison.classes, &self.comparison.on_wire);
+        let are_equal = |classes: &Classes| old.iter().zip(new).all(|(old, new)| classes.same(*old, *new));
+        if old.len() == new.len() && are_equal(classes) {
+            return;
+        }
+        let mut pairing = Pairing::new(old.to_vec(), new.to_vec());
+        pairing.by(|node| Some(classes.of(node)));
+        pairing.pairs.clear();
+        pairing.by(|node| Some(on_wire.of(node)));
+        if matches!(part, Part::AnyOf(_)) && pairing.gone.is_empty() && pairing.come.is_empty() && !are_equal(on_wire) {
+            self.tell(holders, location, Edit::VariantsMoved, words::VARIANTS_MOVED);
+        }
+        pairing.by(|node| self.name(node).map(Component::name));
+        pairing.by_unique(|node| (self.name(node).is_some(), self.type_of(node)));
+        pairing.by_unique(|_| ());
+        for nodes in pairing.pairs {
+            self.pair(part, holders, nodes, location);
+        }
+        let gone = pairing.gone.into_iter().map(|node| (holders[0], node, Verb::Removed));
+        for (holder, node, verb) in gone.chain(pairing.come.into_iter().map(|node| (holders[1], node, Verb::Added))) {
+            let mut location = location.step(part, self.node(node), self.node(node));
+            location.flow.is_ambiguous |= Values::new(self.comparison).can_overlap(holder, part, node);
+            // The schema decides what the XML form has.
+            if !location.place.is_in_xml() {
+                let text = self.whole(part, node, verb);
+                self.tell(holders, &location, Edit::Part { part: part.clone(), node, verb }, &text);
+            }
+        }
+    }
+
+    fn pair(&mut self, part: &Part, holders: [NodeId; 2], nodes: [NodeId; 2], outer: &Location) {
+        let [old, new] = nodes.map(|node| self.node(node));
+        let mut location = outer.step(part, old, new);
+        // The only media type need not be named in front of everything inside.
+        let is_only_media = |holder: NodeId| self.node(holder).parts.keys().filter(|other| other.is_media()).eq([part]);
+        if part.is_media() && holders.into_iter().all(is_only_media) {
+            location.place = outer.place.clone();
+        }
+        let values = Values::new(self.comparison);
+        location.flow.is_ambiguous |= (0..2).any(|side| values.can_overlap(holders[side], part, nodes[side]));
+        let is_applied = *part == Part::Schema || part.is_variant();
+        let is_condition = matches!(part, Part::Condition(_))
+            || is_applied && holders.into_iter().any(|holder| self.node(holder).has_unevaluated());
+        if is_condition {
+            if !self.comparison.on_wire.same(nodes[0], nodes[1]) {
+                self.tell(nodes, &location, Edit::Condition, "changed");
+            }
+        } else if let Some(text) = self.replaced(old, new) {
+            // The change is at the use of a component, not in it.
+            self.tell(nodes, &Location { origins: outer.origins, ..location }, Edit::Replaced, &text);
+        } else if new.name.is_some() {
+            let at = self.comparison.component(nodes);
+            self.site.inner.insert((location.flow, at));
+        } else {
+            self.nodes(nodes, &location);
+        }
+    }
+
+    /// Describes the replacement of a schema by one of another type, or by another component.
+    fn replaced(&self, old: &Node, new: &Node) -> Option<String> {
+        let (before, after) = (old.facts.get(TYPE), new.facts.get(TYPE));
+        if before != after {
+            let texts = words::changes(TYPE, before?, after?).into_iter().map(|difference| difference.text);
+            return Some(texts.collect::<Vec<_>>().join(", "));
+        }
+        let (before, after) = (old.name.as_ref()?.name(), new.name.as_ref()?.name());
+        let is_other = before != after && [before, after].iter().all(|name| self.comparison.common.contains(name));
+        is_other.then(|| format!("type changed from `{before}` to `{after}`"))
+    }
+
+    /// Describes a part that only one of two contracts has.
+    fn whole(&self, part: &Part, node: NodeId, verb: Verb) -> String {
+        let label = || match self.name(node) {
+            Some(component) => format!("`{}`", component.name()),
+            None => format!("of type {}", self.type_of(node)),
+        };
+        match part {
+            Part::OneOf | Part::AnyOf(_) => format!("variant {} was {verb}", label()),
+            Part::Schema => format!("schema {} was {verb} as a condition", label()),
+            _ if verb == Verb::Added && self.node(node).has(facts::REQUIRED) => "was added (required)".to_owned(),
+            _ => format!("was {verb}"),
+        }
+    }
+
+    fn type_of(&self, holder: NodeId) -> String {
+        let types = self.node(holder).first(&Part::Schema).map(|schema| self.node(schema).texts(TYPE));
+        types.filter(|types| !types.is_empty()).map_or_else(|| "any value".to_owned(), |types| types.join(" and "))
+    }
+
+    /// The name of a component, or of the only schema that a node holds.
+    fn name(&self, node: NodeId) -> Option<&'g Component> {
+        let node = self.node(node);
+        node.name.as_ref().or_else(|| self.node(node.first(&Part::Schema)?).name.as_ref())
+    }
+}
+
+/// The parts that `node` has and `other` lacks.
+fn only_in<'g>(node: &'g Node, other: &'g Node) -> impl Iterator<Item = (&'g Part, NodeId)> {
+    let parts = node.parts.iter().filter(|(part, _)| !other.parts.contains_key(part));
+    parts.filter_map(|(part, nodes)| Some((part, *nodes.first()?)))
+}

@@ -1,0 +1,191 @@
+//! Collects verdicts into a report, with one change for all operations that share it.
+
+use std::collections::{HashMap, HashSet};
+
+use counterpart_diagnostic::Span;
+
+use super::super::graph::{Fact, Graph, Part};
+use super::super::meaning::{Operation, facts};
+use super::super::note::{Edit, Flow, Note, Way};
+use super::super::words::Verb;
+use super::case::Ruling;
+use super::rules;
+use crate::verdict::{Change, Narrowing, NotCompared, Position, Report, Rule, Side};
+
+/// An operation that a change reaches.
+pub(super) struct Subject<'s> {
+    name: &'s str,
+    /// `POST /pets/{}`. It has no names that can change without an effect on requests.
+    route: String,
+    origin: Option<Span>,
+    /// The indices in both contracts. `None` for webhooks, and unless both versions have the operation.
+    indices: Option<[usize; 2]>,
+}
+
+impl<'s> Subject<'s> {
+    pub(super) fn new(graph: &Graph, operation: &Operation<'s>, indices: Option<[usize; 2]>) -> Self {
+        let node = graph.node(operation.node);
+        let kind = if node.has(facts::WEBHOOK) { "webhook " } else { "" };
+        let path = if let Some(Fact::Spelled(path)) = node.facts.get(facts::PATH) { &*path.key } else { "" };
+        let query = node.texts(facts::FIXED_QUERY).join("&").replace('`', "");
+        let separator = if query.is_empty() { "" } else { "?" };
+        let route = format!("{kind}{} {path}{separator}{query}", node.texts(facts::METHOD).concat());
+        Self { name: operation.name, route, origin: node.origin, indices }
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Findings {
+    all: Vec<Finding>,
+    by_key: HashMap<Key, usize>,
+    /// A shortcut to `by_key` for notes that many operations reach, by their number, way and rule.
+    by_note: HashMap<(usize, Option<Way>, &'static str), usize>,
+}
+
+/// Differences with the same key are one change.
+#[derive(PartialEq, Eq, Hash)]
+struct Key {
+    rule: &'static str,
+    place: String,
+    values: Option<String>,
+    /// Separates equal edits of different operations. `None` if they usually have a common cause.
+    position: Option<Span>,
+}
+
+struct Finding {
+    change: Change,
+    /// The routes of the operations, unless the place is a component.
+    routes: Vec<String>,
+}
+
+impl Findings {
+    /// Adds a change of an operation as a whole.
+    pub(super) fn add_whole(&mut self, rule: &'static Rule, subject: &Subject<'_>, side: Side, text: &str) {
+        let mut change = Change::new(rule, "", text).operations([subject.name]);
+        change.position = subject.origin.map(|span| Position { side, span });
+        change.values = Some(text.to_owned());
+        self.all.push(Finding { change, routes: vec![subject.route.clone()] });
+    }
+
+    pub(super) fn add_note(&mut self, note: &Note, flow: Flow, ruling: Ruling, subject: Option<&Subject<'_>>) {
+        let shortcut = (note.number, flow.way, ruling.rule.id);
+        let at = self.by_note.get(&shortcut).copied().unwrap_or_else(|| self.insert(note, flow, ruling));
+        self.by_note.insert(shortcut, at);
+        let Some(Finding { change, routes }) = self.all.get_mut(at) else { return };
+        change.breaks = change.breaks.and(ruling.breaks);
+        let Some(subject) = subject else { return };
+        if change.operations.last().is_none_or(|last| last != subject.name) {
+            change.operations.push(subject.name.to_owned());
+            routes.extend((!note.location.place.is_shared()).then(|| subject.route.clone()));
+        }
+        if let Some(indices) =
+            subject.indices.filter(|_| flow.way == Some(Way::Request) && ruling.breaks.hurts_callers())
+        {
+            change.narrowing = change.narrowing.take().or_else(|| narrowing(note, ruling));
+            let operations = change.narrowing.as_mut().map(|narrowing| &mut narrowing.operations);
+            operations.filter(|all| all.last() != Some(&indices)).into_iter().for_each(|all| all.push(indices));
+        }
+    }
+
+    /// Returns the index of the finding for a note.
+    fn insert(&mut self, note: &Note, flow: Flow, ruling: Ruling) -> usize {
+        let rule = ruling.rule;
+        let place = note.location.place.to_string().replace('`', "");
+        let subject = match flow.way.filter(|_| note.sentence.is_in_schema) {
+            Some(Way::Request) if rule.id.starts_with("request-") => "request ",
+            Some(Way::Response) if rule.id.starts_with("response-") => "response ",
+            _ if place.is_empty() && note.sentence.text.starts_with("is ") => "operation ",
+            _ => "",
+        };
+        let mut change = Change::new(rule, place.clone(), format!("{subject}{}", note.sentence.text));
+        (change.breaks, change.values, change.position) = (ruling.breaks, values(note), position(note));
+        let position = change.position.map(|position| position.span).filter(|_| !has_common_cause(note, rule));
+        let key = Key { rule: rule.id, place, values: change.values.clone(), position };
+        *self.by_key.entry(key).or_insert_with(|| {
+            self.all.push(Finding { change, routes: Vec::new() });
+            self.all.len() - 1
+        })
+    }
+
+    pub(super) fn into_report(self) -> Report {
+        let mut report = Report::default();
+        let mut ids = HashSet::new();
+        for mut change in self.all.into_iter().map(Finding::finish) {
+            // Operations can share a route, and schemas of different files a name.
+            let values = change.values.clone().unwrap_or_default();
+            let mut count = ids.len();
+            if ids.contains(&change.id()) {
+                change.values = Some(format!("{values}\0{}", change.operations.join("\0")));
+            }
+            while !ids.insert(change.id()) {
+                count += 1;
+                change.values = Some(format!("{values}\0{count}"));
+            }
+            if change.rule.id == rules::NOT_JUDGED.id {
+                let sentence = format!("{}: the details of its change", change.place);
+                report.not_compared.push(NotCompared { sentence, position: change.position });
+            }
+            report.changes.push(change);
+        }
+        report
+    }
+}
+
+impl Finding {
+    fn finish(self) -> Change {
+        let Self { mut change, mut routes } = self;
+        routes.sort();
+        match routes.as_slice() {
+            [] if change.place.is_empty() => "document".clone_into(&mut change.place),
+            [] => {}
+            [route] if change.place.is_empty() => change.place.clone_from(route),
+            [route] => change.place = format!("{route}, {}", change.place),
+            // An accepted change must not cover the same edit of another operation.
+            _ => {
+                change.values = Some(format!("{}\0{}", change.values.unwrap_or_default(), routes.join("\0")));
+                if change.place.is_empty() {
+                    "several operations".clone_into(&mut change.place);
+                }
+            }
+        }
+        let breaks = change.breaks;
+        if breaks == change.rule.breaks { change } else { change.breaking(breaks) }
+    }
+}
+
+/// Returns true for differences that the document usually specifies once for many operations.
+fn has_common_cause(note: &Note, rule: &Rule) -> bool {
+    let rules = [&rules::SECURITY_TIGHTENED, &rules::SECURITY_RELAXED, &rules::REFUSAL_CHANGED];
+    let is_about_errors = rule.id.starts_with("response-error-");
+    note.location.place.is_shared() || is_about_errors || rules.iter().any(|other| other.id == rule.id)
+}
+
+/// The text that distinguishes a difference from others with the same rule and place.
+fn values(note: &Note) -> Option<String> {
+    match &note.edit {
+        Edit::Fact(fact) | Edit::Remark(fact) => {
+            Some([&*fact.words, &fact.old.join("\0"), &fact.new.join("\0")].join("\n"))
+        }
+        Edit::Part { part: Part::OneOf | Part::AnyOf(_) | Part::Schema, .. } | Edit::Replaced | Edit::Codes { .. } => {
+            Some(note.sentence.text.clone())
+        }
+        Edit::Part { .. } | Edit::Condition | Edit::VariantsMoved | Edit::Unknown => None,
+    }
+}
+
+fn position(note: &Note) -> Option<Position> {
+    let [old, new] = note.location.origins;
+    let old = old.map(|span| Position { side: Side::Old, span });
+    let new = new.map(|span| Position { side: Side::New, span });
+    if matches!(note.edit, Edit::Part { verb: Verb::Removed, .. }) { old } else { new.or(old) }
+}
+
+fn narrowing(note: &Note, ruling: Ruling) -> Option<Narrowing> {
+    let value = match &note.edit {
+        Edit::Fact(fact) if fact.words == facts::VALUE && fact.verb != Verb::Added => fact.old.first().cloned(),
+        Edit::Part { part: Part::Variant(tag), .. } => Some(counterpart_model::Literal::String(tag.clone()).to_json()),
+        _ => None,
+    };
+    let (start, path) = (note.location.start.clone()?, note.location.path.clone());
+    Some(Narrowing { operations: Vec::new(), start, path, keyword: ruling.keyword, value })
+}

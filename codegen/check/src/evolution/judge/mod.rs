@@ -1,0 +1,164 @@
+//! Verdicts on the changes between two OpenAPI documents.
+//!
+//! A schema that accepts fewer values breaks the party that sends them, and one that accepts more breaks the party that
+//! receives them. Callers send requests and responses to webhooks; implementations send everything else. A change that
+//! cannot be shown to be one or the other breaks both.
+//!
+//! Two assumptions keep ordinary additions from being breaking changes: senders do not use properties that the schema
+//! does not mention, and they do not send `readOnly` or `writeOnly` properties in the wrong direction.
+
+mod case;
+mod findings;
+mod keywords;
+mod operation;
+mod patterns;
+mod rules;
+mod structure;
+
+use std::collections::HashSet;
+
+use counterpart_model::{Contract, Remainder};
+
+use super::compare::Comparison;
+use super::diff::{moved, pair_operations};
+use super::graph::{Graph, NodeId, Part};
+use super::meaning::{self, Meaning, Operation, Schemes, facts};
+use super::note::{Edit, Flow, Note};
+use super::words::Verb;
+use crate::verdict::{NotCompared, Position, Report, Side};
+pub(super) use case::Judge;
+use case::Ruling;
+use findings::{Findings, Subject};
+pub use rules::rules;
+
+/// One version of an OpenAPI document.
+#[derive(Debug, Clone, Copy)]
+pub struct Document<'d> {
+    pub contract: &'d Contract,
+    pub remainder: &'d Remainder,
+}
+
+/// Finds and judges the changes between two versions of a document.
+pub fn judge(old: Document<'_>, new: Document<'_>) -> Report {
+    let schemes = Schemes::new([old.contract, new.contract]);
+    let mut graph = Graph::default();
+    let [(before, old_catalog), (after, new_catalog)] =
+        [old, new].map(|side| meaning::add_for_verdicts(side.contract, side.remainder, &schemes, &mut graph));
+    let common = before.components.intersection(&after.components).copied().collect();
+    let mut trial = Trial {
+        comparison: Comparison::new(&graph, common),
+        judge: Judge::default(),
+        findings: Findings::default(),
+        covered: Covered::default(),
+    };
+    trial.document([before.outside, after.outside]);
+    trial.operations(&before, &after);
+    trial.catalog([old_catalog, new_catalog]);
+
+    let mut report = trial.findings.into_report();
+    for (side, document) in [(Side::Old, old), (Side::New, new)] {
+        let gaps = document.remainder.gaps.iter();
+        let gaps = gaps.map(|(span, message)| (message.clone(), Some(Position { side, span: *span })));
+        report.not_compared.extend(gaps.map(|(sentence, position)| NotCompared { sentence, position }));
+    }
+    report
+}
+
+struct Trial<'g> {
+    comparison: Comparison<'g>,
+    judge: Judge,
+    findings: Findings,
+    covered: Covered,
+}
+
+/// The differences that operations reach. The list of all schemas does not repeat them.
+#[derive(Default)]
+struct Covered {
+    notes: HashSet<usize>,
+    /// Schemas of the old version that were replaced or renamed.
+    schemas: HashSet<NodeId>,
+}
+
+impl Trial<'_> {
+    fn document(&mut self, [old, new]: [NodeId; 2]) {
+        let site = self.comparison.operation(old, new);
+        let node = self.comparison.graph.node(new);
+        for note in &site.notes {
+            if let Some(ruling) = self.judge.ruling(&self.comparison, note, note.location.flow, node) {
+                self.findings.add_note(note, Flow::default(), ruling, None);
+            }
+        }
+    }
+
+    fn operations(&mut self, old: &Meaning<'_>, new: &Meaning<'_>) {
+        let graph = self.comparison.graph;
+        let pairing = pair_operations(graph, old, new);
+        for indices in pairing.pairs {
+            if let (Some(old), Some(new)) = (old.operations.get(indices[0]), new.operations.get(indices[1])) {
+                self.operation(old, new, indices);
+            }
+        }
+        let gone = pairing.gone.iter().filter_map(|at| Some((old.operations.get(*at)?, Side::Old)));
+        for (operation, side) in
+            gone.chain(pairing.come.iter().filter_map(|at| Some((new.operations.get(*at)?, Side::New))))
+        {
+            let (rule, text) = match (graph.node(operation.node).has(facts::WEBHOOK), side) {
+                (false, Side::Old) => (&rules::OPERATION_REMOVED, "operation was removed"),
+                (false, Side::New) => (&rules::OPERATION_ADDED, "operation was added"),
+                (true, Side::Old) => (&rules::WEBHOOK_REMOVED, "webhook was removed"),
+                (true, Side::New) => (&rules::WEBHOOK_ADDED, "webhook was added"),
+            };
+            self.findings.add_whole(rule, &Subject::new(graph, operation, None), side, text);
+        }
+    }
+
+    fn operation(&mut self, old: &Operation<'_>, new: &Operation<'_>, indices: [usize; 2]) {
+        let graph = self.comparison.graph;
+        let node = graph.node(new.node);
+        let subject = Subject::new(graph, new, Some(indices).filter(|_| !node.has(facts::WEBHOOK)));
+        if let Some(text) = moved(old, new) {
+            self.findings.add_whole(&rules::OPERATION_MOVED, &subject, Side::New, &text);
+        }
+        let site = self.comparison.operation(old.node, new.node);
+        for (flow, note) in self.comparison.reached(&site) {
+            self.covered.add(note);
+            if let Some(ruling) = self.judge.ruling(&self.comparison, note, flow, node) {
+                self.findings.add_note(note, flow, ruling, Some(&subject));
+            }
+        }
+    }
+
+    /// Adds the changes of schemas under `components` that no operation reached.
+    fn catalog(&mut self, [old, new]: [NodeId; 2]) {
+        let site = self.comparison.operation(old, new);
+        let graph = self.comparison.graph;
+        let notes = self.comparison.reached(&site);
+        for (_, note) in notes.into_iter().filter(|(_, note)| !self.covered.notes.contains(&note.number)) {
+            let is_covered =
+                |schema: Option<NodeId>| schema.is_some_and(|schema| self.covered.schemas.contains(&schema));
+            let rule = match &note.edit {
+                Edit::Part { verb: Verb::Added, .. } if note.nodes[0] == old => continue,
+                Edit::Part { node, .. } if note.nodes[0] == old => {
+                    if is_covered(graph.node(*node).first(&Part::Schema)) {
+                        continue;
+                    }
+                    &rules::SCHEMA_REMOVED
+                }
+                Edit::Replaced if is_covered(Some(note.nodes[0])) => continue,
+                Edit::Remark(remark) if remark.verb == Verb::Changed => &rules::RUST_NAME_CHANGED,
+                _ => &rules::UNUSED_SCHEMA_CHANGED,
+            };
+            self.findings.add_note(note, Flow::default(), Ruling::new(rule), None);
+        }
+    }
+}
+
+impl Covered {
+    fn add(&mut self, note: &Note) {
+        self.notes.insert(note.number);
+        let is_rename = matches!(&note.edit, Edit::Remark(remark) if remark.words == facts::RUST_NAME);
+        if is_rename || matches!(note.edit, Edit::Replaced) {
+            self.schemas.insert(note.nodes[0]);
+        }
+    }
+}

@@ -1,0 +1,106 @@
+//! Verdicts on the changes between two OpenAPI documents.
+
+mod cases;
+mod generated;
+mod large;
+mod oasdiff;
+mod report;
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use counterpart_check::evolution::judge::{Document, judge, rules};
+use counterpart_check::verdict::{Change, Report};
+use counterpart_diagnostic::{Diagnostics, Sources};
+use counterpart_document::load::{Files, Version, Workspace};
+use counterpart_document::resolve::Resolver;
+use counterpart_model::{Contract, Remainder};
+use counterpart_openapi::{Options, Settings, lower_with_options, remainder};
+
+use cases::Case;
+
+struct Loaded {
+    contract: Contract,
+    remainder: Remainder,
+    sources: Sources,
+}
+
+impl Loaded {
+    /// Returns `None` if the document has errors.
+    fn from_files(path: &Path, files: &dyn Files) -> Option<Self> {
+        let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+        let workspace = Workspace::load(path, files, &mut sources, &mut diagnostics)?;
+        let resolver = Resolver::new(&workspace, Version::of(workspace.root(), &mut diagnostics)?);
+        let mut options = Options::default();
+        options.has_webhooks = true;
+        let (lowered, found) =
+            lower_with_options(&resolver, &Settings { name: "api".to_owned(), version: None }, &options);
+        let lowered = lowered.filter(|_| !diagnostics.has_errors() && !found.has_errors())?;
+        Some(Self { remainder: remainder(&lowered), contract: lowered.contract, sources })
+    }
+
+    fn new(text: &str) -> Self {
+        let loaded = Self::from_files(Path::new("api.yaml"), &|_: &Path| Ok(text.as_bytes().to_vec()));
+        assert!(loaded.is_some(), "errors in {text}");
+        loaded.expect("checked above")
+    }
+
+    fn changes_since(&self, old: &Self) -> Report {
+        let [old, new] = [old, self].map(|side| Document { contract: &side.contract, remainder: &side.remainder });
+        judge(old, new)
+    }
+}
+
+fn compare(old: &str, new: &str) -> Report {
+    Loaded::new(new).changes_since(&Loaded::new(old))
+}
+
+fn line(change: &Change) -> String {
+    format!("{} [{}] {}", change.rule.id, change.breaks.names().collect::<Vec<_>>().join(" "), change.sentence)
+}
+
+/// The changes of each case, and then those of the way back.
+fn table(cases: &[Case]) -> String {
+    let mut text = String::new();
+    for Case { name, old, new } in cases {
+        text += &format!("{name}\n");
+        for (arrow, report) in [('>', compare(old, new)), ('<', compare(new, old))] {
+            text.extend(report.changes.iter().map(|change| format!("  {arrow} {}\n", line(change))));
+        }
+    }
+    text
+}
+
+#[test]
+fn values_are_judged_in_both_directions() {
+    insta::assert_snapshot!(table(&cases::values()));
+}
+
+#[test]
+fn operations_are_judged() {
+    insta::assert_snapshot!(table(&cases::operations()));
+}
+
+#[test]
+fn documents_are_judged() {
+    insta::assert_snapshot!(table(&cases::documents()));
+}
+
+#[test]
+fn each_rule_is_listed_once_and_has_a_case() {
+    let listed: Vec<&str> = rules().iter().map(|rule| rule.id).collect();
+    let mut used = BTreeSet::new();
+    for Case { old, new, .. } in cases::all() {
+        let changes = [compare(&old, &new), compare(&new, &old)].into_iter().flat_map(|report| report.changes);
+        used.extend(changes.map(|change| change.rule.id));
+    }
+    assert_eq!(listed.iter().filter(|id| !used.contains(*id)).collect::<Vec<_>>(), Vec::<&&str>::new());
+    assert_eq!(listed.len(), used.len());
+}
+
+#[test]
+fn a_document_does_not_differ_from_itself() {
+    for Case { name, old, new } in cases::all() {
+        assert_eq!([compare(&old, &old).changes, compare(&new, &new).changes], [[], []], "{name}");
+    }
+}

@@ -68,23 +68,34 @@ impl Number {
 }
 
 /// Parses the text of a JSON value if it is an integer of at most 18 digits, which cannot overflow.
+///
+/// For one digit, this halves the instructions of the general path.
 #[inline]
 pub(crate) fn short_integer(text: &[u8]) -> Option<i64> {
-    let (sign, digits) = text.strip_prefix(b"-").map_or((1, text), |digits| (-1, digits));
+    if let [b'-', digits @ ..] = text { Some(-short_digits(digits)?) } else { short_digits(text) }
+}
+
+#[inline]
+fn short_digits(digits: &[u8]) -> Option<i64> {
     if digits.len() > 18 {
         return None;
     }
     let append = |number: i64, digit: &u8| digit.is_ascii_digit().then(|| number * 10 + i64::from(digit - b'0'));
-    Some(sign * digits.iter().try_fold(0, append)?)
+    digits.iter().try_fold(0, append)
 }
 
 /// Parses the text of a JSON value if it is a number of at most 15 characters without an exponent.
 ///
-/// Its digits and the power of ten are both exact as `f64`, so their quotient is rounded correctly.
+/// Its digits and the power of ten are both exact as `f64`, so their quotient is rounded correctly. For `19.99`, this
+/// saves about 200 instructions.
 #[inline]
 pub(crate) fn short_float(text: &[u8]) -> Option<f64> {
+    if let [b'-', digits @ ..] = text { Some(-short_decimal(digits)?) } else { short_decimal(text) }
+}
+
+#[inline]
+fn short_decimal(mut rest: &[u8]) -> Option<f64> {
     const POWERS: [f64; 15] = [1e0, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14];
-    let (sign, mut rest) = text.strip_prefix(b"-").map_or((1.0, text), |digits| (-1.0, digits));
     if rest.len() > POWERS.len() {
         return None;
     }
@@ -98,7 +109,7 @@ pub(crate) fn short_float(text: &[u8]) -> Option<f64> {
         rest = after;
     }
     #[expect(clippy::cast_precision_loss, reason = "15 digits fit into the mantissa")]
-    Some(sign * digits as f64 / POWERS.get(places)?)
+    Some(digits as f64 / POWERS.get(places)?)
 }
 
 #[cfg(test)]

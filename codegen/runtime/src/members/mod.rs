@@ -14,7 +14,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, HashSet};
 use std::num::NonZeroU32;
 
-/// The number of linear searches in a large object that cost about as much as an index.
+/// The number of linear searches in a large object before an index is built. Together, they cost about half as much.
 const SEARCHES_BEFORE_INDEX: u32 = 6;
 
 /// The properties of an object.

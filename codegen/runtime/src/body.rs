@@ -377,3 +377,29 @@ where
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const CHUNK: Bytes = Bytes::from_static(&[b'x'; 1000]);
+
+    #[test]
+    fn chunks_of_an_announced_length_are_copied_once() {
+        let mut gathered = Gathered::up_to(u64::MAX);
+        for left in (0..30).rev() {
+            gathered.add_before(CHUNK, || left * 1000).unwrap();
+            assert_eq!(gathered.more.capacity(), if left == 29 { 0 } else { 30_000 });
+        }
+        assert_eq!(gathered.take(), [b'x'; 30_000][..]);
+    }
+
+    #[test]
+    fn an_announcement_reserves_memory_in_proportion_to_the_received_bytes() {
+        let mut gathered = Gathered::up_to(u64::MAX);
+        for _ in 0..2 {
+            gathered.add_before(CHUNK, || u64::MAX).unwrap();
+        }
+        assert_eq!(gathered.more.capacity(), 32_000);
+    }
+}

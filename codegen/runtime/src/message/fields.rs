@@ -1,13 +1,15 @@
 //! The parameters of a message as a JSON array, so that the same code decodes parameters and bodies.
 
 use super::pairs::{of_cookies, of_query};
+use super::plain::{self, ShortQuery};
 use super::unstyle::{Found, push_pairs, push_text};
-use super::{Parameter, Place, plain};
+use super::{Parameter, Place};
 use crate::body::Body;
 use crate::error_text;
 use crate::tape::Tape;
 use crate::violation::{Invalid, ViolationKind};
-use http::HeaderMap;
+use http::header::GetAll;
+use http::{HeaderMap, HeaderName, HeaderValue};
 use std::borrow::Cow;
 use std::ops::Range;
 use std::sync::Mutex;
@@ -90,6 +92,36 @@ pub(crate) struct Sources<'s> {
     pub(crate) headers: &'s HeaderMap,
 }
 
+/// The fields of a message, and facts about them that a server works out once for all requests.
+#[derive(Debug)]
+pub(crate) struct Layout {
+    parameters: &'static [Parameter],
+    /// True if a field is neither the body nor the status.
+    has_parameters: bool,
+    has_query: bool,
+    has_cookies: bool,
+    /// The names of header fields, by index. Looking up a parsed name saves 180 instructions.
+    header_names: Vec<Option<HeaderName>>,
+}
+
+impl Layout {
+    #[cfg(feature = "server")]
+    pub(crate) fn new(parameters: &'static [Parameter]) -> Self {
+        let name = |own: &Parameter| (own.place == Place::Header).then(|| own.name.parse().ok()).flatten();
+        Self { header_names: parameters.iter().map(name).collect(), ..Self::without_names(parameters) }
+    }
+    fn without_names(parameters: &'static [Parameter]) -> Self {
+        let has = |place| parameters.iter().any(|parameter| parameter.place == place);
+        Self {
+            parameters,
+            has_parameters: parameters.iter().any(|own| !matches!(own.place, Place::Body | Place::Status)),
+            has_query: has(Place::Query),
+            has_cookies: has(Place::Cookie),
+            header_names: Vec::new(),
+        }
+    }
+}
+
 impl Fields {
     pub(crate) fn none() -> Self {
         Self::default()
@@ -104,30 +136,34 @@ impl Fields {
     /// Reads the parameters of a request, or the header fields of a response.
     pub(crate) fn read(parameters: &'static [Parameter], sources: &Sources<'_>) -> Self {
         let path = |name: &str| sources.path.iter().find(|(own, _)| *own == name).map(|(_, raw)| &**raw);
-        Self::read_with(parameters, &path, sources.query, sources.headers)
+        Self::read_with(&Layout::without_names(parameters), &path, sources.query, sources.headers)
     }
     /// Like [`read`](Self::read), with a function that returns path parameters by name.
     pub(crate) fn read_with<'s>(
-        parameters: &'static [Parameter],
+        layout: &Layout,
         captured: &dyn Fn(&str) -> Option<&'s str>,
         query: &str,
         headers: &HeaderMap,
     ) -> Self {
-        if parameters.iter().all(|parameter| matches!(parameter.place, Place::Body | Place::Status)) {
+        let parameters = layout.parameters;
+        if !layout.has_parameters {
             return Self::none();
         }
-        let cookies = parameters.iter().any(|parameter| parameter.place == Place::Cookie).then(|| cookies(headers));
-        let (mut pairs, cookies) = (None, cookies.as_deref().map(of_cookies).unwrap_or_default());
+        let cookies = layout.has_cookies.then(|| cookies(headers));
+        let cookies = cookies.as_deref().map(of_cookies).unwrap_or_default();
+        let (mut short_query, mut pairs) = (ShortQuery::default(), None);
+        short_query.read(if layout.has_query { query } else { "" });
         let mut fields = Self::with(Cow::Borrowed(parameters));
-        for parameter in parameters {
+        for (index, parameter) in parameters.iter().enumerate() {
             fields.push(|out| match parameter.place {
                 Place::Path => captured(parameter.name).map_or(Ok(false), |raw| path(out, parameter, raw)),
-                Place::Header => header(out, parameter, headers),
-                Place::Query => {
-                    let pairs = pairs.get_or_insert_with(|| of_query(query));
-                    plain::push_pair(out, parameter, pairs)
-                        .map_or_else(|| push_pairs(out, parameter, pairs, parameters), Ok)
-                }
+                Place::Header => match layout.header_names.get(index) {
+                    Some(Some(name)) => header(out, parameter, &headers.get_all(name)),
+                    _ => header(out, parameter, &headers.get_all(parameter.name)),
+                },
+                Place::Query => short_query.push(out, parameter).unwrap_or_else(|| {
+                    push_pairs(out, parameter, pairs.get_or_insert_with(|| of_query(query)), parameters)
+                }),
                 Place::Body | Place::Status => Ok(false),
                 _ => push_pairs(out, parameter, &cookies, parameters),
             });
@@ -195,8 +231,10 @@ impl Fields {
     }
     /// The tape of the array; `None` if no parameter was sent.
     pub(crate) fn tape(&self) -> Option<Tape<'_>> {
-        let present = self.states.iter().any(|(state, _)| matches!(state, State::Value | State::Opened));
-        if present { Tape::new(self.text.as_bytes()).ok() } else { None }
+        let present = self.states.iter().filter(|(state, _)| matches!(state, State::Value | State::Opened));
+        present.clone().next()?;
+        let scalars = Tape::of_scalars(&self.text, present.map(|(_, range)| range.clone()));
+        scalars.or_else(|| Tape::new(self.text.as_bytes()).ok())
     }
     /// Assigns the faults that decoding found to their parameters.
     pub(crate) fn faults_of(&self, invalid: &Invalid) -> Vec<FieldFault> {
@@ -225,11 +263,11 @@ fn single(out: &mut String, parameter: &Parameter, raw: &str) -> Found {
     if plain::push_text(out, parameter, raw) { Ok(true) } else { push_text(out, parameter, raw) }
 }
 
-fn header(out: &mut String, parameter: &Parameter, headers: &HeaderMap) -> Found {
-    let mut values = headers.get_all(parameter.name).iter();
+fn header(out: &mut String, parameter: &Parameter, lines: &GetAll<'_, HeaderValue>) -> Found {
+    let mut values = lines.iter();
     let Some(first) = values.next() else { return Ok(false) };
     if parameter.is_set_cookie() {
-        return set_cookie(out, parameter, headers);
+        return set_cookie(out, parameter, lines);
     }
     let first = std::str::from_utf8(first.as_bytes()).map_err(|_| error_text::parameter::UTF_8)?;
     let Some(second) = values.next() else { return single(out, parameter, first) };
@@ -246,8 +284,8 @@ fn header(out: &mut String, parameter: &Parameter, headers: &HeaderMap) -> Found
 }
 
 /// All fields with cookies as a list, or the first one if the contract declares a single cookie.
-fn set_cookie(out: &mut String, parameter: &Parameter, headers: &HeaderMap) -> Found {
-    let cookies = headers.get_all(parameter.name).iter().map(|value| std::str::from_utf8(value.as_bytes()));
+fn set_cookie(out: &mut String, parameter: &Parameter, lines: &GetAll<'_, HeaderValue>) -> Found {
+    let cookies = lines.iter().map(|value| std::str::from_utf8(value.as_bytes()));
     let cookies = cookies.collect::<Result<Vec<_>, _>>().map_err(|_| error_text::parameter::UTF_8)?;
     let Some(items) = parameter.kind.items() else {
         return cookies.first().map_or(Ok(false), |cookie| push_text(out, parameter, cookie));

@@ -14,25 +14,7 @@ pub(crate) struct Pair<'q> {
 
 /// The pairs of a query or a form.
 pub(crate) fn of_query(query: &str) -> Vec<Pair<'_>> {
-    // Three short pairs take 1,390 instructions with `split` and `split_once`, and 750 this way.
-    let mut pairs = Vec::new();
-    let mut rest = query;
-    while !rest.is_empty() {
-        let (mut length, mut is_encoded) = (0, false);
-        for byte in rest.bytes().take_while(|byte| !matches!(byte, b'=' | b'&')) {
-            length += 1;
-            is_encoded |= matches!(byte, b'%' | b'+');
-        }
-        let (name, behind) = rest.split_at(length);
-        let (value, behind) = behind.split_at(memchr::memchr(b'&', behind.as_bytes()).unwrap_or(behind.len()));
-        if !name.is_empty() || !value.is_empty() {
-            let decoded = if is_encoded { decode(name, Plus::Space) } else { None };
-            pairs
-                .push(Pair { name: decoded.unwrap_or(Cow::Borrowed(name)), value: value.get(1..).unwrap_or_default() });
-        }
-        rest = behind.get(1..).unwrap_or_default();
-    }
-    pairs
+    query.split('&').filter(|pair| !pair.is_empty()).map(|pair| of(pair, Plus::Space)).collect()
 }
 
 /// The pairs of a `Cookie` header.
@@ -59,21 +41,4 @@ pub(crate) fn grouped<'p, 'q: 'p>(pairs: impl Iterator<Item = &'p Pair<'q>>) -> 
         }
     }
     groups
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use counterpart_test_support::random::{Random, sample_or_all, seed};
-
-    #[test]
-    fn queries_are_split_at_ampersands_and_the_first_equals_sign() {
-        let mut random = Random::new(seed());
-        let pieces = ["&", "&", "=", "=", "a", "é", "+", "%41", "%"];
-        for _ in 0..sample_or_all(5000, 500_000) {
-            let query: String = (0..random.below(9)).map(|_| random.one_of(&pieces)).collect();
-            let expected = query.split('&').filter(|pair| !pair.is_empty()).map(|pair| of(pair, Plus::Space));
-            assert_eq!(format!("{:?}", of_query(&query)), format!("{:?}", expected.collect::<Vec<_>>()), "{query}");
-        }
-    }
 }

@@ -2,7 +2,7 @@
 //!
 //! It writes the same JSON as `unstyle.rs`, in about 200 instead of 430 instructions for a short text.
 
-use super::pairs::Pair;
+use super::unstyle::{self, Found};
 use super::{Kind, Parameter, Style};
 use crate::scan::same_bytes;
 
@@ -22,18 +22,62 @@ pub(super) fn push_text(out: &mut String, parameter: &Parameter, raw: &str) -> b
     is_simple(parameter) && push(out, parameter, raw)
 }
 
-/// Writes the JSON of a parameter in a query. Returns whether it was sent; `None`, and writes nothing, if it is not plain.
-pub(super) fn push_pair(out: &mut String, parameter: &Parameter, pairs: &[Pair<'_>]) -> Option<bool> {
-    if !is_simple(parameter) {
-        return None;
+/// The pairs of a query, without an allocation. For three pairs, that saves 500 instructions over `of_query`.
+#[derive(Default)]
+pub(super) struct ShortQuery<'q> {
+    pairs: [RawPair<'q>; 12],
+    /// The number of pairs; `None` if there are too many, or if a name is percent-encoded.
+    count: Option<usize>,
+}
+
+#[derive(Default, Clone, Copy)]
+struct RawPair<'q> {
+    name: &'q [u8],
+    value: &'q str,
+}
+
+impl<'q> ShortQuery<'q> {
+    pub(super) fn read(&mut self, query: &'q str) {
+        self.count = self.split(query);
     }
-    let mut value = None;
-    for pair in pairs {
-        if same_bytes(pair.name.as_bytes(), parameter.name.as_bytes()) && value.replace(pair.value).is_some() {
-            return None;
+
+    fn split(&mut self, query: &'q str) -> Option<usize> {
+        let (mut count, mut start) = (0, 0);
+        while let Some(rest @ [_, ..]) = query.as_bytes().get(start..) {
+            let length = rest.iter().position(|byte| matches!(byte, b'=' | b'&' | b'%' | b'+')).unwrap_or(rest.len());
+            let (name, behind) = rest.split_at(length);
+            let value = match behind {
+                [] | [b'&', ..] => start + length..start + length,
+                [b'=', value @ ..] => {
+                    let value_start = start + length + 1;
+                    value_start..value_start + memchr::memchr(b'&', value).unwrap_or(value.len())
+                }
+                _ => return None,
+            };
+            if value.end > start {
+                *self.pairs.get_mut(count)? = RawPair { name, value: query.get(value.clone())? };
+                count += 1;
+            }
+            start = value.end + 1;
+        }
+        Some(count)
+    }
+
+    /// Writes the JSON of a parameter. Returns `None`, and writes nothing, unless it is a single text that is not empty.
+    pub(super) fn push(&self, out: &mut String, parameter: &Parameter) -> Option<Found> {
+        let mut value = None;
+        for pair in self.pairs.get(..self.count.filter(|_| is_simple(parameter))?)? {
+            if same_bytes(pair.name, parameter.name.as_bytes()) && value.replace(pair.value).is_some() {
+                return None;
+            }
+        }
+        match value {
+            None => Some(Ok(false)),
+            Some("") => None,
+            Some(raw) if push(out, parameter, raw) => Some(Ok(true)),
+            Some(raw) => Some(unstyle::push_text(out, parameter, raw)),
         }
     }
-    value.map_or(Some(false), |raw| push(out, parameter, raw).then_some(true))
 }
 
 fn is_simple(parameter: &Parameter) -> bool {
@@ -59,7 +103,6 @@ fn push(out: &mut String, parameter: &Parameter, raw: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::super::pairs::of_query;
-    use super::super::unstyle;
     use super::*;
     use counterpart_test_support::random::{Random, sample_or_all, seed};
 
@@ -117,16 +160,18 @@ mod tests {
         for _ in 0..sample_or_all(20_000, 1_000_000) {
             let parameter = parameter(&mut random, Parameter::query);
             let mut query = String::new();
-            for _ in 0..=random.below(3) {
-                query += random.one_of(&["&a=", "&a=", "&%61=", "&b=", "&a", "&a[a]="]);
+            let most = if random.percent(10) { 16 } else { 3 };
+            for _ in 0..=random.below(most) {
+                query += random.one_of(&["a=", "&a=", "&a=", "&%61=", "&b=", "&b=", "&a", "&a[a]=", "&&", "&="]);
                 query += &text(&mut random);
             }
-            let pairs = of_query(&query);
+            let mut short = ShortQuery::default();
+            short.read(&query);
             let (mut fast, mut general) = (String::new(), String::new());
-            if let Some(found) = push_pair(&mut fast, &parameter, &pairs) {
-                let expected = unstyle::push_pairs(&mut general, &parameter, &pairs, &[parameter]);
-                assert_eq!(Ok(found), expected, "{parameter:?} {query}");
-                plain += usize::from(found);
+            if let Some(found) = short.push(&mut fast, &parameter) {
+                let expected = unstyle::push_pairs(&mut general, &parameter, &of_query(&query), &[parameter]);
+                assert_eq!(found, expected, "{parameter:?} {query}");
+                plain += usize::from(found == Ok(true));
             }
             assert_eq!(fast, general, "{parameter:?} {query}");
         }

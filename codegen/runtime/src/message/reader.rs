@@ -249,10 +249,18 @@ impl Message {
         };
         visit(&mut reader);
         reader.fields.excuse = None;
+        let is_clean = |tape: &Option<Tape<'_>>| tape.as_ref().is_none_or(|tape| tape.notes.faults() == 0);
+        // Forms and parts have lists of faults from their conversion.
+        let is_converted = matches!(self.received, Received::Parts(_) | Received::Form(_));
+        let has_field_faults = !reader.fields.missing.is_empty() || !self.fields.faults.is_empty();
+        if !is_converted && !has_field_faults && is_clean(&tape) && is_clean(&content_tape) {
+            return Faults::default();
+        }
         let missing = std::mem::take(&mut reader.fields.missing);
         self.faults(missing, tape.as_ref(), content_tape.as_ref())
     }
 
+    #[inline(never)]
     fn faults(&self, missing: Vec<FieldFault>, tape: Option<&Tape<'_>>, content: Option<&Tape<'_>>) -> Faults {
         let dirty = |tape: &&Tape<'_>| tape.notes.faults() > 0;
         let mut faults = Faults::default();

@@ -96,7 +96,7 @@ fn utf8(bytes: &[u8]) -> Result<&str, String> {
 
 /// Uses `charset` only for JSON that is not valid UTF-8: older Java servers send ISO-8859-1.
 fn json(bytes: Bytes, media_type: &str) -> Bytes {
-    if !media_type.contains(';') {
+    if memchr::memchr(b';', media_type.as_bytes()).is_none() {
         return bytes;
     }
     match charset::decode(&bytes, media_type) {

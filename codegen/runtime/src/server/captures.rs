@@ -1,5 +1,6 @@
 //! The values of path parameters, as ranges of the path.
 
+use crate::scan::same_bytes;
 use std::ops::Range;
 
 /// The path parameters of a request, still percent-encoded.
@@ -20,6 +21,11 @@ impl Captures {
         self.text.get_or_insert_with(|| text.to_owned());
     }
 
+    /// Whether the values were found in another text than the path, as they are in each path with a percent sign.
+    pub(super) fn has_text(&self) -> bool {
+        self.text.is_some()
+    }
+
     /// Adds a value behind the text that is kept.
     pub(super) fn append(&mut self, name: &'static str, value: &str) {
         let text = self.text.get_or_insert_default();
@@ -34,7 +40,7 @@ impl Captures {
 
     /// The value of a parameter of the request with this path.
     pub(super) fn get<'a>(&'a self, name: &str, path: &'a str) -> Option<&'a str> {
-        let (_, range) = self.values.iter().find(|(own, _)| *own == name)?;
+        let (_, range) = self.values.iter().find(|(own, _)| same_bytes(own.as_bytes(), name.as_bytes()))?;
         self.text.as_deref().unwrap_or(path).get(range.clone())
     }
 }

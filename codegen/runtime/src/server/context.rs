@@ -56,7 +56,7 @@ impl Context {
     /// Converts the parameters to JSON.
     pub(super) fn parameters(&self) -> Fields {
         let query = self.parts.uri.query().unwrap_or_default();
-        Fields::read_with(self.operation().request.fields, &|name| self.capture(name), query, &self.parts.headers)
+        Fields::read_with(&self.plan.layout, &|name| self.capture(name), query, &self.parts.headers)
     }
     fn capture(&self, name: &str) -> Option<&str> {
         self.captures.get(name, self.parts.uri.path())

@@ -65,7 +65,8 @@ impl<'a> Exchange<'a> {
     {
         let mut request = None;
         let rejection = self.read(&mut |reader| request = Q::read(reader));
-        let (Some(request), Some(call), None) = (request, self.call(), &rejection) else { return reject(rejection) };
+        let (Some(call), None) = (self.call(), &rejection) else { return reject(rejection) };
+        let Some(request) = request else { return reject(None) };
         let encode = |context: &Context, outcome: Result<R, Failure<E>>| match outcome {
             Ok(response) => checked::<R>(context, write_response(context, &response, true)),
             Err(failure) => checked::<E>(context, write_response(context, &failure.into_problem(context)?, false)),
@@ -89,7 +90,8 @@ impl<'a> Exchange<'a> {
     {
         let mut request = None;
         let rejection = self.read(&mut |reader| request = Q::read(reader));
-        let (Some(request), Some(call), None) = (request, self.call(), &rejection) else { return reject(rejection) };
+        let (Some(call), None) = (self.call(), &rejection) else { return reject(rejection) };
+        let Some(request) = request else { return reject(None) };
         let context = self.context;
         let completion = Completion { handler: self.handler, context, caller: self.caller, object: self.object };
         let outcome = handler(call, request);
@@ -119,7 +121,8 @@ impl<'a> Exchange<'a> {
     {
         let mut request = None;
         let rejection = self.read(&mut |reader| request = Q::read(reader));
-        let (Some(request), Some(call), None) = (request, self.call(), &rejection) else { return reject(rejection) };
+        let (Some(call), None) = (self.call(), &rejection) else { return reject(rejection) };
+        let Some(request) = request else { return reject(None) };
         let (context, body) = (self.context, self.message.received.stream().unwrap_or_default());
         let outcome = handler(call, request, OriginalRequest::from_parts(context.parts.clone(), body.into()));
         Box::pin(async move {

@@ -6,6 +6,7 @@
 use super::security::{Access, access};
 use super::surface::{Fault, Operation, Surface};
 use crate::message::Format;
+use crate::message::fields::Layout;
 
 /// A check of a request before its handler is called.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -53,6 +54,7 @@ impl Phase {
 pub(super) struct Plan {
     pub(super) operation: &'static Operation,
     pub(super) access: Access,
+    pub(super) layout: Layout,
     pub(super) is_pass_through: bool,
     /// Groups of phases, in order: a single phase, or all adjacent ones that check the content.
     pub(super) groups: Vec<&'static [Phase]>,
@@ -84,7 +86,16 @@ impl Plan {
             let Some((next, others)) = others.split_at_checked(1) else {
                 let is_pass_through = operation.is_pass_through();
                 let postpones_parameters = can_postpone_parameters(operation, &groups);
-                return Self { operation, access, is_pass_through, groups, last: content, postpones_parameters };
+                let layout = Layout::new(operation.request.fields);
+                return Self {
+                    operation,
+                    access,
+                    layout,
+                    is_pass_through,
+                    groups,
+                    last: content,
+                    postpones_parameters,
+                };
             };
             if content.iter().any(|phase| phase.checks_content()) {
                 groups.push(content);

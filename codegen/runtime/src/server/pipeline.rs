@@ -120,6 +120,10 @@ impl<'a> Pipeline<'a> {
         for phases in &context.plan.groups {
             self.check(phases).await?;
         }
+        // Most requests have their body by now, or none.
+        if self.accepted.is_empty() || matches!(self.body, RequestBody::Received) {
+            return Ok(());
+        }
         self.receive_body().await
     }
 
@@ -304,9 +308,6 @@ impl<'a> Pipeline<'a> {
 
     /// Receives the body according to its media type, unless that has already happened.
     async fn receive_body(&mut self) -> Result<(), Rejection> {
-        if matches!(self.body, RequestBody::Received) {
-            return Ok(());
-        }
         self.check_media_type()?;
         let Some(ChosenMedia { index, sent }) = self.media else { return Ok(()) };
         let Some(media) = self.accepted.get(index) else { return Ok(()) };
@@ -389,7 +390,10 @@ impl<'a> Pipeline<'a> {
         let (context, caller, object) = (self.context, &self.caller, self.object.as_deref());
         let (handler, message) = (&*self.inner.handler, &mut self.message);
         let response = guarded(move || handler.call(Exchange { handler, context, caller, object, message, phases }));
-        let outcome = until(context.handler_deadline(), response).await.map_err(Rejection::after_call)?;
+        let outcome = match context.handler_deadline() {
+            None => response.await,
+            deadline => until(deadline, response).await.map_err(Rejection::after_call)?,
+        };
         outcome.unwrap_or_else(|_| Err(Rejection::internal().after_call()))
     }
 

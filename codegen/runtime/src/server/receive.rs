@@ -13,7 +13,7 @@ use crate::violation::{DecodeError, ViolationKind};
 use bytes::Bytes;
 use futures_core::Stream;
 use http::header::{ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE, EXPECT};
-use http::{HeaderName, Method};
+use http::{HeaderMap, HeaderName, Method};
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context as TaskContext, Poll, ready};
@@ -57,9 +57,7 @@ pub(super) fn choose_media<'c>(context: &'c Context, media: &[Media]) -> Result<
         rejection.advising(HeaderName::from_static("accept-patch"), expected.join(", "))
     };
     let headers = &context.parts.headers;
-    let mut codings =
-        headers.get_all(CONTENT_ENCODING).iter().flat_map(|line| line.as_bytes().split(|byte| *byte == b','));
-    if codings.any(|coding| !coding.trim_ascii().is_empty() && !coding.trim_ascii().eq_ignore_ascii_case(b"identity")) {
+    if headers.contains_key(CONTENT_ENCODING) && is_encoded(headers) {
         let rejection = Rejection::fault(Fault::MediaType, response_text::CONTENT_ENCODING);
         return Err(rejection.advising(ACCEPT_ENCODING, "identity"));
     }
@@ -71,6 +69,12 @@ pub(super) fn choose_media<'c>(context: &'c Context, media: &[Media]) -> Result<
         _ => return Err(reject()),
     };
     choose(media_type, media).map(|index| ChosenMedia { index, sent: media_type }).ok_or_else(reject)
+}
+
+fn is_encoded(headers: &HeaderMap) -> bool {
+    let lines = headers.get_all(CONTENT_ENCODING).iter();
+    let mut codings = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b',')).map(<[u8]>::trim_ascii);
+    codings.any(|coding| !coding.is_empty() && !coding.eq_ignore_ascii_case(b"identity"))
 }
 
 fn too_large(limit: u64) -> Rejection {

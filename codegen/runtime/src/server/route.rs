@@ -217,6 +217,7 @@ impl Tree {
         child
     }
 
+    #[inline]
     fn find(&self, method: &str, path: &str, query: &str) -> Found {
         match self.find_exactly(method, path, query) {
             Found::OtherMethods(others) if method == "HEAD" && others.contains(&"GET") => {

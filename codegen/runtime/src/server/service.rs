@@ -254,13 +254,13 @@ impl Inner {
         let query = parts.uri.query().unwrap_or_default();
         let selected = parts.extensions.get::<SelectedPath>();
         let (method, path) = (parts.method.as_str(), selected.map_or(parts.uri.path(), |selected| selected.0));
-        let may_run = match entrance {
+        let may_run = |captures: &Captures| match entrance {
             Entrance::Direct => true,
-            Entrance::Route => !self.routes.needs_decoding(method, path, query),
+            Entrance::Route => !(captures.has_text() && self.routes.needs_decoding(method, path, query)),
             Entrance::Fallback => false,
         };
         let found = match self.routes.find(method, path, query) {
-            Found::Operation(index, mut captures) if may_run => self.plans.get(index).map(|plan| {
+            Found::Operation(index, mut captures) if may_run(&captures) => self.plans.get(index).map(|plan| {
                 if selected.is_some() {
                     captures.keep(path);
                 }

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 impl<'a> Tape<'a> {
     /// The tape of a valid JSON array with items at these ranges. Returns `None` unless they are numbers, literals and
-    /// strings without escapes. For six short items, this takes 500 instructions less than a scan.
+    /// strings without escapes. For six short items, this takes 260 instructions less than a scan.
     pub(crate) fn of_scalars(text: &'a str, items: impl Iterator<Item = Range<usize>>) -> Option<Self> {
         if text.len() >= FLAG as usize || memchr::memchr(b'\\', text.as_bytes()).is_some() {
             return None;

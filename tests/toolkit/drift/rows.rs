@@ -11,7 +11,7 @@ pub(crate) const ROWS: &[Row] = &[
             "  /keys/{id}:\n    get:\n      operationId: GetKey\n      tags: [keys]\n      parameters: [{ name: id, in: path, required: true, schema: { type: string } }]\n      responses: { '204': { description: It is there. } }\n      x-counterpart: { problems: [invalid_request] }\n  /keys:\n",
         )],
         server: &[Code("E0046", "get_key", "impl Keys for Vault"), Version],
-        client: &[Version],
+        client: &[Nothing],
     },
     Row {
         name: "operation renamed",

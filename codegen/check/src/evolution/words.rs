@@ -113,8 +113,11 @@ fn whole(words: &str, fact: &Fact, verb: Verb) -> Option<Difference> {
 }
 
 fn listed(words: &str, values: &[&str], verb: Verb) -> Option<Difference> {
-    let were = if values.len() > 1 { "were" } else { "was" };
-    (!values.is_empty()).then(|| one_sided(words, verb, values, format!("{words} {} {were} {verb}", list(values))))
+    let (noun, were) = match values.len() {
+        0 | 1 => (words, "was"),
+        _ => (if words == "value" { "values" } else { words }, "were"),
+    };
+    (!values.is_empty()).then(|| one_sided(words, verb, values, format!("{noun} {} {were} {verb}", list(values))))
 }
 
 fn one_sided(words: &str, verb: Verb, values: &[&str], text: String) -> Difference {

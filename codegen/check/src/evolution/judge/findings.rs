@@ -18,6 +18,7 @@ pub(super) struct Subject<'s> {
     /// `POST /pets/{}`. It has no names that can change without an effect on requests.
     route: String,
     origin: Option<Span>,
+    is_webhook: bool,
     /// The indices in both contracts. `None` for webhooks, and unless both versions have the operation.
     indices: Option<[usize; 2]>,
 }
@@ -25,12 +26,13 @@ pub(super) struct Subject<'s> {
 impl<'s> Subject<'s> {
     pub(super) fn new(graph: &Graph, operation: &Operation<'s>, indices: Option<[usize; 2]>) -> Self {
         let node = graph.node(operation.node);
-        let kind = if node.has(facts::WEBHOOK) { "webhook " } else { "" };
+        let is_webhook = node.has(facts::WEBHOOK);
+        let kind = if is_webhook { "webhook " } else { "" };
         let path = if let Some(Fact::Spelled(path)) = node.facts.get(facts::PATH) { &*path.key } else { "" };
         let query = node.texts(facts::FIXED_QUERY).join("&").replace('`', "");
         let separator = if query.is_empty() { "" } else { "?" };
         let route = format!("{kind}{} {path}{separator}{query}", node.texts(facts::METHOD).concat());
-        Self { name: operation.name, route, origin: node.origin, indices }
+        Self { name: operation.name, route, origin: node.origin, is_webhook, indices }
     }
 }
 
@@ -38,8 +40,15 @@ impl<'s> Subject<'s> {
 pub(super) struct Findings {
     all: Vec<Finding>,
     by_key: HashMap<Key, usize>,
-    /// A shortcut to `by_key` for notes that many operations reach, by their number, way and rule.
-    by_note: HashMap<(usize, Option<Way>, &'static str), usize>,
+    /// A shortcut to `by_key` for notes that many operations reach, by their number, message and rule.
+    by_note: HashMap<(usize, Message, &'static str), usize>,
+}
+
+/// The kind of message in which a difference is reached.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+struct Message {
+    way: Option<Way>,
+    is_of_webhook: bool,
 }
 
 /// Differences with the same key are one change.
@@ -68,8 +77,9 @@ impl Findings {
     }
 
     pub(super) fn add_note(&mut self, note: &Note, flow: Flow, ruling: Ruling, subject: Option<&Subject<'_>>) {
-        let shortcut = (note.number, flow.way, ruling.rule.id);
-        let at = self.by_note.get(&shortcut).copied().unwrap_or_else(|| self.insert(note, flow, ruling));
+        let message = Message { way: flow.way, is_of_webhook: subject.is_some_and(|subject| subject.is_webhook) };
+        let shortcut = (note.number, message, ruling.rule.id);
+        let at = self.by_note.get(&shortcut).copied().unwrap_or_else(|| self.insert(note, message, ruling));
         self.by_note.insert(shortcut, at);
         let Some(Finding { change, routes }) = self.all.get_mut(at) else { return };
         change.breaks = change.breaks.and(ruling.breaks);
@@ -88,10 +98,10 @@ impl Findings {
     }
 
     /// Returns the index of the finding for a note.
-    fn insert(&mut self, note: &Note, flow: Flow, ruling: Ruling) -> usize {
+    fn insert(&mut self, note: &Note, message: Message, ruling: Ruling) -> usize {
         let rule = ruling.rule;
         let place = note.location.place.to_string().replace('`', "");
-        let subject = match flow.way.filter(|_| note.sentence.is_in_schema) {
+        let subject = match message.way.filter(|_| note.sentence.is_in_schema) {
             Some(Way::Request) if rule.id.starts_with("request-") => "request ",
             Some(Way::Response) if rule.id.starts_with("response-") => "response ",
             _ if place.is_empty() && note.sentence.text.starts_with("is ") => "operation ",
@@ -99,6 +109,11 @@ impl Findings {
         };
         let mut change = Change::new(rule, place.clone(), format!("{subject}{}", note.sentence.text));
         (change.breaks, change.values, change.position) = (ruling.breaks, values(note), position(note));
+        // The same rule has the opposite verdict for a webhook, so that is a separate change.
+        if message.is_of_webhook && ["request-", "response-"].iter().any(|start| rule.id.starts_with(start)) {
+            change.sentence.insert_str(0, "webhook ");
+            change.values = Some(format!("webhook\0{}", change.values.unwrap_or_default()));
+        }
         let position = change.position.map(|position| position.span).filter(|_| !has_common_cause(note, rule));
         let key = Key { rule: rule.id, place, values: change.values.clone(), position };
         *self.by_key.entry(key).or_insert_with(|| {

@@ -89,7 +89,7 @@ impl Case<'_> {
             | "required property"
             | "closed to further items"
             | "closed to every value" => true,
-            _ if words.starts_with("property that `") => true,
+            _ if words.starts_with("dependency of `") => true,
             facts::QUOTED | "allowed to be empty" | "allowed to hold reserved characters" => false,
             _ => return None,
         };

@@ -42,7 +42,7 @@ impl<'c> Builder<'c, '_> {
             Assertion::MinMembers(limit) => node.value("minimum number of properties", Some(limit)),
             Assertion::MaxMembers(limit) => node.value("maximum number of properties", Some(limit)),
             Assertion::DependentRequired(name, others) => {
-                node.values(format!("property that `{name}` requires"), quoted(others));
+                node.values(format!("dependency of `{name}` on"), quoted(others));
             }
             Assertion::Named(id) => {
                 let schema = self.reference(*id);

@@ -58,6 +58,9 @@ const SAME: &[Row] = &[
             ("securitySchemes: { bearer:", "securitySchemes: { token:"),
         ],
     ),
+    ("servers", &[("tags: [{ name: orders }", "servers: [{ url: /v2 }]\ntags: [{ name: orders }")]),
+    ("deprecation", &[("operationId: AddPerson", "operationId: AddPerson\n      deprecated: true")]),
+    ("header in another case", &[("{ Location: {", "{ location: {")]),
     (
         "texts for people",
         &[("description: The order.", "description: One order."), ("means: It is sold.", "means: Too late.")],

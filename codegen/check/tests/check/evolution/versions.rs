@@ -3,7 +3,7 @@
 use counterpart_check::evolution::evolution;
 use counterpart_model::{Contract, Version};
 
-use super::{BASE, contract, edit};
+use super::{BASE, Edit, contract, edit};
 
 fn versioned(text: &str, contract: Contract) -> Contract {
     Contract { version: Version { text: text.to_owned(), rust: format!("V{}", text.replace('.', "_")) }, ..contract }
@@ -43,4 +43,27 @@ fn a_version_before_one_that_differs_is_not_accepted() {
     assert_eq!(accepted(Some("orders")), ["1.2.0", "1.3.0"]);
     assert_eq!(accepted(Some("people")), ["1.0.0", "1.1.0", "1.2.0", "1.3.0"]);
     assert_eq!(accepted(None), ["1.2.0", "1.3.0"]);
+}
+
+#[test]
+fn clients_keep_a_version_after_changes_that_cannot_hurt_them() {
+    let accepts_first = |change: Edit| {
+        let found = evolution(&versioned("1.1.0", edit(&[change])), &[versioned("1.0.0", contract(BASE))]);
+        let accepts = |service| found.iter().any(|one| one.service.as_deref() == service && !one.accepted.is_empty());
+        Acceptance { by_client: accepts(None), by_trait: accepts(Some("people")) }
+    };
+    let name = "name: { type: string, maxLength: 60 }";
+    let (for_client, for_neither) = (Acceptance { by_client: true, by_trait: false }, Acceptance::default());
+    assert_eq!(accepts_first((name, "name: { type: string, maxLength: 90 }")), for_client);
+    assert_eq!(accepts_first((name, "name: { type: string, maxLength: 30 }")), for_neither);
+    let ping = "  /ping:\n    get: { operationId: Ping, tags: [people], responses: { '204': { description: Up. } } }\n  /people:\n";
+    assert_eq!(accepts_first(("  /people:\n", ping)), for_client);
+    // Responses have this property too.
+    assert!(!accepts_first(("maxLength: 60, pattern", "maxLength: 90, pattern")).by_client);
+}
+
+#[derive(Debug, Default, PartialEq)]
+struct Acceptance {
+    by_client: bool,
+    by_trait: bool,
 }

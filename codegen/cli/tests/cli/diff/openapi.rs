@@ -1,1 +1,48 @@
-//! Verdicts on OpenAPI documents.
+//! Verdicts on OpenAPI documents. The tests of `counterpart-check` have a case for each rule.
+
+use super::check;
+
+const OLD: &str = "openapi: 3.1.0
+info: { title: Api, version: 1.0.0 }
+servers: [{ url: /v1 }]
+paths:
+  /a/{id}:
+    put:
+      operationId: Put
+      parameters:
+        - { name: id, in: path, required: true, schema: { type: string, maxLength: 9 } }
+        - { name: X-Trace, in: header, schema: { type: string } }
+      responses: { '204': { description: Done. } }
+webhooks:
+  paid:
+    post:
+      requestBody: { content: { application/json: { schema: { type: string, maxLength: 8 } } } }
+      responses: { '204': { description: Done. } }
+";
+
+fn after(edits: &[(&str, &str)]) -> String {
+    let new = edits.iter().fold(OLD.to_owned(), |text, (from, to)| text.replace(from, to));
+    check("openapi.yaml", OLD, &new)
+}
+
+#[test]
+fn new_names_hide_no_change() {
+    let edits = [("Put", "Set"), ("{id}", "{key}"), ("name: id", "name: key"), ("X-Trace", "x-trace"), (": 9", ": 3")];
+    assert_eq!(
+        after(&edits),
+        "request-max-length-decreased [callers] Set: path parameter `key`: maximum length changed from 9 to 3
+operation-renamed [rust-names] Set: operation id changed from `Put` to `Set`
+request-parameter-renamed [rust-names] Set: path parameter `key`: name changed from `id` to `key`
+"
+    );
+}
+
+#[test]
+fn servers_and_webhooks_are_compared() {
+    assert_eq!(
+        after(&[("/v1", "/v2"), (": 8", ": 2")]),
+        "server-changed [callers] : server changed from `/v1` to `/v2`
+request-max-length-decreased [implementations] paid: webhook request body: maximum length changed from 8 to 2
+"
+    );
+}

@@ -92,6 +92,10 @@ impl Alternative {
         }
     }
 
+    pub(super) fn has_discriminator(&self) -> bool {
+        !self.tags.is_empty()
+    }
+
     /// Sets the discriminators that select this alternative.
     pub(super) fn tagged(&self, mut value: Value) -> Value {
         if let Some(members) = value.as_object_mut() {

@@ -11,6 +11,18 @@ use super::values::{MAX_CHARACTERS, Values, constant};
 /// Characters of the classes that patterns usually distinguish.
 const CHARACTERS: [&str; 10] = ["a", "A", "0", "z", "9", "-", "_", ".", " ", "é"];
 
+/// Values of formats in other forms than the usual one, which a new pattern or a narrower format may exclude.
+const FORMATTED: [&str; 8] = [
+    "http://example.com",
+    "mailto:a@example.com",
+    "https://example.com/a?b=c#d",
+    "A+b@example.org",
+    "é@example.com",
+    "2026-01-31T12:30:00.5+01:00",
+    "12:30:00.5+01:00",
+    "123E4567-E89B-12D3-A456-426614174000",
+];
+
 /// Values for the alternatives of the old version, near their limits and those of their successors. The shortest is first.
 pub(super) fn propose(
     values: &mut Values<'_>,
@@ -63,17 +75,23 @@ fn texts(values: &mut Values<'_>, text: &Text, limits: &Limits) -> Vec<String> {
         found.extend(CHARACTERS.map(|character| character.repeat(length)));
         found.extend(CHARACTERS.map(|character| "a".repeat(length - 1) + character));
     }
-    found.extend([10, 70, 300].into_iter().flat_map(|length| values.texts_of_length(text, length)));
+    match text.format {
+        Some(_) => found.extend(FORMATTED.map(str::to_owned)),
+        None => found.extend([10, 70, 300].into_iter().flat_map(|length| values.texts_of_length(text, length))),
+    }
     found
 }
 
 fn arrays(values: &mut Values<'_>, target: &Alternative, limits: &Limits) -> Vec<Value> {
     let counts = limits.sizes.iter().copied().chain([0, 1, 2]);
     let mut found: Vec<Value> = counts.filter_map(|count| values.with_items(target, count)).collect();
-    // A single item can be in a variant of a union, or break a condition such as `contains`.
+    // Items can be in any variant of a union, and meet or break a condition such as `contains`.
     if let Type::Array(array) = &target.ty {
-        let items = alternatives(values.types(), &array.items);
-        found.extend(items.iter().filter_map(|item| values.bare(item)).map(|item| json!([item])));
+        let mut items = limits.constants.clone();
+        items.extend(alternatives(values.types(), &array.items).iter().filter_map(|item| values.bare(item)));
+        for count in limits.sizes.iter().copied().filter(|count| *count < 20).chain([1]) {
+            found.extend(items.iter().map(|item| Value::from(vec![item.clone(); count])));
+        }
     }
     found
 }
@@ -138,9 +156,15 @@ impl Limits {
                 self.size([Some(*size)]);
             }
             Assertion::Minimum(bound) | Assertion::Maximum(bound) => self.number(bound.value),
+            Assertion::Contains { items, min, max } => {
+                self.size([Some(*min), *max]);
+                items.iter().for_each(|inner| self.assertion(inner));
+            }
             Assertion::Const(literal) => self.constants.extend(constant(literal)),
             Assertion::Enum(literals) => self.constants.extend(literals.iter().filter_map(constant)),
-            Assertion::Not(inner) => inner.iter().for_each(|inner| self.assertion(inner)),
+            Assertion::Not(inner) | Assertion::MemberNames(inner) => {
+                inner.iter().for_each(|inner| self.assertion(inner));
+            }
             Assertion::AnyOf(all) | Assertion::OneOf(all) => {
                 all.iter().flatten().for_each(|inner| self.assertion(inner));
             }
@@ -173,7 +197,7 @@ impl Limits {
         }
         let mut found: Vec<Value> = integers.into_iter().filter_map(integer).collect();
         let mut fractions = self.fractions.clone();
-        fractions.extend(found.iter().filter_map(Value::as_f64).map(|whole| whole + 0.5));
+        fractions.extend(found.iter().filter_map(Value::as_f64).flat_map(|whole| [whole + 0.5, whole + 0.25]));
         for left in &self.fractions {
             fractions.extend(
                 self.fractions.iter().flat_map(|right| [f64::midpoint(*left, *right), left + right, left - right]),

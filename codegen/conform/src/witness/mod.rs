@@ -68,10 +68,7 @@ impl<'c> Search<'c> {
         let mut routes_left = MAX_ROUTES;
         for (operation, successor) in operations {
             for pair in parts::pairs(operation, successor, narrowing) {
-                let found = if pair.path.is_empty()
-                    && pair.became_required
-                    && pair.definition.is_none()
-                    && narrowing.keyword == "required"
+                let found = if pair.became_required && pair.is_subject() && matches!(narrowing.keyword, "required" | "")
                 {
                     Some((None, Violation::new("is required")))
                 } else {
@@ -112,10 +109,14 @@ impl<'c> Search<'c> {
         let (old, new) = (pair.old?, pair.new?);
         let keys: Vec<Key> = route.hops.iter().map(|hop| hop.key.clone()).collect();
         let successors = alternative::at(&self.new_validator, new, &keys);
-        let proposed = candidates::propose(&mut self.values, &route.targets, &self.new.types, &successors);
+        let mut proposed = candidates::propose(&mut self.values, &route.targets, &self.new.types, &successors);
+        proposed.extend(aim.value.clone());
         let mut failures = 0;
-        for candidate in aim.value.iter().chain(&proposed) {
-            if !aim.allows(candidate) || !pair.can_carry(candidate) || !self.values.is_valid(&route.ty, candidate) {
+        for candidate in &proposed {
+            if !aim.allows(candidate, &route.targets)
+                || !pair.can_carry(candidate)
+                || !self.values.is_valid(&route.ty, candidate)
+            {
                 continue;
             }
             let whole = self.values.surround(&route.hops, candidate.clone());

@@ -37,6 +37,11 @@ pub(super) struct Pair<'a> {
 }
 
 impl Pair<'_> {
+    /// Whether the change concerns the part as a whole.
+    pub(super) fn is_subject(&self) -> bool {
+        self.path.is_empty() && self.definition.is_none()
+    }
+
     /// Whether a request can contain a value in this part, so that the server reads the same value.
     pub(super) fn can_carry(&self, value: &Value) -> bool {
         match (value, &self.part) {

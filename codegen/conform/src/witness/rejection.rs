@@ -6,7 +6,7 @@
 use counterpart_model::{Format, Type};
 use serde_json::Value;
 
-use super::alternative::{Key, alternatives};
+use super::alternative::{Alternative, Key, alternatives};
 use crate::{Validator, Violation};
 
 /// The change that an example has to show.
@@ -19,9 +19,11 @@ pub(super) struct Aim<'a> {
 }
 
 impl Aim<'_> {
-    pub(super) fn allows(&self, candidate: &Value) -> bool {
+    pub(super) fn allows(&self, candidate: &Value, targets: &[Alternative]) -> bool {
         let has_tag = |tag| candidate.as_object().is_some_and(|members| members.values().any(|found| found == tag));
-        self.value.as_ref().is_none_or(|value| candidate == value || has_tag(value))
+        // Without a discriminator, the name of a variant is in none of its values.
+        let is_only_a_name = self.keyword != "enum" && !targets.iter().any(Alternative::has_discriminator);
+        is_only_a_name || self.value.as_ref().is_none_or(|value| candidate == value || has_tag(value))
     }
 
     pub(super) fn fits(&self, violation: &Violation, candidate: &Value) -> bool {
@@ -31,6 +33,10 @@ impl Aim<'_> {
         let is_below = has(&["must be at least"]) || has(&["must be greater than"]);
         let is_malformed = Format::ALL.iter().any(|format| has(&[format.message()]));
         match self.keyword {
+            // Any change of a variant can make it overlap with another one.
+            _ if is_ambiguous(violation) => true,
+            // Limits that exclude each other leave no value at all.
+            _ if message == "is not allowed" => true,
             "maxLength" => has(&["at most", "character"]),
             "minLength" => has(&["at least", "character"]),
             "maxItems" => has(&["at most", "item"]),
@@ -57,8 +63,11 @@ pub(super) fn reasons(validator: &Validator<'_>, ty: &Type, value: &Value, keys:
     let Err(first) = validator.check(ty, value) else { return Vec::new() };
     let types = validator.types();
     let mut found = Vec::new();
-    for alternative in alternatives(types, ty) {
-        let Some(seen) = alternative.untagged(value) else { continue };
+    let all = alternatives(types, ty);
+    let selected = || all.iter().filter_map(|alternative| Some((alternative, alternative.untagged(value)?)));
+    // If a variant accepts the value, the faults of the other variants are no reason.
+    let has_variant = selected().any(|(alternative, seen)| validator.check(&alternative.ty, &seen).is_ok());
+    for (alternative, seen) in selected().filter(|_| !has_variant) {
         let Some((key, rest)) = keys.split_first() else {
             // The null of a nullable type rejects every other value, which is no reason.
             found.extend(validator.check(&alternative.ty, &seen).err().filter(|_| alternative.ty != Type::Null));
@@ -79,10 +88,15 @@ pub(super) fn reasons(validator: &Validator<'_>, ty: &Type, value: &Value, keys:
         }
     }
     let place = pointer(keys);
-    if first.pointer.strip_prefix(&place).is_some_and(|rest| rest.is_empty() || rest.starts_with('/')) {
+    let is_at_place = first.pointer.strip_prefix(&place).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
+    if is_at_place || (has_variant && is_ambiguous(&first)) {
         found.insert(0, first);
     }
     found
+}
+
+fn is_ambiguous(violation: &Violation) -> bool {
+    violation.message.contains("one alternative of `oneOf`")
 }
 
 fn pointer(keys: &[Key]) -> String {

@@ -159,6 +159,7 @@ impl<'c> Values<'c> {
             Type::Array(array) if count > 1 && (array.unique || !array.unique_by.is_empty()) => {
                 self.distinct(&array.items, count).map(Value::Array)
             }
+            Type::Array(array) if count > 1 => Some(vec![self.smallest(&array.items)?; count].into()),
             _ => (0..count).map(|index| self.child(alternative, &Key::Index(index))).collect(),
         }
     }

@@ -2,9 +2,13 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod command;
 mod crd;
+mod examples;
 mod openapi;
+mod properties;
 mod proto;
+mod revisions;
 
 use std::path::{Path, PathBuf};
 
@@ -34,6 +38,35 @@ fn write(folder: &Path, files: &[(&str, &str)]) {
         std::fs::create_dir_all(folder.join(path).parent().unwrap()).unwrap();
         std::fs::write(folder.join(path), content).unwrap();
     }
+}
+
+/// A document whose only operation takes a name with this `maxLength`.
+fn pets(version: &str, max_length: u32) -> String {
+    format!(
+        "openapi: 3.1.0
+info: {{ title: Pets, version: {version} }}
+paths:
+  /pets:
+    post:
+      operationId: addPet
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                name: {{ type: string, maxLength: {max_length} }}
+      responses: {{ '204': {{ description: Done. }} }}
+"
+    )
+}
+
+/// Runs `counterpart LINE`, checks its exit code, and returns all that it printed.
+#[track_caller]
+fn run(folder: &Path, line: &str, code: i32) -> String {
+    let output = counterpart(folder, &line.split(' ').collect::<Vec<_>>());
+    assert_eq!(output.status.code(), Some(code), "{line}: {}", text(&output));
+    text(&output)
 }
 
 /// The JSON report of `counterpart diff ARGUMENTS`.

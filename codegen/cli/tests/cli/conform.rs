@@ -2,6 +2,8 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod planted;
+
 use std::io::{BufRead, BufReader};
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
@@ -52,4 +54,19 @@ fn a_missing_server_has_exit_code_2() {
     let output = conform("http://127.0.0.1:1", Path::new("templates/service/openapi.yaml"));
     assert_eq!(output.status.code(), Some(2));
     assert!(String::from_utf8_lossy(&output.stderr).contains("cannot connect to http://127.0.0.1:1"), "{output:?}");
+}
+
+#[test]
+fn an_unknown_operation_cannot_be_overwritten() {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+    command.args([
+        "conform",
+        "--all",
+        "--overwrite=PUT /nothing",
+        "http://127.0.0.1:1",
+        "templates/service/openapi.yaml",
+    ]);
+    let output = command.output().unwrap();
+    assert_eq!(output.status.code(), Some(2));
+    assert!(String::from_utf8_lossy(&output.stderr).contains("no operation `PUT /nothing`"), "{output:?}");
 }

@@ -131,8 +131,8 @@ impl Resources {
     /// Whether an operation adds a resource, rather than changing one.
     pub(super) fn is_creator(&self, operation: &Operation) -> bool {
         let own = template(operation);
-        let declares_created = operation.responses.iter().any(|response| response.status == Status::Exact(201));
-        operation.method == Method::Post && (declares_created || self.paths.iter().any(|path| path.collection() == own))
+        operation.method == Method::Post
+            && (declares_created(operation) || self.paths.iter().any(|path| path.collection() == own))
     }
 
     pub(super) fn add_found(&mut self, address: Address) {
@@ -221,7 +221,9 @@ impl Resources {
 
     fn learn_created(&mut self, success: &Success<'_, '_>, links: &[(&Link, &Operation)]) -> Option<Address> {
         let operation = success.draft.layout.operation;
-        if success.response.status != 201 && !self.is_creator(operation) {
+        // If an operation has 201 for a new resource, another status means an existing one.
+        let may_be_new = self.is_creator(operation) && !declares_created(operation) && !success.may_have_replaced;
+        if success.response.status != 201 && !may_be_new {
             return None;
         }
         let path = self.collected_by(operation);
@@ -247,7 +249,8 @@ impl Resources {
         let address = Address::new(path, &success.draft.ids());
         let is_put = success.draft.layout.operation.method == Method::Put;
         if self.state(&address) != Some(State::Own) {
-            return (is_put && self.add_own(address.clone())).then_some(address);
+            let is_new = is_put && (success.response.status == 201 || !success.may_have_replaced);
+            return (is_new && self.add_own(address.clone())).then_some(address);
         }
         let renamed = success.id(path).filter(|id| !is_id(&path.parameter) && address.ids.last() != Some(id))?;
         self.remove(&address);
@@ -269,12 +272,18 @@ impl Resources {
     }
 }
 
+fn declares_created(operation: &Operation) -> bool {
+    operation.responses.iter().any(|response| response.status == Status::Exact(201))
+}
+
 /// A successful response, with its request.
 pub(super) struct Success<'s, 'c> {
     pub(super) draft: &'s Draft<'c>,
     pub(super) response: &'s Response,
     /// `null` if it is not JSON.
     pub(super) body: Value,
+    /// Whether the user has allowed the request to change an existing resource.
+    pub(super) may_have_replaced: bool,
 }
 
 impl Success<'_, '_> {

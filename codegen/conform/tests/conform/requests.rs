@@ -187,7 +187,7 @@ fn the_path_in_servers_is_used_if_the_server_has_it() {
 #[test]
 fn a_run_with_a_wrong_base_path_fails() {
     let expected =
-        "fail run: no request succeeded (2 × 404); check the base path: the paths of the document were added to URL";
+        "fail run: no request succeeded (1 × 404); check the base path: the paths of the document were added to URL";
     let complaints = record(PING, all(), |_| Reply::empty(404)).complaints;
     assert!(complaints.ends_with(expected), "{complaints}");
 }
@@ -242,4 +242,45 @@ fn the_report_names_the_codes_that_were_not_reached() {
     let recording = record(&paths, all(), |_| Reply::json(409, &json!({ "code": "stale" })));
     let report: Value = recording.json.parse().unwrap_or_default();
     assert_eq!(report["coverage"]["operations"][0]["codes"], json!({ "reached": ["stale"], "missed": ["busy"] }));
+}
+
+#[test]
+fn a_small_id_is_only_overwritten_if_the_run_has_created_a_resource_of_that_kind() {
+    let paths = "paths:
+  /orders:
+    post: { responses: { '201': &done { description: Done., content: { application/json: { schema: {} } } } } }
+  /orders/{id}:
+    get: { parameters: [&id { name: id, in: path, required: true, schema: { type: integer } }], responses: { '200': *done } }
+  /pets:
+    put:
+      requestBody:
+        content: { application/json: { schema: { type: object, required: [id], properties: { id: { type: integer, minimum: 1, maximum: 9 } } } } }
+      responses: { '200': *done }
+    delete:
+      parameters: [{ name: requestId, in: query, required: true, schema: { type: string, format: uuid } }]
+      responses: { '200': *done }
+    post: { responses: { '200': *done, '201': *done } }
+  /pets/{id}:
+    delete: { parameters: [*id], responses: { '200': *done } }";
+    // Order 1 is new, and pet 1 is not.
+    let respond =
+        |request: &Received| Reply::json(if request.target == "/orders" { 201 } else { 200 }, &json!({ "id": 1 }));
+    let requests = record(paths, all(), respond).requests;
+    let sent = |method: &str, path: &[&str]| requests.iter().any(|one| one.method == method && one.segments() == path);
+    assert!(sent("GET", &["orders", "1"]) && sent("POST", &["pets"]));
+    assert!(!sent("PUT", &["pets"]) && !sent("DELETE", &["pets"]) && !sent("DELETE", &["pets", "1"]));
+}
+
+#[test]
+fn an_update_goes_from_each_enum_value_to_each_other() {
+    let schema = "{ type: object, required: [state], properties: { state: { enum: [a, b, c] } } }";
+    let paths = format!(
+        "paths: {{ '/a/{{id}}': {{ patch: {{ parameters: [{{ name: id, in: path, required: true, schema: {{ type: integer }} }}], requestBody: {{ content: {{ application/json: {{ schema: {schema} }} }} }}, responses: {{ '204': {{ description: Done. }} }} }} }} }}"
+    );
+    let requests =
+        record(&paths, Options { values: vec![("id".to_owned(), "7".to_owned())], ..all() }, accept).requests;
+    let states: Vec<String> =
+        requests.iter().map(|one| one.json()["state"].as_str().unwrap_or("-").to_owned()).collect();
+    let states = states.join(" ");
+    assert!(["a b", "a c", "b a", "b c", "c a", "c b"].iter().all(|pair| states.contains(pair)), "{states}");
 }

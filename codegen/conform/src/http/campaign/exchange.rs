@@ -1,10 +1,11 @@
 //! Sends a request to an operation, checks the response against the document, and learns from it.
 
-use counterpart_model::{Fault, Operation, Problem, Status};
+use counterpart_model::{Fault, Method, Operation, Problem, Status};
 
 use super::Campaign;
 use crate::http::client::{Request, Response, SendError};
 use crate::http::draft::Draft;
+use crate::http::paths::item_paths;
 use crate::http::report::Outcome;
 use crate::http::resources::{Address, Success};
 use crate::http::response::{Comparison, compare};
@@ -159,8 +160,10 @@ impl<'c> Campaign<'c> {
             let links: Vec<_> =
                 links.filter_map(|link| Some((link, self.contract.operations.get(link.target)?))).collect();
             let body = exchange.response.json().unwrap_or_default();
-            exchange.created =
-                self.resources.learn(&Success { draft: &probe.draft, response: &exchange.response, body }, &links);
+            let is_named = item_paths(operation).last().is_some_and(|path| self.plan.value(&path.parameter).is_some());
+            let may_have_replaced = self.plan.may_overwrite(operation) || (is_named && operation.method == Method::Put);
+            let success = Success { draft: &probe.draft, response: &exchange.response, body, may_have_replaced };
+            exchange.created = self.resources.learn(&success, &links);
             self.subjects[at].baseline.iter_mut().for_each(|baseline| baseline.is_spent = true);
         }
         exchange
@@ -195,10 +198,6 @@ impl<'c> Campaign<'c> {
             let outcome = if mismatch.is_forbidden { Outcome::Fail } else { Outcome::Warn };
             self.report(at, &mismatch.cause, (outcome, &mismatch.message), sent);
         }
-    }
-
-    pub(super) fn has_server_errors(&self, at: usize) -> bool {
-        self.subjects[at].findings.has(SERVER_ERRORS)
     }
 
     /// Whether the contract has another code than this one for requests that break their schema.

@@ -113,7 +113,8 @@ impl Subject<'_> {
         } else if self.reach.responses.is_empty() {
             (Outcome::Skip, "the run ended before this operation was called".to_owned())
         } else if self.reach.responses.keys().all(|status| matches!(status, 401 | 403)) {
-            (Outcome::Warn, format!("every request was refused ({responses}), so pass credentials"))
+            let advice = "pass credentials with `--header`, or with `--value` if they are in the query or the body";
+            (Outcome::Warn, format!("every request was refused ({responses}); {advice}"))
         } else {
             let advice = "if it needs an existing resource, pass a value for its parameter";
             (Outcome::Warn, format!("no request succeeded ({responses}); {advice}"))

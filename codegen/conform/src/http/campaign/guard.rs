@@ -2,7 +2,7 @@
 //!
 //! Every request to an operation passes this guard, the invalid ones too: a faulty server may accept them.
 
-use counterpart_model::{Format, Method, Operation, Type};
+use counterpart_model::{Format, Method, Operation, Place, Type};
 use serde_json::Value;
 
 use super::Campaign;
@@ -24,15 +24,13 @@ impl<'c> Campaign<'c> {
             return self.has_free_key(draft);
         }
         let ids = self.ids_in_fields(draft);
-        if !ids
-            .iter()
-            .all(|(name, id)| self.is_own_id(name, id) || (is_unguessable(id) && !self.resources.is_foreign(id)))
-        {
+        let (own, others): (Vec<_>, Vec<_>) = ids.iter().partition(|(name, id)| self.is_own_id(operation, name, id));
+        if others.iter().any(|(_, id)| !is_unguessable(id) || self.resources.is_foreign(id)) {
             return false;
         }
         match item_paths(operation).pop() {
             Some(path) => self.has_own_target(draft, &path),
-            None if is_plain_post || !ids.is_empty() => true,
+            None if is_plain_post || !own.is_empty() => true,
             // The operation addresses a whole collection, or a single resource such as `/settings`.
             None => {
                 let address = Address { template: template(operation), ids: Vec::new() };
@@ -46,11 +44,8 @@ impl<'c> Campaign<'c> {
         let operation = draft.layout.operation;
         let path = self.resources.collected_by(operation).cloned().or_else(|| item_paths(operation).pop());
         let keys = path.as_ref().map(key_names).unwrap_or_default();
-        let headers: Vec<&str> = draft
-            .present()
-            .filter(|(input, _)| input.is_in(counterpart_model::Place::Header))
-            .map(|(input, _)| input.name)
-            .collect();
+        let headers: Vec<&str> =
+            draft.present().filter(|(input, _)| input.is_in(Place::Header)).map(|(input, _)| input.name).collect();
         let selects = |name: &str| match operation.method {
             _ if headers.contains(&name) => false,
             _ if keys.contains(&stem(name)) || stem(name) == "id" => true,
@@ -62,13 +57,19 @@ impl<'c> Campaign<'c> {
         fields.flat_map(|(name, value)| values(value).iter().filter_map(move |id| Some((name, scalar(id)?)))).collect()
     }
 
-    fn is_own_id(&self, name: &str, id: &str) -> bool {
-        let has_id = |address: &Address| address.ids.last().is_some_and(|last| last == id);
-        let kinds: Vec<&ItemPath> = self.resources.referred_by(name).collect();
+    /// Whether the user has named an id, or the run has created a resource of the right kind with it.
+    fn is_own_id(&self, operation: &Operation, name: &str, id: &str) -> bool {
+        let mut kinds: Vec<&ItemPath> = self.resources.referred_by(name).collect();
+        if kinds.is_empty() {
+            let own = template(operation);
+            let above = self.resources.paths.iter().filter(|path| own.starts_with(path.collection()));
+            kinds.extend(above.max_by_key(|path| path.template.len()));
+        }
+        // Resources of different kinds may have the same small number.
         let is_kind =
-            |address: &&Address| kinds.is_empty() || kinds.iter().any(|path| path.template == address.template);
+            |address: &&Address| is_unguessable(id) || kinds.iter().any(|path| path.template == address.template);
         let mut own = self.resources.in_state(State::Own).chain(self.resources.in_state(State::Gone)).filter(is_kind);
-        self.plan.value(name) == Some(id) || own.any(has_id)
+        self.plan.value(name) == Some(id) || own.any(|address| address.ids.last().is_some_and(|last| last == id))
     }
 
     /// A `POST` with the id of an existing resource may replace it.
@@ -99,7 +100,7 @@ impl<'c> Campaign<'c> {
         let is_own = |parent: &ItemPath| self.resources.state(&Address::new(parent, &ids)) == Some(State::Own);
         // A server may look a number up without regard to the parent in the path.
         let is_number = id.starts_with(|c: char| c.is_ascii_digit() || c == '-');
-        if item_paths(operation).iter().any(is_own) && (!is_number || self.is_own_id(&path.parameter, id)) {
+        if item_paths(operation).iter().any(is_own) && (!is_number || self.is_own_id(operation, &path.parameter, id)) {
             return true;
         }
         self.is_vacant(&address).unwrap_or_else(|| self.is_invented(operation, path, id))

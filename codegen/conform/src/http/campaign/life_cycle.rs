@@ -11,6 +11,7 @@ use crate::http::names::is_id;
 use crate::http::paths::{ItemPath, is_reading, item_paths, template, title};
 use crate::http::report::Outcome;
 use crate::http::resources::{Address, State};
+use crate::http::wire::typed;
 
 /// The time that a server gets to show a change, since it may read from a replica.
 const SETTLING: Duration = Duration::from_millis(250);
@@ -105,13 +106,43 @@ impl<'c> Campaign<'c> {
             let backward: Vec<usize> = forward.iter().rev().copied().collect();
             for steps in [&[], forward.as_slice(), &backward] {
                 let Some(address) = self.create(&path) else { break };
+                if !steps.is_empty() {
+                    self.refer_to(&path, &address);
+                }
                 for at in steps {
                     self.call(*at, &address, "the resource was used by other operations before");
                 }
                 if let Some(remover) = remover.filter(|_| self.resources.state(&address) == Some(State::Own)) {
                     self.check_removal(remover, &path, &address, &forward);
+                    self.refer_to(&path, &address);
                 }
             }
+        }
+    }
+
+    /// Calls the operations that have the id of a resource in their query or body. Those that write come first.
+    fn refer_to(&mut self, path: &ItemPath, address: &Address) {
+        let mut order: Vec<usize> = (0..self.subjects.len()).filter(|at| self.subjects[*at].is_established()).collect();
+        order.retain(|at| self.subjects[*at].operation.method != Method::Delete);
+        order.sort_by_key(|at| is_reading(self.subjects[*at].operation));
+        for at in order {
+            let Some(base) = self.subjects[at].baseline.as_ref().map(|baseline| baseline.draft.clone()) else {
+                continue;
+            };
+            let reference = self.leaves(&base).into_iter().find_map(|(spot, leaf)| {
+                let refers = self.resources.referred_by(leaf.name).any(|other| other == path);
+                let id = typed(self.sampler.validator(), leaf.ty, address.ids.last()?)?;
+                (refers && !base.layout.path.contains(&spot.input)).then_some((spot, id))
+            });
+            let Some((spot, id)) = reference else { continue };
+            let mut draft = base.clone();
+            draft.at_mut(&spot).into_iter().for_each(|old| old.clone_from(&id));
+            let state = if self.resources.state(address) == Some(State::Gone) { "deleted" } else { "new" };
+            self.send_renewed(
+                at,
+                Probe::valid(draft, &format!("the request refers to a {state} resource")),
+                Some(&spot),
+            );
         }
     }
 

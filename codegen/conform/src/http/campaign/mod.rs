@@ -4,6 +4,7 @@
 //! the baseline in one respect, so that a different response has only one explanation.
 
 mod baseline;
+mod combination;
 mod exchange;
 mod findings;
 mod guard;

@@ -53,6 +53,7 @@ impl<'c> Campaign<'c> {
         if alternatives.is_empty() || alternatives.iter().any(Vec::is_empty) {
             return self.check_anonymous_access(at);
         }
+        self.check_each_alternative(at, &alternatives);
         let mut attempts = vec![("there are no credentials".to_owned(), self.only(&[]))];
         for schemes in &alternatives {
             for scheme in schemes {
@@ -76,6 +77,41 @@ impl<'c> Campaign<'c> {
                 self.report_case(at, (Outcome::Fail, heading), &description, &exchange.sent);
             }
         }
+    }
+
+    /// Each alternative for which the user has given credentials must be enough.
+    fn check_each_alternative(&mut self, at: usize, alternatives: &[Vec<&Scheme>]) {
+        if alternatives.len() < 2 || !self.subjects[at].is_established() {
+            return;
+        }
+        for schemes in alternatives {
+            if !schemes.iter().all(|scheme| self.is_proven(scheme)) {
+                continue;
+            }
+            let names: Vec<String> = schemes.iter().map(|scheme| format!("`{}`", scheme.name.wire)).collect();
+            let description = format!("there is only {}", names.join(" with "));
+            let exchange = self.send_with(at, &description, self.only(schemes));
+            if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
+                let heading = "requests with declared credentials get status 401:";
+                self.report_case(at, (Outcome::Fail, heading), &description, &exchange.sent);
+            }
+        }
+    }
+
+    /// Whether the user's credentials for a scheme are valid: an operation that always needs them has succeeded.
+    fn is_proven(&self, scheme: &Scheme) -> bool {
+        let is_given = match removal(scheme) {
+            Edit::RemoveHeader(name) => self.client.header(&name).is_some(),
+            Edit::RemoveQuery(name) => self.plan.value(&name).is_some(),
+            _ => false,
+        };
+        let needs_it = |alternative: &Alternative| self.schemes(alternative).contains(&scheme);
+        let mut established = self.subjects.iter().filter(|subject| subject.is_established());
+        is_given
+            && established.any(|subject| {
+                let alternatives = &subject.operation.security.alternatives;
+                !alternatives.is_empty() && alternatives.iter().all(needs_it)
+            })
     }
 
     fn check_anonymous_access(&mut self, at: usize) {

@@ -67,9 +67,10 @@ impl<'c> Campaign<'c> {
             }
         }
         trials.extend(malformed_bodies(base));
-        let mut seen = HashSet::from([format!("{:?}{:?}", base.values, Vec::<Edit>::new())]);
-        trials.retain(|Trial { probe, .. }| {
-            seen.insert(format!("{:?}{:?}", probe.draft.values, probe.edits)) && wire::request(&probe.draft).is_some()
+        let mut seen = HashSet::new();
+        trials.retain(|Trial { probe, spot, .. }| {
+            let key = format!("{:?}{:?}{spot:?}", probe.draft.values, probe.edits);
+            seen.insert(key) && wire::request(&probe.draft).is_some()
         });
         trials
     }
@@ -79,8 +80,8 @@ impl<'c> Campaign<'c> {
         let examples = input.origin.map(|origin| self.plan.hints.examples(origin)).unwrap_or_default();
         let mut builder = self.builder(at, Recipe { fill: Fill::Least, ..recipe });
         let Some(value) = base.value(index).cloned().or_else(|| builder.input(input)) else { return Vec::new() };
-        let mut changes =
-            vec![Change { is_opaque: builder.opaque > 0, ..Change::new(Intent::Structure, value.clone()) }];
+        let addition = Change { is_opaque: builder.opaque > 0, ..Change::new(Intent::Structure, value.clone()) };
+        let mut changes = if base.value(index).is_none() { vec![addition] } else { Vec::new() };
         let longest = if input.is_parameter() { LONGEST_PARAMETER } else { LONGEST_TEXT };
         changes.extend(Variator::new(&mut builder, input.encoding(), longest).changes(input.name, &input.ty, &value));
         changes.extend(examples.iter().map(|example| Change::new(Intent::Unusual, example.clone())));

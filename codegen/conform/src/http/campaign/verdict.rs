@@ -8,11 +8,9 @@ use super::exchange::{Exchange, Probe, Purpose};
 use super::trials::{Expectation, Trial};
 use super::{Campaign, Topic};
 use crate::http::draft::{Draft, Layout, Spot};
+use crate::http::names::is_id;
 use crate::http::report::Outcome;
 use crate::http::values::{Fill, Recipe};
-
-/// Maximum number of requests with several valid changes at once.
-const COMBINATIONS: usize = 40;
 
 impl<'c> Campaign<'c> {
     pub(super) fn vary(&mut self, at: usize) {
@@ -67,8 +65,7 @@ impl<'c> Campaign<'c> {
                 refused.extend(trial.spot.clone());
             }
         }
-        // A known server error would come back in many combinations.
-        if let Some(full) = full.filter(|_| !self.has_server_errors(at)) {
+        if let Some(full) = full.filter(|_| !accepted.is_empty()) {
             self.combine(at, &full, &accepted);
         }
     }
@@ -121,7 +118,7 @@ impl<'c> Campaign<'c> {
         exchange.is_success
     }
 
-    fn send_renewed(&mut self, at: usize, probe: Probe<'c>, changed: Option<&Spot>) -> Option<Exchange> {
+    pub(super) fn send_renewed(&mut self, at: usize, probe: Probe<'c>, changed: Option<&Spot>) -> Option<Exchange> {
         let draft = self.renewed(at, probe.draft, changed);
         self.send(at, &Probe { draft, ..probe })
     }
@@ -163,7 +160,7 @@ impl<'c> Campaign<'c> {
     }
 
     /// A request with the value that another one has at a spot, if that is valid.
-    fn transplanted(&self, from: &Draft<'c>, spot: &Spot, into: &Draft<'c>) -> Option<Draft<'c>> {
+    pub(super) fn transplanted(&self, from: &Draft<'c>, spot: &Spot, into: &Draft<'c>) -> Option<Draft<'c>> {
         let mut draft = into.clone();
         draft.at_mut(spot)?.clone_from(from.at(spot)?);
         let ty = &draft.layout.inputs.get(spot.input)?.ty;
@@ -174,47 +171,10 @@ impl<'c> Campaign<'c> {
     fn levelled(&self, draft: &Draft<'c>, changed: &Spot) -> Option<Draft<'c>> {
         let (number, mut levelled) = (draft.at(changed).filter(|value| value.is_number())?, draft.clone());
         for (spot, leaf) in self.leaves(draft) {
-            if !crate::http::names::is_id(leaf.name) && self.sampler.validator().check(leaf.ty, number).is_ok() {
+            if !is_id(leaf.name) && self.sampler.validator().check(leaf.ty, number).is_ok() {
                 levelled.at_mut(&spot)?.clone_from(number);
             }
         }
         Some(levelled)
-    }
-
-    /// Sends the request with all optional parts, without each of them, and with several accepted changes at once.
-    fn combine(&mut self, at: usize, full: &Draft<'c>, accepted: &[&Trial<'c>]) {
-        let mut probes = vec![Probe::valid(full.clone(), "the request has all optional parts")];
-        let additions = accepted.iter().filter(|trial| trial.is_addition).filter_map(|trial| trial.spot.as_ref());
-        for spot in additions {
-            let subject =
-                full.layout.inputs.get(spot.input).map(|input| input.subject(&spot.pointer)).unwrap_or_default();
-            let is_valid = |draft: &Draft<'c>| {
-                draft.present().all(|(input, value)| self.sampler.validator().check(&input.ty, value).is_ok())
-            };
-            let draft = full.without(spot).filter(is_valid);
-            probes.extend(
-                draft.map(|draft| Probe::valid(draft, &format!("the request has all optional parts but {subject}"))),
-            );
-        }
-        let has_several_spots = accepted.iter().any(|trial| trial.spot != accepted[0].spot);
-        for _ in 0..if has_several_spots { COMBINATIONS.min(accepted.len()) } else { 0 } {
-            let (mut draft, mut parts) = (full.clone(), Vec::<(&Spot, &str)>::new());
-            for _ in 0..self.sampler.random().within(2, 8) {
-                let Some(Trial { probe, spot: Some(spot), .. }) = self.sampler.random().pick(accepted) else {
-                    continue;
-                };
-                let is_new = !parts.iter().any(|(other, _)| other.contains(spot) || spot.contains(other));
-                if let Some(combined) = self.transplanted(&probe.draft, spot, &draft).filter(|_| is_new) {
-                    draft = combined;
-                    parts.push((spot, &probe.description));
-                }
-            }
-            probes.push(Probe::valid(draft, &parts.iter().map(|(_, text)| *text).collect::<Vec<_>>().join(", and ")));
-        }
-        for probe in probes.into_iter().filter(|probe| !probe.description.is_empty()).take(self.room(at) / 2) {
-            if !self.has_server_errors(at) {
-                self.send_renewed(at, probe, None);
-            }
-        }
     }
 }

@@ -11,13 +11,15 @@ use serde_json::{Value, json};
 
 use super::draft::{Encoding, step};
 use super::names::is_opaque;
-use super::values::{Builder, additional_type, constant, tag_property, variant_of, variants};
+use super::values::{Builder, Fill, additional_type, constant, tag_property, variant_of, variants};
 use crate::cases;
 
 /// Maximum nesting of the definitions that are varied.
 const MAX_DEPTH: usize = 8;
 /// No further parts of a value are visited after this many changes.
 const MAX_CHANGES: usize = 3_000;
+/// Maximum number of properties of other variants that are added to a variant of a union.
+const MAX_MIXED: usize = 8;
 /// Longer arrays are not generated.
 const MAX_ITEMS: u64 = 1_000;
 
@@ -245,6 +247,7 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
             changes.extend(other.map(|other| Change { intent: Intent::Promised, ..other }));
             let inner = self.of_type(name, &variant.ty, &value).into_iter();
             changes.extend(inner.map(|change| Change { is_opaque: change.is_opaque || has_id, ..change }));
+            changes.extend(self.mixed(union, &value));
         }
         changes.extend(
             tag_property(union)
@@ -252,6 +255,23 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
                 .map(|tag| Change::new(Intent::Fault, "undeclared").within(value, tag)),
         );
         changes
+    }
+
+    /// A variant of a union with one property of another.
+    fn mixed(&mut self, union: &Shape, value: &Value) -> Vec<Change> {
+        let Some(members) = value.as_object() else { return Vec::new() };
+        let recipe = self.builder.recipe;
+        self.builder.recipe.fill = Fill::Most;
+        let others =
+            variants(union).iter().take(MAX_MIXED).filter_map(|other| self.builder.variant("", union, other, 1));
+        let others: Vec<Value> = others.collect();
+        self.builder.recipe = recipe;
+        let foreign =
+            others.iter().filter_map(Value::as_object).flatten().filter(|(name, _)| !members.contains_key(*name));
+        foreign
+            .take(MAX_MIXED)
+            .map(|(name, part)| Change::new(Intent::Fault, part.clone()).within(value, name))
+            .collect()
     }
 
     fn array(&mut self, name: &str, array: &Array, items: &[Value]) -> Vec<Change> {

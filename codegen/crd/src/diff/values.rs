@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use counterpart_check::verdict::{Breaks, Change};
 use counterpart_model::Literal;
+use regex::Regex;
 
 use super::rules;
 use super::site::Site;
@@ -20,7 +21,11 @@ pub(super) fn changes(site: &Site<'_>, old: &Schema, new: &Schema) -> Vec<Change
     changes.extend(LIMITS.into_iter().filter_map(|(keyword, _)| limit(site, keyword, old, new)));
     let patterns = [old, new].map(|schema| schema.pattern.as_ref().map(|pattern| pattern.ecma.clone()));
     if patterns[0] != patterns[1] {
-        changes.push(constraint(site, "pattern", &patterns, Direction::by_presence(&patterns)));
+        let regex = new.pattern.as_ref().filter(|_| !old.values.is_empty()).and_then(|new| Regex::new(&new.rust).ok());
+        let matches =
+            |value: &Literal| regex.as_ref().zip(value.as_str()).is_some_and(|(regex, text)| regex.is_match(text));
+        let direction = Direction::by_presence(&patterns).unless_all_values(old, matches);
+        changes.push(constraint(site, "pattern", &patterns, direction));
     }
     changes.extend(format(site, old, new));
     changes.extend(merging(site, old, new));
@@ -37,6 +42,11 @@ impl Direction {
     /// For values that cannot be compared: only a removal is certain to refuse nothing.
     fn by_presence([_, new]: &[Option<String>; 2]) -> Self {
         if new.is_some() { Self::Narrower } else { Self::Wider }
+    }
+
+    /// A keyword refuses nothing if it accepts all values of the old `enum`, which it often replaces.
+    fn unless_all_values(self, old: &Schema, is_accepted: impl Fn(&Literal) -> bool) -> Self {
+        if !old.values.is_empty() && old.values.iter().all(is_accepted) { Self::Wider } else { self }
     }
 }
 
@@ -110,6 +120,16 @@ impl Limit {
         Some(Self { text: if is_exclusive { format!("{text}, exclusive") } else { text }, value, is_exclusive })
     }
 
+    /// Returns true if this limit is one of the length, and a string keeps it.
+    fn accepts_length(&self, keyword: &str, value: &Literal) -> bool {
+        let length = value.as_str().and_then(|text| u32::try_from(text.chars().count()).ok()).map(f64::from);
+        match keyword {
+            "minLength" => length.is_some_and(|length| length >= self.value),
+            "maxLength" => length.is_some_and(|length| length <= self.value),
+            _ => false,
+        }
+    }
+
     fn order(&self, other: &Self) -> Ordering {
         // Large integers are not exact as `f64`.
         let exact = self.text.parse::<i128>().ok().zip(other.text.parse::<i128>().ok());
@@ -133,7 +153,8 @@ fn limit(site: &Site<'_>, keyword: &'static str, old: &Schema, new: &Schema) -> 
         }
         _ => Direction::by_presence(&texts),
     };
-    let mut change = constraint(site, keyword, &texts, direction);
+    let is_accepted = |value: &Literal| limits[1].as_ref().is_some_and(|limit| limit.accepts_length(keyword, value));
+    let mut change = constraint(site, keyword, &texts, direction.unless_all_values(old, is_accepted));
     // The search for examples does not know that keys must differ.
     change.narrowing.take_if(|_| !old.keys.is_empty());
     Some(change)

@@ -159,6 +159,16 @@ fn callers_read_the_status() {
 }
 
 #[test]
+fn constraints_that_accept_all_values_of_the_old_enum_break_no_caller() {
+    let with = |keywords: &str| with_properties(&format!("p: {{ type: string, {keywords} }}"));
+    let breaks_callers = |keywords: &str| {
+        compare(&with("enum: [ab, abc]"), &with(keywords)).changes.iter().any(|change| change.breaks.hurts_callers())
+    };
+    assert!(!breaks_callers("minLength: 2, maxLength: 3, pattern: ^ab"));
+    assert!(["minLength: 3", "maxLength: 2", "pattern: c$"].into_iter().all(breaks_callers));
+}
+
+#[test]
 fn schemas_that_are_too_deep_are_listed_as_not_compared() {
     let deep = |ty: &str| {
         let schema = (0..33).fold(format!("{{ type: {ty} }}"), |inner, _| format!("{{ type: array, items: {inner} }}"));

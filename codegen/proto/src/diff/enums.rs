@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_check::verdict::{Breaks, Rule};
-use prost_reflect::{EnumDescriptor, EnumValueDescriptor};
+use prost_reflect::{EnumDescriptor, EnumValueDescriptor, Syntax};
 
 use super::difference::{Difference, Effect, Subject};
 use super::reserved::{Member, Reserved};
@@ -38,10 +38,10 @@ pub(super) fn differences(comparison: &Comparison<'_>, old: &EnumDescriptor, new
     differences.extend(preferred_aliases(&before, &after));
 
     let position = comparison.new.position(&new.parent_file(), new.path());
-    differences.extend(reserved::differences(
-        &Subject { noun: "enum", name: new.full_name().to_owned(), position },
-        &reserved,
-    ));
+    let subject = Subject { noun: "enum", name: new.full_name().to_owned(), position };
+    differences.extend(reserved::differences(&subject, &reserved));
+    let is_closed = [old, new].map(|one| one.parent_file().syntax() == Syntax::Proto2);
+    differences.extend(subject.became(&rules::OPENNESS_CHANGED, "closed", is_closed));
     differences
 }
 

@@ -81,6 +81,7 @@ rules! {
     EXTENSION_RANGE_REMOVED = "extension-range-removed", SOURCE, "Numbers are no longer open to extensions.";
     EXTENSION_RANGE_ADDED = "extension-range-added", NOTHING, "More numbers are open to extensions.";
 
+    OPENNESS_CHANGED = "enum-openness-changed", SOURCE, "An enum moved between proto2, which drops unknown numbers, and proto3, which keeps them.";
     VALUE_ADDED = "enum-value-added", NOTHING, "An enum value or an alias was added.";
     VALUE_REMOVED = "enum-value-removed", ALL, "An enum value was removed, and its number is not reserved.";
     VALUE_NAME_FREED = "enum-value-name-freed", JSON.and(SOURCE), "An enum value or an alias was removed, and its name is not reserved.";

@@ -63,6 +63,14 @@ fn changes_are_reported_in_the_words_of_the_document() {
 }
 
 #[test]
+fn a_field_with_the_same_number_was_renamed() {
+    assert_eq!(
+        changes(&[("string article = 1;", "string item = 1;")]),
+        ["Buy: request field `BuyRequest.article` was renamed to `item`"]
+    );
+}
+
+#[test]
 fn versions_without_a_difference_are_accepted() {
     let edited = base().replace("timeout_seconds: 5\n", "timeout_seconds: 6\n");
     let published = [contract("1.0.0", &base()), contract("1.1.0", &edited)];

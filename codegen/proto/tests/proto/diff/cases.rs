@@ -59,11 +59,11 @@ const TYPES: Group = Group {
     name: "types",
     base: SHOP,
     edits: &[
-        &[("int32 size", "int64 size")],
+        &[("int32 size =", "int64 size =")],
         &[("int32 total", "int64 total")],
-        &[("int32 size", "uint32 size")],
-        &[("int32 size", "sint32 size")],
-        &[("int32 size", "Color size")],
+        &[("int32 size =", "uint32 size =")],
+        &[("int32 size =", "sint32 size =")],
+        &[("int32 size =", "Color size =")],
         &[("bool flag", "int32 flag")],
         &[("string text", "bytes text")],
         &[("string note", "bytes note")],
@@ -142,7 +142,7 @@ enum Color { RED = 1; BLUE = 2; }
 extend Item { optional int32 weight = 100; }
 extend google.protobuf.FieldOptions { optional bool hidden = 7000; }
 === plain.proto
-syntax = 'proto2'; package plain; message Plain { optional int32 one = 1; repeated int32 many = 2; }
+syntax = 'proto2'; package plain; message Plain { optional int32 one = 1; repeated int32 many = 2; } enum Kind { NONE = 0; }
 ",
     edits: &[
         &[("optional string text", "required string text")],

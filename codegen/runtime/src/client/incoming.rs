@@ -39,11 +39,19 @@ pub(super) struct Incoming {
 pub(super) struct Head {
     pub(super) status: StatusCode,
     pub(super) headers: HeaderMap,
+    /// True if the media type is exactly [`JSON`]. This saves 400 instructions for looking it up and checking its bytes.
+    is_json: bool,
 }
 
+const JSON: &str = "application/json";
+
 impl Head {
+    fn new(status: StatusCode, headers: HeaderMap) -> Self {
+        let is_json = headers.get(CONTENT_TYPE).is_some_and(|media_type| media_type == JSON);
+        Self { status, headers, is_json }
+    }
     fn media_type(&self) -> Option<&str> {
-        self.headers.get(CONTENT_TYPE).and_then(|media_type| media_type.to_str().ok())
+        if self.is_json { Some(JSON) } else { self.headers.get(CONTENT_TYPE)?.to_str().ok() }
     }
 }
 
@@ -138,7 +146,7 @@ pub(super) struct Awaited {
 /// Matches a response by status and media type.
 pub(super) fn arrived(response: http::Response<Body>, expected: ExpectedResponses, head_only: bool) -> Arrived {
     let (parts, body) = response.into_parts();
-    let head = Head { status: parts.status, headers: parts.headers };
+    let head = Head::new(parts.status, parts.headers);
     let body = if head_only { Body::empty() } else { body };
     let first = expected.covering(head.status.as_u16()).min_by_key(Candidate::rank);
     let uncoded = first.filter(|first| first.spec.code.is_none());
@@ -157,7 +165,7 @@ impl Awaited {
     /// Completes the match with the body.
     pub(super) fn with(self, body: Bytes) -> Result<Incoming, Failure> {
         let Some((candidate, media)) = self.settled.or_else(|| self.chosen(&body)) else {
-            let Head { status, headers } = self.head;
+            let Head { status, headers, .. } = self.head;
             return Err(Failure::Undocumented(Box::new(UndocumentedResponse { status, headers, body })));
         };
         let head = self.head;
@@ -202,7 +210,7 @@ fn incoming(candidate: Candidate, head: Head, media: usize, received: Received, 
 }
 
 fn undecoded(head: Head, sentences: Vec<String>, error: Option<crate::DecodeError>, body: Bytes) -> Failure {
-    let Head { status, headers } = head;
+    let Head { status, headers, .. } = head;
     Failure::Decode(Box::new(DecodeFailure { status, headers, sentences, error, body }))
 }
 

@@ -141,8 +141,11 @@ fn target(spec: &RequestSpec, draft: &mut Draft) -> Cow<'static, str> {
     if draft.query.is_empty() && !spec.path.contains('{') {
         return Cow::Borrowed(spec.path);
     }
+    // With the exact capacity, the text becomes `Bytes` without another allocation.
     let values: usize = draft.path.iter().map(|(_, text)| text.len()).sum();
-    let mut target = String::with_capacity(spec.path.len() + values + 1 + draft.query.len());
+    let placeholders: usize = draft.path.iter().map(|(name, _)| name.len() + "{}".len()).sum();
+    let query = if draft.query.is_empty() { 0 } else { "?".len() + draft.query.len() };
+    let mut target = String::with_capacity((spec.path.len() + values + query).saturating_sub(placeholders));
     let (mut rest, mut fixed) = (spec.path, "");
     let mut shares_a_segment = false;
     // One pass over the bytes: the searchers of `str` take longer to set up than a path takes to scan.
@@ -154,7 +157,7 @@ fn target(spec: &RequestSpec, draft: &mut Draft) -> Cow<'static, str> {
         }
         let end = after.bytes().position(|byte| byte == b'}').unwrap_or(after.len());
         let name = after.get(1..end).unwrap_or_default();
-        shares_a_segment |= !literal.bytes().any(|byte| byte == b'/');
+        shares_a_segment |= !literal.bytes().rev().any(|byte| byte == b'/');
         target.push_str(literal);
         match draft.path.iter().find(|(own, _)| *own == name) {
             Some((_, text)) => target.push_str(text),

@@ -118,6 +118,7 @@ impl Writer {
         self.first.is_some()
     }
     /// Ends an object.
+    #[inline]
     pub fn end(&mut self) {
         self.out.push(b'}');
     }
@@ -130,8 +131,11 @@ impl Writer {
         self.out.push(b']');
     }
     /// Writes the separator before the next item.
+    #[inline]
     pub(crate) fn next_item(&mut self) {
-        self.comma(b'[');
+        if self.out.last() != Some(&b'[') {
+            self.out.push(b',');
+        }
     }
     /// Writes an item.
     pub fn item(&mut self, value: &(impl Encode + ?Sized)) {
@@ -148,16 +152,10 @@ impl Writer {
     pub fn rest_items<T: Encode>(&mut self, values: &[T]) {
         values.iter().for_each(|value| self.item(value));
     }
-    fn comma(&mut self, open: u8) {
-        if self.out.last() != Some(&open) {
-            self.out.push(b',');
-        }
-    }
     /// Writes the name of a property.
+    #[inline]
     pub(crate) fn name(&mut self, name: &str) {
-        self.comma(b'{');
-        strings::push_quoted(&mut self.out, name);
-        self.out.push(b':');
+        strings::push_name(&mut self.out, name);
     }
     /// Writes a property of a map.
     pub(crate) fn member(&mut self, name: &str, value: &(impl Encode + ?Sized)) {
@@ -241,14 +239,16 @@ impl Writer {
         self.raw(json);
     }
     /// Writes a string.
+    #[inline]
     pub fn string(&mut self, text: &str) {
-        strings::push_quoted(&mut self.out, text);
+        strings::push_value(&mut self.out, text.as_bytes());
     }
 }
 
 macro_rules! encode {
     ($($type:ty, [$($g:ident)?], ($value:ident, $w:ident) => $body:expr;)*) => { $(
         impl$(<$g: Encode + ?Sized>)? Encode for $type {
+            #[inline]
             fn encode(&self, $w: &mut Writer) {
                 let $value = self;
                 $body

@@ -1,36 +1,56 @@
 //! Writing JSON strings.
+//!
+//! Nearly all property names and most values are short and need no escapes. Two overlapping words cover such a string,
+//! so it needs neither a loop nor any call. This saves over a third of the instructions of a call that sends 22 KB.
+
+#![expect(clippy::inline_always, reason = "a function without calls has no registers to save")]
 
 use crate::scan::plain_len;
 
 /// The longest string that [`push_short`] writes.
-const SHORT: usize = 16;
+const SHORT: usize = 32;
+/// The same with a comma, quotes and a colon.
+const ROOM: usize = SHORT + 4;
 
-/// Appends a string in quotes, with escapes where JSON requires them.
-#[inline]
-pub(super) fn push_quoted(out: &mut Vec<u8>, text: &str) {
-    if !push_short(out, text.as_bytes()) {
-        push_any(out, text.as_bytes());
+/// The punctuation around the quotes of a string.
+#[derive(Clone, Copy)]
+struct Punctuation {
+    comma: bool,
+    colon: bool,
+}
+
+/// Appends UTF-8 text in quotes, with escapes where JSON requires them.
+#[inline(never)]
+pub(super) fn push_value(out: &mut Vec<u8>, text: &[u8]) {
+    push(out, text, Punctuation { comma: false, colon: false });
+}
+
+/// Appends the name of a property and its colon, after a comma unless it is the first.
+#[inline(never)]
+pub(super) fn push_name(out: &mut Vec<u8>, name: &str) {
+    push(out, name.as_bytes(), Punctuation { comma: out.last() != Some(&b'{'), colon: true });
+}
+
+#[inline(always)]
+fn push(out: &mut Vec<u8>, text: &[u8], around: Punctuation) {
+    let is_written = out.capacity() - out.len() >= ROOM
+        && match text.len() {
+            0 => false,
+            1 => push_short::<1>(out, text, around),
+            2..4 => push_short::<2>(out, text, around),
+            4..8 => push_short::<4>(out, text, around),
+            8..16 => push_short::<8>(out, text, around),
+            16..=SHORT => push_short::<16>(out, text, around),
+            _ => false,
+        };
+    if !is_written {
+        push_any(out, text, around);
     }
 }
 
-/// Appends a short string without escapes, as nearly all property names are. Returns `false` for any other.
-///
-/// Two overlapping words cover the string, so it needs neither a loop nor a call of `memcpy`. This saves a quarter of
-/// the instructions of a call that sends 22 KB.
-#[inline]
-fn push_short(out: &mut Vec<u8>, text: &[u8]) -> bool {
-    match text.len() {
-        8..=SHORT => push_ends::<8>(out, text),
-        4..8 => push_ends::<4>(out, text),
-        2..4 => push_ends::<2>(out, text),
-        1 => push_ends::<1>(out, text),
-        _ => false,
-    }
-}
-
-/// Appends a string of `N` to `2 * N` bytes by its first and last `N` bytes, unless it needs escapes.
-#[inline]
-fn push_ends<const N: usize>(out: &mut Vec<u8>, text: &[u8]) -> bool {
+/// Appends a string of `N` to `2 * N` bytes by its first and last `N` bytes. Returns `false` if it needs escapes.
+#[inline(always)]
+fn push_short<const N: usize>(out: &mut Vec<u8>, text: &[u8], around: Punctuation) -> bool {
     let (Some(first), Some(last)) = (text.first_chunk::<N>(), text.last_chunk::<N>()) else { return false };
     let mut ends = [b' '; SHORT];
     ends[..N].copy_from_slice(first);
@@ -39,14 +59,17 @@ fn push_ends<const N: usize>(out: &mut Vec<u8>, text: &[u8]) -> bool {
     if ends.iter().fold(false, |found, byte| found | needs_escape(*byte)) {
         return false;
     }
-    let start = out.len();
-    out.extend_from_slice(&[b'"'; SHORT + 2]);
-    if let Some(room) = out.last_chunk_mut::<{ SHORT + 2 }>() {
-        let end = 1 + text.len();
-        room[1..=N].copy_from_slice(first);
+    let before = out.len();
+    out.extend_from_slice(&[b'"'; ROOM]);
+    let start = usize::from(around.comma) + 1;
+    let end = start + text.len();
+    if let Some(room) = out.last_chunk_mut::<ROOM>() {
+        room[0] = if around.comma { b',' } else { b'"' };
+        room[start..start + N].copy_from_slice(first);
         room[end - N..end].copy_from_slice(last);
+        room[end + 1] = b':';
     }
-    out.truncate(start + text.len() + 2);
+    out.truncate(before + end + 1 + usize::from(around.colon));
     true
 }
 
@@ -56,8 +79,9 @@ fn needs_escape(byte: u8) -> bool {
 }
 
 #[inline(never)]
-fn push_any(out: &mut Vec<u8>, text: &[u8]) {
-    out.reserve(text.len() + 3);
+fn push_any(out: &mut Vec<u8>, text: &[u8], around: Punctuation) {
+    out.reserve(text.len() + ROOM);
+    out.extend(around.comma.then_some(b','));
     out.push(b'"');
     let mut rest = text;
     // all characters that need escapes are single bytes
@@ -68,6 +92,7 @@ fn push_any(out: &mut Vec<u8>, text: &[u8]) {
         rest = after;
     }
     out.push(b'"');
+    out.extend(around.colon.then_some(b':'));
 }
 
 #[cold]
@@ -94,11 +119,18 @@ mod tests {
         for character in characters {
             for length in 0..=SHORT + 2 {
                 for position in 0..=length {
-                    let mut text: String = ('a'..='z').take(length).collect();
+                    let mut text: String = ('a'..='z').cycle().take(length).collect();
                     text.insert(position, character);
-                    let mut out = b"[".to_vec();
-                    push_quoted(&mut out, &text);
-                    assert_eq!(out[1..], serde_json::to_vec(&text).unwrap(), "{text:?}");
+                    let quoted = serde_json::to_string(&text).unwrap();
+                    for capacity in [1, 200] {
+                        let mut out = Vec::with_capacity(capacity);
+                        out.push(b'{');
+                        for _ in 0..2 {
+                            push_name(&mut out, &text);
+                            push_value(&mut out, text.as_bytes());
+                        }
+                        assert_eq!(String::from_utf8(out).unwrap(), format!("{{{quoted}:{quoted},{quoted}:{quoted}"));
+                    }
                 }
             }
         }

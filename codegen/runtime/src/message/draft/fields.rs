@@ -64,7 +64,7 @@ impl Draft {
                 self.query.push('=');
                 self.query.push_str(text);
             }
-            (Place::Header, Style::Simple) if text.is_some_and(|text| !text.contains(&b'\\')) => {
+            (Place::Header, Style::Simple) if text.is_some_and(|text| text.iter().all(|byte| *byte != b'\\')) => {
                 self.header(parameter, text);
             }
             _ => self.styled_field(parameter, json),

@@ -48,12 +48,7 @@ fn address(text: &str) -> Result<SocketAddr, &'static str> {
 }
 
 pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
-    let language = Build::new(&arguments.document).language()?;
-    if language != Language::OpenApi {
-        return Err(format!("`mock` needs an OpenAPI document, and does not support {language}"));
-    }
-    let mock = counterpart_mock::Mock::read(&arguments.document);
-    let mock = mock.map_err(|errors| format!("the document is invalid\n{errors}"))?;
+    let mock = counterpart_mock::Mock::read(&arguments.document).map_err(|errors| refusal(arguments, &errors))?;
     let listener = TcpListener::bind(arguments.listen).map_err(|error| match error.kind() {
         ErrorKind::AddrInUse => {
             format!("{} is already in use; choose another port with `--listen`, or 0 for any", arguments.listen)
@@ -66,4 +61,13 @@ pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
     let server = Server::new(mock).with_origins(arguments.allow_origin.clone());
     server.on_event(|event| anstream::eprintln!("{event}")).run(listener).map_err(|error| error.to_string())?;
     Ok(ExitStatus::Success)
+}
+
+/// Detecting the language reads the whole file again, so it only happens after a failure.
+fn refusal(arguments: &Mock, errors: &str) -> String {
+    match Build::new(&arguments.document).language() {
+        Ok(Language::OpenApi) => format!("the document is invalid\n{errors}"),
+        Ok(language) => format!("`mock` needs an OpenAPI document, and does not support {language}"),
+        Err(error) => error.into(),
+    }
 }

@@ -391,7 +391,7 @@ mod tests {
             gathered.add_before(CHUNK, || left * 1000).unwrap();
             assert_eq!(gathered.more.capacity(), if left == 29 { 0 } else { 30_000 });
         }
-        assert_eq!(gathered.take(), [b'x'; 30_000][..]);
+        assert_eq!(gathered.take(), CHUNK.repeat(30));
     }
 
     #[test]

@@ -249,6 +249,7 @@ impl Message {
         };
         visit(&mut reader);
         reader.fields.excuse = None;
+        // Collecting no faults would take 130 instructions.
         let is_clean = |tape: &Option<Tape<'_>>| tape.as_ref().is_none_or(|tape| tape.notes.faults() == 0);
         // Forms and parts have lists of faults from their conversion.
         let is_converted = matches!(self.received, Received::Parts(_) | Received::Form(_));

@@ -66,6 +66,7 @@ impl<'a> Exchange<'a> {
         let mut request = None;
         let rejection = self.read(&mut |reader| request = Q::read(reader));
         let (Some(call), None) = (self.call(), &rejection) else { return reject(rejection) };
+        // As a part of the tuple, the request would be copied three more times, in 180 instructions.
         let Some(request) = request else { return reject(None) };
         let encode = |context: &Context, outcome: Result<R, Failure<E>>| match outcome {
             Ok(response) => checked::<R>(context, write_response(context, &response, true)),

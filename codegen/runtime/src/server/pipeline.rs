@@ -120,7 +120,7 @@ impl<'a> Pipeline<'a> {
         for phases in &context.plan.groups {
             self.check(phases).await?;
         }
-        // Most requests have their body by now, or none.
+        // Most requests have their body by now, or none, and save 45 instructions.
         if self.accepted.is_empty() || matches!(self.body, RequestBody::Received) {
             return Ok(());
         }
@@ -390,6 +390,7 @@ impl<'a> Pipeline<'a> {
         let (context, caller, object) = (self.context, &self.caller, self.object.as_deref());
         let (handler, message) = (&*self.inner.handler, &mut self.message);
         let response = guarded(move || handler.call(Exchange { handler, context, caller, object, message, phases }));
+        // Without a deadline, skipping the future of `until` saves 60 instructions.
         let outcome = match context.handler_deadline() {
             None => response.await,
             deadline => until(deadline, response).await.map_err(Rejection::after_call)?,

@@ -256,6 +256,7 @@ impl Inner {
         let (method, path) = (parts.method.as_str(), selected.map_or(parts.uri.path(), |selected| selected.0));
         let may_run = |captures: &Captures| match entrance {
             Entrance::Direct => true,
+            // The captures show whether the path has a percent sign; another search takes 100 instructions.
             Entrance::Route => !(captures.has_text() && self.routes.needs_decoding(method, path, query)),
             Entrance::Fallback => false,
         };

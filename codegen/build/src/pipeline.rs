@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_check::evolution::{Versioned, check_version};
-use counterpart_check::verdict::{NotCompared, Report, Rule};
+use counterpart_check::verdict::{Report, Rule};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Span, codes};
 use counterpart_emit::{Evolution, Options};
 
@@ -36,17 +36,10 @@ pub(crate) trait Stages: Sized {
     fn keep_names(_contract: &mut Self::Contract, _earlier: &Self::Contract) {}
 
     /// Judges the changes between two versions. The spans of both refer to one `Sources`.
-    fn judge(old: &Self::Contract, new: &Self::Contract) -> Report {
-        let unjudged = |change| NotCompared { sentence: format!("no verdict: {change}"), position: None };
-        let mut report = Report::default();
-        report.not_compared = new.changes_since(old).iter().map(unjudged).collect();
-        report
-    }
+    fn judge(old: &Self::Contract, new: &Self::Contract) -> Report;
 
     /// The rules that [`judge`](Self::judge) applies.
-    fn rules() -> Vec<&'static Rule> {
-        Vec::new()
-    }
+    fn rules() -> Vec<&'static Rule>;
 
     fn lint(&self, _build: &Build) -> Diagnostics {
         Diagnostics::default()

@@ -140,6 +140,10 @@ impl<'c, 'g> Walk<'c, 'g> {
         }
         pairing.by(|node| self.name(node).map(Component::name));
         pairing.by_unique(|node| (self.name(node).is_some(), self.type_of(node)));
+        // One edit of a shared schema can change all variants that contain it. They usually keep their order.
+        if pairing.gone.len() == pairing.come.len() {
+            pairing.by(|node| self.name(node).is_none().then(|| self.type_of(node)));
+        }
         pairing.by_unique(|_| ());
         for nodes in pairing.pairs {
             self.pair(part, holders, nodes, location);

@@ -40,8 +40,7 @@ pub(crate) fn print_versions(contract: &Versioned<'_>, evolution: &Evolution, sh
     }
     let clients = Bound {
         name: "Current",
-        docs: "Versions that a client may be written for: nothing that it sends or receives has changed since."
-            .to_owned(),
+        docs: "Versions that a client may be written for: no later change of the contract can break it.".to_owned(),
         subject: "this client",
         acceptance: &evolution.clients,
     };

@@ -14,7 +14,7 @@ pub struct V1_0_0;
 
 impl sealed::Version for V1_0_0 {}
 
-/// Versions that a client may be written for: nothing that it sends or receives has changed since.
+/// Versions that a client may be written for: no later change of the contract can break it.
 #[diagnostic::on_unimplemented(
     message = "contract `provider-bundles` is now 1.0.0, but this client is written for `{Self}`",
     label = "write `V1_0_0`"

@@ -3,6 +3,8 @@
 mod charset;
 mod deep;
 pub(crate) mod draft;
+#[cfg(feature = "server")]
+pub(crate) mod encoded_template;
 pub(crate) mod fields;
 mod kind;
 pub(crate) mod media;

@@ -8,6 +8,7 @@
 use super::captures::Captures;
 use super::surface::Operation;
 use crate::message::RequestSpec;
+use crate::message::encoded_template::encoded_spellings;
 use crate::message::percent::{Plus, decode};
 use crate::message::template::{Part, capture, normal, parts};
 use std::borrow::Cow;
@@ -165,7 +166,13 @@ impl Tree {
     /// Each route is a method, a template and the index of an operation.
     fn new(routes: impl IntoIterator<Item = (&'static str, &'static str, usize)>) -> Self {
         let mut tree = Self { nodes: vec![Node::default()] };
+        let mut encoded = Vec::new();
         for (method, template, operation) in routes {
+            tree.add(method, template, operation);
+            encoded.extend(encoded_spellings(template).into_iter().map(|template| (method, template, operation)));
+        }
+        // A template that the contract itself writes with percent signs takes precedence.
+        for (method, template, operation) in encoded {
             tree.add(method, template, operation);
         }
         for node in &mut tree.nodes {
@@ -365,6 +372,16 @@ mod tests {
             Found::Nothing => "404".to_owned(),
         };
         assert_eq!(found, expected, "{request}");
+    }
+
+    #[test]
+    fn text_that_urls_do_not_allow_is_found_in_its_encoded_form() {
+        let routes = routes(&[("GET", "/café"), ("GET", "/{name}€"), ("GET", "/a b"), ("GET", "/a%20b")]);
+        check(&routes, "GET /café", "0");
+        check(&routes, "GET /c%61f%C3%A9", "0");
+        check(&routes, "PUT /caf%c3%a9", "405 GET, HEAD");
+        check(&routes, "GET /%C3%A9%E2%82%AC", "1 name=%C3%A9");
+        check(&routes, "GET /a%20b", "3");
     }
 
     #[test]

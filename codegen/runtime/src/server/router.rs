@@ -2,6 +2,7 @@
 
 use super::service::{Entrance, ResponseFuture, Service};
 use super::surface::Operation;
+use crate::message::encoded_template::spellings;
 use crate::message::template::{Part, parts};
 use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
@@ -26,6 +27,7 @@ const MOST_PARAMETERS: usize = 25;
 /// Requests for other paths receive the response of the contract that was merged last, unless the router has a fallback.
 ///
 /// Like all routes of axum, these match the literal parts of a path without decoding them: `/%70ets` is not `/pets`.
+/// Text that URLs do not allow also has routes in its encoded form: `/caf%C3%A9` is `/café`.
 impl From<Service> for axum::Router {
     fn from(service: Service) -> Self {
         // The service also replaces axum's responses for unknown paths and methods. A fallback could do that too, but
@@ -86,15 +88,18 @@ fn routes(operations: &'static [Operation]) -> impl Iterator<Item = Route> {
     let mut routes: BTreeMap<String, Route> = BTreeMap::new();
     for request in operations.iter().filter(|operation| !operation.is_pass_through()).map(|operation| operation.request)
     {
-        let (shape, template) = shape_and_template(request.path.split('?').next().unwrap_or_default());
         let method = request.method.parse::<http::Method>().ok().and_then(|method| method.try_into().ok());
-        let route = routes.entry(shape).or_insert(Route { template, ..Route::default() });
-        if let Some(method) = method.filter(|method| !route.methods.contains(method)) {
-            route.methods.push(method);
+        for path in spellings(request.path) {
+            let (shape, template) = shape_and_template(path.split('?').next().unwrap_or_default());
+            let route = routes.entry(shape).or_insert(Route { template, ..Route::default() });
+            if let Some(method) = method.filter(|method| !route.methods.contains(method)) {
+                route.methods.push(method);
+            }
         }
     }
     let passing = operations.iter().filter(|operation| operation.is_pass_through());
-    let prefixes: Vec<String> = passing.map(|operation| add_wildcard(&mut routes, operation.request.path)).collect();
+    let paths = passing.flat_map(|operation| spellings(operation.request.path));
+    let prefixes: Vec<String> = paths.map(|path| add_wildcard(&mut routes, path)).collect();
     for prefix in prefixes {
         // Axum refuses a parameter next to a wildcard, which leads to the service just as well.
         routes.retain(|shape, _| !shape.strip_prefix(&prefix).is_some_and(|behind| behind.starts_with("{}")));

@@ -93,7 +93,7 @@ pub struct Profile {
 pub struct Counts {
     /// In user space.
     pub instructions: f64,
-    /// Calls of [`ALLOCATORS`].
+    /// Calls of `malloc`, `realloc` and their relatives.
     pub allocations: f64,
 }
 

@@ -5,6 +5,7 @@ use super::credential::{PreviousToken, RenewableHeader};
 use super::incoming::{ExpectedResponses, Failure};
 use crate::body::Body;
 use crate::message::draft::{Draft, Payload, correct_length, header_value};
+use crate::message::encoded_template::{Digits, encoded};
 use crate::message::template::{fits, misread};
 use crate::message::{Place, RequestSpec, ResponseSpec};
 use bytes::Bytes;
@@ -36,7 +37,10 @@ impl Outgoing {
             Cow::Borrowed(path) => Bytes::from_static(path.as_bytes()),
             Cow::Owned(target) => Bytes::from(target),
         };
-        let uri = Uri::from_maybe_shared(target).map_err(|_| "the request target is not a valid URI".to_owned());
+        // Values are encoded already, but the text of the template may not be.
+        let with_encoded_text = |_| Uri::try_from(encoded(&self::target(spec, &mut draft), Digits::Upper));
+        let uri = Uri::from_maybe_shared(target).or_else(with_encoded_text);
+        let uri = uri.map_err(|_| "the request target is not a valid URI".to_owned());
         let method = spec.method.parse::<Method>().map_err(|_| "the method is invalid".to_owned());
         let (method, uri) = match (method, uri) {
             (Ok(method), Ok(uri)) if faults.is_empty() => (method, uri),

@@ -3,7 +3,6 @@
 mod charset;
 mod deep;
 pub(crate) mod draft;
-#[cfg(feature = "server")]
 pub(crate) mod encoded_template;
 pub(crate) mod fields;
 mod kind;

@@ -112,9 +112,14 @@ pub(crate) fn misread(path: &'static str, values: &[(&'static str, String)]) -> 
     })
 }
 
-/// Whether a path, without its query, fits a template.
+/// Whether a path, without its query, fits a template in one of its spellings.
 #[cfg(feature = "client")]
 pub(crate) fn fits(path: &str, template: &'static str) -> bool {
+    super::encoded_template::spellings(template).any(|template| fits_as_written(path, template))
+}
+
+#[cfg(feature = "client")]
+fn fits_as_written(path: &str, template: &'static str) -> bool {
     let (mut segments, mut templates) = (path.split('/'), template.split('/'));
     loop {
         match (segments.next(), templates.next()) {
@@ -150,6 +155,7 @@ mod tests {
         for (path, template, expected) in [
             ("/pets/mine", "/pets/mine", true),
             ("/pets/7", "/pets/mine", false),
+            ("/pets/caf%C3%A9", "/pets/café", true),
             ("/pets/7:archive", "/pets/{id}:archive", true),
             ("/pets/7%3Aarchive", "/pets/{id}:archive", false),
             ("/pets/7/toys", "/pets/{id}", false),

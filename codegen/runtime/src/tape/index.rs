@@ -77,8 +77,14 @@ impl Tape<'_> {
                 return Index::new(self, strings).has_duplicates;
             }
             let bits = self.bits(self.node(string));
-            if seen & bits != 0 && strings().take(position).any(|earlier| self.same_key(earlier, string)) {
-                return true;
+            if seen & bits != 0 {
+                // Only escapes set all bits, and each comparison would resolve them again.
+                if seen | bits == u64::MAX {
+                    return Index::new(self, strings).has_duplicates;
+                }
+                if strings().take(position).any(|earlier| self.same_key(earlier, string)) {
+                    return true;
+                }
             }
             seen |= bits;
         }
@@ -122,13 +128,14 @@ impl Index {
         }
     }
 
-    /// Returns `None` after too many collisions.
+    /// Returns `None` if the table needs the keyed hash: after too many collisions, or for a string with escapes, which
+    /// each collision would resolve again.
     fn fill(&mut self, tape: &Tape<'_>, strings: impl Iterator<Item = u32>, mut collisions_left: usize) -> Option<()> {
         let last = self.slots.len() - 1;
         for (position, node) in (0..).zip(strings) {
             let mut at = match tape.plain_bytes(tape.node(node)) {
                 Some(name) => self.hash(name),
-                None => self.hash(tape.str(node).as_bytes()),
+                None => keyed_hash(self.keyed.as_ref()?, tape.str(node).as_bytes()),
             };
             while let Some(slot) = self.slots.get_mut(at & last) {
                 if slot.node == 0 {
@@ -167,4 +174,19 @@ impl Index {
 #[expect(clippy::cast_possible_truncation, reason = "any bits of the hash will do")]
 fn keyed_hash(keyed: &RandomState, name: &[u8]) -> usize {
     keyed.hash_one(name) as usize
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn clients_cannot_choose_the_slot_of_a_string_with_escapes() {
+        for (text, is_keyed) in [(r#"["a","b"]"#, false), (r#"["a","\u0062"]"#, true)] {
+            let tape = Tape::new(text.as_bytes()).unwrap();
+            let index = Index::new(&tape, || tape.elements(0));
+            assert_eq!(index.keyed.is_some(), is_keyed, "{text}");
+            assert_eq!(index.get(&tape, "b").map(|child| child.position), Some(1), "{text}");
+        }
+    }
 }

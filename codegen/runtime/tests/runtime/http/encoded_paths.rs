@@ -41,3 +41,10 @@ async fn encoded_text_reaches_its_operation() {
         assert_eq!(router.call(request()).await.unwrap().status(), status, "{path}");
     }
 }
+
+#[tokio::test]
+async fn clients_encode_the_text() {
+    let client = counterpart::client::Client::new(Service::new(&SURFACE, Handlers));
+    let response: Result<PingResponse, counterpart::client::CallError<PingError>> = client.call(&MenuRequest {}).await;
+    assert!(response.is_ok(), "{response:?}");
+}

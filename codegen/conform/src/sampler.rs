@@ -3,8 +3,8 @@
 use std::collections::HashMap;
 
 use counterpart_model::{
-    Array, Format, Integer, Literal, Map, Number, Object, Shape, TaggedUnion, Text, Tuple, Type, TypeId, Types,
-    UntaggedUnion,
+    Array, Format, Integer, Literal, Map, Number, Object, Pattern, Shape, TaggedUnion, Text, Tuple, Type, TypeId,
+    Types, UntaggedUnion,
 };
 use serde_json::{Map as Members, Value, json};
 
@@ -213,6 +213,23 @@ impl<'c> Sampler<'c> {
     }
 
     fn text(&mut self, limits: &Text) -> Option<String> {
+        if limits.patterns.len() + usize::from(limits.format.is_some()) < 2 {
+            return self.simple_text(limits);
+        }
+        // A text for one pattern rarely has the format too, or matches the other patterns. A pattern next to a format
+        // usually describes that format, and further patterns come from look-ahead, such as "contains a digit".
+        let ty = Type::Text(limits.clone());
+        (0..TRIES).find_map(|_| {
+            let formatted = limits.format.map(|format| example(format, &mut self.random));
+            let only = |pattern: &Pattern| Text { patterns: vec![pattern.clone()], ..Text::default() };
+            let parts: Vec<String> = limits.patterns.iter().filter_map(|one| self.simple_text(&only(one))).collect();
+            let mut candidates = formatted.into_iter().chain(self.simple_text(limits)).chain([parts.concat()]);
+            candidates.find(|text| self.validator.check(&ty, &text.as_str().into()).is_ok())
+        })
+    }
+
+    /// A text for the length and the first pattern, or else for the format.
+    fn simple_text(&mut self, limits: &Text) -> Option<String> {
         let (min, max) = (limits.min_length.unwrap_or(0), limits.max_length.unwrap_or(u64::MAX));
         if min > LONGEST {
             return None;

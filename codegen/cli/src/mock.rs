@@ -11,14 +11,16 @@ use counterpart_mock::{AllowedOrigin, Server};
 use crate::ExitStatus;
 
 const MOCK_HELP: &str = "\
-Requests are checked as in a generated server; any credentials are accepted. Responses have the examples of the document, or
-valid values that are the same for the same request. The document is reloaded when it changes, and is shown at /docs.
+Requests are checked as in a generated server; any credentials are accepted.
+Responses have the examples of the document, or valid values that are repeatable.
+The document is reloaded when it changes, and is shown at /docs.
 
 A request selects another response with a header field:
   Prefer: code=404        the response with this status
   Prefer: example=NAME    the example with this name
   Prefer: problem=CODE    the problem with this code
   Prefer: dynamic=true    new generated values instead of examples
+  Prefer: seed=TEXT       other generated values, the same for the same text
 
 Examples:
   counterpart mock openapi.yaml
@@ -34,7 +36,8 @@ pub(crate) struct Mock {
     /// OpenAPI 3 document, YAML or JSON.
     document: PathBuf,
     /// Address and port, or only a port on 127.0.0.1. With port 0, the system chooses a free one.
-    #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1:4010", value_parser = address)]
+    // The aliases are Prism's flags.
+    #[arg(long, alias = "port", short_alias = 'p', value_name = "ADDRESS", default_value = "127.0.0.1:4010", value_parser = address)]
     listen: SocketAddr,
     /// Origin whose pages may call the mock, in addition to those on this machine; `*` for all. Can be repeated.
     #[arg(long, value_name = "ORIGIN")]
@@ -56,7 +59,10 @@ pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
         _ => format!("cannot listen on {}: {error}", arguments.listen),
     })?;
     let address = listener.local_addr().map_err(|error| error.to_string())?;
-    anstream::eprintln!("{mock}\ndocumentation at http://{address}{}", mock.docs_path());
+    // Browsers refuse 0.0.0.0.
+    let host =
+        if address.ip().is_unspecified() { format!("localhost:{}", address.port()) } else { address.to_string() };
+    anstream::eprintln!("{mock}\ndocumentation at http://{host}{}", mock.docs_path());
     anstream::println!("listening on http://{address}");
     let server = Server::new(mock).with_origins(arguments.allow_origin.clone());
     server.on_event(|event| anstream::eprintln!("{event}")).run(listener).map_err(|error| error.to_string())?;

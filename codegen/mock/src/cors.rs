@@ -28,7 +28,7 @@ impl FromStr for AllowedOrigin {
     }
 }
 
-/// The position of a request with respect to its origin.
+/// Whether the origin of a request may read the response.
 pub(crate) enum Access {
     /// The request has no `Origin`.
     Direct,

@@ -1,10 +1,12 @@
 //! A document with its model. The model decides which values are valid; examples are only in the document.
 
+use std::collections::HashSet;
 use std::path::Path;
 
 use counterpart::message::Format;
+use counterpart_diagnostic::codes::{load, resolve};
 use counterpart_diagnostic::render::{self, Style};
-use counterpart_diagnostic::{Diagnostics, Severity, Sources};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources};
 use counterpart_document::load::{Files, Node, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Contract, Origin};
@@ -20,7 +22,9 @@ pub(crate) struct Document {
     version: Version,
     pub(crate) contract: Contract,
     pub(crate) gaps: Vec<Gap>,
-    /// References that cannot be followed. They only skip operations, but in an edit they are mistakes.
+    /// The other parts that the model lacks, each as a message with its position.
+    pub(crate) omissions: Vec<String>,
+    /// References that cannot be followed. A first version is served despite them, but in an edit they are mistakes.
     pub(crate) broken: Vec<BrokenReference>,
     pub(crate) rules: Derived<DefinitionRules>,
     pub(crate) formats: Derived<Format>,
@@ -53,16 +57,18 @@ impl Document {
         diagnostics.extend(found);
         let contract = lowered?.contract;
         let gaps = gaps::find(&resolver, &contract, diagnostics, sources);
-        // The codes of loading and resolving begin with 0.
-        let broken =
-            diagnostics.iter().filter(|found| found.severity == Severity::Skipped && found.code.id.starts_with("CP0"));
-        let broken = broken
+        let omissions = gaps::omissions(&gaps, diagnostics, sources);
+        let mut seen = HashSet::new();
+        let broken = diagnostics
+            .iter()
+            .filter(|found| is_broken_reference(found) && seen.insert(found.message.clone()))
             .map(|found| BrokenReference {
                 message: found.message.clone(),
                 report: render::text_of(found, sources, Style::Plain),
             })
             .collect();
-        Some(Self { workspace, version, contract, gaps, broken, rules: Derived::new(), formats: Derived::new() })
+        let (rules, formats) = (Derived::new(), Derived::new());
+        Some(Self { workspace, version, contract, gaps, omissions, broken, rules, formats })
     }
 
     pub(crate) fn resolver(&self) -> Resolver<'_> {
@@ -78,6 +84,10 @@ impl Document {
     pub(crate) fn expanded(&self) -> Option<String> {
         lower(&self.resolver()).0.as_ref().map(counterpart_openapi::expand)
     }
+}
+
+fn is_broken_reference(found: &Diagnostic) -> bool {
+    found.severity == Severity::Skipped && [load::ALL, resolve::ALL].iter().any(|codes| codes.contains(&found.code))
 }
 
 /// Lowers a document as for the newest interface of generated code.

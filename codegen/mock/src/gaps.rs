@@ -1,10 +1,11 @@
-//! Operations that cannot be mocked, and the reasons.
+//! Operations that cannot be mocked and other parts that are ignored, with the reasons.
 
 use std::collections::HashSet;
 use std::fmt;
 
+use counterpart_diagnostic::codes::{lower, operation};
 use counterpart_diagnostic::render::escape;
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, Span};
+use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, Severity, Sources, Span};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Contract, Operation, Served};
@@ -13,6 +14,10 @@ use crate::document::{followed, target};
 use crate::reply::has_final_response;
 
 const METHODS: [&str; 9] = ["get", "put", "post", "delete", "options", "head", "patch", "trace", "query"];
+
+/// The unsupported features that callers of a mock notice. Most others only concern generated code.
+const NOTICEABLE: [&Code; 4] =
+    [lower::UNKNOWN_KEYWORD, lower::UNKNOWN_TYPE, operation::UNKNOWN_MEMBER, operation::OWN_SERVERS];
 
 /// An operation that cannot be mocked.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -72,19 +77,36 @@ pub(crate) fn find(resolver: &Resolver<'_>, contract: &Contract, found: &Diagnos
     gaps
 }
 
+/// The distinct diagnostics that skip or ignore something and are not the reason of a gap, the most severe first.
+pub(crate) fn omissions(gaps: &[Gap], found: &Diagnostics, sources: &Sources) -> Vec<String> {
+    let of = |severity| found.iter().filter(move |diagnostic| diagnostic.severity == severity);
+    let mut seen = HashSet::new();
+    of(Severity::Skipped)
+        .chain(of(Severity::Unsupported).filter(|diagnostic| NOTICEABLE.contains(&diagnostic.code)))
+        .filter(|diagnostic| seen.insert(diagnostic.message.as_str()))
+        .map(|diagnostic| with_line(diagnostic, sources))
+        .filter(|omission| gaps.iter().all(|gap| gap.reason != *omission))
+        .collect()
+}
+
+fn with_line(diagnostic: &Diagnostic, sources: &Sources) -> String {
+    let Some(label) = diagnostic.labels.first() else { return diagnostic.message.clone() };
+    let source = sources.get(label.span.source);
+    format!("{} ({}:{})", diagnostic.message, source.name(), source.position(label.span.start).line)
+}
+
 /// The first diagnostic in these places that skips something.
 fn explanation(places: &[Span], found: &Diagnostics, sources: &Sources) -> String {
     let span = |diagnostic: &Diagnostic| diagnostic.labels.first().map(|label| label.span);
     let skipping = found.iter().filter(|diagnostic| diagnostic.severity == Severity::Skipped);
     let cause = places.iter().find_map(|place| {
         let is_within = |span: &Span| span.source == place.source && (place.start..place.end).contains(&span.start);
-        skipping.clone().find_map(|diagnostic| Some((diagnostic, span(diagnostic).filter(is_within)?)))
+        skipping.clone().find(|diagnostic| span(diagnostic).as_ref().is_some_and(is_within))
     });
-    let Some((diagnostic, span)) = cause else {
-        return "it is not supported; `counterpart check` has the details".to_owned();
-    };
-    let source = sources.get(span.source);
-    format!("{} ({}:{})", diagnostic.message, source.name(), source.position(span.start).line)
+    match cause {
+        Some(diagnostic) => with_line(diagnostic, sources),
+        None => "it is not supported; `counterpart check` has the details".to_owned(),
+    }
 }
 
 /// The places of some nodes, and of all that they refer to.

@@ -39,6 +39,7 @@ mod cors;
 mod document;
 mod gaps;
 mod handler;
+mod hints;
 mod mock;
 mod pages;
 mod prefer;

@@ -7,14 +7,15 @@ use std::sync::{Arc, Mutex};
 
 use axum::body::Body;
 use axum::extract::OriginalUri;
-use counterpart::server::{Options, ProblemCode, Refusal, Service, Token};
+use counterpart::server::{Fault, Options, ProblemCode, Refusal, RefusalReason, Service, Token};
 use counterpart_diagnostic::render::escape;
 use counterpart_model::Contract;
-use http::{HeaderValue, Method, Request, Response, Uri};
+use http::{HeaderValue, Method, Request, Response, StatusCode, Uri};
 
 use crate::document::Document;
 use crate::gaps::{Gap, is_mocked};
 use crate::handler::MockHandler;
+use crate::hints;
 use crate::pages::Pages;
 use crate::prefer::{Preferences, without_preferences};
 use crate::statics::lock;
@@ -27,6 +28,9 @@ const NOTE: &str = "mock-note";
 
 /// Clients limit the size of header fields, and a rejection can list a hundred violations.
 const LONGEST_NOTE: usize = 500;
+
+/// Large documents have hundreds of omissions, which `counterpart check` lists.
+const SHOWN_OMISSIONS: usize = 5;
 
 /// Responds to the requests of an OpenAPI document.
 pub struct Mock {
@@ -133,7 +137,18 @@ impl Mock {
         // There is no TLS, so every caller counts as having a certificate.
         request.extensions_mut().insert(Token::new("mock"));
         let Ok(response) = visit.clone().scope(async { self.service.handle(request).await }).await;
+        if visit.route.is_none() && response.status() == StatusCode::NOT_FOUND {
+            self.path_hint(&visit.path).into_iter().for_each(|hint| visit.note(hint));
+        }
+        visit.preferences.iter().flat_map(|preferences| &preferences.typos).for_each(|note| visit.note(note.clone()));
         with_remarks(response, &visit)
+    }
+
+    fn path_hint(&self, unknown: &str) -> Option<String> {
+        if unknown == "/" {
+            return Some(format!("the documentation is at `{}`", self.docs_path()));
+        }
+        hints::similar_path(&self.document.contract, unknown).map(|path| format!("did you mean `{path}`?"))
     }
 
     fn route(&self, method: &Method, target: &Uri) -> Option<Route> {
@@ -173,13 +188,19 @@ impl Mock {
     }
 }
 
-/// The name of the API and the number of its operations, followed by a line for each [`Gap`].
+/// The name of the API and the number of its operations, followed by warnings about each [`Gap`] and other ignored parts.
 impl fmt::Display for Mock {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (contract, mocked) = (&self.document.contract, self.operations());
         let (title, version) = (escape(&contract.title), escape(&contract.version.text));
         write!(f, "{title} {version}: {mocked} of {} operations are mocked", mocked + self.gaps().len())?;
-        self.gaps().iter().try_for_each(|gap| write!(f, "\nwarning: {gap}"))
+        self.gaps().iter().try_for_each(|gap| write!(f, "\nwarning: {gap}"))?;
+        let omissions = &self.document.omissions;
+        omissions.iter().take(SHOWN_OMISSIONS).try_for_each(|one| write!(f, "\nwarning: {}", escape(one)))?;
+        if omissions.len() > SHOWN_OMISSIONS {
+            write!(f, "\nwarning: further parts of the document are ignored; `counterpart check` lists them")?;
+        }
+        Ok(())
     }
 }
 
@@ -191,7 +212,14 @@ impl fmt::Debug for Mock {
 
 /// Many documents have errors without a body, which would leave the developer guessing.
 fn note_refusal(refusal: &Refusal<'_>) -> Option<Response<Body>> {
-    Visit::current().note(refusal.detail());
+    let visit = Visit::current();
+    visit.note(refusal.detail());
+    if refusal.reason() == RefusalReason::Fault(Fault::Unauthenticated)
+        && let Some(operation) = visit.operation()
+        && let Some(hint) = hints::credentials(&visit.document.contract, operation)
+    {
+        visit.note(hint);
+    }
     None
 }
 

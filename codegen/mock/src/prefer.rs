@@ -1,5 +1,6 @@
 //! The header `Prefer` (RFC 7240), with which a caller selects a response. The syntax is that of Prism.
 
+use counterpart_diagnostic::nearest_name;
 use http::{HeaderMap, Uri};
 
 const NAMES: [&str; 5] = ["code", "example", "problem", "dynamic", "seed"];
@@ -12,6 +13,8 @@ pub(crate) struct Preferences {
     /// True if values are generated even where the document has examples.
     pub(crate) is_dynamic: bool,
     pub(crate) seed: Option<String>,
+    /// Notes about unknown preferences that resemble known ones.
+    pub(crate) typos: Vec<String>,
 }
 
 impl Preferences {
@@ -44,7 +47,11 @@ impl Preferences {
             "example" => self.example = Some(value),
             "problem" => self.problem = Some(value),
             "seed" => self.seed = Some(value),
-            _ => {}
+            unknown => {
+                let known = if unknown == "status" { Some("code") } else { nearest_name(unknown, NAMES) };
+                let note = |known| format!("the preference `{unknown}` is ignored; did you mean `{known}`?");
+                self.typos.extend(known.map(note));
+            }
         }
         Ok(())
     }
@@ -57,6 +64,14 @@ pub(crate) fn without_preferences(query: &str) -> String {
         name.is_some_and(|name| NAMES.contains(&name))
     };
     query.split('&').filter(|pair| !is_preference(pair)).collect::<Vec<_>>().join("&")
+}
+
+/// A value as it is written in the header.
+pub(crate) fn quoted(value: &str) -> String {
+    if !value.contains([',', ';', '"']) {
+        return value.to_owned();
+    }
+    format!("\"{}\"", value.replace('\\', "\\\\").replace('"', "\\\""))
 }
 
 /// Splits `code=404, example="a, b"`. Semicolons separate pairs too.

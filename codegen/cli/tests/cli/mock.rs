@@ -52,6 +52,15 @@ documentation at http://{address}/docs
 }
 
 #[test]
+fn it_accepts_the_port_flags_of_prism() {
+    for flag in ["-p", "--port"] {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+        let output = command.args(["mock", "missing.yaml", flag, "0"]).output().unwrap();
+        assert!(String::from_utf8(output.stderr).unwrap().contains("`missing.yaml` does not exist"), "{flag}");
+    }
+}
+
+#[test]
 fn it_names_the_reason_why_it_cannot_start() {
     let taken = TcpListener::bind("127.0.0.1:0").unwrap();
     let (taken, valid) = (taken.local_addr().unwrap().to_string(), file("mock-refused.yaml", DOCUMENT));

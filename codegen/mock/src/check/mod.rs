@@ -15,6 +15,7 @@ use counterpart::{Body, BodyError, Events, Lines};
 use counterpart_model::{Content, Part, Place, Presence, Type};
 use futures_core::Stream;
 
+use crate::values::{is_page_size, underlying};
 use crate::visit::Visit;
 use callbacks::{FIRST, with_type, with_types};
 pub(crate) use rules::DefinitionRules;
@@ -30,6 +31,8 @@ tokio::task_local! {
 pub(crate) struct CheckedRequest {
     /// The names of the path parameters, with their values as JSON.
     pub(crate) path: Vec<(String, String)>,
+    /// The value of a query parameter such as `limit`.
+    pub(crate) page_size: Option<usize>,
     pub(crate) stream: Option<BodyStream>,
 }
 
@@ -52,9 +55,16 @@ impl Read for CheckedRequest {
         for parameter in &operation.parameters {
             let value = if parameter.presence == Presence::Required { reader.required() } else { reader.optional() };
             let Some(value) = value else { continue };
-            if Checker(&visit.document).value(&parameter.ty, value).is_some() && parameter.place == Place::Path {
-                let json = value.value::<counterpart::Json>();
-                request.path.extend(json.map(|json| (parameter.name.wire.clone(), json.as_raw().to_owned())));
+            if Checker(&visit.document).value(&parameter.ty, value).is_none() {
+                continue;
+            }
+            let json = || value.value::<counterpart::Json>().map(|json| json.as_raw().to_owned());
+            match parameter.place {
+                Place::Path => request.path.extend(json().map(|json| (parameter.name.wire.clone(), json))),
+                Place::Query if is_page_size(&parameter.name.wire) => {
+                    request.page_size = json().and_then(|json| json.parse().ok());
+                }
+                _ => {}
             }
         }
         request.stream = reader.choice(read_body);
@@ -92,7 +102,7 @@ fn read_body(reader: &mut Reader<'_>) -> Option<BodyStream> {
         Content::Multipart(_) => MEDIA.sync_scope(index, || reader.multipart(read_parts)).and(None),
         Content::Bytes => reader.bytes().map(BodyStream::Bytes),
         Content::EventStream(ty) => {
-            let is_text = matches!(crate::values::underlying(types, ty), Type::Text(_));
+            let is_text = matches!(underlying(types, ty), Type::Text(_));
             Some(BodyStream::Events(reader.events(is_text, FIRST)?, ty.clone()))
         }
         Content::JsonLines(ty) => Some(BodyStream::Lines(reader.lines(FIRST)?, ty.clone())),

@@ -9,6 +9,7 @@ use counterpart::server::Call;
 use counterpart_model::Operation;
 use serde_json::json;
 
+use crate::check::CheckedRequest;
 use crate::prefer::Preferences;
 use crate::statics::{lock, text};
 use crate::surface::Route;
@@ -18,14 +19,16 @@ use content::Payload;
 pub(crate) use offer::has_final_response;
 use offer::{Offer, OfferedBody, Unmet};
 
+/// The number of items in a generated list, unless the request asks for fewer.
+const LIST_LENGTH: usize = 2;
+
 pub(crate) struct Reply {
     status: u16,
     payload: Option<Payload>,
 }
 
 impl Reply {
-    /// `path` has the names of the path parameters, with their values as JSON.
-    pub(crate) fn to(visit: &Visit, call: &Call, path: &[(String, String)]) -> Self {
+    pub(crate) fn to(visit: &Visit, call: &Call, request: &CheckedRequest) -> Self {
         let Some(operation) = visit.operation() else {
             let gap = if let Some(Route::Gap(index)) = visit.route { visit.document.gaps.get(index) } else { None };
             return Self::unavailable(visit, gap.map_or("", |gap| &gap.reason));
@@ -38,7 +41,7 @@ impl Reply {
         };
         match offer::choose(&offers, preferences, call) {
             Ok(offer) => {
-                let context = context(visit, operation, &offer, preferences, path);
+                let context = context(visit, operation, &offer, preferences, request);
                 Self::offered(visit, call, offer, Composer::new(&visit.document, &resolver, context))
             }
             Err(unmet) => Self::unmet(visit, &unmet),
@@ -94,9 +97,9 @@ fn context(
     operation: &Operation,
     offer: &Offer<'_>,
     preferences: &Preferences,
-    path: &[(String, String)],
+    request: &CheckedRequest,
 ) -> Context {
-    let mut known: Vec<_> = path.iter().filter_map(|(name, json)| Some((name.clone(), parse(json)?))).collect();
+    let mut known: Vec<_> = request.path.iter().filter_map(|(name, json)| Some((name.clone(), parse(json)?))).collect();
     // The last segment of `/pets/{petId}` identifies the resource.
     let ends_with = |name: &str| operation.path.text.trim_end_matches('/').ends_with(&format!("/{{{name}}}"));
     let id = known.iter().find(|(name, _)| ends_with(name)).map(|(_, value)| ("id".to_owned(), value.clone()));
@@ -107,6 +110,8 @@ fn context(
         status: preferences.status.unwrap_or_else(|| offer.default_status()),
         examples: if is_dynamic { Examples::Ignored } else { Examples::Used },
         known,
+        // For many APIs, 0 means no limit.
+        list_length: request.page_size.filter(|size| *size > 0).map_or(LIST_LENGTH, |size| size.min(LIST_LENGTH)),
     }
 }
 

@@ -6,7 +6,7 @@ use counterpart_document::resolve::Resolver;
 use counterpart_model::{Content, ErrorKind, HeaderField, Media, Operation, Origin, Problem, Status};
 
 use crate::document::Document;
-use crate::prefer::Preferences;
+use crate::prefer::{Preferences, quoted};
 use crate::statics::text;
 use crate::values::{Example, examples_of};
 
@@ -125,16 +125,20 @@ fn acceptable<'o, 'd>(mut offers: impl Iterator<Item = &'o Offer<'d>> + Clone, c
     offers.find(|offer| offer.media_type() == Some(preferred))
 }
 
+/// Preferences that can be sent as they are.
 fn choices(offers: &[Offer<'_>]) -> Vec<String> {
     let mut choices: Vec<String> = Vec::new();
     for offer in offers {
-        let code = match offer.status {
-            Status::Exact(status) => format!("code={status}"),
-            Status::Range(digit) => format!("code={digit}XX"),
-            Status::Default => "code=XXX".to_owned(),
+        let selects = |status: &u16| {
+            offer.fit(*status).is_some() && offers.iter().all(|one| one.fit(*status) <= offer.fit(*status))
         };
-        let problem = offer.code().map(|problem| format!("problem={problem}"));
-        let examples = offer.examples.iter().filter_map(|example| Some(format!("{code}, example={}", example.name?)));
+        let Some(status) = [offer.default_status()].into_iter().chain(400..600).chain(200..400).find(selects) else {
+            continue;
+        };
+        let code = format!("code={status}");
+        let problem = offer.code().map(|problem| format!("problem={}", quoted(problem)));
+        let names = offer.examples.iter().filter_map(|example| example.name);
+        let examples = names.map(|name| format!("{code}, example={}", quoted(name)));
         for choice in [code.clone()].into_iter().chain(problem).chain(examples) {
             if !choices.contains(&choice) {
                 choices.push(choice);

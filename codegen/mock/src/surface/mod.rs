@@ -18,14 +18,14 @@ use crate::reply::Reply;
 use crate::statics::{list, one, text, texts};
 pub(crate) use fields::format;
 
-/// The meaning of an entry in [`Surface::operations`], as an index.
+/// The source of an entry in [`Surface::operations`]: an index into the operations of the contract, or into the gaps.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Route {
     Operation(usize),
     Gap(usize),
 }
 
-/// The table, and the meaning of each of its operations.
+/// The table, and the source of each of its operations.
 pub(crate) fn surface(document: &Document) -> (&'static Surface, Vec<Route>) {
     let contract = &document.contract;
     let mocked = contract.operations.iter().enumerate().filter(|(_, one)| is_mocked(one));

@@ -1,12 +1,9 @@
 //! Finds examples in the document.
 
 use counterpart_document::load::Node;
-use counterpart_document::resolve::Resolver;
+use counterpart_document::resolve::{MAX_CHAIN, Resolver};
 
 use crate::document::{followed, target};
-
-/// Schemas that only refer to another one are followed this far.
-const MAX_CHAIN: usize = 16;
 
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Example<'d> {

@@ -17,6 +17,7 @@ use serde_json::Value;
 use crate::document::Document;
 pub(crate) use examples::{Example, examples_of};
 use plausible::Words;
+pub(crate) use plausible::is_page_size;
 
 /// Objects that are nested deeper only have their required properties.
 const FULL_DEPTH: usize = 4;
@@ -37,6 +38,14 @@ pub(crate) struct Context {
     pub(crate) examples: Examples,
     /// Values for the properties of the outermost object that have no example.
     pub(crate) known: Vec<(String, Literal)>,
+    /// The number of items in the outermost lists.
+    pub(crate) list_length: usize,
+}
+
+impl Context {
+    fn is_failure(&self) -> bool {
+        self.status >= 400
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -79,6 +88,8 @@ pub(crate) struct Composer<'r, 'd> {
     steps: usize,
     /// Set after no valid value was found. Keywords that combine schemas are then ignored.
     is_lenient: bool,
+    /// The first required property for which no value was found.
+    impossible: Option<String>,
 }
 
 impl<'r, 'd> Composer<'r, 'd> {
@@ -93,6 +104,7 @@ impl<'r, 'd> Composer<'r, 'd> {
             enclosing: Vec::new(),
             steps: 0,
             is_lenient: false,
+            impossible: None,
         }
     }
 
@@ -126,9 +138,12 @@ impl<'r, 'd> Composer<'r, 'd> {
             return Ok(value);
         }
         // A `oneOf` whose alternatives overlap may allow no value at all. Real servers respond nevertheless.
-        (self.steps, self.is_lenient) = (0, true);
+        (self.steps, self.is_lenient, self.impossible) = (0, true, None);
         let value = self.value(ty, Place { hint: invalid.as_ref(), ..place });
-        let value = value.ok_or("no value was found that the schema of the response allows")?;
+        let value = value.ok_or_else(|| match &self.impossible {
+            Some(name) => format!("no value was found for the property `{name}`; give it a valid example"),
+            None => "no value was found that the schema of the response allows".to_owned(),
+        })?;
         if let Err(violation) = self.check(ty, &value) {
             self.notes.push(format!("no value was found that satisfies the whole schema: {violation}"));
         }
@@ -208,7 +223,7 @@ impl<'r, 'd> Composer<'r, 'd> {
     /// The status in the body of an error. Errors share their schema, so an example cannot be right for all of them.
     fn status(&self, place: Place<'_, 'd>) -> Option<Literal> {
         let is_status = || ["status", "statuscode", "httpstatus"].contains(&&*Words::of(place.name).joined());
-        (self.context.status >= 400 && place.depth <= 1 && is_status())
+        (self.context.is_failure() && place.depth <= 1 && is_status())
             .then(|| Literal::Integer(self.context.status.into()))
     }
 
@@ -219,20 +234,21 @@ impl<'r, 'd> Composer<'r, 'd> {
 
     fn default(&self, place: Place<'_, 'd>) -> Option<Literal> {
         let default = examples::keyword(self.resolver, place.schema, "default");
-        // Empty values and `null` show nothing.
-        let is_telling = |node: &Node<'d>| !node.is_null() && node.scalar_text().is_some_and(|text| !text.is_empty());
+        // A generated value is more useful than an empty one or `null`.
+        let has_content = |node: &Node<'d>| !node.is_null() && node.scalar_text().is_some_and(|text| !text.is_empty());
         default
-            .filter(|node| self.context.examples == Examples::Used && is_telling(node))
+            .filter(|node| self.context.examples == Examples::Used && has_content(node))
             .map(counterpart_openapi::literal)
     }
 
     /// Whether a value is absent or null if its schema allows that.
     fn is_omitted(&self, ty: &Type, place: Place<'_, 'd>) -> bool {
         let ty = underlying(self.types(), ty);
-        let is_next_page =
-            matches!(ty, Type::Cursor(_)) || *ty != Type::Boolean && Words::of(place.name).is_next_page();
+        let words = Words::of(place.name);
+        let is_misleading = words.is_next_page() || words.is_failure() && !self.context.is_failure();
+        let is_misleading = matches!(ty, Type::Cursor(_)) || *ty != Type::Boolean && is_misleading;
         let is_recursive = definition_of(ty).is_some_and(|id| self.enclosing.contains(&id));
-        is_next_page || is_recursive || place.depth > FULL_DEPTH || self.steps > FULL_STEPS
+        is_misleading || is_recursive || place.depth > FULL_DEPTH || self.steps > FULL_STEPS
     }
 
     fn valid_or_sampled(&mut self, ty: &Type, value: Option<Literal>) -> Option<Literal> {

@@ -2,12 +2,19 @@
 
 use counterpart_conform::{Random, uuid};
 
+use super::Context;
+
 /// 2026-01-31T12:30:00Z, which the sampler uses for `date-time`.
 const UNIX_TIME: i128 = 1_769_862_600;
 
 const FIRST_NAMES: &[&str] = &["Alex", "Maria", "Kenji", "Amara", "Noah", "Priya"];
 const LAST_NAMES: &[&str] = &["Miller", "Garcia", "Tanaka", "Okafor", "Novak", "Singh"];
 const WORDS: &[&str] = &["amber", "birch", "cedar", "delta", "harbor", "maple", "orbit", "summit"];
+
+/// Whether a query parameter limits the length of a list.
+pub(crate) fn is_page_size(name: &str) -> bool {
+    ["limit", "pagesize", "pagelimit", "perpage", "maxresults", "size", "top"].contains(&&*Words::of(name).joined())
+}
 
 /// The words of a name in lower case: `createdAt` and `Created-At` have `created` and `at`.
 pub(super) struct Words(Vec<String>);
@@ -44,24 +51,32 @@ impl Words {
         is_next || self.joined() == "continue" || self.has(&["continuation"])
     }
 
-    pub(super) fn boolean(&self) -> bool {
-        !self.has(&[
-            "more",
-            "next",
-            "truncated",
-            "deleted",
-            "disabled",
-            "archived",
-            "locked",
-            "error",
-            "failed",
-            "deprecated",
-        ])
+    /// Whether clients take a value of the property for a failure, or for a resource that is gone.
+    pub(super) fn is_failure(&self) -> bool {
+        ["error", "errors", "errorcode", "errormessage", "deletedat"].contains(&&*self.joined())
     }
 
-    pub(super) fn integer(&self, random: &mut Random) -> i128 {
+    /// Whether the property or header is the number of items on all pages.
+    fn is_total(&self) -> bool {
+        let parts = ["x", "total", "count", "items", "elements", "results", "records"];
+        self.has(&["total", "count"]) && self.0.iter().all(|word| parts.contains(&word.as_str()))
+    }
+
+    pub(super) fn boolean(&self, context: &Context) -> bool {
+        if ["success", "ok"].contains(&self.last()) {
+            return !context.is_failure();
+        }
+        if self.has(&["error", "failed"]) {
+            return context.is_failure();
+        }
+        !self.has(&["empty", "more", "next", "truncated", "deleted", "disabled", "archived", "locked", "deprecated"])
+    }
+
+    pub(super) fn integer(&self, context: &Context, random: &mut Random) -> i128 {
         let mut within = |min, max| i128::try_from(random.within(min, max)).unwrap_or(1);
         match self.last() {
+            _ if self.is_total() => i128::try_from(context.list_length).unwrap_or(1),
+            "code" if context.is_failure() => context.status.into(),
             "at" | "created" | "updated" | "timestamp" | "date" | "expires" | "reset" => UNIX_TIME,
             "year" => 2026,
             "port" => 8080,
@@ -81,7 +96,10 @@ impl Words {
             .filter(|format| ["int32", "int64", "uint64", "decimal", "url"].contains(format))
             .unwrap_or(self.last())
         {
-            "int32" | "int64" | "uint64" | "decimal" | "number" | "amount" => number.to_string(),
+            "int32" | "int64" | "uint64" | "decimal" | "number" | "amount" | "price" | "total" | "balance" => {
+                number.to_string()
+            }
+            "msg" | "error" => "An example message.".to_owned(),
             "id" | "ids" | "key" | "token" => format!("{word}-{number}"),
             "uuid" | "guid" | "uid" => uuid(random),
             "email" => format!("{}@example.com", first.to_lowercase()),

@@ -17,20 +17,25 @@ impl<'d> Composer<'_, 'd> {
             Literal::Integer(_) | Literal::Number(_) | Literal::Boolean(_) => Some(Literal::String(hint.to_json())),
             Literal::Null | Literal::Array(_) | Literal::Object(_) => None,
         });
-        let candidates = [converted, self.plausible(ty, place)];
+        // Patterns that reject a word often describe a decimal number.
+        let digits = matches!(ty, Type::Text(text) if text.format.is_none() && !text.patterns.is_empty())
+            .then(|| Literal::String(self.sampler.random().within(10, 99).to_string()));
+        let candidates = [converted, self.plausible(ty, place), digits];
         candidates.into_iter().flatten().find(|value| self.check(ty, value).is_ok()).or_else(|| self.readable(ty))
     }
 
     fn plausible(&mut self, ty: &Type, place: Place<'_, 'd>) -> Option<Literal> {
         let words = Words::of(place.name);
         let format = examples::keyword(self.resolver, place.schema, "format").and_then(Node::as_str);
-        let random = self.sampler.random();
+        let (context, random) = (&self.context, self.sampler.random());
         Some(match ty {
             Type::Boolean => {
-                Literal::Boolean(words.boolean() && (self.context.examples == Examples::Used || random.once_in(2)))
+                Literal::Boolean(words.boolean(context) && (context.examples == Examples::Used || random.once_in(2)))
             }
-            Type::Integer(_) if format == Some("unix-time") => Literal::Integer(Words::of("timestamp").integer(random)),
-            Type::Integer(_) => Literal::Integer(words.integer(random)),
+            Type::Integer(_) if format == Some("unix-time") => {
+                Literal::Integer(Words::of("timestamp").integer(context, random))
+            }
+            Type::Integer(_) => Literal::Integer(words.integer(context, random)),
             Type::Number(_) => Literal::Number(format!("{}.5", random.within(1, 40))),
             Type::Text(text) if text.format.is_none() => Literal::String(words.text(format, random)),
             _ => return None,

@@ -70,7 +70,10 @@ impl<'d> Composer<'_, 'd> {
             let schema = self.property(place.schema, name).or_else(|| self.document.node(&member.origin));
             match self.value(&member.ty, Place { schema, ..inner }) {
                 Some(value) => members.push((name.clone(), value)),
-                None if is_required => return None,
+                None if is_required => {
+                    self.impossible.get_or_insert_with(|| name.clone());
+                    return None;
+                }
                 None => {}
             }
         }
@@ -179,7 +182,7 @@ impl<'d> Composer<'_, 'd> {
         let wanted = match hints {
             Some(hints) => hints.len(),
             None if self.is_omitted(&array.items, inner) => 0,
-            None if place.depth <= 1 => 2,
+            None if place.depth <= 1 => self.context.list_length,
             None => 1,
         };
         let size = |limit: u64| usize::try_from(limit).unwrap_or(usize::MAX);

@@ -65,12 +65,12 @@ async fn a_preference_that_cannot_be_met_lists_the_choices() {
     let choices = json!([
         "code=200",
         "code=200, example=cat",
-        "code=200, example=a, b",
+        "code=200, example=\"a, b\"",
         "code=409",
         "problem=sold",
         "problem=reserved",
         "code=409, example=late",
-        "code=5XX"
+        "code=500"
     ]);
     for (preference, detail) in [
         ("code=404", "the operation has no response with the status 404"),
@@ -108,5 +108,27 @@ async fn every_problem_of_a_contract_with_a_list_of_codes_can_be_selected() {
             ["code", "status", "instance"].map(|name| reply.json()[name].clone()),
             [json!(code), json!(reply.status), json!(path)]
         );
+    }
+}
+
+#[tokio::test]
+async fn the_choices_for_ranges_select_them() {
+    let mock = responding(
+        "200: { description: '' }, 400: { description: '' }, 4XX: { description: '' }, 500: { description: '' }, default: { description: '' }",
+    );
+    let choices = send(&mock, "GET /\nPrefer: code=").await.json()["choices"].clone();
+    assert_eq!(choices, json!(["code=200", "code=400", "code=401", "code=500", "code=501"]));
+}
+
+#[tokio::test]
+async fn misspelt_preferences_have_a_note() {
+    let mock = responding("204: { description: '' }");
+    for (request, note) in [
+        ("GET /\nPrefer: status=404", "the preference `status` is ignored; did you mean `code`?"),
+        ("GET /?__exmaple=a", "the preference `exmaple` is ignored; did you mean `example`?"),
+        ("GET /\nPrefer: return=minimal, wait=5,", ""),
+    ] {
+        let reply = send(&mock, request).await;
+        assert_eq!((reply.status, reply.header("mock-note")), (204, note));
     }
 }

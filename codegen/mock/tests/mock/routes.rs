@@ -74,3 +74,42 @@ warning: GET /odd cannot be mocked: `odd` is not a valid media type (openapi.yam
 fn an_invalid_document_is_refused_with_its_place() {
     assert!(Mock::parse("openapi: 3.1.0\npaths: [").unwrap_err().contains("openapi.yaml:2"));
 }
+
+#[test]
+fn ignored_parts_are_listed() {
+    let typo = mock(&format!("paths:\n  /a: {{ gett: {{ {DONE} }} }}\n  /b: {{ $ref: '#/nothing' }}")).to_string();
+    let expected = "Pets 1.0.0: 0 of 0 operations are mocked
+warning: target `#/nothing` does not exist (openapi.yaml:5)
+warning: `gett` is not a property of a path item (openapi.yaml:4)";
+    assert_eq!(typo, expected);
+    let many = mock("paths: { /a: { a: 1, b: 1, c: 1, d: 1, e: 1, f: 1, g: 1 } }").to_string();
+    assert!(many.lines().count() == 7 && many.ends_with("`counterpart check` lists them"), "{many}");
+}
+
+#[tokio::test]
+async fn an_unknown_path_has_a_note_with_a_similar_one() {
+    let id = "parameters: [{ name: id, in: path, required: true, schema: { type: string } }]";
+    let mock = mock(&format!(
+        "paths: {{ /pets/: {{ get: {{ {DONE} }} }}, '/pets/{{id}}/toys': {{ get: {{ {id}, {DONE} }} }} }}"
+    ));
+    for (path, hint) in [
+        ("/pets", Some("did you mean `/pets/`?")),
+        ("/pet/7/toys", Some("did you mean `/pets/{id}/toys`?")),
+        ("/api/pets/7/toys", Some("did you mean `/pets/{id}/toys`?")),
+        ("/", Some("the documentation is at `/docs`")),
+        ("/favicon.ico", None),
+    ] {
+        let reply = send(&mock, &format!("GET {path}")).await;
+        assert_eq!((reply.status, reply.notes().get(1).copied()), (404, hint), "{path}");
+    }
+}
+
+#[tokio::test]
+async fn missing_credentials_are_named() {
+    let mock = mock(&format!(
+        "paths: {{ /: {{ get: {{ security: [{{ a: [] }}, {{ b: [] }}], {DONE} }} }} }}
+components: {{ securitySchemes: {{ a: {{ type: http, scheme: bearer }}, b: {{ type: apiKey, in: cookie, name: sid }} }} }}"
+    ));
+    let hint = "send `Authorization: Bearer TOKEN`, or the cookie `sid`; any value is accepted";
+    assert_eq!(send(&mock, "GET /").await.notes().last(), Some(&hint));
+}

@@ -80,9 +80,10 @@ async fn changed_files_are_reloaded_unless_they_are_broken() {
 
     fs::write(folder.join("a.yaml"), response("in-place")).unwrap();
     eventually("a referenced file is reloaded", async || responds("in-place").await).await;
-    for (count, (name, broken)) in
-        (1..).zip([("a.yaml", "description: ["), ("openapi.yaml", ""), ("openapi.yaml", &root("b.yaml"))])
-    {
+    let dangling = "description: ''\ncontent: { application/json: { schema: { $ref: '#/nothing' } } }";
+    let edits =
+        [("a.yaml", dangling), ("a.yaml", "description: ["), ("openapi.yaml", ""), ("openapi.yaml", &root("b.yaml"))];
+    for (count, (name, broken)) in (1..).zip(edits) {
         save(name, broken);
         eventually("the error is reported", async || failures() == count).await;
         assert!(responds("in-place").await);

@@ -30,6 +30,10 @@ impl Reply {
         serde_json::from_slice(&self.body).unwrap()
     }
 
+    pub(crate) fn notes(&self) -> Vec<&str> {
+        self.headers.get_all("mock-note").iter().map(|note| note.to_str().unwrap()).collect()
+    }
+
     /// Empty if the header is missing.
     pub(crate) fn header(&self, name: &str) -> &str {
         self.headers.get(name).map_or("", |value| value.to_str().unwrap())

@@ -141,3 +141,58 @@ async fn lists_have_distinct_ids_and_references_are_not_expanded() {
         of_schema(&format!("{{ type: object, properties: {{ owner: {owner} }} }}")).await.json()["owner"].is_string()
     );
 }
+
+#[tokio::test]
+async fn a_property_without_a_valid_value_is_named() {
+    let reply = of_schema(
+        "{ type: object, required: [pin], properties: { pin: { type: string, pattern: '^a$', minLength: 2 } } }",
+    )
+    .await;
+    assert!(reply.status == 501 && reply.text().contains("for the property `pin`"), "{}", reply.text());
+}
+
+#[tokio::test]
+async fn strings_satisfy_a_format_and_several_patterns_together() {
+    for (limits, is_expected) in [
+        ("format: uuid, pattern: '^[0-9a-f-]+$'", (|text| text.len() == 36) as fn(&str) -> bool),
+        ("format: date-time, pattern: 'Z$'", |text| text == "2026-01-31T12:30:00Z"),
+        ("format: uri, pattern: '^https://'", |text| text.starts_with("https://example.com")),
+        (r"pattern: '^(?=.*[A-Z])(?=.*\d).{8,}$'", |text| {
+            text.contains(char::is_uppercase) && text.contains(char::is_numeric)
+        }),
+        (r"pattern: '^[+-]?0*\d*\.?\d*$'", |text| text.parse::<u8>().is_ok()),
+    ] {
+        let reply = of_schema(&format!("{{ type: string, {limits} }}")).await;
+        assert!(
+            reply.json().as_str().is_some_and(is_expected) && reply.notes().is_empty(),
+            "{limits}: {}",
+            reply.text()
+        );
+    }
+}
+
+#[tokio::test]
+async fn only_errors_look_like_failures() {
+    let mock = responding(
+        "default: { description: '', content: { application/json: { schema: { type: object, required: [errors, deletedAt], properties: {
+            success: { type: boolean }, error: { type: object, properties: { code: { type: integer } } },
+            errors: { type: array, items: { type: string } }, deletedAt: { type: [string, 'null'] } } } } } }",
+    );
+    assert_eq!(send(&mock, "GET /").await.json(), json!({ "success": true, "errors": [], "deletedAt": null }));
+    let failure = send(&mock, "GET /?__code=503").await.json();
+    assert_eq!((&failure["success"], &failure["error"]), (&json!(false), &json!({ "code": 503 })));
+}
+
+#[tokio::test]
+async fn a_page_agrees_with_its_limit_and_its_total() {
+    let mock = mock(
+        "paths: { /: { get: { parameters: [{ name: per_page, in: query, schema: { type: integer } }], responses: { 200: {
+            description: '', headers: { X-Total-Count: { schema: { type: integer } } }, content: { application/json: { schema: {
+                type: object, properties: { total: { type: integer }, items: { type: array, items: { type: string, format: uuid } } } } } } } } } } }",
+    );
+    for (query, length) in [("", 2), ("per_page=1", 1), ("per_page=50", 2), ("per_page=0", 2)] {
+        let reply = send(&mock, &format!("GET /?{query}")).await;
+        assert_eq!(reply.json()["items"].as_array().unwrap().len(), length, "{query}");
+        assert_eq!((&reply.json()["total"], reply.header("x-total-count")), (&json!(length), &*length.to_string()));
+    }
+}

@@ -105,6 +105,10 @@ pub(super) fn changes(words: &str, before: &Fact, after: &Fact) -> Vec<Differenc
 fn whole(words: &str, fact: &Fact, verb: Verb) -> Option<Difference> {
     let (values, time) = (fact.texts(), if verb == Verb::Added { "now" } else { "no longer" });
     match fact {
+        // `int64` equals no format, so "was removed" would mislead where it replaces `int32`.
+        Fact::Values(_) if words == "format" && values == ["int32"] => {
+            Some(one_sided(words, verb, &values, format!("is {time} limited to int32")))
+        }
         Fact::Values(_) | Fact::Spelled(_) => listed(words, &values, verb),
         Fact::State(state) => Some(one_sided(words, verb, &[], format!("is {time} {state}"))),
         Fact::Allowed(_) => Some(one_sided(words, verb, &values, format!("is {time} limited to {}", list(&values)))),

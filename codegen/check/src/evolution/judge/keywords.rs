@@ -176,7 +176,25 @@ impl Case<'_> {
 
     /// `Greater` if the new limit allows less than the old one. `None` if a limit is not a number.
     fn strictness(&self, words: &str) -> Option<Ordering> {
-        Limit::strictest(self.new, words)?.partial_cmp(&Limit::strictest(self.old, words)?)
+        let implied = self.length_of_format(words);
+        Limit::strictest(self.new, words, implied)?.partial_cmp(&Limit::strictest(self.old, words, implied)?)
+    }
+
+    /// The limit on the length that follows from a format of both versions. Linters often make authors state it.
+    fn length_of_format(&self, words: &str) -> Option<u64> {
+        let format = self.old.texts("format").into_iter().find(|format| self.new.texts("format").contains(format))?;
+        let (shortest, longest) = match format.trim_matches('`') {
+            "date" => (10, 10),
+            "ipv4" => (7, 15),
+            "ipv6" => (2, 45),
+            "uuid" => (36, 36),
+            _ => return None,
+        };
+        match words {
+            "minimum length" => Some(shortest),
+            "maximum length" => Some(longest),
+            _ => None,
+        }
     }
 }
 
@@ -190,13 +208,14 @@ struct Limit {
 }
 
 impl Limit {
-    fn strictest(node: &Node, words: &str) -> Option<Self> {
+    fn strictest(node: &Node, words: &str, implied: Option<u64>) -> Option<Self> {
         let sign = if words.starts_with("maximum") { -1 } else { 1 };
         let mut limits: Vec<String> = node.texts(words).into_iter().map(str::to_owned).collect();
         if limits.is_empty() && is_integer(node) && matches!(words, "minimum" | "maximum") {
             let range = if node.has("format") { [i32::MIN.into(), i32::MAX.into()] } else { [i64::MIN, i64::MAX] };
             limits.push(range[usize::from(sign < 0)].to_string());
         }
+        limits.extend(implied.map(|limit| limit.to_string()));
         let unlimited = Self { value: f64::NEG_INFINITY, rest: 0, is_exclusive: false };
         limits.iter().try_fold(unlimited, |strictest, text| {
             let one = Self::parse(text, sign)?;

@@ -78,8 +78,13 @@ impl<'c> Builder<'c, '_> {
     pub(super) fn media(&mut self, node: &mut Node, media: &'c [Media]) {
         for Media { media_type, content, rust: _ } in media {
             let content = Node { role: Role::Media(media_type.clone()), ..self.content(content) };
-            node.part(Part::Media(media_type.clone()), self.graph.add(content));
+            node.part(Part::Media(self.media_type(media_type)), self.graph.add(content));
         }
+    }
+
+    /// The spelling by which a media type is compared. The compiler's check of versions uses that of the document.
+    pub(super) fn media_type(&self, spelled: &str) -> String {
+        if self.is_for_verdicts() { normalized_media_type(spelled) } else { spelled.to_owned() }
     }
 
     fn content(&mut self, content: &'c Content) -> Node {
@@ -120,7 +125,7 @@ impl<'c> Builder<'c, '_> {
         let FormPart { media_type, content, repeated, presence, headers, name: _, docs: _ } = part;
         let mut node = Node::default();
         schema::presence(&mut node, presence);
-        node.value(facts::MEDIA_TYPE, Some(format!("`{media_type}`")));
+        node.value(facts::MEDIA_TYPE, Some(format!("`{}`", self.media_type(media_type))));
         node.state("repeatable", *repeated);
         self.headers(&mut node, headers);
         let content = self.content(content);
@@ -170,6 +175,14 @@ impl<'c> Builder<'c, '_> {
 /// Names of header fields are compared regardless of case.
 pub(super) fn header_part(name: &str) -> Part {
     Part::Section(format!("header `{}`", name.to_ascii_lowercase()))
+}
+
+/// Removes the differences in case and spaces that HTTP ignores, and the charset that applies anyway.
+pub(super) fn normalized_media_type(spelled: &str) -> String {
+    let mut pieces = spelled.split(';').map(str::trim);
+    let essence = pieces.next().unwrap_or_default().to_ascii_lowercase();
+    let parameters = pieces.filter(|parameter| !parameter.replace('"', "").eq_ignore_ascii_case("charset=utf-8"));
+    parameters.fold(essence, |text, parameter| text + "; " + parameter)
 }
 
 fn xml_name(name: &XmlName) -> String {

@@ -8,6 +8,7 @@ use counterpart_diagnostic::Span;
 use counterpart_model::{Details, Fingerprint, SkippedOperation, UnreadPart};
 
 use super::super::graph::{Fact, Node, NodeId, Part, Role};
+use super::content::{header_part, normalized_media_type};
 use super::{Builder, Operation, facts, operation::route};
 
 impl<'c> Builder<'c, '_> {
@@ -116,10 +117,12 @@ impl<'c> Builder<'c, '_> {
 
 fn unread_part(part: &UnreadPart, content: Fingerprint) -> (Part, Node) {
     match part {
-        UnreadPart::Media(name) => (Part::Media(name.clone()), unread(content, Role::Media(name.clone()))),
+        UnreadPart::Media(name) => {
+            (Part::Media(normalized_media_type(name)), unread(content, Role::Media(name.clone())))
+        }
         UnreadPart::Header(name) => {
             let node = Node { label: Some(format!("header `{name}`")), ..unread(content, Role::Header) };
-            (super::content::header_part(name), node)
+            (header_part(name), node)
         }
         UnreadPart::Body => (Part::Request("request body".to_owned()), unread(content, Role::Body)),
         UnreadPart::Callback(name) => (Part::Section(format!("callback `{name}`")), unread(content, Role::Event)),

@@ -33,7 +33,7 @@ impl<'c> Builder<'c, '_> {
         let mut node = Node { name, role, origin: Some(origin.span), ..Node::default() };
         self.remark(&mut node, facts::RUST_NAME, rust);
         node.value("property with the code", Some(format!("`{discriminator}`")));
-        node.value(facts::MEDIA_TYPE, Some(format!("`{media_type}`")));
+        node.value(facts::MEDIA_TYPE, Some(format!("`{}`", self.media_type(media_type))));
         node.state(facts::CLOSED, *closed);
         node.value("advice to clients", retry.as_ref().map(advice));
         node.value("effect of the failed request", effect.map(effect_words));

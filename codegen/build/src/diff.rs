@@ -1,7 +1,9 @@
 //! Comparison of two versions of a contract that are given as files.
 
+use std::collections::HashSet;
+
 use counterpart_check::evolution::Versioned as _;
-use counterpart_check::verdict::Report;
+use counterpart_check::verdict::{NotCompared, Position, Report, Side};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, Span, codes};
 use counterpart_model::Contract;
 
@@ -102,8 +104,23 @@ pub(crate) fn run<S: Stages>(language: Language, old: &Build, new: &Build) -> Di
     let mut new = Loaded::<S>::new(language, new, &mut sources);
     let report = old.contract().zip(new.contract()).map(|(old, new)| S::judge(old, new));
     let (old, new) = (old.finish(), new.finish());
-    let verdict = report.map(|report| Verdict::new(report, old.version.as_deref(), new.version.as_deref()));
+    let verdict = report.map(|mut report| {
+        add_broken_references(&mut report, &old, &new);
+        Verdict::new(report, old.version.as_deref(), new.version.as_deref())
+    });
     Diff { language, sources, old, new, verdict }
+}
+
+/// Lists each target that cannot be read, unless the report has it already. A change in such a target goes unnoticed.
+fn add_broken_references(report: &mut Report, old: &Compared, new: &Compared) {
+    let mut listed: HashSet<String> = report.not_compared.iter().map(|gap| gap.sentence.clone()).collect();
+    for (side, version) in [(Side::Old, old), (Side::New, new)] {
+        let unlisted = version.faults.iter().filter(|fault| listed.insert(fault.message.clone()));
+        report.not_compared.extend(unlisted.map(|fault| NotCompared {
+            sentence: fault.message.clone(),
+            position: fault.labels.first().map(|label| Position { side, span: label.span }),
+        }));
+    }
 }
 
 struct Loaded<S> {

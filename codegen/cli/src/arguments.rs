@@ -196,14 +196,14 @@ pub(crate) struct Check {
 }
 
 const PUBLISH_HELP: &str = "\
-The document is copied to `published/VERSION.yaml` next to it, with the version from `info.version`. Commit the copy. It
-never changes: later changes of the document need a new version. A document with another name than `openapi`, such as
+The document is copied to `published/VERSION.yaml` next to it, with the version from `info.version`. Commit the copy. It \
+never changes: later changes of the document need a new version. A document with another name than `openapi`, such as \
 `orders.yaml`, uses `published/orders/`; if you rename the document, move its versions too.
 
-Protos are copied with their imports and declarations: `shop.proto` or the folder `shop` to `published/shop/VERSION/`. Their
+Protos are copied with their imports and declarations: `shop.proto` or the folder `shop` to `published/shop/VERSION/`. Their \
 version is `version = \"1.0.0\"` in `shop.counterpart.toml`. CustomResourceDefinitions are copied in the same way.
 
-From then on, trait implementations and clients name the version that they were written for. After a change that concerns
+From then on, trait implementations and clients name the version that they were written for. After a change that concerns \
 them, the compiler rejects the old version and lists the changes.
 
 A warning is given if the version takes a smaller step than the changes need, or is lower than a published one.";

@@ -1,7 +1,7 @@
 //! Copies the files of a contract from a git revision to a temporary folder.
 //!
 //! Only the plumbing commands `rev-parse`, `ls-tree` and `cat-file` are used, so no hook or filter runs, and neither the
-//! index nor the working tree changes. The user's text is an argument of git only once, as the name of the revision.
+//! index nor the working tree changes. Only the name of the revision can begin an argument of git, and it is checked first.
 
 use std::cell::RefCell;
 use std::hash::{BuildHasher, RandomState};
@@ -43,7 +43,7 @@ impl Export {
         })?;
         let top = Path::new(top.trim_end_matches(['\r', '\n'])).canonicalize().map_err(|error| error.to_string())?;
         let tree = tree_of(revision).ok_or_else(|| unknown_revision(revision))?;
-        let objects = RefCell::new(Objects::start().map_err(|error| format!("git cannot be started: {error}"))?);
+        let objects = RefCell::new(Objects::start(None).map_err(|error| format!("git cannot be started: {error}"))?);
         let folder = temporary_folder().map_err(|error| format!("a temporary folder cannot be created: {error}"))?;
         let export = Self { revision: revision.to_owned(), tree, top, folder, objects };
         // The search for the imports of protos ends at the top of a repository.
@@ -141,10 +141,27 @@ impl Export {
     /// Copies each file that the reader of documents asks for. Problems are reported when it reads the copy.
     fn copy_references(&self, document: &Path) {
         let read = |file: &Path| {
-            self.copy(file.strip_prefix(&self.folder).map_err(|_| io::ErrorKind::NotFound)?)?;
+            let path = file.strip_prefix(&self.folder).map_err(|_| io::ErrorKind::NotFound)?;
+            if matches!(self.copy(path)?, Object::Missing)
+                && let Some(content) = self.file_of_submodule(path)
+            {
+                write(file, &content)?;
+            }
             Disk.read(file, MAX_BYTES)
         };
         Workspace::load(document, &read, &mut Sources::default(), &mut Diagnostics::default());
+    }
+
+    /// Reads a file from the commit that the revision records for a submodule, which has to be checked out.
+    fn file_of_submodule(&self, path: &Path) -> Option<Vec<u8>> {
+        let repository = |folder: &Path| self.top.join(folder).join(".git");
+        let submodule = path.ancestors().find(|folder| *folder != Path::new("") && repository(folder).exists())?;
+        let commit = git(&["rev-parse", "--verify", "--quiet", &object_name(&self.tree, submodule)?]).ok()?;
+        let name = object_name(commit.trim(), path.strip_prefix(submodule).ok()?)?;
+        match Objects::start(Some(&repository(submodule))).ok()?.read(&name).ok()? {
+            Object::File(content) => Some(content),
+            Object::Folder(_) | Object::Missing => None,
+        }
     }
 
     /// Copies all protos of a tree, since an import can be in any folder above its importer.
@@ -173,10 +190,7 @@ impl Export {
     fn copy(&self, path: &Path) -> io::Result<Object> {
         let (object, target) = (self.object(path)?, self.folder.join(path));
         match &object {
-            Object::File(content) => {
-                target.parent().into_iter().try_for_each(std::fs::create_dir_all)?;
-                std::fs::write(target, content)?;
-            }
+            Object::File(content) => write(&target, content)?,
             Object::Folder(_) => std::fs::create_dir_all(target)?,
             Object::Missing => {}
         }
@@ -184,14 +198,9 @@ impl Export {
     }
 
     fn object(&self, path: &Path) -> io::Result<Object> {
-        // `..` would lead out of the copy, and a line break would end the request.
-        let names = path.components().map(|part| match part {
-            Component::Normal(name) => name.to_str().filter(|name| !name.contains(['\n', '\r'])),
-            _ => None,
-        });
-        match names.collect::<Option<Vec<_>>>() {
-            Some(names) if names.is_empty() => Ok(Object::Folder(self.tree.clone())),
-            Some(names) => self.objects.borrow_mut().read(&format!("{}:{}", self.tree, names.join("/"))),
+        match object_name(&self.tree, path) {
+            _ if path == Path::new("") => Ok(Object::Folder(self.tree.clone())),
+            Some(name) => self.objects.borrow_mut().read(&name),
             None => Ok(Object::Missing),
         }
     }
@@ -207,7 +216,21 @@ impl Drop for Export {
     }
 }
 
-fn tree_of(revision: &str) -> Option<String> {
+/// `TREE:PATH`. `None` for a path with `..`, which would lead out of the copy, or a line break, which would end a request.
+fn object_name(tree: &str, path: &Path) -> Option<String> {
+    let names = path.components().map(|part| match part {
+        Component::Normal(name) => name.to_str().filter(|name| !name.contains(['\n', '\r'])),
+        _ => None,
+    });
+    Some(format!("{tree}:{}", names.collect::<Option<Vec<_>>>()?.join("/")))
+}
+
+fn write(file: &Path, content: &[u8]) -> io::Result<()> {
+    file.parent().into_iter().try_for_each(std::fs::create_dir_all)?;
+    std::fs::write(file, content)
+}
+
+pub(super) fn tree_of(revision: &str) -> Option<String> {
     // Git allows no name that looks like an option.
     if revision.is_empty() || revision.starts_with('-') {
         return None;
@@ -265,8 +288,10 @@ struct Objects {
 }
 
 impl Objects {
-    fn start() -> io::Result<Self> {
+    /// Without a `.git` folder or file, git uses the repository of the current folder.
+    fn start(repository: Option<&Path>) -> io::Result<Self> {
         let mut command = Command::new("git");
+        command.envs(repository.map(|path| ("GIT_DIR", path)));
         command.args(["cat-file", "--batch", "--follow-symlinks"]).stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut child = command.spawn()?;
         let output = BufReader::new(child.stdout.take().expect("the output is piped"));

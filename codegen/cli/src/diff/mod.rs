@@ -111,8 +111,7 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
     };
     let accepted = arguments.accept.as_deref().map(Accepted::read).transpose()?;
     let old_includes = if arguments.old_include.is_empty() { &arguments.include } else { &arguments.old_include };
-    let new = Version::open(new, None, &arguments.include)?;
-    let old = Version::open(old, Some(&new), old_includes)?;
+    let (new, old) = (Version::open(new, old, &arguments.include)?, Version::open(old, new, old_includes)?);
     let shown = |text: &str| new.shown(&old.shown(text));
     let diff = compare(&old, &new, &arguments.overlay).map_err(|error| shown(&error))?;
 

@@ -4,12 +4,10 @@ use std::path::{Path, PathBuf};
 
 use counterpart_build::Build;
 
-use super::git::Export;
+use super::git::{self, Export};
 
 /// One of the two versions, as files that a [`Build`] can read.
 pub(super) struct Version {
-    /// The path as it was typed, without a revision.
-    typed: PathBuf,
     input: PathBuf,
     includes: Vec<PathBuf>,
     /// The temporary copy of a revision, in which `input` is.
@@ -17,17 +15,20 @@ pub(super) struct Version {
 }
 
 impl Version {
-    /// Finds the files of an argument. `REVISION:` without a path has the path of `other`.
-    pub(super) fn open(argument: &Path, other: Option<&Self>, includes: &[PathBuf]) -> Result<Self, String> {
+    /// Finds the files of an argument. `REVISION:` without a path has the path of the other argument.
+    pub(super) fn open(argument: &Path, other: &Path, includes: &[PathBuf]) -> Result<Self, String> {
         let Some((revision, path)) = revision_and_path(argument) else {
-            let (typed, input) = (argument.to_owned(), argument.to_owned());
-            return Ok(Self { typed, input, includes: includes.to_vec(), export: None });
+            if let Some(name) = argument.to_str().filter(|name| !argument.exists() && git::tree_of(name).is_some()) {
+                return Err(format!("`{name}` is no file; for the git revision, write `{name}:` or `{name}:PATH`"));
+            }
+            return Ok(Self { input: argument.to_owned(), includes: includes.to_vec(), export: None });
         };
-        let typed = other.filter(|_| path.is_empty()).map_or_else(|| PathBuf::from(path), |other| other.typed.clone());
+        let other_path = revision_and_path(other).map_or(other, |(_, path)| Path::new(path));
+        let typed = if path.is_empty() { other_path } else { Path::new(path) };
         let export = Export::new(revision)?;
-        let input = export.contract(&typed, includes)?;
+        let input = export.contract(typed, includes)?;
         let includes = includes.iter().map(|folder| export.include(folder)).collect::<Result<_, _>>()?;
-        Ok(Self { typed, input, includes, export: Some(export) })
+        Ok(Self { input, includes, export: Some(export) })
     }
 
     /// The build of this version. With `-I old -I new`, each version only gets the folder that it is in; otherwise both

@@ -160,7 +160,7 @@ fn definitions_without_a_version_get_one_when_they_are_published() {
     project.run("publish crds/greetings.yaml", 1, "publish with `--version 1.0.0`");
     project.run("publish crds/greetings.yaml --version 1.0.0", 0, "published as crds/published/greetings/1.0.0");
     project.write("crds/greetings.yaml", &project.read("crds/greetings.yaml").replace("maxLength: 80", "maxLength: 8"));
-    project.run("check crds/greetings.yaml", 0, "from 80 to 8");
+    project.run("check crds/greetings.yaml", 0, "from `80` to `8`");
     project.run("publish crds/greetings.yaml --version 1.0.0", 1, "CP3001");
 }
 

@@ -65,7 +65,9 @@ fn versions_that_cannot_be_compared_exit_with_two() {
         let printed = run(&folder, &format!("diff {arguments}"), 2);
         assert!(printed.contains(expected), "{arguments}: {printed}");
     }
-    assert!(run(&folder, "diff broken.yaml broken.yaml", 0).contains("`missing.yaml` does not exist"));
+    let printed = run(&folder, "diff broken.yaml broken.yaml", 0);
+    assert!(printed.contains("not compared: file `missing.yaml` does not exist"), "{printed}");
+    assert!(printed.contains("no changes; 1 part was not compared"), "{printed}");
 }
 
 #[test]

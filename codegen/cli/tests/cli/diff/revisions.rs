@@ -43,11 +43,29 @@ fn a_document_comes_with_the_files_that_it_refers_to() {
     {
         run(&folder.join("api"), &format!("diff {old} openapi.yaml"), 1);
     }
+    assert!(run(&folder, "diff api/openapi.yaml main:", 0).contains("changed from 3 to 9"));
     commit(&folder);
     run(&folder, "diff main: api/openapi.yaml", 0);
     let found = report(&folder, &["HEAD~1:", "main:api/openapi.yaml"]);
     let file = found["changes"][0]["position"]["file"].as_str().unwrap();
     assert!(["main:shared/pet name.yaml", "main:api/openapi.yaml"].contains(&file), "{found}");
+}
+
+#[test]
+fn a_file_in_a_submodule_comes_from_the_recorded_commit() {
+    let document = pets("1.0.0", 9).replace(PET, "{ $ref: common/schemas/name.yaml }");
+    let folder = repository(&[("openapi.yaml", &document)]);
+    let submodule = folder.join("common");
+    write(&submodule, &[("schemas/name.yaml", PET)]);
+    git(&submodule, "init --quiet");
+    commit(&submodule);
+    git(&folder, "submodule --quiet add ./common common");
+    git(&folder, "submodule --quiet absorbgitdirs");
+    commit(&folder);
+    write(&submodule, &[("schemas/name.yaml", &PET.replace('9', "3"))]);
+    commit(&submodule);
+    let printed = run(&folder, "diff main: openapi.yaml", 1);
+    assert!(printed.contains("maximum length changed from 9 to 3"), "{printed}");
 }
 
 #[test]
@@ -122,6 +140,7 @@ fn a_revision_that_cannot_be_read_is_explained() {
         assert!(printed.contains(expected), "{arguments}: {printed}");
     };
     fails("", "mian: openapi.yaml", "has no revision `mian`; check its name");
+    fails("", "main openapi.yaml", "for the git revision, write `main:`");
     fails("", "main: new.yaml", "`new.yaml` does not exist in the revision `main`; if it is new");
     fails("sub", "main: openapi.yaml", "`sub/openapi.yaml` does not exist in the revision");
     fails("", "main:../openapi.yaml openapi.yaml", "is outside the git repository");

@@ -141,9 +141,11 @@ pub(crate) fn same_bytes(left: &[u8], right: &[u8]) -> bool {
         return false;
     }
     // Without a call of `memcmp`, callers need not save registers.
-    if left.len() >= 8 {
+    if left.len() > 16 {
         let mut words = left.as_chunks::<8>().0.iter().zip(right.as_chunks::<8>().0);
         left.last_chunk::<8>() == right.last_chunk::<8>() && words.all(|(left, right)| left == right)
+    } else if left.len() >= 8 {
+        ends::<8>(left) == ends::<8>(right)
     } else if left.len() >= 4 {
         ends::<4>(left) == ends::<4>(right)
     } else if left.len() >= 2 {

@@ -7,7 +7,7 @@ use crate::body::Body;
 use crate::message::draft::{Draft, Payload, correct_length, header_value};
 use crate::message::encoded_template::{Digits, encoded};
 use crate::message::template::{fits, misread};
-use crate::message::{Place, RequestSpec, ResponseSpec};
+use crate::message::{Parameter, Place, RequestSpec, ResponseSpec};
 use bytes::Bytes;
 use http::header::{ACCEPT, ACCEPT_ENCODING, CONTENT_LENGTH};
 use http::{HeaderName, HeaderValue, Method, Uri};
@@ -189,8 +189,11 @@ fn target(spec: &RequestSpec, draft: &mut Draft) -> Cow<'static, str> {
 
 /// Returns true if a response declares a header field that decompression would remove.
 fn describes_encoded_bytes(expected: ExpectedResponses) -> bool {
-    let mut fields = expected.responses.iter().flat_map(|response| response.fields);
-    fields.any(|field| ["content-length", "content-encoding"].iter().any(|name| field.name.eq_ignore_ascii_case(name)))
+    let is_removed = |field: &Parameter| {
+        field.place == Place::Header
+            && ["content-length", "content-encoding"].iter().any(|name| field.name.eq_ignore_ascii_case(name))
+    };
+    expected.responses.iter().any(|response| response.fields.iter().any(is_removed))
 }
 
 /// The `Accept` header with all media types of the documented responses.

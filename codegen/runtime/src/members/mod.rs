@@ -103,6 +103,18 @@ impl<'t> Members<'t> {
     /// The node of a value. A result in one register lets the call of `search` be a jump.
     #[inline(never)]
     fn take_node(&mut self, name: &'static str) -> Option<NonZeroU32> {
+        // Two words cover a short name. Without the loop for longer ones, each call takes about 8 instructions less.
+        if name.len() <= 16 { self.take_next(name) } else { self.take_long_name(name) }
+    }
+
+    #[inline(never)]
+    fn take_long_name(&mut self, name: &'static str) -> Option<NonZeroU32> {
+        self.take_next(name)
+    }
+
+    #[expect(clippy::inline_always, reason = "it is compiled once for short names, and once for long ones")]
+    #[inline(always)]
+    fn take_next(&mut self, name: &'static str) -> Option<NonZeroU32> {
         let (tape, key) = (self.object.tape, self.next.node);
         if tape.notes.has_failed(self.faults) {
             return None;

@@ -114,12 +114,16 @@ impl Layout {
         let has = |place| parameters.iter().any(|parameter| parameter.place == place);
         Self {
             parameters,
-            has_parameters: parameters.iter().any(|own| !matches!(own.place, Place::Body | Place::Status)),
+            has_parameters: has_parameters(parameters),
             has_query: has(Place::Query),
             has_cookies: has(Place::Cookie),
             header_names: Vec::new(),
         }
     }
+}
+
+fn has_parameters(fields: &[Parameter]) -> bool {
+    fields.iter().any(|field| !matches!(field.place, Place::Body | Place::Status))
 }
 
 impl Fields {
@@ -135,6 +139,9 @@ impl Fields {
     }
     /// Reads the parameters of a request, or the header fields of a response.
     pub(crate) fn read(parameters: &'static [Parameter], sources: &Sources<'_>) -> Self {
+        if !has_parameters(parameters) {
+            return Self::none();
+        }
         let path = |name: &str| sources.path.iter().find(|(own, _)| *own == name).map(|(_, raw)| &**raw);
         Self::read_with(&Layout::without_names(parameters), &path, sources.query, sources.headers)
     }

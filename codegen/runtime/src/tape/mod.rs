@@ -189,7 +189,8 @@ impl<'a> Tape<'a> {
         self.node(key).end & FLAG != 0 && self.is_escaped(self.node(key), name)
     }
     /// The node after a property, if its key has no escapes and equals `name`.
-    #[inline]
+    #[expect(clippy::inline_always, reason = "the caller knows a bound for the length of the name")]
+    #[inline(always)]
     pub(crate) fn after_property(&self, key: u32, name: &str) -> Option<u32> {
         let [name_node, value] = *self.nodes.get(key as usize..key as usize + 2)? else { return None };
         self.is_plain(name_node, name).then(|| value.after(key + 1))

@@ -30,10 +30,13 @@ pub(crate) fn written(value: &(impl Encode + ?Sized)) -> Writer {
 }
 
 /// Encodes a value into a buffer that was used before.
+#[inline]
 pub(crate) fn written_into(mut buffer: Vec<u8>, value: &(impl Encode + ?Sized)) -> Writer {
     buffer.clear();
-    // large enough for most bodies, because reallocating costs more than unused capacity
-    buffer.reserve(256);
+    if buffer.capacity() == 0 {
+        // large enough for most bodies, because reallocating costs more than unused capacity
+        buffer = Vec::with_capacity(256);
+    }
     let mut w = Writer { out: buffer, ..Writer::default() };
     value.encode(&mut w);
     w

@@ -56,7 +56,7 @@ impl Draft {
             (Place::Path, Style::Simple) if let Some(text) = plain() => self.path(parameter, Some(text.to_owned())),
             (Place::Query, Style::Form) if let Some(text) = plain() => {
                 if self.query.is_empty() {
-                    self.query.reserve(USUAL_QUERY);
+                    self.query = String::with_capacity(USUAL_QUERY);
                 } else {
                     self.query.push('&');
                 }

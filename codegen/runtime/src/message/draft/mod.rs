@@ -84,7 +84,8 @@ impl Draft {
     /// Starts a request with these fields.
     #[cfg(feature = "client")]
     pub(crate) fn request(unwritten: &'static [Parameter]) -> Self {
-        Self { direction: Direction::Request, unwritten, ..Self::default() }
+        let path = Vec::with_capacity(unwritten.iter().filter(|field| field.place == super::Place::Path).count());
+        Self { direction: Direction::Request, path, unwritten, ..Self::default() }
     }
     /// Starts a part of a multipart body.
     pub(super) fn part(direction: Direction) -> Self {

@@ -6,21 +6,22 @@ use std::time::Duration;
 use clap::Args;
 use counterpart_build::{Build, Language};
 use counterpart_conform::http::{Calls, Client, Document, Options, Outcome, Plan, Report, Topic};
+use counterpart_model::{Content, Contract, SchemeKind, Shape};
 
 use crate::ExitStatus;
 
 const CONFORM_HELP: &str = "\
-Each operation gets valid requests with values at their limits, and requests with exactly one fault each, such as a missing
-property or a text that is one character too long. Ids come from earlier responses. Reported are
+Each operation gets valid requests with values at their limits, and requests with exactly one fault
+each, such as a missing property. Ids come from earlier responses. The report lists
   - responses whose status, header fields, media type or body the document does not declare
   - invalid requests that are accepted, valid ones that are refused, and server errors
   - requests that succeed without the declared credentials
   - new resources that cannot be read, and deleted ones that can
   - the statuses and error codes that no request has reached
 
-Nothing that changes data is sent, unless you add `--all`. It also sends POST, PUT, PATCH and DELETE, with invented data: use
-it on a server for tests. It changes and deletes only resources that it has created, or that you name. Each failure has a `curl`
-command that shows it again; credentials are variables in it.
+Only reading operations are called by default. `--all` also sends POST, PUT, PATCH and DELETE with
+invented data, so use it on a server for tests. It changes and deletes only resources that it has
+created, or that you name. Each failure shows its request as a `curl` command, without credentials.
 
 Examples:
   counterpart conform http://localhost:8080 openapi.yaml
@@ -43,11 +44,11 @@ pub(crate) struct Conform {
     #[arg(long)]
     pub(crate) all: bool,
     /// Header field for each request, such as credentials. Can be repeated.
-    #[arg(short = 'H', long, value_name = "NAME: VALUE", value_parser = header)]
-    pub(crate) header: Vec<(String, String)>,
+    #[arg(short = 'H', long, value_name = "NAME: VALUE")]
+    pub(crate) header: Vec<String>,
     /// Value for parameters and properties with this name, such as the id of an existing resource. Can be repeated.
-    #[arg(long, value_name = "NAME=VALUE", value_parser = value)]
-    pub(crate) value: Vec<(String, String)>,
+    #[arg(long, value_name = "NAME=VALUE")]
+    pub(crate) value: Vec<String>,
     /// Let this operation change data that the run has not created: `PUT /settings`, or an `operationId`. Can be repeated.
     #[arg(long, value_name = "OPERATION", requires = "all")]
     pub(crate) overwrite: Vec<String>,
@@ -71,20 +72,33 @@ pub(crate) struct Conform {
     pub(crate) format: counterpart_conform::http::Format,
 }
 
-fn header(text: &str) -> Result<(String, String), &'static str> {
-    split(text, ':').ok_or("expected a name, a colon and a value: `Authorization: Bearer 123`")
+/// Splits arguments into names and values. Unlike the errors of clap, `expected` does not repeat a secret.
+fn pairs(texts: &[String], separator: char, expected: &str) -> Result<Vec<(String, String)>, String> {
+    let split = |text: &String| {
+        let (name, value) = text.split_once(separator).ok_or(expected)?;
+        Ok((name.trim().to_owned(), value.trim().to_owned()))
+    };
+    texts.iter().map(split).collect()
 }
 
-fn value(text: &str) -> Result<(String, String), &'static str> {
-    split(text, '=').ok_or("expected a name, an equals sign and a value: `petId=7`")
-}
-
-fn split(text: &str, separator: char) -> Option<(String, String)> {
-    let (name, value) = text.split_once(separator)?;
-    Some((name.trim().to_owned(), value.trim().to_owned()))
+/// Whether a parameter, a property, a part of a body or an API key has this name.
+fn is_declared(contract: &Contract, name: &str) -> bool {
+    let operations = || contract.operations.iter();
+    let mut media = operations().flat_map(|operation| &operation.body).flat_map(|body| &body.media);
+    operations().flat_map(|operation| &operation.parameters).any(|parameter| parameter.name.wire == name)
+        || contract.schemes.iter().any(|scheme| matches!(&scheme.kind, SchemeKind::ApiKey(_, key) if key == name))
+        || media.any(|media| match &media.content {
+            Content::Multipart(parts) => parts.iter().any(|part| part.name.wire == name),
+            _ => false,
+        })
+        || contract.types.iter().any(|(_, definition)| match &definition.shape {
+            Shape::Object(object) => object.members.iter().any(|member| member.name.wire == name),
+            _ => false,
+        })
 }
 
 pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
+    let headers = pairs(&arguments.header, ':', "`--header` needs a name, a colon and a value: `X-Api-Key: 123`")?;
     let language = Build::new(&arguments.document).language()?;
     if language != Language::OpenApi {
         return Err(format!("`conform` needs an OpenAPI document, and does not support {language}"));
@@ -95,7 +109,7 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     let provider = rustls::crypto::ring::default_provider();
     // Fails only if there is a provider already.
     let _ = provider.install_default();
-    let client = Client::new(&arguments.url, arguments.header.clone(), Duration::from_secs(arguments.timeout))?;
+    let client = Client::new(&arguments.url, headers, Duration::from_secs(arguments.timeout))?;
     let contract = &document.contract;
     let title = format!("{} {}", contract.title, contract.version.text);
     let plan = plan(arguments, &document)?.hints(hints);
@@ -110,17 +124,24 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
 }
 
 fn plan(arguments: &Conform, document: &Document) -> Result<Plan, String> {
+    let values = pairs(&arguments.value, '=', "`--value` needs a name, an equals sign and a value: `petId=7`")?;
+    for (name, _) in values.iter().filter(|(name, _)| !is_declared(&document.contract, name)) {
+        anstream::eprintln!("warning: `--value` has no effect, because no parameter or property is named `{name}`");
+    }
     let options = Options {
         calls: if arguments.all { Calls::All } else { Calls::Reading },
         seed: arguments.seed,
         requests: arguments.requests,
         time: Duration::from_secs(arguments.time),
-        values: arguments.value.clone(),
+        values,
     };
     let mut plan = arguments.skip.iter().copied().fold(Plan::new(options), Plan::skip);
     for name in &arguments.overwrite {
         let operation = document.contract.operations.iter().find(|operation| {
-            *name == operation.names.wire || *name == format!("{} {}", operation.method.as_str(), operation.path.text)
+            let has_route = name.split_once(' ').is_some_and(|(method, path)| {
+                method.eq_ignore_ascii_case(operation.method.as_str()) && path == operation.path.text
+            });
+            has_route || *name == operation.names.wire
         });
         let unknown =
             || format!("the document has no operation `{name}`; write an `operationId`, or a method and a path");

@@ -70,3 +70,19 @@ fn an_unknown_operation_cannot_be_overwritten() {
     assert_eq!(output.status.code(), Some(2));
     assert!(String::from_utf8_lossy(&output.stderr).contains("no operation `PUT /nothing`"), "{output:?}");
 }
+
+#[test]
+fn a_wrong_argument_is_explained_without_its_secret() {
+    let cases = [
+        ("http://127.0.0.1:1", "--header=Bearer hunter2", "`--header` needs a name"),
+        ("http://127.0.0.1:1", "--value=hunter2", "`--value` needs a name"),
+        ("http://127.0.0.1:1", "--value=pasword=hunter2", "no parameter or property is named `pasword`"),
+        ("http://127.0.0.1:1?key=hunter2", "--all", "have no query"),
+    ];
+    for (url, argument, expected) in cases {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+        let output = command.args(["conform", argument, url, "templates/service/openapi.yaml"]).output().unwrap();
+        let errors = String::from_utf8_lossy(&output.stderr);
+        assert!(errors.contains(expected) && !errors.contains("hunter2"), "{errors}");
+    }
+}

@@ -101,10 +101,12 @@ impl Client {
     /// Creates a client for the server at a URL. It adds the header fields, such as credentials, to each request, and
     /// waits for each response up to the timeout.
     pub fn new(url: &str, headers: Vec<(String, String)>, timeout: Duration) -> Result<Self, String> {
-        let base =
-            Url::parse(url).map_err(|error| format!("`{url}` is not a URL such as http://localhost:8080: {error}"))?;
+        // The messages omit the URL, which may contain a key or a password.
+        let base = Url::parse(url).map_err(|error| {
+            format!("the address of the server is not a URL such as http://localhost:8080: {error}")
+        })?;
         if !matches!(base.scheme(), "http" | "https") || base.query().is_some() || base.fragment().is_some() {
-            return Err(format!("`{url}` must begin with http:// or https://, and have no query"));
+            return Err("the URL must begin with http:// or https://, and have no query".to_owned());
         }
         if !base.username().is_empty() || base.password().is_some() {
             return Err("the URL must not contain a password; pass credentials as a header field".to_owned());
@@ -117,7 +119,8 @@ impl Client {
         let http = build(&base, timeout)
             .map_err(|error| format!("the HTTP client cannot be created: {}", innermost(&error)))?;
         // A server may repeat the token of `Bearer 123` without its scheme.
-        let values = headers.iter().flat_map(|(_, value)| [Some(value.as_str()), value.rsplit(' ').next()]);
+        let private = headers.iter().filter(|(name, _)| !is_public(name));
+        let values = private.flat_map(|(_, value)| [Some(value.as_str()), value.rsplit(' ').next()]);
         let cookies = headers.iter().filter(|(name, _)| is_cookie(name)).flat_map(|(_, value)| value.split(';'));
         let cookies = cookies.filter_map(|cookie| Some(cookie.split_once('=')?.1.trim()));
         let secrets = values.flatten().chain(cookies).map(str::to_owned).collect();
@@ -249,7 +252,11 @@ impl Client {
         }
         let _ = write!(line, " {}", quoted(&format!("{}{}", self.base, request.path)));
         let mut fields: Vec<&(String, String)> = request.headers.iter().collect();
-        for (name, _) in self.added(request, without) {
+        for field @ (name, _) in self.added(request, without) {
+            if is_public(name) {
+                fields.push(field);
+                continue;
+            }
             let variable = name.to_uppercase().replace(|c: char| !c.is_ascii_alphanumeric(), "_");
             let _ = write!(line, " -H \"{name}: ${variable}\"");
             for (_, cookies) in fields.extract_if(.., |(other, _)| is_cookie(name) && is_cookie(other)) {
@@ -286,6 +293,12 @@ impl Client {
         }
         Some(path)
     }
+}
+
+/// Whether a header field is known to hold no secret. Hiding its value would garble the same text elsewhere.
+fn is_public(name: &str) -> bool {
+    let public = ["accept", "accept-encoding", "accept-language", "content-type", "host", "origin", "user-agent"];
+    public.iter().any(|known| name.eq_ignore_ascii_case(known))
 }
 
 fn is_cookie(name: &str) -> bool {

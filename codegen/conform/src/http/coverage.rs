@@ -96,11 +96,11 @@ impl Coverage {
             totals.map(|Total { name, reached, declared }| format!("{reached} of {declared} {name}")).collect();
         let mut text =
             format!("reached {}\n", if totals.is_empty() { "nothing".to_owned() } else { totals.join(", ") });
-        for reach in &self.operations {
-            match reach.missed() {
-                _ if reach.responses.is_empty() => text += &format!("        {}: not called\n", escape(&reach.id)),
-                missed if missed.is_empty() => {}
-                missed => text += &format!("        {}: not reached: {}\n", escape(&reach.id), escape(&missed)),
+        // The checks already name the operations that were not called.
+        for reach in self.operations.iter().filter(|reach| !reach.responses.is_empty()) {
+            let missed = reach.missed();
+            if !missed.is_empty() {
+                text += &format!("        {}: not reached: {}\n", escape(&reach.id), escape(&missed));
             }
         }
         text

@@ -46,11 +46,24 @@ pub(super) fn is_opaque(name: &str) -> bool {
     is_id(name) || is_secret(name) || has_word(name, &["cursor", "token", "etag", "if", "marker", "continue"])
 }
 
+const REMOVALS: [&str; 17] = [
+    "delete", "remove", "purge", "reset", "clear", "wipe", "destroy", "drop", "flush", "prune", "truncate", "restore",
+    "revoke", "rotate", "logout", "signout", "shutdown",
+];
+
 /// Whether a `POST` to a path with this last segment is likely to remove something.
 pub(super) fn is_destructive(segment: &str) -> bool {
-    let verbs = [
-        "delete", "remove", "purge", "reset", "clear", "wipe", "destroy", "drop", "flush", "prune", "truncate",
-        "restore", "revoke", "rotate", "logout", "signout", "shutdown",
-    ];
-    has_word(segment, &verbs)
+    has_word(segment, &REMOVALS)
+}
+
+/// Whether even a `GET` is likely to remove something: `logout`, but not `restore-points`.
+pub(super) fn is_removal(segment: &str) -> bool {
+    REMOVALS.contains(&words(segment).concat().as_str())
+}
+
+/// Whether a `POST` to a path with this last segment is likely to change something that exists.
+pub(super) fn is_update(segment: &str) -> bool {
+    let verbs = ["update", "change", "edit", "set", "replace", "cancel", "archive", "disable", "deactivate", "stop"];
+    let singletons = ["settings", "config", "configuration", "preferences", "profile", "password", "me"];
+    has_word(segment, &verbs) || has_word(segment, &singletons)
 }

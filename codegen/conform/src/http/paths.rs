@@ -1,6 +1,6 @@
 //! The resources that the paths of a contract address.
 
-use counterpart_model::{Method, Operation, PathPart};
+use counterpart_model::{Content, Contract, Method, Operation, PathPart, Type};
 
 use super::names::stem;
 use super::wire::percent_decoded;
@@ -23,6 +23,26 @@ impl ItemPath {
     pub(super) fn collection(&self) -> &str {
         self.template.strip_suffix("/{}").unwrap_or(&self.template)
     }
+
+    /// Whether an operation is the `POST` of the collection.
+    pub(super) fn is_created_by(&self, operation: &Operation) -> bool {
+        operation.method == Method::Post && template(operation) == self.collection()
+    }
+
+    /// Whether an operation responds with such a resource. `POST /teams/{}/users` may respond with a membership, whose
+    /// id is also that of an unrelated user.
+    pub(super) fn is_returned_by(&self, contract: &Contract, operation: &Operation) -> bool {
+        let is_reader = |other: &Operation| other.method == Method::Get && template(other) == self.template;
+        let peers = contract.operations.iter().filter(|other| is_reader(other) || self.is_created_by(other));
+        let known: Vec<&Type> = peers.filter_map(json_response).collect();
+        let is_same = |ty: &Type| matches!(ty, Type::Named(_)) && known.contains(&ty);
+        self.is_created_by(operation) || known.is_empty() || json_response(operation).is_some_and(is_same)
+    }
+}
+
+fn json_response(operation: &Operation) -> Option<&Type> {
+    let mut media = operation.responses.iter().flat_map(|response| &response.media);
+    media.find_map(|media| if let Content::Json(ty) = &media.content { Some(ty) } else { None })
 }
 
 /// The path of an operation in the form of [`ItemPath::template`].
@@ -80,6 +100,15 @@ pub(super) fn match_path(template: &str, path: &str) -> Option<Vec<String>> {
 
 pub(super) fn is_reading(operation: &Operation) -> bool {
     matches!(operation.method, Method::Get | Method::Head | Method::Options | Method::Trace)
+}
+
+pub(super) fn last_segment(operation: &Operation) -> &str {
+    operation.path.text.trim_end_matches('/').rsplit('/').next().unwrap_or_default()
+}
+
+/// The value of an id that a counter may have assigned.
+pub(super) fn serial_number(id: &str) -> Option<u32> {
+    id.parse().ok().filter(|number| (1..1_000_000_000).contains(number))
 }
 
 /// `GET /pets/{petId}`

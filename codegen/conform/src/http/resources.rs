@@ -1,6 +1,6 @@
 //! The resources and values that responses have shown, for the paths, queries and bodies of later requests.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use counterpart_model::{Contract, Method, Operation, Place, Status};
 use serde_json::Value;
@@ -9,7 +9,7 @@ use super::client::Response;
 use super::draft::{Carrier, Draft};
 use super::hints::Link;
 use super::names::{is_id, is_secret, stem};
-use super::paths::{ItemPath, item_paths, match_path, template};
+use super::paths::{ItemPath, item_paths, match_path, serial_number, template};
 use super::wire::scalar;
 
 /// Maximum number of items that are taken from an array in a response.
@@ -45,7 +45,7 @@ impl Address {
 pub(super) enum State {
     /// This run has created the resource.
     Own,
-    /// The resource belongs to somebody else, and must not change.
+    /// The resource existed before, and must not change.
     Found,
     /// This run has deleted or renamed the resource.
     Gone,
@@ -55,6 +55,10 @@ pub(super) enum State {
 pub(super) struct Resources {
     /// The kinds of resources in the contract.
     pub(super) paths: Vec<ItemPath>,
+    /// The kind of resource with which each `POST` responds, by the template of its path.
+    added: HashMap<String, ItemPath>,
+    /// The templates of the paths at which a `POST` creates a resource.
+    collections: HashSet<String>,
     /// In the order in which they became known.
     addresses: Vec<Address>,
     states: HashMap<Address, State>,
@@ -71,6 +75,17 @@ impl Resources {
             if !resources.paths.iter().any(|known| known.template == path.template) {
                 resources.paths.push(path);
             }
+        }
+        for operation in contract.operations.iter().filter(|operation| operation.method == Method::Post) {
+            let path = resources.collected_by(operation).filter(|path| path.is_returned_by(contract, operation));
+            let (Some(path), own) = (path.cloned(), template(operation)) else { continue };
+            // `/pets/{}/notes` creates the resources at `/notes/{}`, unless `/notes` does.
+            let is_nested = own.ends_with('s') && own.rsplit('/').nth(1) == Some("{}");
+            let has_creator = contract.operations.iter().any(|other| path.is_created_by(other));
+            if path.is_created_by(operation) || (is_nested && !has_creator) {
+                resources.collections.insert(own.clone());
+            }
+            resources.added.insert(own, path);
         }
         resources
     }
@@ -130,9 +145,12 @@ impl Resources {
 
     /// Whether an operation adds a resource, rather than changing one.
     pub(super) fn is_creator(&self, operation: &Operation) -> bool {
-        let own = template(operation);
-        operation.method == Method::Post
-            && (declares_created(operation) || self.paths.iter().any(|path| path.collection() == own))
+        (operation.method == Method::Post && declares_created(operation)) || self.adds_to_collection(operation)
+    }
+
+    /// Whether an operation adds a resource that has a path. Some frameworks declare 201 for every `POST`.
+    pub(super) fn adds_to_collection(&self, operation: &Operation) -> bool {
+        operation.method == Method::Post && self.collections.contains(&template(operation))
     }
 
     pub(super) fn add_found(&mut self, address: Address) {
@@ -226,7 +244,7 @@ impl Resources {
         if success.response.status != 201 && !may_be_new {
             return None;
         }
-        let path = self.collected_by(operation);
+        let path = self.added.get(&template(operation));
         let in_body = path.and_then(|path| Some(success.child(path, success.id(path)?)));
         // A link may also lead to a resource that the new one refers to, such as its owner.
         let is_new = |link: &Link, address: &Address| match path {
@@ -241,7 +259,19 @@ impl Resources {
             path.and_then(|path| Some(success.child(path, id_in(&sent, path)?)))
         };
         let address = linked.or(in_body).or_else(|| self.located(success.response)).or_else(chosen)?;
+        if success.response.status != 201 && self.precedes_run(&address) {
+            self.add_found(address.clone());
+        }
         self.add_own(address.clone()).then_some(address)
+    }
+
+    /// Whether a resource has a lower number than the first one that the run has created next to it.
+    fn precedes_run(&self, address: &Address) -> bool {
+        let Some((id, parents)) = address.ids.split_last() else { return false };
+        let mut created = self.addresses.iter().filter(|other| self.state(other) != Some(State::Found));
+        let first = created.find(|other| other.template == address.template && other.ids.starts_with(parents));
+        let first = first.and_then(|first| serial_number(first.ids.last()?));
+        serial_number(id).zip(first).is_some_and(|(id, first)| id < first)
     }
 
     /// A `PUT` may create a resource, and an update may rename one.

@@ -1,5 +1,6 @@
 //! Tests of the conformance check and of its validator.
 
+mod guard;
 mod requests;
 mod server;
 mod shop;

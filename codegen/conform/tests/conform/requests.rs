@@ -1,20 +1,21 @@
 //! The requests that are sent for the parts of a document.
 
 use std::sync::mpsc::channel;
+use std::time::Duration;
 
-use counterpart_conform::http::{Options, Plan};
+use counterpart_conform::http::{Client, Options, Plan, Request};
 use serde_json::{Value, json};
 
 use crate::support::{Received, Reply, all, complaints, listen, run};
 
 /// The requests of a run, and its complaints.
-struct Recording {
-    requests: Vec<Received>,
+pub(crate) struct Recording {
+    pub(crate) requests: Vec<Received>,
     complaints: String,
     json: String,
 }
 
-fn record(parts: &str, options: Options, respond: fn(&Received) -> Reply) -> Recording {
+pub(crate) fn record(parts: &str, options: Options, respond: fn(&Received) -> Reply) -> Recording {
     let (sender, receiver) = channel();
     let url = listen(move |request| {
         // The receiver lives until the run has ended.
@@ -283,4 +284,31 @@ fn an_update_goes_from_each_enum_value_to_each_other() {
         requests.iter().map(|one| one.json()["state"].as_str().unwrap_or("-").to_owned()).collect();
     let states = states.join(" ");
     assert!(["a b", "a c", "b a", "b c", "c a", "c b"].iter().all(|pair| states.contains(pair)), "{states}");
+}
+
+#[test]
+fn a_number_for_a_date_is_only_a_conversion() {
+    let schema = "{ type: object, required: [at], properties: { at: { type: [string, 'null'], format: date-time } } }";
+    let recording = record(&with_body(&format!("{{ application/json: {{ schema: {schema} }} }}")), all(), accept);
+    let expected = "converted instead of refused:\n- `/at` must be a string, not a number";
+    assert!(recording.complaints.contains(expected), "{}", recording.complaints);
+}
+
+#[test]
+fn a_password_is_not_sent_in_a_form_that_a_report_would_show() {
+    let password = "{ type: string, minLength: 8, pattern: '^[a-z]+$' }";
+    let schema = format!("{{ type: object, required: [password], properties: {{ password: {password} }} }}");
+    let options = Options { values: vec![("password".to_owned(), "wonderland".to_owned())], ..all() };
+    let recording = record(&with_body(&format!("{{ application/json: {{ schema: {schema} }} }}")), options, accept);
+    let bodies: String = recording.requests.iter().map(|request| String::from_utf8_lossy(&request.body)).collect();
+    assert!(bodies.contains("wonderland"));
+    assert!(!bodies.replace("wonderland", "").to_lowercase().contains("onder"), "{bodies}");
+}
+
+#[test]
+fn a_command_line_shows_header_fields_that_hold_no_secret() {
+    let headers = vec![("Accept".to_owned(), "application/json".to_owned())];
+    let client = Client::new("http://localhost", headers, Duration::from_mins(1)).unwrap();
+    let line = client.curl(&Request::new("POST", "/").with_json("1"));
+    assert!(line.contains("-H 'Content-Type: application/json' -H 'Accept: application/json'"), "{line}");
 }

@@ -185,3 +185,11 @@ fn a_run_without_valid_credentials_fails() {
     let last = text.lines().last().unwrap();
     assert!(last.starts_with("fail run: no request succeeded") && last.contains("pass valid credentials"), "{text}");
 }
+
+#[test]
+fn public_operations_do_not_hide_expired_credentials() {
+    let has_failed =
+        |headers| complaints(&visit("", headers, Plan::new(all())).0).contains("fail run: every operation");
+    assert!(has_failed(&[("Authorization", "Bearer expired")]));
+    assert!(!has_failed(&[]));
+}

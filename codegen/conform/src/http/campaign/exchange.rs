@@ -116,12 +116,15 @@ impl<'c> Campaign<'c> {
 
     /// Returns `None` if the request is not sent, or gets no response.
     pub(super) fn send(&mut self, at: usize, probe: &Probe<'c>) -> Option<Exchange> {
-        let is_over_limit = self.room(at) == 0 && probe.purpose != Purpose::CleanUp;
-        if self.has_ended() || is_over_limit || self.subjects[at].unanswered >= MAX_UNANSWERED {
+        let is_over_limit = match probe.purpose {
+            Purpose::CleanUp => self.is_unreachable || self.started.elapsed() > self.plan.options.time,
+            _ => self.has_ended() || self.room(at) == 0,
+        };
+        if is_over_limit || self.subjects[at].unanswered >= MAX_UNANSWERED {
             return None;
         }
         let mut sent = Sent { request: wire::request(&probe.draft)?, without: Vec::new() };
-        if !self.is_harmless(&probe.draft) {
+        if !self.is_harmless(probe) {
             self.subjects[at].is_withheld = true;
             return None;
         }

@@ -5,38 +5,73 @@
 use counterpart_model::{Format, Method, Operation, Place, Type};
 use serde_json::Value;
 
-use super::Campaign;
+use super::exchange::{Edit, Probe};
+use super::{Calls, Campaign};
 use crate::http::draft::Draft;
-use crate::http::names::{is_destructive, is_id, stem};
-use crate::http::paths::{ItemPath, is_reading, item_paths, template};
+use crate::http::names::{is_destructive, is_id, is_removal, is_update, stem};
+use crate::http::paths::{ItemPath, is_reading, item_paths, last_segment, serial_number, template};
 use crate::http::resources::{Address, State, key_names};
 use crate::http::wire::scalar;
 
 impl<'c> Campaign<'c> {
-    pub(super) fn is_harmless(&mut self, draft: &Draft<'c>) -> bool {
-        let operation = draft.layout.operation;
-        if is_reading(operation) || self.plan.may_overwrite(operation) {
+    pub(super) fn is_harmless(&mut self, probe: &Probe<'c>) -> bool {
+        let (draft, operation) = (&probe.draft, probe.draft.layout.operation);
+        let name = last_segment(operation);
+        if (is_reading(operation) && !is_removal(name)) || self.plan.may_overwrite(operation) {
             return true;
         }
-        let last_segment = operation.path.text.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
-        let is_plain_post = operation.method == Method::Post && !is_destructive(last_segment);
+        if self.plan.options.calls == Calls::Reading || self.is_bulk_for_others(draft) {
+            return false;
+        }
+        let is_plain_post = operation.method == Method::Post
+            && !is_destructive(name)
+            && (!is_update(name) || self.resources.adds_to_collection(operation));
         if is_plain_post && self.resources.is_creator(operation) {
-            return self.has_free_key(draft);
+            return self.has_fit_parent(draft) && self.has_free_key(draft);
         }
         let ids = self.ids_in_fields(draft);
         let (own, others): (Vec<_>, Vec<_>) = ids.iter().partition(|(name, id)| self.is_own_id(operation, name, id));
-        if others.iter().any(|(_, id)| !is_unguessable(id) || self.resources.is_foreign(id)) {
+        if others.iter().any(|(_, id)| self.may_exist(id)) {
             return false;
         }
         match item_paths(operation).pop() {
             Some(path) => self.has_own_target(draft, &path),
-            None if is_plain_post || !own.is_empty() => true,
+            None if is_plain_post => true,
+            // A server that cannot read the ids may apply the request to all resources.
+            None if !own.is_empty() => !probe.edits.iter().any(spoils_body),
             // The operation addresses a whole collection, or a single resource such as `/settings`.
             None => {
                 let address = Address { template: template(operation), ids: Vec::new() };
                 operation.method == Method::Put && self.is_vacant(&address) == Some(true)
             }
         }
+    }
+
+    fn may_exist(&self, id: &str) -> bool {
+        !is_unguessable(id) || self.resources.is_foreign(id)
+    }
+
+    /// Whether a `POST` has a list of records, such as `[{"id": 1}]`, that may replace existing resources.
+    fn is_bulk_for_others(&self, draft: &Draft<'c>) -> bool {
+        let operation = draft.layout.operation;
+        let is_list = draft.present().any(|(input, value)| input.name.is_empty() && value.is_array());
+        // The parts of one new resource only refer to others.
+        let may_be_bulk = draft.layout.path.is_empty() && (is_list || !self.resources.is_creator(operation));
+        operation.method == Method::Post
+            && may_be_bulk
+            && self.leaves(draft).iter().any(|(spot, leaf)| {
+                let is_nested_id = is_id(leaf.name) && spot.pointer.matches('/').count() > 1;
+                let id = draft.at(spot).and_then(scalar).filter(|_| is_nested_id);
+                id.is_some_and(|id| self.may_exist(&id) && !self.is_own_id(operation, leaf.name, &id))
+            })
+    }
+
+    /// A new resource only gets an existing parent if the run cannot create one.
+    fn has_fit_parent(&mut self, draft: &Draft<'c>) -> bool {
+        let operation = draft.layout.operation;
+        let Some(parent) = item_paths(operation).pop() else { return true };
+        (self.resources.adds_to_collection(operation) && !self.creators.contains_key(&parent.template))
+            || self.has_own_target(draft, &parent)
     }
 
     /// The ids in the query and the body that may select the resources to change. An update only refers to others.
@@ -103,7 +138,18 @@ impl<'c> Campaign<'c> {
         if item_paths(operation).iter().any(is_own) && (!is_number || self.is_own_id(operation, &path.parameter, id)) {
             return true;
         }
-        self.is_vacant(&address).unwrap_or_else(|| self.is_invented(operation, path, id))
+        !self.may_be_hidden(draft, path, id)
+            && self.is_vacant(&address).unwrap_or_else(|| self.is_invented(operation, path, id))
+    }
+
+    /// Whether a resource may exist although it cannot be read, as an unpublished post with a small number does.
+    fn may_be_hidden(&self, draft: &Draft<'c>, path: &ItemPath, id: &str) -> bool {
+        let is_chosen_by_client =
+            draft.layout.operation.method == Method::Put && self.find(Method::Post, path.collection()).is_none();
+        let mut in_path = draft.present().filter(|(input, _)| input.is_in(Place::Path));
+        serial_number(id).is_some()
+            && !is_chosen_by_client
+            && in_path.all(|(input, value)| self.sampler.validator().check(&input.ty, value).is_ok())
     }
 
     /// Whether the server has nothing at an address. `None` if the document has no way to ask.
@@ -124,6 +170,14 @@ impl<'c> Campaign<'c> {
         let is_fixed =
             matches!(&parameter.ty, Type::Text(text) if text.format.is_some_and(|format| format != Format::Uuid));
         is_unguessable(id) && !is_example && !is_fixed && !self.resources.is_foreign(id)
+    }
+}
+
+fn spoils_body(edit: &Edit) -> bool {
+    match edit {
+        Edit::Body(_) | Edit::CutLastByte => true,
+        Edit::RemoveHeader(name) => name.eq_ignore_ascii_case("content-type"),
+        _ => false,
     }
 }
 

@@ -65,8 +65,14 @@ impl Plan {
         campaign.check_operations(&removals, report);
         report.progress("checking the life cycle of resources …");
         campaign.check_life_cycles();
+        let has_finished = !campaign.is_out_of_time();
         campaign.clean_up();
+        let is_late = !has_finished || campaign.started.elapsed() > self.options.time;
         campaign.conclude(report);
+        if is_late {
+            let message = "the time limit was reached, so some requests were not sent, and test data may be left";
+            report.add(check("run", Outcome::Warn, message.to_owned()));
+        }
         for reason in &document.skipped {
             report.add(check("document", Outcome::Skip, format!("an operation is not checked: {reason}")));
         }
@@ -208,7 +214,7 @@ impl<'c> Campaign<'c> {
     }
 
     fn conclude(self, report: &mut Report) {
-        let (failure, is_late) = (self.without_success(), self.is_out_of_time());
+        let failure = self.without_success().or_else(|| self.refused_credentials());
         let mut subjects: Vec<Subject<'_>> =
             self.subjects.into_iter().filter(|one| one.operation.is_served()).collect();
         subjects.sort_by_key(|subject| report_order(subject.operation));
@@ -219,14 +225,12 @@ impl<'c> Campaign<'c> {
             .chain(self.outside)
             .chain(failure)
             .for_each(|check| report.add(check));
-        if is_late {
-            let message = "the time limit was reached, so some requests were not sent, and test data may be left";
-            report.add(check("run", Outcome::Warn, message.to_owned()));
-        }
     }
 
+    /// The last fifth of the time is reserved for removing the test data.
     fn is_out_of_time(&self) -> bool {
-        self.started.elapsed() > self.plan.options.time
+        let Options { calls, time, .. } = self.plan.options;
+        self.started.elapsed() > if calls == Calls::All { time / 5 * 4 } else { time }
     }
 
     /// The operation that is called with this method and path template.

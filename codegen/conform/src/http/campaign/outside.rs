@@ -8,7 +8,8 @@ use counterpart_model::{Method, Outside, PathPart, Server};
 use super::findings::check;
 use super::{Calls, Campaign};
 use crate::http::client::{Client, Request, Response, SendError};
-use crate::http::paths::{item_paths, match_path, template};
+use crate::http::names::is_removal;
+use crate::http::paths::{item_paths, last_segment, match_path, template};
 use crate::http::report::{Check, Outcome, Report};
 use crate::http::resources::{Address, State};
 use crate::http::response::compare;
@@ -31,6 +32,7 @@ impl Campaign<'_> {
             (self.subjects[*at].operation.method != Method::Get, item_paths(self.subjects[*at].operation).len())
         });
         let mut samples = Vec::new();
+        order.retain(|at| !is_removal(last_segment(self.subjects[*at].operation)));
         for at in order.into_iter().take(SAMPLES) {
             let layout = self.subjects[at].layouts.first().map(Rc::clone);
             let path = layout.and_then(|layout| wire::path(&self.draft(at, &layout, Recipe::default())?));

@@ -3,10 +3,11 @@
 use counterpart_model::{Alternative, ApiKeyPlace, Contract, Scheme, SchemeKind};
 
 use super::exchange::{Edit, Exchange, Probe, Purpose};
-use super::{Campaign, Topic};
+use super::findings::check;
+use super::{Campaign, Subject, Topic};
 use crate::http::client::Client;
 use crate::http::names::is_secret;
-use crate::http::report::Outcome;
+use crate::http::report::{Check, Outcome};
 use crate::http::wire::percent_encoded;
 
 const WRONG: &str = "wrong-credentials";
@@ -100,18 +101,36 @@ impl<'c> Campaign<'c> {
 
     /// Whether the user's credentials for a scheme are valid: an operation that always needs them has succeeded.
     fn is_proven(&self, scheme: &Scheme) -> bool {
-        let is_given = match removal(scheme) {
-            Edit::RemoveHeader(name) => self.client.header(&name).is_some(),
-            Edit::RemoveQuery(name) => self.plan.value(&name).is_some(),
-            _ => false,
-        };
         let needs_it = |alternative: &Alternative| self.schemes(alternative).contains(&scheme);
         let mut established = self.subjects.iter().filter(|subject| subject.is_established());
-        is_given
+        self.is_given(scheme)
             && established.any(|subject| {
                 let alternatives = &subject.operation.security.alternatives;
                 !alternatives.is_empty() && alternatives.iter().all(needs_it)
             })
+    }
+
+    fn is_given(&self, scheme: &Scheme) -> bool {
+        match removal(scheme) {
+            Edit::RemoveHeader(name) => self.client.header(&name).is_some(),
+            Edit::RemoveQuery(name) => self.plan.value(&name).is_some(),
+            _ => false,
+        }
+    }
+
+    /// The failure of a run whose credentials are never accepted. The public operations would let it pass.
+    pub(super) fn refused_credentials(&self) -> Option<Check> {
+        let needs_them = |subject: &&Subject<'_>| {
+            let alternatives = &subject.operation.security.alternatives;
+            alternatives.iter().all(|alternative| !alternative.schemes.is_empty())
+                && alternatives.iter().any(|one| self.schemes(one).iter().all(|scheme| self.is_given(scheme)))
+        };
+        let statuses: Vec<&u16> =
+            self.subjects.iter().filter(needs_them).flat_map(|subject| subject.reach.responses.keys()).collect();
+        // Some frameworks respond with 403 to the requests without credentials.
+        let is_refused = statuses.contains(&&401) && statuses.iter().all(|status| matches!(status, 401 | 403));
+        let message = "every operation that needs credentials has refused the given ones; check that they are valid";
+        (is_refused && self.plan.checks(Topic::Security)).then(|| check("run", Outcome::Fail, message.to_owned()))
     }
 
     fn check_anonymous_access(&mut self, at: usize) {

@@ -7,6 +7,7 @@ use serde_json::Value;
 
 use super::Campaign;
 use super::exchange::{Edit, Probe, Purpose};
+use crate::http::client::Client;
 use crate::http::draft::{Carrier, Draft, Encoding, Input, Spot};
 use crate::http::paths::{is_reading, item_paths};
 use crate::http::report::Outcome;
@@ -109,8 +110,8 @@ impl<'c> Campaign<'c> {
         let is_ambiguous = is_text
             && (part.is_some_and(|part| *part == "")
                 || (input.is_parameter() && pointer.ends_with("/unknownProperty")));
-        let mut description =
-            format!("{} is {}", input.subject(&pointer), part.map_or_else(|| "omitted".to_owned(), described));
+        let shown = part.map_or_else(|| "omitted".to_owned(), |part| described(part, &self.client));
+        let mut description = format!("{} is {shown}", input.subject(&pointer));
         let expectation = match (validator.check(&input.ty, &value), intent) {
             (_, Intent::Beyond) => Expectation::Declared,
             (Err(_), Intent::Promised | Intent::Implied | Intent::Unusual) => return None,
@@ -214,8 +215,9 @@ fn malformed_bodies<'c>(base: &Draft<'c>) -> Vec<Trial<'c>> {
 }
 
 /// A value, or its size if it is long.
-fn described(value: &Value) -> String {
-    let text = value.to_string();
+fn described(value: &Value, client: &Client) -> String {
+    // A secret would not be recognised after it is cut.
+    let text = client.redact(&value.to_string());
     match value {
         _ if text.chars().count() <= 40 => text,
         Value::String(text) if text.is_ascii() => format!("a string of {} characters", text.len()),

@@ -6,11 +6,11 @@
 mod number;
 mod text;
 
-use counterpart_model::{Additional, Array, Literal, Map, Object, Presence, Shape, Tuple, Type, TypeId};
+use counterpart_model::{Additional, Array, Format, Literal, Map, Object, Presence, Shape, Text, Tuple, Type, TypeId};
 use serde_json::{Value, json};
 
 use super::draft::{Encoding, step};
-use super::names::is_opaque;
+use super::names::{is_opaque, is_secret};
 use super::values::{Builder, Fill, additional_type, constant, tag_property, variant_of, variants};
 use crate::cases;
 
@@ -94,7 +94,14 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
             return Vec::new();
         }
         let mut changes = self.of_type(name, ty, value);
-        changes.extend(self.other_types(value));
+        let ty = self.builder.types().behind(ty);
+        let is_time =
+            matches!(ty, Type::Text(Text { format: Some(Format::Date | Format::DateTime | Format::Time), .. }));
+        // Many frameworks read a number as a time in seconds.
+        changes.extend(self.other_types(value).into_iter().map(|change| match change.value {
+            Value::Number(_) if is_time => Change { intent: Intent::Convertible, ..change },
+            _ => change,
+        }));
         changes
     }
 
@@ -104,6 +111,10 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
             (Type::Integer(limits), _) => number::integers(limits, value),
             (Type::Number(limits), _) => number::numbers(limits, value),
             (Type::Text(limits), Value::String(text)) => {
+                // A report would show a part of the user's password, or the password in capitals.
+                let is_hidden = is_secret(name) && self.builder.named(name, ty).is_some();
+                let substitute = if is_hidden { self.builder.invented(name, ty) } else { None };
+                let text = substitute.as_ref().and_then(Value::as_str).unwrap_or(text);
                 text::texts(limits, text, self.longest, self.builder.sampler.random())
             }
             (Type::Cursor(_), _) => vec![Change::new(Intent::Unusual, "unknown")],

@@ -1,0 +1,124 @@
+//! Requests that could change existing data are not sent.
+
+use std::collections::BTreeSet;
+
+use counterpart_conform::http::{Calls, Options};
+use serde_json::{Value, json};
+
+use crate::requests::record;
+use crate::support::{Received, Reply, all};
+
+/// The server numbers new pets from 50 on, so these may exist.
+const SMALL_IDS: [&str; 2] = ["1", "1000"];
+
+/// A document with further paths, which can use the anchors.
+fn pets(paths: &str) -> String {
+    let start = "paths:
+  /pets:
+    post:
+      responses:
+        '201': &pet { description: A pet., content: { application/json: { schema: { $ref: '#/components/schemas/Pet' } } } }
+  /pets/{id}:
+    parameters: [&id { name: id, in: path, required: true, schema: { type: integer } }]
+    get: { responses: { '200': *pet, '404': &done { description: Done. } } }
+    delete: { responses: { '204': *done } }";
+    format!(
+        "{start}\n{paths}\ncomponents: {{ schemas: {{ Pet: {{ type: object, properties: {{ id: {{ type: integer }} }} }} }} }}"
+    )
+}
+
+fn respond(request: &Received) -> Reply {
+    match (request.method.as_str(), request.segments().as_slice()) {
+        ("POST", ["pets"]) => Reply::json(201, &json!({ "id": 50 })),
+        ("GET", ["pets", "50"]) => Reply::json(200, &json!({ "id": 50 })),
+        ("GET", ["pets", _]) => Reply::empty(404),
+        ("POST", ["pets", _, "notes"]) => Reply::json(200, &json!({ "id": 8 })),
+        ("POST", ["tags"]) => Reply::json(200, &json!({ "id": if request.json() == "" { 1 } else { 50 } })),
+        ("POST", _) => Reply::json(201, &json!({ "id": 1 })),
+        _ => Reply::empty(204),
+    }
+}
+
+fn requests(paths: &str) -> Vec<Received> {
+    record(&pets(paths), all(), respond).requests
+}
+
+/// The methods and targets.
+fn lines(requests: &[Received]) -> BTreeSet<String> {
+    requests.iter().map(|request| format!("{} {}", request.method, request.target)).collect()
+}
+
+fn post_with(path: &str, schema: &str) -> String {
+    let body = format!("{{ required: true, content: {{ application/json: {{ schema: {schema} }} }} }}");
+    format!("  {path}: {{ post: {{ requestBody: {body}, responses: {{ '200': *pet }} }} }}")
+}
+
+#[test]
+fn a_small_id_is_not_deleted_even_if_it_cannot_be_read() {
+    let sent = lines(&requests(""));
+    assert!(sent.contains("DELETE /pets/50"));
+    assert!(SMALL_IDS.iter().all(|id| !sent.contains(&format!("DELETE /pets/{id}"))), "{sent:?}");
+}
+
+#[test]
+fn an_action_with_status_201_only_gets_resources_of_the_run() {
+    let sent = lines(&requests("  /pets/{id}/sell: { post: { parameters: [*id], responses: { '201': *pet } } }"));
+    assert!(sent.contains("POST /pets/50/sell"));
+    assert!(SMALL_IDS.iter().all(|id| !sent.contains(&format!("POST /pets/{id}/sell"))), "{sent:?}");
+}
+
+#[test]
+fn the_id_of_a_membership_is_not_taken_for_that_of_a_pet() {
+    let membership = "{ description: A membership., content: { application/json: { schema: { type: object } } } }";
+    let paths =
+        format!("  /clubs/{{id}}/pets: {{ post: {{ parameters: [*id], responses: {{ '201': {membership} }} }} }}");
+    let sent = lines(&requests(&paths));
+    assert!(sent.iter().any(|line| line.starts_with("POST /clubs/")) && !sent.contains("DELETE /pets/1"), "{sent:?}");
+}
+
+#[test]
+fn a_resource_that_is_created_below_another_path_is_deleted() {
+    let paths = "  /pets/{id}/notes: { post: { parameters: [*id], responses: { '200': *pet } } }
+  /notes/{id}: { delete: { parameters: [*id], responses: { '204': *done } } }";
+    assert!(lines(&requests(paths)).contains("DELETE /notes/8"));
+}
+
+#[test]
+fn an_older_resource_in_the_response_to_a_post_is_not_deleted() {
+    let removal = "  /tags/{id}: { delete: { parameters: [*id], responses: { '204': *done } } }";
+    let requests = requests(&format!("{}\n{removal}", post_with("/tags", "{ type: string }")));
+    let sent = lines(&requests);
+    assert!(requests.iter().any(|request| request.json() == ""));
+    assert!(sent.contains("DELETE /tags/50") && !sent.contains("DELETE /tags/1"), "{sent:?}");
+}
+
+#[test]
+fn a_bulk_removal_always_has_ids_that_the_server_can_read() {
+    let schema =
+        "{ type: object, required: [petIds], properties: { petIds: { type: array, items: { type: integer } } } }";
+    let mut requests = requests(&post_with("/pets/delete", schema));
+    requests.retain(|request| request.method == "POST" && request.target == "/pets/delete");
+    let is_readable =
+        |request: &Received| request.header("content-type") == Some("application/json") && request.json().is_object();
+    assert!(!requests.is_empty() && requests.iter().all(is_readable), "{requests:?}");
+}
+
+#[test]
+fn a_list_of_records_has_no_small_ids() {
+    let requests = requests(&post_with("/import", "{ type: array, items: { $ref: '#/components/schemas/Pet' } }"));
+    let ids: Vec<Value> = requests.iter().filter_map(|request| request.json().pointer("/0/id").cloned()).collect();
+    assert!(!ids.is_empty() && !ids.contains(&json!(1)), "{ids:?}");
+}
+
+#[test]
+fn operations_whose_names_suggest_a_change_are_not_called() {
+    let paths = "  /settings: { post: { responses: { '204': *done } } }
+  /change-password: { post: { responses: { '201': *done } } }
+  /logout: { get: { responses: { '204': *done } } }
+  /restore-points: { get: { responses: { '204': *done } } }";
+    for calls in [Calls::Reading, Calls::All] {
+        let sent = lines(&record(&pets(paths), Options { calls, ..all() }, respond).requests);
+        assert!(sent.contains("GET /restore-points"));
+        assert!(["POST /settings", "POST /change-password", "GET /logout"].iter().all(|line| !sent.contains(*line)));
+    }
+}

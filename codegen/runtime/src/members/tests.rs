@@ -1,3 +1,5 @@
+//! Tests of reading properties in any order.
+
 use crate::error_text;
 use crate::tape::Tape;
 use crate::value::Value;

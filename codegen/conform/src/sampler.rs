@@ -20,7 +20,7 @@ const MAX_STEPS: usize = 20_000;
 const MAX_DEPTH: usize = 12;
 
 /// Maximum length of strings and arrays.
-const LONGEST: u64 = 10_000;
+pub(crate) const LONGEST: u64 = 10_000;
 
 /// Generates valid values, by default for requests. The same seed yields the same values.
 #[derive(Debug)]
@@ -29,6 +29,8 @@ pub struct Sampler<'c> {
     patterns: HashMap<String, Option<Regular>>,
     random: Random,
     steps: usize,
+    /// The index of the current item in an array whose items must differ. It varies the examples of formats.
+    position: usize,
 }
 
 impl<'c> Sampler<'c> {
@@ -40,7 +42,7 @@ impl<'c> Sampler<'c> {
     /// Creates a generator of values in requests or in responses.
     pub fn for_side(types: &'c Types, side: Side, seed: u64) -> Self {
         let (validator, random) = (Validator::new(types, side), Random::new(seed));
-        Self { validator, patterns: HashMap::new(), random, steps: 0 }
+        Self { validator, patterns: HashMap::new(), random, steps: 0, position: 0 }
     }
 
     /// The validator that checks the values.
@@ -158,7 +160,13 @@ impl<'c> Sampler<'c> {
     fn array(&mut self, array: &Array, depth: usize) -> Option<Value> {
         let (min, max) = (array.min_items.unwrap_or(0), array.max_items.unwrap_or(LONGEST));
         let count = self.within(min, max.min(min.max(1) + 1))?;
-        let items: Option<Vec<Value>> = (0..count).map(|_| self.propose(&array.items, depth + 1)).collect();
+        let (outer, must_differ) = (self.position, array.unique && min > 1);
+        let item = |index| {
+            self.position = if must_differ { outer + index } else { outer };
+            self.propose(&array.items, depth + 1)
+        };
+        let items: Option<Vec<Value>> = (0..count).map(item).collect();
+        self.position = outer;
         items.or_else(|| (min == 0).then(Vec::new)).map(Value::Array)
     }
 
@@ -193,7 +201,7 @@ impl<'c> Sampler<'c> {
         let factor = limits.multiple_of.map_or(1, i128::from).max(1);
         let number = near.clamp(limits.minimum, limits.maximum).div_euclid(factor) * factor;
         let number = if number < limits.minimum { number + factor } else { number };
-        i64::try_from(number).map(Value::from).or_else(|_| u64::try_from(number).map(Value::from)).ok()
+        exact(number)
     }
 
     /// A number without a fraction if possible.
@@ -220,7 +228,7 @@ impl<'c> Sampler<'c> {
         // usually describes that format, and further patterns come from look-ahead, such as "contains a digit".
         let ty = Type::Text(limits.clone());
         (0..TRIES).find_map(|_| {
-            let formatted = limits.format.map(|format| example(format, &mut self.random));
+            let formatted = limits.format.map(|format| example(format, self.position, &mut self.random));
             let only = |pattern: &Pattern| Text { patterns: vec![pattern.clone()], ..Text::default() };
             let parts: Vec<String> = limits.patterns.iter().filter_map(|one| self.simple_text(&only(one))).collect();
             let mut candidates = formatted.into_iter().chain(self.simple_text(limits)).chain([parts.concat()]);
@@ -247,7 +255,7 @@ impl<'c> Sampler<'c> {
             };
         }
         if let Some(format) = limits.format {
-            return Some(example(format, &mut self.random));
+            return Some(example(format, self.position, &mut self.random));
         }
         // The number makes names unique, so it remains if the text is too long.
         let text = format!("text-{:05}", self.random.below(100_000));
@@ -258,7 +266,7 @@ impl<'c> Sampler<'c> {
 }
 
 /// Whole numbers are written without a fraction.
-fn plain(number: f64) -> Value {
+pub(crate) fn plain(number: f64) -> Value {
     if number.fract() == 0.0 && number.abs() < 1e15 {
         format!("{number:.0}").parse().unwrap_or_default()
     } else {
@@ -266,30 +274,42 @@ fn plain(number: f64) -> Value {
     }
 }
 
-fn constant(literal: &Literal) -> Option<Value> {
+/// `None` if the number needs more than 64 bits.
+pub(crate) fn exact(number: i128) -> Option<Value> {
+    i64::try_from(number).map(Value::from).or_else(|_| u64::try_from(number).map(Value::from)).ok()
+}
+
+pub(crate) fn constant(literal: &Literal) -> Option<Value> {
     serde_json::from_str(&literal.to_json()).ok()
 }
 
-fn example(format: Format, random: &mut Random) -> String {
-    let text = match format {
-        Format::Uuid => return uuid(random),
-        Format::DateTime => "2026-01-31T12:30:00Z",
-        Format::Date => "2026-01-31",
-        Format::Time => "12:30:00Z",
-        Format::Duration => "PT30S",
-        Format::Uri | Format::Iri | Format::UriReference | Format::IriReference | Format::UriTemplate => {
-            "https://example.com/a"
-        }
-        Format::Ipv4 => "192.0.2.1",
-        Format::Ipv6 => "2001:db8::1",
-        Format::Base64 => "YQ==",
-        Format::Email | Format::IdnEmail => return format!("user-{}@example.com", random.below(100_000)),
-        Format::Hostname => "example.com",
-        Format::JsonPointer => "/a",
-        Format::RelativeJsonPointer => "0/a",
-        Format::Regex => "^a$",
+/// A value of a format. Those for different positions differ.
+fn example(format: Format, position: usize, random: &mut Random) -> String {
+    let suffix = if position == 0 { String::new() } else { position.to_string() };
+    let date = match position {
+        0 => "2026-01-31".to_owned(),
+        _ => format!("{}-{:02}-{:02}", 2026 + position / (12 * 28), position / 28 % 12 + 1, position % 28 + 1),
     };
-    text.to_owned()
+    match format {
+        Format::Uuid => uuid(random),
+        Format::DateTime => format!("{date}T12:30:00Z"),
+        Format::Date => date,
+        Format::Time => format!("12:{:02}:{:02}Z", (30 + position / 60) % 60, position % 60),
+        Format::Duration => format!("PT{}S", 30 + position),
+        Format::Uri | Format::Iri | Format::UriReference | Format::IriReference | Format::UriTemplate => {
+            format!("https://example.com/a{suffix}")
+        }
+        Format::Ipv4 => format!("192.0.2.{}", position % 254 + 1),
+        Format::Ipv6 => format!("2001:db8::{:x}", position + 1),
+        Format::Base64 if position == 0 => "YQ==".to_owned(),
+        Format::Base64 => format!("{position:04}"),
+        Format::Email | Format::IdnEmail => format!("user-{}@example.com", random.below(100_000)),
+        Format::Hostname if position == 0 => "example.com".to_owned(),
+        Format::Hostname => format!("host{position}.example.com"),
+        Format::JsonPointer => format!("/a{suffix}"),
+        Format::RelativeJsonPointer => format!("0/a{suffix}"),
+        Format::Regex => format!("^a{suffix}$"),
+    }
 }
 
 /// A random UUID of version 4.

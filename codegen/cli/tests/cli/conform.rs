@@ -5,6 +5,7 @@
 mod planted;
 
 use std::io::{BufRead, BufReader};
+use std::net::{TcpListener, TcpStream};
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
@@ -15,6 +16,13 @@ fn conform(url: &str, document: &Path) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
     command.args(["conform", "--all", "--format=json", "--timeout=120", "--time=600", url]).arg(document);
     command.output().unwrap()
+}
+
+/// The URL of a port without a server. The connection keeps other tests from getting that port.
+fn closed_port() -> (String, [TcpStream; 2]) {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = listener.local_addr().unwrap();
+    (format!("http://{address}"), [TcpStream::connect(address).unwrap(), listener.accept().unwrap().0])
 }
 
 /// The exit code, and the checks that have not passed.
@@ -51,21 +59,17 @@ fn planted_faults_are_found_in_a_fastapi_server() {
 
 #[test]
 fn a_missing_server_has_exit_code_2() {
-    let output = conform("http://127.0.0.1:1", Path::new("templates/service/openapi.yaml"));
+    let (url, _connection) = closed_port();
+    let output = conform(&url, Path::new("templates/service/openapi.yaml"));
     assert_eq!(output.status.code(), Some(2));
-    assert!(String::from_utf8_lossy(&output.stderr).contains("cannot connect to http://127.0.0.1:1"), "{output:?}");
+    assert!(String::from_utf8_lossy(&output.stderr).contains(&format!("cannot connect to {url}")), "{output:?}");
 }
 
 #[test]
 fn an_unknown_operation_cannot_be_overwritten() {
+    let (url, _connection) = closed_port();
     let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
-    command.args([
-        "conform",
-        "--all",
-        "--overwrite=PUT /nothing",
-        "http://127.0.0.1:1",
-        "templates/service/openapi.yaml",
-    ]);
+    command.args(["conform", "--all", "--overwrite=PUT /nothing", &url, "templates/service/openapi.yaml"]);
     let output = command.output().unwrap();
     assert_eq!(output.status.code(), Some(2));
     assert!(String::from_utf8_lossy(&output.stderr).contains("no operation `PUT /nothing`"), "{output:?}");
@@ -73,15 +77,17 @@ fn an_unknown_operation_cannot_be_overwritten() {
 
 #[test]
 fn a_wrong_argument_is_explained_without_its_secret() {
+    let (url, _connection) = closed_port();
     let cases = [
-        ("http://127.0.0.1:1", "--header=Bearer hunter2", "`--header` needs a name"),
-        ("http://127.0.0.1:1", "--value=hunter2", "`--value` needs a name"),
-        ("http://127.0.0.1:1", "--value=pasword=hunter2", "no parameter or property is named `pasword`"),
-        ("http://127.0.0.1:1?key=hunter2", "--all", "have no query"),
+        ("", "--header=Bearer hunter2", "`--header` needs a name"),
+        ("", "--value=hunter2", "`--value` needs a name"),
+        ("", "--value=pasword=hunter2", "no parameter or property is named `pasword`"),
+        ("?key=hunter2", "--all", "have no query"),
     ];
-    for (url, argument, expected) in cases {
+    for (query, argument, expected) in cases {
+        let url = format!("{url}{query}");
         let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
-        let output = command.args(["conform", argument, url, "templates/service/openapi.yaml"]).output().unwrap();
+        let output = command.args(["conform", argument, &url, "templates/service/openapi.yaml"]).output().unwrap();
         let errors = String::from_utf8_lossy(&output.stderr);
         assert!(errors.contains(expected) && !errors.contains("hunter2"), "{errors}");
     }

@@ -17,6 +17,8 @@ use serde_json::Value;
 /// Maximum size of a response body, in bytes.
 const MAX_BODY: u64 = 32 << 20;
 
+/// A longer timeout could overflow the clock.
+const MAX_TIMEOUT: Duration = Duration::from_hours(365 * 24);
 /// Longer request bodies are written to a file, to which the command line refers.
 const MAX_SHOWN_BODY: usize = 2_000;
 
@@ -116,6 +118,7 @@ impl Client {
                 return Err(format!("`{name}` is not a valid header field"));
             }
         }
+        let timeout = timeout.min(MAX_TIMEOUT);
         let http = build(&base, timeout)
             .map_err(|error| format!("the HTTP client cannot be created: {}", innermost(&error)))?;
         // A server may repeat the token of `Bearer 123` without its scheme.

@@ -3,10 +3,12 @@
 use std::collections::{HashMap, HashSet};
 
 use counterpart_diagnostic::{Diagnostics, Span};
-use counterpart_document::load::{Kind, Node};
+use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_model::{Contract, Operation, Origin, Shape};
 use serde_json::Value;
+
+use crate::sampler::constant;
 
 /// The examples, links and `readOnly` properties of a document, from
 /// [`Document::read_with_hints`](super::Document::read_with_hints).
@@ -123,12 +125,5 @@ fn schema_examples(schema: Node<'_>) -> Vec<Value> {
 }
 
 fn json(node: Node<'_>) -> Value {
-    match node.kind() {
-        Kind::Null => Value::Null,
-        Kind::Bool(value) => value.into(),
-        Kind::Number(text) => text.parse().unwrap_or_default(),
-        Kind::String(text) => text.into(),
-        Kind::Array => node.items().map(json).collect(),
-        Kind::Object => node.members().map(|member| (member.name, json(member.value))).collect(),
-    }
+    constant(&counterpart_openapi::literal(node)).unwrap_or_default()
 }

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use counterpart_model::{
-    Additional, Array, Format, Literal, Member, Method, Object, OneWay, Operation, Origin, Place, Shape, Text, Type,
-    TypeId, Types, UnionVariant,
+    Additional, Array, Format, Member, Method, Object, OneWay, Operation, Origin, Place, Shape, Text, Type, TypeId,
+    Types, UnionVariant,
 };
 use serde_json::{Map, Value, json};
 
@@ -14,6 +14,7 @@ use super::names::{has_word, is_id, is_opaque, stem};
 use super::paths::{ItemPath, is_reading, item_paths};
 use super::resources::{Address, Resources, State, key_names};
 use super::wire::typed;
+use crate::sampler::{LONGEST, constant};
 use crate::{Sampler, Validator};
 
 /// Optional properties are only built down to this depth.
@@ -188,7 +189,7 @@ impl<'c> Builder<'_, 'c> {
 
     /// An array with this many items, which differ as far as the type allows.
     pub(super) fn items(&mut self, name: &str, array: &Array, count: u64, depth: usize) -> Option<Value> {
-        let (recipe, count) = (self.recipe, usize::try_from(count).ok()?);
+        let (recipe, count) = (self.recipe, usize::try_from(count).ok().filter(|_| count <= LONGEST)?);
         let (mut items, mut seen) = (Vec::new(), std::collections::HashSet::new());
         for offset in 0..count.saturating_mul(3).saturating_add(10) {
             if items.len() == count {
@@ -220,7 +221,7 @@ impl<'c> Builder<'_, 'c> {
             Type::Text(_) if has_word(name, &["url", "uri"]) => json!(format!("https://example.com/{number:08}")),
             Type::Text(_) if has_word(name, &["password"]) => json!(format!("Pass-{number:08}")),
             Type::Text(_) => json!(format!("text{number:08}")),
-            // A small number is likely to be the id of somebody's resource.
+            // A small number is likely to be the id of an existing resource.
             Type::Integer(_) if is_id(name) => json!(2_000_000_000 + number),
             // A small amount is within the stock, the balance and the number of pages.
             Type::Integer(_) if self.recipe.choice == 0 => json!(if is_late { 2 } else { 1 }),
@@ -267,7 +268,7 @@ impl<'c> Builder<'_, 'c> {
         if is_key || stem(name) == "parentid" {
             paths.extend(&own);
         }
-        // The ids of others are only read or referred to.
+        // The ids of existing resources are only read or referred to.
         let is_update = matches!(operation.method, Method::Put | Method::Patch);
         let may_be_foreign = is_reading(operation) || resources.is_creator(operation) || (is_update && !is_key);
         let states: &[State] = if may_be_foreign { &[State::Own, State::Found] } else { &[State::Own] };
@@ -285,10 +286,6 @@ impl<'c> Builder<'_, 'c> {
             self.chosen(&any).filter(|_| is_id(name) && !is_key && paths.is_empty() && self.recipe.choice > 0).cloned()
         })
     }
-}
-
-pub(super) fn constant(literal: &Literal) -> Option<Value> {
-    serde_json::from_str(&literal.to_json()).ok()
 }
 
 pub(super) fn variants(shape: &Shape) -> &[UnionVariant] {
@@ -324,33 +321,35 @@ pub(super) struct Leaf<'t> {
 
 /// Adds the strings and numbers within a value that have no enumeration. The value need not be valid.
 pub(super) fn collect_leaves<'t>(validator: &Validator<'t>, at: Leaf<'t>, value: &Value, leaves: &mut Vec<Leaf<'t>>) {
-    let same = |ty: &'t Type| Leaf { pointer: at.pointer.clone(), name: at.name, ty };
-    match at.ty {
-        Type::Text(_) | Type::Integer(_) | Type::Number(_) => leaves.push(at),
-        Type::Nullable(inner) => collect_leaves(validator, same(inner), value, leaves),
+    let ty = actual_type(validator, at.ty, value);
+    match ty {
+        Type::Text(_) | Type::Integer(_) | Type::Number(_) => leaves.push(Leaf { ty, ..at }),
         Type::Array(array) => {
             for (index, item) in value.as_array().into_iter().flatten().enumerate() {
-                let leaf = Leaf { pointer: format!("{}/{index}", at.pointer), ..same(&array.items) };
+                let leaf = Leaf { pointer: format!("{}/{index}", at.pointer), name: at.name, ty: &array.items };
                 collect_leaves(validator, leaf, item, leaves);
             }
         }
-        Type::Named(id) | Type::Boxed(id) => match &validator.types().get(*id).shape {
-            Shape::Newtype(ty) | Shape::Alias(ty) => collect_leaves(validator, same(ty), value, leaves),
-            Shape::Object(object) => {
-                for Member { name, ty, .. } in &object.members {
-                    let Some(value) = value.get(&name.wire) else { continue };
-                    let leaf = Leaf { pointer: at.pointer.clone() + &step(&name.wire), name: &name.wire, ty };
-                    collect_leaves(validator, leaf, value, leaves);
-                }
+        Type::Named(id) | Type::Boxed(id) => {
+            let Shape::Object(object) = &validator.types().get(*id).shape else { return };
+            for Member { name, ty, .. } in &object.members {
+                let Some(value) = value.get(&name.wire) else { continue };
+                let leaf = Leaf { pointer: at.pointer.clone() + &step(&name.wire), name: &name.wire, ty };
+                collect_leaves(validator, leaf, value, leaves);
             }
-            union => {
-                if let Some(variant) = variant_of(validator, union, value) {
-                    collect_leaves(validator, same(&variant.ty), value, leaves);
-                }
-            }
-        },
+        }
         _ => {}
     }
+}
+
+/// The type of a value behind aliases, `null` and unions. The depth is limited, since a union can be its own variant.
+fn actual_type<'t>(validator: &Validator<'t>, ty: &'t Type, value: &Value) -> &'t Type {
+    let types = validator.types();
+    let inner = |ty: &&'t Type| {
+        let (Type::Named(id) | Type::Boxed(id)) = ty else { return None };
+        Some(types.behind(&variant_of(validator, &types.get(*id).shape, value)?.ty))
+    };
+    std::iter::successors(Some(types.behind(ty)), inner).take(MAX_DEPTH).last().unwrap_or(ty)
 }
 
 /// The type of the properties that an object does not name, if the document describes them.

@@ -1,4 +1,4 @@
-//! Values for the schema that changed. They are proposed generously, and the validator sorts them out.
+//! Values for the schema that changed. Many are invalid, and the validator removes those later.
 
 use std::collections::{BTreeSet, HashSet};
 
@@ -6,7 +6,8 @@ use counterpart_model::{Assertion, Shape, Text, Type, Types};
 use serde_json::{Value, json};
 
 use super::alternative::{Alternative, alternatives};
-use super::values::{MAX_CHARACTERS, Values, constant};
+use super::values::{MAX_CHARACTERS, Values};
+use crate::sampler::{constant, exact};
 
 /// Characters of the classes that patterns usually distinguish.
 const CHARACTERS: [&str; 10] = ["a", "A", "0", "z", "9", "-", "_", ".", " ", "é"];
@@ -38,7 +39,7 @@ pub(super) fn propose(
     all.retain(|value| seen.insert(value.to_string()));
     all.sort_by_cached_key(|value| {
         let text = value.to_string();
-        // Any other value explains more than an empty string or an unusual character does.
+        // Empty strings and unusual characters make poor examples, so they come last.
         (value == "" || !text.is_ascii() || text.contains("\\u"), text.len())
     });
     all
@@ -195,7 +196,7 @@ impl Limits {
                 integers.extend([-1, 0, 1, 2].map(|steps| (limit.div_euclid(*factor) + steps) * factor));
             }
         }
-        let mut found: Vec<Value> = integers.into_iter().filter_map(integer).collect();
+        let mut found: Vec<Value> = integers.into_iter().filter_map(exact).collect();
         let mut fractions = self.fractions.clone();
         fractions.extend(found.iter().filter_map(Value::as_f64).flat_map(|whole| [whole + 0.5, whole + 0.25]));
         for left in &self.fractions {
@@ -208,8 +209,4 @@ impl Limits {
         found.sort_by(|left, right| distance(left).total_cmp(&distance(right)));
         found
     }
-}
-
-pub(super) fn integer(number: i128) -> Option<Value> {
-    i64::try_from(number).map(Value::from).or_else(|_| u64::try_from(number).map(Value::from)).ok()
 }

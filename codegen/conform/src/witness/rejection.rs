@@ -65,11 +65,11 @@ pub(super) fn reasons(validator: &Validator<'_>, ty: &Type, value: &Value, keys:
     let mut found = Vec::new();
     let all = alternatives(types, ty);
     let selected = || all.iter().filter_map(|alternative| Some((alternative, alternative.untagged(value)?)));
-    // If a variant accepts the value, the faults of the other variants are no reason.
+    // If a variant accepts the value, the violations of the other variants are ignored.
     let has_variant = selected().any(|(alternative, seen)| validator.check(&alternative.ty, &seen).is_ok());
     for (alternative, seen) in selected().filter(|_| !has_variant) {
         let Some((key, rest)) = keys.split_first() else {
-            // The null of a nullable type rejects every other value, which is no reason.
+            // The null of a nullable type rejects every other value, so its violation is ignored.
             found.extend(validator.check(&alternative.ty, &seen).err().filter(|_| alternative.ty != Type::Null));
             continue;
         };

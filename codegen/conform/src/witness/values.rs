@@ -5,11 +5,12 @@
 
 use std::collections::HashMap;
 
-use counterpart_model::{Literal, Object, OneWay, Shape, Text, Type, TypeId, Types};
+use counterpart_model::{Object, OneWay, Shape, Text, Type, TypeId, Types};
 use serde_json::{Map as Members, Value, json};
 
 use super::alternative::{Alternative, Key, alternatives};
 use super::route::Hop;
+use crate::sampler::{constant, exact};
 use crate::{Regular, Sampler, Side, Validator, stretched};
 
 /// Longer strings are not generated.
@@ -171,7 +172,7 @@ impl<'c> Values<'c> {
             let alternative = all.get(number.checked_rem(all.len())?)?;
             let item = match (&alternative.ty, alternative.shape(self.types())) {
                 (Type::Text(text), _) => self.text(text, number).map(Value::String),
-                (Type::Integer(limits), _) => super::candidates::integer(limits.minimum.max(0) + number as i128),
+                (Type::Integer(limits), _) => exact(limits.minimum.max(0) + number as i128),
                 (Type::Number(_) | Type::Json, _) => Some(number.into()),
                 (_, Some(Shape::Enum(values))) => values.variants.get(number).and_then(|one| constant(&one.value)),
                 _ => None,
@@ -247,10 +248,6 @@ impl<'c> Values<'c> {
         }
         found
     }
-}
-
-pub(super) fn constant(literal: &Literal) -> Option<Value> {
-    serde_json::from_str(&literal.to_json()).ok()
 }
 
 fn least_items(ty: &Type) -> usize {

@@ -312,3 +312,12 @@ fn a_command_line_shows_header_fields_that_hold_no_secret() {
     let line = client.curl(&Request::new("POST", "/").with_json("1"));
     assert!(line.contains("-H 'Content-Type: application/json' -H 'Accept: application/json'"), "{line}");
 }
+
+#[test]
+fn a_union_can_be_its_own_variant() {
+    let reference = "{ $ref: '#/components/schemas/A' }";
+    let paths = with_body(&format!("{{ application/json: {{ schema: {reference} }} }}"));
+    let components = format!("components: {{ schemas: {{ A: {{ anyOf: [{reference}, {{ type: string }}] }} }} }}");
+    let requests = record(&format!("{paths}\n{components}"), all(), accept).requests;
+    assert!(requests.iter().any(|request| request.json().is_string()));
+}

@@ -162,17 +162,34 @@ fn a_stream_that_stays_open_is_a_response() {
     for (media_type, read) in [("text/event-stream", ""), ("application/jsonl", "1\n")] {
         let listener = TcpListener::bind("127.0.0.1:0").unwrap();
         let url = format!("http://{}", listener.local_addr().unwrap());
-        let server = std::thread::spawn(move || {
-            let (mut stream, _) = listener.accept().unwrap();
-            BufReader::new(&stream).lines().find(|line| line.as_ref().unwrap().is_empty());
-            write!(stream, "HTTP/1.1 200 OK\r\nContent-Type: {media_type}\r\n\r\n1\n{{").unwrap();
-            stream
+        std::thread::spawn(move || {
+            let (start, mut open) = (format!("HTTP/1.1 200 OK\r\nContent-Type: {media_type}\r\n\r\n1\n{{"), Vec::new());
+            for mut stream in listener.incoming().flatten() {
+                BufReader::new(&stream).lines().map_while(Result::ok).find(String::is_empty);
+                open.extend(stream.write_all(start.as_bytes()).map(|()| stream));
+            }
         });
-        let client = Client::new(&url, Vec::new(), Duration::from_secs(5)).unwrap();
-        let response = client.send(&Request::new("GET", "/")).unwrap();
-        assert_eq!((response.status, &*response.body), (200, read.as_bytes()));
-        drop(server.join().unwrap());
+        // The lines are read until the timeout, so a long one is only used if the machine is too busy for a short one.
+        let response = [1, 10, 100].into_iter().find_map(|seconds| {
+            let client = Client::new(&url, Vec::new(), Duration::from_secs(seconds)).unwrap();
+            client.send(&Request::new("GET", "/")).ok()
+        });
+        assert_eq!(response.map(|response| (response.status, response.body)), Some((200, read.into())));
     }
+}
+
+#[test]
+fn any_timeout_can_be_used() {
+    let client = Client::new(&serve(respond), Vec::new(), Duration::MAX).unwrap();
+    assert_eq!(client.send(&Request::new("GET", "/pets")).unwrap().status, 200);
+}
+
+#[test]
+fn an_array_with_a_huge_minimum_is_not_generated() {
+    let schema = json!({ "type": "array", "minItems": 4_000_000_000_u64, "items": { "type": "boolean" } });
+    let body = json!({ "required": true, "content": { "application/json": { "schema": schema } } });
+    let operation = json!({ "requestBody": body, "responses": { "204": { "description": "Done." } } });
+    assert_eq!(only_check("post", &operation), "no valid request can be generated for this operation");
 }
 
 /// The only check of a document with one operation at `/pets`, against a server that accepts everything.

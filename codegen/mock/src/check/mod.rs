@@ -15,7 +15,7 @@ use counterpart::{Body, BodyError, Events, Lines};
 use counterpart_model::{Content, Part, Place, Presence, Type};
 use futures_core::Stream;
 
-use crate::values::{is_page_size, underlying};
+use crate::values::is_page_size;
 use crate::visit::Visit;
 use callbacks::{FIRST, with_type, with_types};
 pub(crate) use rules::DefinitionRules;
@@ -102,7 +102,7 @@ fn read_body(reader: &mut Reader<'_>) -> Option<BodyStream> {
         Content::Multipart(_) => MEDIA.sync_scope(index, || reader.multipart(read_parts)).and(None),
         Content::Bytes => reader.bytes().map(BodyStream::Bytes),
         Content::EventStream(ty) => {
-            let is_text = matches!(underlying(types, ty), Type::Text(_));
+            let is_text = matches!(types.behind(ty), Type::Text(_));
             Some(BodyStream::Events(reader.events(is_text, FIRST)?, ty.clone()))
         }
         Content::JsonLines(ty) => Some(BodyStream::Lines(reader.lines(FIRST)?, ty.clone())),

@@ -4,7 +4,6 @@ use counterpart::message::{Format, Kind, Media, Parameter, PartRule, xml};
 use counterpart_model::{self as model, Content, ParameterStyle, Place, Type, Types};
 
 use crate::statics::{list, one, text, texts};
-use crate::values::underlying;
 
 pub(super) fn parameter(operation: &model::Operation, parameter: &model::Parameter) -> Parameter {
     let name = text(&parameter.name.wire);
@@ -42,14 +41,14 @@ pub(crate) fn format(types: &Types, content: &Content) -> Format {
         Content::Multipart(parts) => Format::Multipart(list(parts.iter().map(|one| part(types, one)))),
         Content::Text(ty) => text_format(types, ty),
         Content::Bytes => Format::Bytes,
-        Content::EventStream(ty) => Format::Events { plain: matches!(underlying(types, ty), Type::Text(_)) },
+        Content::EventStream(ty) => Format::Events { plain: matches!(types.behind(ty), Type::Text(_)) },
         Content::JsonLines(_) => Format::Lines,
         Content::Empty => Format::Empty,
     }
 }
 
 fn text_format(types: &Types, ty: &Type) -> Format {
-    match underlying(types, ty) {
+    match types.behind(ty) {
         Type::Integer(_) => Format::text().whole(),
         Type::Number(_) | Type::Boolean => Format::text().bare(),
         _ => Format::text(),

@@ -11,7 +11,7 @@ mod structures;
 use counterpart_conform::{Sampler, Side, Validator, Violation};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
-use counterpart_model::{Content, Literal, Shape, Type, TypeId, Types};
+use counterpart_model::{Content, Literal, Type, TypeId, Types};
 use serde_json::Value;
 
 use crate::document::Document;
@@ -243,7 +243,7 @@ impl<'r, 'd> Composer<'r, 'd> {
 
     /// Whether a value is absent or null if its schema allows that.
     fn is_omitted(&self, ty: &Type, place: Place<'_, 'd>) -> bool {
-        let ty = underlying(self.types(), ty);
+        let ty = self.types().behind(ty);
         let words = Words::of(place.name);
         let is_misleading = words.is_next_page() || words.is_failure() && !self.context.is_failure();
         let is_misleading = matches!(ty, Type::Cursor(_)) || *ty != Type::Boolean && is_misleading;
@@ -268,19 +268,6 @@ impl<'r, 'd> Composer<'r, 'd> {
     fn types(&self) -> &'d Types {
         &self.document.contract.types
     }
-}
-
-/// The type without aliases, newtypes and null.
-pub(crate) fn underlying<'t>(types: &'t Types, ty: &'t Type) -> &'t Type {
-    let inner = |ty: &&'t Type| match ty {
-        Type::Nullable(inner) => Some(&**inner),
-        Type::Named(id) | Type::Boxed(id) => match &types.get(*id).shape {
-            Shape::Newtype(inner) | Shape::Alias(inner) => Some(inner),
-            _ => None,
-        },
-        _ => None,
-    };
-    std::iter::successors(Some(ty), inner).take(MAX_DEFINITIONS).last().unwrap_or(ty)
 }
 
 /// The type of the values in a body.

@@ -1,5 +1,7 @@
 //! Strings, numbers and booleans.
 
+use std::collections::BTreeSet;
+
 use counterpart_document::load::Node;
 use counterpart_model::{Literal, Type};
 
@@ -52,6 +54,18 @@ impl<'d> Composer<'_, 'd> {
             }
             value = self.sampler.value(ty).unwrap_or(value);
         }
-        Some(from_json(value))
+        Some(match from_json(value) {
+            Literal::String(text) => Literal::String(self.printable(ty, text)),
+            other => other,
+        })
+    }
+
+    /// Replaces control characters and those outside ASCII, as far as the type allows. Classes such as `.` yield them.
+    fn printable(&self, ty: &Type, text: String) -> String {
+        let unusual: BTreeSet<char> = text.chars().filter(|c| !c.is_ascii_graphic()).collect();
+        unusual.into_iter().fold(text, |text, character| {
+            let mut replaced = ["a", "A", "1", "-", "!", " "].into_iter().map(|other| text.replace(character, other));
+            replaced.find(|other| self.validator().check(ty, &other.as_str().into()).is_ok()).unwrap_or(text)
+        })
     }
 }

@@ -126,7 +126,7 @@ impl<'d> Composer<'_, 'd> {
         order.sort_by_cached_key(|variant| {
             let is_last = variant.ty == Type::Null || self.is_omitted(&variant.ty, Place::new("", None));
             // A property that is an id or a whole resource is usually an id, unless the caller asks for more.
-            let is_text = place.depth > 0 && matches!(super::underlying(self.types(), &variant.ty), Type::Text(_));
+            let is_text = place.depth > 0 && matches!(self.types().behind(&variant.ty), Type::Text(_));
             let is_text = is_text && self.context.examples == Examples::Used;
             (std::cmp::Reverse(self.likeness(variant, tag, place.hint)), is_last, !is_text)
         });
@@ -163,7 +163,7 @@ impl<'d> Composer<'_, 'd> {
 
     /// Greater for a variant that an invalid example more likely means.
     fn likeness(&self, variant: &UnionVariant, tag: Option<&str>, hint: Option<&Literal>) -> usize {
-        let ty = super::underlying(self.types(), &variant.ty);
+        let ty = self.types().behind(&variant.ty);
         let Some(Literal::Object(hints)) = hint else {
             return usize::from(matches!((hint, ty), (Some(Literal::Array(_)), Type::Array(_))));
         };

@@ -83,9 +83,11 @@ async fn changed_files_are_reloaded_unless_they_are_broken() {
     let dangling = "description: ''\ncontent: { application/json: { schema: { $ref: '#/nothing' } } }";
     let edits =
         [("a.yaml", dangling), ("a.yaml", "description: ["), ("openapi.yaml", ""), ("openapi.yaml", &root("b.yaml"))];
-    for (count, (name, broken)) in (1..).zip(edits) {
+    for (name, broken) in edits {
+        // A file that is read while it changes is reported twice, so the exact count varies.
+        let before = failures();
         save(name, broken);
-        eventually("the error is reported", async || failures() == count).await;
+        eventually("the error is reported", async || failures() > before).await;
         assert!(responds("in-place").await);
     }
     save("b.yaml", &format!("\u{feff}{}", response("created").replace('\n', "\r\n")));

@@ -196,3 +196,25 @@ async fn a_page_agrees_with_its_limit_and_its_total() {
         assert_eq!((&reply.json()["total"], reply.header("x-total-count")), (&json!(length), &*length.to_string()));
     }
 }
+
+#[tokio::test]
+async fn the_items_of_a_unique_array_differ_in_each_format() {
+    for format in ["date", "date-time", "time", "duration", "uri", "ipv4", "ipv6", "hostname", "json-pointer"] {
+        let items = json!({ "type": "string", "format": format });
+        let schema = json!({ "type": "array", "minItems": 40, "uniqueItems": true, "items": items });
+        let validator = jsonschema::draft202012::options().should_validate_formats(true).build(&schema).unwrap();
+        let reply = of_schema(&schema.to_string()).await;
+        assert!(validator.is_valid(&reply.json()), "{format}: {}", reply.text());
+    }
+}
+
+#[tokio::test]
+async fn strings_for_patterns_are_printable() {
+    let schema = r"{ type: string, pattern: '^(?=.*[A-Z])(?=.*[^A-Za-z0-9]).{40,}$' }";
+    let mock =
+        responding(&format!("200: {{ description: '', content: {{ application/json: {{ schema: {schema} }} }} }}"));
+    for seed in 0..5 {
+        let value = send(&mock, &format!("GET /\nPrefer: seed={seed}")).await.json();
+        assert!(value.as_str().unwrap().chars().all(|c| c.is_ascii_graphic()), "{value}");
+    }
+}

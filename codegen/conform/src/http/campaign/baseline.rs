@@ -28,7 +28,7 @@ pub(super) const USUAL: &str = "a valid request";
 pub(super) struct Baseline<'c> {
     pub(super) draft: Draft<'c>,
     pub(super) recipe: Recipe,
-    /// Otherwise this is the first attempt.
+    /// False if no attempt has succeeded; `draft` is then the first one.
     pub(super) has_succeeded: bool,
     /// Whether a request has succeeded since the resources in this one were chosen.
     pub(super) is_spent: bool,

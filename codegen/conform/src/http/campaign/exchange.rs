@@ -37,7 +37,7 @@ pub(super) enum Purpose {
 pub(super) struct Probe<'c> {
     pub(super) draft: Draft<'c>,
     pub(super) purpose: Purpose,
-    /// A sentence about the peculiarity of the request: ``the parameter `limit` is 0``.
+    /// A sentence about the difference from the baseline: ``the parameter `limit` is 0``.
     pub(super) description: String,
     pub(super) edits: Vec<Edit>,
 }

@@ -152,7 +152,7 @@ impl<'c> Campaign<'c> {
             && in_path.all(|(input, value)| self.sampler.validator().check(&input.ty, value).is_ok())
     }
 
-    /// Whether the server has nothing at an address. `None` if the document has no way to ask.
+    /// Whether the server has nothing at an address. `None` if the document has no `GET` for it.
     fn is_vacant(&mut self, address: &Address) -> Option<bool> {
         let reader = self.find(Method::Get, &address.template)?;
         let is_reliable = self.subjects[reader].is_established();

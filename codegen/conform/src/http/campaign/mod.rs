@@ -172,7 +172,7 @@ impl<'c> Campaign<'c> {
         }
     }
 
-    /// The operations to call. Lists come first, to tell existing resources from new ones, and parents before children.
+    /// The operations to call. Lists come first, since they show the existing resources; parents precede children.
     fn schedule(&self) -> Vec<usize> {
         let mut order: Vec<usize> = (0..self.subjects.len()).filter(|at| self.subjects[*at].skip.is_none()).collect();
         order.sort_by_cached_key(|at| {

@@ -42,7 +42,7 @@ impl Campaign<'_> {
         let mut best = self.count_found(&given, &samples)?;
         for client in prefixes.iter().take(SAMPLES).map(|prefix| given.below(prefix)) {
             let count = self.count_found(&client, &samples)?;
-            // If nothing tells them apart, the document is right.
+            // If no path is found anywhere, the first entry of `servers` is used.
             if count > best || (count == 0 && best == 0 && self.client.base() == given.base()) {
                 (best, self.client) = (count, client);
             }

@@ -24,9 +24,9 @@ const RESOURCES: usize = 20;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Expectation {
-    /// With the outcome of a refusal.
+    /// The server must accept the request. The outcome is reported if it refuses.
     Accepted(Outcome),
-    /// With the outcome of a success.
+    /// The server must refuse the request. The outcome is reported if it accepts.
     Refused(Outcome),
     /// Any response that the document declares.
     Declared,
@@ -164,7 +164,7 @@ fn omission<'c>(base: &Draft<'c>, index: usize, input: &Input<'c>) -> Option<Tri
     let draft = base.with(index, None);
     let is_body = matches!(input.carrier, Carrier::Body(_));
     let (purpose, expectation) = match input.encoding() {
-        // An empty form, text or file cannot be told from a missing one.
+        // An empty form, text or file is indistinguishable from a missing one.
         Encoding::Text | Encoding::Bytes if is_body => (Purpose::Malformed, Expectation::Declared),
         _ if !input.is_parameter() && !is_body && draft.present().all(|(other, _)| other.is_parameter()) => {
             let is_required =

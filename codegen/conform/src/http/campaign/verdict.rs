@@ -47,7 +47,7 @@ impl<'c> Campaign<'c> {
 
     /// Uses one of `shares` equal parts of the requests that are left.
     fn run_trials(&mut self, at: usize, base: &Draft<'c>, mut trials: Vec<Trial<'c>>, shares: usize) {
-        // The rest is for second opinions, and for creating and reading the resources of other operations.
+        // The rest is for confirming refusals, and for creating and reading the resources of other operations.
         self.select(at, &mut trials, self.room(at) * 2 / 3 / shares);
         let full = self.full(at, base);
         let (mut refused, mut accepted): (Vec<Spot>, Vec<&Trial<'c>>) = (Vec::new(), Vec::new());
@@ -70,7 +70,7 @@ impl<'c> Campaign<'c> {
         }
     }
 
-    /// Keeps the most telling trials, in their order.
+    /// Keeps at most `most` trials, in their order. Additions and trials with a definite expectation are preferred.
     fn select(&mut self, at: usize, trials: &mut Vec<Trial<'c>>, most: usize) {
         let mut rank = |trial: &Trial<'_>| {
             (!trial.is_addition, trial.expectation == Expectation::Declared, self.sampler.random().number())

@@ -11,8 +11,9 @@ use serde_json::{Value, json};
 
 use super::draft::{Encoding, step};
 use super::names::{is_opaque, is_secret};
-use super::values::{Builder, Fill, additional_type, constant, tag_property, variant_of, variants};
+use super::values::{Builder, Fill, additional_type, tag_property, variant_of, variants};
 use crate::cases;
+use crate::sampler::constant;
 
 /// Maximum nesting of the definitions that are varied.
 const MAX_DEPTH: usize = 8;

@@ -4,6 +4,7 @@ use counterpart_model::{Bound, Integer, IntegerRepr, Number};
 use serde_json::Value;
 
 use super::{Change, Intent};
+use crate::sampler::{exact, plain};
 
 pub(super) fn integers(limits: &Integer, value: &Value) -> Vec<Change> {
     let factor = limits.multiple_of.map_or(1, i128::from).max(1);
@@ -30,10 +31,8 @@ pub(super) fn integers(limits: &Integer, value: &Value) -> Vec<Change> {
     let base = value.as_i64().unwrap_or(1);
     numbers.extend((factor > 1).then_some((i128::from(base) + 1, Intent::Fault)));
     numbers.extend((factor > 1).then_some((i128::from(base) - 1, Intent::Fault)));
-    let exact =
-        |number: i128| i64::try_from(number).map(Value::from).or_else(|_| u64::try_from(number).map(Value::from));
     let mut changes: Vec<Change> =
-        numbers.into_iter().filter_map(|(number, intent)| Some(Change::new(intent, exact(number).ok()?))).collect();
+        numbers.into_iter().filter_map(|(number, intent)| Some(Change::new(intent, exact(number)?))).collect();
     let fraction = format!("{}.5", if i128::from(base) < highest { base } else { base.saturating_sub(1) });
     changes.extend(fraction.parse::<Value>().ok().map(|fraction| Change::new(Intent::Fault, fraction)));
     changes
@@ -60,18 +59,12 @@ pub(super) fn numbers(limits: &Number, value: &Value) -> Vec<Change> {
         }
         None => numbers.extend([(base + 0.25, Intent::Promised), (base.floor(), Intent::Promised)]),
     }
-    numbers.into_iter().filter_map(|(number, intent)| Some(Change::new(intent, written(number)?))).collect()
+    numbers.retain(|(number, _)| number.is_finite());
+    // Adding zero turns -0 into 0.
+    numbers.into_iter().map(|(number, intent)| Change::new(intent, plain(number + 0.0))).collect()
 }
 
 /// Removes the error of binary fractions from a sum.
 fn rounded(number: f64) -> f64 {
     format!("{number:.9}").parse().unwrap_or(number)
-}
-
-/// Whole numbers are written without a fraction.
-fn written(number: f64) -> Option<Value> {
-    if number.fract() == 0.0 && number.abs() < 1e15 {
-        return format!("{:.0}", number + 0.0).parse().ok();
-    }
-    number.is_finite().then(|| number.into())
 }

@@ -3,37 +3,32 @@
 //! Only the plumbing commands `rev-parse`, `ls-tree` and `cat-file` are used, so no hook or filter runs, and neither the
 //! index nor the working tree changes. Only the name of the revision can begin an argument of git, and it is checked first.
 
-use std::cell::RefCell;
 use std::hash::{BuildHasher, RandomState};
-use std::io::{self, BufRead, BufReader, Read, Write};
+use std::io;
 use std::path::{Component, Path, PathBuf};
-use std::process::{Child, ChildStdout, Command, Stdio};
 
 use counterpart_build::{Build, Diagnostics, Language, Sources};
 use counterpart_document::load::{Disk, Files, MAX_BYTES, Workspace};
 
+use super::tree::{Folder, Object, Tree, git};
+
 /// Files by which the reader of protos recognises folders to pass over. They are copied with the protos.
 const MARKERS: [&str; 4] = ["CACHEDIR.TAG", "published.toml", "Cargo.toml", "contract.toml"];
 
-/// The mode of a symbolic link in a tree.
-const LINK: &str = "120000";
-
-/// A revision, and a folder with those of its files that were asked for. The folder is removed on drop.
+/// A revision, and a folder with copies of the files that a contract needs. The folder is removed on drop.
 pub(super) struct Export {
     revision: String,
-    /// The id of the revision's tree.
-    tree: String,
+    tree: Tree,
     /// The top folder of the working tree.
     top: PathBuf,
     folder: PathBuf,
-    objects: RefCell<Objects>,
 }
 
-enum Object {
-    File(Vec<u8>),
-    /// With the id of its tree.
-    Folder(String),
-    Missing,
+/// Links to folders can form a cycle, so those in a linked folder are skipped.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Links {
+    Follow,
+    Skip,
 }
 
 impl Export {
@@ -42,10 +37,10 @@ impl Export {
             format!("no file has this name, and `{revision}` cannot be read as a git revision: {error}")
         })?;
         let top = Path::new(top.trim_end_matches(['\r', '\n'])).canonicalize().map_err(|error| error.to_string())?;
-        let tree = tree_of(revision).ok_or_else(|| unknown_revision(revision))?;
-        let objects = RefCell::new(Objects::start(None).map_err(|error| format!("git cannot be started: {error}"))?);
+        let id = tree_of(revision).ok_or_else(|| unknown_revision(revision))?;
+        let tree = Tree::open(id, &top).map_err(|error| format!("git cannot be started: {error}"))?;
         let folder = temporary_folder().map_err(|error| format!("a temporary folder cannot be created: {error}"))?;
-        let export = Self { revision: revision.to_owned(), tree, top, folder, objects };
+        let export = Self { revision: revision.to_owned(), tree, top, folder };
         // The search for the imports of protos ends at the top of a repository.
         std::fs::create_dir(export.folder.join(".git")).map_err(|error| export.failure(&error))?;
         Ok(export)
@@ -72,7 +67,11 @@ impl Export {
         let Some(path) = self.in_repository(typed) else { return Ok(typed.to_owned()) };
         match self.copy(&path).map_err(|error| self.failure(&error))? {
             Object::Folder(_) => Ok(self.folder.join(path)),
-            Object::File(_) | Object::Missing => Ok(typed.to_owned()),
+            // Git does not follow a link into a submodule.
+            Object::File(_) | Object::Missing => match typed.canonicalize() {
+                Ok(target) if target.starts_with(&self.top) && target != self.top.join(path) => self.include(&target),
+                _ => Ok(typed.to_owned()),
+            },
         }
     }
 
@@ -93,7 +92,7 @@ impl Export {
         let from_top = (!typed.starts_with(".") && !typed.starts_with("..")).then(|| self.top.join(typed));
         for candidate in std::iter::once(typed.to_owned()).chain(in_folders).chain(from_top) {
             if let Some(path) = self.in_repository(&candidate)
-                && (candidate.exists() || !matches!(self.object(&path)?, Object::Missing))
+                && (candidate.exists() || !matches!(self.tree.object(&path)?, Object::Missing))
             {
                 return Ok(Some(path));
             }
@@ -123,9 +122,9 @@ impl Export {
         match self.copy(path)? {
             Object::Missing => return Ok(false),
             // CustomResourceDefinitions are directly in their folder.
-            Object::Folder(tree) => {
+            Object::Folder(folder) => {
                 let documents =
-                    list(&tree, &[])?.into_iter().filter(|entry| entry.has_extension(&["yaml", "yml", "json"]));
+                    folder.list(&[])?.into_iter().filter(|entry| entry.has_extension(&["yaml", "yml", "json"]));
                 documents.into_iter().try_for_each(|entry| self.copy(&path.join(entry.path)).map(drop))?;
             }
             Object::File(_) => {}
@@ -133,54 +132,47 @@ impl Export {
         match Build::new(&copy).language() {
             Ok(Language::OpenApi) => self.copy_references(&copy),
             Ok(Language::Crd) => {}
-            _ => self.copy_protos(&self.tree, Path::new(""))?,
+            _ => self.copy_protos(path, self.tree.root(), Path::new(""), Links::Follow)?,
         }
         Ok(true)
     }
 
-    /// Copies each file that the reader of documents asks for. Problems are reported when it reads the copy.
+    /// Copies each file that the reader of documents opens. Problems are reported when it reads the copy.
     fn copy_references(&self, document: &Path) {
         let read = |file: &Path| {
             let path = file.strip_prefix(&self.folder).map_err(|_| io::ErrorKind::NotFound)?;
-            if matches!(self.copy(path)?, Object::Missing)
-                && let Some(content) = self.file_of_submodule(path)
-            {
-                write(file, &content)?;
-            }
+            self.copy(path)?;
             Disk.read(file, MAX_BYTES)
         };
         Workspace::load(document, &read, &mut Sources::default(), &mut Diagnostics::default());
     }
 
-    /// Reads a file from the commit that the revision records for a submodule, which has to be checked out.
-    fn file_of_submodule(&self, path: &Path) -> Option<Vec<u8>> {
-        let repository = |folder: &Path| self.top.join(folder).join(".git");
-        let submodule = path.ancestors().find(|folder| *folder != Path::new("") && repository(folder).exists())?;
-        let commit = git(&["rev-parse", "--verify", "--quiet", &object_name(&self.tree, submodule)?]).ok()?;
-        let name = object_name(commit.trim(), path.strip_prefix(submodule).ok()?)?;
-        match Objects::start(Some(&repository(submodule))).ok()?.read(&name).ok()? {
-            Object::File(content) => Some(content),
-            Object::Folder(_) | Object::Missing => None,
-        }
-    }
-
-    /// Copies all protos of a tree, since an import can be in any folder above its importer.
-    fn copy_protos(&self, tree: &str, below: &Path) -> io::Result<()> {
-        for entry in list(tree, &["-r"])? {
+    /// Copies all protos below a folder, since an import can be in any folder above its importer.
+    fn copy_protos(&self, contract: &Path, folder: &Folder, below: &Path, links: Links) -> io::Result<()> {
+        for entry in folder.list(&["-r"])? {
             let path = below.join(&entry.path);
             let is_marker = MARKERS.iter().any(|marker| path.ends_with(marker));
-            if entry.has_extension(&["proto"]) || entry.path.ends_with(".counterpart.toml") || is_marker {
+            if entry.is_submodule() {
+                match self.tree.object(&path) {
+                    Ok(Object::Folder(submodule)) => {
+                        std::fs::create_dir_all(self.folder.join(&path).join(".git"))?;
+                        self.copy_protos(contract, &submodule, &path, links)?;
+                    }
+                    Err(error) if path.starts_with(contract) => return Err(error),
+                    // If the contract imports a file of this submodule, the reader of protos reports it as missing.
+                    _ => {}
+                }
+            } else if entry.has_extension(&["proto"]) || entry.path.ends_with(".counterpart.toml") || is_marker {
                 self.copy(&path)?;
-            // Links can form a cycle, so those in a linked folder are not followed.
-            } else if entry.is_link
-                && below == Path::new("")
-                && let Object::Folder(linked) = self.object(&path)?
+            } else if entry.is_link()
+                && links == Links::Follow
+                && let Object::Folder(linked) = self.tree.object(&path)?
                 && !path
                     .ancestors()
                     .skip(1)
-                    .any(|above| matches!(self.object(above), Ok(Object::Folder(id)) if id == linked))
+                    .any(|above| matches!(self.tree.object(above), Ok(Object::Folder(outer)) if outer == linked))
             {
-                self.copy_protos(&linked, &path)?;
+                self.copy_protos(contract, &linked, &path, Links::Skip)?;
             }
         }
         Ok(())
@@ -188,21 +180,13 @@ impl Export {
 
     /// Writes a file, or creates a folder without its content. A link becomes a copy of its target.
     fn copy(&self, path: &Path) -> io::Result<Object> {
-        let (object, target) = (self.object(path)?, self.folder.join(path));
+        let (object, target) = (self.tree.object(path)?, self.folder.join(path));
         match &object {
             Object::File(content) => write(&target, content)?,
             Object::Folder(_) => std::fs::create_dir_all(target)?,
             Object::Missing => {}
         }
         Ok(object)
-    }
-
-    fn object(&self, path: &Path) -> io::Result<Object> {
-        match object_name(&self.tree, path) {
-            _ if path == Path::new("") => Ok(Object::Folder(self.tree.clone())),
-            Some(name) => self.objects.borrow_mut().read(&name),
-            None => Ok(Object::Missing),
-        }
     }
 
     fn failure(&self, error: &io::Error) -> String {
@@ -214,15 +198,6 @@ impl Drop for Export {
     fn drop(&mut self) {
         let _ = std::fs::remove_dir_all(&self.folder);
     }
-}
-
-/// `TREE:PATH`. `None` for a path with `..`, which would lead out of the copy, or a line break, which would end a request.
-fn object_name(tree: &str, path: &Path) -> Option<String> {
-    let names = path.components().map(|part| match part {
-        Component::Normal(name) => name.to_str().filter(|name| !name.contains(['\n', '\r'])),
-        _ => None,
-    });
-    Some(format!("{tree}:{}", names.collect::<Option<Vec<_>>>()?.join("/")))
 }
 
 fn write(file: &Path, content: &[u8]) -> io::Result<()> {
@@ -243,85 +218,12 @@ fn unknown_revision(revision: &str) -> String {
     let remote = format!("origin/{revision}");
     let advice = if tree_of(&remote).is_some() {
         format!("did you mean `{remote}`?")
-    } else if git(&["rev-parse", "--is-shallow-repository"]).is_ok_and(|answer| answer.trim() == "true") {
+    } else if git(&["rev-parse", "--is-shallow-repository"]).is_ok_and(|output| output.trim() == "true") {
         "this is a shallow clone: fetch the revision first, or set `fetch-depth: 0` for `actions/checkout`".to_owned()
     } else {
         "check its name, or fetch it first".to_owned()
     };
     format!("the git repository has no revision `{revision}`; {advice}")
-}
-
-struct Entry {
-    path: String,
-    is_link: bool,
-}
-
-impl Entry {
-    fn has_extension(&self, extensions: &[&str]) -> bool {
-        Path::new(&self.path)
-            .extension()
-            .is_some_and(|found| extensions.iter().any(|one| found.eq_ignore_ascii_case(one)))
-    }
-}
-
-fn list(tree: &str, options: &[&str]) -> io::Result<Vec<Entry>> {
-    let listing = git(&[&["ls-tree", "-z", "--full-tree"], options, &[tree]].concat())?;
-    // Each entry is `MODE TYPE ID\tPATH`.
-    let entries = listing.split('\0').filter_map(|entry| entry.split_once('\t'));
-    Ok(entries.map(|(facts, path)| Entry { path: path.to_owned(), is_link: facts.starts_with(LINK) }).collect())
-}
-
-/// Runs git, and returns its output.
-fn git(arguments: &[&str]) -> io::Result<String> {
-    let output = Command::new("git").args(arguments).stdin(Stdio::null()).output();
-    let output = output.map_err(|error| io::Error::other(format!("git cannot be started: {error}")))?;
-    if !output.status.success() {
-        return Err(io::Error::other(String::from_utf8_lossy(&output.stderr).trim().trim_start_matches("fatal: ")));
-    }
-    Ok(String::from_utf8_lossy(&output.stdout).into_owned())
-}
-
-/// A running `git cat-file`, which responds to one name after the other.
-struct Objects {
-    child: Child,
-    output: BufReader<ChildStdout>,
-}
-
-impl Objects {
-    /// Without a `.git` folder or file, git uses the repository of the current folder.
-    fn start(repository: Option<&Path>) -> io::Result<Self> {
-        let mut command = Command::new("git");
-        command.envs(repository.map(|path| ("GIT_DIR", path)));
-        command.args(["cat-file", "--batch", "--follow-symlinks"]).stdin(Stdio::piped()).stdout(Stdio::piped());
-        let mut child = command.spawn()?;
-        let output = BufReader::new(child.stdout.take().expect("the output is piped"));
-        Ok(Self { child, output })
-    }
-
-    fn read(&mut self, name: &str) -> io::Result<Object> {
-        writeln!(self.child.stdin.as_mut().expect("the input is piped"), "{name}")?;
-        let mut header = String::new();
-        self.output.read_line(&mut header)?;
-        // `ID TYPE SIZE`; `REASON SIZE` for a link that leads nowhere; `NAME missing` or `ID submodule` without content.
-        let words: Vec<&str> = header.split_whitespace().collect();
-        let last = words.last().ok_or_else(|| io::Error::other("git ended early"))?;
-        let Ok(size) = last.parse::<u64>() else { return Ok(Object::Missing) };
-        let mut content = Vec::new();
-        self.output.by_ref().take(size).read_to_end(&mut content)?;
-        self.output.read_exact(&mut [0])?;
-        Ok(match words.as_slice() {
-            [_, "blob", _] => Object::File(content),
-            [id, "tree", _] => Object::Folder((*id).to_owned()),
-            _ => Object::Missing,
-        })
-    }
-}
-
-impl Drop for Objects {
-    fn drop(&mut self) {
-        // This closes the input first, which ends git.
-        let _ = self.child.wait();
-    }
 }
 
 /// Creates a new folder that only the user can read.

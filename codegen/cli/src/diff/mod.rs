@@ -8,6 +8,7 @@ pub(crate) mod json;
 mod markdown;
 mod rules;
 mod text;
+mod tree;
 mod version;
 
 use std::path::PathBuf;

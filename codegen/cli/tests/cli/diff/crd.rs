@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::{check, folder_with, lines, report};
 use crate::command::counterpart;
 
-const GREETINGS: &str = "apiVersion: apiextensions.k8s.io/v1
+pub(super) const GREETINGS: &str = "apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 spec:
   group: example.com

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use super::crd::GREETINGS;
 use super::{folder_with, pets, report, run, write};
 
 const PET: &str = "{ type: string, maxLength: 9 }";
@@ -26,6 +27,18 @@ fn repository(files: &[(&str, &str)]) -> PathBuf {
     git(&folder, "init --quiet --initial-branch main");
     commit(&folder);
     folder
+}
+
+/// Commits a submodule with these files, and returns its folder.
+fn add_submodule(folder: &Path, path: &str, files: &[(&str, &str)]) -> PathBuf {
+    let submodule = folder.join(path);
+    write(&submodule, files);
+    git(&submodule, "init --quiet");
+    commit(&submodule);
+    git(folder, &format!("submodule --quiet add ./{path} {path}"));
+    git(folder, "submodule --quiet absorbgitdirs");
+    commit(folder);
+    submodule
 }
 
 #[test]
@@ -55,17 +68,39 @@ fn a_document_comes_with_the_files_that_it_refers_to() {
 fn a_file_in_a_submodule_comes_from_the_recorded_commit() {
     let document = pets("1.0.0", 9).replace(PET, "{ $ref: common/schemas/name.yaml }");
     let folder = repository(&[("openapi.yaml", &document)]);
-    let submodule = folder.join("common");
-    write(&submodule, &[("schemas/name.yaml", PET)]);
-    git(&submodule, "init --quiet");
-    commit(&submodule);
-    git(&folder, "submodule --quiet add ./common common");
-    git(&folder, "submodule --quiet absorbgitdirs");
-    commit(&folder);
+    let submodule = add_submodule(&folder, "common", &[("schemas/name.yaml", PET)]);
     write(&submodule, &[("schemas/name.yaml", &PET.replace('9', "3"))]);
     commit(&submodule);
     let printed = run(&folder, "diff main: openapi.yaml", 1);
     assert!(printed.contains("maximum length changed from 9 to 3"), "{printed}");
+}
+
+#[test]
+fn protos_in_a_submodule_come_from_the_recorded_commit() {
+    let shop = "syntax = 'proto3'; import 'money.proto'; service Shop { rpc Pay(Money) returns (Money); }";
+    let money = "syntax = 'proto3'; message Money { int64 cents = 1; }";
+    let folder = repository(&[("protos/shop.proto", shop), ("vendor/own.proto", "syntax = 'proto3';")]);
+    let submodule = add_submodule(&folder, "vendor/common", &[("money.proto", money)]);
+    let forms = ["protos -I vendor/common", "vendor", "vendor/common", "vendor/common/money.proto"];
+    let check = |code| forms.map(|form| run(&folder, &format!("diff main: {form}"), code));
+    check(0);
+    write(&submodule, &[("money.proto", &money.replace("int64", "string"))]);
+    commit(&submodule);
+    check(1);
+
+    std::fs::remove_file(submodule.join(".git")).unwrap();
+    assert!(check(2).iter().all(|printed| printed.contains("the submodule `vendor/common` is not checked out")));
+    // The contract does not need the submodule.
+    run(&folder, "diff main: vendor/own.proto", 0);
+}
+
+#[test]
+fn definitions_in_a_submodule_come_from_the_recorded_commit() {
+    let folder = repository(&[("README.md", "")]);
+    let submodule = add_submodule(&folder, "crds", &[("greetings.yaml", GREETINGS)]);
+    run(&folder, "diff main: crds", 0);
+    write(&submodule, &[("greetings.yaml", &GREETINGS.replace("maxLength: 9", "maxLength: 3"))]);
+    run(&folder, "diff main: crds", 1);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Relations between the values that schemas accept.
 //!
-//! The general questions are too hard, so each test only knows common cases, and otherwise gives the answer that makes a
-//! change a breaking one.
+//! Deciding them in general is too expensive, so each test covers the common cases, and treats any other change as
+//! breaking.
 
 use std::collections::HashSet;
 

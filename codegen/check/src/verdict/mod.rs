@@ -59,6 +59,18 @@ impl Rule {
     }
 }
 
+/// Defines a static [`Rule`] for each line `NAME = "id", breaks, "description"[, Step];`, and the list `RULES` of all.
+#[macro_export]
+macro_rules! rules {
+    ($($name:ident = $id:literal, $breaks:expr, $description:literal $(, $step:ident)?;)*) => {
+        $(pub(super) static $name: $crate::verdict::Rule =
+            $crate::verdict::Rule::new($id, $description, $breaks)$(.step($crate::verdict::Step::$step))?;)*
+
+        /// All rules that `judge` applies.
+        pub static RULES: &[&$crate::verdict::Rule] = &[$(&$name),*];
+    };
+}
+
 /// One difference between two versions, with its verdict.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]

@@ -1,6 +1,6 @@
 //! The kinds of changes to definitions. Rules for schemas have the verdict for a place outside of `status`.
 
-use counterpart_check::verdict::{Breaks, Rule, Step};
+use counterpart_check::verdict::Breaks;
 
 const NOTHING: Breaks = Breaks::NOTHING;
 const CALLERS: Breaks = Breaks::CALLERS;
@@ -8,16 +8,7 @@ const IMPLEMENTATIONS: Breaks = Breaks::IMPLEMENTATIONS;
 const RUST: Breaks = Breaks::RUST_NAMES;
 const BOTH: Breaks = CALLERS.and(IMPLEMENTATIONS);
 
-macro_rules! rules {
-    ($($name:ident = $id:literal, $breaks:expr, $description:literal $(, $step:ident)?;)*) => {
-        $(pub(super) static $name: Rule = Rule::new($id, $description, $breaks)$(.step(Step::$step))?;)*
-
-        /// All rules that [`judge`](super::judge) applies.
-        pub static RULES: &[&Rule] = &[$(&$name),*];
-    };
-}
-
-rules! {
+counterpart_check::rules! {
     KIND_ADDED = "kind-added", NOTHING, "A kind was added.";
     KIND_REMOVED = "kind-removed", BOTH.and(RUST), "A kind was removed, renamed or moved to another group.";
     PLURAL_CHANGED = "plural-changed", BOTH, "A kind has another plural, and so other URLs and another definition in the cluster.";
@@ -37,7 +28,7 @@ rules! {
 
     PROPERTY_ADDED = "property-added", NOTHING, "A property was added, and is optional or has a default.";
     PROPERTY_REMOVED = "property-removed", BOTH.and(RUST), "A property was removed, so the API server refuses or drops its values; in an open object, they stay.";
-    REQUIRED_ADDED = "property-required", CALLERS.and(RUST), "A property is now required; with a default, nobody has to set it.";
+    REQUIRED_ADDED = "property-required", CALLERS.and(RUST), "A property is now required; with a default, callers need not set it.";
     REQUIRED_REMOVED = "property-optional", IMPLEMENTATIONS.and(RUST), "A property is no longer required.";
     UNKNOWN_PRUNED = "unknown-pruned", BOTH, "Properties that the schema does not name are no longer kept.";
     UNKNOWN_KEPT = "unknown-kept", NOTHING, "Properties that the schema does not name are now kept.";

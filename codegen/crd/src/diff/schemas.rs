@@ -111,6 +111,7 @@ fn properties(site: &Site<'_>, old: &Schema, new: &Schema, report: &mut Report) 
                 };
                 report.changes.push(removed(" was removed, but its values are kept").breaking(Breaks::RUST_NAMES));
                 compare(&site, before, kept, report);
+                report.changes.extend(values::default_change(&site, [before, &ANYTHING], None));
             }
             (None, Some(after)) => {
                 if !new.requires(name) || after.default.is_some() {
@@ -148,7 +149,10 @@ fn requirement(site: &Site<'_>, name: &str, old: &Schema, new: &Schema) -> Optio
         }
         (false, true) => {
             let rest = if is_added { " was added, and is required" } else { " is now required" };
-            site.with_example(site.change(&rules::REQUIRED_ADDED, rest), "required", None)
+            let change = site.with_example(site.change(&rules::REQUIRED_ADDED, rest), "required", None);
+            // Callers create objects without a `status`.
+            let breaks = change.breaks.and(Breaks::CALLERS);
+            if site.is_status() { change.breaking(breaks) } else { change }
         }
         (true, false) if has_default => site
             .change(&rules::REQUIRED_REMOVED, " is no longer required, but has a default")

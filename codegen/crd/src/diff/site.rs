@@ -41,6 +41,10 @@ impl<'a> Site<'a> {
         matches!(self.path.first(), Some(Segment::Property(name)) if name == "status")
     }
 
+    pub(super) fn is_status(&self) -> bool {
+        self.is_in_status() && self.path.len() == 1
+    }
+
     /// "`spec.rules[].host`", or "the object".
     pub(super) fn subject(&self) -> String {
         if self.is_root() { "the object".to_owned() } else { format!("`{}`", self.dotted()) }
@@ -74,7 +78,7 @@ impl<'a> Site<'a> {
         if self.is_in_status() { change.breaking(Breaks::NOTHING) } else { change }
     }
 
-    /// Asks for an example of an object that `keyword` now refuses. `value` is the JSON text of a lost value of an `enum`.
+    /// Requests an example of an object that `keyword` now refuses. `value` is the JSON text of a lost value of an `enum`.
     pub(super) fn with_example(&self, mut change: Change, keyword: &'static str, value: Option<String>) -> Change {
         change.narrowing = (!self.is_in_status()).then(|| Narrowing {
             operations: vec![self.operations],

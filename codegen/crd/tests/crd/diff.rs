@@ -159,6 +159,24 @@ fn callers_read_the_status() {
 }
 
 #[test]
+fn a_required_status_breaks_callers() {
+    let report = compare(GREETINGS, &edited("required: [spec]", "required: [spec, status]"));
+    assert!(report.changes[0].breaks.hurts_callers());
+}
+
+#[test]
+fn a_property_that_is_removed_from_an_open_object_loses_its_default() {
+    let with = |properties: &str| {
+        let open = "type: object, x-kubernetes-preserve-unknown-fields: true";
+        with_properties(&format!("p: {{ {open}, properties: {{ {properties} }} }}"))
+    };
+    let breaks_callers =
+        |old: &str| compare(&with(old), &with("")).changes.iter().any(|change| change.breaks.hurts_callers());
+    assert!(breaks_callers("a: { type: string, default: x }"));
+    assert!(!breaks_callers("a: { type: string }"));
+}
+
+#[test]
 fn constraints_that_accept_all_values_of_the_old_enum_break_no_caller() {
     let with = |keywords: &str| with_properties(&format!("p: {{ type: string, {keywords} }}"));
     let breaks_callers = |keywords: &str| {

@@ -5,8 +5,8 @@
 //!    direction in which data no longer fits: a wider integer can read old values, but not the other way round.
 //! 3. `usage` finds out whether the type is in requests or in responses, which decides whether callers are hurt.
 //!
-//! The comparison for published versions in `counterpart-check` has another question: whether an implementation must be
-//! looked at again. It reports only changes that methods reach. If it finds one, the report here is not empty either.
+//! The comparison for published versions in `counterpart-check` decides whether an implementation must be reviewed,
+//! so it reports only changes that methods reach. If it finds one, the report here is not empty either.
 
 mod declared;
 mod difference;
@@ -188,6 +188,7 @@ impl Changes {
             match self.all.get_mut(index) {
                 Some(known) => {
                     known.operations.extend(change.operations);
+                    known.operations.sort();
                     known.operations.dedup();
                     known.breaks = Breaks::and(known.breaks, change.breaks);
                     known.step = known.step.max(change.step);

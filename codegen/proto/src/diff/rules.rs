@@ -3,7 +3,7 @@
 //! A rule has the verdict for a message that is in both requests and responses. If callers only send it, or only receive
 //! it, the change may be one that just implementations have to follow.
 
-use counterpart_check::verdict::{Breaks, Rule, Step};
+use counterpart_check::verdict::{Breaks, Rule};
 
 const NOTHING: Breaks = Breaks::NOTHING;
 const SOURCE: Breaks = Breaks::SOURCE;
@@ -14,16 +14,7 @@ const JSON: Breaks = CALLERS.and(Breaks::JSON);
 const FORMATS: Breaks = BINARY.and(JSON);
 const ALL: Breaks = FORMATS.and(SOURCE);
 
-macro_rules! rules {
-    ($($name:ident = $id:literal, $breaks:expr, $description:literal $(, $step:ident)?;)*) => {
-        $(pub(super) static $name: Rule = Rule::new($id, $description, $breaks)$(.step(Step::$step))?;)*
-
-        /// All rules that [`judge`](super::judge) applies.
-        pub static RULES: &[&Rule] = &[$(&$name),*];
-    };
-}
-
-rules! {
+counterpart_check::rules! {
     PACKAGE_CHANGED = "package-changed", ALL, "A file has another package, which is a part of method paths and type URLs.";
     SYNTAX_CHANGED = "syntax-changed", NOTHING, "A file moved between proto2 and proto3; the effects on fields are listed separately.";
     DEFINITIONS_MOVED = "definitions-moved", NOTHING, "Definitions are in another file of their package, which only matters for imports.", Patch;

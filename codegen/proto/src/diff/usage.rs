@@ -16,7 +16,7 @@ pub(super) struct Usage {
 }
 
 impl Usage {
-    /// Anybody may write or read the data.
+    /// Both callers and implementations may write and read the data.
     pub(super) fn unknown() -> Self {
         Self { in_requests: true, in_responses: true, methods: BTreeSet::new() }
     }

@@ -1,6 +1,6 @@
 //! Validation rules of two versions of a message.
 //!
-//! A server refuses requests that violate them, and nobody checks responses. So only a narrower rule in a request hurts
+//! A server refuses requests that violate them, and responses are not validated. So only a narrower rule in a request hurts
 //! callers.
 
 use std::cmp::Ordering;
@@ -49,12 +49,20 @@ pub(super) fn differences(
     [old, new]: [&MessageDescriptor; 2],
     pairs: &Pairs<'_>,
 ) -> Vec<Difference> {
-    let Some((old, new)) = Validated::new(&comparison.old, old).zip(Validated::new(&comparison.new, new)) else {
-        return Vec::new();
-    };
-    let mut differences = compare(subject, &old.of_message(pairs), &new.of_message(pairs));
+    let Some(new) = Validated::new(&comparison.new, new) else { return Vec::new() };
+    // A message that is not generated, such as `google.protobuf.Empty`, has no rules.
+    let old = Validated::new(&comparison.old, old);
+    let demands = old.as_ref().map(|old| old.of_message(pairs)).unwrap_or_default();
+    let mut differences = compare(subject, &demands, &new.of_message(pairs));
     for [before, after] in &pairs.kept {
-        differences.extend(compare(&subject_of(after), &old.of_field(before), &new.of_field(after)));
+        let demands = old.as_ref().map(|old| old.of_field(before)).unwrap_or_default();
+        differences.extend(compare(&subject_of(after), &demands, &new.of_field(after)));
+        let lost_presence = before.label == Label::Optional && after.label == Label::Implicit;
+        let had_value = old.as_ref().is_some_and(|old| old.is_required(before) && old.refuses_zero(before));
+        if lost_presence && !had_value && new.refuses_absence(after) {
+            let predicate = "no longer has presence, so its rules refuse both an unset field and zero";
+            differences.push(subject_of(after).is(&rules::VALIDATION_NARROWED, predicate).only_forward());
+        }
     }
     for added in &pairs.added {
         if new.refuses_absence(added) {
@@ -144,11 +152,18 @@ impl<'a> Validated<'a> {
 
     /// The rules of an unset field without presence apply to its zero value.
     fn refuses_absence(&self, field: &Field) -> bool {
+        self.is_required(field) || (field.label != Label::Optional && self.refuses_zero(field))
+    }
+
+    fn is_required(&self, field: &Field) -> bool {
+        self.rules_of(field).is_some_and(|rules| rules.required.is_some())
+    }
+
+    fn refuses_zero(&self, field: &Field) -> bool {
         let rules = self.rules_of(field);
-        let sees_zero = field.label != Label::Optional && !rules.is_some_and(|rules| rules.value.skip_zero);
         let has_expression = self.version.contract.rules.expressions.contains_key(&field.full_name);
-        let refuses_zero = has_expression || rules.is_some_and(|rules| !rules.value.rules.iter().all(accepts_zero));
-        rules.is_some_and(|rules| rules.required.is_some()) || (sees_zero && refuses_zero)
+        let has_rule = rules.is_some_and(|rules| !rules.value.rules.iter().all(accepts_zero));
+        (has_expression || has_rule) && !rules.is_some_and(|rules| rules.value.skip_zero)
     }
 
     fn expressions(&self, owner: &str) -> Demands {
@@ -234,8 +249,6 @@ fn add_value_rules(kind: &str, ValueRules { skip_zero, rules, nested: _ }: &Valu
             demands.insert(format!("{kind} {key}"), Demand { text, strength });
         };
         match (name.split_once('_'), arguments.as_slice()) {
-            // The values of an enum are compared with the enum.
-            _ if *name == "defined_only" => add(name, None),
             (Some((lower, upper)), [low, high]) if order(low, high).is_some_and(Ordering::is_le) => {
                 add(lower, Some(low));
                 add(upper, Some(high));
@@ -254,7 +267,8 @@ fn strength<'n>(name: &'n str, argument: Option<&Literal>) -> (&'n str, Strength
     match (name, argument) {
         ("gt" | "gte", _) => ("lower bound", bound(name == "gt", Ordering::Greater)),
         ("lt" | "lte", _) => ("upper bound", bound(name == "lt", Ordering::Less)),
-        ("in", Literal::List(values)) => (name, Strength::Allowed(items(values))),
+        // The argument of `defined_only` is the list of the numbers of the enum.
+        ("in" | "defined_only", Literal::List(values)) => (name, Strength::Allowed(items(values))),
         ("not_in", Literal::List(values)) => (name, Strength::Refused(items(values))),
         _ if name.starts_with("min_") => (name, bound(false, Ordering::Greater)),
         _ if name.starts_with("max_") || name == "within" => (name, bound(false, Ordering::Less)),

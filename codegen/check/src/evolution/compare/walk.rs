@@ -32,7 +32,7 @@ impl<'c, 'g> Walk<'c, 'g> {
         self.comparison.graph.node(id)
     }
 
-    fn tell(&mut self, nodes: [NodeId; 2], location: &Location, edit: Edit, text: &str) {
+    fn record(&mut self, nodes: [NodeId; 2], location: &Location, edit: Edit, text: &str) {
         let note = self.comparison.note(nodes, location, edit, text);
         self.site.notes.push(note);
     }
@@ -43,10 +43,10 @@ impl<'c, 'g> Walk<'c, 'g> {
         }
         let [old, new] = nodes.map(|node| self.node(node));
         if old.has(facts::FINGERPRINT) || new.has(facts::FINGERPRINT) {
-            return self.tell(nodes, location, Edit::Unknown, "is not supported, and has changed");
+            return self.record(nodes, location, Edit::Unknown, "is not supported, and has changed");
         }
         if location.depth > DEEPEST || !self.comparison.step() {
-            return self.tell(nodes, location, Edit::Unknown, "is too deep or too large to compare, and has changed");
+            return self.record(nodes, location, Edit::Unknown, "is too deep or too large to compare, and has changed");
         }
         let location = &self.facts(nodes, location);
         let mut parts: BTreeSet<&Part> = old.parts.keys().chain(new.parts.keys()).collect();
@@ -75,10 +75,10 @@ impl<'c, 'g> Walk<'c, 'g> {
             _ => false,
         };
         for remark in remarks.into_iter().filter(|remark| !is_implied(remark)) {
-            self.tell(nodes, location, Edit::Remark(remark.clone()), &remark.text);
+            self.record(nodes, location, Edit::Remark(remark.clone()), &remark.text);
         }
         for difference in differences {
-            self.tell(nodes, location, Edit::Fact(difference.clone()), &difference.text);
+            self.record(nodes, location, Edit::Fact(difference.clone()), &difference.text);
         }
         Location { is_renamed, ..location.clone() }
     }
@@ -101,7 +101,7 @@ impl<'c, 'g> Walk<'c, 'g> {
                     _ => ("no longer", location.step(part, first, self.node(response))),
                 };
                 let text = format!("{time} has the code{} {codes}", if problems.len() > 1 { "s" } else { "" });
-                self.tell(nodes, &location, Edit::Codes { response, problems, verb }, &text);
+                self.record(nodes, &location, Edit::Codes { response, problems, verb }, &text);
             }
         }
     }
@@ -118,7 +118,7 @@ impl<'c, 'g> Walk<'c, 'g> {
             parts.remove(new_part);
             let at = location.step(part, self.node(old), self.node(new));
             let edit = Edit::Part { part: part.clone(), node: new, verb: Verb::Changed };
-            self.tell(holders, &at, edit, &format!("was renamed to `{name}`"));
+            self.record(holders, &at, edit, &format!("was renamed to `{name}`"));
             self.pair(new_part, holders, [old, new], location);
         }
     }
@@ -136,7 +136,7 @@ impl<'c, 'g> Walk<'c, 'g> {
         pairing.pairs.clear();
         pairing.by(|node| Some(on_wire.of(node)));
         if matches!(part, Part::AnyOf(_)) && pairing.gone.is_empty() && pairing.come.is_empty() && !are_equal(on_wire) {
-            self.tell(holders, location, Edit::VariantsMoved, words::VARIANTS_MOVED);
+            self.record(holders, location, Edit::VariantsMoved, words::VARIANTS_MOVED);
         }
         pairing.by(|node| self.name(node).map(Component::name));
         pairing.by_unique(|node| (self.name(node).is_some(), self.type_of(node)));
@@ -155,7 +155,7 @@ impl<'c, 'g> Walk<'c, 'g> {
             // The schema decides what the XML form has.
             if !location.place.is_in_xml() {
                 let text = self.whole(part, node, verb);
-                self.tell(holders, &location, Edit::Part { part: part.clone(), node, verb }, &text);
+                self.record(holders, &location, Edit::Part { part: part.clone(), node, verb }, &text);
             }
         }
     }
@@ -175,11 +175,11 @@ impl<'c, 'g> Walk<'c, 'g> {
             || is_applied && holders.into_iter().any(|holder| self.node(holder).has_unevaluated());
         if is_condition {
             if !self.comparison.on_wire.same(nodes[0], nodes[1]) {
-                self.tell(nodes, &location, Edit::Condition, "changed");
+                self.record(nodes, &location, Edit::Condition, "changed");
             }
         } else if let Some(text) = self.replaced(old, new) {
             // The change is at the use of a component, not in it.
-            self.tell(nodes, &Location { origins: outer.origins, ..location }, Edit::Replaced, &text);
+            self.record(nodes, &Location { origins: outer.origins, ..location }, Edit::Replaced, &text);
         } else if new.name.is_some() {
             let at = self.comparison.component(nodes);
             self.site.inner.insert((location.flow, at));

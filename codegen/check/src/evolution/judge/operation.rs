@@ -123,7 +123,7 @@ impl Case<'_> {
         else {
             return Ruling::new(&rules::SECURITY_TIGHTENED);
         };
-        // Another alternative locks nobody out. If one was removed too, that is a second difference.
+        // Another alternative rejects no caller. If one was removed too, that is a second difference.
         let is_alternative = verb == Verb::Added && self.old.has("authentication");
         let all_work = old.iter().all(|sent| new.iter().any(|required| required.is_subset(sent)));
         self.directed(if is_alternative || all_work { &rules::SECURITY_RELAXED } else { &rules::SECURITY_TIGHTENED })

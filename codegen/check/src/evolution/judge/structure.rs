@@ -70,7 +70,7 @@ impl Case<'_> {
     }
 
     /// Senders are assumed to use only the properties that the schema gives them a reason to use. Otherwise every new
-    /// property would break somebody who already sends its name with another type.
+    /// property would break a caller that already sends its name with another type.
     fn property_added(&self, name: &str, id: NodeId) -> Ruling {
         let property = self.node(id);
         let pair = if self.is_required(property) { &rules::REQUIRED_PROPERTY_ADDED } else { &rules::PROPERTY_ADDED };

@@ -24,7 +24,7 @@ impl<'c> Builder<'c, '_> {
             names,
             origin,
             deprecated,
-            // A new trait is a difference of its own.
+            // A new trait is reported separately.
             service: _,
             docs: _,
         } = operation;

@@ -11,7 +11,7 @@ use super::Builder;
 /// The words for the security schemes of two versions.
 #[derive(Debug)]
 pub(in super::super) struct Schemes {
-    /// Kinds that several schemes of one version have. Only those schemes need their name to be told apart.
+    /// Kinds that several schemes of one version have. Only those schemes are described with their name.
     shared: BTreeSet<String>,
     /// The old names of renamed schemes, by their new ones.
     old_names: BTreeMap<String, String>,
@@ -71,7 +71,8 @@ impl Builder<'_, '_> {
 fn kind_of(kind: &SchemeKind) -> String {
     use counterpart_model::ApiKeyPlace::{Cookie, Header, Query};
     match kind {
-        SchemeKind::Bearer => "HTTP Bearer".to_owned(),
+        // OAuth 2 and OpenID Connect have this kind too.
+        SchemeKind::Bearer => "Bearer token".to_owned(),
         SchemeKind::Basic => "HTTP Basic".to_owned(),
         SchemeKind::Http(scheme) => format!("HTTP {scheme}"),
         SchemeKind::ApiKey(Query, name) => format!("API key in query parameter `{name}`"),

@@ -122,6 +122,27 @@ fn a_change_has_its_methods_its_position_and_an_id_that_survives_other_edits() {
 }
 
 #[test]
+fn unchanged_validation_rules_can_refuse_old_requests() {
+    let base = "syntax = 'proto3'; import 'buf/validate/validate.proto'; import 'google/protobuf/empty.proto';
+        service Shop { rpc Get(Query) returns (Item); rpc List(google.protobuf.Empty) returns (Item); }
+        message Query {
+          optional string text = 1 [$.string.min_len = 1]; optional string note = 2 [$.string.max_len = 9];
+          optional int32 size = 3 [$.required = true]; Color color = 4 [$.enum.defined_only = true];
+          optional string name = 5 [$.required = true, $.string.min_len = 1];
+        }
+        message Item {} enum Color { NONE = 0; RED = 1; }";
+    let breaks_callers =
+        |edit: Edit| compare(base, &edited(base, &[edit])).changes.iter().any(|change| change.breaks.hurts_callers());
+    assert!(breaks_callers(("optional string text", "string text")));
+    assert!(breaks_callers(("optional int32 size", "int32 size")));
+    assert!(!breaks_callers(("optional string note", "string note")));
+    assert!(!breaks_callers(("optional string name", "string name")));
+    assert!(breaks_callers(("RED = 1;", "reserved 1; reserved 'RED';")));
+    assert!(!breaks_callers(("RED = 1;", "RED = 1; BLUE = 2;")));
+    assert!(breaks_callers(("List(google.protobuf.Empty)", "List(Query)")));
+}
+
+#[test]
 fn protos_without_rust_code_are_compared() {
     let old = "syntax = 'proto3'; message Stack { int32 a = 1; } message Stack_ {}";
     let rules = |new: &str| compare(old, new).changes.iter().map(|change| change.rule.id).collect::<Vec<_>>();

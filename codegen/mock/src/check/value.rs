@@ -44,7 +44,7 @@ impl Checker<'_> {
     }
 
     fn definition(self, definition: &Definition, value: Value<'_>) -> Option<()> {
-        let derived = self.0.rules.of(definition, || DefinitionRules::of(definition));
+        let derived = self.0.rules.of(definition, || DefinitionRules::of(&self.0.contract.types, definition));
         match &definition.shape {
             Shape::Object(object) => self.object(object, value),
             Shape::Enum(values) => enumeration(values, value),
@@ -101,6 +101,10 @@ impl Checker<'_> {
     }
 
     fn untagged<'t>(self, union: &UntaggedUnion, derived: &DefinitionRules, value: Value<'t>) -> Option<()> {
+        if let Some(types) = &derived.flattened {
+            let matching = types.iter().find_map(|ty| value.attempt(|value| self.value(ty, value)));
+            return matching.or_else(|| value.constraint(&"must match one of its alternatives"));
+        }
         let Some(variants) = checks(union.variants.len()) else { return self.large_union(union, value) };
         let choose: fn(Value<'t>, &[Variant<'t>]) -> Option<()> = match union.rule {
             UnionRule::OneOf => Value::one_of,

@@ -112,3 +112,19 @@ async fn unions_of_any_size_are_checked() {
         }
     }
 }
+
+#[tokio::test]
+async fn unions_that_are_variants_of_each_other_are_checked() {
+    let mock = mock(
+        "paths: { /: { post: { responses: { 204: { description: '' } },
+  requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/A' } } } } } } }
+components:
+  schemas:
+    A: { anyOf: [{ $ref: '#/components/schemas/B' }, { type: string }] }
+    B: { anyOf: [{ $ref: '#/components/schemas/A' }, { $ref: '#/components/schemas/B' }, { type: boolean }] }",
+    );
+    for (body, status) in [("\"a\"", 204), ("true", 204), ("7", 400)] {
+        let reply = send(&mock, &format!("POST /\nContent-Type: application/json\n\n{body}")).await;
+        assert_eq!(reply.status, status, "{body}");
+    }
+}

@@ -1,4 +1,4 @@
-//! Installs the command of the last release and that of this checkout, and compares what they cost.
+//! Installs the command of an earlier release and that of this checkout, and compares what they cost.
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
@@ -6,9 +6,11 @@ use std::process::Command;
 
 use super::Arguments;
 use crate::cost::Cost;
-use crate::release::{LAST_RELEASE, export_release};
+use crate::release::export_release;
 use crate::workspace::{self, Outcome, cargo, root, target};
 
+/// The aims and the figures in `docs/measurements.md` are ratios to this release, also after later ones.
+const BASELINE: &str = "f3c8d93";
 const INSTALLATION_AIM: f64 = 0.5;
 const GENERATION_AIM: f64 = 1.2;
 
@@ -29,10 +31,10 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
     let corpus = arguments.corpus().ok_or("pass the folder of the corpus with --corpus or COUNTERPART_CORPUS")?;
     let folder = target().join("bench/install");
     let _ = std::fs::remove_dir_all(&folder);
-    let released = Installation::create(&export_release(&folder)?, &folder.join("released"))?;
+    let released = Installation::create(&export_release(BASELINE, &folder)?, &folder.join("released"))?;
     let current = Installation::create(&root(), &folder.join("current"))?;
 
-    println!("\n{:<48} {:>9} {LAST_RELEASE:>9} {:>6}  aim", "CPU seconds", "now", "ratio");
+    println!("\n{:<48} {:>9} {BASELINE:>9} {:>6}  aim", "CPU seconds", "now", "ratio");
     print_row("cargo install", Times { current: current.seconds, released: released.seconds }, INSTALLATION_AIM);
     let rounds = if arguments.quick { 3 } else { 7 };
     for job in &JOBS {

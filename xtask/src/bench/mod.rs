@@ -53,7 +53,7 @@ enum Part {
     Hub,
     /// `diff`, `mock` and `conform`, compared with oasdiff, Prism and Schemathesis where these are installed.
     Commands,
-    /// Installing the command and generating with it, compared with the last release. Runs only if it is named.
+    /// Installing the command and generating with it, compared with an earlier release. Runs only if it is named.
     Install,
 }
 

@@ -10,7 +10,7 @@ use std::process::{Command, Stdio};
 
 use serde_json::Value;
 
-use super::{LAST_RELEASE, export_release};
+use super::source::{LAST_RELEASE, export_release};
 use crate::workspace::{self, Outcome, cargo, root, target};
 
 /// The model passes between the stages of the generator, and may gain fields and variants.
@@ -23,7 +23,7 @@ const RUSTDOC_FLAGS: &str =
 
 pub(super) fn compare_with_release() -> Outcome {
     let folder = target().join("release-check");
-    let source = export_release(&folder)?;
+    let source = export_release(LAST_RELEASE, &folder)?;
     let released = describe(&source, &folder, "released")?;
     let current = describe(&root(), &folder, "current")?;
 

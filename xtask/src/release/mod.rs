@@ -5,7 +5,7 @@ mod source;
 
 use clap::ValueEnum;
 
-pub(crate) use self::source::{LAST_RELEASE, export_release};
+pub(crate) use self::source::export_release;
 use crate::test;
 use crate::workspace::{self, Outcome, cargo, git, root};
 

@@ -1,18 +1,18 @@
-//! The sources of the last release.
+//! The sources of releases.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::workspace::{self, Outcome, git};
 
-pub(crate) const LAST_RELEASE: &str = "f3c8d93";
+pub(super) const LAST_RELEASE: &str = "50d1d47";
 
 /// Writes the sources to a folder below this one, and returns its path.
-pub(crate) fn export_release(folder: &Path) -> Outcome<PathBuf> {
-    let source = folder.join(LAST_RELEASE);
+pub(crate) fn export_release(commit: &str, folder: &Path) -> Outcome<PathBuf> {
+    let source = folder.join(commit);
     std::fs::create_dir_all(&source).map_err(|error| format!("{}: {error}", source.display()))?;
     let archive = source.with_extension("tar");
-    workspace::run(git().args(["archive", LAST_RELEASE, "--output"]).arg(&archive))?;
+    workspace::run(git().args(["archive", commit, "--output"]).arg(&archive))?;
     workspace::run(Command::new("tar").arg("-xf").arg(&archive).arg("-C").arg(&source))?;
     Ok(source)
 }

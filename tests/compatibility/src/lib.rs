@@ -48,3 +48,23 @@ pub mod release_f3c8d93 {
         include!("../fixtures/f3c8d93/programs/plugin/src/lib.rs");
     }
 }
+
+/// What the present generator writes for the build script of `50d1d47`.
+pub mod release_50d1d47 {
+    generated!(shop, "50d1d47/shop");
+    generated!(own_types, "50d1d47/own_types");
+    generated!(till, "50d1d47/till");
+    generated!(backups, "50d1d47/backups");
+}
+
+/// The crates that `50d1d47` generated, with the programs of earlier releases for the same contracts.
+#[allow(rustdoc::all)]
+pub mod crates_50d1d47 {
+    include!(concat!(env!("OUT_DIR"), "/crates_50d1d47.rs"));
+
+    frozen!(http_client, "f3c8d93/programs/http_client.rs", http as vault);
+    frozen!(http_server, "f3c8d93/programs/http_server.rs", http as vault);
+    frozen!(grpc_client, "f3c8d93/programs/grpc_client.rs", grpc as vault);
+    frozen!(grpc_server, "f3c8d93/programs/grpc_server.rs", grpc as vault);
+    frozen!(jobs_program, "58d03e5/programs/jobs.rs", jobs as jobs);
+}

@@ -1,4 +1,4 @@
-//! The generator reads the `counterpart.toml` and the published versions that each release wrote.
+//! The generator reads the `counterpart.toml`, the published versions and the accepted changes that each release wrote.
 
 use std::fs;
 
@@ -6,6 +6,7 @@ use counterpart_build::diagnostic::render::{self, Style};
 use counterpart_build::{
     Product, Project, ProjectKind, Publication, Settings, generate, generate_proto, projects, publish,
 };
+use serde_json::{Value, json};
 
 use crate::sample::Sample;
 
@@ -97,5 +98,17 @@ fn versions_of_contract_folders_are_compared() {
     for product in projects.iter().map(product) {
         let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
         assert!(text.contains("CP3001"), "{text}");
+    }
+}
+
+/// `diff --format accepted` wrote each file. Its ids still have to name the same changes.
+#[test]
+fn accepted_changes_stay_accepted() {
+    let sample = Sample::open("50d1d47", "diff");
+    for file in ["openapi.yaml", "orders.proto", "crd.yaml"] {
+        let diff = format!("counterpart diff old/{file} new/{file} --format json");
+        assert_eq!(sample.command(&diff).output().unwrap().status.code(), Some(1), "{file}");
+        let report: Value = serde_json::from_str(&sample.run(&format!("{diff} --accept {file}.accepted"))).unwrap();
+        assert_eq!(report["unused_entries"], json!([]), "{file}");
     }
 }

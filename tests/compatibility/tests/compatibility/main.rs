@@ -2,6 +2,7 @@
 
 mod command_lines;
 mod contracts;
+mod interfaces;
 mod programs;
 mod sample;
 mod stored_data;

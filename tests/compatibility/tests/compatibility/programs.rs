@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use counterpart::server::{Caller, Check, Failure, SecurityRequirement, Unauthenticated};
-use counterpart_compatibility::{release_58d03e5, release_f3c8d93};
+use counterpart_compatibility::{crates_50d1d47, release_50d1d47, release_58d03e5, release_f3c8d93};
 use tonic::transport::server::TcpIncoming;
 use tonic::transport::{Endpoint, Server};
 
@@ -29,6 +29,7 @@ async fn legacy_handlers_respond_as_they_did() {
         "unauthenticated (401)",
     ];
     assert_eq!(release_58d03e5::jobs::run().await, expected);
+    assert_eq!(crates_50d1d47::jobs_program::run().await, expected);
 }
 
 /// Connects the clients of a release to its servers. The releases have types of their own, with the same names.
@@ -84,6 +85,31 @@ macro_rules! clients_and_servers {
 
 clients_and_servers!(of_58d03e5, release_58d03e5, Unauthenticated);
 clients_and_servers!(of_f3c8d93, release_f3c8d93, Failure<Unauthenticated>);
+clients_and_servers!(on_crates_of_50d1d47, crates_50d1d47, Failure<Unauthenticated>);
+
+/// A file of `50d1d47` with tests, in which `api` is the generated code.
+macro_rules! frozen_tests {
+    ($name:ident, $file:literal, $parent:ident::$generated:ident) => {
+        mod $name {
+            use super::$parent::$generated as api;
+            include!(concat!("../../fixtures/50d1d47/programs/", $file));
+        }
+    };
+}
+
+frozen_tests!(shop, "shop.rs", release_50d1d47::shop);
+frozen_tests!(shop_on_released_crate, "shop.rs", crates_50d1d47::shop);
+frozen_tests!(till, "till.rs", release_50d1d47::till);
+frozen_tests!(till_on_released_crate, "till.rs", crates_50d1d47::till);
+frozen_tests!(backups, "backups.rs", release_50d1d47::backups);
+frozen_tests!(backups_on_released_crate, "backups.rs", crates_50d1d47::backups);
+frozen_tests!(own_types, "own_types.rs", release_50d1d47::own_types);
+frozen_tests!(own_types_on_released_crate, "own_types.rs", crates_50d1d47::own_types);
+frozen_tests!(backups_v1_on_released_crate, "backups_v1.rs", crates_50d1d47::backups_v1);
+
+mod libraries {
+    include!("../../fixtures/50d1d47/programs/libraries.rs");
+}
 
 mod plugin {
     use super::release_f3c8d93::my_project;
@@ -92,4 +118,13 @@ mod plugin {
 
 mod provisioner {
     include!("../../fixtures/f3c8d93/programs/provisioner/tests/conformance.rs");
+}
+
+/// Only crates have the feature `serde`, so the program that also runs on modules cannot use it.
+#[test]
+fn types_of_a_released_crate_have_the_traits_of_serde() {
+    let json = serde_json::json!({ "kind": "card", "last": "4242" });
+    let payment: counterpart_compatibility::crates_50d1d47::shop::types::OrderPayment =
+        serde_json::from_value(json.clone()).unwrap();
+    assert_eq!(serde_json::to_value(payment).unwrap(), json);
 }

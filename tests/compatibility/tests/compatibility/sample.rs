@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
+use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::programs::{Program, program};
 use counterpart_test_support::wait::eventually;
 use reqwest::{Client, Method, RequestBuilder};
@@ -26,17 +27,40 @@ pub fn output(command: &mut Command) -> String {
 }
 
 /// A temporary copy of a folder that a release wrote.
-pub struct Sample(TempDir);
+pub struct Sample {
+    folder: TempDir,
+    /// The environment of its commands.
+    variables: Vec<(&'static str, String)>,
+}
 
 impl Sample {
     pub fn open(release: &str, name: &str) -> Self {
+        Self::copy(&fixture(&format!("{release}/data/{name}")))
+    }
+
+    pub fn copy(source: &Path) -> Self {
         let folder = tempfile::tempdir().unwrap();
-        copy_private(&fixture(&format!("{release}/data/{name}")), folder.path());
-        Self(folder)
+        copy_private(source, folder.path());
+        Self { folder, variables: Vec::new() }
+    }
+
+    pub fn with_variable(mut self, name: &'static str, value: &str) -> Self {
+        self.variables.push((name, value.to_owned()));
+        self
+    }
+
+    /// A server with the database that `pg_dump` wrote to `postgres.sql`. `None` if PostgreSQL is not installed.
+    pub fn restore_dump(&self) -> Option<Postgres> {
+        let postgres = Postgres::start()?;
+        // `psql --command` does not take its own commands, such as `\restrict`, together with SQL.
+        let dump = self.read("postgres.sql");
+        let statements: Vec<&str> = dump.lines().filter(|line| !line.starts_with('\\')).collect();
+        postgres.query(&postgres.url(), &statements.join("\n")).unwrap();
+        Some(postgres)
     }
 
     pub fn path(&self, file: &str) -> PathBuf {
-        self.0.path().join(file)
+        self.folder.path().join(file)
     }
 
     pub fn read(&self, file: &str) -> String {
@@ -50,7 +74,8 @@ impl Sample {
             "frozen-provider" => env!("CARGO_BIN_EXE_frozen-provider").into(),
             name => program(name),
         });
-        command.args(words).current_dir(&self.0).env_clear().env("HOME", self.0.path());
+        command.args(words).current_dir(&self.folder).env_clear().env("HOME", self.folder.path());
+        command.envs(self.variables.iter().cloned());
         command
     }
 

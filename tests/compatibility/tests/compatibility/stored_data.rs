@@ -1,35 +1,82 @@
 //! The present programs open the data of the four systems, return all that the release returned, and continue with it.
 
+use std::fs;
+
 use counterpart_plugin_launcher::LockFile;
 use counterpart_test_support::ports::reserve_address;
+use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::programs::program;
 use serde_json::{Value, json};
 
 use crate::sample::{Sample, difference};
 
+const SERVER: &str = "counterpart-server --config settings.toml";
+
 #[tokio::test]
 async fn bundle_databases() {
-    const SERVER: &str = "counterpart-server --config settings.toml";
-    for release in ["58d03e5", "f3c8d93"] {
-        let sample = Sample::open(release, "bundles");
-        sample.run(&format!("{SERVER} migrate"));
-        sample.check_commands("commands.tsv");
-        assert_eq!(sample.run(&format!("{SERVER} relationships export")), sample.read("relationships.txt"));
-
+    for release in ["58d03e5", "f3c8d93", "50d1d47"] {
+        migrate_bundles(&Sample::open(release, "bundles"));
         // A second copy, which the server has to migrate by itself.
-        let sample = Sample::open(release, "bundles");
-        let server = sample.serve(&format!("{SERVER} serve"), &sample.run(&format!("{SERVER} token --subject ada")));
-        sample.check_responses("responses.tsv", &server).await;
-        let bundle = json!({
-            "display_name": "New",
-            "slug": "new",
-            "provider": "aws",
-            "provider_packages": [{ "source": "xpkg.upbound.io/upbound/provider-aws-s3", "version": "v1.21.0" }],
-            "provider_config_api_version": "aws.upbound.io/v1beta1",
-        });
-        server.create("/v1/provider-bundles", &bundle).await;
-        sample.run(&format!("{SERVER} audit verify"));
+        serve_bundles(&Sample::open(release, "bundles")).await;
     }
+}
+
+#[tokio::test]
+async fn bundle_database_in_postgres() {
+    let Some((sample, _postgres)) = in_postgres("bundles", "bundles.db", "COUNTERPART_DATABASE_URL") else { return };
+    migrate_bundles(&sample);
+    serve_bundles(&sample).await;
+}
+
+fn migrate_bundles(sample: &Sample) {
+    sample.run(&format!("{SERVER} migrate"));
+    sample.check_commands("commands.tsv");
+    assert_eq!(sample.run(&format!("{SERVER} relationships export")), sample.read("relationships.txt"));
+}
+
+async fn serve_bundles(sample: &Sample) {
+    let server = sample.serve(&format!("{SERVER} serve"), &sample.run(&format!("{SERVER} token --subject ada")));
+    sample.check_responses("responses.tsv", &server).await;
+    let bundle = json!({
+        "display_name": "New",
+        "slug": "new",
+        "provider": "aws",
+        "provider_packages": [{ "source": "xpkg.upbound.io/upbound/provider-aws-s3", "version": "v1.21.0" }],
+        "provider_config_api_version": "aws.upbound.io/v1beta1",
+    });
+    server.create("/v1/provider-bundles", &bundle).await;
+    sample.run(&format!("{SERVER} audit verify"));
+}
+
+/// A sample whose programs use its dump. The SQLite file has the same data, and is removed so that it cannot stand in.
+fn in_postgres(name: &str, sqlite_file: &str, variable: &'static str) -> Option<(Sample, Postgres)> {
+    let sample = Sample::open("50d1d47", name);
+    let postgres = sample.restore_dump()?;
+    fs::remove_file(sample.path(sqlite_file)).unwrap();
+    Some((sample.with_variable(variable, &postgres.url()), postgres))
+}
+
+/// A sample whose state is a new file, into which the program has imported the export of the release.
+fn imported(name: &str, program: &str) -> Sample {
+    let sample = Sample::open("50d1d47", name);
+    fs::remove_dir_all(sample.path(".counterpart")).unwrap();
+    sample.run(&format!("{program} state import export.json"));
+    sample
+}
+
+/// An export has what no other command shows, such as the digests of secrets and the data of providers.
+fn check_state(sample: &Sample, program: &str) {
+    sample.check_commands("commands.tsv");
+    sample.run(&format!("{program} state export present.json"));
+    let read = |file| {
+        let mut subjects = serde_json::from_str::<Value>(&sample.read(file)).unwrap()["subjects"].take();
+        // An import gives new numbers to the entries of the history.
+        for subject in subjects.as_object_mut().unwrap().values_mut() {
+            subject["journal"].as_array_mut().unwrap().iter_mut().for_each(|entry| entry["id"] = Value::Null);
+        }
+        subjects
+    };
+    assert_eq!(difference(&read("export.json"), &read("present.json")), None);
 }
 
 #[tokio::test]
@@ -45,24 +92,72 @@ async fn provisioner_operations() {
 #[test]
 fn control_plane_state() {
     Sample::open("f3c8d93", "control-plane").check_commands("commands.tsv");
+    continue_control_plane(Sample::open("50d1d47", "control-plane"), "apply next.plan");
+    continue_control_plane(imported("control-plane", "counterpart-control"), "apply");
 }
 
 #[test]
-fn plugin_lock_file() {
-    let text = Sample::open("f3c8d93", "plugins").read("providers.lock.json");
-    let lock_file: LockFile = serde_json::from_str(&text).unwrap();
-    let stored: Value = serde_json::from_str(&text).unwrap();
-    assert_eq!(difference(&stored, &serde_json::to_value(lock_file).unwrap()), None);
+fn control_plane_state_in_postgres() {
+    let opened = in_postgres("control-plane", ".counterpart/control.db", "COUNTERPART_STATE");
+    let Some((sample, _postgres)) = opened else { return };
+    continue_control_plane(sample, "apply");
+}
+
+/// The state has the moved resource `pictures`, and the application file adds `thumbnails`.
+fn continue_control_plane(sample: Sample, apply: &str) {
+    check_state(&sample, "counterpart-control");
+    // A saved plan has the digest of the catalogue, so the URL in that cannot get the port. A proxy can have any.
+    let provisioner = sample.serve("counterpart-provisioner serve --listen 127.0.0.1:0 --directories folders", "");
+    let sample = sample.with_variable("HTTP_PROXY", &provisioner.url);
+    sample.run(&format!("counterpart-control {apply}"));
+    let status = serde_json::from_str(&sample.run("counterpart-control status --json")).unwrap();
+    let expected = json!([
+        { "id": "pictures", "action": "created", "progress": "applied" },
+        { "id": "thumbnails", "action": "created", "progress": "applied" },
+    ]);
+    assert_eq!(difference(&expected, &status), None);
+}
+
+#[test]
+fn plugin_lock_files() {
+    for (release, file) in
+        [("f3c8d93", "providers.lock.json"), ("50d1d47", "providers.lock.json"), ("50d1d47", "key.lock.json")]
+    {
+        let text = Sample::open(release, "plugins").read(file);
+        let lock_file: LockFile = serde_json::from_str(&text).unwrap();
+        let stored: Value = serde_json::from_str(&text).unwrap();
+        assert_eq!(difference(&stored, &serde_json::to_value(lock_file).unwrap()), None, "{release}: {file}");
+    }
 }
 
 #[test]
 fn plugin_state() {
-    const HOST: &str = "counterpart-plugins --trust-root trust-root.json";
     let sample = Sample::open("f3c8d93", "plugins");
     sample.check_commands("commands.tsv");
+    continue_stack(&sample);
+}
 
+#[test]
+fn plugin_state_with_backups_and_its_export() {
+    check_state(&imported("plugins", "counterpart-plugins"), "counterpart-plugins");
+    let sample = Sample::open("50d1d47", "plugins");
+    check_state(&sample, "counterpart-plugins");
+    continue_stack(&sample);
+}
+
+#[test]
+fn plugin_state_in_postgres() {
+    let Some((sample, _postgres)) = in_postgres("plugins", ".counterpart/stacks.db", "COUNTERPART_STATE") else {
+        return;
+    };
+    check_state(&sample, "counterpart-plugins");
+    continue_stack(&sample);
+}
+
+fn continue_stack(sample: &Sample) {
+    const HOST: &str = "counterpart-plugins --trust-root trust-root.json";
     // The executable is too large for a sample, so the present provider is installed over its entry in the lock file.
-    std::fs::copy(program("counterpart-plugin-local"), sample.path("local")).unwrap();
+    fs::copy(program("counterpart-plugin-local"), sample.path("local")).unwrap();
     sample.run("counterpart-test-sign release@example.com https://accounts.example.com trust-root.json local");
     let signer = "--identity release@example.com --issuer https://accounts.example.com";
     sample.run(&format!("{HOST} install ./local {signer} --update"));
@@ -102,7 +197,7 @@ fn move_to_free_port(sample: &Sample) -> String {
     let recorded = sample.read("address.txt");
     let free = reserve_address().to_string();
     for file in ["plane.jsonl", "plane.tsv", "provider.kubeconfig"] {
-        std::fs::write(sample.path(file), sample.read(file).replace(recorded.trim(), &free)).unwrap();
+        fs::write(sample.path(file), sample.read(file).replace(recorded.trim(), &free)).unwrap();
     }
     free
 }

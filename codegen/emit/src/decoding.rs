@@ -223,7 +223,13 @@ fn decode_integer(number: &Integer) -> Decoding {
     let minimum = number.minimum.clamp(least, greatest);
     let maximum = number.maximum.clamp(least, greatest);
     let minimum = if minimum == least && least < 0 { format!("{name}::MIN") } else { integer(minimum) };
-    let maximum = if maximum == greatest { format!("{name}::MAX") } else { integer(maximum) };
+    let maximum = match number.repr {
+        _ if maximum == greatest => format!("{name}::MAX"),
+        // `format: int32` or `int64` with `minimum: 0`
+        IntegerRepr::U32 if maximum == i32::MAX.into() => "i32::MAX as u32".to_owned(),
+        IntegerRepr::U64 if maximum == i64::MAX.into() => "i64::MAX as u64".to_owned(),
+        _ => integer(maximum),
+    };
     match number.multiple_of {
         None | Some(1) => Decoding::new(name, vec![minimum, maximum]),
         Some(of) => Decoding::new(format!("{name}_multiple"), vec![minimum, maximum, integer(of.into())]),

@@ -38,6 +38,7 @@ mod operations;
 mod options;
 mod own;
 mod page;
+mod patterns;
 mod print;
 pub mod rpc;
 mod scope;

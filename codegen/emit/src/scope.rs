@@ -1,14 +1,14 @@
 //! The names of one generated file: its imports, its patterns, and how it spells the types of the model.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use counterpart_model::{Contract, Format, IntegerRepr, Map, Pattern, Shape, Text, Tuple, Type, TypeId};
 
 use crate::options::Interface;
 use crate::own::Own;
+use crate::patterns::Patterns;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
-use crate::print::literal::string;
 use crate::print::uses::Uses;
 
 /// Names of the prelude in generated code, and what to write instead if the contract has a type of that name.
@@ -32,8 +32,7 @@ pub(crate) struct Scope<'a> {
     /// Names that the file declares itself or imports with a glob.
     declared: BTreeSet<&'a str>,
     uses: Uses,
-    /// The static of each pattern.
-    patterns: BTreeMap<Pattern, String>,
+    patterns: Patterns,
     /// Definitions that the file refers to.
     named: BTreeSet<&'a str>,
 }
@@ -57,7 +56,7 @@ impl<'a> Scope<'a> {
             prefix,
             declared,
             uses: Uses::default(),
-            patterns: BTreeMap::new(),
+            patterns: Patterns::default(),
             named: BTreeSet::new(),
         }
     }
@@ -117,20 +116,14 @@ impl<'a> Scope<'a> {
         self.uses.add(path, name);
     }
 
+    /// Names the patterns that follow after the type, problem or operation that is about to be declared.
+    pub(crate) fn name_patterns_after(&mut self, owner: &str) {
+        self.patterns.begin(owner);
+    }
+
     /// The name of the static that holds a pattern.
     pub(crate) fn pattern(&mut self, pattern: &Pattern) -> String {
-        if let Some(name) = self.patterns.get(pattern) {
-            return name.clone();
-        }
-        // A hash of the pattern, so that a new pattern renames none of the others.
-        let mut hash = fingerprint(&pattern.ecma);
-        let mut name = format!("PATTERN_{hash:08X}");
-        while self.patterns.values().any(|taken| *taken == name) {
-            hash = hash.wrapping_add(1);
-            name = format!("PATTERN_{hash:08X}");
-        }
-        self.patterns.insert(pattern.clone(), name.clone());
-        name
+        self.patterns.name(pattern, &self.declared)
     }
 
     /// Follows aliases, except those of a type of the user. Any other type is returned as it is.
@@ -245,19 +238,13 @@ impl<'a> Scope<'a> {
     }
 
     fn print_patterns(&mut self) -> Sheet {
-        let mut patterns: Vec<(Pattern, String)> = std::mem::take(&mut self.patterns).into_iter().collect();
-        patterns.sort_by(|one, other| one.1.cmp(&other.1));
+        const MAYBE_UNUSED: &str = "#[allow(unused, reason = \"only the side that decodes uses it\")]";
         let mut sheet = Sheet::default();
-        if !patterns.is_empty() {
-            sheet.line("");
-        }
-        for (pattern, name) in patterns {
+        if !self.patterns.is_empty() {
             let ty = self.decoding_name("counterpart::Pattern");
-            if !self.prefix.is_empty() {
-                sheet.line("#[allow(dead_code, reason = \"only the side that decodes uses it\")]");
-            }
-            let (ecma, rust) = (string(&pattern.ecma), string(&pattern.rust));
-            sheet.code(format!("static {name}: {ty} = {ty}::new({ecma}, {rust});"));
+            let is_beside_types = !self.prefix.is_empty();
+            sheet.line("");
+            self.patterns.print(&ty, is_beside_types.then_some(MAYBE_UNUSED), &mut sheet);
         }
         sheet
     }
@@ -296,9 +283,4 @@ fn format_path(format: Format) -> Option<&'static str> {
         | Format::RelativeJsonPointer
         | Format::Regex => return None,
     })
-}
-
-/// The FNV-1a hash of a text.
-fn fingerprint(text: &str) -> u32 {
-    text.bytes().fold(0x811c_9dc5, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193))
 }

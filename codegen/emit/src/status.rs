@@ -73,6 +73,6 @@ const PHRASES: &[(u16, &str)] = &[
     (507, "Insufficient Storage"),
 ];
 
-fn phrase(number: u16) -> Option<&'static str> {
+pub(crate) fn phrase(number: u16) -> Option<&'static str> {
     PHRASES.iter().find(|(known, _)| *known == number).map(|(_, phrase)| *phrase)
 }

@@ -71,6 +71,7 @@ fn declarations(
     scope: &mut Scope<'_>,
 ) -> Vec<Declaration> {
     let stem = &operation.names.stem;
+    scope.name_patterns_after(stem);
     let mut all = vec![request::declare_request(operation, scope)];
     if let Some(body) = &operation.body {
         let stem = format!("{stem}Body");

@@ -23,6 +23,7 @@ pub(crate) fn problem_file(contract: &Contract, root: &str, around: types::Aroun
     scope.import_macro("problem");
     let mut sheet = Sheet::default();
     for problem in &contract.problems {
+        scope.name_patterns_after(&problem.rust);
         declare_problem(problem, &mut scope).print(&mut sheet);
     }
     if around.has_serde {

@@ -1,6 +1,7 @@
 //! Prints Rust: lines with indentation, documentation comments, and the declarative items of the runtime.
 
 mod brackets;
+pub(crate) mod constant;
 pub(crate) mod declaration;
 pub(crate) mod docs;
 mod layout;

@@ -75,6 +75,7 @@ fn file_text(contract: &Contract, around: Around<'_>, definitions: &[&Definition
     let mut sheet = Sheet::default();
     let mut implementations = Implementations::default();
     for definition in definitions {
+        scope.name_patterns_after(&definition.name.rust);
         let Some(mut declaration) = declare(definition, around.enums, &mut scope) else {
             newtype::print_alias(definition, &mut scope, &mut sheet);
             continue;

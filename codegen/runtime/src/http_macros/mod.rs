@@ -6,6 +6,7 @@
 
 mod bodies;
 mod field;
+mod indexed;
 mod multipart;
 mod permissions;
 mod problem;

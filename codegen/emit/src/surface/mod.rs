@@ -3,13 +3,16 @@
 //! The runtime routes requests, checks them and answers errors by this table alone. Only calls of handlers need code of
 //! their own, which is in the module `server`.
 
+mod tables;
+
 use std::collections::BTreeSet;
 
 use counterpart_model::{
-    Aggregate, ApiKeyPlace, AuditPlace, AuditWhen, Bind, Contract, Cursor, ErrorKind, Fault, FaultSource, GateId,
-    Operation, Outside, Phase, Policy, PreparedAnswer, RejectRule, Scheme, SchemeKind, Status, ViolationForm,
+    Aggregate, AuditPlace, AuditWhen, Bind, Contract, Cursor, ErrorKind, Fault, GateId, Operation, Outside, Phase,
+    Policy, RejectRule, Status,
 };
 
+use self::tables::Tables;
 use crate::layout::{Modules, Part};
 use crate::options::File;
 use crate::print::Sheet;
@@ -24,29 +27,29 @@ type Field = (&'static str, String);
 pub(crate) fn surface_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
     let lead = format!("Static data that drives the server of contract `{}`.", contract.name.wire);
     let docs = Paragraphs::sentence(lead).and_line(modules.header);
+    let tables = Tables::new(contract);
     let mut scope = surface_scope(contract);
     let mut sheet = Sheet::default();
     if modules.is_split() {
         modules.print_modules(&mut sheet);
         sheet.blank();
     }
-    sheet.docs(&Paragraphs::sentence(
-        "What the runtime knows of the contract. Operations refer to `responses` and `schemes` by index.",
-    ));
+    sheet.docs(&Paragraphs::sentence("What the runtime knows of the contract."));
     sheet.open("pub(crate) static SURFACE: Surface = Surface {");
-    contract_fields(contract).iter().for_each(|(name, value)| sheet.code(format!("{name}: {value},")));
+    contract_fields(contract, &tables).iter().for_each(|(name, value)| sheet.code(format!("{name}: {value},")));
     if modules.is_split() {
         let parts = list(modules.names().map(|name| format!("{name}::OPERATIONS")));
         sheet.code(format!("operations: &joined::<{}>({parts}),", contract.operations.len()));
     } else {
         sheet.open("operations: &[");
-        modules.whole(|part, root| print_operations(contract, part, root, &mut scope, &mut sheet));
+        modules.whole(|part, root| print_operations(&tables, part, root, &mut scope, &mut sheet));
         sheet.close("],");
     }
     sheet.close("};");
+    tables.print(&mut scope, &mut sheet);
     let root = File { path: "surface.rs".to_owned(), text: scope.file_text(&docs, sheet) };
     let parts = if modules.is_split() {
-        modules.part_files("surface", &docs, |part, root| part_text(contract, part, root))
+        modules.part_files("surface", &docs, |part, root| part_text(contract, &tables, part, root))
     } else {
         Vec::new()
     };
@@ -59,18 +62,25 @@ fn surface_scope(contract: &Contract) -> Scope<'_> {
     scope
 }
 
-fn part_text(contract: &Contract, part: &Part<'_, '_>, root: &str) -> String {
+fn part_text(contract: &Contract, tables: &Tables, part: &Part<'_, '_>, root: &str) -> String {
     let (mut scope, mut body) = (surface_scope(contract), Sheet::default());
     body.open("pub(super) const OPERATIONS: &[Operation] = &[");
-    print_operations(contract, part, root, &mut scope, &mut body);
+    print_operations(tables, part, root, &mut scope, &mut body);
     body.close("];");
+    if part.operations.iter().any(|operation| !operation.faults.is_empty() || !operation.policy.reject.is_empty()) {
+        scope.module("super", tables::RESPONSES);
+    }
+    let mut alternatives = part.operations.iter().flat_map(|operation| &operation.security.alternatives);
+    if alternatives.any(|alternative| !alternative.schemes.is_empty()) {
+        scope.module("super", tables::SCHEMES);
+    }
     scope.file_text(&part.docs, body)
 }
 
-fn print_operations(contract: &Contract, part: &Part<'_, '_>, root: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+fn print_operations(tables: &Tables, part: &Part<'_, '_>, root: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     for operation in part.operations {
         sheet.open("Operation {");
-        let fields = operation_fields(contract, operation, scope);
+        let fields = operation_fields(operation, tables, scope);
         fields.iter().for_each(|(name, value)| sheet.code(format!("{name}: {value},")));
         let (request, response) = (&operation.names.request, &operation.names.response);
         sheet.code(format!("..Operation::of::<operations::{request}, operations::{response}>()"));
@@ -84,31 +94,33 @@ fn print_operations(contract: &Contract, part: &Part<'_, '_>, root: &str, scope:
     }
 }
 
-fn contract_fields(contract: &Contract) -> Vec<Field> {
+fn contract_fields(contract: &Contract, tables: &Tables) -> Vec<Field> {
     let outside = |answer: &counterpart_model::OutsideAnswer| {
-        format!("(ServiceError::{}, {})", outside_name(answer.outside), answer.answer.0)
+        format!("(ServiceError::{}, {})", outside_name(answer.outside), tables.response(answer.answer))
     };
     vec![
         ("contract", string(&contract.name.wire)),
         ("version", string(&contract.version.text)),
         ("phases", list(contract.phases.iter().map(|phase| format!("Phase::{}", phase_name(*phase))))),
-        ("schemes", list(contract.schemes.iter().map(scheme))),
-        ("responses", list(contract.answers.iter().map(prepared_answer))),
+        ("schemes", tables.all_schemes()),
+        ("responses", tables.all_responses()),
         ("service_errors", list(contract.outside.iter().map(outside))),
     ]
 }
 
-fn operation_fields(contract: &Contract, operation: &Operation, scope: &mut Scope<'_>) -> Vec<Field> {
+fn operation_fields(operation: &Operation, tables: &Tables, scope: &mut Scope<'_>) -> Vec<Field> {
+    let contract = scope.contract;
     let service = contract.services.get(operation.service.0 as usize);
     let mut fields =
         vec![("id", string(&operation.names.wire)), ("service", string(service.map_or("", |service| &service.wire)))];
-    fields.extend(faults(operation));
+    fields.extend(faults(operation, tables));
     if !operation.security.alternatives.is_empty() {
-        fields.push(("security", security(operation)));
+        fields.push(("security", security(operation, tables)));
     } else if operation.security.ignores_credentials && !contract.schemes.is_empty() {
         fields.push(("security", "&[&[]]".to_owned()));
     }
     fields.extend(policies(operation, scope));
+    fields.extend(rejects(&operation.policy, tables));
     let problems: Vec<String> =
         coded_problems(contract, operation).map(|(status, code)| format!("({status}, {})", string(code))).collect();
     if !problems.is_empty() {
@@ -130,87 +142,26 @@ pub(crate) fn coded_problems<'a>(
     })
 }
 
-fn optional(value: Option<String>) -> String {
-    value.map_or_else(|| "None".to_owned(), |value| format!("Some({value})"))
-}
-
-fn scheme(scheme: &Scheme) -> String {
-    let kind = match &scheme.kind {
-        SchemeKind::Bearer => "Bearer".to_owned(),
-        SchemeKind::Basic => "Basic".to_owned(),
-        SchemeKind::MutualTls => "MutualTls".to_owned(),
-        SchemeKind::Http(name) => format!("Http({})", string(name)),
-        SchemeKind::ApiKey(place, name) => {
-            let place = match place {
-                ApiKeyPlace::Query => "Query",
-                ApiKeyPlace::Header => "Header",
-                ApiKeyPlace::Cookie => "Cookie",
-            };
-            format!("ApiKey(ApiKeyPlace::{place}, {})", string(name))
-        }
-    };
-    format!("Scheme {{ name: {}, kind: SchemeKind::{kind} }}", string(&scheme.name.wire))
-}
-
-fn prepared_answer(answer: &PreparedAnswer) -> String {
-    let text = |text: &String| string(text);
-    let headers = answer.headers.iter().map(|(name, value)| format!("({}, {})", string(name), string(value)));
-    format!(
-        "PreparedResponse {{ status: {}, code: {}, media_type: {}, members: {}, headers: {} }}",
-        answer.status,
-        optional(answer.code.as_ref().map(text)),
-        optional(answer.media_type.as_ref().map(text)),
-        fault_members(&answer.members),
-        list(headers),
-    )
-}
-
-fn fault_members(members: &[(String, FaultSource)]) -> String {
-    list(members.iter().map(|(name, source)| format!("({}, {})", string(name), fault_source(source))))
-}
-
-fn fault_source(source: &FaultSource) -> String {
-    let source = match source {
-        FaultSource::Literal(value) => format!("Literal({})", string(&value.to_json())),
-        FaultSource::Detail => "Detail".to_owned(),
-        FaultSource::Instance => "Instance".to_owned(),
-        FaultSource::RequestId => "RequestId".to_owned(),
-        FaultSource::Pointer => "Pointer".to_owned(),
-        FaultSource::Place => "Place".to_owned(),
-        FaultSource::Object(members) => format!("Object({})", fault_members(members)),
-        FaultSource::Violations(form) => {
-            let form = match form {
-                ViolationForm::Joined => "Joined".to_owned(),
-                ViolationForm::Sentences => "Sentences".to_owned(),
-                ViolationForm::ByProperty => "ByProperty".to_owned(),
-                ViolationForm::Objects(members) => format!("Objects({})", fault_members(members)),
-            };
-            format!("Violations(Form::{form})")
-        }
-    };
-    format!("Source::{source}")
-}
-
 /// The answer for each fault, and for each parameter that is invalid.
-fn faults(operation: &Operation) -> Vec<Field> {
+fn faults(operation: &Operation, tables: &Tables) -> Vec<Field> {
     let mut faults = Vec::new();
     let mut parameters = Vec::new();
     for answer in &operation.faults {
         if answer.fault == Fault::Parameter {
             let name = answer.parameter.as_deref().unwrap_or("*");
-            parameters.push(format!("({}, {})", string(name), answer.answer.0));
+            parameters.push(format!("({}, {})", string(name), tables.response(answer.answer)));
         } else {
-            faults.push(format!("(Fault::{}, {})", fault_name(answer.fault), answer.answer.0));
+            faults.push(format!("(Fault::{}, {})", fault_name(answer.fault), tables.response(answer.answer)));
         }
     }
     let fields = [("faults", faults), ("parameters", parameters)];
     fields.into_iter().filter(|(_, items)| !items.is_empty()).map(|(name, items)| (name, list(items))).collect()
 }
 
-fn security(operation: &Operation) -> String {
+fn security(operation: &Operation, tables: &Tables) -> String {
     list(operation.security.alternatives.iter().map(|alternative| {
         let scheme = |(id, scopes): &(counterpart_model::SchemeId, Vec<String>)| {
-            format!("({}, {})", id.0, list(scopes.iter().map(|scope| string(scope))))
+            format!("({}, {})", tables.scheme(*id), list(scopes.iter().map(|scope| string(scope))))
         };
         list(alternative.schemes.iter().map(scheme))
     }))
@@ -246,9 +197,7 @@ fn policies(operation: &Operation, scope: &mut Scope<'_>) -> Vec<Field> {
         };
         ("event", format!("EventRule {{ name: {}, aggregate: {aggregate} }}", string(&event.name.wire)))
     }));
-    let mut fields: Vec<Field> = fields.into_iter().map(|(name, rule)| (name, format!("Some({rule})"))).collect();
-    fields.extend(rejects(policy));
-    fields
+    fields.into_iter().map(|(name, rule)| (name, format!("Some({rule})"))).collect()
 }
 
 /// An id that is taken from the path: as text, or as its type writes it if one value has several spellings.
@@ -260,13 +209,13 @@ fn path_parameter(kind: &str, name: &str, operation: &Operation, scope: &mut Sco
     }
 }
 
-fn rejects(policy: &Policy) -> Option<Field> {
+fn rejects(policy: &Policy, tables: &Tables) -> Option<Field> {
     let reject = |reject: &counterpart_model::Reject| {
         let rule = match &reject.rule {
             RejectRule::Member(name) => format!("Member({})", string(name)),
             RejectRule::Empty => "Empty".to_owned(),
         };
-        format!("(Reject::{rule}, {})", reject.answer.0)
+        format!("(Reject::{rule}, {})", tables.rejection(reject.answer))
     };
     (!policy.reject.is_empty()).then(|| ("reject", list(policy.reject.iter().map(reject))))
 }

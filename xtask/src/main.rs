@@ -7,6 +7,7 @@ mod cost;
 mod demo;
 mod regenerate;
 mod release;
+mod selections;
 mod soak;
 mod test;
 mod tidy;
@@ -37,13 +38,15 @@ enum Command {
     Up(up::Arguments),
     /// Check the rules of this repository that neither the compiler nor clippy knows.
     Tidy,
+    /// Check that the commands of the README compile with only the packages that they select.
+    CheckReadme,
     /// Measure generated code against handwritten code, and how long generating and compiling take.
     Bench(bench::Arguments),
     /// Generate and compile all documents of a folder, and print a table.
     Corpus(corpus::Arguments),
     /// Run in full what `test` only samples, and repeat the tests that stop or overload a running service.
     Soak(soak::Arguments),
-    /// Check advisories, the public API, and installations from packaged crates and from git.
+    /// Check advisories, the public API, the features of each package, and installations from packaged crates and from git.
     ReleaseCheck(release::Arguments),
     #[command(hide = true)]
     CorpusDocument(corpus::DocumentArguments),
@@ -58,6 +61,7 @@ fn main() -> ExitCode {
         Command::Regenerate(arguments) => regenerate::run(&arguments),
         Command::Up(arguments) => up::run(&arguments),
         Command::Tidy => tidy::run(),
+        Command::CheckReadme => selections::check_readme(),
         Command::Bench(arguments) => bench::run(&arguments),
         Command::Corpus(arguments) => corpus::run(&arguments),
         Command::Soak(arguments) => soak::run(&arguments),

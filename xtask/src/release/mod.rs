@@ -6,8 +6,8 @@ mod source;
 use clap::ValueEnum;
 
 pub(crate) use self::source::export_release;
-use crate::test;
 use crate::workspace::{self, Outcome, cargo, git, root};
+use crate::{selections, test};
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Arguments {
@@ -22,6 +22,8 @@ enum Check {
     Advisories,
     /// The published crates keep the public API of the last release. Needs cargo-semver-checks.
     Api,
+    /// Each package compiles alone: with its default features, without them, and with each single feature.
+    Features,
     /// The command installs from packaged crates, and the README's example works with it.
     Packaged,
     /// The same from the git URL of this clone.
@@ -50,7 +52,7 @@ impl Check {
             Self::Git if !workspace::output(git().args(["status", "--porcelain"]))?.is_empty() => {
                 Err("commit your changes first: an installation from git would not contain them".to_owned())
             }
-            Self::Git | Self::Packaged | Self::Templates => Ok(()),
+            Self::Features | Self::Git | Self::Packaged | Self::Templates => Ok(()),
         }
     }
 
@@ -58,6 +60,7 @@ impl Check {
         match self {
             Self::Advisories => workspace::run(cargo().args(["deny", "check", "advisories"])),
             Self::Api => api::compare_with_release(),
+            Self::Features => selections::check_each_package(),
             Self::Packaged => test_installed("packaged", "readme::five_minutes"),
             Self::Git => test_installed(&format!("file://{}", root().display()), "readme::five_minutes"),
             Self::Templates => {

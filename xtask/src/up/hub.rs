@@ -7,6 +7,8 @@ use std::path::PathBuf;
 use crate::components::{KCP, kcp};
 use crate::workspace::{Outcome, cargo, root};
 
+pub(super) const SELECTION: &[&str] = &["--package", "counterpart-hub-tour"];
+
 #[derive(Debug, clap::Args)]
 pub(super) struct Arguments {
     /// The address on which the hub listens.
@@ -20,7 +22,7 @@ pub(super) struct Arguments {
 /// Replaces this process, so that the tour receives all signals.
 pub(super) fn run_up(arguments: &Arguments) -> Outcome {
     let mut tour = cargo();
-    tour.args(["run", "--package", "counterpart-hub-tour", "--", "--listen", &arguments.listen.to_string()]);
+    tour.arg("run").args(SELECTION).args(["--", "--listen", &arguments.listen.to_string()]);
     tour.envs(kcp().map(|program| (KCP, program)));
     let error = tour.arg("--data").arg(root().join(&arguments.data)).current_dir(root()).exec();
     Err(format!("cargo cannot be started: {error}"))

@@ -10,6 +10,10 @@ use clap::Subcommand;
 
 use crate::workspace::Outcome;
 
+/// The arguments with which each command has cargo select its packages and targets.
+pub(crate) const SELECTIONS: [&[&str]; 4] =
+    [hub::SELECTION, plugin::SELECTION, provider_bundles::SELECTION, provisioner::SELECTION];
+
 #[derive(Debug, clap::Args)]
 pub(crate) struct Arguments {
     #[command(subcommand)]

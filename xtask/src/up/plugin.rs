@@ -31,6 +31,16 @@ const STEPS: &[(&str, &[&str])] = &[
     ("delete the backups as well", &["teardown", "demo", "--delete-backups", "--yes"]),
 ];
 
+pub(super) const SELECTION: &[&str] = &[
+    "--package",
+    "counterpart-plugins",
+    "--package",
+    "counterpart-plugin-local",
+    "--package",
+    "counterpart-test-signing",
+    "--bins",
+];
+
 #[derive(Debug, clap::Args)]
 pub(super) struct Arguments {
     /// Keep the folder of the previous run, with its provider and signature.
@@ -44,9 +54,7 @@ pub(super) struct Arguments {
 /// `cargo xtask up plugin`
 pub(super) fn run_up(arguments: &Arguments) -> Outcome {
     println!("building the host and a provider");
-    let packages = ["counterpart-plugins", "counterpart-plugin-local", "counterpart-test-signing"];
-    let packages = packages.iter().flat_map(|package| ["--package", package]);
-    run(cargo().args(["build", "--bins"]).args(packages))?;
+    run(cargo().arg("build").args(SELECTION))?;
     let place = Place { data: root().join(&arguments.data), programs: target().join("debug") };
     if !arguments.keep || !place.data.exists() {
         place.prepare()?;

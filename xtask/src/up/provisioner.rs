@@ -21,6 +21,8 @@ const STEPS: &[(&str, &str)] = &[
     ("and repairs it", "counterpart-control apply"),
 ];
 
+pub(super) const SELECTION: &[&str] = &["--package", "counterpart-provisioner", "--package", "control-plane"];
+
 #[derive(Debug, clap::Args)]
 pub(super) struct Arguments {
     /// Delete the data of the previous run first.
@@ -37,7 +39,7 @@ pub(super) struct Arguments {
 /// `cargo xtask up provisioner`
 pub(super) fn run_up(arguments: &Arguments) -> Outcome {
     println!("building the programs");
-    run(cargo().args(["build", "--package", "counterpart-provisioner", "--package", "control-plane"]))?;
+    run(cargo().arg("build").args(SELECTION))?;
     let data = root().join(&arguments.data);
     prepare(&data, arguments)?;
     // The terminal sends Ctrl-C to the provisioner too. This process ignores it and waits until the provisioner has ended.

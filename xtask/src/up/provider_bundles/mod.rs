@@ -31,6 +31,9 @@ relationships: |-
   group:operators#member@user:linus
 ";
 
+pub(super) const SELECTION: &[&str] =
+    &["--package", "counterpart-server", "--package", "portal", "--bins", "--examples"];
+
 #[derive(Debug, clap::Args)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub(super) struct Arguments {
@@ -70,7 +73,7 @@ pub(super) fn run_up(arguments: &Arguments) -> Outcome {
     };
     regenerate::check()?;
     let mut build = cargo();
-    build.args(["build", "--package", "counterpart-server", "--package", "portal", "--bins", "--examples"]);
+    build.arg("build").args(SELECTION);
     if arguments.release {
         build.arg("--release");
     }

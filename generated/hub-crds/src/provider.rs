@@ -59,7 +59,7 @@ object! {
         pub message: String = required "message" text(0, 32_768),
         pub last_transition_time: DateTime = required "lastTransitionTime" value,
         pub observed_generation: Option<u64> =
-            optional "observedGeneration" u64_if(0, 9_223_372_036_854_775_807),
+            optional "observedGeneration" u64_if(0, i64::MAX as u64),
     }
 }
 

@@ -4,6 +4,7 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
+use counterpart::indexed;
 use counterpart::server::*;
 
 mod enablement;
@@ -13,7 +14,7 @@ mod sign_in;
 mod tools;
 mod workspaces;
 
-/// What the runtime knows of the contract. Operations refer to `responses` and `schemes` by index.
+/// What the runtime knows of the contract.
 pub(crate) static SURFACE: Surface = Surface {
     contract: "hub-v2",
     version: "2.0.0",
@@ -22,44 +23,38 @@ pub(crate) static SURFACE: Surface = Surface {
         Phase::NotAcceptable, Phase::MediaType, Phase::TooLarge, Phase::Unreadable, Phase::Reject,
         Phase::Shape, Phase::RejectShape, Phase::Constraint,
     ],
-    schemes: &[
-        Scheme { name: "bearer", kind: SchemeKind::Bearer },
-        Scheme { name: "provider", kind: SchemeKind::Bearer },
-        Scheme {
+    schemes: Schemes::entries(),
+    responses: Prepared::entries(),
+    service_errors: &[
+        (ServiceError::PathNotFound, Prepared::ROUTE_NOT_FOUND),
+        (ServiceError::MethodNotAllowed, Prepared::METHOD_NOT_ALLOWED),
+        (ServiceError::RequestTimeout, Prepared::REQUEST_TIMEOUT),
+        (ServiceError::UriTooLong, Prepared::URI_TOO_LONG),
+        (ServiceError::HeadersTooLarge, Prepared::HEADERS_TOO_LARGE),
+        (ServiceError::Overloaded, Prepared::OVERLOADED),
+    ],
+    operations: &joined::<15>(&[
+        sign_in::OPERATIONS, workspaces::OPERATIONS, providers::OPERATIONS, enablement::OPERATIONS,
+        proxies::OPERATIONS, tools::OPERATIONS,
+    ]),
+};
+
+indexed! {
+    /// The security schemes.
+    struct Schemes: Scheme {
+        BEARER = Scheme { name: "bearer", kind: SchemeKind::Bearer },
+        PROVIDER = Scheme { name: "provider", kind: SchemeKind::Bearer },
+        PAGE = Scheme {
             name: "page",
             kind: SchemeKind::ApiKey(ApiKeyPlace::Header, "X-Kedge-Page-Token"),
         },
-    ],
-    responses: &[
-        PreparedResponse {
-            status: 500,
-            code: Some("internal"),
-            media_type: Some("application/problem+json"),
-            members: &[
-                ("type", Source::Literal(r#""https://errors.example.com/internal""#)),
-                ("title", Source::Literal(r#""Internal error""#)),
-                ("status", Source::Literal("500")),
-                ("detail", Source::Violations(Form::Joined)),
-                ("instance", Source::Instance),
-                ("code", Source::Literal(r#""internal""#)),
-            ],
-            headers: &[],
-        },
-        PreparedResponse {
-            status: 415,
-            code: Some("unsupported_media_type"),
-            media_type: Some("application/problem+json"),
-            members: &[
-                ("type", Source::Literal(r#""https://errors.example.com/unsupported-media-type""#)),
-                ("title", Source::Literal(r#""Unsupported media type""#)),
-                ("status", Source::Literal("415")),
-                ("detail", Source::Violations(Form::Joined)),
-                ("instance", Source::Instance),
-                ("code", Source::Literal(r#""unsupported_media_type""#)),
-            ],
-            headers: &[],
-        },
-        PreparedResponse {
+    }
+}
+
+indexed! {
+    /// Error responses that are sent without a handler.
+    struct Prepared: PreparedResponse {
+        BODY_TOO_LARGE = PreparedResponse {
             status: 413,
             code: Some("body_too_large"),
             media_type: Some("application/problem+json"),
@@ -73,161 +68,7 @@ pub(crate) static SURFACE: Surface = Surface {
             ],
             headers: &[],
         },
-        PreparedResponse {
-            status: 400,
-            code: Some("invalid_body"),
-            media_type: Some("application/problem+json"),
-            members: &[
-                ("type", Source::Literal(r#""https://errors.example.com/invalid-body""#)),
-                ("title", Source::Literal(r#""Invalid body""#)),
-                ("status", Source::Literal("400")),
-                ("detail", Source::Violations(Form::Joined)),
-                ("instance", Source::Instance),
-                ("code", Source::Literal(r#""invalid_body""#)),
-            ],
-            headers: &[],
-        },
-        PreparedResponse {
-            status: 401,
-            code: Some("unauthenticated"),
-            media_type: Some("application/problem+json"),
-            members: &[
-                ("type", Source::Literal(r#""https://errors.example.com/unauthenticated""#)),
-                ("title", Source::Literal(r#""Not authenticated""#)),
-                ("status", Source::Literal("401")),
-                ("detail", Source::Violations(Form::Joined)),
-                ("instance", Source::Instance),
-                ("code", Source::Literal(r#""unauthenticated""#)),
-            ],
-            headers: &[],
-        },
-        PreparedResponse {
-            status: 403,
-            code: Some("not_a_member"),
-            media_type: Some("application/problem+json"),
-            members: &[
-                ("type", Source::Literal(r#""https://errors.example.com/not-a-member""#)),
-                ("title", Source::Literal(r#""Not a member""#)),
-                ("status", Source::Literal("403")),
-                ("detail", Source::Violations(Form::Joined)),
-                ("instance", Source::Instance),
-                ("code", Source::Literal(r#""not_a_member""#)),
-            ],
-            headers: &[],
-        },
-        PreparedResponse {
-            status: 404,
-            code: Some("provider_not_found"),
-            media_type: Some("application/problem+json"),
-            members: &[
-                ("type", Source::Literal(r#""https://errors.example.com/provider-not-found""#)),
-                ("title", Source::Literal(r#""No such provider""#)),
-                ("status", Source::Literal("404")),
-                ("detail", Source::Violations(Form::Joined)),
-                ("instance", Source::Instance),
-                ("code", Source::Literal(r#""provider_not_found""#)),
-            ],
-            headers: &[],
-        },
-        PreparedResponse {
-            status: 400,
-            code: Some("tenant_mismatch"),
-            media_type: Some("application/problem+json"),
-            members: &[
-                ("type", Source::Literal(r#""https://errors.example.com/tenant-mismatch""#)),
-                ("title", Source::Literal(r#""Tenant mismatch""#)),
-                ("status", Source::Literal("400")),
-                ("detail", Source::Violations(Form::Joined)),
-                ("instance", Source::Instance),
-                ("code", Source::Literal(r#""tenant_mismatch""#)),
-            ],
-            headers: &[],
-        },
-        PreparedResponse {
-            status: 409,
-            code: Some("not_a_provider_binding"),
-            media_type: Some("application/problem+json"),
-            members: &[
-                ("type", Source::Literal(r#""https://errors.example.com/not-a-provider-binding""#)),
-                ("title", Source::Literal(r#""Not a provider's binding""#)),
-                ("status", Source::Literal("409")),
-                ("detail", Source::Violations(Form::Joined)),
-                ("instance", Source::Instance),
-                ("code", Source::Literal(r#""not_a_provider_binding""#)),
-            ],
-            headers: &[],
-        },
-        PreparedResponse {
-            status: 404,
-            code: Some("mcp_server_not_found"),
-            media_type: Some("application/problem+json"),
-            members: &[
-                ("type", Source::Literal(r#""https://errors.example.com/mcp-server-not-found""#)),
-                ("title", Source::Literal(r#""No such MCP server""#)),
-                ("status", Source::Literal("404")),
-                ("detail", Source::Violations(Form::Joined)),
-                ("instance", Source::Instance),
-                ("code", Source::Literal(r#""mcp_server_not_found""#)),
-            ],
-            headers: &[],
-        },
-        PreparedResponse {
-            status: 404,
-            code: Some("route_not_found"),
-            media_type: Some("application/problem+json"),
-            members: &[
-                ("type", Source::Literal(r#""https://errors.example.com/route-not-found""#)),
-                ("title", Source::Literal(r#""No such path""#)),
-                ("status", Source::Literal("404")),
-                ("detail", Source::Detail),
-                ("instance", Source::Instance),
-                ("code", Source::Literal(r#""route_not_found""#)),
-            ],
-            headers: &[],
-        },
-        PreparedResponse {
-            status: 405,
-            code: Some("method_not_allowed"),
-            media_type: Some("application/problem+json"),
-            members: &[
-                ("type", Source::Literal(r#""https://errors.example.com/method-not-allowed""#)),
-                ("title", Source::Literal(r#""Method not allowed""#)),
-                ("status", Source::Literal("405")),
-                ("detail", Source::Detail),
-                ("instance", Source::Instance),
-                ("code", Source::Literal(r#""method_not_allowed""#)),
-            ],
-            headers: &[],
-        },
-        PreparedResponse {
-            status: 408,
-            code: Some("request_timeout"),
-            media_type: Some("application/problem+json"),
-            members: &[
-                ("type", Source::Literal(r#""https://errors.example.com/request-timeout""#)),
-                ("title", Source::Literal(r#""Request timeout""#)),
-                ("status", Source::Literal("408")),
-                ("detail", Source::Detail),
-                ("instance", Source::Instance),
-                ("code", Source::Literal(r#""request_timeout""#)),
-            ],
-            headers: &[],
-        },
-        PreparedResponse {
-            status: 414,
-            code: Some("uri_too_long"),
-            media_type: Some("application/problem+json"),
-            members: &[
-                ("type", Source::Literal(r#""https://errors.example.com/uri-too-long""#)),
-                ("title", Source::Literal(r#""URI too long""#)),
-                ("status", Source::Literal("414")),
-                ("detail", Source::Detail),
-                ("instance", Source::Instance),
-                ("code", Source::Literal(r#""uri_too_long""#)),
-            ],
-            headers: &[],
-        },
-        PreparedResponse {
+        HEADERS_TOO_LARGE = PreparedResponse {
             status: 431,
             code: Some("headers_too_large"),
             media_type: Some("application/problem+json"),
@@ -241,7 +82,91 @@ pub(crate) static SURFACE: Surface = Surface {
             ],
             headers: &[],
         },
-        PreparedResponse {
+        INTERNAL = PreparedResponse {
+            status: 500,
+            code: Some("internal"),
+            media_type: Some("application/problem+json"),
+            members: &[
+                ("type", Source::Literal(r#""https://errors.example.com/internal""#)),
+                ("title", Source::Literal(r#""Internal error""#)),
+                ("status", Source::Literal("500")),
+                ("detail", Source::Violations(Form::Joined)),
+                ("instance", Source::Instance),
+                ("code", Source::Literal(r#""internal""#)),
+            ],
+            headers: &[],
+        },
+        INVALID_BODY = PreparedResponse {
+            status: 400,
+            code: Some("invalid_body"),
+            media_type: Some("application/problem+json"),
+            members: &[
+                ("type", Source::Literal(r#""https://errors.example.com/invalid-body""#)),
+                ("title", Source::Literal(r#""Invalid body""#)),
+                ("status", Source::Literal("400")),
+                ("detail", Source::Violations(Form::Joined)),
+                ("instance", Source::Instance),
+                ("code", Source::Literal(r#""invalid_body""#)),
+            ],
+            headers: &[],
+        },
+        MCP_SERVER_NOT_FOUND = PreparedResponse {
+            status: 404,
+            code: Some("mcp_server_not_found"),
+            media_type: Some("application/problem+json"),
+            members: &[
+                ("type", Source::Literal(r#""https://errors.example.com/mcp-server-not-found""#)),
+                ("title", Source::Literal(r#""No such MCP server""#)),
+                ("status", Source::Literal("404")),
+                ("detail", Source::Violations(Form::Joined)),
+                ("instance", Source::Instance),
+                ("code", Source::Literal(r#""mcp_server_not_found""#)),
+            ],
+            headers: &[],
+        },
+        METHOD_NOT_ALLOWED = PreparedResponse {
+            status: 405,
+            code: Some("method_not_allowed"),
+            media_type: Some("application/problem+json"),
+            members: &[
+                ("type", Source::Literal(r#""https://errors.example.com/method-not-allowed""#)),
+                ("title", Source::Literal(r#""Method not allowed""#)),
+                ("status", Source::Literal("405")),
+                ("detail", Source::Detail),
+                ("instance", Source::Instance),
+                ("code", Source::Literal(r#""method_not_allowed""#)),
+            ],
+            headers: &[],
+        },
+        NOT_A_MEMBER = PreparedResponse {
+            status: 403,
+            code: Some("not_a_member"),
+            media_type: Some("application/problem+json"),
+            members: &[
+                ("type", Source::Literal(r#""https://errors.example.com/not-a-member""#)),
+                ("title", Source::Literal(r#""Not a member""#)),
+                ("status", Source::Literal("403")),
+                ("detail", Source::Violations(Form::Joined)),
+                ("instance", Source::Instance),
+                ("code", Source::Literal(r#""not_a_member""#)),
+            ],
+            headers: &[],
+        },
+        NOT_A_PROVIDER_BINDING = PreparedResponse {
+            status: 409,
+            code: Some("not_a_provider_binding"),
+            media_type: Some("application/problem+json"),
+            members: &[
+                ("type", Source::Literal(r#""https://errors.example.com/not-a-provider-binding""#)),
+                ("title", Source::Literal(r#""Not a provider's binding""#)),
+                ("status", Source::Literal("409")),
+                ("detail", Source::Violations(Form::Joined)),
+                ("instance", Source::Instance),
+                ("code", Source::Literal(r#""not_a_provider_binding""#)),
+            ],
+            headers: &[],
+        },
+        OVERLOADED = PreparedResponse {
             status: 503,
             code: Some("overloaded"),
             media_type: Some("application/problem+json"),
@@ -255,17 +180,103 @@ pub(crate) static SURFACE: Surface = Surface {
             ],
             headers: &[("Retry-After", "1")],
         },
-    ],
-    service_errors: &[
-        (ServiceError::PathNotFound, 10),
-        (ServiceError::MethodNotAllowed, 11),
-        (ServiceError::RequestTimeout, 12),
-        (ServiceError::UriTooLong, 13),
-        (ServiceError::HeadersTooLarge, 14),
-        (ServiceError::Overloaded, 15),
-    ],
-    operations: &joined::<15>(&[
-        sign_in::OPERATIONS, workspaces::OPERATIONS, providers::OPERATIONS, enablement::OPERATIONS,
-        proxies::OPERATIONS, tools::OPERATIONS,
-    ]),
-};
+        PROVIDER_NOT_FOUND = PreparedResponse {
+            status: 404,
+            code: Some("provider_not_found"),
+            media_type: Some("application/problem+json"),
+            members: &[
+                ("type", Source::Literal(r#""https://errors.example.com/provider-not-found""#)),
+                ("title", Source::Literal(r#""No such provider""#)),
+                ("status", Source::Literal("404")),
+                ("detail", Source::Violations(Form::Joined)),
+                ("instance", Source::Instance),
+                ("code", Source::Literal(r#""provider_not_found""#)),
+            ],
+            headers: &[],
+        },
+        REQUEST_TIMEOUT = PreparedResponse {
+            status: 408,
+            code: Some("request_timeout"),
+            media_type: Some("application/problem+json"),
+            members: &[
+                ("type", Source::Literal(r#""https://errors.example.com/request-timeout""#)),
+                ("title", Source::Literal(r#""Request timeout""#)),
+                ("status", Source::Literal("408")),
+                ("detail", Source::Detail),
+                ("instance", Source::Instance),
+                ("code", Source::Literal(r#""request_timeout""#)),
+            ],
+            headers: &[],
+        },
+        ROUTE_NOT_FOUND = PreparedResponse {
+            status: 404,
+            code: Some("route_not_found"),
+            media_type: Some("application/problem+json"),
+            members: &[
+                ("type", Source::Literal(r#""https://errors.example.com/route-not-found""#)),
+                ("title", Source::Literal(r#""No such path""#)),
+                ("status", Source::Literal("404")),
+                ("detail", Source::Detail),
+                ("instance", Source::Instance),
+                ("code", Source::Literal(r#""route_not_found""#)),
+            ],
+            headers: &[],
+        },
+        TENANT_MISMATCH = PreparedResponse {
+            status: 400,
+            code: Some("tenant_mismatch"),
+            media_type: Some("application/problem+json"),
+            members: &[
+                ("type", Source::Literal(r#""https://errors.example.com/tenant-mismatch""#)),
+                ("title", Source::Literal(r#""Tenant mismatch""#)),
+                ("status", Source::Literal("400")),
+                ("detail", Source::Violations(Form::Joined)),
+                ("instance", Source::Instance),
+                ("code", Source::Literal(r#""tenant_mismatch""#)),
+            ],
+            headers: &[],
+        },
+        UNAUTHENTICATED = PreparedResponse {
+            status: 401,
+            code: Some("unauthenticated"),
+            media_type: Some("application/problem+json"),
+            members: &[
+                ("type", Source::Literal(r#""https://errors.example.com/unauthenticated""#)),
+                ("title", Source::Literal(r#""Not authenticated""#)),
+                ("status", Source::Literal("401")),
+                ("detail", Source::Violations(Form::Joined)),
+                ("instance", Source::Instance),
+                ("code", Source::Literal(r#""unauthenticated""#)),
+            ],
+            headers: &[],
+        },
+        UNSUPPORTED_MEDIA_TYPE = PreparedResponse {
+            status: 415,
+            code: Some("unsupported_media_type"),
+            media_type: Some("application/problem+json"),
+            members: &[
+                ("type", Source::Literal(r#""https://errors.example.com/unsupported-media-type""#)),
+                ("title", Source::Literal(r#""Unsupported media type""#)),
+                ("status", Source::Literal("415")),
+                ("detail", Source::Violations(Form::Joined)),
+                ("instance", Source::Instance),
+                ("code", Source::Literal(r#""unsupported_media_type""#)),
+            ],
+            headers: &[],
+        },
+        URI_TOO_LONG = PreparedResponse {
+            status: 414,
+            code: Some("uri_too_long"),
+            media_type: Some("application/problem+json"),
+            members: &[
+                ("type", Source::Literal(r#""https://errors.example.com/uri-too-long""#)),
+                ("title", Source::Literal(r#""URI too long""#)),
+                ("status", Source::Literal("414")),
+                ("detail", Source::Detail),
+                ("instance", Source::Instance),
+                ("code", Source::Literal(r#""uri_too_long""#)),
+            ],
+            headers: &[],
+        },
+    }
+}

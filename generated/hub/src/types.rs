@@ -9,13 +9,13 @@ use counterpart::{Format, Pattern, Text, Uri, object, string_enum, text_type};
 text_type! {
     /// The name of a provider.
     pub struct ProviderName =
-        text_where(&Text { min: 1, max: 63, pattern: Some(&PATTERN_087BCD92), ..Text::ANY });
+        text_where(&Text { min: 1, max: 63, pattern: Some(&PROVIDER_NAME_PATTERN), ..Text::ANY });
 }
 
 text_type! {
     /// The name of an organization or of a workspace within one.
     pub struct WorkspaceName =
-        text_where(&Text { min: 1, max: 63, pattern: Some(&PATTERN_087BCD92), ..Text::ANY });
+        text_where(&Text { min: 1, max: 63, pattern: Some(&WORKSPACE_NAME_PATTERN), ..Text::ANY });
 }
 
 object! {
@@ -170,7 +170,7 @@ object! {
     pub struct PageToken, open {
         pub token: String = required "token" string,
         /// Seconds until the token expires.
-        pub expires_in: u64 = required "expiresIn" u64(1, 9_223_372_036_854_775_807),
+        pub expires_in: u64 = required "expiresIn" u64(1, i64::MAX as u64),
     }
 }
 
@@ -189,5 +189,6 @@ counterpart::serde_bridge! {
     EnablementState, PageToken, McpServer,
 }
 
-static PATTERN_087BCD92: Pattern =
+static PROVIDER_NAME_PATTERN: Pattern =
     Pattern::new("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$", r"^[a-z0-9](?:[\-a-z0-9]*[a-z0-9])?$");
+use self::PROVIDER_NAME_PATTERN as WORKSPACE_NAME_PATTERN;

@@ -262,7 +262,7 @@ problem! {
         code "code",
         /// The number of these Clouds; absent if one was attached during the deletion.
         pub referencing_clouds: Option<u64> =
-            optional "referencing_clouds" u64_if(1, 9_223_372_036_854_775_807),
+            optional "referencing_clouds" u64_if(1, i64::MAX as u64),
     }
 }
 
@@ -491,7 +491,7 @@ problem! {
         instance "instance",
         code "code",
     }
-    header pub retry_after: u32 = header("Retry-After").whole() => required u32(1, 2_147_483_647);
+    header pub retry_after: u32 = header("Retry-After").whole() => required u32(1, i32::MAX as u32);
 }
 
 #[cfg(feature = "serde")]

@@ -14,7 +14,7 @@ newtype! {
     #[derive(Copy, Eq, Hash, PartialOrd, Ord)]
     pub struct ProviderBundleId(Uuid) = with(
         |v| v.text_where(&Text {
-            pattern: Some(&PATTERN_A8163064),
+            pattern: Some(&PROVIDER_BUNDLE_ID_PATTERN),
             ..Text::ANY
         }).and_then(|_| v.value())
     );
@@ -25,7 +25,7 @@ newtype! {
     #[derive(Copy, Eq, Hash, PartialOrd, Ord)]
     pub struct CloudId(Uuid) = with(
         |v| v.text_where(&Text {
-            pattern: Some(&PATTERN_A8163064),
+            pattern: Some(&CLOUD_ID_PATTERN),
             ..Text::ANY
         }).and_then(|_| v.value())
     );
@@ -39,7 +39,7 @@ text_type! {
 text_type! {
     /// A unique handle that cannot be changed.
     pub struct Slug =
-        text_where(&Text { min: 1, max: 63, pattern: Some(&PATTERN_DEA5200B), ..Text::ANY });
+        text_where(&Text { min: 1, max: 63, pattern: Some(&SLUG_PATTERN), ..Text::ANY });
 }
 
 text_type! {
@@ -47,7 +47,7 @@ text_type! {
     pub struct DisplayName = text_where(&Text {
         min: 1,
         max: 256,
-        pattern: Some(&PATTERN_32DEA821),
+        pattern: Some(&DISPLAY_NAME_PATTERN),
         trim: true,
         ..Text::ANY
     });
@@ -55,6 +55,7 @@ text_type! {
 
 string_enum! {
     /// The provider that the packages belong to.
+    #[derive(PartialOrd, Ord)]
     pub enum CloudProvider {
         Aws = "aws",
         Azure = "azure",
@@ -67,25 +68,33 @@ string_enum! {
 text_type! {
     /// The OCI repository of a package, without a tag or digest.
     pub struct PackageSource =
-        text_where(&Text { min: 1, max: 255, pattern: Some(&PATTERN_ABA6FE9C), ..Text::ANY });
+        text_where(&Text { min: 1, max: 255, pattern: Some(&PACKAGE_SOURCE_PATTERN), ..Text::ANY });
 }
 
 text_type! {
     /// The tag or the digest that a package is pinned to.
-    pub struct PackageVersion =
-        text_where(&Text { min: 1, max: 128, pattern: Some(&PATTERN_943EEBEE), ..Text::ANY });
+    pub struct PackageVersion = text_where(&Text {
+        min: 1,
+        max: 128,
+        pattern: Some(&PACKAGE_VERSION_PATTERN),
+        ..Text::ANY
+    });
 }
 
 text_type! {
     /// The API group and version of the ProviderConfig of all packages.
-    pub struct ProviderConfigApiVersion =
-        text_where(&Text { min: 1, max: 317, pattern: Some(&PATTERN_1D6C5635), ..Text::ANY });
+    pub struct ProviderConfigApiVersion = text_where(&Text {
+        min: 1,
+        max: 317,
+        pattern: Some(&PROVIDER_CONFIG_API_VERSION_PATTERN),
+        ..Text::ANY
+    });
 }
 
 newtype! {
     /// The number of a published version, starting with 1.
     #[derive(Copy, Eq, Hash, PartialOrd, Ord)]
-    pub struct VersionNumber(u64) = u64(1, 9_223_372_036_854_775_807);
+    pub struct VersionNumber(u64) = u64(1, i64::MAX as u64);
 }
 
 /// A time in UTC.
@@ -94,13 +103,13 @@ pub type Timestamp = DateTime;
 text_type! {
     /// The principal that published a version; empty for versions that are older than the history.
     pub struct Publisher =
-        text_where(&Text { max: 1041, pattern: Some(&PATTERN_E79EFA1C), ..Text::ANY });
+        text_where(&Text { max: 1041, pattern: Some(&PUBLISHER_PATTERN), ..Text::ANY });
 }
 
 text_type! {
     /// A principal, in the notation of the authorization backend.
     pub struct Subject =
-        text_where(&Text { max: 1041, pattern: Some(&PATTERN_1B6B9D22), ..Text::ANY });
+        text_where(&Text { max: 1041, pattern: Some(&SUBJECT_PATTERN), ..Text::ANY });
 }
 
 object! {
@@ -150,6 +159,7 @@ object! {
 string_enum! {
     /// The reason for the denial. Callers that may observe the object receive `insufficient_relation`;
     /// all others receive `out_of_scope`, whether the object exists or not.
+    #[derive(PartialOrd, Ord)]
     pub enum DenialReason {
         OutOfScope = "out_of_scope",
         InsufficientRelation = "insufficient_relation",
@@ -159,12 +169,13 @@ string_enum! {
 
 text_type! {
     /// The ULID of the denial in the audit log.
-    pub struct CorrelationId = text_where(&Text { pattern: Some(&PATTERN_4BE58C08), ..Text::ANY });
+    pub struct CorrelationId =
+        text_where(&Text { pattern: Some(&CORRELATION_ID_PATTERN), ..Text::ANY });
 }
 
 text_type! {
     /// An object and one of its relations, such as `domain:acme#admin`.
-    pub struct Userset = text_where(&Text { pattern: Some(&PATTERN_CFCD13AD), ..Text::ANY });
+    pub struct Userset = text_where(&Text { pattern: Some(&USERSET_PATTERN), ..Text::ANY });
 }
 
 object! {
@@ -179,6 +190,7 @@ object! {
 newtype! {
     /// The packages of a declaration. Sources are unique, and responses sort the packages by
     /// source.
+    #[derive(Eq, Hash)]
     pub struct ProviderPackages(Vec<CloudProviderPackage>) =
         items_where(&Items { min: 1, max: 16, unique: Unique::By(&["source"]) });
 }
@@ -433,6 +445,7 @@ object! {
 
 string_enum! {
     /// `items`
+    #[derive(PartialOrd, Ord)]
     pub enum PatchProviderBundleAuditFieldsItem {
         DisplayName = "display_name",
         ProviderPackages = "provider_packages",
@@ -442,6 +455,7 @@ string_enum! {
 
 string_enum! {
     /// `items`
+    #[derive(PartialOrd, Ord)]
     pub enum PatchCloudAuditFieldsItem {
         DisplayName = "display_name",
         ProviderBundleId = "provider_bundle_id",
@@ -449,6 +463,22 @@ string_enum! {
         ProviderPackages = "provider_packages",
         ProviderConfigApiVersion = "provider_config_api_version",
     }
+}
+
+counterpart::eq_by_json! {
+    Problem, PermissionDenied, CloudProviderPackage, ProviderBundleCreateRequest,
+    ProviderBundlePatchRequest, ProviderBundleResponse, ProviderBundleList, ProviderBundleCloudRef,
+    ProviderBundleCloudList, ProviderBundleVersion, ProviderBundleVersionList, CloudCreateRequest,
+    CloudPatchRequest, CloudResponse, CloudList, ProviderBundleCreated, ProviderBundleUpdated,
+    ProviderBundleDeleted, CloudCreated, CloudUpdated, CloudDeleted,
+}
+
+counterpart::hash_by_json! {
+    Problem, PermissionDenied, CloudProviderPackage, ProviderBundleCreateRequest,
+    ProviderBundlePatchRequest, ProviderBundleResponse, ProviderBundleList, ProviderBundleCloudRef,
+    ProviderBundleCloudList, ProviderBundleVersion, ProviderBundleVersionList, CloudCreateRequest,
+    CloudPatchRequest, CloudResponse, CloudList, ProviderBundleCreated, ProviderBundleUpdated,
+    ProviderBundleDeleted, CloudCreated, CloudUpdated, CloudDeleted,
 }
 
 #[cfg(feature = "serde")]
@@ -463,37 +493,38 @@ counterpart::serde_bridge! {
     CloudDeleted, PatchProviderBundleAuditFieldsItem, PatchCloudAuditFieldsItem,
 }
 
-static PATTERN_1B6B9D22: Pattern = Pattern::new(
-    "^(user|service_identity):[A-Za-z0-9/_|=+-]{1,1024}$",
-    r"^(?:user|service_identity):[A-Za-z0-9/_\|=\+\-]{1,1024}$",
-);
-static PATTERN_1D6C5635: Pattern = Pattern::new(
-    r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/v[0-9]+((alpha|beta)[0-9]+)?$",
-    r"^[a-z0-9](?:[\-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[\-a-z0-9]*[a-z0-9])?)+/v[0-9]+(?:(?:alpha|beta)[0-9]+)?$",
-);
-static PATTERN_32DEA821: Pattern =
-    Pattern::new(r"^[^\u0000-\u001F\u007F-\u009F]+$", r"^[^\u{0}-\u{1F}\u{7F}-\u{9F}]+$");
-static PATTERN_4BE58C08: Pattern =
+static CORRELATION_ID_PATTERN: Pattern =
     Pattern::new("^[0-7][0-9A-HJKMNP-TV-Z]{25}$", "^[0-7][0-9A-HJKMNP-TV-Z]{25}$");
-static PATTERN_943EEBEE: Pattern = Pattern::new(
-    "^([A-Za-z0-9_][A-Za-z0-9._-]{0,127}|sha256:[0-9a-f]{64})$",
-    r"^(?:[A-Za-z0-9_][A-Za-z0-9\._\-]{0,127}|sha256:[0-9a-f]{64})$",
-);
-static PATTERN_A8163064: Pattern = Pattern::new(
-    "^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$",
-    r"^[0-9A-Fa-f]{8}\-[0-9A-Fa-f]{4}\-7[0-9A-Fa-f]{3}\-[89ABab][0-9A-Fa-f]{3}\-[0-9A-Fa-f]{12}$",
-);
-static PATTERN_ABA6FE9C: Pattern = Pattern::new(
+static DISPLAY_NAME_PATTERN: Pattern =
+    Pattern::new(r"^[^\u0000-\u001F\u007F-\u009F]+$", r"^[^\u{0}-\u{1F}\u{7F}-\u{9F}]+$");
+static PACKAGE_SOURCE_PATTERN: Pattern = Pattern::new(
     r"^[a-z0-9]([a-z0-9.-]*[a-z0-9])?(:[0-9]{1,5})?(/[a-z0-9]+((\.|_|__|-+)[a-z0-9]+)*)+$",
     r"^[a-z0-9](?:[a-z0-9\.\-]*[a-z0-9])?(?::[0-9]{1,5})?(?:/[a-z0-9]+(?:(?:\.|_|__|\-+)[a-z0-9]+)*)+$",
 );
-static PATTERN_CFCD13AD: Pattern = Pattern::new(
-    r"^[a-z][a-z0-9_]*:[^#:@\s]+#[a-z][a-z0-9_]*$",
-    r"^[a-z][a-z0-9_]*:[^\#:@\t\n\x0B\x0C\r \u{A0}\u{FEFF}\p{Zs}\u{2028}\u{2029}]+\#[a-z][a-z0-9_]*$",
+static PACKAGE_VERSION_PATTERN: Pattern = Pattern::new(
+    "^([A-Za-z0-9_][A-Za-z0-9._-]{0,127}|sha256:[0-9a-f]{64})$",
+    r"^(?:[A-Za-z0-9_][A-Za-z0-9\._\-]{0,127}|sha256:[0-9a-f]{64})$",
 );
-static PATTERN_DEA5200B: Pattern =
-    Pattern::new("^[a-z0-9]+(-[a-z0-9]+)*$", r"^[a-z0-9]+(?:\-[a-z0-9]+)*$");
-static PATTERN_E79EFA1C: Pattern = Pattern::new(
+static PROVIDER_BUNDLE_ID_PATTERN: Pattern = Pattern::new(
+    "^[0-9A-Fa-f]{8}-[0-9A-Fa-f]{4}-7[0-9A-Fa-f]{3}-[89ABab][0-9A-Fa-f]{3}-[0-9A-Fa-f]{12}$",
+    r"^[0-9A-Fa-f]{8}\-[0-9A-Fa-f]{4}\-7[0-9A-Fa-f]{3}\-[89ABab][0-9A-Fa-f]{3}\-[0-9A-Fa-f]{12}$",
+);
+use self::PROVIDER_BUNDLE_ID_PATTERN as CLOUD_ID_PATTERN;
+static PROVIDER_CONFIG_API_VERSION_PATTERN: Pattern = Pattern::new(
+    r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)+/v[0-9]+((alpha|beta)[0-9]+)?$",
+    r"^[a-z0-9](?:[\-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[\-a-z0-9]*[a-z0-9])?)+/v[0-9]+(?:(?:alpha|beta)[0-9]+)?$",
+);
+static PUBLISHER_PATTERN: Pattern = Pattern::new(
     "^((user|service_identity):[A-Za-z0-9/_|=+-]{1,1024})?$",
     r"^(?:(?:user|service_identity):[A-Za-z0-9/_\|=\+\-]{1,1024})?$",
+);
+static SLUG_PATTERN: Pattern =
+    Pattern::new("^[a-z0-9]+(-[a-z0-9]+)*$", r"^[a-z0-9]+(?:\-[a-z0-9]+)*$");
+static SUBJECT_PATTERN: Pattern = Pattern::new(
+    "^(user|service_identity):[A-Za-z0-9/_|=+-]{1,1024}$",
+    r"^(?:user|service_identity):[A-Za-z0-9/_\|=\+\-]{1,1024}$",
+);
+static USERSET_PATTERN: Pattern = Pattern::new(
+    r"^[a-z][a-z0-9_]*:[^#:@\s]+#[a-z][a-z0-9_]*$",
+    r"^[a-z][a-z0-9_]*:[^\#:@\t\n\x0B\x0C\r \u{A0}\u{FEFF}\p{Zs}\u{2028}\u{2029}]+\#[a-z][a-z0-9_]*$",
 );

@@ -4,10 +4,11 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
+use counterpart::indexed;
 use counterpart::server::*;
 use crate::operations;
 
-/// What the runtime knows of the contract. Operations refer to `responses` and `schemes` by index.
+/// What the runtime knows of the contract.
 pub(crate) static SURFACE: Surface = Surface {
     contract: "provisioner",
     version: "0.2.0",
@@ -17,26 +18,82 @@ pub(crate) static SURFACE: Surface = Surface {
         Phase::Cursor, Phase::Gate, Phase::NotAcceptable, Phase::Reject,
     ],
     schemes: &[],
-    responses: &[
-        PreparedResponse {
-            status: 400,
-            code: None,
-            media_type: Some("application/problem+json"),
-            members: &[
-                (
-                    "type",
-                    Source::Literal(r#""https://joomiz.example.invalid/problems/provisioner/malformed-change-set""#),
-                ),
-                ("title", Source::Literal(r#""Malformed change set""#)),
-                ("status", Source::Literal("400")),
-                ("detail", Source::Detail),
-                ("instance", Source::Instance),
-                ("violations", Source::Violations(Form::Sentences)),
+    responses: Prepared::entries(),
+    service_errors: &[
+        (ServiceError::PathNotFound, Prepared::NOT_FOUND),
+        (ServiceError::MethodNotAllowed, Prepared::METHOD_NOT_ALLOWED),
+        (ServiceError::RequestTimeout, Prepared::REQUEST_TIMEOUT),
+        (ServiceError::UriTooLong, Prepared::URI_TOO_LONG),
+        (ServiceError::HeadersTooLarge, Prepared::REQUEST_HEADER_FIELDS_TOO_LARGE),
+        (ServiceError::Overloaded, Prepared::SERVICE_UNAVAILABLE),
+    ],
+    operations: &[
+        Operation {
+            id: "Plan",
+            service: "provisioner",
+            faults: &[
+                (Fault::MediaType, Prepared::BAD_REQUEST_C54E),
+                (Fault::TooLarge, Prepared::BAD_REQUEST_C54E),
+                (Fault::Unreadable, Prepared::BAD_REQUEST_C54E),
+                (Fault::Shape, Prepared::BAD_REQUEST_C54E),
+                (Fault::Constraint, Prepared::BAD_REQUEST_C54E),
+                (Fault::Timeout, Prepared::INTERNAL_SERVER_ERROR),
+                (Fault::Panic, Prepared::INTERNAL_SERVER_ERROR),
+                (Fault::Answer, Prepared::INTERNAL_SERVER_ERROR),
             ],
-            headers: &[],
+            body_limit: Some(16_777_216),
+            ..Operation::of::<operations::PlanRequest, operations::PlanResponse>()
         },
-        PreparedResponse { status: 500, code: None, media_type: None, members: &[], headers: &[] },
-        PreparedResponse {
+        Operation {
+            id: "Apply",
+            service: "provisioner",
+            faults: &[
+                (Fault::MediaType, Prepared::BAD_REQUEST_C54E),
+                (Fault::TooLarge, Prepared::BAD_REQUEST_C54E),
+                (Fault::Unreadable, Prepared::BAD_REQUEST_C54E),
+                (Fault::Shape, Prepared::BAD_REQUEST_C54E),
+                (Fault::Constraint, Prepared::BAD_REQUEST_C54E),
+                (Fault::Timeout, Prepared::INTERNAL_SERVER_ERROR),
+                (Fault::Panic, Prepared::INTERNAL_SERVER_ERROR),
+                (Fault::Answer, Prepared::INTERNAL_SERVER_ERROR),
+            ],
+            body_limit: Some(16_777_216),
+            ..Operation::of::<operations::ApplyRequest, operations::ApplyResponse>()
+        },
+        Operation {
+            id: "Inspect",
+            service: "provisioner",
+            faults: &[
+                (Fault::MediaType, Prepared::BAD_REQUEST_241B),
+                (Fault::TooLarge, Prepared::BAD_REQUEST_241B),
+                (Fault::Unreadable, Prepared::BAD_REQUEST_241B),
+                (Fault::Shape, Prepared::BAD_REQUEST_241B),
+                (Fault::Constraint, Prepared::BAD_REQUEST_241B),
+                (Fault::Timeout, Prepared::INTERNAL_SERVER_ERROR),
+                (Fault::Panic, Prepared::INTERNAL_SERVER_ERROR),
+                (Fault::Answer, Prepared::INTERNAL_SERVER_ERROR),
+            ],
+            body_limit: Some(16_777_216),
+            ..Operation::of::<operations::InspectRequest, operations::InspectResponse>()
+        },
+        Operation {
+            id: "GetOperation",
+            service: "provisioner",
+            faults: &[
+                (Fault::Timeout, Prepared::INTERNAL_SERVER_ERROR),
+                (Fault::Panic, Prepared::INTERNAL_SERVER_ERROR),
+                (Fault::Answer, Prepared::INTERNAL_SERVER_ERROR),
+            ],
+            parameters: &[("operationId", Prepared::NOT_FOUND)],
+            ..Operation::of::<operations::GetOperationRequest, operations::GetOperationResponse>()
+        },
+    ],
+};
+
+indexed! {
+    /// Error responses that are sent without a handler.
+    struct Prepared: PreparedResponse {
+        BAD_REQUEST_241B = PreparedResponse {
             status: 400,
             code: None,
             media_type: Some("application/problem+json"),
@@ -53,76 +110,71 @@ pub(crate) static SURFACE: Surface = Surface {
             ],
             headers: &[],
         },
-        PreparedResponse { status: 404, code: None, media_type: None, members: &[], headers: &[] },
-        PreparedResponse { status: 405, code: None, media_type: None, members: &[], headers: &[] },
-        PreparedResponse { status: 408, code: None, media_type: None, members: &[], headers: &[] },
-        PreparedResponse { status: 414, code: None, media_type: None, members: &[], headers: &[] },
-        PreparedResponse { status: 431, code: None, media_type: None, members: &[], headers: &[] },
-        PreparedResponse { status: 503, code: None, media_type: None, members: &[], headers: &[] },
-    ],
-    service_errors: &[
-        (ServiceError::PathNotFound, 3),
-        (ServiceError::MethodNotAllowed, 4),
-        (ServiceError::RequestTimeout, 5),
-        (ServiceError::UriTooLong, 6),
-        (ServiceError::HeadersTooLarge, 7),
-        (ServiceError::Overloaded, 8),
-    ],
-    operations: &[
-        Operation {
-            id: "Plan",
-            service: "provisioner",
-            faults: &[
-                (Fault::MediaType, 0),
-                (Fault::TooLarge, 0),
-                (Fault::Unreadable, 0),
-                (Fault::Shape, 0),
-                (Fault::Constraint, 0),
-                (Fault::Timeout, 1),
-                (Fault::Panic, 1),
-                (Fault::Answer, 1),
+        BAD_REQUEST_C54E = PreparedResponse {
+            status: 400,
+            code: None,
+            media_type: Some("application/problem+json"),
+            members: &[
+                (
+                    "type",
+                    Source::Literal(r#""https://joomiz.example.invalid/problems/provisioner/malformed-change-set""#),
+                ),
+                ("title", Source::Literal(r#""Malformed change set""#)),
+                ("status", Source::Literal("400")),
+                ("detail", Source::Detail),
+                ("instance", Source::Instance),
+                ("violations", Source::Violations(Form::Sentences)),
             ],
-            body_limit: Some(16_777_216),
-            ..Operation::of::<operations::PlanRequest, operations::PlanResponse>()
+            headers: &[],
         },
-        Operation {
-            id: "Apply",
-            service: "provisioner",
-            faults: &[
-                (Fault::MediaType, 0),
-                (Fault::TooLarge, 0),
-                (Fault::Unreadable, 0),
-                (Fault::Shape, 0),
-                (Fault::Constraint, 0),
-                (Fault::Timeout, 1),
-                (Fault::Panic, 1),
-                (Fault::Answer, 1),
-            ],
-            body_limit: Some(16_777_216),
-            ..Operation::of::<operations::ApplyRequest, operations::ApplyResponse>()
+        INTERNAL_SERVER_ERROR = PreparedResponse {
+            status: 500,
+            code: None,
+            media_type: None,
+            members: &[],
+            headers: &[],
         },
-        Operation {
-            id: "Inspect",
-            service: "provisioner",
-            faults: &[
-                (Fault::MediaType, 2),
-                (Fault::TooLarge, 2),
-                (Fault::Unreadable, 2),
-                (Fault::Shape, 2),
-                (Fault::Constraint, 2),
-                (Fault::Timeout, 1),
-                (Fault::Panic, 1),
-                (Fault::Answer, 1),
-            ],
-            body_limit: Some(16_777_216),
-            ..Operation::of::<operations::InspectRequest, operations::InspectResponse>()
+        METHOD_NOT_ALLOWED = PreparedResponse {
+            status: 405,
+            code: None,
+            media_type: None,
+            members: &[],
+            headers: &[],
         },
-        Operation {
-            id: "GetOperation",
-            service: "provisioner",
-            faults: &[(Fault::Timeout, 1), (Fault::Panic, 1), (Fault::Answer, 1)],
-            parameters: &[("operationId", 3)],
-            ..Operation::of::<operations::GetOperationRequest, operations::GetOperationResponse>()
+        NOT_FOUND = PreparedResponse {
+            status: 404,
+            code: None,
+            media_type: None,
+            members: &[],
+            headers: &[],
         },
-    ],
-};
+        REQUEST_HEADER_FIELDS_TOO_LARGE = PreparedResponse {
+            status: 431,
+            code: None,
+            media_type: None,
+            members: &[],
+            headers: &[],
+        },
+        REQUEST_TIMEOUT = PreparedResponse {
+            status: 408,
+            code: None,
+            media_type: None,
+            members: &[],
+            headers: &[],
+        },
+        SERVICE_UNAVAILABLE = PreparedResponse {
+            status: 503,
+            code: None,
+            media_type: None,
+            members: &[],
+            headers: &[],
+        },
+        URI_TOO_LONG = PreparedResponse {
+            status: 414,
+            code: None,
+            media_type: None,
+            members: &[],
+            headers: &[],
+        },
+    }
+}

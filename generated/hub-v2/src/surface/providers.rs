@@ -6,18 +6,19 @@
 
 use counterpart::server::*;
 use crate::operations;
+use super::{Prepared, Schemes};
 
 pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "ListProviders",
         service: "providers",
         faults: &[
-            (Fault::Unauthenticated, 4),
-            (Fault::Timeout, 0),
-            (Fault::Panic, 0),
-            (Fault::Answer, 0),
+            (Fault::Unauthenticated, Prepared::UNAUTHENTICATED),
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
         ],
-        security: &[&[(0, &[])]],
+        security: &[&[(Schemes::BEARER, &[])]],
         problems: &[
             (401, "unauthenticated"),
             (500, "internal"),
@@ -29,18 +30,18 @@ pub(super) const OPERATIONS: &[Operation] = &[
         id: "HeartbeatProvider",
         service: "providers",
         faults: &[
-            (Fault::Unauthenticated, 4),
-            (Fault::MediaType, 1),
-            (Fault::TooLarge, 2),
-            (Fault::Unreadable, 3),
-            (Fault::Shape, 3),
-            (Fault::Constraint, 3),
-            (Fault::Timeout, 0),
-            (Fault::Panic, 0),
-            (Fault::Answer, 0),
+            (Fault::Unauthenticated, Prepared::UNAUTHENTICATED),
+            (Fault::MediaType, Prepared::UNSUPPORTED_MEDIA_TYPE),
+            (Fault::TooLarge, Prepared::BODY_TOO_LARGE),
+            (Fault::Unreadable, Prepared::INVALID_BODY),
+            (Fault::Shape, Prepared::INVALID_BODY),
+            (Fault::Constraint, Prepared::INVALID_BODY),
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
         ],
-        parameters: &[("name", 6)],
-        security: &[&[(1, &[])]],
+        parameters: &[("name", Prepared::PROVIDER_NOT_FOUND)],
+        security: &[&[(Schemes::PROVIDER, &[])]],
         body_limit: Some(4096),
         problems: &[
             (400, "invalid_body"),

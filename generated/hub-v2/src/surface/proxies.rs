@@ -6,25 +6,26 @@
 
 use counterpart::server::*;
 use crate::operations;
+use super::{Prepared, Schemes};
 
 pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "CreatePageToken",
         service: "proxies",
         faults: &[
-            (Fault::Unauthenticated, 4),
-            (Fault::Timeout, 0),
-            (Fault::Panic, 0),
-            (Fault::Answer, 0),
+            (Fault::Unauthenticated, Prepared::UNAUTHENTICATED),
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
         ],
         parameters: &[
-            ("X-Kedge-Org", 7),
-            ("X-Kedge-Workspace", 7),
-            ("org", 5),
-            ("ws", 5),
-            ("name", 6),
+            ("X-Kedge-Org", Prepared::TENANT_MISMATCH),
+            ("X-Kedge-Workspace", Prepared::TENANT_MISMATCH),
+            ("org", Prepared::NOT_A_MEMBER),
+            ("ws", Prepared::NOT_A_MEMBER),
+            ("name", Prepared::PROVIDER_NOT_FOUND),
         ],
-        security: &[&[(0, &[])]],
+        security: &[&[(Schemes::BEARER, &[])]],
         problems: &[
             (400, "tenant_mismatch"),
             (401, "unauthenticated"),
@@ -39,8 +40,12 @@ pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "ProxyProviderUi",
         service: "proxies",
-        faults: &[(Fault::Timeout, 0), (Fault::Panic, 0), (Fault::Answer, 0)],
-        parameters: &[("name", 6)],
+        faults: &[
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
+        ],
+        parameters: &[("name", Prepared::PROVIDER_NOT_FOUND)],
         security: &[&[]],
         problems: &[
             (404, "provider_not_found"),
@@ -58,13 +63,13 @@ pub(super) const OPERATIONS: &[Operation] = &[
         id: "ProxyProviderBackend",
         service: "proxies",
         faults: &[
-            (Fault::Unauthenticated, 4),
-            (Fault::Timeout, 0),
-            (Fault::Panic, 0),
-            (Fault::Answer, 0),
+            (Fault::Unauthenticated, Prepared::UNAUTHENTICATED),
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
         ],
-        parameters: &[("name", 6)],
-        security: &[&[(0, &[])], &[(2, &[])], &[]],
+        parameters: &[("name", Prepared::PROVIDER_NOT_FOUND)],
+        security: &[&[(Schemes::BEARER, &[])], &[(Schemes::PAGE, &[])], &[]],
         problems: &[
             (401, "unauthenticated"),
             (403, "not_a_member"),

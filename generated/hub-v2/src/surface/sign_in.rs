@@ -6,12 +6,17 @@
 
 use counterpart::server::*;
 use crate::operations;
+use super::Prepared;
 
 pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "BeginSignIn",
         service: "signIn",
-        faults: &[(Fault::Timeout, 0), (Fault::Panic, 0), (Fault::Answer, 0)],
+        faults: &[
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
+        ],
         security: &[&[]],
         problems: &[
             (404, "sign_in_not_configured"),
@@ -24,14 +29,14 @@ pub(super) const OPERATIONS: &[Operation] = &[
         id: "CompleteSignIn",
         service: "signIn",
         faults: &[
-            (Fault::MediaType, 1),
-            (Fault::TooLarge, 2),
-            (Fault::Unreadable, 3),
-            (Fault::Shape, 3),
-            (Fault::Constraint, 3),
-            (Fault::Timeout, 0),
-            (Fault::Panic, 0),
-            (Fault::Answer, 0),
+            (Fault::MediaType, Prepared::UNSUPPORTED_MEDIA_TYPE),
+            (Fault::TooLarge, Prepared::BODY_TOO_LARGE),
+            (Fault::Unreadable, Prepared::INVALID_BODY),
+            (Fault::Shape, Prepared::INVALID_BODY),
+            (Fault::Constraint, Prepared::INVALID_BODY),
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
         ],
         security: &[&[]],
         body_limit: Some(16_384),
@@ -50,14 +55,14 @@ pub(super) const OPERATIONS: &[Operation] = &[
         id: "RenewSignIn",
         service: "signIn",
         faults: &[
-            (Fault::MediaType, 1),
-            (Fault::TooLarge, 2),
-            (Fault::Unreadable, 3),
-            (Fault::Shape, 3),
-            (Fault::Constraint, 3),
-            (Fault::Timeout, 0),
-            (Fault::Panic, 0),
-            (Fault::Answer, 0),
+            (Fault::MediaType, Prepared::UNSUPPORTED_MEDIA_TYPE),
+            (Fault::TooLarge, Prepared::BODY_TOO_LARGE),
+            (Fault::Unreadable, Prepared::INVALID_BODY),
+            (Fault::Shape, Prepared::INVALID_BODY),
+            (Fault::Constraint, Prepared::INVALID_BODY),
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
         ],
         security: &[&[]],
         body_limit: Some(16_384),

@@ -6,23 +6,27 @@
 
 use counterpart::server::*;
 use crate::operations;
+use super::{Prepared, Schemes};
 
 pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "CallMcp",
         service: "tools",
         faults: &[
-            (Fault::Unauthenticated, 4),
-            (Fault::MediaType, 1),
-            (Fault::TooLarge, 2),
-            (Fault::Unreadable, 3),
-            (Fault::Shape, 3),
-            (Fault::Timeout, 0),
-            (Fault::Panic, 0),
-            (Fault::Answer, 0),
+            (Fault::Unauthenticated, Prepared::UNAUTHENTICATED),
+            (Fault::MediaType, Prepared::UNSUPPORTED_MEDIA_TYPE),
+            (Fault::TooLarge, Prepared::BODY_TOO_LARGE),
+            (Fault::Unreadable, Prepared::INVALID_BODY),
+            (Fault::Shape, Prepared::INVALID_BODY),
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
         ],
-        parameters: &[("cluster", 5), ("server", 9)],
-        security: &[&[(0, &[])]],
+        parameters: &[
+            ("cluster", Prepared::NOT_A_MEMBER),
+            ("server", Prepared::MCP_SERVER_NOT_FOUND),
+        ],
+        security: &[&[(Schemes::BEARER, &[])]],
         body_limit: Some(1_048_576),
         problems: &[
             (400, "invalid_body"),
@@ -40,7 +44,11 @@ pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "DescribeHubResource",
         service: "tools",
-        faults: &[(Fault::Timeout, 0), (Fault::Panic, 0), (Fault::Answer, 0)],
+        faults: &[
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
+        ],
         security: &[&[]],
         problems: &[(404, "sign_in_not_configured"), (500, "internal")],
         ..Operation::of::<
@@ -50,8 +58,15 @@ pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "DescribeMcpResource",
         service: "tools",
-        faults: &[(Fault::Timeout, 0), (Fault::Panic, 0), (Fault::Answer, 0)],
-        parameters: &[("cluster", 5), ("server", 9)],
+        faults: &[
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
+        ],
+        parameters: &[
+            ("cluster", Prepared::NOT_A_MEMBER),
+            ("server", Prepared::MCP_SERVER_NOT_FOUND),
+        ],
         security: &[&[]],
         problems: &[
             (403, "not_a_member"),

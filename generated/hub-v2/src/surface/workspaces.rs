@@ -6,19 +6,20 @@
 
 use counterpart::server::*;
 use crate::operations;
+use super::{Prepared, Schemes};
 
 pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "ListWorkspaces",
         service: "workspaces",
         faults: &[
-            (Fault::Unauthenticated, 4),
-            (Fault::Timeout, 0),
-            (Fault::Panic, 0),
-            (Fault::Answer, 0),
+            (Fault::Unauthenticated, Prepared::UNAUTHENTICATED),
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
         ],
-        parameters: &[("organization", 5)],
-        security: &[&[(0, &[])]],
+        parameters: &[("organization", Prepared::NOT_A_MEMBER)],
+        security: &[&[(Schemes::BEARER, &[])]],
         problems: &[
             (401, "unauthenticated"),
             (403, "not_a_member"),

@@ -82,7 +82,7 @@ responses! {
         /// `202 Accepted`: The API will be available soon. Repeat the request to wait for it.
         202 Accepted {
             /// The pause before that in seconds.
-            retry_after: u32 = header("Retry-After").whole() => required u32(1, 2_147_483_647),
+            retry_after: u32 = header("Retry-After").whole() => required u32(1, i32::MAX as u32),
             body: types::EnabledProvider = json("application/json") => required value,
         },
     }
@@ -149,7 +149,7 @@ responses! {
         /// `202 Accepted`: Objects are still being deleted. Repeat the request to wait for the end.
         202 Accepted {
             /// The pause before that in seconds.
-            retry_after: u32 = header("Retry-After").whole() => required u32(1, 2_147_483_647),
+            retry_after: u32 = header("Retry-After").whole() => required u32(1, i32::MAX as u32),
             body: types::EnabledProvider = json("application/json") => required value,
         },
         /// `204 No Content`: The workspace does not use the provider.

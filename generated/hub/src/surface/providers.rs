@@ -6,18 +6,19 @@
 
 use counterpart::server::*;
 use crate::operations;
+use super::{Prepared, Schemes};
 
 pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "ListProviders",
         service: "providers",
         faults: &[
-            (Fault::Unauthenticated, 0),
-            (Fault::Timeout, 1),
-            (Fault::Panic, 1),
-            (Fault::Answer, 1),
+            (Fault::Unauthenticated, Prepared::UNAUTHENTICATED),
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
         ],
-        security: &[&[(0, &[])]],
+        security: &[&[(Schemes::BEARER, &[])]],
         problems: &[(401, "unauthenticated"), (500, "internal")],
         ..Operation::of::<operations::ListProvidersRequest, operations::ListProvidersResponse>()
     },
@@ -25,18 +26,18 @@ pub(super) const OPERATIONS: &[Operation] = &[
         id: "HeartbeatProvider",
         service: "providers",
         faults: &[
-            (Fault::Unauthenticated, 0),
-            (Fault::MediaType, 3),
-            (Fault::TooLarge, 4),
-            (Fault::Unreadable, 5),
-            (Fault::Shape, 5),
-            (Fault::Constraint, 5),
-            (Fault::Timeout, 1),
-            (Fault::Panic, 1),
-            (Fault::Answer, 1),
+            (Fault::Unauthenticated, Prepared::UNAUTHENTICATED),
+            (Fault::MediaType, Prepared::UNSUPPORTED_MEDIA_TYPE),
+            (Fault::TooLarge, Prepared::BODY_TOO_LARGE),
+            (Fault::Unreadable, Prepared::INVALID_BODY),
+            (Fault::Shape, Prepared::INVALID_BODY),
+            (Fault::Constraint, Prepared::INVALID_BODY),
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
         ],
-        parameters: &[("name", 2)],
-        security: &[&[(1, &[])]],
+        parameters: &[("name", Prepared::PROVIDER_NOT_FOUND)],
+        security: &[&[(Schemes::PROVIDER, &[])]],
         body_limit: Some(4096),
         problems: &[
             (400, "invalid_body"),

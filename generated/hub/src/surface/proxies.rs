@@ -6,25 +6,26 @@
 
 use counterpart::server::*;
 use crate::operations;
+use super::{Prepared, Schemes};
 
 pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "CreatePageToken",
         service: "proxies",
         faults: &[
-            (Fault::Unauthenticated, 0),
-            (Fault::Timeout, 1),
-            (Fault::Panic, 1),
-            (Fault::Answer, 1),
+            (Fault::Unauthenticated, Prepared::UNAUTHENTICATED),
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
         ],
         parameters: &[
-            ("X-Kedge-Org", 6),
-            ("X-Kedge-Workspace", 6),
-            ("org", 7),
-            ("ws", 7),
-            ("name", 2),
+            ("X-Kedge-Org", Prepared::TENANT_HEADER_MISSING),
+            ("X-Kedge-Workspace", Prepared::TENANT_HEADER_MISSING),
+            ("org", Prepared::NOT_A_MEMBER),
+            ("ws", Prepared::NOT_A_MEMBER),
+            ("name", Prepared::PROVIDER_NOT_FOUND),
         ],
-        security: &[&[(0, &[])]],
+        security: &[&[(Schemes::BEARER, &[])]],
         problems: &[
             (400, "tenant_header_missing"),
             (400, "tenant_mismatch"),
@@ -39,8 +40,12 @@ pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "ProxyProviderUi",
         service: "proxies",
-        faults: &[(Fault::Timeout, 1), (Fault::Panic, 1), (Fault::Answer, 1)],
-        parameters: &[("name", 2)],
+        faults: &[
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
+        ],
+        parameters: &[("name", Prepared::PROVIDER_NOT_FOUND)],
         security: &[&[]],
         problems: &[
             (404, "provider_not_found"),
@@ -55,13 +60,13 @@ pub(super) const OPERATIONS: &[Operation] = &[
         id: "ProxyProviderBackend",
         service: "proxies",
         faults: &[
-            (Fault::Unauthenticated, 0),
-            (Fault::Timeout, 1),
-            (Fault::Panic, 1),
-            (Fault::Answer, 1),
+            (Fault::Unauthenticated, Prepared::UNAUTHENTICATED),
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
         ],
-        parameters: &[("name", 2)],
-        security: &[&[(0, &[])], &[(2, &[])], &[]],
+        parameters: &[("name", Prepared::PROVIDER_NOT_FOUND)],
+        security: &[&[(Schemes::BEARER, &[])], &[(Schemes::PAGE, &[])], &[]],
         problems: &[
             (401, "unauthenticated"),
             (403, "not_a_member"),

@@ -6,23 +6,27 @@
 
 use counterpart::server::*;
 use crate::operations;
+use super::{Prepared, Schemes};
 
 pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "CallMcp",
         service: "tools",
         faults: &[
-            (Fault::Unauthenticated, 0),
-            (Fault::MediaType, 3),
-            (Fault::TooLarge, 4),
-            (Fault::Unreadable, 5),
-            (Fault::Shape, 5),
-            (Fault::Timeout, 1),
-            (Fault::Panic, 1),
-            (Fault::Answer, 1),
+            (Fault::Unauthenticated, Prepared::UNAUTHENTICATED),
+            (Fault::MediaType, Prepared::UNSUPPORTED_MEDIA_TYPE),
+            (Fault::TooLarge, Prepared::BODY_TOO_LARGE),
+            (Fault::Unreadable, Prepared::INVALID_BODY),
+            (Fault::Shape, Prepared::INVALID_BODY),
+            (Fault::Timeout, Prepared::INTERNAL),
+            (Fault::Panic, Prepared::INTERNAL),
+            (Fault::Answer, Prepared::INTERNAL),
         ],
-        parameters: &[("cluster", 7), ("server", 9)],
-        security: &[&[(0, &[])]],
+        parameters: &[
+            ("cluster", Prepared::NOT_A_MEMBER),
+            ("server", Prepared::MCP_SERVER_NOT_FOUND),
+        ],
+        security: &[&[(Schemes::BEARER, &[])]],
         body_limit: Some(1_048_576),
         problems: &[
             (400, "invalid_body"),

@@ -9,6 +9,7 @@ use crate::{problem, types};
 
 request! {
     /// Request of `CreateCloud`.
+    #[derive(Clone)]
     pub struct CreateCloudRequest: POST "/v1/clouds" [["bearer"]] {
         pub body: types::CloudCreateRequest = json("application/json") => required value,
     }
@@ -17,6 +18,7 @@ request! {
 
 responses! {
     /// Successful responses of `CreateCloud`.
+    #[derive(Clone, PartialEq)]
     pub enum CreateCloudResponse {
         /// `201 Created`: The new Cloud.
         201 Created {
@@ -28,10 +30,12 @@ responses! {
             body: types::CloudResponse = json("application/json") => required value,
         },
     }
+    inner Created(body: types::CloudResponse);
 }
 
 problems! {
     /// Errors of `CreateCloud`.
+    #[derive(Clone, PartialEq)]
     pub enum CreateCloudError by "code" {
         400 "invalid_body" InvalidBody(problem::InvalidBody),
         400 "invalid_cloud" InvalidCloud(problem::InvalidCloud),
@@ -51,6 +55,7 @@ problems! {
 
 request! {
     /// Request of `ListClouds`.
+    #[derive(Clone)]
     pub struct ListCloudsRequest: GET "/v1/clouds" [["bearer"]] {
         /// The maximum number of rows to read for the page.
         pub limit: Option<u32> = query("limit").whole() => optional u32(1, 200) default u32 = 50,
@@ -64,14 +69,17 @@ request! {
 
 responses! {
     /// Successful responses of `ListClouds`.
+    #[derive(Clone, PartialEq)]
     pub enum ListCloudsResponse {
         /// `200 OK`: A page of Clouds.
         200 Ok(types::CloudList) = json("application/json") => value,
     }
+    inner Ok(0: types::CloudList);
 }
 
 problems! {
     /// Errors of `ListClouds`.
+    #[derive(Clone, PartialEq)]
     pub enum ListCloudsError by "code" {
         400 "invalid_limit" InvalidLimit(problem::InvalidLimit),
         400 "invalid_cursor" InvalidCursor(problem::InvalidCursor),
@@ -86,12 +94,13 @@ problems! {
 object! {
     /// Context of `cloud.read` records about `ListClouds`.
     pub struct ListCloudsAudit, closed {
-        pub item_count: u32 = required "item_count" u32(0, 2_147_483_647),
+        pub item_count: u32 = required "item_count" u32(0, i32::MAX as u32),
     }
 }
 
 request! {
     /// Request of `GetCloud`.
+    #[derive(Clone)]
     pub struct GetCloudRequest: GET "/v1/clouds/{id}" [["bearer"]] {
         /// The Cloud.
         pub id: types::CloudId = path("id") => required value,
@@ -101,14 +110,17 @@ request! {
 
 responses! {
     /// Successful responses of `GetCloud`.
+    #[derive(Clone, PartialEq)]
     pub enum GetCloudResponse {
         /// `200 OK`: The Cloud.
         200 Ok(types::CloudResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::CloudResponse);
 }
 
 problems! {
     /// Errors of `GetCloud`.
+    #[derive(Clone, PartialEq)]
     pub enum GetCloudError by "code" {
         400 "invalid_cloud_id" InvalidCloudId(problem::InvalidCloudId),
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
@@ -127,6 +139,7 @@ problems! {
 
 request! {
     /// Request of `PatchCloud`.
+    #[derive(Clone)]
     pub struct PatchCloudRequest: PATCH "/v1/clouds/{id}" [["bearer"]] {
         /// The Cloud.
         pub id: types::CloudId = path("id") => required value,
@@ -137,14 +150,17 @@ request! {
 
 responses! {
     /// Successful responses of `PatchCloud`.
+    #[derive(Clone, PartialEq)]
     pub enum PatchCloudResponse {
         /// `200 OK`: The updated Cloud.
         200 Ok(types::CloudResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::CloudResponse);
 }
 
 problems! {
     /// Errors of `PatchCloud`.
+    #[derive(Clone, PartialEq)]
     pub enum PatchCloudError by "code" {
         400 "invalid_cloud_id" InvalidCloudId(problem::InvalidCloudId),
         400 "invalid_cloud" InvalidCloud(problem::InvalidCloud),
@@ -185,6 +201,7 @@ object! {
 
 request! {
     /// Request of `DeleteCloud`.
+    #[derive(Clone)]
     pub struct DeleteCloudRequest: DELETE "/v1/clouds/{id}" [["bearer"]] {
         /// The Cloud.
         pub id: types::CloudId = path("id") => required value,
@@ -194,6 +211,7 @@ request! {
 
 responses! {
     /// Successful responses of `DeleteCloud`.
+    #[derive(Clone, PartialEq)]
     pub enum DeleteCloudResponse {
         /// `204 No Content`: The Cloud is deleted.
         204 NoContent,
@@ -202,6 +220,7 @@ responses! {
 
 problems! {
     /// Errors of `DeleteCloud`.
+    #[derive(Clone, PartialEq)]
     pub enum DeleteCloudError by "code" {
         400 "invalid_cloud_id" InvalidCloudId(problem::InvalidCloudId),
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),

@@ -9,6 +9,7 @@ use crate::{problem, types};
 
 request! {
     /// Request of `CreateProviderBundle`.
+    #[derive(Clone)]
     pub struct CreateProviderBundleRequest: POST "/v1/provider-bundles" [["bearer"]] {
         pub body: types::ProviderBundleCreateRequest = json("application/json") => required value,
     }
@@ -17,6 +18,7 @@ request! {
 
 responses! {
     /// Successful responses of `CreateProviderBundle`.
+    #[derive(Clone, PartialEq)]
     pub enum CreateProviderBundleResponse {
         /// `201 Created`: The new bundle.
         201 Created {
@@ -28,10 +30,12 @@ responses! {
             body: types::ProviderBundleResponse = json("application/json") => required value,
         },
     }
+    inner Created(body: types::ProviderBundleResponse);
 }
 
 problems! {
     /// Errors of `CreateProviderBundle`.
+    #[derive(Clone, PartialEq)]
     pub enum CreateProviderBundleError by "code" {
         400 "invalid_provider_bundle" InvalidProviderBundle(problem::InvalidProviderBundle),
         400 "invalid_body" InvalidBody(problem::InvalidBody),
@@ -48,6 +52,7 @@ problems! {
 
 request! {
     /// Request of `ListProviderBundles`.
+    #[derive(Clone)]
     pub struct ListProviderBundlesRequest: GET "/v1/provider-bundles" [["bearer"]] {
         /// The maximum number of rows to read for the page.
         pub limit: Option<u32> = query("limit").whole() => optional u32(1, 200) default u32 = 50,
@@ -61,14 +66,17 @@ request! {
 
 responses! {
     /// Successful responses of `ListProviderBundles`.
+    #[derive(Clone, PartialEq)]
     pub enum ListProviderBundlesResponse {
         /// `200 OK`: A page of bundles.
         200 Ok(types::ProviderBundleList) = json("application/json") => value,
     }
+    inner Ok(0: types::ProviderBundleList);
 }
 
 problems! {
     /// Errors of `ListProviderBundles`.
+    #[derive(Clone, PartialEq)]
     pub enum ListProviderBundlesError by "code" {
         400 "invalid_limit" InvalidLimit(problem::InvalidLimit),
         400 "invalid_cursor" InvalidCursor(problem::InvalidCursor),
@@ -83,12 +91,13 @@ problems! {
 object! {
     /// Context of `provider_bundle.read` records about `ListProviderBundles`.
     pub struct ListProviderBundlesAudit, closed {
-        pub item_count: u32 = required "item_count" u32(0, 2_147_483_647),
+        pub item_count: u32 = required "item_count" u32(0, i32::MAX as u32),
     }
 }
 
 request! {
     /// Request of `GetProviderBundle`.
+    #[derive(Clone)]
     pub struct GetProviderBundleRequest: GET "/v1/provider-bundles/{id}" [["bearer"]] {
         /// The bundle.
         pub id: types::ProviderBundleId = path("id") => required value,
@@ -98,14 +107,17 @@ request! {
 
 responses! {
     /// Successful responses of `GetProviderBundle`.
+    #[derive(Clone, PartialEq)]
     pub enum GetProviderBundleResponse {
         /// `200 OK`: The bundle.
         200 Ok(types::ProviderBundleResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::ProviderBundleResponse);
 }
 
 problems! {
     /// Errors of `GetProviderBundle`.
+    #[derive(Clone, PartialEq)]
     pub enum GetProviderBundleError by "code" {
         400 "invalid_provider_bundle_id" InvalidProviderBundleId(problem::InvalidProviderBundleId),
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
@@ -119,6 +131,7 @@ problems! {
 
 request! {
     /// Request of `PatchProviderBundle`.
+    #[derive(Clone)]
     pub struct PatchProviderBundleRequest: PATCH "/v1/provider-bundles/{id}" [["bearer"]] {
         /// The bundle.
         pub id: types::ProviderBundleId = path("id") => required value,
@@ -130,14 +143,17 @@ request! {
 
 responses! {
     /// Successful responses of `PatchProviderBundle`.
+    #[derive(Clone, PartialEq)]
     pub enum PatchProviderBundleResponse {
         /// `200 OK`: The updated bundle.
         200 Ok(types::ProviderBundleResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::ProviderBundleResponse);
 }
 
 problems! {
     /// Errors of `PatchProviderBundle`.
+    #[derive(Clone, PartialEq)]
     pub enum PatchProviderBundleError by "code" {
         400 "invalid_provider_bundle_id" InvalidProviderBundleId(problem::InvalidProviderBundleId),
         400 "invalid_provider_bundle" InvalidProviderBundle(problem::InvalidProviderBundle),
@@ -171,6 +187,7 @@ object! {
 
 request! {
     /// Request of `DeleteProviderBundle`.
+    #[derive(Clone)]
     pub struct DeleteProviderBundleRequest: DELETE "/v1/provider-bundles/{id}" [["bearer"]] {
         /// The bundle.
         pub id: types::ProviderBundleId = path("id") => required value,
@@ -180,6 +197,7 @@ request! {
 
 responses! {
     /// Successful responses of `DeleteProviderBundle`.
+    #[derive(Clone, PartialEq)]
     pub enum DeleteProviderBundleResponse {
         /// `204 No Content`: The bundle and its versions are deleted.
         204 NoContent,
@@ -188,6 +206,7 @@ responses! {
 
 problems! {
     /// Errors of `DeleteProviderBundle`.
+    #[derive(Clone, PartialEq)]
     pub enum DeleteProviderBundleError by "code" {
         400 "invalid_provider_bundle_id" InvalidProviderBundleId(problem::InvalidProviderBundleId),
         401 "unauthenticated" Unauthenticated(problem::Unauthenticated),
@@ -207,6 +226,7 @@ problems! {
 
 request! {
     /// Request of `ListProviderBundleClouds`.
+    #[derive(Clone)]
     pub struct ListProviderBundleCloudsRequest: GET "/v1/provider-bundles/{id}/clouds" [["bearer"]] {
         /// The bundle.
         pub id: types::ProviderBundleId = path("id") => required value,
@@ -222,14 +242,17 @@ request! {
 
 responses! {
     /// Successful responses of `ListProviderBundleClouds`.
+    #[derive(Clone, PartialEq)]
     pub enum ListProviderBundleCloudsResponse {
         /// `200 OK`: A page of Clouds.
         200 Ok(types::ProviderBundleCloudList) = json("application/json") => value,
     }
+    inner Ok(0: types::ProviderBundleCloudList);
 }
 
 problems! {
     /// Errors of `ListProviderBundleClouds`.
+    #[derive(Clone, PartialEq)]
     pub enum ListProviderBundleCloudsError by "code" {
         400 "invalid_provider_bundle_id" InvalidProviderBundleId(problem::InvalidProviderBundleId),
         400 "invalid_limit" InvalidLimit(problem::InvalidLimit),
@@ -263,12 +286,13 @@ problems! {
 object! {
     /// Context of `provider_bundle.read` records about `ListProviderBundleClouds`.
     pub struct ListProviderBundleCloudsAudit, closed {
-        pub item_count: u32 = required "item_count" u32(0, 2_147_483_647),
+        pub item_count: u32 = required "item_count" u32(0, i32::MAX as u32),
     }
 }
 
 request! {
     /// Request of `ListProviderBundleVersions`.
+    #[derive(Clone)]
     pub struct ListProviderBundleVersionsRequest: GET "/v1/provider-bundles/{id}/versions" [["bearer"]] {
         /// The bundle.
         pub id: types::ProviderBundleId = path("id") => required value,
@@ -284,14 +308,17 @@ request! {
 
 responses! {
     /// Successful responses of `ListProviderBundleVersions`.
+    #[derive(Clone, PartialEq)]
     pub enum ListProviderBundleVersionsResponse {
         /// `200 OK`: A page of versions.
         200 Ok(types::ProviderBundleVersionList) = json("application/json") => value,
     }
+    inner Ok(0: types::ProviderBundleVersionList);
 }
 
 problems! {
     /// Errors of `ListProviderBundleVersions`.
+    #[derive(Clone, PartialEq)]
     pub enum ListProviderBundleVersionsError by "code" {
         400 "invalid_provider_bundle_id" InvalidProviderBundleId(problem::InvalidProviderBundleId),
         400 "invalid_limit" InvalidLimit(problem::InvalidLimit),
@@ -325,6 +352,6 @@ problems! {
 object! {
     /// Context of `provider_bundle.read` records about `ListProviderBundleVersions`.
     pub struct ListProviderBundleVersionsAudit, closed {
-        pub item_count: u32 = required "item_count" u32(0, 2_147_483_647),
+        pub item_count: u32 = required "item_count" u32(0, i32::MAX as u32),
     }
 }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use counterpart_build::diagnostic::render::{self, Style};
 use counterpart_build::write::{self, File};
 use counterpart_build::{
-    Build, Language, Layout, Membership, Package, Product, Project, Publication, Runtime, Severity,
+    Build, Interface, Language, Layout, Membership, Package, Product, Project, Publication, Runtime, Severity,
 };
 
 use crate::workspace::{Outcome, root};
@@ -47,12 +47,13 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     }
     update(&root().join("docs/contracts"), &pages, arguments.check, &mut differences)?;
     for example in examples()? {
-        let files = api_files(&example, EXAMPLE_DOCUMENT, "../../../codegen/runtime")?;
+        let files = api_files(&example, EXAMPLE_DOCUMENT, "../../../codegen/runtime", Interface::V2)?;
         update(&example.join("api"), &files, arguments.check, &mut differences)?;
     }
     let quickstart = root().join("server/hub/quickstart");
     if quickstart.join("crds").is_dir() {
-        let files = api_files(&quickstart, "crds", "../../../../codegen/runtime")?;
+        // Its sources are those of the template `provider`, which are written for these types.
+        let files = api_files(&quickstart, "crds", "../../../../codegen/runtime", Interface::V1)?;
         update(&quickstart.join("api"), &files, arguments.check, &mut differences)?;
     }
     if differences.is_empty() {
@@ -139,10 +140,10 @@ fn examples() -> Outcome<Vec<PathBuf>> {
 }
 
 /// The files that `counterpart generate INPUT --output api` writes in the folder of an example.
-fn api_files(example: &Path, input: &str, runtime: &str) -> Outcome<Vec<File>> {
+fn api_files(example: &Path, input: &str, runtime: &str, interface: Interface) -> Outcome<Vec<File>> {
     let name = format!("{}-api", example.file_name().unwrap_or_default().to_string_lossy());
     let package = Package { name: name.clone(), runtime: Runtime::Path(runtime.into()), membership: Membership::Plain };
-    let build = Build::new(example.join(input)).name(&name).layout(Layout::Crate(package));
+    let build = Build::new(example.join(input)).name(&name).layout(Layout::Crate(package)).interface(interface);
     let build = build.shown(input.rsplit('/').next().unwrap_or(input)).command("counterpart generate");
     Ok(complete(&build, &name)?.files)
 }
@@ -150,9 +151,14 @@ fn api_files(example: &Path, input: &str, runtime: &str) -> Outcome<Vec<File>> {
 /// The build of a contract of this repository.
 fn build(project: &Project) -> Outcome<Build> {
     let build = Build::from(project).command(COMMAND);
-    // Protos are many files, so headers name their folder.
-    let source = if build.language()? == Language::Proto { project.folder.clone() } else { build.inputs().remove(0) };
-    Ok(build.shown(shown(&source)))
+    if build.language()? == Language::Proto {
+        // Protos are many files, so headers name their folder.
+        return Ok(build.shown(shown(&project.folder)));
+    }
+    // A published crate keeps the interface with which it was released. Others have the one that new users get.
+    let build = if project.package.is_some() { build } else { build.interface(Interface::V2) };
+    let document = build.inputs().remove(0);
+    Ok(build.shown(shown(&document)))
 }
 
 fn publish(name: &str) -> Outcome {

@@ -4,6 +4,7 @@
 
 #![cfg_attr(rustfmt, rustfmt_skip)]
 
+use counterpart::indexed;
 use counterpart::server::*;
 
 mod articles;
@@ -13,7 +14,7 @@ mod profiles;
 mod tags;
 mod users;
 
-/// What the runtime knows of the contract. Operations refer to `responses` and `schemes` by index.
+/// What the runtime knows of the contract.
 pub(crate) static SURFACE: Surface = Surface {
     contract: "conduit-api",
     version: "1.0.0",
@@ -22,11 +23,36 @@ pub(crate) static SURFACE: Surface = Surface {
         Phase::NotAcceptable, Phase::MediaType, Phase::TooLarge, Phase::Unreadable, Phase::Reject,
         Phase::Shape, Phase::RejectShape, Phase::Constraint,
     ],
-    schemes: &[
-        Scheme { name: "Token", kind: SchemeKind::ApiKey(ApiKeyPlace::Header, "Authorization") }
-    ],
-    responses: &[
-        PreparedResponse {
+    schemes: Schemes::entries(),
+    responses: Prepared::entries(),
+    service_errors: &[],
+    operations: &joined::<19>(&[
+        articles::OPERATIONS, comments::OPERATIONS, favorites::OPERATIONS, profiles::OPERATIONS,
+        tags::OPERATIONS, users::OPERATIONS,
+    ]),
+};
+
+indexed! {
+    /// The security schemes.
+    struct Schemes: Scheme {
+        TOKEN = Scheme {
+            name: "Token",
+            kind: SchemeKind::ApiKey(ApiKeyPlace::Header, "Authorization"),
+        },
+    }
+}
+
+indexed! {
+    /// Error responses that are sent without a handler.
+    struct Prepared: PreparedResponse {
+        UNAUTHORIZED = PreparedResponse {
+            status: 401,
+            code: None,
+            media_type: None,
+            members: &[],
+            headers: &[],
+        },
+        UNPROCESSABLE_CONTENT_28EC = PreparedResponse {
             status: 422,
             code: None,
             media_type: Some("application/json"),
@@ -35,11 +61,5 @@ pub(crate) static SURFACE: Surface = Surface {
             ],
             headers: &[],
         },
-        PreparedResponse { status: 401, code: None, media_type: None, members: &[], headers: &[] },
-    ],
-    service_errors: &[],
-    operations: &joined::<19>(&[
-        articles::OPERATIONS, comments::OPERATIONS, favorites::OPERATIONS, profiles::OPERATIONS,
-        tags::OPERATIONS, users::OPERATIONS,
-    ]),
-};
+    }
+}

@@ -233,6 +233,20 @@ object! {
     new(comment: NewComment);
 }
 
+counterpart::eq_by_json! {
+    Login, NewUser, UserChange, User, UserResponse, Profile, ProfileResponse, NewArticle,
+    ArticleChange, Article, ArticleResponse, ArticlePreview, ArticlesResponse, NewComment, Comment,
+    CommentResponse, CommentsResponse, TagsResponse, Invalid, Reasons, RegisterBody, LoginBody,
+    UpdateCurrentUserBody, CreateArticleBody, UpdateArticleBody, CreateCommentBody,
+}
+
+counterpart::hash_by_json! {
+    Login, NewUser, UserChange, User, UserResponse, Profile, ProfileResponse, NewArticle,
+    ArticleChange, Article, ArticleResponse, ArticlePreview, ArticlesResponse, NewComment, Comment,
+    CommentResponse, CommentsResponse, TagsResponse, Invalid, Reasons, RegisterBody, LoginBody,
+    UpdateCurrentUserBody, CreateArticleBody, UpdateArticleBody, CreateCommentBody,
+}
+
 #[cfg(feature = "serde")]
 counterpart::serde_bridge! {
     Login, NewUser, UserChange, User, UserResponse, Profile, ProfileResponse, NewArticle,

@@ -9,6 +9,7 @@ use crate::types;
 
 request! {
     /// Request of `ListArticles`.
+    #[derive(Clone)]
     pub struct ListArticlesRequest: GET "/articles" {
         /// Only articles with this tag.
         pub tag: Option<String> = query("tag") => optional string,
@@ -27,14 +28,17 @@ request! {
 
 responses! {
     /// Successful responses of `ListArticles`.
+    #[derive(Clone, PartialEq)]
     pub enum ListArticlesResponse {
         /// `200 OK`: The articles, without their text.
         200 Ok(types::ArticlesResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::ArticlesResponse);
 }
 
 problems! {
     /// Errors of `ListArticles`.
+    #[derive(Clone, PartialEq)]
     pub enum ListArticlesError {
         /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
         401 Unauthorized,
@@ -51,6 +55,7 @@ problems! {
 
 request! {
     /// Request of `CreateArticle`.
+    #[derive(Clone)]
     pub struct CreateArticleRequest: POST "/articles" [["Token"]] {
         pub body: types::CreateArticleBody = json("application/json") => required value,
     }
@@ -59,14 +64,17 @@ request! {
 
 responses! {
     /// Successful responses of `CreateArticle`.
+    #[derive(Clone, PartialEq)]
     pub enum CreateArticleResponse {
         /// `201 Created`: The article.
         201 Created(types::ArticleResponse) = json("application/json") => value,
     }
+    inner Created(0: types::ArticleResponse);
 }
 
 problems! {
     /// Errors of `CreateArticle`.
+    #[derive(Clone, PartialEq)]
     pub enum CreateArticleError {
         /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
         401 Unauthorized,
@@ -83,6 +91,7 @@ problems! {
 
 request! {
     /// Request of `GetFeed`.
+    #[derive(Clone)]
     pub struct GetFeedRequest: GET "/articles/feed" [["Token"]] {
         /// Number of articles to skip.
         pub offset: Option<u64> = query("offset").whole() => optional u64(0, u64::MAX),
@@ -95,14 +104,17 @@ request! {
 
 responses! {
     /// Successful responses of `GetFeed`.
+    #[derive(Clone, PartialEq)]
     pub enum GetFeedResponse {
         /// `200 OK`: The articles, without their text.
         200 Ok(types::ArticlesResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::ArticlesResponse);
 }
 
 problems! {
     /// Errors of `GetFeed`.
+    #[derive(Clone, PartialEq)]
     pub enum GetFeedError {
         /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
         401 Unauthorized,
@@ -119,6 +131,7 @@ problems! {
 
 request! {
     /// Request of `GetArticle`.
+    #[derive(Clone)]
     pub struct GetArticleRequest: GET "/articles/{slug}" except ["/articles/feed"] {
         /// Slug of the article.
         pub slug: String = path("slug") => required string,
@@ -128,14 +141,17 @@ request! {
 
 responses! {
     /// Successful responses of `GetArticle`.
+    #[derive(Clone, PartialEq)]
     pub enum GetArticleResponse {
         /// `200 OK`: The article.
         200 Ok(types::ArticleResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::ArticleResponse);
 }
 
 problems! {
     /// Errors of `GetArticle`.
+    #[derive(Clone, PartialEq)]
     pub enum GetArticleError {
         /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
@@ -145,6 +161,7 @@ problems! {
 
 request! {
     /// Request of `UpdateArticle`.
+    #[derive(Clone)]
     pub struct UpdateArticleRequest: PUT "/articles/{slug}" [["Token"]] {
         /// Slug of the article.
         pub slug: String = path("slug") => required string,
@@ -155,14 +172,17 @@ request! {
 
 responses! {
     /// Successful responses of `UpdateArticle`.
+    #[derive(Clone, PartialEq)]
     pub enum UpdateArticleResponse {
         /// `200 OK`: The article.
         200 Ok(types::ArticleResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::ArticleResponse);
 }
 
 problems! {
     /// Errors of `UpdateArticle`.
+    #[derive(Clone, PartialEq)]
     pub enum UpdateArticleError {
         /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
         401 Unauthorized,
@@ -179,6 +199,7 @@ problems! {
 
 request! {
     /// Request of `DeleteArticle`.
+    #[derive(Clone)]
     pub struct DeleteArticleRequest: DELETE "/articles/{slug}" [["Token"]] {
         /// Slug of the article.
         pub slug: String = path("slug") => required string,
@@ -188,6 +209,7 @@ request! {
 
 responses! {
     /// Successful responses of `DeleteArticle`.
+    #[derive(Clone, PartialEq)]
     pub enum DeleteArticleResponse {
         /// `204 No Content`: The article is deleted.
         204 NoContent,
@@ -196,6 +218,7 @@ responses! {
 
 problems! {
     /// Errors of `DeleteArticle`.
+    #[derive(Clone, PartialEq)]
     pub enum DeleteArticleError {
         /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
         401 Unauthorized,

@@ -9,6 +9,7 @@ use crate::types;
 
 request! {
     /// Request of `ListComments`.
+    #[derive(Clone)]
     pub struct ListCommentsRequest: GET "/articles/{slug}/comments" {
         /// Slug of the article.
         pub slug: String = path("slug") => required string,
@@ -18,14 +19,17 @@ request! {
 
 responses! {
     /// Successful responses of `ListComments`.
+    #[derive(Clone, PartialEq)]
     pub enum ListCommentsResponse {
         /// `200 OK`: The comments.
         200 Ok(types::CommentsResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::CommentsResponse);
 }
 
 problems! {
     /// Errors of `ListComments`.
+    #[derive(Clone, PartialEq)]
     pub enum ListCommentsError {
         /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
         401 Unauthorized,
@@ -39,6 +43,7 @@ problems! {
 
 request! {
     /// Request of `CreateComment`.
+    #[derive(Clone)]
     pub struct CreateCommentRequest: POST "/articles/{slug}/comments" [["Token"]] {
         /// Slug of the article.
         pub slug: String = path("slug") => required string,
@@ -49,14 +54,17 @@ request! {
 
 responses! {
     /// Successful responses of `CreateComment`.
+    #[derive(Clone, PartialEq)]
     pub enum CreateCommentResponse {
         /// `200 OK`: The new comment.
         200 Ok(types::CommentResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::CommentResponse);
 }
 
 problems! {
     /// Errors of `CreateComment`.
+    #[derive(Clone, PartialEq)]
     pub enum CreateCommentError {
         /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
         401 Unauthorized,
@@ -70,6 +78,7 @@ problems! {
 
 request! {
     /// Request of `DeleteComment`.
+    #[derive(Clone)]
     pub struct DeleteCommentRequest: DELETE "/articles/{slug}/comments/{id}" [["Token"]] {
         /// Slug of the article.
         pub slug: String = path("slug") => required string,
@@ -81,6 +90,7 @@ request! {
 
 responses! {
     /// Successful responses of `DeleteComment`.
+    #[derive(Clone, PartialEq)]
     pub enum DeleteCommentResponse {
         /// `204 No Content`: The comment is deleted.
         204 NoContent,
@@ -89,6 +99,7 @@ responses! {
 
 problems! {
     /// Errors of `DeleteComment`.
+    #[derive(Clone, PartialEq)]
     pub enum DeleteCommentError {
         /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
         401 Unauthorized,

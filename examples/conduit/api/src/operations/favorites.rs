@@ -9,6 +9,7 @@ use crate::types;
 
 request! {
     /// Request of `AddFavorite`.
+    #[derive(Clone)]
     pub struct AddFavoriteRequest: POST "/articles/{slug}/favorite" [["Token"]] {
         /// Slug of the article.
         pub slug: String = path("slug") => required string,
@@ -18,14 +19,17 @@ request! {
 
 responses! {
     /// Successful responses of `AddFavorite`.
+    #[derive(Clone, PartialEq)]
     pub enum AddFavoriteResponse {
         /// `200 OK`: The article.
         200 Ok(types::ArticleResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::ArticleResponse);
 }
 
 problems! {
     /// Errors of `AddFavorite`.
+    #[derive(Clone, PartialEq)]
     pub enum AddFavoriteError {
         /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
         401 Unauthorized,
@@ -38,6 +42,7 @@ problems! {
 
 request! {
     /// Request of `RemoveFavorite`.
+    #[derive(Clone)]
     pub struct RemoveFavoriteRequest: DELETE "/articles/{slug}/favorite" [["Token"]] {
         /// Slug of the article.
         pub slug: String = path("slug") => required string,
@@ -47,14 +52,17 @@ request! {
 
 responses! {
     /// Successful responses of `RemoveFavorite`.
+    #[derive(Clone, PartialEq)]
     pub enum RemoveFavoriteResponse {
         /// `200 OK`: The article.
         200 Ok(types::ArticleResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::ArticleResponse);
 }
 
 problems! {
     /// Errors of `RemoveFavorite`.
+    #[derive(Clone, PartialEq)]
     pub enum RemoveFavoriteError {
         /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
         401 Unauthorized,

@@ -9,6 +9,7 @@ use crate::types;
 
 request! {
     /// Request of `GetProfile`.
+    #[derive(Clone)]
     pub struct GetProfileRequest: GET "/profiles/{username}" {
         /// Name of the user.
         pub username: String = path("username") => required string,
@@ -18,14 +19,17 @@ request! {
 
 responses! {
     /// Successful responses of `GetProfile`.
+    #[derive(Clone, PartialEq)]
     pub enum GetProfileResponse {
         /// `200 OK`: The profile.
         200 Ok(types::ProfileResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::ProfileResponse);
 }
 
 problems! {
     /// Errors of `GetProfile`.
+    #[derive(Clone, PartialEq)]
     pub enum GetProfileError {
         /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
         401 Unauthorized,
@@ -39,6 +43,7 @@ problems! {
 
 request! {
     /// Request of `Follow`.
+    #[derive(Clone)]
     pub struct FollowRequest: POST "/profiles/{username}/follow" [["Token"]] {
         /// Name of the user.
         pub username: String = path("username") => required string,
@@ -48,14 +53,17 @@ request! {
 
 responses! {
     /// Successful responses of `Follow`.
+    #[derive(Clone, PartialEq)]
     pub enum FollowResponse {
         /// `200 OK`: The profile.
         200 Ok(types::ProfileResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::ProfileResponse);
 }
 
 problems! {
     /// Errors of `Follow`.
+    #[derive(Clone, PartialEq)]
     pub enum FollowError {
         /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
         401 Unauthorized,
@@ -69,6 +77,7 @@ problems! {
 
 request! {
     /// Request of `Unfollow`.
+    #[derive(Clone)]
     pub struct UnfollowRequest: DELETE "/profiles/{username}/follow" [["Token"]] {
         /// Name of the user.
         pub username: String = path("username") => required string,
@@ -78,14 +87,17 @@ request! {
 
 responses! {
     /// Successful responses of `Unfollow`.
+    #[derive(Clone, PartialEq)]
     pub enum UnfollowResponse {
         /// `200 OK`: The profile.
         200 Ok(types::ProfileResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::ProfileResponse);
 }
 
 problems! {
     /// Errors of `Unfollow`.
+    #[derive(Clone, PartialEq)]
     pub enum UnfollowError {
         /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
         401 Unauthorized,

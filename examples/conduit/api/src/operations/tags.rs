@@ -9,20 +9,24 @@ use crate::types;
 
 request! {
     /// Request of `ListTags`.
+    #[derive(Clone)]
     pub struct ListTagsRequest: GET "/tags" {}
     new();
 }
 
 responses! {
     /// Successful responses of `ListTags`.
+    #[derive(Clone, PartialEq)]
     pub enum ListTagsResponse {
         /// `200 OK`: The tags.
         200 Ok(types::TagsResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::TagsResponse);
 }
 
 problems! {
     /// Errors of `ListTags`.
+    #[derive(Clone, PartialEq)]
     pub enum ListTagsError {
         /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,

@@ -9,6 +9,7 @@ use crate::types;
 
 request! {
     /// Request of `Register`.
+    #[derive(Clone)]
     pub struct RegisterRequest: POST "/users" {
         pub body: types::RegisterBody = json("application/json") => required value,
     }
@@ -17,14 +18,17 @@ request! {
 
 responses! {
     /// Successful responses of `Register`.
+    #[derive(Clone, PartialEq)]
     pub enum RegisterResponse {
         /// `201 Created`: The user, with a token for further requests.
         201 Created(types::UserResponse) = json("application/json") => value,
     }
+    inner Created(0: types::UserResponse);
 }
 
 problems! {
     /// Errors of `Register`.
+    #[derive(Clone, PartialEq)]
     pub enum RegisterError {
         /// `422 Unprocessable Content`: The request cannot be processed.
         422 UnprocessableContent(types::Invalid) = json("application/json") => value,
@@ -34,6 +38,7 @@ problems! {
 
 request! {
     /// Request of `Login`.
+    #[derive(Clone)]
     pub struct LoginRequest: POST "/users/login" {
         pub body: types::LoginBody = json("application/json") => required value,
     }
@@ -42,14 +47,17 @@ request! {
 
 responses! {
     /// Successful responses of `Login`.
+    #[derive(Clone, PartialEq)]
     pub enum LoginResponse {
         /// `200 OK`: The user, with a token for further requests.
         200 Ok(types::UserResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::UserResponse);
 }
 
 problems! {
     /// Errors of `Login`.
+    #[derive(Clone, PartialEq)]
     pub enum LoginError {
         /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
         401 Unauthorized,
@@ -64,20 +72,24 @@ problems! {
 
 request! {
     /// Request of `GetCurrentUser`.
+    #[derive(Clone)]
     pub struct GetCurrentUserRequest: GET "/user" [["Token"]] {}
     new();
 }
 
 responses! {
     /// Successful responses of `GetCurrentUser`.
+    #[derive(Clone, PartialEq)]
     pub enum GetCurrentUserResponse {
         /// `200 OK`: The user, with a token for further requests.
         200 Ok(types::UserResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::UserResponse);
 }
 
 problems! {
     /// Errors of `GetCurrentUser`.
+    #[derive(Clone, PartialEq)]
     pub enum GetCurrentUserError {
         /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
         401 Unauthorized,
@@ -92,6 +104,7 @@ problems! {
 
 request! {
     /// Request of `UpdateCurrentUser`.
+    #[derive(Clone)]
     pub struct UpdateCurrentUserRequest: PUT "/user" [["Token"]] {
         pub body: types::UpdateCurrentUserBody = json("application/json") => required value,
     }
@@ -100,14 +113,17 @@ request! {
 
 responses! {
     /// Successful responses of `UpdateCurrentUser`.
+    #[derive(Clone, PartialEq)]
     pub enum UpdateCurrentUserResponse {
         /// `200 OK`: The user, with a token for further requests.
         200 Ok(types::UserResponse) = json("application/json") => value,
     }
+    inner Ok(0: types::UserResponse);
 }
 
 problems! {
     /// Errors of `UpdateCurrentUser`.
+    #[derive(Clone, PartialEq)]
     pub enum UpdateCurrentUserError {
         /// `401 Unauthorized`: The request has no valid token, or the password is wrong.
         401 Unauthorized,

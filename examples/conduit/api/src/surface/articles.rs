@@ -6,63 +6,73 @@
 
 use counterpart::server::*;
 use crate::operations;
+use super::{Prepared, Schemes};
 
 pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "ListArticles",
         service: "Articles",
-        parameters: &[("tag", 0), ("author", 0), ("favorited", 0), ("offset", 0), ("limit", 0)],
+        parameters: &[
+            ("tag", Prepared::UNPROCESSABLE_CONTENT_28EC),
+            ("author", Prepared::UNPROCESSABLE_CONTENT_28EC),
+            ("favorited", Prepared::UNPROCESSABLE_CONTENT_28EC),
+            ("offset", Prepared::UNPROCESSABLE_CONTENT_28EC),
+            ("limit", Prepared::UNPROCESSABLE_CONTENT_28EC),
+        ],
         ..Operation::of::<operations::ListArticlesRequest, operations::ListArticlesResponse>()
     },
     Operation {
         id: "CreateArticle",
         service: "Articles",
         faults: &[
-            (Fault::Unauthenticated, 1),
-            (Fault::MediaType, 0),
-            (Fault::TooLarge, 0),
-            (Fault::Unreadable, 0),
-            (Fault::Shape, 0),
-            (Fault::Constraint, 0),
+            (Fault::Unauthenticated, Prepared::UNAUTHORIZED),
+            (Fault::MediaType, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::TooLarge, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Unreadable, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Shape, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Constraint, Prepared::UNPROCESSABLE_CONTENT_28EC),
         ],
-        security: &[&[(0, &[])]],
+        security: &[&[(Schemes::TOKEN, &[])]],
         ..Operation::of::<operations::CreateArticleRequest, operations::CreateArticleResponse>()
     },
     Operation {
         id: "GetFeed",
         service: "Articles",
-        faults: &[(Fault::Unauthenticated, 1)],
-        parameters: &[("offset", 0), ("limit", 0)],
-        security: &[&[(0, &[])]],
+        faults: &[(Fault::Unauthenticated, Prepared::UNAUTHORIZED)],
+        parameters: &[
+            ("offset", Prepared::UNPROCESSABLE_CONTENT_28EC),
+            ("limit", Prepared::UNPROCESSABLE_CONTENT_28EC),
+        ],
+        security: &[&[(Schemes::TOKEN, &[])]],
         ..Operation::of::<operations::GetFeedRequest, operations::GetFeedResponse>()
     },
     Operation {
         id: "GetArticle",
         service: "Articles",
-        parameters: &[("slug", 0)],
+        parameters: &[("slug", Prepared::UNPROCESSABLE_CONTENT_28EC)],
         ..Operation::of::<operations::GetArticleRequest, operations::GetArticleResponse>()
     },
     Operation {
         id: "UpdateArticle",
         service: "Articles",
         faults: &[
-            (Fault::Unauthenticated, 1),
-            (Fault::MediaType, 0),
-            (Fault::TooLarge, 0),
-            (Fault::Unreadable, 0),
-            (Fault::Shape, 0),
-            (Fault::Constraint, 0),
+            (Fault::Unauthenticated, Prepared::UNAUTHORIZED),
+            (Fault::MediaType, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::TooLarge, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Unreadable, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Shape, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Constraint, Prepared::UNPROCESSABLE_CONTENT_28EC),
         ],
-        parameters: &[("slug", 0)],
-        security: &[&[(0, &[])]],
+        parameters: &[("slug", Prepared::UNPROCESSABLE_CONTENT_28EC)],
+        security: &[&[(Schemes::TOKEN, &[])]],
         ..Operation::of::<operations::UpdateArticleRequest, operations::UpdateArticleResponse>()
     },
     Operation {
         id: "DeleteArticle",
         service: "Articles",
-        faults: &[(Fault::Unauthenticated, 1)],
-        parameters: &[("slug", 0)],
-        security: &[&[(0, &[])]],
+        faults: &[(Fault::Unauthenticated, Prepared::UNAUTHORIZED)],
+        parameters: &[("slug", Prepared::UNPROCESSABLE_CONTENT_28EC)],
+        security: &[&[(Schemes::TOKEN, &[])]],
         ..Operation::of::<operations::DeleteArticleRequest, operations::DeleteArticleResponse>()
     },
 ];

@@ -6,35 +6,39 @@
 
 use counterpart::server::*;
 use crate::operations;
+use super::{Prepared, Schemes};
 
 pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "ListComments",
         service: "Comments",
-        parameters: &[("slug", 0)],
+        parameters: &[("slug", Prepared::UNPROCESSABLE_CONTENT_28EC)],
         ..Operation::of::<operations::ListCommentsRequest, operations::ListCommentsResponse>()
     },
     Operation {
         id: "CreateComment",
         service: "Comments",
         faults: &[
-            (Fault::Unauthenticated, 1),
-            (Fault::MediaType, 0),
-            (Fault::TooLarge, 0),
-            (Fault::Unreadable, 0),
-            (Fault::Shape, 0),
-            (Fault::Constraint, 0),
+            (Fault::Unauthenticated, Prepared::UNAUTHORIZED),
+            (Fault::MediaType, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::TooLarge, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Unreadable, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Shape, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Constraint, Prepared::UNPROCESSABLE_CONTENT_28EC),
         ],
-        parameters: &[("slug", 0)],
-        security: &[&[(0, &[])]],
+        parameters: &[("slug", Prepared::UNPROCESSABLE_CONTENT_28EC)],
+        security: &[&[(Schemes::TOKEN, &[])]],
         ..Operation::of::<operations::CreateCommentRequest, operations::CreateCommentResponse>()
     },
     Operation {
         id: "DeleteComment",
         service: "Comments",
-        faults: &[(Fault::Unauthenticated, 1)],
-        parameters: &[("slug", 0), ("id", 0)],
-        security: &[&[(0, &[])]],
+        faults: &[(Fault::Unauthenticated, Prepared::UNAUTHORIZED)],
+        parameters: &[
+            ("slug", Prepared::UNPROCESSABLE_CONTENT_28EC),
+            ("id", Prepared::UNPROCESSABLE_CONTENT_28EC),
+        ],
+        security: &[&[(Schemes::TOKEN, &[])]],
         ..Operation::of::<operations::DeleteCommentRequest, operations::DeleteCommentResponse>()
     },
 ];

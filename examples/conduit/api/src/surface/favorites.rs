@@ -6,22 +6,23 @@
 
 use counterpart::server::*;
 use crate::operations;
+use super::{Prepared, Schemes};
 
 pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "AddFavorite",
         service: "Favorites",
-        faults: &[(Fault::Unauthenticated, 1)],
-        parameters: &[("slug", 0)],
-        security: &[&[(0, &[])]],
+        faults: &[(Fault::Unauthenticated, Prepared::UNAUTHORIZED)],
+        parameters: &[("slug", Prepared::UNPROCESSABLE_CONTENT_28EC)],
+        security: &[&[(Schemes::TOKEN, &[])]],
         ..Operation::of::<operations::AddFavoriteRequest, operations::AddFavoriteResponse>()
     },
     Operation {
         id: "RemoveFavorite",
         service: "Favorites",
-        faults: &[(Fault::Unauthenticated, 1)],
-        parameters: &[("slug", 0)],
-        security: &[&[(0, &[])]],
+        faults: &[(Fault::Unauthenticated, Prepared::UNAUTHORIZED)],
+        parameters: &[("slug", Prepared::UNPROCESSABLE_CONTENT_28EC)],
+        security: &[&[(Schemes::TOKEN, &[])]],
         ..Operation::of::<operations::RemoveFavoriteRequest, operations::RemoveFavoriteResponse>()
     },
 ];

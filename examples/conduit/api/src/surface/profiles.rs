@@ -6,28 +6,29 @@
 
 use counterpart::server::*;
 use crate::operations;
+use super::{Prepared, Schemes};
 
 pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "GetProfile",
         service: "Profiles",
-        parameters: &[("username", 0)],
+        parameters: &[("username", Prepared::UNPROCESSABLE_CONTENT_28EC)],
         ..Operation::of::<operations::GetProfileRequest, operations::GetProfileResponse>()
     },
     Operation {
         id: "Follow",
         service: "Profiles",
-        faults: &[(Fault::Unauthenticated, 1)],
-        parameters: &[("username", 0)],
-        security: &[&[(0, &[])]],
+        faults: &[(Fault::Unauthenticated, Prepared::UNAUTHORIZED)],
+        parameters: &[("username", Prepared::UNPROCESSABLE_CONTENT_28EC)],
+        security: &[&[(Schemes::TOKEN, &[])]],
         ..Operation::of::<operations::FollowRequest, operations::FollowResponse>()
     },
     Operation {
         id: "Unfollow",
         service: "Profiles",
-        faults: &[(Fault::Unauthenticated, 1)],
-        parameters: &[("username", 0)],
-        security: &[&[(0, &[])]],
+        faults: &[(Fault::Unauthenticated, Prepared::UNAUTHORIZED)],
+        parameters: &[("username", Prepared::UNPROCESSABLE_CONTENT_28EC)],
+        security: &[&[(Schemes::TOKEN, &[])]],
         ..Operation::of::<operations::UnfollowRequest, operations::UnfollowResponse>()
     },
 ];

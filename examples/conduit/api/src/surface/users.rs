@@ -6,17 +6,18 @@
 
 use counterpart::server::*;
 use crate::operations;
+use super::{Prepared, Schemes};
 
 pub(super) const OPERATIONS: &[Operation] = &[
     Operation {
         id: "Register",
         service: "Users",
         faults: &[
-            (Fault::MediaType, 0),
-            (Fault::TooLarge, 0),
-            (Fault::Unreadable, 0),
-            (Fault::Shape, 0),
-            (Fault::Constraint, 0),
+            (Fault::MediaType, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::TooLarge, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Unreadable, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Shape, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Constraint, Prepared::UNPROCESSABLE_CONTENT_28EC),
         ],
         ..Operation::of::<operations::RegisterRequest, operations::RegisterResponse>()
     },
@@ -24,33 +25,33 @@ pub(super) const OPERATIONS: &[Operation] = &[
         id: "Login",
         service: "Users",
         faults: &[
-            (Fault::MediaType, 0),
-            (Fault::TooLarge, 0),
-            (Fault::Unreadable, 0),
-            (Fault::Shape, 0),
-            (Fault::Constraint, 0),
+            (Fault::MediaType, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::TooLarge, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Unreadable, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Shape, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Constraint, Prepared::UNPROCESSABLE_CONTENT_28EC),
         ],
         ..Operation::of::<operations::LoginRequest, operations::LoginResponse>()
     },
     Operation {
         id: "GetCurrentUser",
         service: "Users",
-        faults: &[(Fault::Unauthenticated, 1)],
-        security: &[&[(0, &[])]],
+        faults: &[(Fault::Unauthenticated, Prepared::UNAUTHORIZED)],
+        security: &[&[(Schemes::TOKEN, &[])]],
         ..Operation::of::<operations::GetCurrentUserRequest, operations::GetCurrentUserResponse>()
     },
     Operation {
         id: "UpdateCurrentUser",
         service: "Users",
         faults: &[
-            (Fault::Unauthenticated, 1),
-            (Fault::MediaType, 0),
-            (Fault::TooLarge, 0),
-            (Fault::Unreadable, 0),
-            (Fault::Shape, 0),
-            (Fault::Constraint, 0),
+            (Fault::Unauthenticated, Prepared::UNAUTHORIZED),
+            (Fault::MediaType, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::TooLarge, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Unreadable, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Shape, Prepared::UNPROCESSABLE_CONTENT_28EC),
+            (Fault::Constraint, Prepared::UNPROCESSABLE_CONTENT_28EC),
         ],
-        security: &[&[(0, &[])]],
+        security: &[&[(Schemes::TOKEN, &[])]],
         ..Operation::of::<
             operations::UpdateCurrentUserRequest, operations::UpdateCurrentUserResponse,
         >()

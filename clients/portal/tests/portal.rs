@@ -3,7 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use counterpart::Uuid;
-use counterpart_service_tests::{Fault, World, attached, bundle, own};
+use counterpart_provider_bundles_tests::service::{Fault, World, attached, bundle, own};
 use portal::{CreateError, Portal, PortalError, Promotion, RetryPolicy, TargetVersion};
 use provider_bundles::types::{
     CloudId, CloudProvider, CloudProviderPackage, DisplayName, PackageSource, PackageVersion,

@@ -4,7 +4,7 @@ use counterpart_store::{AuditLog, AuditRow, Decision, Verdict};
 use serde_json::{Value, json};
 
 use crate::world::{UNKNOWN, World, bundle, with_bundle, without_bundle};
-use counterpart_service_tests::Fault;
+use counterpart_provider_bundles_tests::service::Fault;
 
 type Row = (String, String, String, Option<i64>);
 

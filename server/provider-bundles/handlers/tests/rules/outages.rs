@@ -4,7 +4,7 @@ use counterpart_store::{Outbox, Store};
 use serde_json::{Value, json};
 
 use crate::world::{World, bundle, with_bundle, without_bundle};
-use counterpart_service_tests::Fault;
+use counterpart_provider_bundles_tests::service::Fault;
 
 #[tokio::test]
 async fn an_unavailable_checker_is_reported_as_503() {

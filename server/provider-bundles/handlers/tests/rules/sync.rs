@@ -12,7 +12,7 @@ use tokio::sync::watch;
 use tokio::time::timeout;
 
 use crate::world::{World, bundle, schema, without_bundle};
-use counterpart_service_tests::Fault;
+use counterpart_provider_bundles_tests::service::Fault;
 
 /// A graph that rejects every write with the same error.
 #[derive(Debug, Clone)]

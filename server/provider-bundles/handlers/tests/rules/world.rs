@@ -14,7 +14,7 @@ use provider_bundles::server::{Authenticator, Credentials};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use counterpart_service_tests::{Faulty, Recording};
+use counterpart_provider_bundles_tests::service::{Faulty, Recording};
 
 /// The key of all cursors in these tests.
 const KEY: &str = "k1:AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8";

@@ -1,8 +1,0 @@
-//! Reads the audit log with `counterpart-server audit export`.
-
-use counterpart_process_tests::World;
-use serde_json::Value;
-
-pub(super) fn rows(world: &World) -> Vec<Value> {
-    world.done(&["audit", "export"]).lines().map(|line| serde_json::from_str(line).unwrap()).collect()
-}

@@ -1,0 +1,40 @@
+//! Access, outages and replicas on each combination of engines, and the moves between them.
+
+mod files;
+mod moving;
+mod outages;
+mod replicas;
+mod revocation;
+
+use counterpart_provider_bundles_tests::process::{Caller, Server, World, eventually};
+use nix::sys::signal::Signal;
+
+const BUNDLES: &str = "/v1/provider-bundles";
+
+/// Runs `relationships touch` or `relationships delete` for one line.
+fn change(world: &World, command: &str, relationship: &str) -> String {
+    world.write("change.txt", relationship);
+    world.done(&["relationships", command, "change.txt"])
+}
+
+async fn read_status(caller: &Caller, id: &str) -> u16 {
+    caller.get(&format!("{BUNDLES}/{id}")).await.status
+}
+
+/// Sends SIGHUP, and waits until the relationships file is loaded.
+async fn reload(server: &Server) {
+    let loads = || server.said().matches("relationships file loaded").count();
+    let before = loads();
+    server.signal(Signal::SIGHUP);
+    eventually("the file is loaded again", async || loads() > before).await;
+}
+
+async fn metric(server: &Server, name: &str) -> u64 {
+    let text = server.caller().get("/metrics").await.text;
+    let value = text.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
+    value.unwrap_or_else(|| panic!("no {name}: {text}")).parse().unwrap()
+}
+
+async fn is_ready(server: &Server) -> bool {
+    server.caller().get("/readyz").await.status == 200
+}

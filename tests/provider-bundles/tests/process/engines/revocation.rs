@@ -1,0 +1,112 @@
+//! A revocation is in force when its command returns, and only `touch` undoes it.
+
+use counterpart_provider_bundles_tests::process::{Engines, Server, World, bundle, eventually, own, run};
+
+use super::{BUNDLES, change, read_status, reload};
+
+/// The relationships file of every world has this line.
+const ZOE: &str = "platform:plexsphere#admin@user:zoe";
+
+#[tokio::test(flavor = "multi_thread")]
+async fn on_one_machine() {
+    revoke_and_grant::<1>(Engines::EMBEDDED).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn on_postgres() {
+    revoke_and_grant::<1>(Engines::POSTGRES).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn on_spicedb() {
+    revoke_and_grant::<1>(Engines::SPICEDB).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn on_two_replicas() {
+    revoke_and_grant::<2>(Engines::POSTGRES_AND_SPICEDB).await;
+}
+
+async fn revoke_and_grant<const N: usize>(engines: Engines) {
+    let Some(world) = World::on(engines) else { return };
+    let servers = world.replicas::<N>(&[]);
+    let id = world.caller(&servers[0], "ada").create(BUNDLES, bundle("kept", 0)).await;
+    let expect = async |servers: &[Server], status: u16| {
+        for server in servers {
+            assert_eq!(read_status(&world.caller(server, "zoe"), &id).await, status);
+        }
+    };
+    expect(&servers, 200).await;
+    change(&world, "delete", ZOE);
+    expect(&servers, 403).await;
+    reload(&servers[0]).await;
+    expect(&servers, 403).await;
+    servers.into_iter().for_each(Server::kill);
+
+    let servers = world.replicas::<N>(&[]);
+    expect(&servers, 403).await;
+    assert!(servers[0].said().lines().any(|line| line.contains("stays revoked") && line.contains(ZOE)));
+    assert_eq!(world.done(&["relationships", "revoked"]), format!("relationships: |-\n  {ZOE}\n"));
+    assert!(change(&world, "touch", ZOE).contains(&format!("no longer revoked: {ZOE}")));
+    expect(&servers, 200).await;
+    assert_eq!(world.done(&["relationships", "revoked"]), "relationships: |-\n");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_late_event_does_not_restore_a_creator() {
+    for engines in [Engines::EMBEDDED, Engines::SPICEDB] {
+        let Some(world) = World::on(engines) else { return };
+        let server = world.serve_with(&[("OUTBOX_INTERVAL", "1h")]);
+        let ada = world.caller(&server, "ada");
+        // The consumer polls at the start, so a first event may still be delivered.
+        let late = eventually("an event stays in the outbox", async || {
+            let slug = format!("late-{}", world.done(&["audit", "export"]).lines().count());
+            let id = ada.ask("POST", "/v1/clouds", own(&slug)).await.id();
+            world.done(&["outbox", "list"]).contains(&id).then_some(id)
+        })
+        .await;
+        change(&world, "delete", &format!("cloud:{late}#cloud_admin@user:ada"));
+        server.stop().await;
+
+        let server = world.serve();
+        eventually("the event is delivered", async || world.done(&["outbox", "list"]).is_empty()).await;
+        world.caller(&server, "ada").get(&format!("/v1/clouds/{late}")).await.check(403, "permission_denied");
+    }
+}
+
+#[test]
+fn a_mistake_does_not_look_like_a_revocation() {
+    let world = World::new();
+    let (code, text) = world.run(&["relationships", "delete", "relationships.yaml"]);
+    assert!(code == Some(1) && text.contains("does not exist"), "{text}");
+    world.done(&["migrate"]);
+    world.write("slug.txt", format!("{ZOE}\nprovider_bundle:aws-core#viewer@user:eve"));
+    let (code, text) = world.run(&["relationships", "delete", "slug.txt"]);
+    assert!(code == Some(1) && text.contains("line 2: `aws-core` is not the id"), "{text}");
+    assert_eq!(world.done(&["relationships", "revoked"]), "relationships: |-\n");
+}
+
+#[test]
+fn a_revocation_in_a_postgres_database_without_the_tables_fails() {
+    let Some(world) = World::on(Engines::POSTGRES) else { return };
+    let (code, text) = world.run(&["relationships", "delete", "relationships.yaml"]);
+    assert!(code == Some(1) && text.contains("tables are missing"), "{text}");
+}
+
+#[test]
+fn a_misspelled_subject_is_reported() {
+    const TYPO: &str = "platform:plexsphere#admin@user:Zoe";
+    for engines in [Engines::EMBEDDED, Engines::POSTGRES] {
+        let Some(world) = World::on(engines) else { return };
+        change(&world, "touch", ZOE);
+        let output = change(&world, "delete", &format!("{TYPO}\n{ZOE}"));
+        assert!(output.contains(&format!("warning: `{TYPO}` was not granted")) && !output.contains(ZOE), "{output}");
+    }
+}
+
+#[test]
+fn a_pipe_without_lines_is_reported() {
+    let world = World::new();
+    let (code, text) = run(world.command(&["relationships", "delete", "-"]).stdin(std::process::Stdio::null()));
+    assert!(code == Some(1) && text.contains("standard input contains no relationships"), "{text}");
+}

@@ -1,0 +1,174 @@
+//! The copy of relationships from the database to SpiceDB.
+
+use std::process::Command;
+use std::sync::atomic::Ordering;
+
+use counterpart_provider_bundles::LiveGraph;
+use counterpart_provider_bundles_tests::spicedb::plain::Answer;
+use counterpart_provider_bundles_tests::spicedb::server::{Question, Server};
+use counterpart_relationships::{Checker, Decision, Writer};
+use counterpart_spicedb::SpiceDb;
+use counterpart_store::{RelationshipLog, Relationships, Sqlite};
+use counterpart_test_support::components::component;
+use counterpart_test_support::postgres::Postgres;
+use counterpart_test_support::wait::eventually;
+use tokio::task::JoinSet;
+
+use super::slow_log::SlowLog;
+use super::{World, ada, cloud, observes, parsed, schema, viewer};
+
+/// Asks SpiceDB itself for its newest state.
+async fn is_stored(server: &mut Server, id: usize) -> bool {
+    let question = Question { object: cloud(id).to_string(), name: "viewer".to_owned(), subject: ada().to_string() };
+    server.ask(&question).await == Answer::Yes
+}
+
+#[tokio::test]
+async fn writes_and_deletions_beyond_the_limit_of_a_request_are_complete() {
+    let Some(world) = World::start().await else { return };
+    let replica = world.replica().await;
+    let others = (0..1500).map(|user| format!("cloud:big#viewer@user:{user}"));
+    replica.touch(parsed(others.chain([viewer("big"), viewer("big")]))).await.unwrap();
+    assert!(observes(&replica, "big").await);
+    replica.delete_object(&cloud("big")).await.unwrap();
+    for user in ["user:0", "user:999", "user:1499", "user:ada"] {
+        assert_eq!(replica.check(&user.parse().unwrap(), &cloud("big"), "observe").await, Ok(Decision::NotHeld));
+    }
+}
+
+#[tokio::test]
+async fn one_invalid_relationship_rejects_the_whole_write() {
+    let Some(world) = World::start().await else { return };
+    let replica = world.replica().await;
+    assert!(replica.touch(parsed([&*viewer(1), "cloud:1#manage@user:ada"])).await.is_err());
+    assert_eq!(world.store.load().await.unwrap(), Vec::<String>::new());
+}
+
+#[tokio::test]
+async fn an_interrupted_move_continues_without_what_was_revoked() {
+    let Some(mut world) = World::start().await else { return };
+    world.store.touch((0..2500).map(viewer).collect()).await.unwrap();
+    world.store.revoke(vec![viewer(1)]).await.unwrap();
+    let failing = SlowLog::new(&world.store);
+    failing.control.fail_from.store(1500, Ordering::SeqCst);
+    assert!(world.connect(failing).await.is_err());
+    assert!(is_stored(&mut world.server, 0).await && !is_stored(&mut world.server, 1).await);
+
+    world.store.revoke(vec![viewer(0)]).await.unwrap();
+    let log = SlowLog::new(&world.store);
+    let replica = world.connect(log.clone()).await.unwrap();
+    assert_eq!(log.control.changes_read.load(Ordering::SeqCst), 2500 - 998 + 1, "only the first batch was recorded");
+    let decisions = replica.check_bulk(&ada(), &(0..2500).map(cloud).collect::<Vec<_>>(), "observe").await.unwrap();
+    assert_eq!((0..2500).filter(|id| decisions[*id] != Decision::Held).collect::<Vec<_>>(), [0, 1]);
+}
+
+#[tokio::test]
+async fn a_late_write_does_not_undo_a_revocation() {
+    let Some(mut world) = World::start().await else { return };
+    let log = SlowLog::new(&world.store);
+    let (slow, other) = (world.connect(log.clone()).await.unwrap(), world.replica().await);
+    // The first write of all has another condition than the later ones.
+    for id in 0..2 {
+        log.control.stall.store(true, Ordering::SeqCst);
+        let revoke = async {
+            log.control.stalled.notified().await;
+            world.store.revoke(vec![viewer(id)]).await.unwrap();
+            assert!(!observes(&other, id).await);
+            log.control.resume.notify_one();
+        };
+        let (written, ()) = tokio::join!(slow.touch(parsed([viewer(id)])), revoke);
+        assert_eq!(written, Ok(()));
+        assert!(!is_stored(&mut world.server, id).await);
+    }
+}
+
+#[tokio::test]
+async fn a_check_that_reaches_an_emptied_spicedb_is_not_denied() {
+    let Some(mut world) = World::start().await else { return };
+    let log = SlowLog::new(&world.store);
+    let replica = world.connect(log.clone()).await.unwrap();
+    replica.touch(parsed([viewer("kept")])).await.unwrap();
+
+    log.control.stall_state.store(true, Ordering::SeqCst);
+    let lose_data = async {
+        log.control.stalled.notified().await;
+        world.server.restart_empty(&component("COUNTERPART_SPICEDB").unwrap()).await;
+        log.control.stall.store(true, Ordering::SeqCst);
+        tokio::select! {
+            () = eventually("the client reconnects", async || replica.compare_and_copy().await.is_ok()) => {
+                panic!("the copy did not stall");
+            }
+            // SpiceDB now has the schema, and no relationships.
+            () = log.control.stalled.notified() => {}
+        }
+        log.control.resume.notify_one();
+    };
+    let (subject, object) = (ada(), cloud("kept"));
+    let (decision, ()) = tokio::join!(replica.check(&subject, &object, "observe"), lose_data);
+    // A failure would be right too.
+    assert_ne!(decision, Ok(Decision::NotHeld));
+    assert!(observes(&replica, "kept").await);
+}
+
+#[tokio::test]
+async fn a_revocation_in_a_restored_database_is_copied() {
+    let Some(world) = World::start().await else { return };
+    let replica = world.replica().await;
+    replica.touch(parsed([viewer("kept")])).await.unwrap();
+    // SpiceDB is one write ahead of the backup, or several, and has seen the numbers that the next changes get.
+    for writes in 1..=2 {
+        let replica = world.replica().await;
+        replica.touch(parsed([viewer(writes)])).await.unwrap();
+        let backup = world.folder.path().join(format!("backup-{writes}.db"));
+        world.store.backup(&backup).await.unwrap();
+        for write in 0..writes {
+            replica.touch(parsed([viewer(format!("later-{writes}-{write}"))])).await.unwrap();
+        }
+        let restored = Sqlite::open(&backup).await.unwrap();
+        restored.revoke(vec![viewer(writes)]).await.unwrap();
+        let replica = world.connect(restored).await.unwrap();
+        assert!(!observes(&replica, writes).await && observes(&replica, "kept").await);
+    }
+}
+
+/// The datastore in memory runs one write at a time, so only a real one shows that conditions and retries hold.
+#[tokio::test(flavor = "multi_thread")]
+async fn replicas_write_at_once_to_a_spicedb_on_postgres() {
+    let (Some(program), Some(postgres)) = (component("COUNTERPART_SPICEDB"), Postgres::start_with_tls()) else {
+        return;
+    };
+    for sql in ["CREATE USER spicedb PASSWORD 'spicedb'", "CREATE DATABASE spicedb OWNER spicedb"] {
+        postgres.query(&postgres.url(), sql).unwrap();
+    }
+    let uri = format!("--datastore-conn-uri={}", postgres.tls_url_for("spicedb", "spicedb", "spicedb"));
+    let datastore = ["--datastore-engine=postgres", &uri];
+    let migration = Command::new(&program)
+        .args(["datastore", "migrate", "head", "--skip-release-check"])
+        .args(datastore)
+        .output()
+        .unwrap();
+    assert!(migration.status.success(), "{migration:?}");
+    let few = ["--datastore-conn-pool-read-min-open=1", "--datastore-conn-pool-write-min-open=1"];
+    let mut world = World::on(Server::start_on(&program, &[datastore, few].concat()).await).await;
+
+    let mut replicas = JoinSet::new();
+    for first in [0, 10, 20, 30] {
+        let (options, store) = (world.options(), world.store.clone());
+        replicas.spawn(async move {
+            let replica = SpiceDb::connect(&options, store.clone(), schema()).await.unwrap();
+            for id in first..first + 10 {
+                replica.touch(parsed([viewer(id)])).await.unwrap();
+                assert!(observes(&replica, id).await);
+                if id % 2 == 1 {
+                    store.revoke(vec![viewer(id)]).await.unwrap();
+                    assert!(!observes(&replica, id).await);
+                }
+            }
+        });
+    }
+    replicas.join_all().await;
+    let embedded = LiveGraph::load(world.store.clone(), schema()).await.unwrap();
+    for id in 0..40 {
+        assert_eq!([is_stored(&mut world.server, id).await, observes(&embedded, id).await], [id % 2 == 0; 2], "{id}");
+    }
+}

@@ -1,0 +1,76 @@
+//! The client of the service, with a real database and a real SpiceDB.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+mod checks;
+mod copy;
+mod schema;
+mod slow_log;
+
+use std::sync::Arc;
+
+use counterpart_provider_bundles_tests::spicedb::server::{KEY, Server};
+use counterpart_relationships::{Checker, Decision, Object, Relationship, Schema, Subject};
+use counterpart_spicedb::{Error, Options, SpiceDb};
+use counterpart_store::{RelationshipLog, Sqlite};
+use counterpart_test_support::components::component;
+use counterpart_test_support::wait::PATIENCE;
+use tempfile::TempDir;
+
+const SCHEMA: &str = include_str!("../../../../../contracts/provider-bundles/authz.zed");
+
+struct World {
+    server: Server,
+    store: Sqlite,
+    folder: TempDir,
+}
+
+impl World {
+    async fn start() -> Option<Self> {
+        Some(Self::on(Server::start(&component("COUNTERPART_SPICEDB")?).await).await)
+    }
+
+    async fn on(server: Server) -> Self {
+        let folder = tempfile::tempdir().unwrap();
+        std::fs::write(folder.path().join("token"), KEY).unwrap();
+        Self { server, store: Sqlite::open(folder.path().join("bundles.db")).await.unwrap(), folder }
+    }
+
+    fn options(&self) -> Options {
+        Options::new(&self.server.url(), self.folder.path().join("token")).unwrap().timeout(PATIENCE)
+    }
+
+    async fn connect<R: RelationshipLog>(&self, log: R) -> Result<SpiceDb<R>, Error> {
+        SpiceDb::connect(&self.options(), log, schema()).await
+    }
+
+    /// The client of one more replica.
+    async fn replica(&self) -> SpiceDb<Sqlite> {
+        self.connect(self.store.clone()).await.unwrap()
+    }
+}
+
+fn schema() -> Arc<Schema> {
+    Arc::new(Schema::parse(SCHEMA).unwrap())
+}
+
+fn ada() -> Subject {
+    Subject::new("user", "ada").unwrap()
+}
+
+fn cloud(id: impl std::fmt::Display) -> Object {
+    Object::new("cloud", &id.to_string()).unwrap()
+}
+
+/// Lets Ada observe a Cloud.
+fn viewer(id: impl std::fmt::Display) -> String {
+    format!("cloud:{id}#viewer@user:ada")
+}
+
+fn parsed(texts: impl IntoIterator<Item = impl AsRef<str>>) -> Vec<Relationship> {
+    texts.into_iter().map(|text| text.as_ref().parse().unwrap()).collect()
+}
+
+async fn observes(checker: &impl Checker, id: impl std::fmt::Display) -> bool {
+    checker.check(&ada(), &cloud(id), "observe").await.unwrap() == Decision::Held
+}

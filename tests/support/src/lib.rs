@@ -11,6 +11,7 @@
 //! - [`markdown`]: the code in Markdown files.
 //! - [`ports`]: reserves a port for a program.
 //! - [`postgres`]: a PostgreSQL server for a test.
+//! - [`spicedb`]: a SpiceDB server for a test.
 //! - [`programs`]: finds and starts the programs under test.
 //! - [`sandbox`]: runs commands outside the workspace, with the packaged crates in place of crates.io.
 //! - [`dependencies`]: saves other workspaces from compiling third-party crates again.
@@ -40,6 +41,7 @@ pub mod postgres;
 pub mod programs;
 pub mod random;
 pub mod sandbox;
+pub mod spicedb;
 pub mod wait;
 
 use std::path::{Path, PathBuf};

@@ -1,27 +1,21 @@
 //! PostgreSQL, and a SpiceDB that keeps its data there too, as in production.
 
 use std::fs;
-use std::net::{SocketAddr, TcpStream};
 use std::path::Path;
-use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use counterpart_test_support::components::component;
-use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::postgres::Postgres;
-use counterpart_test_support::programs::Program;
-use counterpart_test_support::wait::eventually_blocking;
+use counterpart_test_support::spicedb::SpiceDb;
 
 use crate::Outcome;
 use crate::target::cpu_of;
 
 const PASSWORD: &str = "measured";
-pub(crate) const SPICEDB_TOKEN: &str = "measured";
 
 /// Both engines, with an empty database for the service. They end when this is dropped.
 pub(crate) struct Engines {
-    spicedb: Program,
-    pub(crate) spicedb_address: SocketAddr,
+    pub(crate) spicedb: SpiceDb,
     postgres: Postgres,
     postgres_id: String,
 }
@@ -41,23 +35,9 @@ impl Engines {
         let postgres_id = id.map_err(|error| error.to_string())?.lines().next().unwrap_or_default().to_owned();
 
         let socket = run("SHOW unix_socket_directories")?;
-        let uri = format!("--datastore-conn-uri=postgres://measured:{PASSWORD}@/spicedb?host={socket}");
-        let spicedb = |arguments: &[&str]| {
-            let mut command = Command::new(&program);
-            command.args(arguments).args(["--datastore-engine=postgres", &uri, "--skip-release-check"]);
-            command.arg("--log-level=fatal").stdin(Stdio::null());
-            command
-        };
-        let migrated = spicedb(&["datastore", "migrate", "head"]).output().map_err(|error| error.to_string())?;
-        if !migrated.status.success() {
-            return Err(format!("SpiceDB cannot create its tables: {}", String::from_utf8_lossy(&migrated.stderr)));
-        }
-        let spicedb_address = reserve_address();
-        let mut serve = spicedb(&["serve", "--http-enabled=false", "--metrics-enabled=false", "--telemetry-endpoint="]);
-        serve.arg(format!("--grpc-addr={spicedb_address}")).env("SPICEDB_GRPC_PRESHARED_KEY", SPICEDB_TOKEN);
-        let spicedb = Program::start(&mut serve);
-        eventually_blocking("SpiceDB listens", || TcpStream::connect(spicedb_address).is_ok());
-        Ok(Some(Self { spicedb, spicedb_address, postgres, postgres_id }))
+        let url = format!("postgres://measured:{PASSWORD}@/spicedb?host={socket}");
+        let spicedb = SpiceDb::start_on_postgres(&program, &url, &["--log-level=fatal"]);
+        Ok(Some(Self { spicedb, postgres, postgres_id }))
     }
 
     pub(crate) fn database_url(&self) -> String {

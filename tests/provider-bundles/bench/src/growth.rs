@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-use crate::engines::{Engines, SPICEDB_TOKEN};
+use crate::engines::Engines;
 use crate::load::{CONNECTIONS, Operation, Requests};
 use crate::round::token;
 use crate::target::{Side, Target, ours};
@@ -111,9 +111,9 @@ impl Setup<'_> {
         let migrated = begun.elapsed();
 
         let token_file = self.folder.join("spicedb-token");
-        fs::write(&token_file, SPICEDB_TOKEN).map_err(|error| error.to_string())?;
+        fs::write(&token_file, counterpart_test_support::spicedb::KEY).map_err(|error| error.to_string())?;
         let mut serve = ours(self.server, &engines.database_url(), &self.secret);
-        serve.args(["--spicedb-url", &format!("http://{}", engines.spicedb_address), "--spicedb-timeout", "25s"]);
+        serve.args(["--spicedb-url", &format!("http://{}", engines.spicedb.address()), "--spicedb-timeout", "25s"]);
         serve.arg("--spicedb-token-file").arg(token_file);
         let target = Target::spawn(Side::Ours, serve, &file.with_extension("replica.log"))?;
         let copied = begun.elapsed().saturating_sub(migrated);

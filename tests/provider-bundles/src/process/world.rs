@@ -10,6 +10,7 @@ use std::sync::{Mutex, MutexGuard};
 use std::time::{Duration, Instant};
 
 use counterpart_test_support::postgres::Postgres;
+use counterpart_test_support::spicedb;
 use counterpart_test_support::wait::PATIENCE;
 use tempfile::TempDir;
 
@@ -18,7 +19,7 @@ use crate::process::caller::Caller;
 use crate::process::engines::Engines;
 use crate::process::known::Known;
 use crate::process::server::Server;
-use crate::process::spicedb::{SpiceDb, TOKEN};
+use crate::process::spicedb::SpiceDb;
 
 /// The format of the log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -89,8 +90,8 @@ impl World {
         let mut world = Self::new();
         if engines.spicedb {
             let spicedb = SpiceDb::start(world.folder())?;
-            world.known.secret(TOKEN);
-            world.write("spicedb-token", format!("{TOKEN}\n"));
+            world.known.secret(spicedb::KEY);
+            world.write("spicedb-token", format!("{}\n", spicedb::KEY));
             world.spicedb_url = Some(spicedb.url());
             world.spicedb = Some(Mutex::new(spicedb));
         }

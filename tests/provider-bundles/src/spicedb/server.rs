@@ -2,14 +2,11 @@
 #![expect(clippy::panic, reason = "what a test asks for is there, or the test ends")]
 
 use std::path::Path;
-use std::process::Stdio;
-use std::time::Duration;
 
-use counterpart_test_support::ports::reserve_address;
+use counterpart_test_support::spicedb::{KEY, SpiceDb};
 use spicedb_grpc_tonic::v1 as api;
 use spicedb_grpc_tonic::v1::permissions_service_client::PermissionsServiceClient;
 use spicedb_grpc_tonic::v1::schema_service_client::SchemaServiceClient;
-use tokio::process::{Child, Command};
 use tonic::metadata::{Ascii, MetadataValue};
 use tonic::service::interceptor::InterceptedService;
 use tonic::transport::{Channel, Endpoint};
@@ -17,8 +14,6 @@ use tonic::{Code, Request, Status};
 
 use crate::spicedb::plain::Answer;
 
-/// The shared key of server and client.
-pub const KEY: &str = "between-two-processes";
 /// Checks in one request.
 const BULK: usize = 200;
 /// The most relationships that SpiceDB accepts in one request.
@@ -42,8 +37,7 @@ type Keyed = InterceptedService<Channel, Key>;
 pub struct Server {
     schemas: SchemaServiceClient<Keyed>,
     permissions: PermissionsServiceClient<Keyed>,
-    address: String,
-    process: Child,
+    process: SpiceDb,
 }
 
 /// A check or a relationship: `type:id#relation@type:id`.
@@ -58,60 +52,25 @@ pub struct Question {
 }
 
 impl Server {
-    /// Starts the program and waits until it responds.
-    ///
-    /// # Panics
-    ///
-    /// If it does not.
+    /// Starts a server that keeps its data in memory.
     pub async fn start(program: &Path) -> Self {
-        Self::start_on(program, &["--datastore-engine=memory"]).await
+        Self::connect(SpiceDb::start(program, &[])).await
     }
 
-    /// Like [`start`](Self::start), with flags that include those of a datastore.
-    ///
-    /// # Panics
-    ///
-    /// If the program does not respond.
-    pub async fn start_on(program: &Path, datastore: &[&str]) -> Self {
-        Self::listen(program, datastore, reserve_address().to_string()).await
+    pub async fn connect(process: SpiceDb) -> Self {
+        let (schemas, permissions) = clients(&process).await;
+        Self { schemas, permissions, process }
     }
 
     /// Replaces the server with an empty one on the same address.
-    ///
-    /// # Panics
-    ///
-    /// If that does not respond.
-    pub async fn restart_empty(&mut self, program: &Path) {
-        self.process.kill().await.expect("the process is ours");
-        *self = Self::listen(program, &["--datastore-engine=memory"], self.address.clone()).await;
-    }
-
-    async fn listen(program: &Path, datastore: &[&str], address: String) -> Self {
-        let process = Command::new(program)
-            .args(["serve", "--http-enabled=false", "--metrics-enabled=false"])
-            .args(datastore)
-            .args(["--telemetry-endpoint=", "--skip-release-check", "--log-level=error"])
-            .arg(format!("--grpc-addr={address}"))
-            .env("SPICEDB_GRPC_PRESHARED_KEY", KEY)
-            .stdin(Stdio::null())
-            .stdout(Stdio::null())
-            .stderr(Stdio::null())
-            .kill_on_drop(true)
-            .spawn()
-            .expect("the program starts");
-        let channel = connect(&address).await;
-        let key = Key(format!("Bearer {KEY}").parse().expect("the key is ASCII"));
-        Self {
-            schemas: SchemaServiceClient::with_interceptor(channel.clone(), key.clone()),
-            permissions: PermissionsServiceClient::with_interceptor(channel, key),
-            address,
-            process,
-        }
+    pub async fn restart_empty(&mut self) {
+        self.process.restart();
+        (self.schemas, self.permissions) = clients(&self.process).await;
     }
 
     #[must_use]
     pub fn url(&self) -> String {
-        format!("http://{}", self.address)
+        format!("http://{}", self.process.address())
     }
 
     /// # Panics
@@ -251,15 +210,12 @@ impl Question {
     }
 }
 
-async fn connect(address: &str) -> Channel {
-    let endpoint = Endpoint::from_shared(format!("http://{address}")).expect("the address is one");
-    for _ in 0..300 {
-        if let Ok(channel) = endpoint.connect().await {
-            return channel;
-        }
-        tokio::time::sleep(Duration::from_millis(100)).await;
-    }
-    panic!("SpiceDB does not answer at {address}");
+async fn clients(process: &SpiceDb) -> (SchemaServiceClient<Keyed>, PermissionsServiceClient<Keyed>) {
+    let endpoint = Endpoint::from_shared(format!("http://{}", process.address())).expect("the URL is valid");
+    let channel = endpoint.connect().await.expect("SpiceDB listens");
+    let key = Key(format!("Bearer {KEY}").parse().expect("the key is ASCII"));
+    let schemas = SchemaServiceClient::with_interceptor(channel.clone(), key.clone());
+    (schemas, PermissionsServiceClient::with_interceptor(channel, key))
 }
 
 fn consistency() -> api::Consistency {

@@ -1,5 +1,9 @@
 //! PostgreSQL and SpiceDB for `cargo xtask up provider-bundles`, on the loopback interface.
 
+// As a dependency, the test support would be compiled before every `cargo xtask`.
+#[path = "../../../../tests/support/src/spicedb/command.rs"]
+mod spicedb_command;
+
 use std::fs;
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::os::unix::process::CommandExt;
@@ -57,10 +61,7 @@ impl Engine {
         let token = fs::read_to_string(place.file("spicedb.token"));
         let token = token.map_err(|error| format!("the token of SpiceDB is lost: {error}"))?;
         let address = free_address()?;
-        let mut spicedb = Command::new(program);
-        spicedb.args(["serve", "--datastore-engine=memory", "--http-enabled=false", "--metrics-enabled=false"]);
-        spicedb.args(["--telemetry-endpoint=", "--skip-release-check", "--log-level=warn"]);
-        spicedb.arg(format!("--grpc-addr={address}")).env("SPICEDB_GRPC_PRESHARED_KEY", token);
+        let spicedb = spicedb_command::serve_command(program, address, &token);
         let mut engine = Self::start(place, spicedb, "spicedb.log", format!("http://{address}"))?;
         place.wait_for(&mut engine.process, "spicedb.log", || TcpStream::connect(address).is_ok())?;
         Ok(engine)

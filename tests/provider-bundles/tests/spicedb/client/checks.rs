@@ -8,6 +8,7 @@ use counterpart_relationships::{CheckError, Checker, Decision, Object, Writer};
 use counterpart_spicedb::SpiceDb;
 use counterpart_store::RelationshipLog;
 use counterpart_test_support::components::component;
+use counterpart_test_support::spicedb;
 use tokio::task::JoinSet;
 
 use super::{World, ada, cloud, observes, parsed, schema, viewer};
@@ -73,7 +74,7 @@ async fn concurrent_checks_of_a_cycle_end_without_a_grant() {
 async fn connections_that_spicedb_retires_fail_no_call() {
     let Some(program) = component("COUNTERPART_SPICEDB") else { return };
     let world =
-        World::on(Server::start_on(&program, &["--datastore-engine=memory", "--grpc-max-conn-age=200ms"]).await).await;
+        World::on(Server::connect(spicedb::SpiceDb::start(&program, &["--grpc-max-conn-age=200ms"])).await).await;
     let mut callers = JoinSet::new();
     for (id, replica) in std::iter::repeat_n(world.replica().await, 16).enumerate() {
         callers.spawn(async move {

@@ -1,6 +1,5 @@
 //! The copy of relationships from the database to SpiceDB.
 
-use std::process::Command;
 use std::sync::atomic::Ordering;
 
 use counterpart_provider_bundles::LiveGraph;
@@ -11,6 +10,7 @@ use counterpart_spicedb::SpiceDb;
 use counterpart_store::{RelationshipLog, Relationships, Sqlite};
 use counterpart_test_support::components::component;
 use counterpart_test_support::postgres::Postgres;
+use counterpart_test_support::spicedb;
 use counterpart_test_support::wait::eventually;
 use tokio::task::JoinSet;
 
@@ -92,7 +92,7 @@ async fn a_check_that_reaches_an_emptied_spicedb_is_not_denied() {
     log.control.stall_state.store(true, Ordering::SeqCst);
     let lose_data = async {
         log.control.stalled.notified().await;
-        world.server.restart_empty(&component("COUNTERPART_SPICEDB").unwrap()).await;
+        world.server.restart_empty().await;
         log.control.stall.store(true, Ordering::SeqCst);
         tokio::select! {
             () = eventually("the client reconnects", async || replica.compare_and_copy().await.is_ok()) => {
@@ -140,16 +140,9 @@ async fn replicas_write_at_once_to_a_spicedb_on_postgres() {
     for sql in ["CREATE USER spicedb PASSWORD 'spicedb'", "CREATE DATABASE spicedb OWNER spicedb"] {
         postgres.query(&postgres.url(), sql).unwrap();
     }
-    let uri = format!("--datastore-conn-uri={}", postgres.tls_url_for("spicedb", "spicedb", "spicedb"));
-    let datastore = ["--datastore-engine=postgres", &uri];
-    let migration = Command::new(&program)
-        .args(["datastore", "migrate", "head", "--skip-release-check"])
-        .args(datastore)
-        .output()
-        .unwrap();
-    assert!(migration.status.success(), "{migration:?}");
+    let url = postgres.tls_url_for("spicedb", "spicedb", "spicedb");
     let few = ["--datastore-conn-pool-read-min-open=1", "--datastore-conn-pool-write-min-open=1"];
-    let mut world = World::on(Server::start_on(&program, &[datastore, few].concat()).await).await;
+    let mut world = World::on(Server::connect(spicedb::SpiceDb::start_on_postgres(&program, &url, &few)).await).await;
 
     let mut replicas = JoinSet::new();
     for first in [0, 10, 20, 30] {

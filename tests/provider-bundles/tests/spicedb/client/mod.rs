@@ -9,11 +9,12 @@ mod slow_log;
 
 use std::sync::Arc;
 
-use counterpart_provider_bundles_tests::spicedb::server::{KEY, Server};
+use counterpart_provider_bundles_tests::spicedb::server::Server;
 use counterpart_relationships::{Checker, Decision, Object, Relationship, Schema, Subject};
 use counterpart_spicedb::{Error, Options, SpiceDb};
 use counterpart_store::{RelationshipLog, Sqlite};
 use counterpart_test_support::components::component;
+use counterpart_test_support::spicedb::KEY;
 use counterpart_test_support::wait::PATIENCE;
 use tempfile::TempDir;
 

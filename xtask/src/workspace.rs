@@ -90,14 +90,14 @@ fn shown(command: &Command) -> String {
     words.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
 }
 
-/// All files below a folder with this extension, sorted, without build output.
+/// All files below a folder with this extension, sorted, without build output and links to folders.
 pub(crate) fn files(folder: &Path, extension: &str) -> Vec<PathBuf> {
     let mut found = Vec::new();
     let mut open = vec![folder.to_owned()];
     while let Some(folder) = open.pop() {
         for entry in std::fs::read_dir(&folder).into_iter().flatten().flatten() {
             let path = entry.path();
-            if path.is_dir() {
+            if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
                 if !matches!(path.file_name().and_then(|name| name.to_str()), Some("target" | ".git")) {
                     open.push(path);
                 }

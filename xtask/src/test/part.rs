@@ -25,7 +25,7 @@ impl Part {
     fn folders(self) -> &'static [&'static str] {
         match self {
             Self::Toolkit => &["codegen", "examples", "tests/toolkit", "tests/support", "xtask"],
-            Self::Hub => &["server/hub", "server/shared", "clients/provider", "tests/hub"],
+            Self::Hub => &["server/hub", "server/shared", "tests/hub"],
             Self::Plugin => {
                 &["server/plugin", "server/shared", "clients/plugin-host", "clients/shared", "tests/plugin"]
             }

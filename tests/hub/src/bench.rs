@@ -13,7 +13,7 @@
 
 use counterpart_hub::{Provisioner, connect};
 use counterpart_hub_tests::{PROVIDERS, Program, Trouble, World, catalogue_entry, eventually, token};
-use counterpart_kcp::Kcp;
+use counterpart_hub_tour::kcp::Kcp;
 use futures::StreamExt;
 use std::path::PathBuf;
 use std::process::Command;
@@ -35,7 +35,7 @@ async fn main() {
         let plane = Program::start(command.args(["--listen", "127.0.0.1:0", "--kubeconfig"]).arg(admin.path()));
         Box::pin(measure(*providers, &std::fs::read_to_string(&admin).unwrap(), plane.id())).await;
     }
-    if let Some(program) = counterpart_kcp::program() {
+    if let Some(program) = counterpart_hub_tour::kcp::program() {
         let mut kcp = Kcp::start(&program).await.unwrap_or_else(|failure| panic!("KCP_BIN: {failure}"));
         println!("\nthe hub on kcp {}\n{HEADING}", kcp.version());
         let process = kcp.id().unwrap();

@@ -5,7 +5,7 @@
 
 use crate::control_plane::{Account, Scope};
 use crate::{eventually, leftovers};
-use counterpart_kcp::Kcp;
+use counterpart_hub_tour::kcp::Kcp;
 use counterpart_plane::{Plane, Settings};
 use counterpart_test_support::ports::reserve_address;
 use std::net::SocketAddr;
@@ -37,7 +37,7 @@ pub(crate) enum Host {
 impl Host {
     /// Waits for a control plane of the kind that the environment selects.
     pub(crate) async fn reserve(start: Start) -> Self {
-        let host = match (external_kubeconfig(), counterpart_kcp::program()) {
+        let host = match (external_kubeconfig(), counterpart_hub_tour::kcp::program()) {
             (Some(path), _) => Self::External {
                 _turn: Some(EXTERNAL_TURN.acquire().await.unwrap()),
                 kubeconfig: std::fs::read_to_string(path).unwrap(),
@@ -82,7 +82,7 @@ impl Host {
 }
 
 pub(crate) fn is_kcp_selected() -> bool {
-    external_kubeconfig().is_some() || counterpart_kcp::program().is_some()
+    external_kubeconfig().is_some() || counterpart_hub_tour::kcp::program().is_some()
 }
 
 /// `KUBECONFIG` itself is not read: many shells have it set to a cluster that matters.

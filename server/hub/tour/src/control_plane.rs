@@ -1,6 +1,6 @@
 //! The control plane of the tour.
 
-use counterpart_kcp::Kcp;
+use counterpart_hub_tour::kcp::Kcp;
 use counterpart_plane::{Plane, Settings};
 use counterpart_process::Failure;
 use std::fmt;
@@ -13,7 +13,7 @@ pub(crate) enum ControlPlane {
 
 impl ControlPlane {
     pub(crate) async fn start() -> Result<Self, Failure> {
-        let Some(program) = counterpart_kcp::program() else {
+        let Some(program) = counterpart_hub_tour::kcp::program() else {
             return Ok(Self::Embedded(Plane::start(Settings::default()).await?));
         };
         println!("starting {}", program.display());

@@ -1,6 +1,6 @@
 //! A program that does not start is reported with its own words. The tests of the hub cover one that does.
 
-use counterpart_kcp::Kcp;
+use counterpart_hub_tour::kcp::Kcp;
 use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 

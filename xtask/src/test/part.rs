@@ -32,7 +32,7 @@ impl Part {
             Self::ProviderBundles => &[
                 "server/provider-bundles",
                 "server/shared",
-                "clients/portal",
+                "clients/provider-bundles",
                 "clients/shared",
                 "tests/provider-bundles",
             ],

@@ -177,7 +177,7 @@ mod tests {
             ("server/provider-bundles/handlers", "codegen/emit"),
             ("server/provisioner/kit", "codegen/emit"),
             ("server/provisioner/service", "codegen/conform"),
-            ("clients/portal", "server/provider-bundles/store"),
+            ("clients/provider-bundles", "server/provider-bundles/store"),
             ("clients/plugin-host", "server/plugin/sdk"),
             ("generated/plugin", "server/plugin/protocol"),
             ("server/provider-bundles/store", "server/provider-bundles/relationships"),

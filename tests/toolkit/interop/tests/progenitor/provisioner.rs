@@ -1,6 +1,6 @@
 //! Counterpart's client and progenitor's client of `provisioner` send the same requests.
 
-use counterpart_progenitor_tests::provisioner::Client as Theirs;
+use counterpart_interop_tests::progenitor::provisioner::Client as Theirs;
 use provisioner::client::Client as Ours;
 use provisioner::operations::{GetOperationRequest, InspectRequest};
 use provisioner::version;

@@ -2,7 +2,7 @@
 
 use counterpart_model::{Contract, Operation, Scheme, SchemeKind, Service};
 
-use crate::documents::Document;
+use crate::spector::documents::Document;
 
 /// The relay's source code.
 #[must_use]

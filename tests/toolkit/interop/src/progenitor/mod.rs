@@ -18,7 +18,7 @@ macro_rules! sample {
                 }
             }
 
-            $crate::wire::keep_what_is_sent!($name::positional::Client);
+            $crate::progenitor::wire::keep_what_is_sent!($name::positional::Client);
         )*
     };
 }
@@ -33,7 +33,7 @@ macro_rules! contract {
                 include!(concat!(env!("OUT_DIR"), "/contracts/", stringify!($name), ".rs"));
             }
 
-            $crate::wire::keep_what_is_sent!($name::Client);
+            $crate::progenitor::wire::keep_what_is_sent!($name::Client);
         )*
     };
 }
@@ -51,7 +51,7 @@ macro_rules! document {
                 include!(concat!(env!("OUT_DIR"), "/documents/", $file, "/mod.rs"));
             }
 
-            $crate::wire::keep_what_is_sent!($name::Client);
+            $crate::progenitor::wire::keep_what_is_sent!($name::Client);
         )*
     };
 }

@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use counterpart::client::{ClientOptions, ReqwestTransport, Tolerance};
 use counterpart::{Body, Encode, encode};
-use counterpart_fastapi_tests::client::Client;
-use counterpart_fastapi_tests::operations::*;
+use counterpart_interop_tests::fastapi::client::Client;
+use counterpart_interop_tests::fastapi::operations::*;
 use counterpart_test_support::components::{component, skip};
 use counterpart_test_support::programs::Program;
 use futures::TryStreamExt;
@@ -21,11 +21,11 @@ async fn a_tolerant_client_gets_the_values_of_direct_calls() {
     if !Command::new(&python).args(["-c", "import python_multipart"]).output().unwrap().status.success() {
         return skip("`pip install python-multipart` for COUNTERPART_FASTAPI");
     }
-    let mut program = Program::start(Command::new(python).arg("service.py").stdout(Stdio::piped()));
+    let mut program = Program::start(Command::new(python).arg("../fastapi/service.py").stdout(Stdio::piped()));
     let url = format!("http://{}", program.read_address().unwrap());
     let service = Service { client: Client::new(ReqwestTransport::new(&url)), direct: reqwest::Client::new(), url };
 
-    let document: Value = serde_json::from_str(include_str!("../openapi.json")).unwrap();
+    let document: Value = serde_json::from_str(include_str!("../../fastapi/openapi.json")).unwrap();
     assert_eq!(service.get("/openapi.json").await, [document], "run `service.py --document > openapi.json`");
     service.dates_durations_and_urls().await;
     service.a_strict_client_names_the_option().await;

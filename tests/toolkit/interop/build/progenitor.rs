@@ -8,12 +8,12 @@ use counterpart_build::{Settings, generate_progenitor_client, write};
 use counterpart_model::Contract;
 use counterpart_progenitor::{GenerationSettings, InterfaceStyle, adapted_client};
 
-#[path = "../../../codegen/progenitor/tests/rewrite/documents.rs"]
+#[path = "../../../../codegen/progenitor/tests/rewrite/documents.rs"]
 mod documents;
-#[path = "../../../codegen/progenitor/tests/rewrite/support/mod.rs"]
+#[path = "../../../../codegen/progenitor/tests/rewrite/support/mod.rs"]
 mod support;
 
-fn main() {
+pub(crate) fn generate() {
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
     samples(&out.join("positional"), InterfaceStyle::Positional);
     samples(&out.join("builder"), InterfaceStyle::Builder);
@@ -25,7 +25,7 @@ fn main() {
 fn documents(folder: &Path) {
     for name in ["keeper", "workers"] {
         for (suffix, style) in [("positional", InterfaceStyle::Positional), ("builder", InterfaceStyle::Builder)] {
-            let settings = Settings::new(Path::new("documents").join(name).with_extension("yaml"));
+            let settings = Settings::new(Path::new("../progenitor/documents").join(name).with_extension("yaml"));
             println!("cargo::rerun-if-changed={}", settings.document.display());
             let product = generate_progenitor_client(&settings, style, &mut |_| ());
             assert!(!product.has_errors(), "{:?}", support::lines(&product.diagnostics));

@@ -5,10 +5,10 @@
 
 use std::path::Path;
 
-use counterpart_spector_tests::documents::{SETS, all};
-use counterpart_spector_tests::score::{difference, rows, table};
-use counterpart_spector_tests::tools::Spector;
-use counterpart_spector_tests::workspace::build;
+use counterpart_interop_tests::spector::documents::{SETS, all};
+use counterpart_interop_tests::spector::score::{difference, rows, table};
+use counterpart_interop_tests::spector::tools::Spector;
+use counterpart_interop_tests::spector::workspace::build;
 use counterpart_test_support::components::component;
 use counterpart_test_support::random::sample_within;
 use counterpart_test_support::root;
@@ -18,7 +18,7 @@ fn the_score_matches_the_table() {
     let (documents, tools) = (component("COUNTERPART_SPECTOR"), component("COUNTERPART_SPECTOR_TOOLS"));
     let (Some(documents), Some(tools)) = (documents, tools) else { return };
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("spector");
-    let own = Path::new(env!("CARGO_MANIFEST_DIR")).join("documents");
+    let own = Path::new(env!("CARGO_MANIFEST_DIR")).join("../spector/documents");
     let folders = [&documents, &own];
     let writes = std::env::var_os("COUNTERPART_WRITE").is_some();
     let sets = if writes { SETS.to_vec() } else { sample_within(SETS.to_vec(), 1, |_| 1) };

@@ -1,7 +1,7 @@
 //! Counterpart's client and progenitor's client of `provider-bundles` send the same requests.
 
 use counterpart::Cursor;
-use counterpart_progenitor_tests::provider_bundles::Client as Theirs;
+use counterpart_interop_tests::progenitor::provider_bundles::Client as Theirs;
 use provider_bundles::client::Client as Ours;
 use provider_bundles::operations::{
     CreateCloudRequest, CreateProviderBundleRequest, DeleteCloudRequest, DeleteProviderBundleRequest, GetCloudRequest,

@@ -1,7 +1,7 @@
 //! Call sites written for clients made by progenitor, compiled against `--client progenitor`.
 
-use counterpart_progenitor_tests::wire::{answer, sent};
-use counterpart_progenitor_tests::{keeper, keeper_builder, workers, workers_builder};
+use counterpart_interop_tests::progenitor::wire::{answer, sent};
+use counterpart_interop_tests::progenitor::{keeper, keeper_builder, workers, workers_builder};
 use futures::StreamExt;
 
 const BASE: &str = "http://keeper.test";

@@ -6,8 +6,8 @@ use std::sync::{Arc, Mutex};
 
 use counterpart::Body;
 use counterpart::client::{Transport, TransportFuture};
+use counterpart_interop_tests::progenitor::wire::Sent;
 use counterpart_progenitor::document;
-use counterpart_progenitor_tests::wire::Sent;
 use http_body_util::BodyExt;
 
 #[path = "../../../../../../codegen/progenitor/tests/rewrite/documents.rs"]
@@ -106,7 +106,8 @@ impl Comparison {
 
     /// Compares the requests that both clients have just sent for this operation.
     pub(crate) fn asked(&mut self, operation: &'static str) {
-        let [theirs] = counterpart_progenitor_tests::wire::sent().try_into().expect("one call sends one request");
+        let [theirs] =
+            counterpart_interop_tests::progenitor::wire::sent().try_into().expect("one call sends one request");
         let ours = self.ours.only();
         assert_eq!(meaning(&ours), meaning(&theirs), "{operation}");
         // progenitor asks for JSON where problems alone have bodies, too; nothing that succeeds hangs on it.

@@ -67,7 +67,7 @@ macro_rules! keep_what_is_sent {
                 request: reqwest::Request,
                 info: &progenitor_client::OperationInfo,
             ) -> reqwest::Result<reqwest::Response> {
-                Ok($crate::wire::exchange(&request, info))
+                Ok($crate::progenitor::wire::exchange(&request, info))
             }
         }
     };

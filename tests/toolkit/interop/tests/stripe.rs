@@ -11,10 +11,10 @@ use std::path::Path;
 use std::process::Command;
 
 use counterpart_build::Build;
-use counterpart_spector_tests::documents::Document;
-use counterpart_spector_tests::tools::{reached, start};
-use counterpart_spector_tests::workspace::build;
-use counterpart_stripe_tests::{Body, SampleRequest, sample_requests};
+use counterpart_interop_tests::spector::documents::Document;
+use counterpart_interop_tests::spector::tools::{reached, start};
+use counterpart_interop_tests::spector::workspace::build;
+use counterpart_interop_tests::stripe::{Body, SampleRequest, sample_requests};
 use counterpart_test_support::components::component;
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::Program;
@@ -51,7 +51,7 @@ fn the_operations_and_the_official_client_work() {
     let failures: Vec<String> = requests.iter().filter_map(|request| relay.send(request).err()).collect();
     assert!(failures.is_empty(), "{} of {} fail:\n{}", failures.len(), requests.len(), failures.join("\n"));
 
-    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/official_client.py");
+    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../stripe/official_client.py");
     let output = Command::new(python).arg(script).arg(relay.url("")).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 }

@@ -1,7 +1,7 @@
 //! Requests that progenitor's clients of the sample contracts send, and how they read responses.
 
-use counterpart_progenitor_tests::wire::{Sent, answer, sent};
-use counterpart_progenitor_tests::{bare, bodies, objects, operations, problems, unions, values};
+use counterpart_interop_tests::progenitor::wire::{Sent, answer, sent};
+use counterpart_interop_tests::progenitor::{bare, bodies, objects, operations, problems, unions, values};
 use progenitor_client::Error;
 
 const BASE: &str = "http://things.test";

@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
-use crate::form;
+use crate::stripe::form;
 
 /// The smallest request that an operation accepts.
 #[derive(Debug)]

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::programs::Program;
 
-use crate::score::Run;
+use crate::spector::score::Run;
 
 /// The address of the relay. The mock server uses the same port of another address, so that the links in its responses
 /// are those that the mock client expects.

@@ -10,8 +10,8 @@ use counterpart_test_support::dependencies::{manifest_table, reusing_cargo};
 use counterpart_test_support::drift::write_if_changed;
 use counterpart_test_support::root;
 
-use crate::documents::Document;
-use crate::relay;
+use crate::spector::documents::Document;
+use crate::spector::relay;
 
 /// Writes the cargo workspace, builds the program, and returns its path. Each suite needs its own name for it.
 ///

@@ -14,7 +14,7 @@ const OGEN_VERSION: &str = "v1.25.0";
 pub(super) fn run(arguments: &Arguments) -> Outcome {
     let quick = arguments.quick.then_some("--quick");
 
-    let mut requests = program("counterpart-cost", arguments);
+    let mut requests = program(&["--package", "counterpart-cost"], arguments);
     match components::require("COUNTERPART_GO").and_then(|go| build_ogen_server(&go)) {
         Ok(server) => _ = requests.arg("--ogen").arg(server),
         Err(reason) => println!("ogen is not measured: {reason}"),
@@ -23,7 +23,9 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
 
     match arguments.corpus().and_then(|folder| folder.canonicalize().ok()) {
         Some(corpus) => {
-            run_command(program("counterpart-cost-corpus", arguments).env("COUNTERPART_COST_CORPUS", corpus))?;
+            let selection =
+                ["--package", "counterpart-cost", "--features", "corpus", "--bin", "counterpart-cost-corpus"];
+            run_command(program(&selection, arguments).env("COUNTERPART_COST_CORPUS", corpus))?;
         }
         None => {
             println!("\nbodies and routes of public documents are not measured without --corpus or COUNTERPART_CORPUS");
@@ -31,13 +33,13 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
     }
 
     println!();
-    run_command(program("counterpart-bench", arguments).args(quick))
+    run_command(program(&["--package", "counterpart-bench"], arguments).args(quick))
 }
 
-/// Runs the program of a package, built with the default optimisations of a user's project.
-fn program(package: &str, arguments: &Arguments) -> Command {
+/// Runs the program that the arguments for cargo select, built with the default optimisations of a user's project.
+fn program(selection: &[&str], arguments: &Arguments) -> Command {
     let mut command = cargo();
-    command.args(["run", "--profile", "comparison", "--quiet", "--package", package, "--"]);
+    command.args(["run", "--profile", "comparison", "--quiet"]).args(selection).arg("--");
     command.args(arguments.only.iter().flat_map(|only| ["--only", only]));
     command
 }

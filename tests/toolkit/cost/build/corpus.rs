@@ -47,7 +47,7 @@ const SUBJECTS: [Subject; 3] = [
     },
 ];
 
-fn main() -> Outcome {
+pub(crate) fn generate() -> Outcome {
     println!("cargo::rerun-if-env-changed={VARIABLE}");
     let out = PathBuf::from(std::env::var_os("OUT_DIR").ok_or("cargo sets `OUT_DIR`")?);
     let (mut bodies, mut routes) = (String::new(), Vec::new());

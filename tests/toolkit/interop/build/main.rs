@@ -6,6 +6,8 @@ use counterpart_build::{Build, Interface, Sides};
 
 fn main() {
     fastapi();
+    grpc();
+    validation();
     progenitor::generate();
 }
 
@@ -16,5 +18,24 @@ fn fastapi() {
         .interface(Interface::V2)
         .sides(Sides::Client)
         .tolerant()
+        .compile();
+}
+
+/// The services that the tests call.
+fn grpc() {
+    Build::new("../grpc/protos/shop.proto")
+        .input("../grpc/protos/ledger.proto")
+        .include("../grpc/protos")
+        .include("../protos")
+        .name("shop")
+        .compile();
+}
+
+/// The messages whose checks the tests run.
+fn validation() {
+    Build::new("../validation/protos/rules.proto")
+        .input("../validation/protos/old.proto")
+        .include("../validation/protos")
+        .include("../protos")
         .compile();
 }

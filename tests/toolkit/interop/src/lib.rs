@@ -7,5 +7,9 @@
 pub mod fastapi;
 #[cfg(not(test))]
 pub mod progenitor;
+#[cfg(not(test))]
+pub mod services;
 pub mod spector;
 pub mod stripe;
+#[cfg(not(test))]
+pub mod validation;

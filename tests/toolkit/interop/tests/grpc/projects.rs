@@ -58,7 +58,7 @@ pub(crate) fn check_without_warnings(workspace: &Path, members: &[String]) {
 pub(crate) fn build_program(name: &str, build: Build) -> PathBuf {
     let project = folder(name);
     write_generated(&as_crate(build, &format!("{name}-api")), &project.join("api"));
-    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("programs").join(name).join("main.rs");
+    let source = Path::new(env!("CARGO_MANIFEST_DIR")).join("../grpc/programs").join(name).join("main.rs");
     let manifest = format!(
         "[package]\nname = \"grpc-{name}\"\nedition = \"2024\"\n[workspace]\n\
          [[bin]]\nname = \"grpc-{name}\"\npath = '{}'\n\

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use counterpart_grpc_tests::grpc::details::BadRequest;
-use counterpart_grpc_tests::grpc::{Call, Code, CompressionEncoding, Failure, Request, StatusError};
-use counterpart_grpc_tests::shop::{self, GetError};
-use counterpart_grpc_tests::types::shop::v1::{Item, Order};
+use counterpart_interop_tests::services::grpc::details::BadRequest;
+use counterpart_interop_tests::services::grpc::{Call, Code, CompressionEncoding, Failure, Request, StatusError};
+use counterpart_interop_tests::services::shop::{self, GetError};
+use counterpart_interop_tests::services::types::shop::v1::{Item, Order};
 use tonic::service::Routes;
 use tonic::service::interceptor::InterceptedService;
 
@@ -36,7 +36,7 @@ async fn interceptors_wrap_clients_and_servers() {
         }
     };
     let address = serve(Routes::new(InterceptedService::new(shop::service(Shop::default()), adding("server"))));
-    let channel = counterpart_grpc_tests::grpc::connect(format!("http://{address}")).await.unwrap();
+    let channel = counterpart_interop_tests::services::grpc::connect(format!("http://{address}")).await.unwrap();
     let client = shop::Client::new(InterceptedService::new(channel, adding("client")));
     for key in ["client", "server"] {
         // Calls can move to other threads.

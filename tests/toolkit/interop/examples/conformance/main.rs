@@ -1,6 +1,6 @@
 //! Runs protovalidate's conformance suite against generated code, and prints the score.
 //!
-//! `cargo run -p counterpart-validation-tests --example conformance`
+//! `cargo run -p counterpart-interop-tests --example conformance`
 //!
 //! Needs Go, which downloads the suite and builds its program. That takes minutes, so this is not a test. Fails if a case
 //! with only standard rules fails, except for the difference in `KNOWN`.
@@ -15,8 +15,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode};
 
 use counterpart_build::Build;
+use counterpart_interop_tests::validation::program;
 use counterpart_test_support::cargo::shared_target;
-use counterpart_validation_tests::program;
 use prost::Message;
 
 use self::cases::{Cases, Kind};

@@ -3,10 +3,10 @@
 use std::convert::Infallible;
 use std::task::{Context, Poll};
 
-use counterpart_grpc_tests::grpc::details::{ErrorInfo, Help, RetryInfo};
-use counterpart_grpc_tests::grpc::{CallError, Code, MethodError, Status};
-use counterpart_grpc_tests::problem;
-use counterpart_grpc_tests::shop::{self, BuyError, GetError};
+use counterpart_interop_tests::services::grpc::details::{ErrorInfo, Help, RetryInfo};
+use counterpart_interop_tests::services::grpc::{CallError, Code, MethodError, Status};
+use counterpart_interop_tests::services::problem;
+use counterpart_interop_tests::services::shop::{self, BuyError, GetError};
 use tonic::body::Body;
 use tonic_types::{ErrorDetail, StatusExt};
 

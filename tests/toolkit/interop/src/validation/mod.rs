@@ -2,7 +2,7 @@
 
 pub mod program;
 
-/// Generated from the files in `protos`.
+/// Generated from the files in `tests/toolkit/validation/protos`.
 pub mod rules {
     include!(concat!(env!("OUT_DIR"), "/rules/mod.rs"));
 }

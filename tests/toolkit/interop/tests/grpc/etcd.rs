@@ -16,7 +16,7 @@ fn a_client_from_the_unchanged_protos_calls_etcd() {
     sandbox.run(&format!("cp -R '{0}/etcd' '{0}/imports' . && chmod -R u+w .", protos.display()));
     sandbox.write(
         "etcd/etcd/api/etcdserverpb/rpc.counterpart.toml",
-        include_str!("../../programs/etcd/rpc.counterpart.toml"),
+        include_str!("../../../grpc/programs/etcd/rpc.counterpart.toml"),
     );
     sandbox.run("cargo new --vcs none --quiet etcd-user");
     sandbox.run(
@@ -26,7 +26,7 @@ fn a_client_from_the_unchanged_protos_calls_etcd() {
     let dependencies = "etcd-api = { path = \"etcd-api\" }\ntokio-stream = \"0.1\"\n\
         tokio = { version = \"1\", features = [\"macros\", \"rt-multi-thread\"] }\n";
     sandbox.edit("etcd-user/Cargo.toml", |manifest| manifest.to_owned() + dependencies);
-    sandbox.write("etcd-user/src/main.rs", include_str!("../../programs/etcd/main.rs"));
+    sandbox.write("etcd-user/src/main.rs", include_str!("../../../grpc/programs/etcd/main.rs"));
     sandbox.reuse_dependencies("etcd-user");
     sandbox.run("cd etcd-user && cargo build --quiet");
 

@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use counterpart_grpc::{Call, CallError};
-use counterpart_grpc_tests::grpc::{self, Request};
-use counterpart_grpc_tests::ledger::client::Client;
-use counterpart_grpc_tests::ledger::operations::BookError;
-use counterpart_grpc_tests::ledger::server::{Ledger, ledger};
-use counterpart_grpc_tests::transport::ledger_client::LedgerClient;
-use counterpart_grpc_tests::types::ledger::v1::Entry;
+use counterpart_interop_tests::services::grpc::{self, Request};
+use counterpart_interop_tests::services::ledger::client::Client;
+use counterpart_interop_tests::services::ledger::operations::BookError;
+use counterpart_interop_tests::services::ledger::server::{Ledger, ledger};
+use counterpart_interop_tests::services::transport::ledger_client::LedgerClient;
+use counterpart_interop_tests::services::types::ledger::v1::Entry;
 use tonic::service::Routes;
 use tonic::transport::server::TcpConnectInfo;
 

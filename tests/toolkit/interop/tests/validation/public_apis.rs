@@ -5,11 +5,11 @@ use std::process::Command;
 
 use counterpart_build::Build;
 use counterpart_diagnostic::{Diagnostics, Sources};
+use counterpart_interop_tests::validation::program;
 use counterpart_model::rpc::Contract;
 use counterpart_proto::{Documents, Loaded, Request};
 use counterpart_test_support::components::component;
 use counterpart_test_support::drift::write_if_changed;
-use counterpart_validation_tests::program;
 use prost_reflect::{DescriptorPool, DynamicMessage, FieldDescriptor, Kind, Value};
 
 const IMPORTS: [&str; 4] = ["protovalidate", "protoc-gen-validate", "grpc-gateway", "googleapis"];

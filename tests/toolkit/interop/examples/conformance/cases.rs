@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use counterpart_diagnostic::{Diagnostics, Severity, Sources};
+use counterpart_interop_tests::validation::program::protos_in;
 use counterpart_model::rpc::{Contract, FieldKind};
 use counterpart_proto::{Documents, Request};
 use counterpart_test_support::drift::write_if_changed;
-use counterpart_validation_tests::program::protos_in;
 
 /// What the message of a case needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

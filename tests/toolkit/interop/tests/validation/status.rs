@@ -1,7 +1,7 @@
 //! Violations as text and as a status.
 
-use counterpart_validation_tests::rules::types::rules::{Branch, Collections, Tag};
-use counterpart_validation_tests::rules::validation::Validate;
+use counterpart_interop_tests::validation::rules::types::rules::{Branch, Collections, Tag};
+use counterpart_interop_tests::validation::rules::validation::Validate;
 use prost::Message;
 use tonic::{Code, Status};
 use tonic_types::StatusExt;

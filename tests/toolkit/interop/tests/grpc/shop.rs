@@ -4,11 +4,11 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use counterpart_grpc_tests::grpc::details::{Duration, ErrorInfo, Help, RetryInfo};
-use counterpart_grpc_tests::grpc::{self, Call, Failure, Problem, Receiver, Sender, Status, StatusError};
-use counterpart_grpc_tests::problem;
-use counterpart_grpc_tests::shop::{self, BuyError, GetError, ListError, StockError, TradeError};
-use counterpart_grpc_tests::types::shop::v1::{Decline, Item, Order};
+use counterpart_interop_tests::services::grpc::details::{Duration, ErrorInfo, Help, RetryInfo};
+use counterpart_interop_tests::services::grpc::{self, Call, Failure, Problem, Receiver, Sender, Status, StatusError};
+use counterpart_interop_tests::services::problem;
+use counterpart_interop_tests::services::shop::{self, BuyError, GetError, ListError, StockError, TradeError};
+use counterpart_interop_tests::services::types::shop::v1::{Decline, Item, Order};
 use tokio::sync::Notify;
 use tonic::service::Routes;
 use tonic::transport::server::TcpIncoming;

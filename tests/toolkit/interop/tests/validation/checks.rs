@@ -2,10 +2,10 @@
 
 use std::time::SystemTime;
 
-use counterpart_validation_tests::rules::types::rules::{
+use counterpart_interop_tests::validation::rules::types::rules::{
     self as types, Book, Branch, Choice, Collections, Numbers, Old, Tag, Texts, Tree,
 };
-use counterpart_validation_tests::rules::validation::Validate;
+use counterpart_interop_tests::validation::rules::validation::Validate;
 use insta::assert_snapshot;
 use prost_types::{Any, Duration, FieldMask, Timestamp};
 

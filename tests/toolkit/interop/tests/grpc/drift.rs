@@ -64,7 +64,12 @@ fn changes_break_the_code_that_uses_them_and_no_other() {
         write_files(&protos, [("vault.proto", proto), ("vault.counterpart.toml", declarations)]);
         let package = workspace.package(index, "vault");
         write_generated(&as_crate(Build::new(protos.join("vault.proto")), &package), &workspace.folder.join(&package));
-        workspace.write_sides(index, include_str!("../../drift/server.rs"), include_str!("../../drift/client.rs"), "");
+        workspace.write_sides(
+            index,
+            include_str!("../../../grpc/drift/server.rs"),
+            include_str!("../../../grpc/drift/client.rs"),
+            "",
+        );
     }
     let wrong = workspace.check(ROWS, &[], VersionError { message: "is now", names: &[] });
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));

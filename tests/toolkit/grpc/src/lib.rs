@@ -1,3 +1,0 @@
-//! The code of `protos`, as a build script generates it.
-
-include!(concat!(env!("OUT_DIR"), "/shop/mod.rs"));

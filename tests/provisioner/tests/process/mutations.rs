@@ -4,11 +4,11 @@ use std::thread;
 use std::time::Duration;
 
 use counterpart_provisioner_kit::{Level, RULES};
-use counterpart_provisioner_process_tests::{Relay, Report, World};
+use counterpart_provisioner_tests::{Relay, Report, World};
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 
 const FIXTURE: &str = concat!(
-    include_str!("../../../../../server/provisioner/kit/directory.yaml"),
+    include_str!("../../../../server/provisioner/kit/directory.yaml"),
     "hooks:
   restart: touch restart; while test -e restart; do sleep 0.05; done
   stop-backend: mv directories unmounted

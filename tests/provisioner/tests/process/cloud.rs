@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::process::Child;
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use counterpart_provisioner_process_tests::World;
+use counterpart_provisioner_tests::World;
 use counterpart_test_http::{HttpMessage, Origin};
 use serde_json::{Value, json};
 

@@ -11,7 +11,7 @@ use std::thread::sleep;
 use std::time::Duration;
 
 use counterpart_conform::Random;
-use counterpart_provisioner_process_tests::{Provisioner, Relay, World};
+use counterpart_provisioner_tests::{Provisioner, Relay, World};
 use counterpart_test_support::random::seed;
 use serde_json::Value;
 

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::thread;
 
-use counterpart_provisioner_process_tests::{Provisioner, Report, World};
+use counterpart_provisioner_tests::{Provisioner, Report, World};
 use counterpart_test_support::components::component;
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 use counterpart_test_support::root;

@@ -1,6 +1,6 @@
 //! The whole loop, with the control plane and the kit.
 
-use counterpart_provisioner_process_tests::Report;
+use counterpart_provisioner_tests::Report;
 use counterpart_test_support::random::sample_or_all;
 use serde_json::json;
 

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-use counterpart_provisioner_process_tests::{Provisioner, Report, World};
+use counterpart_provisioner_tests::{Provisioner, Report, World};
 use counterpart_test_support::components::component;
 use counterpart_test_support::root;
 use serde_json::json;

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use counterpart_provisioner_process_tests::{World, control};
+use counterpart_provisioner_tests::{World, control};
 use counterpart_test_support::{markdown, root};
 
 #[test]

@@ -4,7 +4,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError, Weak};
 
 use counterpart_conform::http::{Client, Request};
-use counterpart_provisioner_process_tests::{Provisioner, World, provisioner};
+use counterpart_provisioner_tests::{Provisioner, World, provisioner};
 use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::wait::{PATIENCE, eventually_blocking};
 use serde_json::{Value, json};

@@ -3,7 +3,7 @@
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use counterpart_provisioner_process_tests::{Report, World};
+use counterpart_provisioner_tests::{Report, World};
 use counterpart_test_support::components::component;
 
 /// The beginning of a fixture, without `good`.

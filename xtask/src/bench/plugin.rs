@@ -21,8 +21,10 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
         return Ok(());
     };
     let programs = target().join("release");
-    let packages = ["--package", "counterpart-bench-plugin", "--package", "counterpart-plugin-host-tests"];
-    run_command(cargo().args(["build", "--release", "--quiet", "--bins"]).args(packages))?;
+    let rust_programs = ["--bin", "counterpart-bench-plugin", "--bin", "counterpart-test-provider"];
+    run_command(
+        cargo().args(["build", "--release", "--quiet", "--package", "counterpart-plugin-tests"]).args(rust_programs),
+    )?;
     let build = ["build", "-C", "tests/plugin/go", "-buildvcs=false", "-o"];
     run_command(Command::new(go).args(build).arg(programs.join("go/")).args(["./host", "./provider"]))?;
 

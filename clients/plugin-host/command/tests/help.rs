@@ -1,4 +1,4 @@
-//! The help text. Tests with providers are in `tests/plugin/host`, and use the program that cargo builds for this one.
+//! The help text. Tests with providers are in `tests/plugin/tests/host`, and use the program that cargo builds for this one.
 
 use std::process::Command;
 

@@ -116,7 +116,7 @@ mod tests {
     fn only_changes_within_systems_spare_other_suites() {
         let hub = "server/hub/service/portal/portal.js";
         assert_eq!(skipped_after_adding(&[hub]), ["codegen/cli", "tests/plugin", "tests/provisioner"]);
-        assert_eq!(skipped_after_adding(&["clients/shared/yaml/src/lib.rs"]), ["codegen/cli", "tests/hub"]);
+        assert_eq!(skipped_after_adding(&["clients/shared/src/lib.rs"]), ["codegen/cli", "tests/hub"]);
         for other in ["Cargo.lock", "README.md", "contracts/hub/openapi.yaml", "codegen/a.rs", "tests/compatibility/a"]
         {
             assert_eq!(skipped_after_adding(&[hub, other]), [""; 0], "{other}");

@@ -1,6 +1,6 @@
 //! Changes of the state that leave the resources as they are: `import`, `forget`, and the transfer of the whole state.
 
-use counterpart_journal::{Existing, Export};
+use counterpart_clients::journal::{Existing, Export};
 use provisioner::types::Action;
 
 use crate::control_plane::ControlPlane;

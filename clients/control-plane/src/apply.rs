@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use counterpart_journal::JournalError;
+use counterpart_clients::journal::JournalError;
 use provisioner::types::{Action, OperationId};
 use serde::Serialize;
 use serde_json::Value;

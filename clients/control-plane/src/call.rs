@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use counterpart::Json;
 use counterpart::client::CallError;
-use counterpart_console::printable;
+use counterpart_clients::console::printable;
 use provisioner::client::Client;
 use provisioner::operations::{
     ApplyError, ApplyRequest, ApplyResponse, GetOperationError, GetOperationRequest, GetOperationResponse, PlanError,

@@ -6,8 +6,8 @@ use std::path::Path;
 use std::sync::Arc;
 
 use counterpart::client::ReqwestTransport;
-use counterpart_console::Progress;
-use counterpart_journal::{Entry, EntryId, JournalError, Location, SubjectLock};
+use counterpart_clients::console::Progress;
+use counterpart_clients::journal::{Entry, EntryId, JournalError, Location, SubjectLock};
 use provisioner::client::Client;
 use provisioner::types::{Action, ApplicationId};
 use provisioner::version::V0_2_0;

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use counterpart_journal::JournalError;
+use counterpart_clients::journal::JournalError;
 
 #[derive(Debug)]
 #[non_exhaustive]

@@ -2,7 +2,7 @@
 
 use counterpart::client::CallError;
 use counterpart::{Json, JsonObject};
-use counterpart_console::printable;
+use counterpart_clients::console::printable;
 use http::StatusCode;
 use provisioner::operations::{InspectRequest, InspectResponse};
 use provisioner::types::{self, ApplicationId, InspectResource, InspectResult, Name, ResourceState};

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use counterpart_console::printable;
+use counterpart_clients::console::printable;
 use provisioner::types::{ResultSchema, WorkOutcome};
 
 use crate::call::Outcome;

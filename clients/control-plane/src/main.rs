@@ -6,5 +6,5 @@ mod text;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    counterpart_console::exit_code(command::run())
+    counterpart_clients::console::exit_code(command::run())
 }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_journal::JournalError;
+use counterpart_clients::journal::JournalError;
 use provisioner::types::Action;
 use tokio::task::JoinSet;
 

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, OnceLock};
 
-use counterpart_console::{Line, Progress, printable};
+use counterpart_clients::console::{Line, Progress, printable};
 use provisioner::client::Client;
 use provisioner::types::{Action, ApplicationId, Change, ChangeSet, Description, Name, OperationId};
 

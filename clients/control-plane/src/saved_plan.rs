@@ -7,8 +7,8 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::Path;
 
+use counterpart_clients::journal::Entry;
 use counterpart_database::private_file;
-use counterpart_journal::Entry;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 

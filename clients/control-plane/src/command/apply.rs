@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use control_plane::{ChangeOutcome, ControlError, ControlPlane, Proposal, ResourceKey, SavedPlan, Scope};
-use counterpart_console::{Failure, print};
+use counterpart_clients::console::{Failure, print};
 use serde_json::{Value, json};
 
 use super::arguments::ApplyFlags;

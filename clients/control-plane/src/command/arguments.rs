@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use clap::{Args, Parser, Subcommand};
 use control_plane::{OnFailure, Polling, Scope};
-use counterpart_console::{Failure, JsonFlag, YesFlag};
-use counterpart_journal::Location;
+use counterpart_clients::console::{Failure, JsonFlag, YesFlag};
+use counterpart_clients::journal::Location;
 
 /// Plans and applies the resources of an application through provisioners
 ///

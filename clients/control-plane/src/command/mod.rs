@@ -8,7 +8,7 @@ use std::io::Write;
 
 use clap::Parser;
 use control_plane::{ControlError, ControlPlane, Files, Inspection, Options, Scope, mask_secrets};
-use counterpart_console::{Failure, JsonFlag, Progress, print};
+use counterpart_clients::console::{Failure, JsonFlag, Progress, print};
 use serde::Serialize;
 
 use self::arguments::{Command, CommandLine};

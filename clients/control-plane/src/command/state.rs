@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use control_plane::{ControlError, ControlPlane, Protection};
-use counterpart_console::{Failure, YesFlag};
-use counterpart_journal::Existing;
+use counterpart_clients::console::{Failure, YesFlag};
+use counterpart_clients::journal::Existing;
 use serde_json::json;
 
 use super::arguments::StateCommand;

@@ -4,7 +4,7 @@ use std::fmt;
 use std::io::{self, Read};
 use std::path::Path;
 
-use counterpart_console::printable;
+use counterpart_clients::console::printable;
 use counterpart_yaml::{Node, Position, Problem, Severity, read_with_aliases};
 use jsonschema::error::ValidationErrorKind;
 use jsonschema::{ValidationError, Validator};

@@ -12,7 +12,7 @@ pub use self::record::{Progress, Record};
 
 use std::collections::BTreeMap;
 
-use counterpart_journal::{Entry, EntryId, JournalError, Location, Store, SubjectLock, Transaction, Value};
+use counterpart_clients::journal::{Entry, EntryId, JournalError, Location, Store, SubjectLock, Transaction, Value};
 use provisioner::types::{Action, ApplicationId, OperationId};
 
 use self::tables::PROGRAM;

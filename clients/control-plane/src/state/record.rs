@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Display;
 
-use counterpart_journal::{EntryId, JournalError, Row, Value};
+use counterpart_clients::journal::{EntryId, JournalError, Row, Value};
 use provisioner::types::{Action, OperationId};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};

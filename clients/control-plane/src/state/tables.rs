@@ -1,6 +1,6 @@
 //! The tables of the control plane on both engines.
 
-use counterpart_journal::{Migration, Program, Table};
+use counterpart_clients::journal::{Migration, Program, Table};
 
 pub(super) static PROGRAM: Program =
     Program { schema: "counterpart_control", migrations: MIGRATIONS, tables: &[RESOURCE] };

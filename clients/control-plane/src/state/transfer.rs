@@ -1,6 +1,6 @@
 //! Moves the state of an application between stores.
 
-use counterpart_journal::{Existing, Export, ImportError, JournalError};
+use counterpart_clients::journal::{Existing, Export, ImportError, JournalError};
 
 use super::tables::{PROGRAM, RESOURCE};
 use super::{Record, State};

@@ -9,8 +9,8 @@ use std::collections::BTreeMap;
 use std::time::SystemTime;
 
 use control_plane::{ChangeOutcome, DAMAGE, Inspected, Inspection, Progress, Protection, Record, ResourceKey};
-use counterpart_console::printable;
-use counterpart_journal::Entry;
+use counterpart_clients::console::printable;
+use counterpart_clients::journal::Entry;
 use serde::{Serialize, Serializer};
 use serde_json::json;
 

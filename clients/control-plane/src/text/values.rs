@@ -1,7 +1,7 @@
 //! Values of settings in plans and in drift.
 
 use control_plane::mask_secrets;
-use counterpart_console::printable;
+use counterpart_clients::console::printable;
 use serde_json::Value;
 
 /// The most characters that are shown of a value, or of the part in which two differ.

@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex};
 use control_plane::{ChangeOutcome, ControlPlane, Options, Plan, Polling, read_files};
 use counterpart::Body;
 use counterpart::client::{Transport, TransportError, TransportFuture};
-use counterpart_console::Progress;
+use counterpart_clients::console::Progress;
 use provisioner::client::Client;
 use provisioner::version::V0_2_0;
 use serde_json::{Value, json};

@@ -6,7 +6,7 @@ use std::os::unix::fs::DirBuilderExt;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use counterpart_console::Failure;
+use counterpart_clients::console::Failure;
 use counterpart_yaml::{Problem, Severity};
 
 use crate::arguments::Common;

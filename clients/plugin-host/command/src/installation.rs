@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use counterpart_console::{Failure, Line, printable};
+use counterpart_clients::console::{Failure, Line, printable};
 use counterpart_plugin_launcher::{DownloadProgress, Launcher, TrustRoot};
 
 use crate::host::Host;

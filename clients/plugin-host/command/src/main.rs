@@ -31,6 +31,6 @@ fn main() -> ExitCode {
     let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build();
     match runtime {
         Ok(runtime) => runtime.block_on(commands::run(arguments)),
-        Err(error) => counterpart_console::exit_code(Err(error.into())),
+        Err(error) => counterpart_clients::console::exit_code(Err(error.into())),
     }
 }

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use counterpart_console::Failure;
+use counterpart_clients::console::Failure;
 use counterpart_yaml::{Problem, Severity};
 use plugin::types::{PlanRequest, PlanResponse, StateSupport, StoredPlan, Tier, ValidateConfigRequest};
 use serde_json::Value as Json;

@@ -2,7 +2,7 @@
 //!
 //! Only values and columns with the names of free text lose their [secrets](Secrets). The summary is printed as it is.
 
-use counterpart_console::printable;
+use counterpart_clients::console::printable;
 use plugin::types::ChangeCounts;
 use serde_json::{Map, Value as Json, json};
 

@@ -6,7 +6,7 @@ use std::io::{self, ErrorKind, Write};
 use std::path::Path;
 use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 
-use counterpart_console::{Failure, JsonFlag, Line, Progress, printable};
+use counterpart_clients::console::{Failure, JsonFlag, Line, Progress, printable};
 use counterpart_grpc::EventHead;
 use counterpart_yaml::{Problem, Severity};
 use plugin::types::log_line::Level;

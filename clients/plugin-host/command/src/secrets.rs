@@ -3,7 +3,7 @@
 //! They are removed from free text only. IDs and values that the contract types as plain are printed unchanged, since
 //! programs and later commands need them as they are.
 
-use counterpart_console::printable;
+use counterpart_clients::console::printable;
 use counterpart_plugin_launcher::redact;
 use serde_json::Value as Json;
 

@@ -7,7 +7,7 @@ mod log;
 use std::cell::Cell;
 use std::time::Duration;
 
-use counterpart_console::{Failure, Line};
+use counterpart_clients::console::{Failure, Line};
 use counterpart_grpc::{CallError, Effect, EventHead, EventMessage, EventStream, Method, MethodError, RetryPolicy};
 use counterpart_plugin_launcher::{Connection, Reason as Crash};
 use plugin::types::{ConfigSchema, OperationError, ProviderState};

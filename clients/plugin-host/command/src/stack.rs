@@ -3,9 +3,9 @@
 use std::env;
 use std::path::PathBuf;
 
-use counterpart_console::Failure;
+use counterpart_clients::console::Failure;
+use counterpart_clients::journal::{EntryId, SubjectLock};
 use counterpart_grpc::{CallError, EventMessage, EventStream, Method, MethodError, Outcome};
-use counterpart_journal::{EntryId, SubjectLock};
 use plugin::method::{APPLY, BACKUP};
 use plugin::types::{CallContext, OperationError, ProviderState, StackRequest, StoredPlan};
 use sha2::{Digest, Sha256};

@@ -2,9 +2,9 @@
 
 use std::path::PathBuf;
 
-use counterpart_console::Failure;
+use counterpart_clients::console::Failure;
+use counterpart_clients::journal::Location;
 use counterpart_grpc::Method;
-use counterpart_journal::Location;
 use plugin::types::StoredPlan;
 
 use crate::host::Project;

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::{ArgMatches, Args, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
-use counterpart_console::YesFlag;
+use counterpart_clients::console::YesFlag;
 use plugin::types::DataClass;
 
 use self::providers::ProviderCommand;

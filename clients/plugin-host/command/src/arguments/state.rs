@@ -4,7 +4,7 @@ use std::ffi::OsString;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
-use counterpart_console::YesFlag;
+use counterpart_clients::console::YesFlag;
 
 use super::Stack;
 

@@ -2,7 +2,7 @@
 
 use std::io::IsTerminal;
 
-use counterpart_console::Failure;
+use counterpart_clients::console::Failure;
 use plugin::method::{APPLY, PLAN, PREVIEW, REFRESH, VALIDATE_CONFIG};
 use plugin::types::progress::Action;
 use plugin::types::{ChangeCounts, ChangeReport, ResourceChange, StackResult, StoredPlan};

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use counterpart_console::{Failure, YesFlag, printable};
+use counterpart_clients::console::{Failure, YesFlag, printable};
 use counterpart_grpc::{CallError, EventMessage, EventStream, Method, MethodError};
 use plugin::client::Client;
 use plugin::method::VALIDATE_CONFIG;

@@ -2,7 +2,7 @@
 
 use std::time::SystemTime;
 
-use counterpart_console::Failure;
+use counterpart_clients::console::Failure;
 use plugin::method::{BACKUP, RESTORE};
 use plugin::types::{BackupItem, BackupRequest, BackupResult, DataClass, RestoreRequest, RestoreResult};
 use prost_types::Timestamp;

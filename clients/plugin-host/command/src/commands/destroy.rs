@@ -1,6 +1,6 @@
 //! `destroy`.
 
-use counterpart_console::Failure;
+use counterpart_clients::console::Failure;
 use plugin::client::Client;
 use plugin::method::{DESTROY, PREVIEW, TEARDOWN};
 use plugin::types::{StackResult, StoredPlan, TeardownRequest};

@@ -3,7 +3,7 @@
 use std::io::Read;
 use std::time::Duration;
 
-use counterpart_console::Failure;
+use counterpart_clients::console::Failure;
 use nix::sys::termios::{SetArg, Termios, cfmakeraw, tcgetattr, tcsetattr};
 use plugin::method::EXEC;
 use plugin::types::exec_input::Input;

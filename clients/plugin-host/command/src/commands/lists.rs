@@ -1,7 +1,7 @@
 //! Lists from the state, for which no provider is started.
 
-use counterpart_console::Failure;
-use counterpart_journal::Entry;
+use counterpart_clients::console::Failure;
+use counterpart_clients::journal::Entry;
 use plugin::method::EXEC;
 use prost_types::Timestamp;
 use serde_json::{Value as Json, json};

@@ -16,7 +16,7 @@ mod views;
 use std::process::ExitCode;
 use std::sync::Arc;
 
-use counterpart_console::{Failure, JsonFlag, exit_code};
+use counterpart_clients::console::{Failure, JsonFlag, exit_code};
 use plugin::client::Client;
 use plugin::types::StackResult;
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_console::Failure;
+use counterpart_clients::console::Failure;
 use counterpart_grpc::Method;
 use plugin::method::{PLAN, PREVIEW, VALIDATE_CONFIG};
 use plugin::types::{PlanResponse, StoredPlan};

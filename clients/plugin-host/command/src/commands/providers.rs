@@ -4,7 +4,7 @@ use std::ffi::OsString;
 use std::io::IsTerminal;
 use std::sync::Arc;
 
-use counterpart_console::{Failure, YesFlag, printable};
+use counterpart_clients::console::{Failure, YesFlag, printable};
 use counterpart_plugin_launcher::{
     DownloadLimits, InstallError, InstallRequest, Installation, Launcher, LockFile, ProviderId, PublicKey, Publisher,
     Reproduction, Signer,

@@ -2,8 +2,8 @@
 //!
 //! The name of a stack marks its resources in the cloud, so a renamed project or environment is another stack.
 
-use counterpart_console::Failure;
-use counterpart_journal::Location;
+use counterpart_clients::console::Failure;
+use counterpart_clients::journal::Location;
 use plugin::types::progress::Action;
 use plugin::types::{ChangeReport, StoredPlan};
 

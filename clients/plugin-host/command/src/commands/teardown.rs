@@ -1,6 +1,6 @@
 //! `teardown`. It needs no stored plan, so it also helps after the state was lost or damaged.
 
-use counterpart_console::Failure;
+use counterpart_clients::console::Failure;
 use plugin::client::Client;
 use plugin::method::TEARDOWN;
 use plugin::types::{Envelope, OwnedResource, TeardownRequest, TeardownResult};

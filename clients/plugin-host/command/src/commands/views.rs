@@ -4,7 +4,7 @@ use std::time::SystemTime;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use counterpart_console::Failure;
+use counterpart_clients::console::Failure;
 use plugin::method::{LOGS, OUTPUTS, REDACTED_OUTPUTS, REFRESH_CREDENTIALS, STATUS};
 use plugin::types::value::Kind;
 use plugin::types::{

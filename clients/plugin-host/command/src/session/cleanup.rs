@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use counterpart_console::Failure;
+use counterpart_clients::console::Failure;
 use counterpart_grpc::{Effect, Method};
 use plugin::method::{EXEC, LOGS};
 

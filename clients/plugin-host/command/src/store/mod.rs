@@ -5,10 +5,10 @@ mod transfer;
 
 use std::fmt;
 
-use counterpart_grpc::Outcome;
-use counterpart_journal::{
+use counterpart_clients::journal::{
     Entry, EntryId, JournalError, Location, Migration, Program, SubjectLock, Table, Transaction,
 };
+use counterpart_grpc::Outcome;
 use plugin::method::EXEC;
 
 pub(crate) use self::transfer::{parse_export, rescue, rescued};
@@ -38,7 +38,7 @@ const PROGRAM: Program = Program {
     tables: &[STACK],
 };
 
-pub(crate) struct Store(counterpart_journal::Store);
+pub(crate) struct Store(counterpart_clients::journal::Store);
 
 #[derive(Debug)]
 pub(crate) enum StateError {
@@ -67,11 +67,11 @@ pub(crate) enum Update<'r> {
 impl Store {
     /// Opens a store, and creates it if it is missing.
     pub(crate) async fn open(location: &Location) -> Result<Self, StateError> {
-        Ok(Self(counterpart_journal::Store::open(location, &PROGRAM).await?))
+        Ok(Self(counterpart_clients::journal::Store::open(location, &PROGRAM).await?))
     }
 
     pub(crate) async fn find(location: &Location) -> Result<Option<Self>, StateError> {
-        Ok(counterpart_journal::Store::find(location, &PROGRAM).await?.map(Self))
+        Ok(counterpart_clients::journal::Store::find(location, &PROGRAM).await?.map(Self))
     }
 
     /// Whether other projects may use it too.

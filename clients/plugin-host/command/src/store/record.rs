@@ -2,8 +2,8 @@
 
 use std::time::SystemTime;
 
-use counterpart_console::Failure;
-use counterpart_journal::{Entry, JournalError, Row, Value};
+use counterpart_clients::console::Failure;
+use counterpart_clients::journal::{Entry, JournalError, Row, Value};
 use plugin::method::{APPLY, BACKUP, DESTROY, EXEC, RESTORE, TEARDOWN};
 use plugin::types::{BackupItem, Envelope, StoredPlan};
 use prost::Message;

@@ -3,7 +3,7 @@
 use std::env;
 use std::path::{Path, PathBuf};
 
-use counterpart_journal::{Existing, Export, ImportError};
+use counterpart_clients::journal::{Existing, Export, ImportError};
 
 use super::record::{Decoded, Record};
 use super::{PROGRAM, STACK, SUCCEEDED, StateError, Store};

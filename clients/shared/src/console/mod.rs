@@ -7,7 +7,7 @@
 //! use std::process::ExitCode;
 //!
 //! use clap::Parser;
-//! use counterpart_console::{Failure, JsonFlag, Progress, YesFlag, exit_code, print, printable};
+//! use counterpart_clients::console::{Failure, JsonFlag, Progress, YesFlag, exit_code, print, printable};
 //!
 //! #[derive(Parser)]
 //! struct Arguments {

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use counterpart_database::{FileLock, OpenError};
 
-use crate::store::ServerLock;
-use crate::{Journal, JournalError};
+use crate::journal::store::ServerLock;
+use crate::journal::{Journal, JournalError};
 
 /// Keeps other processes from working on a subject until it is dropped.
 #[derive(Debug)]

@@ -2,8 +2,8 @@
 
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
-use crate::JournalError;
-use crate::sql::{Executor, Row, Value};
+use crate::journal::JournalError;
+use crate::journal::sql::{Executor, Row, Value};
 
 pub(crate) const TABLE: &str = "
 CREATE TABLE journal (

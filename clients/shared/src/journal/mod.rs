@@ -7,7 +7,7 @@
 //! entry, so that one is never without the other:
 //!
 //! ```
-//! use counterpart_journal::{Journal, JournalError};
+//! use counterpart_clients::journal::{Journal, JournalError};
 //!
 //! const TABLES: &[&str] = &["CREATE TABLE stack (name TEXT PRIMARY KEY, state BLOB NOT NULL) STRICT"];
 //!

@@ -8,7 +8,7 @@ use std::time::Duration;
 use counterpart_database::{FileLock, OpenError, Schema, connect_options, with_suffix};
 use sqlx::{Connection, SqliteConnection};
 
-use crate::{Journal, JournalError, entry};
+use crate::journal::{Journal, JournalError, entry};
 
 /// The size of the smallest page of SQLite, in bytes.
 const SMALLEST_PAGE: u64 = 512;

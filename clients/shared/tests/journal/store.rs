@@ -1,6 +1,8 @@
 //! The same rules on both engines, and moves between them.
 
-use counterpart_journal::{Existing, Export, ImportError, JournalError, Location, Migration, Program, Store, Table};
+use counterpart_clients::journal::{
+    Existing, Export, ImportError, JournalError, Location, Migration, Program, Store, Table,
+};
 use counterpart_test_support::postgres::Postgres;
 use tempfile::TempDir;
 

@@ -11,8 +11,8 @@ use counterpart_database::{directory, private_file};
 use serde::{Deserialize, Serialize};
 
 use super::{Open, Program, Store};
-use crate::JournalError;
-use crate::sql::{Row, Value};
+use crate::journal::JournalError;
+use crate::journal::sql::{Row, Value};
 
 /// The name of the entries among the tables of an export.
 pub(super) const JOURNAL: &str = "journal";

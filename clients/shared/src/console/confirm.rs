@@ -2,7 +2,7 @@
 
 use std::io::{BufRead, IsTerminal, Write};
 
-use crate::Failure;
+use crate::console::Failure;
 
 /// The flag `--yes`, for commands that ask before they remove something.
 #[derive(Debug, Clone, Copy, Default, clap::Args)]

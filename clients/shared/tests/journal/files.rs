@@ -3,8 +3,8 @@
 use std::fs;
 use std::path::PathBuf;
 
+use counterpart_clients::journal::{End, Journal, JournalError};
 use counterpart_database::OpenError;
-use counterpart_journal::{End, Journal, JournalError};
 
 const TABLES: &[&str] = &["CREATE TABLE stack (name TEXT PRIMARY KEY, state BLOB NOT NULL) STRICT"];
 

@@ -11,8 +11,8 @@ use sqlx::postgres::PgConnection;
 use sqlx::{AssertSqlSafe, Connection, Postgres};
 
 use super::{LOCK_PATIENCE, Program};
-use crate::sql::{Executor, Row};
-use crate::{JournalError, SubjectLock, entry};
+use crate::journal::sql::{Executor, Row};
+use crate::journal::{JournalError, SubjectLock, entry};
 
 /// The code of PostgreSQL for a lock that was not granted in time.
 const LOCK_NOT_AVAILABLE: &str = "55P03";

@@ -8,8 +8,8 @@ use std::fmt;
 
 use super::export::{Cell, Export, JOURNAL, Tables};
 use super::{Program, Store, Table, Transaction};
-use crate::sql::{Row, Value};
-use crate::{JournalError, entry};
+use crate::journal::sql::{Row, Value};
+use crate::journal::{JournalError, entry};
 
 const ENTRIES: Table = Table {
     name: JOURNAL,

@@ -15,8 +15,8 @@ use std::time::{Duration, Instant};
 use sqlx::{Connection, Postgres, Sqlite};
 
 use self::server::Server;
-use crate::sql::{Executor, Row, Value};
-use crate::{Entry, EntryId, Journal, JournalError, SubjectLock, entry};
+use crate::journal::sql::{Executor, Row, Value};
+use crate::journal::{Entry, EntryId, Journal, JournalError, SubjectLock, entry};
 
 /// How long to wait for a lock. A reader holds it for a moment, and a server needs one to notice that a holder has ended.
 const LOCK_PATIENCE: Duration = Duration::from_secs(2);

@@ -8,7 +8,7 @@ use sqlx::postgres::PgConnection;
 use sqlx::query::Query;
 use sqlx::{AssertSqlSafe, Column, ColumnIndex, Database, Decode, Encode, SqliteConnection, Type};
 
-use crate::JournalError;
+use crate::journal::JournalError;
 
 /// A parameter of a statement, or a value in a row.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -1,0 +1,4 @@
+//! Code that the command-line programs of several systems share.
+
+pub mod console;
+pub mod journal;

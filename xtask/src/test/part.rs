@@ -26,9 +26,7 @@ impl Part {
         match self {
             Self::Toolkit => &["codegen", "examples", "tests/toolkit", "tests/support", "xtask"],
             Self::Hub => &["server/hub", "server/shared", "tests/hub"],
-            Self::Plugin => {
-                &["server/plugin", "server/shared", "clients/plugin-host", "clients/shared", "tests/plugin"]
-            }
+            Self::Plugin => &["server/plugin", "server/shared", "clients/plugin", "clients/shared", "tests/plugin"],
             Self::ProviderBundles => &[
                 "server/provider-bundles",
                 "server/shared",
@@ -37,7 +35,7 @@ impl Part {
                 "tests/provider-bundles",
             ],
             Self::Provisioner => {
-                &["server/provisioner", "server/shared", "clients/control-plane", "clients/shared", "tests/provisioner"]
+                &["server/provisioner", "server/shared", "clients/provisioner", "clients/shared", "tests/provisioner"]
             }
         }
     }

@@ -178,7 +178,7 @@ mod tests {
             ("server/provisioner/kit", "codegen/emit"),
             ("server/provisioner/service", "codegen/conform"),
             ("clients/provider-bundles", "server/provider-bundles/store"),
-            ("clients/plugin-host", "server/plugin/sdk"),
+            ("clients/plugin", "server/plugin/sdk"),
             ("generated/plugin", "server/plugin/protocol"),
             ("server/provider-bundles/store", "server/provider-bundles/relationships"),
             ("server/provider-bundles/handlers", "server/provider-bundles/service"),
@@ -215,7 +215,7 @@ mod tests {
             ("server/provider-bundles/handlers", "server/provider-bundles/store"),
             ("server/provider-bundles/service", "server/shared/identity"),
             ("server/provisioner/kit", "codegen/conform"),
-            ("clients/plugin-host/launcher", "server/plugin/protocol"),
+            ("clients/plugin/launcher", "server/plugin/protocol"),
             ("tests/provider-bundles/wire", "tests/support/http"),
         ] {
             assert_eq!(forbidden(from, to, false), None, "{from} → {to}");

@@ -24,7 +24,7 @@ fn the_host_contains_no_provider() {
             )
         })
         .collect();
-    let hosts = folders.iter().filter(|(_, folder)| folder.contains("/clients/plugin-host/")).map(|(id, _)| id.clone());
+    let hosts = folders.iter().filter(|(_, folder)| folder.contains("/clients/plugin/")).map(|(id, _)| id.clone());
     let mut waiting: Vec<_> = hosts.collect();
     assert!(!waiting.is_empty());
     let mut linked = BTreeSet::new();

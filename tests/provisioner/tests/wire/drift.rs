@@ -14,7 +14,7 @@ use counterpart_test_support::programs::program;
 use counterpart_test_support::root;
 
 /// The crates that use the contract. Their libraries stay in the repository, so that cargo compiles them only once.
-const CRATES: &[&str] = &["generated/provisioner", "server/provisioner/starter", "clients/control-plane"];
+const CRATES: &[&str] = &["generated/provisioner", "server/provisioner/starter", "clients/provisioner"];
 
 /// Edits of the contract: old text, new text.
 const CHANGES: &[(&str, &str)] = &[
@@ -36,12 +36,12 @@ const CHANGES: &[(&str, &str)] = &[
 /// All errors that the changes cause: file, function or type, error code.
 const EXPECTED: &[(&str, &str, &str)] = &[
     // The caller destructures the response.
-    ("clients/control-plane/src/call.rs", "from", "E0027"),
+    ("clients/provisioner/src/call.rs", "from", "E0027"),
     // One line in each client names the version.
-    ("clients/control-plane/src/control_plane.rs", "default", "E0277"),
+    ("clients/provisioner/src/control_plane.rs", "default", "E0277"),
     // The caller matches on the enumeration.
-    ("clients/control-plane/src/remote.rs", "verb", "E0004"),
-    ("clients/control-plane/src/state/record.rs", "should_exist", "E0004"),
+    ("clients/provisioner/src/remote.rs", "verb", "E0004"),
+    ("clients/provisioner/src/state/record.rs", "should_exist", "E0004"),
     // The handlers convert and construct the response.
     ("server/provisioner/starter/src/outcome.rs", "operation_outcome", "E0027"),
     ("server/provisioner/starter/src/outcome.rs", "summarize", "E0063"),
@@ -98,7 +98,7 @@ fn copy_crates(folder: &Path) {
         copy(&root().join(name), &folder.join(name));
     }
     // The tests of the control plane would bring in the original of the generated crate.
-    let path = folder.join("clients/control-plane/Cargo.toml");
+    let path = folder.join("clients/provisioner/Cargo.toml");
     let manifest = std::fs::read_to_string(&path).unwrap();
     let without_tests = manifest.split_once("[dev-dependencies]").unwrap().0;
     std::fs::write(path, without_tests.to_owned() + &manifest_table()).unwrap();

@@ -216,3 +216,9 @@ impl From<Reason> for ProviderError {
         Self { provider: None, reason, log: Vec::new() }
     }
 }
+
+/// The message of an error and those of its causes, in one line.
+pub(crate) fn with_causes(error: &dyn std::error::Error) -> String {
+    let causes = std::iter::successors(Some(error), |&error| error.source());
+    causes.map(ToString::to_string).collect::<Vec<_>>().join(": ")
+}

@@ -30,7 +30,7 @@ use tonic::Code;
 use tonic::transport::{Channel, Uri};
 
 use crate::connection::Connection;
-use crate::error::{ProviderError, Reason};
+use crate::error::{ProviderError, Reason, with_causes};
 use crate::negotiation::check_protocol;
 use crate::output::{Lines, Output, Sink, printable};
 use crate::process::{PATIENCE, Process, Started};
@@ -207,9 +207,4 @@ async fn read_redirected_output(channel: Channel, sink: Sink) {
             lines.push(&part.data);
         }
     }
-}
-
-fn with_causes(error: &dyn Error) -> String {
-    let causes = std::iter::successors(Some(error), |&error| error.source());
-    causes.map(ToString::to_string).collect::<Vec<_>>().join(": ")
 }

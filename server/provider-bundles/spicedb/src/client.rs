@@ -3,6 +3,7 @@
 use std::fmt;
 use std::time::{Duration, Instant};
 
+use counterpart_process::with_causes;
 use counterpart_relationships::{CheckError, WriteError};
 use counterpart_store::StoreError;
 use prometheus_client::metrics::counter::Counter;
@@ -199,17 +200,6 @@ fn classify(error: &CallError<StatusError>) -> ErrorKind {
         _ if error.code() == Code::Aborted => ErrorKind::Conflict,
         _ => ErrorKind::Other,
     }
-}
-
-/// The layers of tonic repeat each other's messages, and only the last one names the cause.
-pub(crate) fn with_causes(error: &dyn std::error::Error) -> String {
-    let mut message = error.to_string();
-    for cause in std::iter::successors(error.source(), |cause| cause.source()).map(ToString::to_string) {
-        if !message.contains(&cause) {
-            message = format!("{message}: {cause}");
-        }
-    }
-    message
 }
 
 #[cfg(test)]

@@ -4,9 +4,10 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
+use counterpart_process::with_causes;
 use spicedb::grpc::tonic::transport::{Certificate, Channel, ClientTlsConfig, Endpoint, Uri};
 
-use crate::client::{Error, with_causes};
+use crate::client::Error;
 
 /// A connection without any response for this long is tested, and replaced if it stays silent.
 const KEEP_ALIVE: Duration = Duration::from_secs(10);

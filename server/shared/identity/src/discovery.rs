@@ -1,9 +1,9 @@
 //! OpenID Connect Discovery: finds the keys of an issuer by its URL.
 
 use crate::json;
+use counterpart_process::with_causes;
 use reqwest::blocking::Client;
 use serde_json::Value;
-use std::error::Error;
 use std::io::Read;
 use std::time::Duration;
 
@@ -47,9 +47,4 @@ fn get(client: &Client, url: &str) -> Result<Vec<u8>, String> {
     let mut body = Vec::new();
     let read = response.map_err(|error| with_causes(&error))?.take(MAX_SIZE).read_to_end(&mut body);
     read.map(|_| body).map_err(|error| with_causes(&error))
-}
-
-/// Only the causes tell an unknown certificate authority from a refused connection.
-fn with_causes(error: &dyn Error) -> String {
-    error.source().map_or_else(|| error.to_string(), |cause| format!("{error}: {}", with_causes(cause)))
 }

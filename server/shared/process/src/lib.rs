@@ -59,7 +59,7 @@ mod signals;
 #[cfg(feature = "traces")]
 pub mod traces;
 
-pub use self::failure::Failure;
+pub use self::failure::{Failure, with_causes};
 pub use self::http::{ApiDocument, Application, HttpServer, Limits, Operations, Probe};
 pub use self::log::LogFormat;
 pub use self::metrics::Metrics;

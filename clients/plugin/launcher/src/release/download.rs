@@ -13,7 +13,7 @@ use tokio::time::timeout;
 
 use super::location::{is_loopback, redirect};
 use super::{Location, Part};
-use crate::error::Reason;
+use crate::error::{Reason, with_causes};
 use crate::files::MAX_TEXT_SIZE;
 use crate::launcher::blocking;
 use crate::program::{MAX_SIZE, Place, Program, open_named};
@@ -194,6 +194,5 @@ fn network_failure(error: reqwest::Error) -> Failure {
 }
 
 fn failure(error: &dyn Error) -> Failure {
-    let causes = std::iter::successors(Some(error), |&error| error.source());
-    Failure::Other(causes.map(ToString::to_string).collect::<Vec<_>>().join(": "))
+    Failure::Other(with_causes(error))
 }

@@ -2,9 +2,11 @@
 
 use std::path::Path;
 
+use clap::ValueEnum;
+
 use crate::workspace::root;
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(crate) enum Part {
     /// With the examples in the documentation of all crates.
     Toolkit,
@@ -16,35 +18,22 @@ pub(crate) enum Part {
 }
 
 impl Part {
-    /// Whether the package in a folder is tested with this part.
-    pub(super) fn contains(self, package: &Path) -> bool {
-        let folders = self.folders().iter().chain(&["tests/compatibility"]);
-        folders.map(|folder| root().join(folder)).any(|folder| package.starts_with(folder))
-    }
-
-    fn folders(self) -> &'static [&'static str] {
-        match self {
-            Self::Toolkit => &["codegen", "examples", "tests/toolkit", "tests/support", "xtask"],
-            Self::Hub => &["server/hub", "server/shared", "tests/hub"],
-            Self::Plugin => &["server/plugin", "server/shared", "clients/plugin", "clients/shared", "tests/plugin"],
-            Self::ProviderBundles => &[
-                "server/provider-bundles",
-                "server/shared",
-                "clients/provider-bundles",
-                "clients/shared",
-                "tests/provider-bundles",
-            ],
-            Self::Provisioner => {
-                &["server/provisioner", "server/shared", "clients/provisioner", "clients/shared", "tests/provisioner"]
-            }
+    /// Whether a file, or the package in a folder, is tested with this part. The folders of a system have its name.
+    pub(super) fn contains(self, path: &Path) -> bool {
+        let (Ok(path), Some(own)) = (path.strip_prefix(root()), self.to_possible_value()) else { return false };
+        let mut names = path.iter().filter_map(|name| name.to_str());
+        match (names.next().unwrap_or_default(), names.next().unwrap_or_default()) {
+            ("codegen" | "examples" | "xtask", _) | ("tests", "support") => self == Self::Toolkit,
+            ("tests", "compatibility") => true,
+            (side @ ("server" | "clients"), "shared") => root().join(side).join(own.get_name()).is_dir(),
+            ("server" | "clients" | "tests", name) => name == own.get_name(),
+            _ => false,
         }
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use clap::ValueEnum;
-
     use super::*;
 
     #[test]

@@ -1,26 +1,9 @@
 //! Rules for the dependencies between packages.
 //!
 //! Two directions matter most. The toolkit depends on no system, so that its readers meet no code of ours that they cannot
-//! use. And what is linked into services depends on no part of the generator.
+//! use. And what is linked into services depends on no part of the generator. `docs/architecture.md` has the whole table.
 
-use std::path::Path;
-
-use serde_json::Value;
-
-use crate::workspace::{self, Outcome};
-
-/// A package of the workspace.
-struct Package {
-    name: String,
-    /// Relative to the root of the repository.
-    folder: String,
-    dependencies: Vec<Dependency>,
-}
-
-struct Dependency {
-    name: String,
-    is_for_tests: bool,
-}
+use super::packages::Package;
 
 /// The part of the repository that a package belongs to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -30,14 +13,17 @@ enum Part<'f> {
     /// A library that generated code links, or that such a library needs.
     Runtime,
     /// The generated crate of a contract.
-    Generated,
+    Generated(&'f str),
     /// Tests and examples of the toolkit, and what all tests share.
     ToolkitTests,
-    /// Handwritten code of a system, and its tests.
+    /// The servers of a system, and its tests.
     System(&'f str),
-    /// Libraries for the servers of several systems.
+    /// Libraries for several systems.
     Shared,
-    Client,
+    /// Programs and libraries that call the contract of a system.
+    Client(&'f str),
+    /// The library for the clients of several systems.
+    SharedClient,
     /// Programs and data of earlier releases, which use the toolkit and all systems.
     Compatibility,
     Xtask,
@@ -49,22 +35,22 @@ impl<'f> Part<'f> {
         match (names.next().unwrap_or_default(), names.next().unwrap_or_default()) {
             ("codegen", "formats" | "runtime" | "runtime-grpc" | "runtime-kube" | "runtime-traces") => Self::Runtime,
             ("codegen", stage) => Self::Generator(stage),
-            ("generated", _) => Self::Generated,
+            ("generated", contract) => Self::Generated(contract),
             ("tests", "support" | "toolkit") | ("examples", _) => Self::ToolkitTests,
             ("tests", "compatibility") => Self::Compatibility,
             ("server", "shared") => Self::Shared,
             ("server" | "tests", system) => Self::System(system),
-            ("clients", _) => Self::Client,
+            ("clients", "shared") => Self::SharedClient,
+            ("clients", system) => Self::Client(system),
             _ => Self::Xtask,
         }
     }
 }
 
 /// A sentence for each dependency that is not allowed.
-pub(super) fn check() -> Outcome<Vec<String>> {
-    let packages: Vec<Package> = workspace::packages()?.iter().filter_map(package).collect();
+pub(super) fn check(packages: &[Package]) -> Vec<String> {
     let mut findings = Vec::new();
-    for package in &packages {
+    for package in packages {
         for dependency in &package.dependencies {
             let Some(target) = packages.iter().find(|other| other.name == dependency.name) else { continue };
             if let Some(reason) = forbidden(&package.folder, &target.folder, dependency.is_for_tests) {
@@ -72,36 +58,61 @@ pub(super) fn check() -> Outcome<Vec<String>> {
             }
         }
     }
-    Ok(findings)
-}
-
-fn package(value: &Value) -> Option<Package> {
-    let manifest = Path::new(value["manifest_path"].as_str()?);
-    let folder = manifest.parent()?.strip_prefix(workspace::root()).ok()?.to_string_lossy().into_owned();
-    let dependency = |value: &Value| {
-        Some(Dependency { name: value["name"].as_str()?.to_owned(), is_for_tests: value["kind"] == "dev" })
-    };
-    let dependencies = value["dependencies"].as_array()?.iter().filter_map(dependency).collect();
-    Some(Package { name: value["name"].as_str()?.to_owned(), folder, dependencies })
+    findings
 }
 
 /// The reason why a package must not depend on another, by their folders.
 fn forbidden(from: &str, to: &str, is_for_tests: bool) -> Option<&'static str> {
     let (part, target) = (Part::of(from), Part::of(to));
-    between_systems(part, target).or_else(|| if is_for_tests { None } else { between_layers(part, target, from, to) })
+    if from.starts_with("server/") && to.starts_with("clients/") {
+        return Some("servers do not depend on clients");
+    }
+    between_systems(part, target).or_else(|| {
+        if is_for_tests { None } else { outside_its_list(from, to).or_else(|| between_layers(part, target, from, to)) }
+    })
 }
 
 /// Rules that hold for tests too.
 fn between_systems(from: Part<'_>, to: Part<'_>) -> Option<&'static str> {
+    let is_of_systems = matches!(to, Part::System(_) | Part::Shared | Part::Client(_) | Part::SharedClient);
     match (from, to) {
-        (Part::Generator(_) | Part::Runtime | Part::ToolkitTests, Part::System(_) | Part::Shared | Part::Client) => {
+        (Part::Generator(_) | Part::Runtime | Part::ToolkitTests, _) if is_of_systems => {
             Some("the toolkit depends on no system")
         }
-        (Part::System(own), Part::System(other)) if own != other => Some("systems do not depend on each other"),
+        (Part::System(own) | Part::Client(own), Part::System(other) | Part::Client(other)) if own != other => {
+            Some("systems do not depend on each other")
+        }
+        (Part::Client(system), Part::Generated(contract)) if !is_contract_of(system, contract) => {
+            Some("a client calls the contracts of its own system")
+        }
         (_, Part::Compatibility) => Some("frozen programs are only for their own tests"),
-        (Part::Shared, Part::System(_)) => Some("shared code depends on no system"),
+        (Part::Shared | Part::SharedClient, Part::System(_) | Part::Client(_) | Part::Generated(_)) => {
+            Some("shared code depends on no system")
+        }
         _ => None,
     }
+}
+
+/// `plugin` has the contracts `plugin` and `plugin-checkpoints`.
+fn is_contract_of(system: &str, contract: &str) -> bool {
+    contract.strip_prefix(system).is_some_and(|rest| rest.is_empty() || rest.starts_with('-'))
+}
+
+/// The crates of `codegen/` that may only know the listed ones.
+fn outside_its_list(from: &str, to: &str) -> Option<&'static str> {
+    let (known, reason): (&[&str], _) = match from.strip_prefix("codegen/")? {
+        "formats" => (&[], "the rules for scalars know nothing else of ours"),
+        "values" => {
+            (&["check", "diagnostic", "formats", "model"], "values know neither documents, HTTP nor the runtime")
+        }
+        "crd" => (
+            &["check", "diagnostic", "document", "emit", "formats", "model", "openapi", "values"],
+            "CRDs know documents, the shared rules and the emitter",
+        ),
+        _ => return None,
+    };
+    let is_known = to.strip_prefix("codegen/").is_some_and(|name| known.contains(&name));
+    (!is_known).then_some(reason)
 }
 
 /// Rules for published crates and programs; tests may use any part of their system.
@@ -121,17 +132,20 @@ fn between_layers(from: Part<'_>, to: Part<'_>, from_folder: &str, to_folder: &s
         (Part::Generator(_), Part::Runtime) if to_folder != "codegen/formats" => {
             Some("the generator does not link the runtime")
         }
-        (Part::Runtime | Part::Generated | Part::Shared | Part::Client, Part::Generator(_)) => {
-            Some("services do not link the generator")
-        }
+        (
+            Part::Runtime | Part::Generated(_) | Part::Shared | Part::Client(_) | Part::SharedClient,
+            Part::Generator(_),
+        ) => Some("services do not link the generator"),
         // Programs that test other servers compare them with the contract itself.
         (Part::System(_), Part::Generator("conform" | "model")) if is_kit(from_folder) => None,
         (Part::System(_), Part::Generator(_)) if from_folder.starts_with("server/") => {
             Some("services do not link the generator")
         }
         // The part of a wire protocol that both sides share, and that no contract generates.
-        (Part::Client, Part::System(_)) if is_protocol(to_folder) => None,
-        (Part::Generated | Part::Client, Part::System(_)) => Some("contracts and clients depend on no implementation"),
+        (Part::Client(_), Part::System(_)) if is_protocol(to_folder) => None,
+        (Part::Generated(_) | Part::Client(_), Part::System(_)) => {
+            Some("contracts and clients depend on no implementation")
+        }
         (Part::System(_), Part::System(_)) => within_server(from_folder, to_folder),
         _ => None,
     }
@@ -173,12 +187,16 @@ mod tests {
             ("codegen/document", "codegen/model"),
             ("codegen/runtime", "codegen/model"),
             ("codegen/conform", "codegen/runtime"),
+            ("codegen/formats", "codegen/runtime"),
+            ("codegen/values", "codegen/document"),
+            ("codegen/values", "codegen/conform"),
+            ("codegen/crd", "codegen/conform"),
             ("generated/provisioner", "codegen/model"),
             ("server/provider-bundles/handlers", "codegen/emit"),
             ("server/provisioner/kit", "codegen/emit"),
             ("server/provisioner/service", "codegen/conform"),
             ("clients/provider-bundles", "server/provider-bundles/store"),
-            ("clients/plugin", "server/plugin/sdk"),
+            ("clients/plugin/command", "server/plugin/sdk"),
             ("generated/plugin", "server/plugin/protocol"),
             ("server/provider-bundles/store", "server/provider-bundles/relationships"),
             ("server/provider-bundles/handlers", "server/provider-bundles/service"),
@@ -194,9 +212,18 @@ mod tests {
             ("codegen/runtime", "server/shared/identity"),
             ("tests/toolkit/fuzz", "server/provisioner/service"),
             ("tests/toolkit", "tests/compatibility"),
-            ("tests/support", "tests/provider-bundles/service"),
+            ("tests/support", "tests/provider-bundles"),
             ("tests/provisioner", "server/provider-bundles/store"),
             ("server/shared/identity", "server/provider-bundles/store"),
+            ("server/provisioner/kit", "clients/shared"),
+            ("server/provisioner/kit", "clients/provisioner"),
+            ("server/shared/yaml", "clients/shared"),
+            ("clients/provisioner", "clients/plugin/launcher"),
+            ("clients/provisioner", "server/plugin/protocol"),
+            ("clients/provisioner", "generated/plugin"),
+            ("clients/shared", "clients/provisioner"),
+            ("clients/shared", "generated/provisioner"),
+            ("tests/plugin", "clients/provisioner"),
         ] {
             assert!(forbidden(from, to, true).is_some(), "{from} → {to}");
         }
@@ -208,6 +235,11 @@ mod tests {
             ("codegen/openapi", "codegen/document"),
             ("codegen/openapi", "codegen/formats"),
             ("codegen/build", "codegen/emit"),
+            ("codegen/values", "codegen/check"),
+            ("clients/plugin/launcher", "generated/plugin-checkpoints"),
+            ("clients/provisioner", "clients/shared"),
+            ("clients/shared", "server/shared/database"),
+            ("tests/plugin", "clients/plugin/launcher"),
             ("codegen/mock", "codegen/runtime"),
             ("tests/compatibility", "server/plugin/sdk"),
             ("generated/provisioner", "codegen/runtime"),
@@ -216,7 +248,7 @@ mod tests {
             ("server/provider-bundles/service", "server/shared/identity"),
             ("server/provisioner/kit", "codegen/conform"),
             ("clients/plugin/launcher", "server/plugin/protocol"),
-            ("tests/provider-bundles/wire", "tests/support/http"),
+            ("tests/provider-bundles", "tests/support/http"),
         ] {
             assert_eq!(forbidden(from, to, false), None, "{from} → {to}");
         }

@@ -3,12 +3,15 @@
 mod edges;
 mod files;
 mod matches;
+mod packages;
 
 use crate::workspace::Outcome;
 
 /// `cargo xtask tidy`
 pub(crate) fn run() -> Outcome {
-    let mut findings = edges::check()?;
+    let packages = packages::all()?;
+    let mut findings = edges::check(&packages);
+    findings.extend(packages::check_counts(packages.iter().map(|package| package.folder.as_str())));
     findings.extend(files::check());
     findings.extend(matches::check());
     if findings.is_empty() {

@@ -3,6 +3,7 @@
 mod command_lines;
 mod contracts;
 mod interfaces;
+mod paths;
 mod programs;
 mod sample;
 mod stored_data;

@@ -1,5 +1,15 @@
 //! `json-pointer` (RFC 6901) and `relative-json-pointer`.
 
+/// The token of a JSON pointer for the name of a property: `a/b` becomes `a~1b`.
+pub fn escape(name: &str) -> String {
+    name.replace('~', "~0").replace('/', "~1")
+}
+
+/// The name of a property for a token of a JSON pointer: `a~1b` becomes `a/b`.
+pub fn unescape(token: &str) -> String {
+    token.replace("~1", "/").replace("~0", "~")
+}
+
 /// Whether a string is a JSON pointer, such as `/a/0/b~1c`.
 pub fn is_json_pointer(text: &str) -> bool {
     let has_valid_escapes = || text.split('~').skip(1).all(|rest| rest.starts_with(['0', '1']));
@@ -17,6 +27,13 @@ pub fn is_relative_json_pointer(text: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use crate::check;
+
+    #[test]
+    fn tokens() {
+        for (name, token) in [("", ""), ("a/b", "a~1b"), ("~1", "~01"), ("/~", "~1~0")] {
+            assert_eq!([super::escape(name), super::unescape(token)], [token, name]);
+        }
+    }
 
     #[test]
     fn json_pointer() {

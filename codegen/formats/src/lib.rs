@@ -1,4 +1,5 @@
-//! Validators for the string formats of OpenAPI and JSON Schema, such as `format: date-time`.
+//! The rules for one string or number: formats such as `date-time`, those of [Kubernetes](kubernetes), patterns, and
+//! exact [decimal numbers](decimal).
 //!
 //! The generator validates defaults with the same code that generated crates use for received values, so that the two
 //! always agree.
@@ -19,11 +20,13 @@
 pub mod base64;
 mod byte_set;
 pub mod date_time;
+pub mod decimal;
 pub mod duration;
 pub mod email;
 pub mod hostname;
 pub mod ip_address;
 pub mod json_pointer;
+pub mod kubernetes;
 pub mod protovalidate;
 pub mod re2;
 pub mod regex;

@@ -35,7 +35,6 @@
 
 #![warn(missing_docs)]
 
-mod formats;
 pub mod k8s;
 mod kind;
 mod macros;

@@ -5,11 +5,11 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::OnceLock;
 
+use counterpart_formats::kubernetes;
 use regex::{Regex, RegexBuilder};
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-use crate::formats;
 use crate::violation::{Step, Violation};
 
 /// Patterns such as `\pL{1,253}` exceed the default limit of `regex`.
@@ -193,7 +193,7 @@ impl<'v> Check<'v> {
         if let Some(pattern) = schema.missed_pattern(text) {
             self.report(value, format!("must match `{pattern}`"));
         }
-        if let Some(format) = schema.format.as_deref().filter(|format| !formats::allows(format, text)) {
+        if let Some(format) = schema.format.as_deref().filter(|format| !kubernetes::allows(format, text)) {
             self.report(value, format!("must have the format `{format}`"));
         }
     }
@@ -213,9 +213,7 @@ impl<'v> Check<'v> {
             Some(limit) if number > limit => self.report(value, format!("must be at most {limit}")),
             _ => {}
         }
-        // With a tolerance, since 0.3 / 0.1 is not 3 in binary.
-        let is_whole = |factor: f64| (factor - factor.round()).abs() <= factor.abs() * 1e-9;
-        if let Some(step) = schema.multiple_of.filter(|step| *step > 0.0 && !is_whole(number / step)) {
+        if let Some(step) = schema.multiple_of.filter(|step| !kubernetes::is_multiple(&value.to_string(), *step)) {
             self.report(value, format!("must be a multiple of {step}"));
         }
     }

@@ -2,10 +2,10 @@
 
 use std::hash::{Hash, Hasher};
 
-use crate::decimal::Decimal;
 use crate::tape::Tape;
 use crate::value::{Kind, Value};
 use crate::writer::{Encode, encode};
+use counterpart_formats::decimal::Decimal;
 
 /// Hashes the JSON of a value, regardless of the order of properties and the notation of numbers. Values that are
 /// [`same`](crate::__private::same) therefore have the same hash.

@@ -112,7 +112,6 @@ mod comparison;
 mod compatibility;
 #[cfg(any(feature = "client", feature = "server"))]
 mod cursor;
-mod decimal;
 mod decode;
 mod enumeration;
 mod error_text;

@@ -1,8 +1,8 @@
 //! Constraints of numbers, and parsers for their usual notations.
 
-use crate::decimal::Decimal;
 use crate::error_text;
 use crate::value::Value;
+use counterpart_formats::decimal::Decimal;
 
 /// The constraints of a number.
 #[derive(Debug, Clone, Copy)]

@@ -1,9 +1,9 @@
 //! Constant values.
 
-use crate::decimal::Decimal;
 use crate::error_text;
 use crate::value::{Kind, Value};
 use crate::writer::{Encode, Writer};
+use counterpart_formats::decimal::Decimal;
 use std::fmt;
 
 /// A constant of the contract: `"git"`, `1`, `true`, `()` for null, or `Pin::Json("1.5")`.

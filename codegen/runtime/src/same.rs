@@ -1,7 +1,7 @@
 //! Equality of JSON values. Numbers are compared by value, and objects regardless of the order of their properties.
 
-use crate::decimal::Decimal;
 use crate::value::{Kind, Value};
+use counterpart_formats::decimal::Decimal;
 use std::hash::{BuildHasher, DefaultHasher, Hash, Hasher, RandomState};
 
 impl Value<'_> {

@@ -1,6 +1,5 @@
 //! A value of a JSON text, and the decoding of scalars.
 
-use crate::decimal::Decimal;
 use crate::error_text;
 use crate::number::{short_float, short_integer};
 use crate::pattern::Text;
@@ -8,6 +7,7 @@ use crate::scan::number_len;
 use crate::tape::Tape;
 use crate::violation::ViolationKind;
 use crate::{Decode, Number};
+use counterpart_formats::decimal::Decimal;
 use std::borrow::Cow;
 use std::fmt;
 

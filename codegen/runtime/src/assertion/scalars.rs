@@ -2,9 +2,9 @@
 
 use super::{Assertion, violates};
 use crate::JsonType;
-use crate::decimal::Decimal;
 use crate::error_text;
 use crate::value::{Kind, Value};
+use counterpart_formats::decimal::Decimal;
 
 pub(super) fn holds(value: Value<'_>, rule: &Assertion) -> bool {
     match rule {

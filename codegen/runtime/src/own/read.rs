@@ -8,11 +8,11 @@ use std::time::SystemTime;
 use counterpart_formats::Format;
 
 use super::{Textual, is_number};
-use crate::decimal::Decimal;
 use crate::error_text;
 use crate::format_types::DateTime;
 use crate::number::Number;
 use crate::value::Value;
+use counterpart_formats::decimal::Decimal;
 
 /// A few bytes such as `1e-999999999` must not make a type expand them to a billion digits.
 const MAX_EXPONENT: u32 = 1_000;

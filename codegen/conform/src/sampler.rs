@@ -215,7 +215,8 @@ impl<'c> Sampler<'c> {
             (None, None) => 1.0,
         };
         let factor = limits.multiple_of.as_ref().and_then(|factor| factor.parse::<f64>().ok());
-        let candidates = [middle.floor(), middle, factor.map_or(middle, |factor| (middle / factor).ceil() * factor)];
+        let candidates =
+            [middle.floor(), middle, factor.map_or(middle, |factor| times((middle / factor).ceil(), factor))];
         let ty = Type::Number(limits.clone());
         candidates.iter().map(|number| plain(*number)).find(|value| self.validator.check(&ty, value).is_ok())
     }
@@ -263,6 +264,12 @@ impl<'c> Sampler<'c> {
         let start = text.len().saturating_sub(length);
         Some(format!("{}{}", "a".repeat(length.saturating_sub(text.len())), text.get(start..)?))
     }
+}
+
+/// A whole multiple of a factor, without the error of binary fractions: 3 times 0.1 is 0.3.
+pub(crate) fn times(count: f64, factor: f64) -> f64 {
+    let decimals = factor.to_string().split_once('.').map_or(0, |(_, fraction)| fraction.len());
+    format!("{:.decimals$}", count * factor).parse().unwrap_or(f64::NAN)
 }
 
 /// Whole numbers are written without a fraction.

@@ -1,5 +1,6 @@
 //! Numbers, constants and lengths.
 
+use counterpart_formats::decimal::Decimal;
 use counterpart_model::{Bound, Integer, Literal, Number};
 use serde_json::Value;
 
@@ -46,8 +47,8 @@ pub(super) fn maximum(bound: &Bound, value: &Value) -> Checked {
 }
 
 pub(super) fn multiple(factor: &str, value: &Value) -> Checked {
-    let quotient = value.as_f64().unwrap_or_default() / factor.parse::<f64>().unwrap_or(1.0);
-    if (quotient - quotient.round()).abs() < 1e-9 { Ok(()) } else { Err(not_multiple(factor)) }
+    let holds = Decimal::parse(&value.to_string()).is_multiple(&Decimal::parse(factor));
+    if holds { Ok(()) } else { Err(not_multiple(factor)) }
 }
 
 fn not_multiple(factor: &str) -> Violation {

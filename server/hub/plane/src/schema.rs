@@ -3,7 +3,7 @@
 use crate::failure::cause;
 use crate::http::MAX_BODY;
 use crate::json::ValueExt as _;
-use counterpart_formats::Format;
+use counterpart_formats::{kubernetes, re2};
 use regex::{Regex, RegexBuilder};
 use serde_json::{Map, Value, json};
 use std::collections::{HashMap, HashSet};
@@ -59,7 +59,9 @@ impl Schema {
         while let Some(schema) = open.pop() {
             if let Some(pattern) = schema["pattern"].as_str() {
                 let invalid = |error: regex::Error| cause("Invalid", "spec.versions", &error.to_string());
-                let regex = RegexBuilder::new(pattern).size_limit(1 << 20).build().map_err(invalid)?;
+                // Admission refuses a pattern that Go rejects, but a stored definition with one has to be served.
+                let translated = re2::translate(pattern).unwrap_or_else(|_| pattern.to_owned());
+                let regex = RegexBuilder::new(&translated).size_limit(1 << 20).build().map_err(invalid)?;
                 patterns.insert(pattern.to_owned(), regex);
             }
             open.extend(schema["properties"].members().map(|(_, property)| property));
@@ -166,7 +168,7 @@ impl Schema {
             "x-kubernetes-int-or-string" => (*rule != true || value.is_i64() || value.is_string(), "TypeInvalid"),
             "exclusiveMinimum" => (*rule != true || value.as_f64()? > schema["minimum"].as_f64()?, "Invalid"),
             "exclusiveMaximum" => (*rule != true || value.as_f64()? < schema["maximum"].as_f64()?, "Invalid"),
-            "multipleOf" => (value.as_i64()?.checked_rem(rule.as_i64()?)? == 0, "Invalid"),
+            "multipleOf" => (kubernetes::is_multiple(&value.as_number()?.to_string(), rule.as_f64()?), "Invalid"),
             "minProperties" => (value.as_object()?.len() >= limit?, "Invalid"),
             "maxProperties" => (value.as_object()?.len() <= limit?, "TooMany"),
             "minimum" => (value.as_f64()? >= rule.as_f64()?, "Invalid"),
@@ -176,7 +178,7 @@ impl Schema {
             "minItems" => (value.as_array()?.len() >= limit?, "Invalid"),
             "maxItems" => (value.as_array()?.len() <= limit?, "TooMany"),
             "pattern" => (self.patterns.get(rule.text())?.is_match(value.as_str()?), "Invalid"),
-            "format" => (Format::from_name(rule.text())?.is_match(value.as_str()?), "Invalid"),
+            "format" => (kubernetes::allows(rule.text(), value.as_str()?), "Invalid"),
             _ => return None,
         };
         (!is_valid).then_some(reason)
@@ -208,5 +210,30 @@ fn has_type(value: &Value, name: &str) -> bool {
         "object" => value.is_object(),
         "string" => value.is_string(),
         _ => true,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Schema;
+    use serde_json::{Value, json};
+
+    #[test]
+    fn scalars_have_the_rules_of_kubernetes() {
+        for (schema, valid, invalid) in [
+            (json!({"format": "duration"}), json!("1h30m"), json!("P1Y")),
+            (json!({"format": "cidr"}), json!("10.0.0.0/8"), json!("10.0.0.0")),
+            (json!({"format": "uri"}), json!("/healthz"), json!("healthz")),
+            (json!({"pattern": r"^\d+$"}), json!("12"), json!("١٢")),
+            (json!({"pattern": r"^\Qa.b\E{$"}), json!("a.b{"), json!("axb{")),
+            (json!({"pattern": "(?x) stored "}), json!("stored"), json!("other")),
+            (json!({"multipleOf": 0.01}), json!(1_234_567.89), json!(0.015)),
+            (json!({"multipleOf": 2}), json!(10_000_000_000_i64), json!(10_000_000_001_i64)),
+            (json!({"multipleOf": 2}), json!(4.0), json!(4.5)),
+        ] {
+            let object = Schema::new(json!({"properties": {"value": schema}}), &Value::Null).unwrap();
+            let faults = [valid, invalid].map(|value| object.complete(&mut json!({"value": value})).causes.len());
+            assert_eq!(faults, [0, 1], "{schema}");
+        }
     }
 }

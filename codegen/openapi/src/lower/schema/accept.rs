@@ -8,6 +8,7 @@ use super::literal::equal;
 use super::reader::SchemaReader;
 use super::type_set::TypeSet;
 use counterpart_document::load::{Kind, Node};
+use counterpart_formats::decimal::Decimal;
 use counterpart_model::Literal;
 use std::cmp::Ordering;
 
@@ -202,19 +203,15 @@ fn numbers_accept(facts: &Facts<'_>, value: &Literal) -> bool {
     let within = |end: &End<'_>, outside: Ordering| {
         let order = match (value, end.node.as_i128()) {
             (Literal::Integer(value), Some(limit)) => value.cmp(&limit),
-            _ => as_f64(value).total_cmp(&end.node.as_f64().unwrap_or_default()),
+            // Adding zero turns -0 into 0.
+            _ => (as_f64(value) + 0.0).total_cmp(&(end.node.as_f64().unwrap_or_default() + 0.0)),
         };
         order != outside && !(end.exclusive && order == Ordering::Equal)
     };
+    let is_multiple = |factor: &str| Decimal::parse(&value.to_json()).is_multiple(&Decimal::parse(factor));
     facts.number.minimum.as_ref().is_none_or(|end| within(end, Ordering::Less))
         && facts.number.maximum.as_ref().is_none_or(|end| within(end, Ordering::Greater))
-        && facts.number.multiples.iter().all(|node| match (value, node.as_i128()) {
-            (Literal::Integer(value), Some(factor)) if factor != 0 => value % factor == 0,
-            _ => {
-                let quotient = as_f64(value) / node.as_f64().unwrap_or(1.0);
-                (quotient - quotient.round()).abs() < 1e-9
-            }
-        })
+        && facts.number.multiples.iter().filter_map(|node| node.as_number()).all(is_multiple)
 }
 
 fn as_f64(value: &Literal) -> f64 {

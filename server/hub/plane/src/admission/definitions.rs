@@ -8,6 +8,7 @@ use crate::names::{is_identifier, is_subdomain};
 use crate::schema::{Schema, property};
 use crate::state::State;
 use crate::versions::Versions;
+use counterpart_formats::re2;
 use serde_json::{Value, json};
 use std::collections::HashSet;
 
@@ -122,6 +123,9 @@ fn check_structure(schema: &Value, path: &str) -> Option<Value> {
 fn structural_fault(schema: &Value) -> Option<String> {
     if let Some(keyword) = UNSUPPORTED.iter().find(|keyword| schema.get(**keyword).is_some()) {
         return Some(format!("{keyword} is not supported"));
+    }
+    if let Err(reason) = re2::translate(schema["pattern"].text()) {
+        return Some(format!("pattern must be a valid regular expression: {reason}"));
     }
     let is_open =
         schema["x-kubernetes-preserve-unknown-fields"] == true || schema["x-kubernetes-int-or-string"] == true;

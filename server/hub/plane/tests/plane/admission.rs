@@ -53,6 +53,7 @@ async fn schemas() {
         (403, "uniqueItems", property(&json!({"type": "array", "items": {"type": "string"}, "uniqueItems": true}))),
         (403, "mutually exclusive", property(&closed)),
         (403, "list-map-keys", property(&keyed)),
+        (403, "regular expression", property(&json!({"type": "string", "pattern": "(?x)a"}))),
         (403, "default must", property(&json!({"type": "integer", "minimum": 1, "default": 0}))),
     ];
     check(&admin, "root", &schema, &cases).await;

@@ -103,6 +103,8 @@ fn single_schemas() -> Vec<Row> {
             json!([5, 10.0]),
             json!([0, 1, 5.5, "5", null]),
         ),
+        (json!({ "type": "number", "multipleOf": 0.01 }), json!([1_234_567.89]), json!([0.010_000_000_000_1])),
+        (json!({ "type": "number", "multipleOf": 0.1 }), json!([100_000_000.1]), json!([100_000_000.15])),
         (json!({ "type": ["string", "null"], "maxLength": 2 }), json!(["äö", null]), json!(["abc", 1])),
         (json!({ "type": "string", "pattern": "^(?!no)[a-z]+$" }), json!(["yes"]), json!(["nope", "A"])),
         (

@@ -27,17 +27,9 @@
 
 #![warn(missing_docs)]
 
-mod cases;
 #[cfg(feature = "http-no-provider")]
 pub mod http;
-mod random;
-mod regular;
-mod sampler;
-mod validator;
-pub mod witness;
 
-pub use cases::{Case, cases};
-pub use random::Random;
-pub use regular::{Regular, stretched};
-pub use sampler::{Sampler, uuid};
-pub use validator::{Side, Validator, Violation};
+pub use counterpart_values::{
+    Case, Random, Regular, Sampler, Side, Validator, Violation, cases, stretched, uuid, witness,
+};

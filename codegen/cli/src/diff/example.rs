@@ -1,8 +1,8 @@
 //! Examples of requests that a change rejects, in words.
 
 use counterpart_build::Language;
-use counterpart_conform::witness::{self, Part};
 use counterpart_model::Place;
+use counterpart_values::witness::{self, Part};
 use serde_json::{Value, json};
 
 /// Longer strings and arrays are shortened for people. The JSON report has them in full.

@@ -4,7 +4,7 @@ use std::fmt;
 
 use counterpart_build::verdict::{Breaks, Change, Position, Side};
 use counterpart_build::{Diff, Sources, Verdict, VersionStep};
-use counterpart_conform::witness::Search;
+use counterpart_values::witness::Search;
 
 use super::accepted::Accepted;
 use super::example::Example;

@@ -6,9 +6,8 @@ use counterpart_diagnostic::{Diagnostics, Span};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::{Position, Resolver};
 use counterpart_model::{Contract, Operation, Origin, Shape};
+use counterpart_values::json::constant;
 use serde_json::Value;
-
-use crate::sampler::constant;
 
 /// The examples, links and `readOnly` properties of a document, from
 /// [`Document::read_with_hints`](super::Document::read_with_hints).

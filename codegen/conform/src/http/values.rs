@@ -6,6 +6,8 @@ use counterpart_model::{
     Additional, Array, Format, Member, Method, Object, OneWay, Operation, Origin, Place, Shape, Text, Type, TypeId,
     Types, UnionVariant,
 };
+use counterpart_values::LONGEST;
+use counterpart_values::json::constant;
 use serde_json::{Map, Value, json};
 
 use super::draft::{Draft, Input, Layout, step};
@@ -14,7 +16,6 @@ use super::names::{has_word, is_id, is_opaque, stem};
 use super::paths::{ItemPath, is_reading, item_paths};
 use super::resources::{Address, Resources, State, key_names};
 use super::wire::typed;
-use crate::sampler::{LONGEST, constant};
 use crate::{Sampler, Validator};
 
 /// Optional properties are only built down to this depth.

@@ -3,7 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use counterpart_conform::http::Document;
-use counterpart_conform::{Sampler, Side, Validator, cases};
+use counterpart_conform::{Sampler, Side, Validator, Violation, cases};
 use counterpart_model::{Type, TypeId};
 use serde_json::{Value, json};
 
@@ -131,6 +131,88 @@ fn a_schema_that_refers_to_itself_without_end_is_checked_in_finite_time() {
     let document = Document::parse(&text).unwrap();
     let validator = Validator::new(&document.contract.types, Side::Request);
     let deep = (0..100).fold(json!({ "end": "no integer" }), |inner, _| json!({ "next": inner }));
-    // The value is invalid, but its alternatives are too many to find that out.
-    let _ = validator.check(&Type::Named(TypeId(0)), &deep);
+    let violation = validator.check(&Type::Named(TypeId(0)), &deep).unwrap_err();
+    assert_eq!(violation.pointer, "/next".repeat(100) + "/end");
+}
+
+/// Checks values against the schema `T`. `@Name` refers to another of the schemas.
+fn verdicts<const N: usize>(schemas: &str, values: [Value; N]) -> [Result<(), Violation>; N] {
+    let mut parts = schemas.split('@');
+    let start = parts.next().unwrap().to_owned();
+    let schemas = parts.fold(start, |text, part| {
+        let (name, rest) = part.split_at(part.find(|c: char| !c.is_alphanumeric()).unwrap());
+        format!("{text}{{ $ref: '#/components/schemas/{name}' }}{rest}")
+    });
+    let head = "openapi: 3.1.0, info: { title: Trees, version: 1.0.0 }, paths: {}";
+    let document = Document::parse(&format!("{{ {head}, components: {{ schemas: {{ {schemas} }} }} }}")).unwrap();
+    let types = &document.contract.types;
+    let (id, _) = types.iter().find(|(_, definition)| definition.name.wire == "T").unwrap();
+    let validator = Validator::new(types, Side::Request);
+    values.map(|value| validator.check(&Type::Named(id), &value))
+}
+
+fn tree(levels: usize, width: usize, leaf: Value) -> Value {
+    (0..levels).fold(leaf, |child, _| json!({ "children": vec![child; width], "columns": 2 }))
+}
+
+/// These would never end if each level doubled the work.
+#[test]
+fn trees_of_overlapping_unions_get_their_verdict() {
+    for (union, required) in [("anyOf", ""), ("oneOf", "required: [gap],"), ("anyOf", "not: { required: [x] },")] {
+        let schemas = format!(
+            "T: {{ {union}: [@Row, @Grid] }},
+            Row: {{ type: object, {required} properties: {{ children: {{ type: array, items: @T }}, gap: {{ type: integer }} }} }},
+            Grid: {{ type: object, properties: {{ children: {{ type: array, items: @T }}, columns: {{ type: integer }} }} }}"
+        );
+        let (valid, invalid) = (json!({ "columns": 2 }), json!({ "columns": "two", "gap": "none" }));
+        let [deep, wide, wrong] =
+            verdicts(&schemas, [tree(60, 1, valid.clone()), tree(7, 3, valid), tree(60, 1, invalid)]);
+        assert_eq!([deep, wide], [Ok(()), Ok(())], "{schemas}");
+        assert!(wrong.unwrap_err().pointer.starts_with(&"/children/0".repeat(60)), "{schemas}");
+    }
+}
+
+#[test]
+fn a_union_gains_no_value_by_being_its_own_variant() {
+    let each_other = "A: { anyOf: [@B, { type: string }] }, B: { anyOf: [@A, { type: boolean }] }";
+    for schemas in [
+        "T: { anyOf: [{ type: string }, @T] }".to_owned(),
+        "T: { oneOf: [@T, { type: string }] }".to_owned(),
+        // While `A` is open, `B` seems to allow no string.
+        format!("T: {{ not: {{ anyOf: [{{ not: @A }}, {{ not: @B }}] }} }}, {each_other}"),
+    ] {
+        assert_eq!(verdicts(&schemas, [json!("a"), json!(1)]).map(|found| found.is_ok()), [true, false], "{schemas}");
+    }
+}
+
+#[test]
+fn a_value_beyond_the_depth_limit_gets_an_error_also_under_not() {
+    let list = "List: { type: object, properties: { next: { anyOf: [@List, { type: integer }] } } }";
+    let nested = |levels: usize| (0..levels).fold(json!(1), |inner, _| json!({ "next": inner }));
+    for schema in ["{ anyOf: [@List, { type: string }] }", "{ not: { not: @List } }"] {
+        let [within, beyond, later] = verdicts(&format!("T: {schema}, {list}"), [nested(128), nested(250), nested(1)]);
+        assert_eq!([within, later], [Ok(()), Ok(())], "{schema}");
+        assert!(beyond.unwrap_err().is_limit(), "{schema}");
+    }
+    let [beyond] = verdicts(&format!("T: {{ not: @List }}, {list}"), [nested(250)]);
+    assert!(beyond.unwrap_err().is_limit());
+}
+
+#[test]
+fn without_a_tag_the_variants_that_do_not_require_it_are_tried() {
+    let schemas = "T: { oneOf: [@Message, @Call], discriminator: { propertyName: type } },
+        Message: { type: object, required: [text], properties: { type: { enum: [message] }, text: { type: string } } },
+        Call: { type: object, required: [type, name], properties: { type: { enum: [call] }, name: { type: string } } }";
+    let [message, call] = verdicts(schemas, [json!({ "text": "hi" }), json!({ "name": "f" })]);
+    assert_eq!(message, Ok(()));
+    assert!(call.is_err());
+}
+
+#[test]
+fn a_variant_does_not_see_a_tag_that_it_does_not_declare() {
+    let schemas = "T: { oneOf: [@Cat, @Dog], discriminator: { propertyName: kind } },
+        Cat: { type: object, additionalProperties: false, maxProperties: 1, properties: { lives: { type: integer }, cub: @Cat } },
+        Dog: { type: object, required: [name], properties: { name: { type: string } } }";
+    let values = [json!({ "kind": "Cat", "lives": 9 }), json!({ "kind": "Cat", "cub": { "kind": "Cat" } })];
+    assert_eq!(verdicts(schemas, values).map(|found| found.is_ok()), [true, false]);
 }

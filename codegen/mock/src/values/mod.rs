@@ -8,10 +8,11 @@ mod plausible;
 mod scalars;
 mod structures;
 
-use counterpart_conform::{Sampler, Side, Validator, Violation};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Content, Literal, Type, TypeId, Types};
+use counterpart_values::json::{constant, literal as from_json};
+use counterpart_values::{Sampler, Side, Validator, Violation};
 use serde_json::Value;
 
 use crate::document::Document;
@@ -295,27 +296,6 @@ pub(crate) fn parse(json: &str) -> Option<Literal> {
     serde_json::from_str(json).ok().map(from_json)
 }
 
-/// Values are composed as literals, because those keep the order of properties and the digits of numbers.
-fn from_json(value: Value) -> Literal {
-    match value {
-        Value::Null => Literal::Null,
-        Value::Bool(value) => Literal::Boolean(value),
-        Value::Number(number) => number.as_i128().map_or_else(|| Literal::Number(number.to_string()), Literal::Integer),
-        Value::String(text) => Literal::String(text),
-        Value::Array(items) => Literal::Array(items.into_iter().map(from_json).collect()),
-        Value::Object(members) => {
-            Literal::Object(members.into_iter().map(|(name, value)| (name, from_json(value))).collect())
-        }
-    }
-}
-
 fn to_json(value: &Literal) -> Value {
-    match value {
-        Literal::Null => Value::Null,
-        Literal::Boolean(value) => Value::Bool(*value),
-        Literal::Integer(_) | Literal::Number(_) => value.to_json().parse().unwrap_or_default(),
-        Literal::String(text) => Value::String(text.clone()),
-        Literal::Array(items) => items.iter().map(to_json).collect(),
-        Literal::Object(members) => members.iter().map(|(name, value)| (name.clone(), to_json(value))).collect(),
-    }
+    constant(value).unwrap_or_default()
 }

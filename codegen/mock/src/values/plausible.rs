@@ -1,6 +1,6 @@
 //! Values that suit the name of their property. The caller checks whether the schema allows them.
 
-use counterpart_conform::{Random, uuid};
+use counterpart_values::{Random, uuid};
 
 use super::Context;
 

@@ -7,13 +7,13 @@ mod number;
 mod text;
 
 use counterpart_model::{Additional, Array, Format, Literal, Map, Object, Presence, Shape, Text, Tuple, Type, TypeId};
+use counterpart_values::json::constant;
 use serde_json::{Value, json};
 
 use super::draft::{Encoding, step};
 use super::names::{is_opaque, is_secret};
 use super::values::{Builder, Fill, additional_type, tag_property, variant_of, variants};
 use crate::cases;
-use crate::sampler::constant;
 
 /// Maximum nesting of the definitions that are varied.
 const MAX_DEPTH: usize = 8;
@@ -258,7 +258,11 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
             let has_id = other.as_ref().is_some_and(|other| other.is_opaque);
             changes.extend(other.map(|other| Change { intent: Intent::Promised, ..other }));
             let inner = self.of_type(name, &variant.ty, &value).into_iter();
-            changes.extend(inner.map(|change| Change { is_opaque: change.is_opaque || has_id, ..change }));
+            // OpenAPI lets a server require the discriminator, even if the schema of the variant does not.
+            let lacks_tag = |change: &Change| tag_property(union).is_some_and(|tag| change.value.get(tag).is_none());
+            changes.extend(
+                inner.map(|change| Change { is_opaque: change.is_opaque || has_id || lacks_tag(&change), ..change }),
+            );
             changes.extend(self.mixed(union, &value));
         }
         changes.extend(

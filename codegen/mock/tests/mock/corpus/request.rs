@@ -1,10 +1,10 @@
 //! Valid requests with the required parts of an operation.
 
-use counterpart_conform::Sampler;
 use counterpart_model::{
     ApiKeyPlace, Content, Contract, Media, Operation, Parameter, ParameterStyle, Place, Presence, SchemeKind, Shape,
     Type,
 };
+use counterpart_values::Sampler;
 use serde_json::Value;
 
 type Pairs = Vec<(String, String)>;

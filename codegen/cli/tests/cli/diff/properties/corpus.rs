@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use counterpart_build::{Diagnostics, Sources};
-use counterpart_conform::witness::Search;
 use counterpart_document::load::{Disk, Kind, Node, Workspace};
 use counterpart_test_support::corpus::documents_up_to;
 use counterpart_test_support::random::{Random, sample_or_all, sample_within, seed};
+use counterpart_values::witness::Search;
 use serde_json::Value;
 
 use super::{breaking, compare, contracts, schemas};

@@ -9,10 +9,10 @@ use std::path::Path;
 
 use counterpart_build::verdict::Change;
 use counterpart_build::{Build, Diff, Interface};
-use counterpart_conform::witness::Search;
-use counterpart_conform::{Side, Validator};
 use counterpart_model::{Content, Contract, Type};
 use counterpart_test_support::random::{Random, sample_or_all, seed};
+use counterpart_values::witness::Search;
+use counterpart_values::{Side, Validator};
 use serde_json::{Value, json};
 
 use super::{folder_with, write};

@@ -2,12 +2,12 @@
 //! JSON Schema Test Suite to run all required cases of draft 2020-12.
 
 use super::super::{Hint, Schemas};
-use counterpart_conform::{Side, Validator};
 use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::Direction;
 use counterpart_test_support::components::component;
+use counterpart_values::{Side, Validator};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};

@@ -1,5 +1,7 @@
 //! Numbers, constants and lengths.
 
+use std::cmp::Ordering;
+
 use counterpart_formats::decimal::Decimal;
 use counterpart_model::{Bound, Integer, Literal, Number};
 use serde_json::Value;
@@ -7,6 +9,8 @@ use serde_json::Value;
 use super::violation::{Checked, Violation, plural, wrong_type};
 
 pub(super) fn integer(limits: &Integer, value: &Value) -> Checked {
+    let unquoted = unquoted(value).filter(|_| limits.quoted);
+    let value = unquoted.as_ref().unwrap_or(value);
     let number = whole(value).ok_or_else(|| match value {
         Value::Number(number) => Violation::new(format!("must be an integer, not {number}")),
         other => wrong_type("an integer", other),
@@ -24,25 +28,40 @@ pub(super) fn integer(limits: &Integer, value: &Value) -> Checked {
 }
 
 pub(super) fn number(limits: &Number, value: &Value) -> Checked {
-    if !value.is_number() {
-        return Err(wrong_type("a number", value));
+    let unquoted = unquoted(value).filter(|_| limits.quoted);
+    let value = unquoted.as_ref().unwrap_or(value);
+    let number = value.as_f64().ok_or_else(|| wrong_type("a number", value))?;
+    if limits.single && !value.to_string().parse().is_ok_and(f32::is_finite) {
+        let words = if number > 0.0 { "at most " } else { "at least -" };
+        return Err(Violation::new(format!("must be {words}{:e}, not {value}", f32::MAX)));
     }
-    limits.minimum.iter().try_for_each(|bound| minimum(bound, value))?;
-    limits.maximum.iter().try_for_each(|bound| maximum(bound, value))?;
+    // As in generated code, the limits of a type apply to the nearest `f64`.
+    let order = |bound: &Bound| number.partial_cmp(&bound.value).unwrap_or(Ordering::Equal);
+    limits.minimum.iter().try_for_each(|bound| minimum(bound, value, order(bound)))?;
+    limits.maximum.iter().try_for_each(|bound| maximum(bound, value, order(bound)))?;
     limits.multiple_of.iter().try_for_each(|factor| multiple(factor, value))
 }
 
-pub(super) fn minimum(bound: &Bound, value: &Value) -> Checked {
-    let number = value.as_f64().unwrap_or_default();
-    let words = if bound.exclusive { "greater than" } else { "at least" };
-    let holds = if bound.exclusive { number > bound.value } else { number >= bound.value };
+/// The number in a string such as `"4"`.
+fn unquoted(value: &Value) -> Option<Value> {
+    value.as_str()?.parse().ok().map(Value::Number)
+}
+
+/// Compares a number with a limit, also beyond the precision of `f64`.
+pub(super) fn exact_order(value: &Value, bound: &Bound) -> Ordering {
+    let infinite = if bound.value > 0.0 { Ordering::Less } else { Ordering::Greater };
+    Decimal::from_f64(bound.value).map_or(infinite, |limit| Decimal::parse(&value.to_string()).cmp(&limit))
+}
+
+/// `order` is that of the value and the limit.
+pub(super) fn minimum(bound: &Bound, value: &Value, order: Ordering) -> Checked {
+    let (holds, words) = if bound.exclusive { (order.is_gt(), "greater than") } else { (order.is_ge(), "at least") };
     if holds { Ok(()) } else { Err(Violation::new(format!("must be {words} {}, not {value}", bound.value))) }
 }
 
-pub(super) fn maximum(bound: &Bound, value: &Value) -> Checked {
-    let number = value.as_f64().unwrap_or_default();
-    let words = if bound.exclusive { "less than" } else { "at most" };
-    let holds = if bound.exclusive { number < bound.value } else { number <= bound.value };
+/// `order` is that of the value and the limit.
+pub(super) fn maximum(bound: &Bound, value: &Value, order: Ordering) -> Checked {
+    let (holds, words) = if bound.exclusive { (order.is_lt(), "less than") } else { (order.is_le(), "at most") };
     if holds { Ok(()) } else { Err(Violation::new(format!("must be {words} {}, not {value}", bound.value))) }
 }
 

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::alternative::{Alternative, alternatives};
 use super::values::{MAX_CHARACTERS, Values};
-use crate::sampler::{constant, exact};
+use crate::json::{constant, exact};
 
 /// Characters of the classes that patterns usually distinguish.
 const CHARACTERS: [&str; 10] = ["a", "A", "0", "z", "9", "-", "_", ".", " ", "é"];

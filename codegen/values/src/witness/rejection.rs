@@ -58,9 +58,9 @@ impl Aim<'_> {
     }
 }
 
-/// The violations of a value that concern its part at the end of these keys. Empty if the value is valid.
+/// The violations of a value that concern its part at the end of these keys. Empty if the value may be valid.
 pub(super) fn reasons(validator: &Validator<'_>, ty: &Type, value: &Value, keys: &[Key]) -> Vec<Violation> {
-    let Err(first) = validator.check(ty, value) else { return Vec::new() };
+    let Some(first) = validator.check(ty, value).err().filter(|first| !first.is_limit()) else { return Vec::new() };
     let types = validator.types();
     let mut found = Vec::new();
     let all = alternatives(types, ty);

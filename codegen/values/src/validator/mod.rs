@@ -1,20 +1,24 @@
 //! Checks JSON values against types of the model, and explains the first violation.
 
 mod assertion;
+mod memory;
 mod scalar;
+mod union;
 mod violation;
 
 use std::cell::{Cell, RefCell};
 use std::collections::{HashMap, HashSet};
 
 use counterpart_model::{
-    Additional, Array, Definition, Map, Member, Object, OneWay, Pattern, Presence, Shape, TaggedUnion, Text, Tuple,
-    Type, TypeId, Types, UnionRule, UntaggedUnion,
+    Additional, Array, Definition, Map, Member, Object, OneWay, Pattern, Presence, Shape, Text, Tuple, Type, TypeId,
+    Types,
 };
 use regex::Regex;
-use serde_json::{Map as Members, Value};
+use serde_json::Value;
 
+use memory::{Memory, Question, address};
 use scalar::{integer, key, number, one_of, within};
+use union::{HiddenTag, Members};
 pub use violation::Violation;
 use violation::{Checked, list, wrong_type};
 
@@ -27,11 +31,8 @@ pub enum Side {
     Response,
 }
 
-/// Maximum nesting of definitions. Deeper values are not checked.
-const MAX_DEPTH: usize = 300;
-
-/// Maximum number of definitions that are compared for one value, because unions of unions can need very many.
-const MAX_STEPS: usize = 300_000;
+/// Maximum nesting of definitions: three for each of the 128 levels that JSON can have here, and some to spare.
+const MAX_DEPTH: usize = 400;
 
 /// Checks values against the types of a contract.
 #[derive(Debug)]
@@ -41,13 +42,24 @@ pub struct Validator<'c> {
     /// Compiled patterns. `None` if the crate `regex` does not support one; it then matches everything.
     patterns: RefCell<HashMap<String, Option<Regex>>>,
     depth: Cell<usize>,
-    steps: Cell<usize>,
+    /// Set once a check has reached [`MAX_DEPTH`]. A violation alone would count as a success under `not`.
+    is_too_deep: Cell<bool>,
+    memory: RefCell<Memory>,
+    hidden: RefCell<Vec<HiddenTag>>,
 }
 
 impl<'c> Validator<'c> {
     /// Creates a validator for values in requests or in responses.
     pub fn new(types: &'c Types, side: Side) -> Self {
-        Self { types, side, patterns: RefCell::default(), depth: Cell::new(0), steps: Cell::new(0) }
+        Self {
+            types,
+            side,
+            patterns: RefCell::default(),
+            depth: Cell::new(0),
+            is_too_deep: Cell::new(false),
+            memory: RefCell::default(),
+            hidden: RefCell::default(),
+        }
     }
 
     /// The definitions of the contract.
@@ -56,9 +68,13 @@ impl<'c> Validator<'c> {
     }
 
     /// Checks a value. The error is the first violation that is found.
+    ///
+    /// The time grows with the size of the value. A value within more than 400 nested definitions is not judged: the
+    /// error then [says so](Violation::is_limit).
     pub fn check(&self, ty: &Type, value: &Value) -> Result<(), Violation> {
-        self.steps.set(MAX_STEPS);
-        self.ty(ty, value)
+        let checked = self.ty(ty, value);
+        self.memory.take();
+        if self.is_too_deep.take() { Err(Violation::too_deep()) } else { checked }
     }
 
     fn ty(&self, ty: &Type, value: &Value) -> Checked {
@@ -70,10 +86,10 @@ impl<'c> Validator<'c> {
             Type::Integer(limits) => integer(limits, value),
             Type::Number(limits) => number(limits, value),
             Type::Text(text) => self.string(text, value),
-            Type::Literal(literal) => one_of([literal], value),
+            Type::Literal(literal) => one_of([literal], &self.visible(value)),
             Type::Array(array) => self.array(array, items_of(value)?),
             Type::Tuple(tuple) => self.tuple(tuple, items_of(value)?),
-            Type::Map(map) => self.map(map, members_of(value)?),
+            Type::Map(map) => self.map(map, &self.members(value)?),
             Type::Named(id) | Type::Boxed(id) => self.definition(*id, value),
             Type::Nullable(inner) => {
                 if value.is_null() {
@@ -87,22 +103,49 @@ impl<'c> Validator<'c> {
     }
 
     fn definition(&self, id: TypeId, value: &Value) -> Checked {
-        let (depth, steps) = (self.depth.get(), self.steps.get());
-        if depth == MAX_DEPTH || steps == 0 {
-            return Ok(());
+        let definition = self.types.get(id);
+        let question = can_branch(definition).then(|| Question {
+            definition: id,
+            part: address(value),
+            hidden: self.hidden_tags(value),
+        });
+        if let Some(known) = question.as_ref().and_then(|question| self.memory.borrow_mut().recall_or_open(question)) {
+            return known;
+        }
+        let checked = self.within_depth(definition, value);
+        if let Some(question) = question {
+            self.memory.borrow_mut().close(question, checked.clone());
+        }
+        checked
+    }
+
+    fn within_depth(&self, definition: &Definition, value: &Value) -> Checked {
+        let depth = self.depth.get();
+        if depth == MAX_DEPTH || self.is_too_deep.get() {
+            self.is_too_deep.set(true);
+            return Err(Violation::too_deep());
         }
         self.depth.set(depth + 1);
-        self.steps.set(steps - 1);
-        let Definition { shape, assertions, .. } = self.types.get(id);
-        let checked = self.shape(shape, value).and_then(|()| self.assertions(assertions, value).map(drop));
+        let mut checked = self.shape(&definition.shape, value);
+        if checked.is_ok() && !definition.assertions.is_empty() {
+            checked = self.assertions(&definition.assertions, value).map(drop);
+        }
         self.depth.set(depth);
         checked
     }
 
+    /// Checks the name of a property. Its address is soon that of another name, so it gets a memory of its own.
+    fn name<T>(&self, name: &str, check: impl FnOnce(&Value) -> Checked<T>) -> Checked<T> {
+        let outer = self.memory.take();
+        let checked = check(&name.into());
+        self.memory.replace(outer);
+        checked.map_err(|violation| violation.about_name(name))
+    }
+
     fn shape(&self, shape: &Shape, value: &Value) -> Checked {
         match shape {
-            Shape::Object(object) => self.object(object, members_of(value)?),
-            Shape::Enum(values) => one_of(values.variants.iter().map(|variant| &variant.value), value),
+            Shape::Object(object) => self.object(object, &self.members(value)?),
+            Shape::Enum(values) => one_of(values.variants.iter().map(|variant| &variant.value), &self.visible(value)),
             Shape::Tagged(union) => self.tagged(union, value),
             Shape::Untagged(union) => self.untagged(union, value),
             Shape::Newtype(ty) | Shape::Alias(ty) => self.ty(ty, value),
@@ -149,31 +192,30 @@ impl<'c> Validator<'c> {
         })
     }
 
-    fn map(&self, map: &Map, members: &Members<String, Value>) -> Checked {
+    fn map(&self, map: &Map, members: &Members<'_>) -> Checked {
         within(members.len(), map.min_members, map.max_members, "property")?;
-        for (name, value) in members {
+        for (name, value) in members.entries() {
             if let Some(keys) = &map.keys {
-                let named = self.string(keys, &Value::String(name.clone()));
-                named.map_err(|violation| violation.about_name(name))?;
+                self.name(name, |name| self.string(keys, name))?;
             }
             self.ty(&map.values, value).map_err(|violation| violation.below(name))?;
         }
         Ok(())
     }
 
-    fn object(&self, object: &Object, members: &Members<String, Value>) -> Checked {
+    fn object(&self, object: &Object, members: &Members<'_>) -> Checked {
         let pins = object.pins.iter().filter(|pin| pin.required).map(|pin| &pin.wire);
         let fields = object.members.iter().filter(|member| self.requires(member)).map(|member| &member.name.wire);
-        let missing: Vec<&String> = pins.chain(fields).filter(|name| !members.contains_key(*name)).collect();
+        let missing: Vec<&String> = pins.chain(fields).filter(|name| !members.has(name)).collect();
         if !missing.is_empty() {
             return Err(Violation::new(format!("lacks the required {}", list("property", &missing))));
         }
-        let unknown: Vec<&String> = members.keys().filter(|name| !accepts_name(self, object, name)).collect();
+        let unknown: Vec<&String> = members.names().filter(|name| !accepts_name(self, object, name)).collect();
         if !unknown.is_empty() {
             return Err(Violation::new(format!("has the unknown {}", list("property", &unknown))));
         }
         within(members.len(), object.min_members, object.max_members, "property")?;
-        for (name, value) in members {
+        for (name, value) in members.entries() {
             self.member(object, name, value).map_err(|violation| violation.below(name))?;
         }
         Ok(())
@@ -217,63 +259,16 @@ impl<'c> Validator<'c> {
     fn is_patterned(&self, object: &Object, name: &str) -> bool {
         object.patterns.iter().any(|members| self.matches(&members.pattern, name).is_ok())
     }
-
-    fn tagged(&self, union: &TaggedUnion, value: &Value) -> Checked {
-        let members = members_of(value)?;
-        let Some(tag) = members.get(&union.tag) else {
-            return Err(Violation::new(format!("lacks the required property `{}`", union.tag)));
-        };
-        let has_tag = |known: &String| tag.as_str() == Some(known);
-        let Some(variant) = union.variants.iter().find(|variant| variant.tags.iter().any(has_tag)) else {
-            let tags: Vec<&String> = union.variants.iter().flat_map(|variant| &variant.tags).collect();
-            return Err(Violation::new(format!("must be one of {}", list("", &tags))).below(&union.tag));
-        };
-        if variant.carries_tag {
-            return self.ty(&variant.ty, value);
-        }
-        let mut rest = members.clone();
-        rest.remove(&union.tag);
-        self.ty(&variant.ty, &Value::Object(rest))
-    }
-
-    fn untagged(&self, union: &UntaggedUnion, value: &Value) -> Checked {
-        if let Some(selector) = &union.selector
-            && let Some(tag) = value.get(&selector.property)
-        {
-            let tag = tag.as_str().map_or_else(|| tag.to_string(), str::to_owned);
-            if let Some(variant) = union.variants.iter().find(|variant| variant.tags.contains(&tag)) {
-                return self.ty(&variant.ty, value);
-            }
-            if selector.is_closed {
-                let tags: Vec<&String> = union.variants.iter().flat_map(|variant| &variant.tags).collect();
-                return Err(Violation::new(format!("must be one of {}", list("", &tags))).below(&selector.property));
-            }
-        }
-        let checked: Vec<Checked> = union.variants.iter().map(|variant| self.ty(&variant.ty, value)).collect();
-        alternatives(checked, union.rule).map(drop)
-    }
 }
 
-/// The results of the alternatives that accept a value. If none does, the error is that of the alternative that comes
-/// closest.
-fn alternatives<T>(checked: Vec<Checked<T>>, rule: UnionRule) -> Checked<Vec<T>> {
-    let (mut accepted, mut closest) = (Vec::new(), None::<Violation>);
-    for one in checked {
-        match one {
-            Ok(accepting) => accepted.push(accepting),
-            Err(violation) if closest.as_ref().is_none_or(|best| violation.depth() > best.depth()) => {
-                closest = Some(violation);
-            }
-            Err(_) => {}
-        }
-    }
-    match (accepted.len(), rule) {
-        (0, _) => Err(closest.unwrap_or_else(|| Violation::new("is not allowed"))),
-        (1, _) | (_, UnionRule::AnyOf) => Ok(accepted),
-        (count, UnionRule::OneOf) => {
-            Err(Violation::new(format!("must match one alternative of `oneOf`, and matches {count}")))
-        }
-    }
+/// Whether a definition can apply several schemas to one part of a value. Only then can a question come up twice.
+fn can_branch(definition: &Definition) -> bool {
+    let has_several = match &definition.shape {
+        Shape::Tagged(_) | Shape::Untagged(_) => true,
+        Shape::Object(object) => !object.patterns.is_empty(),
+        Shape::Enum(_) | Shape::Newtype(_) | Shape::Alias(_) => false,
+    };
+    has_several || !definition.assertions.is_empty()
 }
 
 fn accepts_name(validator: &Validator<'_>, object: &Object, name: &str) -> bool {
@@ -281,10 +276,6 @@ fn accepts_name(validator: &Validator<'_>, object: &Object, name: &str) -> bool 
         || object.pins.iter().any(|pin| pin.wire == name)
         || object.members.iter().any(|member| member.name.wire == name)
         || validator.is_patterned(object, name)
-}
-
-fn members_of(value: &Value) -> Checked<&Members<String, Value>> {
-    value.as_object().ok_or_else(|| wrong_type("an object", value))
 }
 
 fn items_of(value: &Value) -> Checked<&[Value]> {

@@ -10,7 +10,7 @@ use serde_json::{Map as Members, Value, json};
 
 use super::alternative::{Alternative, Key, alternatives};
 use super::route::Hop;
-use crate::sampler::{constant, exact};
+use crate::json::{constant, exact};
 use crate::{Regular, Sampler, Side, Validator, stretched};
 
 /// Longer strings are not generated.

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use counterpart_formats::json_pointer::escape;
 use serde_json::Value;
 
 /// The result of a check.
@@ -19,13 +20,28 @@ pub struct Violation {
 }
 
 impl Violation {
-    pub(crate) fn new(message: impl Into<String>) -> Self {
+    /// A violation of the whole value.
+    pub fn new(message: impl Into<String>) -> Self {
         Self { pointer: String::new(), message: message.into() }
     }
 
+    pub(crate) fn not_allowed() -> Self {
+        Self::new("is not allowed")
+    }
+
+    pub(super) fn too_deep() -> Self {
+        Self::new("is nested too deeply to be checked")
+    }
+
+    /// Whether the check ended at a limit of the validator, so that the value may be valid nevertheless.
+    pub fn is_limit(&self) -> bool {
+        *self == Self::too_deep()
+    }
+
     /// The same violation in a value that contains this one under a name or an index.
-    pub(crate) fn below(self, step: &str) -> Self {
-        Self { pointer: format!("/{}{}", step.replace('~', "~0").replace('/', "~1"), self.pointer), ..self }
+    #[must_use]
+    pub fn below(self, step: &str) -> Self {
+        Self { pointer: format!("/{}{}", escape(step), self.pointer), ..self }
     }
 
     /// The same violation for the name of a property.

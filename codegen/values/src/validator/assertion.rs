@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 
 use counterpart_model::{Assertion, JsonType, UnionRule};
-use serde_json::{Map as Members, Value};
+use serde_json::Value;
 
-use super::scalar::{key, maximum, minimum, multiple, one_of, within};
+use super::scalar::{exact_order, key, maximum, minimum, multiple, one_of, within};
+use super::union::{Members, alternatives};
 use super::violation::{Checked, list, wrong_type};
-use super::{Validator, Violation, alternatives, each, unique, unique_by};
+use super::{Validator, Violation, each, unique, unique_by};
 
 /// Properties and items that were evaluated, as the `unevaluated…` keywords define it.
 #[derive(Debug, Clone, Default)]
@@ -55,10 +56,10 @@ impl Validator<'_> {
     fn assertion(&self, assertion: &Assertion, value: &Value) -> Checked<Seen> {
         let nothing = |checked: Checked| checked.map(|()| Seen::default());
         match assertion {
-            Assertion::Never => Err(Violation::new("is not allowed")),
+            Assertion::Never => Err(Violation::not_allowed()),
             Assertion::Types(types) => nothing(check_types(types, value)),
-            Assertion::Const(literal) => nothing(one_of([literal], value)),
-            Assertion::Enum(literals) => nothing(one_of(literals, value)),
+            Assertion::Const(literal) => nothing(one_of([literal], &self.visible(value))),
+            Assertion::Enum(literals) => nothing(one_of(literals, &self.visible(value))),
             Assertion::Named(id) => nothing(self.definition(*id, value)),
             Assertion::Not(list) if self.accepts(list, value) => {
                 Err(Violation::new("matches the schema of `not`, which is forbidden"))
@@ -73,7 +74,7 @@ impl Validator<'_> {
                 Value::String(text) => nothing(self.text_assertion(assertion, text)),
                 Value::Number(_) => nothing(number_assertion(assertion, value)),
                 Value::Array(items) => self.items_assertion(assertion, items),
-                Value::Object(members) => self.members_assertion(assertion, members, value),
+                Value::Object(_) => self.members_assertion(assertion, &self.members(value)?, value),
                 Value::Null | Value::Bool(_) => Ok(Seen::default()),
             },
         }
@@ -117,34 +118,28 @@ impl Validator<'_> {
         Ok(seen)
     }
 
-    fn members_assertion(
-        &self,
-        assertion: &Assertion,
-        members: &Members<String, Value>,
-        value: &Value,
-    ) -> Checked<Seen> {
+    fn members_assertion(&self, assertion: &Assertion, members: &Members<'_>, value: &Value) -> Checked<Seen> {
         match assertion {
             Assertion::Members { .. } => return self.named_members(assertion, members),
             Assertion::MemberNames(list) => {
-                for name in members.keys() {
-                    let checked = self.assertions(list, &Value::String(name.clone()));
-                    checked.map_err(|violation| violation.about_name(name))?;
+                for name in members.names() {
+                    self.name(name, |name| self.assertions(list, name))?;
                 }
             }
             Assertion::Required(names) => require(names, members)?,
             Assertion::MinMembers(min) => within(members.len(), Some(*min), None, "property")?,
             Assertion::MaxMembers(max) => within(members.len(), None, Some(*max), "property")?,
-            Assertion::DependentRequired(name, others) if members.contains_key(name) => require(others, members)?,
-            Assertion::Dependent(name, list) if members.contains_key(name) => return self.assertions(list, value),
+            Assertion::DependentRequired(name, others) if members.has(name) => require(others, members)?,
+            Assertion::Dependent(name, list) if members.has(name) => return self.assertions(list, value),
             _ => {}
         }
         Ok(Seen::default())
     }
 
-    fn named_members(&self, assertion: &Assertion, members: &Members<String, Value>) -> Checked<Seen> {
+    fn named_members(&self, assertion: &Assertion, members: &Members<'_>) -> Checked<Seen> {
         let Assertion::Members { named, patterns, additional } = assertion else { return Ok(Seen::default()) };
         let mut seen = Seen::default();
-        for (name, value) in members {
+        for (name, value) in members.entries() {
             let by_name = named.iter().filter(|(known, _)| known == name).map(|(_, list)| list);
             let by_pattern =
                 patterns.iter().filter(|(pattern, _)| self.matches(pattern, name).is_ok()).map(|(_, list)| list);
@@ -174,9 +169,10 @@ impl Validator<'_> {
                     },
                 )?;
             }
-            (Assertion::UnevaluatedMembers(list), Value::Object(members)) => {
-                seen.members.extend(members.keys().cloned());
-                for (name, value) in members.iter().filter(|(name, _)| !before.members.contains(*name)) {
+            (Assertion::UnevaluatedMembers(list), Value::Object(_)) => {
+                let members = self.members(value)?;
+                seen.members.extend(members.names().cloned());
+                for (name, value) in members.entries().filter(|(name, _)| !before.members.contains(*name)) {
                     self.assertions(list, value).map_err(|violation| violation.below(name))?;
                 }
             }
@@ -186,8 +182,8 @@ impl Validator<'_> {
     }
 }
 
-fn require(names: &[String], members: &Members<String, Value>) -> Checked {
-    let missing: Vec<&String> = names.iter().filter(|name| !members.contains_key(*name)).collect();
+fn require(names: &[String], members: &Members<'_>) -> Checked {
+    let missing: Vec<&String> = names.iter().filter(|name| !members.has(name)).collect();
     if missing.is_empty() {
         return Ok(());
     }
@@ -196,8 +192,8 @@ fn require(names: &[String], members: &Members<String, Value>) -> Checked {
 
 fn number_assertion(assertion: &Assertion, value: &Value) -> Checked {
     match assertion {
-        Assertion::Minimum(bound) => minimum(bound, value),
-        Assertion::Maximum(bound) => maximum(bound, value),
+        Assertion::Minimum(bound) => minimum(bound, value, exact_order(value, bound)),
+        Assertion::Maximum(bound) => maximum(bound, value, exact_order(value, bound)),
         Assertion::MultipleOf(factor) => multiple(factor, value),
         _ => Ok(()),
     }

@@ -3,11 +3,12 @@
 use std::collections::HashMap;
 
 use counterpart_model::{
-    Array, Format, Integer, Literal, Map, Number, Object, Pattern, Shape, TaggedUnion, Text, Tuple, Type, TypeId,
-    Types, UntaggedUnion,
+    Array, Format, Integer, Map, Number, Object, Pattern, Shape, TaggedUnion, Text, Tuple, Type, TypeId, Types,
+    UntaggedUnion,
 };
 use serde_json::{Map as Members, Value, json};
 
+use crate::json::{constant, exact, plain, times};
 use crate::{Random, Regular, Side, Validator};
 
 /// Attempts to find a value that also satisfies the keywords that a type cannot express.
@@ -20,7 +21,7 @@ const MAX_STEPS: usize = 20_000;
 const MAX_DEPTH: usize = 12;
 
 /// Maximum length of strings and arrays.
-pub(crate) const LONGEST: u64 = 10_000;
+pub const LONGEST: u64 = 10_000;
 
 /// Generates valid values, by default for requests. The same seed yields the same values.
 #[derive(Debug)]
@@ -264,30 +265,6 @@ impl<'c> Sampler<'c> {
         let start = text.len().saturating_sub(length);
         Some(format!("{}{}", "a".repeat(length.saturating_sub(text.len())), text.get(start..)?))
     }
-}
-
-/// A whole multiple of a factor, without the error of binary fractions: 3 times 0.1 is 0.3.
-pub(crate) fn times(count: f64, factor: f64) -> f64 {
-    let decimals = factor.to_string().split_once('.').map_or(0, |(_, fraction)| fraction.len());
-    format!("{:.decimals$}", count * factor).parse().unwrap_or(f64::NAN)
-}
-
-/// Whole numbers are written without a fraction.
-pub(crate) fn plain(number: f64) -> Value {
-    if number.fract() == 0.0 && number.abs() < 1e15 {
-        format!("{number:.0}").parse().unwrap_or_default()
-    } else {
-        number.into()
-    }
-}
-
-/// `None` if the number needs more than 64 bits.
-pub(crate) fn exact(number: i128) -> Option<Value> {
-    i64::try_from(number).map(Value::from).or_else(|_| u64::try_from(number).map(Value::from)).ok()
-}
-
-pub(crate) fn constant(literal: &Literal) -> Option<Value> {
-    serde_json::from_str(&literal.to_json()).ok()
 }
 
 /// A value of a format. Those for different positions differ.

@@ -5,6 +5,7 @@
 
 use std::collections::HashSet;
 
+use counterpart_formats::json_pointer::escape;
 use counterpart_model::Type;
 use serde_json::{Value, json};
 
@@ -29,7 +30,7 @@ pub struct Case {
 /// Values with exactly one fault, and valid values at the limits of the type.
 ///
 /// ```
-/// use counterpart_conform::{Side, Validator, cases};
+/// use counterpart_values::{Side, Validator, cases};
 /// use counterpart_model::{Text, Type, Types};
 /// use serde_json::json;
 ///
@@ -78,8 +79,7 @@ fn collect(value: &Value, pointer: &str, places: &mut Vec<String>) {
         Value::Array(items) => items.iter().take(1).for_each(|item| collect(item, &format!("{pointer}/0"), places)),
         Value::Object(members) => {
             for (name, member) in members {
-                let step = name.replace('~', "~0").replace('/', "~1");
-                collect(member, &format!("{pointer}/{step}"), places);
+                collect(member, &format!("{pointer}/{}", escape(name)), places);
             }
         }
         _ => {}

@@ -1,0 +1,36 @@
+//! JSON values for the types of a contract. This crate knows the model, but neither documents nor HTTP.
+//!
+//! ```
+//! use counterpart_model::{Text, Type, Types};
+//! use counterpart_values::{Sampler, Side, Validator};
+//!
+//! let (types, ty) = (Types::default(), Type::Text(Text { max_length: Some(3), ..Text::default() }));
+//! let validator = Validator::new(&types, Side::Request);
+//! assert!(validator.check(&ty, &Sampler::new(&types, 1).value(&ty).unwrap()).is_ok());
+//! assert_eq!(validator.check(&ty, &7.into()).unwrap_err().message, "must be a string, not a number");
+//! ```
+//!
+//! | type or function | task |
+//! |---|---|
+//! | [`Validator`] | checks a value against a type, and explains the first violation |
+//! | [`Sampler`] | generates valid values |
+//! | [`cases()`] | derives values with exactly one fault, and valid ones at the limits |
+//! | [`witness`] | finds a value that an old version of a contract accepts and a new one rejects |
+//!
+//! The other modules serve `counterpart-conform` and `counterpart-mock`, and may change in any release.
+
+#![warn(missing_docs)]
+
+mod cases;
+pub mod json;
+mod random;
+mod regular;
+mod sampler;
+mod validator;
+pub mod witness;
+
+pub use cases::{Case, cases};
+pub use random::Random;
+pub use regular::{Regular, stretched};
+pub use sampler::{LONGEST, Sampler, uuid};
+pub use validator::{Side, Validator, Violation};

@@ -33,6 +33,12 @@ pub fn literal(value: Value) -> Literal {
     }
 }
 
+/// A property, if the literal is an object that has it.
+pub fn property<'l>(object: &'l Literal, name: &str) -> Option<&'l Literal> {
+    let Literal::Object(members) = object else { return None };
+    members.iter().find(|(own, _)| own == name).map(|(_, value)| value)
+}
+
 /// Whole numbers are written without a fraction.
 pub fn plain(number: f64) -> Value {
     if number.fract() == 0.0 && number.abs() < 1e15 {

@@ -21,11 +21,13 @@
 
 #![warn(missing_docs)]
 
+pub mod build;
 mod cases;
 pub mod json;
 mod random;
 mod regular;
 mod sampler;
+pub mod union;
 mod validator;
 pub mod witness;
 

@@ -3,12 +3,12 @@
 use std::collections::HashMap;
 
 use counterpart_model::{
-    Array, Format, Integer, Map, Number, Object, Pattern, Shape, TaggedUnion, Text, Tuple, Type, TypeId, Types,
-    UntaggedUnion,
+    Array, Format, Integer, Literal, Map, Member, Number, Pattern, Text, Type, TypeId, Types, UnionVariant,
 };
-use serde_json::{Map as Members, Value, json};
+use serde_json::{Value, json};
 
-use crate::json::{constant, exact, plain, times};
+use crate::build::{self, Place, Policy, least, most, walk};
+use crate::json::{constant, exact, literal, plain, times};
 use crate::{Random, Regular, Side, Validator};
 
 /// Attempts to find a value that also satisfies the keywords that a type cannot express.
@@ -16,9 +16,6 @@ const TRIES: usize = 40;
 
 /// Maximum number of types that are visited for one value.
 const MAX_STEPS: usize = 20_000;
-
-/// Maximum nesting. Optional properties are only generated in the upper half.
-const MAX_DEPTH: usize = 12;
 
 /// Maximum length of strings and arrays.
 pub const LONGEST: u64 = 10_000;
@@ -30,8 +27,6 @@ pub struct Sampler<'c> {
     patterns: HashMap<String, Option<Regular>>,
     random: Random,
     steps: usize,
-    /// The index of the current item in an array whose items must differ. It varies the examples of formats.
-    position: usize,
 }
 
 impl<'c> Sampler<'c> {
@@ -43,7 +38,7 @@ impl<'c> Sampler<'c> {
     /// Creates a generator of values in requests or in responses.
     pub fn for_side(types: &'c Types, side: Side, seed: u64) -> Self {
         let (validator, random) = (Validator::new(types, side), Random::new(seed));
-        Self { validator, patterns: HashMap::new(), random, steps: 0, position: 0 }
+        Self { validator, patterns: HashMap::new(), random, steps: 0 }
     }
 
     /// The validator that checks the values.
@@ -59,142 +54,16 @@ impl<'c> Sampler<'c> {
     /// A valid value, or `None` if none is found.
     pub fn value(&mut self, ty: &Type) -> Option<Value> {
         self.steps = MAX_STEPS;
-        self.attempt(ty, 0)
-    }
-
-    fn attempt(&mut self, ty: &Type, depth: usize) -> Option<Value> {
         (0..TRIES).find_map(|_| {
-            let value = self.propose(ty, depth)?;
+            let value = constant(&Policy::value(self, ty, Place::default())?)?;
             self.validator.check(ty, &value).is_ok().then_some(value)
         })
     }
 
-    /// A value that is valid except for keywords that a type cannot express.
-    fn propose(&mut self, ty: &Type, depth: usize) -> Option<Value> {
-        self.steps = self.steps.checked_sub(1)?;
-        if depth > MAX_DEPTH {
-            return None;
-        }
-        match ty {
-            Type::Json => self.random.pick(&[json!("text"), json!(1), json!({}), json!([]), json!(true)]).cloned(),
-            Type::Null => Some(Value::Null),
-            Type::Boolean => Some(self.random.once_in(2).into()),
-            Type::Integer(limits) => self.integer(limits),
-            Type::Number(limits) => self.number(limits),
-            Type::Text(limits) => self.text(limits).map(Value::String),
-            Type::Literal(literal) => constant(literal),
-            Type::Array(array) => self.array(array, depth),
-            Type::Tuple(tuple) => self.tuple(tuple, depth),
-            Type::Map(map) => self.map(map, depth),
-            Type::Named(id) | Type::Boxed(id) => self.definition(*id, depth),
-            Type::Nullable(_) if self.random.once_in(4) => Some(Value::Null),
-            Type::Nullable(inner) => Some(self.propose(inner, depth).unwrap_or_default()),
-            // Only the server knows valid cursors.
-            Type::Cursor(_) => None,
-        }
-    }
-
-    fn definition(&mut self, id: TypeId, depth: usize) -> Option<Value> {
-        let definition = self.validator.types().get(id);
-        if !definition.assertions.is_empty() && depth > 0 {
-            // Each part is completed before the whole is tried again.
-            return (0..TRIES).find_map(|_| {
-                let value = self.shape(&definition.shape, depth)?;
-                self.validator.check(&Type::Named(id), &value).is_ok().then_some(value)
-            });
-        }
-        self.shape(&definition.shape, depth)
-    }
-
-    fn shape(&mut self, shape: &Shape, depth: usize) -> Option<Value> {
-        match shape {
-            Shape::Object(object) => self.object(object, depth + 1),
-            Shape::Enum(values) => self.random.pick(&values.variants).and_then(|variant| constant(&variant.value)),
-            Shape::Tagged(union) => self.tagged(union, depth + 1),
-            Shape::Untagged(union) => self.untagged(union, depth + 1),
-            Shape::Newtype(ty) | Shape::Alias(ty) => self.propose(ty, depth + 1),
-        }
-    }
-
-    fn object(&mut self, object: &Object, depth: usize) -> Option<Value> {
-        let mut members = Members::new();
-        for pin in &object.pins {
-            members.insert(pin.wire.clone(), constant(&pin.value)?);
-        }
-        for member in &object.members {
-            if !self.validator.is_sent(member) {
-                continue;
-            }
-            let required = self.validator.requires(member);
-            if !required && (depth > MAX_DEPTH / 2 || self.random.once_in(2)) {
-                continue;
-            }
-            match self.propose(&member.ty, depth) {
-                Some(value) => members.insert(member.name.wire.clone(), value),
-                None if required => return None,
-                None => None,
-            };
-        }
-        Some(Value::Object(members))
-    }
-
-    fn tagged(&mut self, union: &TaggedUnion, depth: usize) -> Option<Value> {
-        let variant = self.random.pick(&union.variants)?;
-        let tag = self.random.pick(&variant.tags)?;
-        let mut value = self.propose(&variant.ty, depth)?;
-        value.as_object_mut()?.insert(union.tag.clone(), tag.as_str().into());
-        Some(value)
-    }
-
-    fn untagged(&mut self, union: &UntaggedUnion, depth: usize) -> Option<Value> {
-        let variant = self.random.pick(&union.variants)?;
-        let mut value = self.propose(&variant.ty, depth)?;
-        if let Some(selector) = &union.selector
-            && let Some(property) = value.get_mut(&selector.property)
-            && let Some(tag) = self.random.pick(&variant.tags)
-        {
-            *property = if property.is_string() { tag.as_str().into() } else { serde_json::from_str(tag).ok()? };
-        }
-        Some(value)
-    }
-
-    fn array(&mut self, array: &Array, depth: usize) -> Option<Value> {
-        let (min, max) = (array.min_items.unwrap_or(0), array.max_items.unwrap_or(LONGEST));
-        let count = self.within(min, max.min(min.max(1) + 1))?;
-        let (outer, must_differ) = (self.position, array.unique && min > 1);
-        let item = |index| {
-            self.position = if must_differ { outer + index } else { outer };
-            self.propose(&array.items, depth + 1)
-        };
-        let items: Option<Vec<Value>> = (0..count).map(item).collect();
-        self.position = outer;
-        items.or_else(|| (min == 0).then(Vec::new)).map(Value::Array)
-    }
-
-    fn tuple(&mut self, tuple: &Tuple, depth: usize) -> Option<Value> {
-        let further = tuple.required.saturating_sub(tuple.prefix.len());
-        let rest = tuple.rest.iter().cycle().take(further);
-        tuple.prefix.iter().chain(rest).map(|ty| self.propose(ty, depth + 1)).collect()
-    }
-
-    fn map(&mut self, map: &Map, depth: usize) -> Option<Value> {
-        let (min, max) = (map.min_members.unwrap_or(0), map.max_members.unwrap_or(LONGEST));
-        let mut members = Members::new();
-        for _ in 0..self.within(min, max.min(min.max(1)))? {
-            let name = self.text(map.keys.as_ref().unwrap_or(&Text::default()))?;
-            match self.propose(&map.values, depth + 1) {
-                Some(value) => members.insert(name, value),
-                None if min > 0 => return None,
-                None => None,
-            };
-        }
-        Some(Value::Object(members))
-    }
-
-    /// A count between inclusive limits, or `None` if even the smallest is too large.
-    fn within(&mut self, min: u64, max: u64) -> Option<usize> {
-        let (min, max) = (usize::try_from(min).ok()?, usize::try_from(max).ok()?);
-        (min as u64 <= LONGEST).then(|| self.random.within(min, max))
+    /// A count at or just above a lower limit.
+    fn count(&mut self, min: Option<u64>, max: Option<u64>, more: usize) -> usize {
+        let min = least(min).min(build::LONGEST);
+        self.random.within(min, most(max).min(min.max(1) + more))
     }
 
     fn integer(&mut self, limits: &Integer) -> Option<Value> {
@@ -222,24 +91,26 @@ impl<'c> Sampler<'c> {
         candidates.iter().map(|number| plain(*number)).find(|value| self.validator.check(&ty, value).is_ok())
     }
 
-    fn text(&mut self, limits: &Text) -> Option<String> {
+    fn text(&mut self, limits: &Text, position: usize) -> Option<String> {
         if limits.patterns.len() + usize::from(limits.format.is_some()) < 2 {
-            return self.simple_text(limits);
+            return self.simple_text(limits, position);
         }
         // A text for one pattern rarely has the format too, or matches the other patterns. A pattern next to a format
         // usually describes that format, and further patterns come from look-ahead, such as "contains a digit".
         let ty = Type::Text(limits.clone());
         (0..TRIES).find_map(|_| {
-            let formatted = limits.format.map(|format| example(format, self.position, &mut self.random));
+            let formatted = limits.format.map(|format| example(format, position, &mut self.random));
             let only = |pattern: &Pattern| Text { patterns: vec![pattern.clone()], ..Text::default() };
-            let parts: Vec<String> = limits.patterns.iter().filter_map(|one| self.simple_text(&only(one))).collect();
-            let mut candidates = formatted.into_iter().chain(self.simple_text(limits)).chain([parts.concat()]);
+            let parts: Vec<String> =
+                limits.patterns.iter().filter_map(|one| self.simple_text(&only(one), position)).collect();
+            let mut candidates =
+                formatted.into_iter().chain(self.simple_text(limits, position)).chain([parts.concat()]);
             candidates.find(|text| self.validator.check(&ty, &text.as_str().into()).is_ok())
         })
     }
 
     /// A text for the length and the first pattern, or else for the format.
-    fn simple_text(&mut self, limits: &Text) -> Option<String> {
+    fn simple_text(&mut self, limits: &Text, position: usize) -> Option<String> {
         let (min, max) = (limits.min_length.unwrap_or(0), limits.max_length.unwrap_or(u64::MAX));
         if min > LONGEST {
             return None;
@@ -257,13 +128,86 @@ impl<'c> Sampler<'c> {
             };
         }
         if let Some(format) = limits.format {
-            return Some(example(format, self.position, &mut self.random));
+            return Some(example(format, position, &mut self.random));
         }
         // The number makes names unique, so it remains if the text is too long.
         let text = format!("text-{:05}", self.random.below(100_000));
         let length = clamp(text.len());
         let start = text.len().saturating_sub(length);
         Some(format!("{}{}", "a".repeat(length.saturating_sub(text.len())), text.get(start..)?))
+    }
+}
+
+/// Proposes values that are valid except for keywords that a type cannot express. [`Sampler::value`] checks the whole
+/// value, and starts again.
+impl<'c> Policy<'c> for Sampler<'c> {
+    type Source = ();
+
+    /// Optional properties are only generated in the upper half.
+    const MAX_DEPTH: usize = 12;
+
+    fn validator(&self) -> &Validator<'c> {
+        &self.validator
+    }
+
+    fn value(&mut self, ty: &Type, place: Place<'_>) -> Option<Literal> {
+        self.steps = self.steps.checked_sub(1)?;
+        walk::value(self, ty, place)
+    }
+
+    fn scalar(&mut self, ty: &Type, place: Place<'_>) -> Option<Literal> {
+        let value = match ty {
+            Type::Json => self.random.pick(&[json!("text"), json!(1), json!({}), json!([]), json!(true)]).cloned(),
+            Type::Boolean => Some(self.random.once_in(2).into()),
+            Type::Integer(limits) => self.integer(limits),
+            Type::Number(limits) => self.number(limits),
+            Type::Text(limits) => self.text(limits, place.variation).map(Value::String),
+            // Only the server knows valid cursors.
+            _ => None,
+        };
+        value.map(literal)
+    }
+
+    fn wants(&mut self, _: &Member, _: usize, place: Place<'_>) -> bool {
+        place.depth <= Self::MAX_DEPTH / 2 && !self.random.once_in(2)
+    }
+
+    fn item_count(&mut self, array: &Array, _: Place<'_>) -> usize {
+        self.count(array.min_items, array.max_items, 1)
+    }
+
+    fn entry_count(&mut self, map: &Map, _: Place<'_>) -> usize {
+        self.count(map.min_members, map.max_members, 0)
+    }
+
+    fn fallback(&mut self, _: &Type) -> Option<Literal> {
+        None
+    }
+
+    fn choose(&mut self, count: usize, _: Place<'_>) -> usize {
+        self.random.below(count)
+    }
+
+    fn is_null(&mut self, _: &Type, _: Place<'_>) -> bool {
+        self.random.once_in(4)
+    }
+
+    fn accepts(&self, _: &Type, _: &Literal) -> bool {
+        true
+    }
+
+    fn definition(&mut self, id: TypeId, place: Place<'_>) -> Option<Literal> {
+        if place.depth == 0 || self.validator.types().get(id).assertions.is_empty() {
+            return walk::definition(self, id, place);
+        }
+        // Each part is completed before the whole is tried again.
+        (0..TRIES).find_map(|_| {
+            walk::definition(self, id, place).filter(|value| self.validator.allows(&Type::Named(id), value))
+        })
+    }
+
+    fn order(&self, variants: &mut Vec<&UnionVariant>, _: Option<&str>, _: Place<'_>) {
+        variants.truncate(1);
     }
 }
 

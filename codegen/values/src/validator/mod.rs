@@ -10,12 +10,13 @@ use std::cell::{Cell, RefCell};
 use std::collections::{HashMap, HashSet};
 
 use counterpart_model::{
-    Additional, Array, Definition, Map, Member, Object, OneWay, Pattern, Presence, Shape, Text, Tuple, Type, TypeId,
-    Types,
+    Additional, Array, Definition, Literal, Map, Member, Object, OneWay, Pattern, Presence, Shape, Text, Tuple, Type,
+    TypeId, Types,
 };
 use regex::Regex;
 use serde_json::Value;
 
+use crate::json::constant;
 use memory::{Memory, Question, address};
 use scalar::{integer, key, number, one_of, within};
 use union::{HiddenTag, Members};
@@ -75,6 +76,11 @@ impl<'c> Validator<'c> {
         let checked = self.ty(ty, value);
         self.memory.take();
         if self.is_too_deep.take() { Err(Violation::too_deep()) } else { checked }
+    }
+
+    /// Whether a literal is valid.
+    pub fn allows(&self, ty: &Type, literal: &Literal) -> bool {
+        constant(literal).is_some_and(|value| self.check(ty, &value).is_ok())
     }
 
     fn ty(&self, ty: &Type, value: &Value) -> Checked {

@@ -8,6 +8,7 @@ use serde_json::{Map, Value};
 use super::Validator;
 use super::memory::address;
 use super::violation::{Checked, Violation, list, wrong_type};
+use crate::union::tag_text;
 
 /// A discriminator that a union has read, and that the schema of its variant does not declare.
 #[derive(Debug)]
@@ -71,9 +72,8 @@ impl Validator<'_> {
 
     pub(super) fn untagged(&self, union: &UntaggedUnion, value: &Value) -> Checked {
         if let Some(selector) = &union.selector
-            && let Some(tag) = value.get(&selector.property)
+            && let Some(tag) = value.get(&selector.property).filter(|tag| !tag.is_null()).map(tag_text)
         {
-            let tag = tag.as_str().map_or_else(|| tag.to_string(), str::to_owned);
             if let Some(variant) = union.variants.iter().find(|variant| variant.tags.contains(&tag)) {
                 return self.ty(&variant.ty, value);
             }

@@ -1,9 +1,12 @@
 //! Types without unions, aliases and nullability, and the types inside them.
 
-use counterpart_model::{Additional, Assertion, Object, Shape, Type, TypeId, Types, UnionVariant};
+use counterpart_model::{Assertion, Literal, Object, Shape, Type, TypeId, Types, UnionVariant};
 use serde_json::Value;
 
 use crate::Validator;
+use crate::build::walk::undeclared_type;
+use crate::json::constant;
+use crate::union::{set_tag, tag_text};
 
 /// Unions of unions can have very many variants.
 const MAX_ALTERNATIVES: usize = 400;
@@ -97,25 +100,16 @@ impl Alternative {
     }
 
     /// Sets the discriminators that select this alternative.
-    pub(super) fn tagged(&self, mut value: Value) -> Value {
-        if let Some(members) = value.as_object_mut() {
-            for Tag { property, text, .. } in &self.tags {
-                let is_text = members.get(property).is_none_or(Value::is_string);
-                let other = serde_json::from_str(text).ok().filter(|_| !is_text);
-                members.insert(property.clone(), other.unwrap_or_else(|| text.as_str().into()));
-            }
-        }
-        value
+    pub(super) fn tagged(&self, mut value: Literal) -> Option<Value> {
+        self.tags.iter().for_each(|tag| set_tag(&mut value, &tag.property, &tag.text));
+        constant(&value)
     }
 
     /// The value as the type of this alternative sees it. `None` if its discriminators select another one.
     pub(super) fn untagged(&self, value: &Value) -> Option<Value> {
         let mut rest = value.clone();
         for Tag { property, text, is_carried } in &self.tags {
-            if value
-                .get(property)
-                .is_some_and(|found| found.as_str().map_or_else(|| found.to_string(), str::to_owned) != *text)
-            {
+            if value.get(property).is_some_and(|found| tag_text(found) != *text) {
                 return None;
             }
             if !is_carried {
@@ -170,9 +164,5 @@ fn property(object: &Object, name: &str) -> Option<Type> {
         let matches = |pattern: &str| regex::Regex::new(pattern).is_ok_and(|pattern| pattern.is_match(name));
         object.patterns.iter().find(|members| matches(&members.pattern.rust)).map(|members| members.values.clone())
     };
-    member.or_else(pin).or_else(patterned).or_else(|| match &object.additional {
-        Additional::Closed => None,
-        Additional::Ignored => Some(Type::Json),
-        Additional::Kept { values, .. } => Some(values.clone()),
-    })
+    member.or_else(pin).or_else(patterned).or_else(|| undeclared_type(object).cloned())
 }

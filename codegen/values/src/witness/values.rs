@@ -5,12 +5,13 @@
 
 use std::collections::HashMap;
 
-use counterpart_model::{Object, OneWay, Shape, Text, Type, TypeId, Types};
-use serde_json::{Map as Members, Value, json};
+use counterpart_model::{Array, Literal, Map, Member, OneWay, Shape, Text, Type, TypeId, Types};
+use serde_json::Value;
 
 use super::alternative::{Alternative, Key, alternatives};
 use super::route::Hop;
-use crate::json::{constant, exact};
+use crate::build::{Place, Policy, least, walk};
+use crate::json::{constant, literal};
 use crate::{Regular, Sampler, Side, Validator, stretched};
 
 /// Longer strings are not generated.
@@ -27,7 +28,7 @@ pub(super) struct Values<'c> {
     validator: Validator<'c>,
     sampler: Sampler<'c>,
     /// `None` while the value of a definition is being built, which ends the recursion of one that contains itself.
-    smallest: HashMap<TypeId, Option<Value>>,
+    smallest: HashMap<TypeId, Option<Literal>>,
     patterns: HashMap<String, Option<Regular>>,
 }
 
@@ -71,52 +72,18 @@ impl<'c> Values<'c> {
 
     /// A small valid value.
     pub(super) fn smallest(&mut self, ty: &Type) -> Option<Value> {
-        let (Type::Named(id) | Type::Boxed(id)) = ty else { return self.first_valid(ty) };
-        if let Some(known) = self.smallest.get(id) {
-            return known.clone();
-        }
-        self.smallest.insert(*id, None);
-        let found = self.first_valid(ty);
-        self.smallest.insert(*id, found.clone());
-        found
-    }
-
-    fn first_valid(&mut self, ty: &Type) -> Option<Value> {
-        let all = alternatives(self.types(), ty);
-        let bare = all.iter().find_map(|one| self.bare(one).filter(|value| self.is_valid(ty, value)));
-        let larger =
-            |values: &mut Self, one| values.with_one_more(one).into_iter().find(|value| values.is_valid(ty, value));
-        bare.or_else(|| all.iter().find_map(|one| larger(self, one))).or_else(|| self.sampler.value(ty))
+        constant(&self.value(ty, Place::default())?)
     }
 
     /// A value with only the parts that the type requires. It may break the assertions of a definition.
     pub(super) fn bare(&mut self, alternative: &Alternative) -> Option<Value> {
-        let value = match (&alternative.ty, alternative.shape(self.types())) {
-            (_, Some(Shape::Object(object))) => self.required_properties(object)?,
-            (_, Some(Shape::Enum(values))) => constant(&values.variants.first()?.value)?,
-            (Type::Array(_) | Type::Tuple(_), _) => self.with_items(alternative, least_items(&alternative.ty))?,
-            (Type::Map(map), _) => self.with_properties(alternative, size(map.min_members))?,
-            (Type::Text(text), _) => self.text(text, 0)?.into(),
-            (Type::Boolean, _) => true.into(),
-            (ty @ (Type::Integer(_) | Type::Number(_) | Type::Json), _) => {
-                Some(json!(1)).filter(|one| self.is_valid(ty, one)).or_else(|| self.sampler.value(ty))?
-            }
-            (ty, _) => self.sampler.value(ty)?,
-        };
-        Some(alternative.tagged(value))
-    }
-
-    fn required_properties(&mut self, object: &Object) -> Option<Value> {
-        let mut members = Members::new();
-        for pin in object.pins.iter().filter(|pin| pin.required) {
-            members.insert(pin.wire.clone(), constant(&pin.value)?);
+        match (&alternative.ty, alternative.shape(self.types())) {
+            (_, Some(Shape::Object(_))) => self.with_properties(alternative, 0),
+            (_, Some(Shape::Enum(values))) => constant(&values.variants.first()?.value),
+            (Type::Array(_) | Type::Tuple(_), _) => self.with_items(alternative, least_items(&alternative.ty)),
+            (Type::Map(map), _) => self.with_properties(alternative, least(map.min_members)),
+            (ty, _) => self.smallest(ty),
         }
-        for member in &object.members {
-            if self.validator.requires(member) {
-                members.insert(member.name.wire.clone(), self.smallest(&member.ty)?);
-            }
-        }
-        Some(members.into())
     }
 
     /// The bare object with each of its other properties in turn.
@@ -135,60 +102,32 @@ impl<'c> Values<'c> {
 
     /// An object with at least this many properties.
     pub(super) fn with_properties(&mut self, alternative: &Alternative, count: usize) -> Option<Value> {
-        let mut members = match alternative.object(self.types()) {
-            Some(object) => alternative.tagged(self.required_properties(object)?).as_object()?.clone(),
-            None => Members::new(),
-        };
-        let mut named = self.named_properties(alternative).into_iter();
-        for number in 0..2 * count.min(MAX_ITEMS) + named.len() {
-            if members.len() >= count {
-                break;
-            }
-            let name = named.next().or_else(|| self.property_name(alternative, number))?;
-            let value = self.child(alternative, &Key::Name(name.clone()))?;
-            members.entry(name).or_insert(value);
+        if count > MAX_ITEMS {
+            return None;
         }
-        (members.len() >= count).then(|| members.into())
+        let any = Map { values: Type::Json, keys: None, min_members: None, max_members: None };
+        let built = match (&alternative.ty, alternative.object(self.types())) {
+            (_, Some(object)) => Literal::Object(walk::properties(self, object, count, Place::default())?),
+            (Type::Map(map), _) => walk::entries(self, map, count, Place::default()),
+            _ => walk::entries(self, &any, count, Place::default()),
+        };
+        alternative.tagged(built).filter(|value| value.as_object().is_some_and(|members| members.len() >= count))
     }
 
     /// An array with this many items, which differ if they have to.
     pub(super) fn with_items(&mut self, alternative: &Alternative, count: usize) -> Option<Value> {
-        if count > MAX_ITEMS {
-            return None;
-        }
-        match &alternative.ty {
-            Type::Array(array) if count > 1 && (array.unique || !array.unique_by.is_empty()) => {
-                self.distinct(&array.items, count).map(Value::Array)
-            }
-            Type::Array(array) if count > 1 => Some(vec![self.smallest(&array.items)?; count].into()),
-            _ => (0..count).map(|index| self.child(alternative, &Key::Index(index))).collect(),
-        }
-    }
-
-    fn distinct(&mut self, ty: &Type, count: usize) -> Option<Vec<Value>> {
-        let all = alternatives(self.types(), ty);
-        let mut items: Vec<Value> = Vec::new();
-        for number in 0..3 * count + SAMPLES {
-            let alternative = all.get(number.checked_rem(all.len())?)?;
-            let item = match (&alternative.ty, alternative.shape(self.types())) {
-                (Type::Text(text), _) => self.text(text, number).map(Value::String),
-                (Type::Integer(limits), _) => exact(limits.minimum.max(0) + number as i128),
-                (Type::Number(_) | Type::Json, _) => Some(number.into()),
-                (_, Some(Shape::Enum(values))) => values.variants.get(number).and_then(|one| constant(&one.value)),
-                _ => None,
-            };
-            let item = item.filter(|item| self.is_valid(ty, item)).or_else(|| self.sampler.value(ty));
-            items.extend(item.filter(|item| !items.contains(item)));
-            if items.len() == count {
-                return Some(items);
-            }
-        }
-        None
+        let any = Array { items: Type::Json, min_items: None, max_items: None, unique: false, unique_by: Vec::new() };
+        constant(&match &alternative.ty {
+            _ if count > MAX_ITEMS => None,
+            Type::Array(array) => walk::items(self, array, count..=count, Place::default()),
+            Type::Tuple(tuple) => walk::positions(self, tuple, count, Place::default()),
+            _ => walk::items(self, &any, count..=count, Place::default()),
+        }?)
     }
 
     pub(super) fn samples(&mut self, alternative: &Alternative) -> Vec<Value> {
         let found = (0..SAMPLES).map_while(|_| self.sampler.value(&alternative.ty));
-        found.map(|value| alternative.tagged(value)).collect()
+        found.filter_map(|value| alternative.tagged(literal(value))).collect()
     }
 
     fn child(&mut self, alternative: &Alternative, key: &Key) -> Option<Value> {
@@ -204,7 +143,7 @@ impl<'c> Values<'c> {
     /// A name that the schema does not list, and one for each of its `patternProperties`.
     pub(super) fn unnamed_properties(&mut self, alternative: &Alternative) -> Vec<String> {
         let patterns = alternative.object(self.types()).into_iter().flat_map(|object| &object.patterns);
-        let mut names = Vec::from_iter(self.property_name(alternative, 0));
+        let mut names = Vec::from_iter(self.property_name(alternative));
         names.extend(
             patterns.filter_map(|members| {
                 self.text(&Text { patterns: vec![members.pattern.clone()], ..Text::default() }, 0)
@@ -213,22 +152,22 @@ impl<'c> Values<'c> {
         names
     }
 
-    fn property_name(&mut self, alternative: &Alternative, number: usize) -> Option<String> {
+    fn property_name(&mut self, alternative: &Alternative) -> Option<String> {
         if let Type::Map(map) = &alternative.ty
             && let Some(keys) = &map.keys
         {
-            return self.text(keys, number);
+            return self.text(keys, 0);
         }
         let taken = self.named_properties(alternative);
         let name = |number| if number == 0 { "other".to_owned() } else { format!("other{number}") };
-        (number..=number + taken.len()).map(name).find(|name| !taken.contains(name))
+        (0..=taken.len()).map(name).find(|name| !taken.contains(name))
     }
 
     /// A short valid string. Those of different numbers mostly differ.
     fn text(&mut self, limits: &Text, number: usize) -> Option<String> {
         let ty = Type::Text(limits.clone());
         let plain = if number == 0 { "a".to_owned() } else { format!("a{number}") };
-        let plain = format!("{plain:a>width$}", width = size(limits.min_length).min(usize::from(u16::MAX)));
+        let plain = format!("{plain:a>width$}", width = least(limits.min_length).min(usize::from(u16::MAX)));
         if limits.format.is_none() && self.is_valid(&ty, &plain.as_str().into()) {
             return Some(plain);
         }
@@ -250,14 +189,80 @@ impl<'c> Values<'c> {
     }
 }
 
-fn least_items(ty: &Type) -> usize {
-    match ty {
-        Type::Array(array) => size(array.min_items),
-        Type::Tuple(tuple) => tuple.required,
-        _ => 0,
+impl<'c> Policy<'c> for Values<'c> {
+    type Source = ();
+
+    const HAS_FIXED_PARTS: bool = false;
+    const KEY: Option<&'static str> = Some("other");
+
+    fn validator(&self) -> &Validator<'c> {
+        &self.validator
+    }
+
+    fn value(&mut self, ty: &Type, place: Place<'_>) -> Option<Literal> {
+        walk::value(self, ty, place)
+    }
+
+    fn scalar(&mut self, ty: &Type, place: Place<'_>) -> Option<Literal> {
+        let offset = i128::try_from(place.variation).ok()?;
+        let number = match ty {
+            Type::Text(text) => return self.text(text, place.variation).map(Literal::String),
+            Type::Cursor(cursor) => return self.text(&cursor.text, place.variation).map(Literal::String),
+            Type::Boolean => return Some(Literal::Boolean(place.variation.is_multiple_of(2))),
+            // Counts up from 1, and then down from the maximum.
+            Type::Integer(limits) => match limits.minimum.max(1) + offset {
+                number if number > limits.maximum => limits.maximum - offset,
+                number => number,
+            },
+            _ => 1 + offset,
+        };
+        let number = Some(Literal::Integer(number)).filter(|number| self.validator.allows(ty, number));
+        number.or_else(|| self.sampler.value(ty).map(literal))
+    }
+
+    fn wants(&mut self, _: &Member, _: usize, _: Place<'_>) -> bool {
+        false
+    }
+
+    fn item_count(&mut self, _: &Array, _: Place<'_>) -> usize {
+        0
+    }
+
+    fn entry_count(&mut self, _: &Map, _: Place<'_>) -> usize {
+        0
+    }
+
+    fn fallback(&mut self, ty: &Type) -> Option<Literal> {
+        let all = alternatives(self.types(), ty);
+        let larger =
+            all.iter().find_map(|one| self.with_one_more(one).into_iter().find(|value| self.is_valid(ty, value)));
+        larger.or_else(|| self.sampler.value(ty)).map(literal)
+    }
+
+    fn definition(&mut self, id: TypeId, place: Place<'_>) -> Option<Literal> {
+        if place.variation > 0 {
+            // A type with parts may have only one smallest value.
+            let (ty, types) = (Type::Named(id), self.types());
+            let has_parts = match types.behind(&ty) {
+                Type::Named(id) | Type::Boxed(id) => !matches!(types.get(*id).shape, Shape::Enum(_)),
+                other => matches!(other, Type::Array(_) | Type::Tuple(_) | Type::Map(_)),
+            };
+            return if has_parts { self.sampler.value(&ty).map(literal) } else { walk::definition(self, id, place) };
+        }
+        if let Some(known) = self.smallest.get(&id) {
+            return known.clone();
+        }
+        self.smallest.insert(id, None);
+        let found = walk::definition(self, id, Place::default());
+        self.smallest.insert(id, found.clone());
+        found
     }
 }
 
-fn size(limit: Option<u64>) -> usize {
-    usize::try_from(limit.unwrap_or(0)).unwrap_or(usize::MAX)
+fn least_items(ty: &Type) -> usize {
+    match ty {
+        Type::Array(array) => least(array.min_items),
+        Type::Tuple(tuple) => tuple.required,
+        _ => 0,
+    }
 }

@@ -63,7 +63,7 @@ fn each_keyword_gets_the_smallest_example() {
         ("{ type: number, <maximum|exclusiveMaximum>: 1.5 }", "1.5"),
         ("{ type: <number|integer>, minimum: 0, maximum: 9 }", "0.5"),
         ("{ type: <[string, 'null']|string> }", "null"),
-        ("{ type: array, items: { type: integer }, uniqueItems: true, maxItems: <5|2> }", "[0,1,2]"),
+        ("{ type: array, items: { type: integer }, uniqueItems: true, maxItems: <5|2> }", "[1,2,3]"),
         ("{ type: array, items: { type: integer }<|, minItems: 1> }", "[]"),
         ("{ type: array, items: { type: integer }<|, uniqueItems: true> }", "[1,1]"),
         ("{ type: object, properties: { a: { type: string } }<|, required: [a]> }", "{}"),

@@ -25,7 +25,7 @@ impl YesFlag {
         if self.yes {
             return Ok(true);
         }
-        if !input.is_terminal() || !output.is_terminal() {
+        if !has_terminal() {
             return Err(Failure::usage(format!(
                 "{question} There is no terminal to ask on; use `--yes` to confirm in advance"
             )));
@@ -34,6 +34,10 @@ impl YesFlag {
         discard_typed(&input)?;
         ask(question, &mut input.lock(), &mut output)
     }
+}
+
+pub(crate) fn has_terminal() -> bool {
+    std::io::stdin().is_terminal() && std::io::stderr().is_terminal()
 }
 
 #[cfg(unix)]

@@ -2,6 +2,7 @@
 //!
 //! Results go to standard output with [`print()`], everything else to standard error: [`Progress`] shows a line for each
 //! item that the program works on, and [`exit_code`] reports the error at the end of `main`.
+//! [`Safeguards`] decides which changes need a question.
 //!
 //! ```no_run
 //! use std::process::ExitCode;
@@ -37,8 +38,10 @@ mod confirm;
 mod failure;
 mod printable;
 mod progress;
+mod safeguards;
 
 pub use self::confirm::YesFlag;
 pub use self::failure::{Failure, exit_code, print};
 pub use self::printable::printable;
 pub use self::progress::{JsonFlag, Line, Progress};
+pub use self::safeguards::{Agreement, Refusal, Risk, RiskFlags, Safeguards, UnknownEffects};

@@ -44,7 +44,9 @@ pub use self::entry::{End, Entry, EntryId};
 pub use self::error::JournalError;
 pub use self::lock::SubjectLock;
 pub use self::sql::{Row, Value};
-pub use self::store::{Existing, Export, ImportError, Location, Migration, Program, Store, Table, Transaction};
+pub use self::store::{
+    Existing, Export, ImportError, Location, Migration, Program, Store, Table, Transaction, Version,
+};
 
 use std::path::PathBuf;
 

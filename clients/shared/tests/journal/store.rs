@@ -1,17 +1,20 @@
 //! The same rules on both engines, and moves between them.
 
 use counterpart_clients::journal::{
-    Existing, Export, ImportError, JournalError, Location, Migration, Program, Store, Table,
+    Existing, Export, ImportError, JournalError, Location, Migration, Program, Store, Table, Version,
 };
 use counterpart_test_support::postgres::Postgres;
 use tempfile::TempDir;
 
 const PROGRAM: Program = Program {
     schema: "notes",
-    migrations: &[Migration {
-        sqlite: "CREATE TABLE note (owner TEXT PRIMARY KEY, body BLOB NOT NULL, tag TEXT, entry INTEGER NOT NULL) STRICT",
-        postgres: "CREATE TABLE note (owner text PRIMARY KEY, body bytea NOT NULL, tag text, entry bigint NOT NULL)",
-    }],
+    migrations: &[
+        Migration {
+            sqlite: "CREATE TABLE note (owner TEXT PRIMARY KEY, body BLOB NOT NULL, tag TEXT, entry INTEGER NOT NULL) STRICT",
+            postgres: "CREATE TABLE note (owner text PRIMARY KEY, body bytea NOT NULL, tag text, entry bigint NOT NULL)",
+        },
+        Version::MIGRATION,
+    ],
     tables: &[Table { name: "note", columns: &["owner", "body", "tag", "entry"], entry_column: Some("entry") }],
 };
 
@@ -199,4 +202,34 @@ fn a_mistyped_url_is_not_a_file() {
         assert!(!text.parse::<Location>().unwrap_err().contains("hunter2"));
     }
     assert!("/home/ada@example.com/state.db".parse::<Location>().is_ok());
+}
+
+async fn check_versions(location: &Location) {
+    async fn keep(store: &mut Store, owner: &str) {
+        let mut change = store.change().await.unwrap();
+        change.keep_version(&PROGRAM, owner, "write").await.unwrap();
+        change.commit().await.unwrap();
+    }
+    let mut store = open(location).await;
+    write(&mut store, "blog", &[]).await.unwrap();
+    keep(&mut store, "blog").await;
+    for byte in 0..=22 {
+        // Neither an empty state nor the same one again is a version.
+        keep(&mut store, "shop").await;
+        keep(&mut store, "shop").await;
+        write(&mut store, "shop", &[byte]).await.unwrap();
+    }
+    let numbers: Vec<i64> = store.versions("shop").await.unwrap().iter().map(|version| version.number).collect();
+    assert_eq!(numbers, (3..=22).rev().collect::<Vec<_>>());
+    let rows = store.version_rows("shop", 3, &PROGRAM.tables[0]).await.unwrap().unwrap();
+    assert_eq!(rows[0].bytes("body").unwrap(), [2]);
+    assert_eq!(store.version_rows("shop", 2, &PROGRAM.tables[0]).await.unwrap(), None);
+    assert_eq!(store.versions("blog").await.unwrap().len(), 1);
+}
+
+#[tokio::test]
+async fn the_latest_versions_of_each_subject_are_kept() {
+    check_versions(&file(&TempDir::new().unwrap())).await;
+    let Some((_postgres, location)) = server() else { return };
+    check_versions(&location).await;
 }

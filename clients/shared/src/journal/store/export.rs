@@ -82,11 +82,7 @@ impl Store {
     pub async fn export(&mut self, subjects: &[String]) -> Result<Export, JournalError> {
         let mut export = Export::new(self.program);
         let mut queries = vec![(JOURNAL, "SELECT * FROM journal WHERE subject = $1 ORDER BY id".to_owned())];
-        for table in self.program.tables {
-            let columns = table.columns.join(", ");
-            let sql = format!("SELECT {columns} FROM {} WHERE {} = $1", table.name, table.subject_column());
-            queries.push((table.name, sql));
-        }
+        queries.extend(self.program.tables.iter().map(|table| (table.name, table.select_statement())));
         let mut transaction = self.read().await?;
         if let Open::Postgres(connection) = &mut transaction.0 {
             sqlx::raw_sql("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ").execute(&mut **connection).await?;

@@ -159,7 +159,7 @@ impl Import<'_, '_> {
 }
 
 /// The rows of a table, with known columns only and with this subject.
-fn rows(subject: &str, table: &Table, tables: &Tables) -> Result<Vec<Row>, ImportError> {
+pub(super) fn rows(subject: &str, table: &Table, tables: &Tables) -> Result<Vec<Row>, ImportError> {
     let row = |cells: &BTreeMap<String, Cell>| {
         let value = |(column, cell): (&String, &Cell)| {
             Some((*table.columns.iter().find(|known| *known == column)?, cell.to_value()?))

@@ -4,11 +4,13 @@ mod export;
 mod import;
 mod location;
 mod server;
+mod versions;
 
 pub use self::export::Export;
 pub use self::import::{Existing, ImportError};
 pub use self::location::Location;
 pub(crate) use self::server::ServerLock;
+pub use self::versions::Version;
 
 use std::time::{Duration, Instant};
 
@@ -194,6 +196,11 @@ impl Store {
 impl Table {
     fn subject_column(&self) -> &'static str {
         self.columns.first().expect("a table has a column for the subject")
+    }
+
+    /// The query for the rows of the subject `$1`.
+    fn select_statement(&self) -> String {
+        format!("SELECT {} FROM {} WHERE {} = $1", self.columns.join(", "), self.name, self.subject_column())
     }
 }
 

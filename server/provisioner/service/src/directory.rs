@@ -6,7 +6,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use counterpart_provisioner_starter::{Failure, Kind, Resource, SecretUrl, Target};
+use counterpart_provisioner_starter::{Effect, Failure, Kind, Resource, SecretUrl, Target};
 use serde::{Deserialize, Serialize};
 use tokio::fs;
 
@@ -82,6 +82,7 @@ fn unless<T>(kind: ErrorKind, result: io::Result<T>) -> io::Result<Option<T>> {
 impl Resource for Directory {
     const KIND: Kind = Kind::ManagedResource;
     const TYPE: &'static str = "directory";
+    const UPDATE_EFFECT: Effect = Effect::KeepsData;
     type Settings = Settings;
     type Outputs = Outputs;
 

@@ -39,6 +39,8 @@ pub(crate) enum Answer {
 pub(crate) struct Job {
     step: Step,
     set: ChangeSet,
+    /// Whether the results of a plan have effects. It is not saved, so after a restart the effects are unknown.
+    pub(crate) states_effects: bool,
     /// In the order of the changes.
     results: Vec<Option<ResultSchema>>,
     deadline: Instant,
@@ -53,7 +55,7 @@ impl Job {
     pub(crate) fn new(step: Step, set: ChangeSet) -> Self {
         let results = set.changes.iter().map(|_| None).collect();
         let (deadline, progress) = (Instant::now() + OPERATION_LIMIT, Progress::default());
-        Self { step, set, results, deadline, progress, operation: None, answer: None }
+        Self { step, set, states_effects: false, results, deadline, progress, operation: None, answer: None }
     }
 }
 
@@ -180,6 +182,7 @@ impl Engine {
             };
             let (change, step, deadline, resource_type) =
                 (change.clone(), job.step, job.deadline, resource_type.clone());
+            let has_outputs = step == Step::Apply || job.states_effects;
             let work: Work<ResultSchema> = Box::pin(async move {
                 let late = || Failure::new("the change did not end within 30 minutes");
                 let done = match resource_type {
@@ -190,7 +193,9 @@ impl Engine {
                         timeout_at(deadline, work).await.unwrap_or_else(|_| Err(late()))
                     }
                 };
-                change_result(&change, done)
+                let mut result = change_result(&change, done);
+                result.outputs.take_if(|_| !has_outputs);
+                result
             });
             (position, work)
         });

@@ -51,6 +51,7 @@
 #![warn(missing_docs)]
 
 mod batch;
+mod effect;
 mod engine;
 mod operations;
 mod outcome;
@@ -69,6 +70,7 @@ mod turns;
 pub use ::provisioner as api;
 pub use ::provisioner::types::Kind;
 pub use counterpart_process::Failure;
+pub use effect::Effect;
 pub use operations::Operations;
 pub use program::{ServerFlags, run};
 pub use provisioner_service::Provisioner;

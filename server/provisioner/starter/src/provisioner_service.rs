@@ -10,9 +10,10 @@ use provisioner::operations::{
     InspectError, InspectRequest, InspectResponse, PlanError, PlanRequest, PlanResponse,
 };
 use provisioner::server::Router;
-use provisioner::types::{Accepted, ChangeSet, OperationId};
+use provisioner::types::{Accepted, OperationId};
 use provisioner::version;
 
+use crate::effect;
 use crate::engine::{Answer, Engine, Job};
 use crate::operations::Operations;
 use crate::readiness::Readiness;
@@ -78,8 +79,8 @@ impl fmt::Debug for Provisioner {
 struct Handlers(Arc<Engine>);
 
 impl Handlers {
-    async fn run(&self, step: Step, set: ChangeSet) -> Result<Answer, Internal> {
-        Ok(self.0.start(Job::new(step, set)).await.await?)
+    async fn run(&self, job: Job) -> Result<Answer, Internal> {
+        Ok(self.0.start(job).await.await?)
     }
 }
 
@@ -90,9 +91,11 @@ fn accepted(id: counterpart::Uuid) -> Result<Accepted, Internal> {
 impl provisioner::server::Provisioner for Handlers {
     type Implements = version::V0_2_0;
 
-    async fn plan(&self, _call: Call, request: PlanRequest) -> Result<PlanResponse, Failure<PlanError>> {
+    async fn plan(&self, call: Call, request: PlanRequest) -> Result<PlanResponse, Failure<PlanError>> {
         let PlanRequest { body } = request;
-        Ok(match self.run(Step::Plan, body).await? {
+        let mut job = Job::new(Step::Plan, body);
+        job.states_effects = effect::is_requested(&call);
+        Ok(match self.run(job).await? {
             Answer::Done(outcome) => PlanResponse::Ok(outcome),
             Answer::Accepted(id) => PlanResponse::Accepted(accepted(id)?),
         })
@@ -100,7 +103,7 @@ impl provisioner::server::Provisioner for Handlers {
 
     async fn apply(&self, _call: Call, request: ApplyRequest) -> Result<ApplyResponse, Failure<ApplyError>> {
         let ApplyRequest { body } = request;
-        Ok(match self.run(Step::Apply, body).await? {
+        Ok(match self.run(Job::new(Step::Apply, body)).await? {
             Answer::Done(outcome) => ApplyResponse::Ok(outcome),
             Answer::Accepted(id) => ApplyResponse::Accepted(accepted(id)?),
         })

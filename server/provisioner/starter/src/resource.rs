@@ -7,6 +7,7 @@ use provisioner::types::Kind;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
+use crate::effect::Effect;
 use crate::target::Target;
 
 /// The property of an inspection's `spec` that contains the texts of [`Resource::damage`]. No setting may have this name.
@@ -26,6 +27,9 @@ pub trait Resource: Send + Sync + 'static {
     const KIND: Kind;
     /// The name of the type in the catalogue, such as `postgres`.
     const TYPE: &'static str;
+    /// What holds for every update of this type. If that depends on the settings, implement
+    /// [`effect_of_apply`](Self::effect_of_apply).
+    const UPDATE_EFFECT: Effect = Effect::Unknown;
     /// The settings that users choose. Settings that the type does not declare are refused.
     ///
     /// A setting that [`inspect`](Self::inspect) cannot read has to be an `Option`.
@@ -53,6 +57,19 @@ pub trait Resource: Send + Sync + 'static {
     ) -> impl Future<Output = Result<Option<String>, Failure>> + Send {
         let _ = (target, settings);
         std::future::ready(Ok(None))
+    }
+
+    /// Tells the control plane what [`apply`](Self::apply) would do to the data of a resource that exists. Must not change
+    /// anything.
+    ///
+    /// The default is [`UPDATE_EFFECT`](Self::UPDATE_EFFECT), which also counts while a setting is not known yet.
+    fn effect_of_apply(
+        &self,
+        target: &Target,
+        settings: &Self::Settings,
+    ) -> impl Future<Output = Result<Effect, Failure>> + Send {
+        let _ = (target, settings);
+        std::future::ready(Ok(Self::UPDATE_EFFECT))
     }
 
     /// Checks whether [`remove`](Self::remove) can succeed, and tells users what it would delete; `None` if there is

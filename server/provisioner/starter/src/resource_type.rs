@@ -6,9 +6,10 @@ use std::sync::Arc;
 
 use counterpart::JsonObject;
 use counterpart_process::Failure;
-use provisioner::types::{Change, Kind};
+use provisioner::types::{Action, Change, Kind};
 use serde_json::{Map, Value};
 
+use crate::effect::Effect;
 use crate::resource::{DAMAGE, Resource};
 use crate::settings::{read_settings, to_object, to_properties};
 use crate::target::Target;
@@ -85,22 +86,27 @@ impl<R: Resource> ResourceType for R {
 
 async fn plan<R: Resource>(resource: &R, change: &Change, target: &Target) -> Result<Success, Failure> {
     let id = shorten_name(&target.id);
-    let success = |text: String| Ok(Success { description: format!("{id} {text}"), outputs: None });
+    let success = |text: String, effect: Effect| {
+        Ok(Success { description: format!("{id} {text}"), outputs: effect.to_outputs()? })
+    };
     if !change.unresolved_fields.is_empty() {
         let fields = change.unresolved_fields.join(", ");
-        return success(format!(
-            "will be checked when it is applied, because these settings are not known yet: {fields}"
-        ));
+        let text = format!("will be checked when it is applied, because these settings are not known yet: {fields}");
+        return success(text, R::UPDATE_EFFECT);
     }
     let Some(settings) = &change.spec else {
         let deleted = resource.plan_removal(target).await?;
-        return success(deleted.map_or_else(|| "does not exist".to_owned(), |text| format!("will be removed: {text}")));
+        let text = deleted.map_or_else(|| "does not exist".to_owned(), |text| format!("will be removed: {text}"));
+        return success(text, Effect::MayDeleteData);
     };
     let settings: R::Settings = read_settings(settings)?;
     resource.plan(target, &settings).await?;
     let own = resource.describe_apply(target, &settings).await?;
     let Some(present) = resource.inspect(target).await? else {
-        return success(own.map_or_else(|| "will be created".to_owned(), |own| format!("will be created: {own}")));
+        // The control plane expects data behind an update, and would get an empty resource.
+        let effect = if change.action == Action::Created { Effect::KeepsData } else { Effect::Unknown };
+        let text = own.map_or_else(|| "will be created".to_owned(), |own| format!("will be created: {own}"));
+        return success(text, effect);
     };
     let wanted = to_properties(&settings)?;
     let differences = Some(differences(&to_properties(&present)?, &wanted)).filter(|text| !text.is_empty());
@@ -113,7 +119,8 @@ async fn plan<R: Resource>(resource: &R, change: &Change, target: &Target) -> Re
         Err(failure) => Some(format!("may be damaged: {failure}")),
     };
     let parts: Vec<String> = changes.into_iter().chain(repairs).collect();
-    success(if parts.is_empty() { "is up to date".to_owned() } else { parts.join(". It ") })
+    let text = if parts.is_empty() { "is up to date".to_owned() } else { parts.join(". It ") };
+    success(text, resource.effect_of_apply(target, &settings).await?)
 }
 
 /// Lists the settings that can be read and have another value than the wanted one.

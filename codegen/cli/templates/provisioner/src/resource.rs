@@ -3,7 +3,7 @@
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use counterpart_provisioner_starter::{Failure, Kind, Resource, Target};
+use counterpart_provisioner_starter::{Effect, Failure, Kind, Resource, Target};
 use serde::{Deserialize, Serialize};
 use tokio::fs;
 
@@ -38,6 +38,8 @@ impl Files {
 impl Resource for Files {
     const KIND: Kind = Kind::ManagedResource;
     const TYPE: &'static str = "my-project";
+    // The control plane relies on this. If `apply` can replace a resource, implement `effect_of_apply` instead.
+    const UPDATE_EFFECT: Effect = Effect::KeepsData;
     type Settings = Settings;
     type Outputs = Outputs;
 

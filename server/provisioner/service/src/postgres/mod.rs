@@ -16,7 +16,7 @@ mod survey;
 use std::collections::BTreeSet;
 
 use counterpart_database::postgres::Address;
-use counterpart_provisioner_starter::{Failure, Kind, Resource, SecretUrl, Target};
+use counterpart_provisioner_starter::{Effect, Failure, Kind, Resource, SecretUrl, Target};
 use serde::{Deserialize, Serialize};
 
 use self::server::Server;
@@ -88,6 +88,7 @@ impl Postgres {
 impl Resource for Postgres {
     const KIND: Kind = Kind::ManagedResource;
     const TYPE: &'static str = "postgres";
+    const UPDATE_EFFECT: Effect = Effect::KeepsData;
     type Settings = Settings;
     type Outputs = Outputs;
 

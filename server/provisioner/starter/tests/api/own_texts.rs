@@ -3,11 +3,12 @@
 use std::collections::BTreeSet;
 
 use counterpart_provisioner_starter::api::client::Client;
+use counterpart_provisioner_starter::api::operations::{PlanRequest, PlanResponse};
 use counterpart_provisioner_starter::api::version::V0_2_0;
-use counterpart_provisioner_starter::{DAMAGE, Failure, Kind, Operations, Provisioner, Resource, Target};
+use counterpart_provisioner_starter::{DAMAGE, Effect, Failure, Kind, Operations, Provisioner, Resource, Target};
 use serde_json::{Value, json};
 
-use crate::support::{Settings, change, change_set, inspect, plan};
+use crate::support::{Settings, change, change_set, decode, inspect, plan, to_value};
 
 /// The id of a disk tells its state. Those that exist have the size 2.
 struct Disks;
@@ -20,6 +21,10 @@ impl Resource for Disks {
 
     async fn describe_apply(&self, _: &Target, settings: &Settings) -> Result<Option<String>, Failure> {
         Ok((settings.size < 2).then(|| "the disk is empty afterwards".to_owned()))
+    }
+
+    async fn effect_of_apply(&self, _: &Target, settings: &Settings) -> Result<Effect, Failure> {
+        Ok(if settings.size < 2 { Effect::MayDeleteData } else { Effect::KeepsData })
     }
 
     async fn plan_removal(&self, _: &Target) -> Result<Option<String>, Failure> {
@@ -76,4 +81,22 @@ async fn inspections_report_damage() {
     let damaged = json!({ "size": 2, DAMAGE: "it is locked; it has no label" });
     assert_eq!(inspect(&client, "damaged", settings()).await["spec"], damaged);
     assert_eq!(inspect(&client, "silent", settings()).await["state"], "unknown");
+}
+
+#[tokio::test]
+async fn plans_state_their_effect_only_on_request() {
+    let client = client().await;
+    for (size, unresolved, prefer, expected) in [
+        (1, json!([]), "x-effect", json!({ "x-effect": "may-delete-data" })),
+        (3, json!([]), "wait=5, X-Effect", json!({ "x-effect": "keep-data" })),
+        (3, json!(["size"]), "x-effect", Value::Null),
+        (1, json!([]), "wait=5", Value::Null),
+    ] {
+        let mut change = change("old", json!({ "size": size }));
+        change["unresolvedFields"] = unresolved;
+        let request = PlanRequest { body: decode(&change_set(&[change])) };
+        let response = client.plan(&request).with_header("prefer", prefer).await.unwrap();
+        let PlanResponse::Ok(outcome) = response else { panic!("{response:?}") };
+        assert_eq!(to_value(&outcome)["results"][0]["outputs"], expected, "{size} {prefer}");
+    }
 }

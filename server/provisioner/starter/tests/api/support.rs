@@ -101,11 +101,11 @@ pub(crate) fn change(id: &str, settings: Value) -> Value {
     change
 }
 
-fn decode<T: counterpart::Decode>(value: &Value) -> T {
+pub(crate) fn decode<T: counterpart::Decode>(value: &Value) -> T {
     counterpart::decode(value.to_string().as_bytes()).unwrap()
 }
 
-fn to_value(response: &impl Encode) -> Value {
+pub(crate) fn to_value(response: &impl Encode) -> Value {
     serde_json::from_str(&encode_to_string(response)).unwrap()
 }
 

@@ -7,7 +7,7 @@ use crate::control_plane::ControlPlane;
 use crate::error::ControlError;
 use crate::inspect::{Inspection, Subject};
 use crate::resource::{ResourceKey, Settings};
-use crate::state::{Amendment, Event, Progress, Record, Records};
+use crate::state::{Amendment, Event, Progress, Record};
 
 impl ControlPlane {
     /// Records a declared resource that exists already. `name` is `ENVIRONMENT/ID`. The next `apply` updates it.
@@ -49,6 +49,7 @@ impl ControlPlane {
             ..self.new_record(key, &known_as)
         };
         let events = vec![Event::succeeded(key, "imported", String::new())];
+        self.keep_version("import").await?;
         self.amend(Amendment { written: vec![record.clone()], events, ..Amendment::default() }).await?;
         Ok(record)
     }
@@ -74,6 +75,7 @@ impl ControlPlane {
         }
         let event = |it: &Record| Event::succeeded(&it.key, "forgotten", format!("known as {}", it.known_as));
         let deleted: Vec<ResourceKey> = records.iter().map(|record| record.key.clone()).collect();
+        self.keep_version("forget").await?;
         self.amend(Amendment { deleted, events: records.iter().map(event).collect(), ..Amendment::default() }).await
     }
 
@@ -90,15 +92,13 @@ impl ControlPlane {
         self.seal_state().await
     }
 
-    /// Replaces the values that were stored before the catalogue called them sensitive.
+    /// [Seals](Self::sealing) the stored records. It takes the lock itself, and only if there is something to seal.
     async fn seal_state(&self) -> Result<(), ControlError> {
-        let amendment = |stored: Records| Amendment::between(&stored, &self.sealed(stored.clone()));
-        if amendment(self.state.lock().await.records().await?).is_empty() {
+        if self.sealing().await?.is_empty() {
             return Ok(());
         }
         let _lock = self.lock().await?;
-        let stored = self.state.lock().await.records().await?;
-        self.amend(amendment(stored)).await
+        self.amend(self.sealing().await?).await
     }
 
     async fn amend(&self, amendment: Amendment) -> Result<(), ControlError> {

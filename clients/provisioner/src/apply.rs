@@ -14,6 +14,7 @@ use crate::batch::{MOST_CHANGES, batches};
 use crate::call::{self, Outcome, Response};
 use crate::control_plane::{ControlPlane, next};
 use crate::judge::{check_outputs, judge};
+use crate::loss::Effect;
 use crate::plan::{PlannedChange, Reason, output};
 use crate::proposal::Proposal;
 use crate::reference::{Reference, resolve};
@@ -82,8 +83,11 @@ impl ControlPlane {
     /// The caller has held the [lock](Self::lock) since before the proposal, and has the operator's agreement to its
     /// [`renames`](Proposal::renames) and [`questions`](Proposal::questions).
     pub async fn execute(&self, proposal: &Proposal) -> Result<BTreeMap<ResourceKey, ChangeOutcome>, JournalError> {
+        if !proposal.amendment.is_empty() || !proposal.plan.changes.is_empty() {
+            self.keep_version("apply").await?;
+        }
         self.state.lock().await.amend(&proposal.amendment).await?;
-        let outcomes = self.apply(proposal.plan.changes.clone()).await?;
+        let outcomes = self.send_changes(proposal.plan.changes.clone()).await?;
         self.state.lock().await.merge_log().await;
         Ok(outcomes)
     }
@@ -96,6 +100,16 @@ impl ControlPlane {
     ///
     /// If the state cannot be written. Everything that was sent until then is continued by [`resume`](Self::resume).
     pub async fn apply(
+        &self,
+        changes: Vec<PlannedChange>,
+    ) -> Result<BTreeMap<ResourceKey, ChangeOutcome>, JournalError> {
+        if !changes.is_empty() {
+            self.keep_version("apply").await?;
+        }
+        self.send_changes(changes).await
+    }
+
+    async fn send_changes(
         &self,
         changes: Vec<PlannedChange>,
     ) -> Result<BTreeMap<ResourceKey, ChangeOutcome>, JournalError> {
@@ -260,7 +274,7 @@ impl<'c> Run<'c> {
         }
         // The provisioner has planned with placeholders, and may only see now that it has to replace the resource.
         change.needs_second_plan =
-            !change.unresolved.is_empty() && change.presence.may_have_data() && !change.deletes_data;
+            !change.unresolved.is_empty() && change.presence.may_have_data() && change.effect != Effect::MayDeleteData;
         change.unresolved.clear();
         self.control.provisioner(&change.key.pair)?.known.check_settings(&change.resolved)
     }
@@ -355,13 +369,14 @@ async fn apply_batch(
 
 /// The changes that must not be sent now that their settings are complete, with the reasons.
 async fn plan_again(provisioner: &Provisioner, mut changes: Vec<PlannedChange>) -> Vec<(PlannedChange, String)> {
+    let accepted: Vec<Effect> = changes.iter().map(|change| change.effect).collect();
     provisioner.plan(&mut changes).await;
-    let refusal = |change: PlannedChange| {
+    let refusal = |(change, accepted): (PlannedChange, Effect)| {
         let loss = "with the values of its references, the change may delete data; the next plan shows it";
-        let reason = change.objection.clone().or_else(|| change.deletes_data.then(|| loss.to_owned()))?;
+        let reason = change.objection.clone().or_else(|| (change.effect > accepted).then(|| loss.to_owned()))?;
         Some((change, reason))
     };
-    changes.into_iter().filter_map(refusal).collect()
+    changes.into_iter().zip(accepted).filter_map(refusal).collect()
 }
 
 /// Judges and records the outcome of a call.

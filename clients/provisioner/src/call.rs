@@ -19,6 +19,8 @@ use provisioner::types::{ChangeSet, OperationId, OperationOutcome, OperationStat
 use serde_json::Value;
 use tokio::time::{Instant, sleep};
 
+use crate::loss::EFFECT;
+
 /// The contract's limit for texts.
 pub(crate) const LONGEST_TEXT: usize = 4096;
 
@@ -66,7 +68,7 @@ pub(crate) struct Outcome {
 
 /// Sends a change set to `plan`.
 pub(crate) async fn plan(client: &Client, body: ChangeSet) -> Result<Response, String> {
-    match client.plan(&PlanRequest { body }).with_timeout(RESPONSE_TIMEOUT).await {
+    match client.plan(&PlanRequest { body }).with_header("prefer", EFFECT).with_timeout(RESPONSE_TIMEOUT).await {
         Ok(PlanResponse::Accepted(accepted)) => Ok(Response::Accepted(accepted.operation_id)),
         Ok(PlanResponse::Ok(outcome)) => Ok(Response::Finished(outcome.into())),
         Err(CallError::Problem(PlanError::BadRequest(problem))) => Err(refused(&problem.detail)),

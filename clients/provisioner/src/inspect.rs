@@ -39,6 +39,11 @@ impl Inspection {
     pub(crate) fn is_not_implemented(&self) -> bool {
         matches!(self, Self::Unknown(reason) if reason == NOT_IMPLEMENTED)
     }
+
+    /// Whether the state is unknown, although the provisioner implements inspections.
+    pub(crate) fn has_failed(&self) -> bool {
+        matches!(self, Self::Unknown(reason) if reason != NOT_IMPLEMENTED)
+    }
 }
 
 /// A resource to inspect.

@@ -1,9 +1,18 @@
-//! Whether an update deletes data. The contract has no field for that, so the catalogue or the provisioner's text tells.
+//! What a change does to the data of a resource.
+//!
+//! The contract has no field for that. The catalogue can state it for a type, and a provisioner for a change, in the output
+//! [`EFFECT`] of its plan. Without a statement the effect is unknown, and the words of the plan can only make that worse.
 
-use serde::Deserialize;
+use counterpart_console::Risk;
+use provisioner::types::ResultSchema;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
 use crate::plan::{PlannedChange, Presence};
 use crate::secrets::replace_quotations;
+
+/// The output of a plan that states its effect, and the preference with which a request asks for it.
+pub(crate) const EFFECT: &str = "x-effect";
 
 /// The beginnings of words that announce a loss. A false alarm only costs a question, so "is not deleted" counts too.
 const STEMS: &[&str] = &[
@@ -33,12 +42,38 @@ const STEMS: &[&str] = &[
 
 /// With one more word, these are whole clauses that announce no loss, as in "1 to change, 0 to destroy".
 const DENIALS: &[&str] =
-    &["0", "0 to", "no data", "no data is", "no data will be", "nothing is", "nothing to", "nothing will be"];
+    &["0", "0 to", "no", "no data", "no data is", "no data will be", "nothing is", "nothing to", "nothing will be"];
 
-/// What the catalogue says about the updates of a type.
+/// What a change does to the data that a resource has. The worst value is the greatest.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[non_exhaustive]
+pub enum Effect {
+    /// The catalogue or the provisioner states that the data stays, or there is none.
+    KeepData,
+    Unknown,
+    /// The effect is unknown, and the provisioner's text suggests a loss.
+    SuspectedLoss,
+    /// The change is a removal, or the catalogue or the provisioner states that it may delete data.
+    MayDeleteData,
+}
+
+impl Effect {
+    pub(crate) fn risk(self) -> Option<Risk> {
+        match self {
+            Self::KeepData => None,
+            Self::Unknown => Some(Risk::Unknown),
+            Self::SuspectedLoss => Some(Risk::Suspected),
+            Self::MayDeleteData => Some(Risk::Loss),
+        }
+    }
+}
+
+/// What the catalogue states about the updates of a type, or a provisioner about one change.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Updates {
+    /// No statement.
     #[default]
     AsDescribed,
     KeepData,
@@ -46,15 +81,24 @@ pub(crate) enum Updates {
 }
 
 impl Updates {
-    /// `texts` are those of the provisioner's plan.
-    pub(crate) fn may_delete_data(self, change: &PlannedChange, texts: [&str; 2]) -> bool {
+    /// The statement in the result of a plan. A value that this version does not know is none.
+    pub(crate) fn stated_in(result: &ResultSchema) -> Self {
+        let outputs = result.outputs.as_ref().and_then(|outputs| serde_json::from_str(outputs.as_json().as_raw()).ok());
+        outputs.and_then(|outputs: Value| Self::deserialize(outputs.get(EFFECT)?).ok()).unwrap_or_default()
+    }
+
+    /// The effect of a change of this type. `stated` and `texts` are from the provisioner's plan.
+    pub(crate) fn effect(self, change: &PlannedChange, stated: Self, texts: [&str; 2]) -> Effect {
         let settings = change.settings.keys().chain(change.differences.iter().map(|difference| &difference.setting));
         let names: Vec<&String> = settings.chain([&change.known_as.id]).chain(&change.known_as.environment).collect();
-        match self {
-            Self::KeepData => false,
-            // Without a record or an inspection, only the text tells a creation from an update.
-            Self::MayDeleteData if change.presence != Presence::Unconfirmed => true,
-            Self::AsDescribed | Self::MayDeleteData => texts.iter().any(|text| announces_loss(text, &names)),
+        match (self, stated) {
+            _ if !change.presence.may_have_data() => Effect::KeepData,
+            (_, Self::MayDeleteData) => Effect::MayDeleteData,
+            // Without a record or an inspection, the change may well be a creation.
+            (Self::MayDeleteData, _) if change.presence != Presence::Unconfirmed => Effect::MayDeleteData,
+            (Self::KeepData, _) | (_, Self::KeepData) => Effect::KeepData,
+            _ if texts.iter().any(|text| announces_loss(text, &names)) => Effect::SuspectedLoss,
+            _ => Effect::Unknown,
         }
     }
 }
@@ -65,7 +109,7 @@ fn announces_loss(text: &str, names: &[&String]) -> bool {
     let is_paired = text.replace("\\\\", "").replace("\\\"", "").matches('"').count().is_multiple_of(2);
     let text = if is_paired { replace_quotations(text, " ") } else { text.to_owned() };
     let text = text.replace(". ", "\n").replace(": ", "\n");
-    let clauses = text.split([',', ';', '\n']).filter(|clause| !is_denial(clause));
+    let clauses = text.split([',', ';', '(', ')', '\n']).filter(|clause| !is_denial(clause));
     let tokens = clauses.flat_map(|clause| clause.split([' ', '\t', '/']));
     let tokens = tokens.map(|token| token.trim_matches(|c: char| !c.is_alphanumeric()));
     let tokens = tokens.filter(|token| !names.iter().any(|name| name == token));
@@ -102,6 +146,7 @@ mod tests {
             ("Plan: 1 to add, 0 to change, 10 to destroy.", true),
             ("a size of 0 deletes", true),
             ("Version 2.0 replaced", true),
+            ("Updated in place (no replacement)", false),
             ("Nothing is lost if you have a backup.", true),
             ("Nothing is deleted; the disk is reformatted.", true),
         ] {

@@ -2,12 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use counterpart_console::Agreement;
 use provisioner::types::Action;
 use serde::Serialize;
 use serde_json::Value;
 
 use crate::batch::json_bytes;
 use crate::inspect::{DAMAGE, Inspection};
+use crate::loss::Effect;
 use crate::reference::{Reference, has_reference, references, resolve, visit_texts};
 use crate::resource::{Resource, ResourceKey, Settings};
 use crate::state::{Progress, Record, Records};
@@ -32,8 +34,12 @@ pub struct PlannedChange {
     pub description: String,
     /// The provisioner's text about all changes of the request, unless it is the same.
     pub summary: String,
-    /// True for removals, and for updates that may delete data according to the provisioner or the catalogue.
+    pub effect: Effect,
+    /// Whether a loss is stated or suspected. It is false for [`Effect::Unknown`], which may delete data too.
     pub deletes_data: bool,
+    /// What the effect needs from the operator, or the absence of a resource that has vanished.
+    #[serde(skip)]
+    pub(crate) agreement: Agreement,
     /// Why the change waits for a plan without errors.
     #[serde(skip)]
     pub(crate) hindrance: Option<String>,
@@ -205,7 +211,9 @@ impl PlannedChange {
             damage: None,
             description: String::new(),
             summary: String::new(),
+            effect: if action == Action::Removed { Effect::MayDeleteData } else { Effect::KeepData },
             deletes_data: action == Action::Removed,
+            agreement: Agreement::Needless,
             hindrance: None,
             is_forced: false,
             needs_second_plan: false,
@@ -216,6 +224,12 @@ impl PlannedChange {
             uses: BTreeSet::new(),
             after: BTreeSet::new(),
         }
+    }
+
+    /// Makes the effect at least this bad.
+    pub(crate) fn raise_effect(&mut self, effect: Effect) {
+        self.effect = self.effect.max(effect);
+        self.deletes_data = self.effect >= Effect::SuspectedLoss;
     }
 
     /// An update with the settings of a declared resource, to find out whether its provisioner responds.

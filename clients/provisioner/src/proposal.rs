@@ -1,9 +1,11 @@
 //! Everything that `apply` would do, and what the operator has to agree to.
 
+use counterpart_console::{Agreement, RiskFlags};
 use provisioner::types::Action;
 use serde::{Deserialize, Serialize};
 
 use crate::control_plane::Plan;
+use crate::loss::Effect;
 use crate::moves::Move;
 use crate::plan::{PlannedChange, Presence};
 use crate::resource::ResourceKey;
@@ -15,18 +17,27 @@ use crate::state::Amendment;
 pub struct Scope {
     pub(crate) environment: Option<String>,
     pub(crate) refresh: bool,
+    /// A saved plan does not have them, so that an edit of its file cannot get past a protection.
+    #[serde(skip)]
+    pub(crate) flags: RiskFlags,
 }
 
 impl Scope {
     /// The resources of an environment, and the tools that they refer to.
     pub fn environment(name: impl Into<String>) -> Self {
-        Self { environment: Some(name.into()), refresh: false }
+        Self { environment: Some(name.into()), ..Self::default() }
     }
 
     /// Also applies the resources without a difference, which renews their outputs.
     #[must_use]
     pub fn with_refresh(self) -> Self {
         Self { refresh: true, ..self }
+    }
+
+    /// Accepts these risks, also for protected resources.
+    #[must_use]
+    pub fn with_risks(self, flags: RiskFlags) -> Self {
+        Self { flags, ..self }
     }
 }
 
@@ -77,7 +88,7 @@ pub struct Rename {
 }
 
 impl Proposal {
-    /// Whether a change is not possible, or the state of a resource is unknown. Such a proposal deletes no data.
+    /// Whether a change is not possible, or the state of a resource is unknown. Such a proposal holds back its losses.
     pub fn has_errors(&self) -> bool {
         self.plan.has_errors() || !self.unknown.is_empty()
     }
@@ -85,29 +96,53 @@ impl Proposal {
     /// What the operator has to agree to before the proposal is executed.
     pub fn questions(&self) -> Vec<String> {
         let names = |is_meant: &dyn Fn(&PlannedChange) -> bool| {
-            let changes = self.plan.changes.iter().filter(|change| change.objection.is_none() && is_meant(change));
-            list(&changes.map(|change| change.key.to_string()).collect::<Vec<_>>())
+            self.names(|change| change.agreement == Agreement::Required && is_meant(change))
         };
-        let deletes = |change: &PlannedChange| change.deletes_data && !self.has_errors();
-        let creates =
-            |change: &PlannedChange, presence| change.action == Action::Created && change.presence == presence;
         let questions = [
             list(&self.similar_applications).map(|others| {
                 format!("The state has the same resources for the application {others}. Is this a new application, with new and empty resources?")
             }),
-            names(&|change| creates(change, Presence::Unrecorded)).map(|names| {
+            self.names(|change| change.presence == Presence::Unrecorded).map(|names| {
                 format!("Resources exist that this state does not know, so another state may manage them. Take over {names}?")
             }),
-            names(&|change| creates(change, Presence::Vanished)).map(|names| {
+            names(&is_created_again).map(|names| {
                 format!("Resources are gone, or their provisioner uses another server now. Create {names} again, without any data?")
             }),
-            names(&|change| deletes(change) && change.action != Action::Removed)
+            names(&|change| change.effect == Effect::Unknown)
+                .map(|names| format!("A change whose effect is unknown may delete data. Change {names}?")),
+            names(&|change| change.deletes_data && change.action != Action::Removed)
                 .map(|names| format!("An update may delete the data of a resource. Update {names}?")),
-            names(&|change| deletes(change) && change.action == Action::Removed)
+            names(&|change| change.action == Action::Removed)
                 .map(|names| format!("A removal deletes all data of a resource. Remove {names}?")),
         ];
         questions.into_iter().flatten().collect()
     }
+
+    /// Risks with which a script goes on. An operator at a terminal has to agree to them too.
+    pub fn warnings(&self) -> Vec<String> {
+        let names = |is_meant: &dyn Fn(&PlannedChange) -> bool| {
+            self.names(|change| change.agreement != Agreement::Required && is_meant(change))
+        };
+        let warnings = [
+            names(&|change| change.presence == Presence::Unconfirmed)
+                .map(|names| format!("{names} cannot be inspected, and would be taken over if another state has created it")),
+            names(&is_created_again).map(|names| format!("{names} will be created again, without any data")),
+            names(&|change| change.effect == Effect::Unknown).map(|names| {
+                format!("the change of {names} may delete data: its effect is unknown; if the updates of a type never do, set `updates: keep-data` in the catalogue")
+            }),
+        ];
+        warnings.into_iter().flatten().collect()
+    }
+
+    /// Lists some of the changes that will be sent.
+    fn names(&self, is_meant: impl Fn(&PlannedChange) -> bool) -> Option<String> {
+        let sent = self.plan.changes.iter().filter(|change| change.objection.is_none() && change.hindrance.is_none());
+        list(&sent.filter(|change| is_meant(change)).map(|change| change.key.to_string()).collect::<Vec<_>>())
+    }
+}
+
+fn is_created_again(change: &PlannedChange) -> bool {
+    change.action == Action::Created && change.presence == Presence::Vanished
 }
 
 /// At most five names, or nothing if there are none.

@@ -14,8 +14,9 @@ use crate::plan::{Knowledge, PlannedChange, Presence, compare};
 use crate::proposal::{Proposal, ProtectionChange, Rename, Scope};
 use crate::protection::Protection;
 use crate::resource::{Pair, Resource, ResourceKey};
+use crate::safeguards::hold_back_losses;
 use crate::saved_plan::Basis;
-use crate::state::{Amendment, Event, Record, Records};
+use crate::state::{Amendment, Event, Records};
 
 type Inspections = BTreeMap<ResourceKey, Inspection>;
 
@@ -50,7 +51,7 @@ impl ControlPlane {
             is_refresh: scope.refresh,
         };
         let mut changes = self.consult(compare(&resources, &knowledge)).await;
-        changes.iter_mut().for_each(|change| self.protect(change, records.get(&change.key)));
+        changes.iter_mut().for_each(|change| self.lifecycle.guard(change, &knowledge, scope.flags));
 
         let protections = self.follow_file(&resources, &changes, &mut next_records);
         let Gaps { notes, unknown, unchecked } = Gaps::new(&records, &inspections);
@@ -118,8 +119,11 @@ impl ControlPlane {
             }
         }
         for (name, inspection) in self.inspect_subjects(subjects).await {
-            if let (Inspection::Present(_), Some(&key)) = (&inspection, successors.get(&name)) {
+            let Some(&key) = successors.get(&name) else { continue };
+            if matches!(inspection, Inspection::Present(_)) {
                 new_names.insert(key.clone(), name);
+                found.insert(key.clone(), inspection);
+            } else if inspection.has_failed() && found.get(key) == Some(&Inspection::Absent) {
                 found.insert(key.clone(), inspection);
             }
         }
@@ -168,22 +172,6 @@ impl ControlPlane {
             consulted.extend(parts.into_iter().flatten().map(|change| (change.key.clone(), change)));
         }
         order.iter().filter_map(|key| consulted.remove(key)).collect()
-    }
-
-    /// Objects to a change that deletes protected data.
-    fn protect(&self, change: &mut PlannedChange, record: Option<&Record>) {
-        let file = &self.lifecycle.protections;
-        let recorded = record.map(|record| record.protection).unwrap_or_default();
-        let is_covered = |record: &Record| {
-            file.covers(&record.key, recorded) || file.covers(&self.lifecycle.moves.destination(record), recorded)
-        };
-        let is_protected = recorded == Protection::Protected
-            || file.of(&change.key) == Protection::Protected
-            || change.action == Action::Removed && record.is_some_and(is_covered);
-        if change.deletes_data && is_protected {
-            let objection = "it is protected; to delete its data, first apply it unchanged with `protected: false`";
-            change.objection = Some(objection.to_owned());
-        }
     }
 
     /// Updates the parts of records that no provisioner sees: the protection, and the spelling of references.
@@ -264,7 +252,7 @@ fn subjects(resources: &[&Resource], records: &Records, names: &BTreeMap<Resourc
     records.values().map(Subject::from).chain(new).collect()
 }
 
-/// The recorded resources whose present state is not known.
+/// The resources whose present state is not known.
 struct Gaps {
     notes: Vec<String>,
     unknown: Vec<ResourceKey>,
@@ -275,7 +263,8 @@ impl Gaps {
     fn new(records: &Records, inspections: &Inspections) -> Self {
         let (mut unknown, mut unchecked) = (Vec::new(), Vec::new());
         let mut reasons: BTreeMap<(&Pair, &str), usize> = BTreeMap::new();
-        for key in records.keys() {
+        let new = inspections.iter().filter(|(key, inspection)| inspection.has_failed() && !records.contains_key(key));
+        for key in records.keys().chain(new.map(|(key, _)| key)) {
             match inspections.get(key) {
                 Some(inspection @ Inspection::Unknown(reason)) => {
                     *reasons.entry((&key.pair, reason)).or_default() += 1;
@@ -289,20 +278,6 @@ impl Gaps {
             format!("{pair}: the state of {count} resources is unknown, so the plan relies on the record: {reason}")
         };
         Self { notes: reasons.into_iter().map(note).collect(), unknown, unchecked }
-    }
-}
-
-/// A proposal with an error deletes no data.
-fn hold_back_losses(proposal: &mut Proposal) {
-    let refused = proposal.plan.changes.iter().find(|change| change.objection.is_some());
-    let cause = match (refused, proposal.unknown.first()) {
-        (Some(change), _) => format!("the change of `{}` was not made", change.key),
-        (None, Some(key)) => format!("the state of `{key}` is unknown"),
-        (None, None) => return,
-    };
-    for change in proposal.plan.changes.iter_mut().filter(|change| change.deletes_data) {
-        let effect = if change.action == Action::Removed { "nothing is removed" } else { "no data is deleted" };
-        change.hindrance = Some(format!("{effect}, because {cause}"));
     }
 }
 

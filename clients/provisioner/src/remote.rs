@@ -12,6 +12,7 @@ use crate::control_plane::Options;
 use crate::files::ResourceType;
 use crate::inspect::object;
 use crate::judge::judge;
+use crate::loss::Updates;
 use crate::plan::PlannedChange;
 use crate::resource::{Pair, ResourceKey, Settings};
 use crate::secrets::Secrets;
@@ -133,8 +134,8 @@ impl Provisioner {
         let description = own.map_or("", |result| result.description.as_str());
         let is_repeated = outcome.results.iter().any(|result| result.description.as_str() == outcome.description);
         let summary = if is_repeated { "" } else { &outcome.description };
-        change.deletes_data |=
-            change.presence.may_have_data() && self.known.updates.may_delete_data(change, [description, summary]);
+        let stated = own.map(Updates::stated_in).unwrap_or_default();
+        change.raise_effect(self.known.updates.effect(change, stated, [description, summary]));
         change.description = self.printable(description);
         change.summary = self.printable(summary);
     }

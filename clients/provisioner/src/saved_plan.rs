@@ -92,16 +92,26 @@ impl SavedPlan {
     pub fn check(&self, proposal: &Proposal) -> Result<(), ControlError> {
         let present = Self::new(proposal);
         // Both plans pass through text, since not every number survives that exactly.
-        let plan: Value = serde_json::from_str(&present.plan.to_string()).unwrap_or_default();
+        let mut plan: Value = serde_json::from_str(&present.plan.to_string()).unwrap_or_default();
+        // Plans of earlier releases have no `effect`. The safeguards do not depend on the file.
+        if self.plan["changes"][0].get("effect").is_none() {
+            let changes = plan.get_mut("changes").and_then(Value::as_array_mut).into_iter().flatten();
+            changes.filter_map(Value::as_object_mut).for_each(|change| change.retain(|name, _| name != "effect"));
+        }
         let causes = [
             (self.basis.files != present.basis.files, "the application file or the catalogue has changed"),
             (self.basis.state != present.basis.state, "the state has changed"),
             (self.basis.resources != present.basis.resources, "resources have changed, or cannot be inspected"),
-            (self.plan != plan, "the provisioners plan something else now, or the file was edited"),
         ];
-        match causes.iter().find(|(differs, _)| *differs) {
-            Some((_, cause)) => Err(ControlError::Refused(format!("the saved plan is stale: {cause}; plan again"))),
-            None => Ok(()),
-        }
+        let stale = |cause: &str| format!("the saved plan is stale: {cause}; plan again");
+        let refused = proposal.plan.changes.iter().find_map(|change| Some((&change.key, change.objection.as_ref()?)));
+        Err(ControlError::Refused(match (causes.iter().find(|(differs, _)| *differs), refused) {
+            (Some((_, cause)), _) => stale(cause),
+            (None, Some((key, objection))) => format!("the saved change of `{key}` is not possible: {objection}"),
+            (None, None) if self.plan != plan => {
+                stale("the provisioners plan something else now, or the file was edited")
+            }
+            (None, None) => return Ok(()),
+        }))
     }
 }

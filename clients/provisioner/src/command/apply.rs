@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use control_plane::{ChangeOutcome, ControlError, ControlPlane, Proposal, ResourceKey, SavedPlan, Scope};
-use counterpart_clients::console::{Failure, print};
+use counterpart_clients::console::{Agreement, Failure, print};
 use serde_json::{Value, json};
 
 use super::arguments::ApplyFlags;
@@ -38,7 +38,10 @@ pub(super) async fn apply(control: &ControlPlane, flags: &ApplyFlags, output: Ou
     if !output.is_json() {
         print(&text::resumed(&resumed))?;
     }
-    let scope = saved.as_ref().map_or_else(|| flags.planning.scope(), |saved| saved.scope().clone());
+    let scope = match &saved {
+        Some(saved) => saved.scope().clone().with_risks(flags.planning.risks),
+        None => flags.planning.scope(),
+    };
     let proposal = control.propose(&scope).await.map_err(failure)?;
     saved.iter().try_for_each(|saved| saved.check(&proposal)).map_err(failure)?;
     if !output.is_json() {
@@ -63,12 +66,22 @@ fn get_agreement(proposal: &Proposal, flags: &ApplyFlags, output: Output) -> Res
     if let Some(reason) = text::renames(&proposal.renames).filter(|_| !flags.allow_delete) {
         return Err(Failure::usage(format!("nothing was changed, because {reason}")));
     }
-    let questions = proposal.questions();
-    if questions.is_empty() || flags.saved.is_some() {
+    let (mut questions, warnings) = (proposal.questions(), proposal.warnings());
+    let agreement = match (questions.is_empty(), warnings.is_empty()) {
+        (false, _) => Agreement::Required,
+        (true, false) => Agreement::OnTerminal,
+        (true, true) => Agreement::Needless,
+    };
+    let is_asked = flags.saved.is_none() && agreement.needs_question();
+    if is_asked && output.is_json() {
+        inform(text::plan(proposal).trim_end());
+    }
+    warnings.iter().for_each(|warning| inform(&format!("warning: {warning}")));
+    if !is_asked {
         return Ok(());
     }
-    if output.is_json() {
-        inform(text::plan(proposal).trim_end());
+    if questions.is_empty() {
+        questions.push("Make these changes?".to_owned());
     }
     if flags.yes.confirm(&questions.join("\n"))? { Ok(()) } else { Err(Failure::work("nothing was changed")) }
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use clap::{Args, Parser, Subcommand};
 use control_plane::{OnFailure, Polling, Scope};
-use counterpart_clients::console::{Failure, JsonFlag, YesFlag};
+use counterpart_clients::console::{Failure, JsonFlag, RiskFlags, YesFlag};
 use counterpart_clients::journal::Location;
 
 /// Plans and applies the resources of an application through provisioners
@@ -66,7 +66,7 @@ pub(super) enum Command {
         #[command(flatten)]
         yes: YesFlag,
     },
-    /// Copy the state of the application, for a backup or to move it
+    /// Copy the state of the application, for a backup or to move it, or return to an earlier one
     #[command(subcommand)]
     State(StateCommand),
 }
@@ -85,6 +85,16 @@ pub(super) enum StateCommand {
         /// Overwrite the records that the state has for the application, after saving them in `.counterpart`
         #[arg(long)]
         replace: bool,
+    },
+    /// List the earlier states that are kept
+    Versions,
+    /// Return to an earlier state, and leave the resources as they are
+    Rollback {
+        /// The number as `state versions` shows it
+        #[arg(value_name = "VERSION")]
+        number: i64,
+        #[command(flatten)]
+        yes: YesFlag,
     },
 }
 
@@ -109,6 +119,8 @@ pub(super) struct PlanningFlags {
     /// Also update the resources without a difference, to renew their outputs
     #[arg(long)]
     refresh: bool,
+    #[command(flatten)]
+    pub(super) risks: RiskFlags,
 }
 
 #[derive(Debug, Args)]
@@ -172,7 +184,8 @@ impl EnvironmentFlag {
 
 impl PlanningFlags {
     pub(super) fn scope(&self) -> Scope {
-        if self.refresh { self.environment.scope().with_refresh() } else { self.environment.scope() }
+        let scope = self.environment.scope().with_risks(self.risks);
+        if self.refresh { scope.with_refresh() } else { scope }
     }
 }
 

@@ -66,7 +66,7 @@ async fn execute(arguments: CommandLine) -> Result<(), Failure> {
         }
         Command::Import { resource, known_as } => state::import(&control, &resource, known_as.as_deref(), output).await,
         Command::Forget { resource, yes } => state::forget(&control, &resource, yes, output).await,
-        Command::State(command) => state::transfer(&control, command, output).await,
+        Command::State(command) => state::run(&control, command, output).await,
     }
 }
 

@@ -12,6 +12,7 @@ use serde_json::json;
 
 use super::arguments::StateCommand;
 use super::{Output, failure, inform};
+use crate::text;
 
 const BACKUPS: &str = ".counterpart";
 
@@ -43,7 +44,7 @@ pub(super) async fn forget(control: &ControlPlane, name: &str, yes: YesFlag, out
     })
 }
 
-pub(super) async fn transfer(control: &ControlPlane, command: StateCommand, output: Output) -> Result<(), Failure> {
+pub(super) async fn run(control: &ControlPlane, command: StateCommand, output: Output) -> Result<(), Failure> {
     match command {
         StateCommand::Export { file } => {
             let export = control.export_state().await.map_err(failure)?;
@@ -67,7 +68,25 @@ pub(super) async fn transfer(control: &ControlPlane, command: StateCommand, outp
             let (count, location) = (control.records().await?.len(), control.location().await);
             output.show(&json!({ "resources": count }), |_| format!("imported {count} resources into {location}\n"))
         }
+        StateCommand::Versions => {
+            control.require_state().await.map_err(failure)?;
+            output.show(&text::Versions(control.versions().await?), text::versions)
+        }
+        StateCommand::Rollback { number, yes } => roll_back(control, number, yes, output).await,
     }
+}
+
+async fn roll_back(control: &ControlPlane, number: i64, yes: YesFlag, output: Output) -> Result<(), Failure> {
+    control.require_state().await.map_err(failure)?;
+    let _lock = control.lock().await?;
+    let rollback = control.prepare_rollback(number).await.map_err(failure)?;
+    rollback.forgotten().iter().for_each(|key| inform(&format!("warning: version {number} does not know `{key}`")));
+    if !yes.confirm(&format!("The resources stay as they are. Replace their records by those of version {number}?"))? {
+        return Err(Failure::work("nothing was changed"));
+    }
+    control.roll_back(&rollback).await?;
+    let text = format!("returned to version {number}; `plan` compares it with the resources\n");
+    output.show(&json!({ "version": number }), |_| text)
 }
 
 /// Saves the records that an import replaces. Records that cannot be read must not keep a backup from being restored.

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use counterpart_console::UnknownEffects;
 use provisioner::types::{ApplicationId, Kind};
 use serde::Deserialize;
 use serde_json::Value;
@@ -27,6 +28,7 @@ pub(crate) struct Lifecycle {
     pub(crate) environments: Vec<String>,
     pub(crate) moves: Moves,
     pub(crate) protections: Protections,
+    pub(crate) unknown_effects: UnknownEffects,
 }
 
 impl Lifecycle {
@@ -42,6 +44,9 @@ struct ApplicationFile {
     resources: Vec<ResourceEntry>,
     #[serde(default)]
     moved: Vec<MoveEntry>,
+    /// The schema has checked the value.
+    #[serde(rename = "unknown-effects")]
+    unknown_effects: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -99,7 +104,9 @@ impl Application {
                 resource.uses = uses;
             }
         }
-        let lifecycle = Lifecycle { environments: file.environments, moves: Moves::new(file.moved), protections };
+        let unknown_effects = file.unknown_effects.and_then(|text| text.parse().ok()).unwrap_or_default();
+        let lifecycle =
+            Lifecycle { environments: file.environments, moves: Moves::new(file.moved), protections, unknown_effects };
         Some((Self { id: file.id, resources: sort(document, found) }, lifecycle))
     }
 }

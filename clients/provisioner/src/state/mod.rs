@@ -41,6 +41,8 @@ pub(crate) struct Amendment {
     pub(crate) deleted: Vec<ResourceKey>,
     pub(crate) written: Vec<Record>,
     pub(crate) events: Vec<Event>,
+    /// Whether the earlier states are deleted.
+    pub(crate) discards_versions: bool,
 }
 
 impl Amendment {
@@ -49,7 +51,7 @@ impl Amendment {
         Self {
             deleted: stored.keys().filter(|key| !wanted.contains_key(key)).cloned().collect(),
             written: wanted.values().filter(|record| stored.get(&record.key) != Some(record)).cloned().collect(),
-            events: Vec::new(),
+            ..Self::default()
         }
     }
 
@@ -135,6 +137,9 @@ impl State {
             return Ok(());
         }
         let mut writer = self.writer().await?;
+        if amendment.discards_versions {
+            writer.transaction.discard_versions(&writer.application).await?;
+        }
         for key in &amendment.deleted {
             writer.delete(key).await?;
         }

@@ -1,6 +1,6 @@
 //! The tables of the control plane on both engines.
 
-use counterpart_clients::journal::{Migration, Program, Table};
+use counterpart_clients::journal::{Migration, Program, Table, Version};
 
 pub(super) static PROGRAM: Program =
     Program { schema: "counterpart_control", migrations: MIGRATIONS, tables: &[RESOURCE] };
@@ -21,6 +21,7 @@ const MIGRATIONS: &[Migration] = &[
 )",
     },
     Migration { sqlite: MOVES_AND_PROTECTION, postgres: MOVES_AND_PROTECTION },
+    Version::MIGRATION,
 ];
 
 const MOVES_AND_PROTECTION: &str = "

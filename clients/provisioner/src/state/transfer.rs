@@ -1,9 +1,9 @@
-//! Moves the state of an application between stores.
+//! Moves the state of an application between stores, and keeps its earlier versions.
 
-use counterpart_clients::journal::{Existing, Export, ImportError, JournalError};
+use counterpart_clients::journal::{Existing, Export, ImportError, JournalError, Version};
 
 use super::tables::{PROGRAM, RESOURCE};
-use super::{Record, State};
+use super::{Record, Records, State};
 use crate::error::ControlError;
 
 impl State {
@@ -24,6 +24,25 @@ impl State {
             return Err(refusal(ImportError::Invalid("the record of a resource is damaged".to_owned())));
         }
         self.create().await?.import(&export, existing, "succeeded").await.map_err(refusal)
+    }
+
+    pub(crate) async fn keep_version(&mut self, action: &str) -> Result<(), JournalError> {
+        let mut writer = self.writer().await?;
+        writer.transaction.keep_version(&PROGRAM, &writer.application, action).await?;
+        writer.transaction.commit().await
+    }
+
+    pub(crate) async fn versions(&mut self) -> Result<Vec<Version>, JournalError> {
+        let Some(store) = &mut self.store else { return Ok(Vec::new()) };
+        store.versions(&self.application).await
+    }
+
+    /// Returns nothing if there is no such version.
+    pub(crate) async fn records_of_version(&mut self, number: i64) -> Result<Option<Records>, JournalError> {
+        let Some(store) = &mut self.store else { return Ok(None) };
+        let Some(rows) = store.version_rows(&self.application, number, &RESOURCE).await? else { return Ok(None) };
+        let records = rows.iter().map(|row| Record::from_row(row).map(|record| (record.key.clone(), record)));
+        records.collect::<Result<_, _>>().map(Some)
     }
 }
 

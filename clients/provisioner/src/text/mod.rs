@@ -10,12 +10,15 @@ use std::time::SystemTime;
 
 use control_plane::{ChangeOutcome, DAMAGE, Inspected, Inspection, Progress, Protection, Record, ResourceKey};
 use counterpart_clients::console::printable;
-use counterpart_clients::journal::Entry;
+use counterpart_clients::journal::{Entry, Version};
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
 /// The latest changes.
 pub(crate) struct Entries(pub(crate) Vec<Entry>);
+
+/// The earlier states.
+pub(crate) struct Versions(pub(crate) Vec<Version>);
 
 pub(crate) fn resumed(outcomes: &BTreeMap<ResourceKey, ChangeOutcome>) -> String {
     if outcomes.is_empty() { String::new() } else { format!("left by an earlier run:\n{}\n", self::outcomes(outcomes)) }
@@ -115,6 +118,21 @@ impl Serialize for Entries {
             })
         };
         serializer.collect_seq(self.0.iter().map(entry))
+    }
+}
+
+pub(crate) fn versions(versions: &Versions) -> String {
+    let mut text = String::new();
+    for Version { number, kept_at, action } in &versions.0 {
+        text.push_str(&format!("{number}: the state before `{action}` of {}\n", time(*kept_at)));
+    }
+    text + &format!("{} earlier states\n", versions.0.len())
+}
+
+impl Serialize for Versions {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let version = |it: &Version| json!({ "version": it.number, "keptAt": time(it.kept_at), "before": it.action });
+        serializer.collect_seq(self.0.iter().map(version))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use control_plane::{Difference, Move, PlannedChange, Presence, Proposal, ProtectionChange, Reason, Rename};
+use control_plane::{Difference, Effect, Move, PlannedChange, Presence, Proposal, ProtectionChange, Reason, Rename};
 use provisioner::types::Action;
 
 use super::{full_name, values};
@@ -91,8 +91,9 @@ fn planned_change(change: &PlannedChange, sharers: usize) -> String {
         lines.push(format!("{}{note}", self::difference(difference)));
     }
     // The summary of many changes is rarely more than their number.
-    let is_telling =
-        sharers == 1 || change.description.is_empty() || change.deletes_data && change.action != Action::Removed;
+    let is_telling = sharers == 1
+        || change.description.is_empty()
+        || change.effect != Effect::KeepData && change.action != Action::Removed;
     let texts = [Some(&change.description), Some(&change.summary).filter(|_| is_telling)].into_iter().flatten();
     let texts = texts.filter(|text| !text.is_empty() && change.objection.as_ref() != Some(text));
     lines.extend(texts.map(|text| format!("provisioner: {text}")));
@@ -116,7 +117,11 @@ fn headline(change: &PlannedChange) -> String {
         (Reason::Different, _) if change.differences.is_empty() && change.damage.is_none() => ", to renew its outputs",
         (Reason::New | Reason::Different, _) => "",
     };
-    let loss = if change.deletes_data && change.action != Action::Removed { ", which may delete its data" } else { "" };
+    let loss = match change.effect {
+        Effect::Unknown => ", which may delete data: its effect is unknown",
+        _ if change.deletes_data && change.action != Action::Removed => ", which may delete its data",
+        _ => "",
+    };
     format!("{verb} {}{reason}{loss}", full_name(&change.key, &change.known_as))
 }
 

@@ -161,7 +161,8 @@ fn continue_stack(sample: &Sample) {
     sample.run("counterpart-test-sign release@example.com https://accounts.example.com trust-root.json local");
     let signer = "--identity release@example.com --issuer https://accounts.example.com";
     sample.run(&format!("{HOST} install ./local {signer} --update"));
-    sample.run(&format!("{HOST} apply demo"));
+    // The sample lacks the folder of the stack, and only an agreement creates it again.
+    sample.run(&format!("{HOST} apply demo --yes"));
     let outputs = sample.command(&format!("{HOST} outputs demo --show-secrets")).output().unwrap();
     sample.run(&format!("{HOST} destroy demo --yes"));
     // The provider chose the password at random, and can only know it from the stored state.

@@ -54,6 +54,8 @@ pub(crate) struct Cloud {
     pub(crate) control: Option<Child>,
     /// Replaces the text of plans.
     pub(crate) text: Option<&'static str>,
+    /// Whether plans have the output `x-effect`.
+    pub(crate) states_effects: bool,
 }
 
 impl Cloud {
@@ -117,7 +119,9 @@ impl Cloud {
                 (Some(disk), Some(_)) => format!("{} becomes {spec}", disk.spec),
                 (None, _) => "A new disk.".to_owned(),
             };
-            ("succeeded", self.text.map_or(text, str::to_owned), Value::Null)
+            let effect = if present.is_some() && kept.is_none() { "may-delete-data" } else { "keep-data" };
+            let outputs = if self.states_effects { json!({ "x-effect": effect }) } else { Value::Null };
+            ("succeeded", self.text.map_or(text, str::to_owned), outputs)
         } else if spec.is_null() {
             self.disks.remove(&name);
             ("succeeded", "done".to_owned(), Value::Null)

@@ -102,18 +102,115 @@ fn a_loss_that_only_the_value_of_a_reference_reveals_is_not_applied() {
 }
 
 #[test]
-fn a_creation_that_replaces_what_could_not_be_inspected_needs_agreement() {
-    for status in [404, 500] {
-        let site = Site::applied(&["db, settings: {engine: a}"]).colleague();
-        site.cloud().fault = Some(Fault::Status("/inspect", status));
-        site.declare(&["db, settings: {engine: b}"], "");
-        site.expect(2, "apply", "+ create prod/db (managed-resource/disk), which may delete its data");
-        site.declare(&["db, protected: true, settings: {engine: b}"], "");
-        site.expect(1, ANYTHING, "not possible: it is protected");
-        assert_eq!(site.data(), [1]);
-
-        site.edit("catalogue.yaml", "  type: disk\n", "  type: disk\n  updates: may-delete-data\n");
-        site.declare(&["new, protected: true, settings: {peer: '${{ other.host }}'}", "other"], "");
-        site.expect(0, "apply", "2 to create");
+fn under_protection_an_unknown_effect_needs_its_flag_whatever_the_words() {
+    for text in [
+        "The instance is terminated and a new, empty one is launched",
+        r#"{"change":{"actions":["delete","create"]}}"#,
+        "Die Daten gehen verloren.",
+        "Updated in place (no replacement)",
+        "Updated in place; old logs are removed.",
+        "",
+    ] {
+        let site = Site::applied(&["db, protected: true, settings: {size: 1}"]);
+        site.cloud().text = Some(text);
+        site.declare(&["db, protected: true, settings: {size: 1, engine: b}"], "");
+        for command in ["plan", "apply", ANYTHING, "apply --yes --allow-missing"] {
+            let printed = site.expect(1, command, "pass `--allow-unknown-effect`");
+            assert!(!printed.contains("protected: false"), "{printed}");
+        }
+        site.declare(&["db, protected: true, settings: {size: 2}"], "");
+        site.expect(0, "apply --yes --allow-unknown-effect", "prod/db: succeeded");
+        assert_eq!(site.data(), [1], "{text}");
     }
+}
+
+#[test]
+fn without_protection_a_script_goes_on_with_a_warning_unless_the_file_says_stop() {
+    let site = Site::applied(&["db"]);
+    site.declare(&["db, settings: {size: 1}"], "");
+    site.expect(0, "plan", "which may delete data: its effect is unknown");
+    site.expect(0, "apply --json", "warning: the change of `prod/db` may delete data");
+    for (size, flag) in [(2, "--yes"), (3, "--allow-unknown-effect")] {
+        site.declare(&[&format!("db, settings: {{size: {size}}}")], "unknown-effects: stop");
+        site.expect(2, "apply", "A change whose effect is unknown may delete data. Change `prod/db`?");
+        site.expect(0, &format!("apply {flag}"), "prod/db: succeeded");
+    }
+    site.declare(&["db"], "unknown-effects: halt");
+    site.expect(2, "apply", r#"expected one of ["warn","stop"]"#);
+}
+
+#[test]
+fn the_statement_of_a_provisioner_decides_and_no_flag_overrides_a_stated_loss() {
+    let site = Site::applied(&["db, protected: true"]);
+    site.cloud().states_effects = true;
+    site.cloud().text = Some("A tag is replaced.");
+    site.declare(&["db, protected: true, settings: {size: 2}"], "unknown-effects: stop");
+    assert!(!site.expect(0, "apply", "prod/db: succeeded").contains("may delete"));
+    site.edit("catalogue.yaml", "  type: disk\n", "  type: disk\n  updates: keep-data\n");
+    site.declare(&["db, protected: true, settings: {engine: b}"], "");
+    site.expect(1, "apply --yes --allow-unknown-effect --allow-missing", "with `protected: false`");
+    assert_eq!(site.data(), [1]);
+}
+
+#[test]
+fn a_new_resource_whose_inspection_fails_is_not_sent() {
+    for updates in ["as-described", "keep-data", "may-delete-data"] {
+        let site = Site::applied(&["db, settings: {engine: a}"]).colleague();
+        site.edit("catalogue.yaml", "  type: disk\n", &format!("  type: disk\n  updates: {updates}\n"));
+        site.cloud().fault = Some(Fault::Status("/inspect", 503));
+        site.cloud().text = Some("Fine.");
+        for disk in ["db, settings: {engine: b}", "db, protected: true, settings: {engine: b}"] {
+            site.declare(&[disk], "");
+            site.expect(1, "plan", "note: managed-resource/disk: the state of 1 resources is unknown");
+            site.expect(1, ANYTHING, "it may exist already, and its inspection has failed");
+        }
+        assert_eq!(site.data(), [1]);
+        site.declare(&["new"], "");
+        site.expect(0, "apply --allow-unknown-effect", "prod/new: succeeded");
+    }
+}
+
+#[test]
+fn a_creation_has_an_unknown_effect_if_the_provisioner_cannot_inspect() {
+    let site = Site::applied(&["db, settings: {engine: a}"]).colleague();
+    site.cloud().fault = Some(Fault::Status("/inspect", 404));
+    site.declare(&["db, settings: {engine: b}"], "");
+    site.expect(2, "apply", "+ create prod/db (managed-resource/disk), which may delete its data");
+    site.cloud().text = Some("Fine.");
+    site.edit("catalogue.yaml", "  type: disk\n", "  type: disk\n  updates: may-delete-data\n");
+    site.declare(&["db, protected: true, settings: {engine: b}"], "");
+    site.expect(1, ANYTHING, "pass `--allow-unknown-effect`");
+    assert_eq!(site.data(), [1]);
+    site.declare(&["new, settings: {peer: '${{ other.host }}'}", "other"], "");
+    site.expect(0, "apply", "cannot be inspected, and would be taken over");
+}
+
+#[test]
+fn a_protected_resource_that_is_not_found_needs_its_flag_and_the_state_can_return() {
+    let site = Site::applied(&["db, protected: true"]);
+    let disks = std::mem::take(&mut site.cloud().disks);
+    site.expect(1, "apply --yes --allow-unknown-effect", "pass `--allow-missing`");
+    assert!(site.data().is_empty());
+    site.expect(0, "apply --allow-missing", "`prod/db` will be created again");
+    assert_eq!(site.names(), ["prod/db=2"]);
+
+    site.cloud().disks = disks;
+    site.expect(0, "state versions", "1: the state before `apply` of 2");
+    site.expect(2, "state rollback 1", "`--yes`");
+    site.expect(2, "state rollback 7 --yes", "`state versions`");
+    site.expect(0, "state rollback 1 --yes", "returned to version 1");
+    assert_eq!(site.names(), ["prod/db=1"]);
+    site.expect(0, "state rollback 2 --yes", "");
+    assert_eq!(site.names(), ["prod/db=2"]);
+}
+
+#[test]
+fn a_rollback_ends_no_protection() {
+    let site = Site::applied(&["db"]);
+    site.declare(&["main, protected: true", "new, protected: true"], "moved: [{from: db, to: main}]");
+    site.expect(0, "apply", "");
+    site.expect(2, "state rollback 1 --yes", "it does not know `prod/new`, which is protected");
+    site.expect(0, "forget prod/new --yes", "");
+    site.expect(0, "state rollback 1 --yes", "");
+    site.expect(0, "status", "prod/db (managed-resource/disk): applied, protected");
 }

@@ -79,7 +79,11 @@ fn a_failed_change_is_not_drift() {
     site.cloud().fault = Some(Fault::Status("/apply", 500));
     site.expect(1, "apply", "");
     site.expect(0, "drift", "0 of 2 resources have drifted; 2 have an unfinished change");
-    site.expect(0, "plan", "whose last change was not completed\n    size: 1 → 2\n");
+    site.expect(
+        0,
+        "plan",
+        "whose last change was not completed, which may delete data: its effect is unknown\n    size: 1 → 2\n",
+    );
     site.tamper("size", &json!(7));
     site.expect(0, "drift", "was changed\n    size: 1 → 7\n");
 }
@@ -89,7 +93,7 @@ fn damage_is_drift_whatever_the_file_declares() {
     let site = Site::applied(&["db"]);
     site.tamper("x-damage", &json!("nobody can log in"));
     site.expect(0, "drift", "was changed\n    nobody can log in\n1 of 1 resources have drifted");
-    site.expect(0, "apply", "~ update prod/db (managed-resource/disk)\n    drift: nobody can log in");
+    site.expect(0, "apply", "~ update prod/db (managed-resource/disk), which may delete data: its effect is unknown\n    drift: nobody can log in");
     site.expect(0, "apply", HEALTHY);
     assert_eq!(site.data(), [1]);
 }

@@ -2,7 +2,7 @@
 //!
 //! Each round edits the file on purpose, runs `apply` with random typos, faults and flags, and then once without any. The
 //! model knows which data belongs to which entry of the file, and watches the provisioner; it shares no code with the
-//! control plane. `COUNTERPART_SEED` selects the rounds.
+//! control plane. Some rounds end with a run on the wrong server or with the wrong state. `COUNTERPART_SEED` selects the rounds.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -41,6 +41,15 @@ struct Application {
     environments: Vec<String>,
     entries: Vec<Entry>,
     moved: Vec<String>,
+    stops_on_unknown: bool,
+}
+
+/// How the plans of the provisioner tell that a disk is replaced.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Wording {
+    Statement,
+    English,
+    Silence,
 }
 
 /// The data of an entry in an environment, at the end of the last round.
@@ -61,12 +70,16 @@ struct Run {
     code: Option<i32>,
     printed: String,
     has_created: bool,
+    wording: Wording,
     deleted: Vec<u64>,
+    /// The deleted data whose disks still exist.
+    replaced: Vec<u64>,
 }
 
 struct Model {
     site: Site,
     random: Random,
+    wording: Wording,
     file: Application,
     holdings: BTreeMap<u64, Holding>,
     /// The serials of the entries that the state must protect.
@@ -81,7 +94,9 @@ impl Application {
             format!("{id}, settings: {{size: {size}, engine: {engine}}}{protected}")
         };
         let disks: Vec<String> = self.entries.iter().map(disk).collect();
-        let rest = format!("environments: [{}]\nmoved: [{}]", self.environments.join(", "), self.moved.join(", "));
+        let (environments, moved) = (self.environments.join(", "), self.moved.join(", "));
+        let setting = if self.stops_on_unknown { "unknown-effects: stop" } else { "" };
+        let rest = format!("environments: [{environments}]\nmoved: [{moved}]\n{setting}");
         site.declare(&disks.iter().map(String::as_str).collect::<Vec<_>>(), &rest);
     }
 
@@ -89,6 +104,18 @@ impl Application {
     fn find(&self, holding: &Holding) -> Option<(&Entry, String)> {
         let entry = self.entries.iter().find(|entry| entry.serial == holding.serial)?;
         Some((entry, format!("{}/{}", self.environments.get(holding.environment)?, entry.id)))
+    }
+}
+
+impl Run {
+    fn has(&self, flag: &str) -> bool {
+        self.arguments.contains(&flag)
+    }
+
+    /// Whether nothing has told of this loss, and the operator accepts changes of which that is unknown.
+    fn accepts_unannounced(&self, data: u64) -> bool {
+        let is_accepted = self.has("--allow-unknown-effect") || !self.file.stops_on_unknown;
+        is_accepted && self.wording == Wording::Silence && self.replaced.contains(&data)
     }
 }
 
@@ -162,7 +189,9 @@ impl Model {
         file.write(&self.site);
         let (before, log) = (self.site.data(), File::create(self.site.world.file("apply.log")).unwrap());
         let mut cloud = self.site.cloud();
-        let names: Vec<String> = cloud.disks.keys().cloned().collect();
+        let disks = cloud.disks.clone();
+        cloud.states_effects = self.wording == Wording::Statement;
+        cloud.text = (self.wording != Wording::English).then_some("The disk gets its settings.");
         (cloud.fault, cloud.has_struck) = (fault, false);
         let mut command = self.site.world.control(&arguments);
         cloud.control = Some(command.stdout(log.try_clone().unwrap()).stderr(log).spawn().unwrap());
@@ -177,7 +206,13 @@ impl Model {
             fault: fault.filter(|_| cloud.has_struck),
             code,
             printed: self.site.world.read("apply.log"),
-            has_created: cloud.disks.keys().any(|name| !names.contains(name)),
+            has_created: cloud.disks.keys().any(|name| !disks.contains_key(name)),
+            wording: self.wording,
+            replaced: disks
+                .iter()
+                .filter(|(name, disk)| cloud.disks.get(*name).is_some_and(|new| new.data != disk.data))
+                .map(|(_, disk)| disk.data)
+                .collect(),
             deleted: before.into_iter().filter(|data| !after.contains(data)).collect(),
         }
     }
@@ -196,24 +231,36 @@ impl Model {
         let is_rename = run.has_created && self.holdings.values().any(|holding| run.file.find(holding).is_none());
         assert!(!is_rename || run.arguments.contains(&"--allow-delete"), "a rename is begun with `--yes`: {run:#?}");
         for data in &run.deleted {
-            assert!(run.arguments.contains(&"--yes"), "{data} is deleted without consent: {run:#?}");
+            let is_accepted = run.accepts_unannounced(*data);
+            assert!(run.has("--yes") || is_accepted, "{data} is deleted without consent: {run:#?}");
             // Data that a typo has created may be all that the inspection was about.
             let Some(holding) = self.holdings.remove(data) else { continue };
-            assert!(!has_error && !is_blind, "a plan with an error has deleted {holding:?}: {run:#?}");
-            self.check_deletion(run, &holding);
+            assert!(!has_error && !is_blind || is_accepted, "a plan with an error has deleted {holding:?}: {run:#?}");
+            self.check_deletion(run, *data, &holding);
         }
-        let signs = [("protected", "it is protected"), ("rename", "because this looks like"), ("moved", "> move")];
+        let signs = [
+            ("protected", "it is protected"),
+            ("unknown", "its effect is unknown"),
+            ("missing", "was not found"),
+            ("rename", "because this looks like"),
+            ("moved", "> move"),
+        ];
         let seen = signs.into_iter().filter(|(_, text)| run.printed.contains(text)).map(|(sign, _)| sign);
         for sign in seen.chain(run.code.is_none().then_some("killed")).chain(run.deleted.first().map(|_| "deleted")) {
             *self.counts.entry(sign).or_default() += 1;
         }
     }
 
-    fn check_deletion(&self, run: &Run, holding: &Holding) {
+    fn check_deletion(&self, run: &Run, data: u64, holding: &Holding) {
         let wanted = run.file.find(holding);
         let is_marked =
             run.file.entries.iter().any(|entry| entry.serial == holding.serial && entry.protected == Some(true));
-        assert!(!is_marked && !self.protected.contains(&holding.serial), "protected {holding:?} is deleted: {run:#?}");
+        let is_protected = is_marked || self.protected.contains(&holding.serial);
+        let is_unknown = run.wording != Wording::Statement && run.replaced.contains(&data);
+        assert!(
+            !is_protected || is_unknown && run.has("--allow-unknown-effect"),
+            "protected {holding:?} is deleted: {run:#?}"
+        );
         let names = [Some(holding.name.clone()), self.file.find(holding).map(|(_, name)| name)];
         let says = |words: &str| {
             let is_about = |line: &str| names.iter().flatten().any(|name| line.contains(&format!(" {name} (")));
@@ -221,9 +268,9 @@ impl Model {
         };
         if let Some((entry, _)) = wanted {
             assert!(entry.engine != holding.engine, "wanted {holding:?} is deleted: {run:#?}");
-            assert!(says("may delete its data"), "{holding:?} is replaced without a word: {run:#?}");
+            assert!(says("may delete"), "{holding:?} is replaced without a word: {run:#?}");
         } else {
-            let is_said = says("delete all its data") || says("may delete its data");
+            let is_said = says("delete all its data") || says("may delete");
             assert!(is_said, "{holding:?} is deleted without a word: {run:#?}");
         }
     }
@@ -232,17 +279,53 @@ impl Model {
         let mut arguments = vec!["apply"];
         arguments.extend(self.random.percent(75).then_some("--yes"));
         arguments.extend(self.random.percent(40).then_some("--allow-delete"));
+        arguments.extend(self.random.percent(20).then_some("--allow-unknown-effect"));
+        self.wording = *self.random.one(&[Wording::Statement, Wording::English, Wording::Silence]);
         let fault = self.random.percent(50).then(|| *self.random.one(&FAULTS));
-        let file = self.with_typos();
+        let file = Application { stops_on_unknown: self.random.percent(50), ..self.with_typos() };
         let run = self.run(file, arguments, fault);
         self.check(&run);
         let lifted = self.file.entries.iter().filter(|entry| entry.protected == Some(false));
         lifted.for_each(|entry| self.protected.retain(|serial| *serial != entry.serial));
     }
 
+    /// The provisioner finds none of the disks. Afterwards the operator returns to the right server and state.
+    fn run_on_wrong_server(&mut self) {
+        let (names, disks) = (self.site.names(), std::mem::take(&mut self.site.cloud().disks));
+        let flags =
+            ["--yes", "--allow-missing", "--allow-unknown-effect"].into_iter().filter(|_| self.random.percent(50));
+        let arguments = ["apply"].into_iter().chain(flags).collect();
+        let run = self.run(self.file.clone(), arguments, None);
+        self.check(&run);
+        for Holding { name, serial, .. } in self.holdings.values() {
+            let is_allowed = run.has("--allow-missing") || run.has("--yes") && !self.protected.contains(serial);
+            assert!(
+                is_allowed || !run.printed.contains(&format!("{name}: succeeded")),
+                "{name} is made anew: {run:#?}"
+            );
+        }
+        assert!(run.code == Some(0) || !run.has("--allow-missing"), "it was refused without a reason: {run:#?}");
+        self.site.cloud().disks = disks;
+        if run.has_created {
+            let latest = self.site.world.json(&["state", "versions"])[0]["version"].take();
+            self.site.expect(0, &format!("state rollback {latest} --yes"), "");
+        }
+        assert_eq!(self.site.names(), names, "{run:#?}");
+    }
+
+    /// All disks are new to the state, and cannot be inspected.
+    fn run_with_wrong_state(&mut self) {
+        let mut file = self.file.clone();
+        file.entries.iter_mut().for_each(|entry| entry.engine += 100);
+        self.wording = Wording::Silence;
+        let run = self.run(file, vec!["apply", "--yes", "--state=wrong.db"], Some(Fault::Status("/inspect", 503)));
+        assert!(run.code == Some(1) && !run.has_created && run.deleted.is_empty(), "it is not refused: {run:#?}");
+    }
+
     /// One careful run must reach what the file declares, and each name must lead to its own data.
     fn settle(&mut self) {
-        let run = self.run(self.file.clone(), vec!["apply", "--yes", "--allow-delete"], None);
+        self.wording = Wording::English;
+        let run = self.run(self.file.clone(), vec!["apply", "--yes", "--allow-delete", "--allow-unknown-effect"], None);
         self.check(&run);
         assert_eq!(run.code, Some(0), "{run:#?}");
         let names = self.site.names();
@@ -273,6 +356,7 @@ fn data_is_deleted_only_with_consent() {
     let mut model = Model {
         site: Site::new(),
         random: Random::new(seed()),
+        wording: Wording::English,
         file: Application { environments: vec!["prod".to_owned(), "test".to_owned()], ..Application::default() },
         holdings: BTreeMap::new(),
         protected: Vec::new(),
@@ -284,7 +368,12 @@ fn data_is_deleted_only_with_consent() {
         model.edit(round);
         (0..=model.random.below(3)).for_each(|_| model.careless_run());
         model.settle();
+        match round % 8 {
+            1 | 3 | 5 => model.run_on_wrong_server(),
+            7 => model.run_with_wrong_state(),
+            _ => {}
+        }
     }
     println!("{:?}", model.counts);
-    assert_eq!(model.counts.len(), 5, "the rounds have missed a kind of event: {:?}", model.counts);
+    assert_eq!(model.counts.len(), 7, "the rounds have missed a kind of event: {:?}", model.counts);
 }

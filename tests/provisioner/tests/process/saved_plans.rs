@@ -67,3 +67,20 @@ fn only_plans_without_errors_are_saved_and_only_over_plans() {
     site.expect(1, "plan --out next.plan", "not possible");
     assert!(!site.world.file("next.plan").exists());
 }
+
+#[test]
+fn a_plan_from_before_effects_were_saved_is_applied() {
+    let site = planned();
+    site.edit("next.plan", "\"effect\": \"unknown\",", "");
+    site.edit("next.plan", "\"effect\": \"may-delete-data\",", "");
+    site.expect(0, "apply next.plan", "warning: the change of `prod/db` may delete data");
+}
+
+#[test]
+fn a_saved_plan_does_not_carry_its_flags() {
+    let site = Site::applied(&["db, protected: true"]);
+    site.declare(&["db, protected: true, settings: {size: 2}"], "");
+    site.expect(0, "plan --allow-unknown-effect --out next.plan", "");
+    site.expect(2, "apply next.plan --yes", "pass `--allow-unknown-effect`");
+    site.expect(0, "apply next.plan --allow-unknown-effect", "prod/db: succeeded");
+}

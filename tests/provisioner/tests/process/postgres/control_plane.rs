@@ -79,6 +79,24 @@ fn a_database_is_created_changed_repaired_and_removed() {
 }
 
 #[test]
+fn a_protected_database_is_updated_without_a_flag_but_not_made_anew() {
+    let Some(scene) = Scene::start() else { return };
+    let world = &scene.world;
+    for limit in ["10", "20"] {
+        declare(&scene, "shop-db", &scene.version, limit);
+        let application = world.read("application.yaml").replace("settings:", "protected: true, settings:");
+        world.write("application.yaml", &format!("{application}unknown-effects: stop\n"));
+        assert_eq!(world.json(&["apply"])["changes"][0]["effect"], "keep-data");
+    }
+    let status = world.json(&["status"]);
+    let name = status[0]["outputs"]["database"].as_str().unwrap();
+    scene.sql(&format!("ALTER DATABASE {name} RENAME TO {name}_old"));
+    let (code, output, _) = world.run(&["apply", "--yes"]);
+    assert!(code == 1 && output.contains("`--allow-missing`"), "{output}");
+    assert_eq!(scene.sql(&format!("SELECT count(*) FROM pg_database WHERE datname = '{name}'")), "0");
+}
+
+#[test]
 fn a_database_keeps_its_data_if_its_successor_is_refused() {
     let Some(scene) = Scene::start() else { return };
     declare(&scene, "shop-db", &scene.version, "5");

@@ -88,7 +88,8 @@ impl Place {
         fs::create_dir_all(&self.data).map_err(fault)?;
         let password = random(16)?;
         let configuration = format!(
-            "project: example\nenvironments:\n  demo: {{}}\ntarget:\n  local:\n    title: Notes\n    password: '{password}'\n"
+            "project: example\nunknown_effects: stop\nenvironments:\n  demo: {{}}\n\
+             target:\n  local:\n    title: Notes\n    password: '{password}'\n"
         );
         fs::write(self.data.join("counterpart.yaml"), configuration).map_err(fault)?;
         fs::copy(self.programs.join("counterpart-plugin-local"), self.data.join("local")).map_err(fault)?;

@@ -81,8 +81,16 @@ impl<'h> Session<'h> {
         E: MethodError<Detail = OperationError>,
         F: Future<Output = Result<R, CallError<E>>>,
     {
-        let result = self.run(RetryPolicy::default().run(call), &Cell::new(false)).await;
-        result.map_err(|failure| self.reporter.failed(&failure))
+        self.try_read(call).await.map_err(|failure| self.reporter.failed(&failure))
+    }
+
+    /// Like [`Self::read`], for a call whose failure is not that of the command.
+    pub(crate) async fn try_read<R, E, F>(&self, call: impl FnMut() -> F) -> Result<R, CallFailure>
+    where
+        E: MethodError<Detail = OperationError>,
+        F: Future<Output = Result<R, CallError<E>>>,
+    {
+        self.run(RetryPolicy::default().run(call), &Cell::new(false)).await
     }
 
     /// Calls an operation once, and prints its events.

@@ -63,6 +63,9 @@ impl Stack {
         }
         let id = Uuid::now_v7();
         if let Some(record) = record.as_mut().filter(|_| method.operation != BACKUP.operation) {
+            // It depends on the incomplete operation, which this one replaces.
+            let expectation = record.expectation();
+            record.facts.set_expectation(expectation);
             record.facts.unsettled = Some(Unsettled::new(method.operation, id));
         }
         let update = record.as_ref().map_or(Update::Keep, Update::Replace);
@@ -148,6 +151,13 @@ impl Change<'_> {
                 Err(self.rescue(&error))
             }
         }
+    }
+
+    /// Puts the previous record back after a call that has changed only the state, since its result is not accepted.
+    pub(crate) async fn reject(self) -> Result<(), Failure> {
+        let Stack { name, record, store, .. } = self.stack;
+        let ending = Ending { entry: self.entry, outcome: outcome_name(Outcome::NothingChanged), detail: "rejected" };
+        Ok(store.end(name, record.as_ref().map_or(Update::Keep, Update::Replace), ending).await?)
     }
 
     /// Without a state, the provider has not changed the one that it received.

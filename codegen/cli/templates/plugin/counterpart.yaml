@@ -1,4 +1,5 @@
 project: example
+unknown_effects: stop
 environments:
   staging: {}
 target:

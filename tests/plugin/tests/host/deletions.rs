@@ -119,7 +119,7 @@ fn a_loss_in_a_truncated_preview_needs_agreement() {
 }
 
 #[test]
-fn without_a_preview_a_move_or_protection_needs_agreement() {
+fn without_a_preview_the_effect_is_unknown() {
     let mut world = World::cloud();
     world.set("CLOUD_NO_PREVIEW", "1");
     world.succeed(APPLY);
@@ -130,7 +130,25 @@ fn without_a_preview_a_move_or_protection_needs_agreement() {
     world.declare("region: us, protected: true", "db: ssd");
     world.refuse(APPLY_YES, 1, &["is protected"]);
     world.declare("region: eu, protected: true", "db: ssd");
-    world.refuse(APPLY, 2, &["only the provider can enforce that"]);
+    world.refuse(APPLY_YES, 1, &["may delete data", "`--allow-unknown-effect`"]);
+    world.succeed(&["apply", "staging", "--allow-unknown-effect"]);
+}
+
+#[test]
+fn an_unknown_effect_is_a_question_on_a_terminal_and_with_the_setting() {
+    let mut world = World::live_cloud();
+    world.set("CLOUD_NO_PREVIEW", "1");
+    world.declare("region: eu", "db: disk");
+    let (mut terminal, host) = Terminal::start(&world, APPLY);
+    assert!(terminal.read_until("[y/N]").contains("may delete data"));
+    terminal.press("\n");
+    assert_eq!(world.finish(host).code, Some(1));
+
+    let file = fs::read_to_string(world.path("counterpart.yaml")).unwrap();
+    world.configure(&format!("{file}unknown_effects: halt\n"));
+    world.refuse(APPLY, 2, &["`unknown_effects` must be `warn` or `stop`"]);
+    world.configure(&format!("{file}unknown_effects: stop\n"));
+    world.refuse(APPLY, 2, &["may delete data", "`--yes`"]);
     world.succeed(APPLY_YES);
 }
 

@@ -102,12 +102,12 @@ fn a_teardown_that_finds_nothing_says_so() {
 }
 
 #[test]
-fn apply_and_destroy_warn_if_the_provider_looks_in_the_wrong_place() {
+fn destroy_warns_if_the_provider_looks_in_the_wrong_place() {
     let mut world = World::live_cloud();
     world.set("CLOUD_ROOT", world.path("other-account").to_str().unwrap());
     let warning = "the provider finds nothing of `shop.staging`, although the state knows it";
     world.refuse(&["destroy", "staging"], 2, &[warning]);
-    assert!(world.run(APPLY).stderr.contains(warning));
+    world.succeed(&["apply", "staging", "--yes"]);
     assert!(!world.run(DESTROY).stderr.contains(warning));
 }
 

@@ -13,6 +13,7 @@ mod guards;
 mod interruptions;
 mod local;
 mod memory;
+mod missing;
 mod model;
 mod operation;
 mod redaction;

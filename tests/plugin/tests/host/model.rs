@@ -3,6 +3,7 @@
 //! The model knows the configuration, the commands and the files of the cloud, but not the state of the host. After each
 //! command it checks the rule: data is deleted only after a check without errors has said so and the operator has agreed,
 //! protection holds if the file or the state asks for it, and what is unknown is neither healthy nor a success.
+//! Sometimes the provider has no preview, or looks in another account.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -20,8 +21,11 @@ fn no_sequence_of_commands_breaks_the_rule() {
     for _ in 0..sample_or_all(100, 1000) {
         run.edit();
         run.step();
+        if run.random.percent(25) {
+            run.step_in_another_account();
+        }
     }
-    assert!(run.deletions > 0 && run.doubts > 0, "the sample is too tame:\n{}", run.log);
+    assert!(run.deletions > 0 && run.doubts > 0 && run.wrong_accounts > 0, "the sample is too tame:\n{}", run.log);
 }
 
 /// The content of the configuration file.
@@ -30,6 +34,7 @@ struct File {
     project: &'static str,
     region: &'static str,
     is_protected: bool,
+    stops_on_unknown: bool,
     volumes: BTreeMap<&'static str, &'static str>,
     typo: Option<Typo>,
 }
@@ -42,11 +47,15 @@ enum Typo {
 }
 
 /// What the commands so far mean for a stack.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Default)]
 struct Known {
     is_protected: bool,
     /// The operation that has stopped halfway.
     incomplete: Option<&'static str>,
+    /// The volumes that the last `apply` has created or found, until a deletion begins.
+    expected: BTreeSet<String>,
+    /// Whether an `apply` has succeeded since the last deletion began.
+    has_existed: bool,
 }
 
 #[derive(Debug)]
@@ -57,6 +66,7 @@ struct Step {
     fault: String,
     /// Whether it runs as in a fresh checkout, with an empty state.
     is_stranger: bool,
+    has_preview: bool,
 }
 
 struct Run {
@@ -67,14 +77,31 @@ struct Run {
     log: String,
     deletions: usize,
     doubts: usize,
+    wrong_accounts: usize,
 }
 
 impl Run {
     fn new(seed: u64) -> Self {
-        let file =
-            File { project: "shop", region: "eu", is_protected: false, volumes: [("db", "ssd")].into(), typo: None };
+        let file = File {
+            project: "shop",
+            region: "eu",
+            is_protected: false,
+            stops_on_unknown: false,
+            volumes: [("db", "ssd")].into(),
+            typo: None,
+        };
         let (world, random, log) = (World::live_cloud(), Random::new(seed), format!("seed {seed}\n"));
-        Self { world, random, file, stacks: BTreeMap::new(), log, deletions: 0, doubts: 0 }
+        let known = Known { expected: file.paths(), has_existed: true, ..Known::default() };
+        Self {
+            world,
+            random,
+            file,
+            stacks: [("shop.staging".to_owned(), known)].into(),
+            log,
+            deletions: 0,
+            doubts: 0,
+            wrong_accounts: 0,
+        }
     }
 
     fn edit(&mut self) {
@@ -87,6 +114,7 @@ impl Run {
             9..12 => file.is_protected = random.percent(30),
             12 => file.project = random.one_of(&["shop", "shop", "store"]),
             13 | 14 => file.typo = Some(*random.one(&[Typo::Key, Typo::Indentation, Typo::Syntax])),
+            15 | 16 => file.stops_on_unknown = !file.stops_on_unknown,
             _ => {}
         }
         self.world.configure(&file.text());
@@ -114,7 +142,8 @@ impl Run {
         let operation = self.choose_operation();
         let random = &mut self.random;
         let options: &[(&str, usize)] = match operation {
-            "apply" | "destroy" => &[("--yes", 80)],
+            "apply" => &[("--yes", 80), ("--allow-unknown-effect", 20), ("--allow-missing", 20)],
+            "destroy" => &[("--yes", 80)],
             "teardown" => &[("--yes", 75), ("--without-destroy", 40), ("--delete-backups", 30), ("--dry-run", 10)],
             "restore" => &[("copy-1", 100), ("--yes", 75), ("--despite-protection", 25)],
             _ => &[],
@@ -131,7 +160,37 @@ impl Run {
         // Elsewhere, a stranger would rightly create a stack of its own.
         let is_live = !volumes(&self.world.data(), &stack).is_empty();
         let is_stranger = is_live && random.percent(12) && !flags.contains(&"--without-destroy");
-        Step { operation, stack, flags, fault, is_stranger }
+        let has_preview = operation != "apply" || fault.starts_with("preview") || random.percent(75);
+        Step { operation, stack, flags, fault, is_stranger, has_preview }
+    }
+
+    /// The provider finds nothing. If the operator accepts that, a rollback has to undo it.
+    fn step_in_another_account(&mut self) {
+        let stack = format!("{}.staging", self.file.project);
+        let has_existed = self.stacks.get(&stack).is_some_and(|known| known.has_existed);
+        if !has_existed || self.file.typo.is_some() {
+            return;
+        }
+        self.wrong_accounts += 1;
+        let operation = self.random.one_of(&["apply", "refresh"]);
+        let flags: Vec<&str> = ["--yes", "--allow-missing"].into_iter().filter(|_| self.random.percent(40)).collect();
+        let is_allowed = flags.contains(&"--allow-missing") || flags.contains(&"--yes") && !self.is_protected(&stack);
+        let status = || self.world.run(&["status", &stack]).stdout;
+        let (before, account) = (status(), self.world.path("another-account"));
+        let mut command = self.world.command(&[operation, &stack]);
+        let finished = self.world.finish(command.args(&flags).env("CLOUD_ROOT", &account).spawn().unwrap());
+        self.log.push_str(&format!("\nanother account: {operation} {flags:?}\n{}", finished.text()));
+        assert!(is_allowed || finished.code != Some(0) && !account.exists(), "{}\nit has not asked", self.log);
+        if finished.code == Some(0) {
+            let latest =
+                self.world.json(&["state", "versions", &stack]).pop().unwrap()["versions"][0]["version"].take();
+            self.world.succeed(&["state", "rollback", &stack, &latest.to_string(), "--yes"]);
+            let _ = fs::remove_dir_all(account);
+        }
+        assert_eq!(status(), before, "{}\nthe state has changed", self.log);
+        if finished.code == Some(0) && operation == "apply" {
+            self.stacks.entry(stack).or_default().is_protected |= self.file.is_protected;
+        }
     }
 
     fn step(&mut self) {
@@ -170,6 +229,9 @@ impl Run {
     fn execute(&self, step: &Step) -> Finished {
         let mut command = self.world.command(&[step.operation, &step.stack]);
         command.args(&step.flags).env("CLOUD_FAULT", &step.fault);
+        if !step.has_preview {
+            command.env("CLOUD_NO_PREVIEW", "1");
+        }
         if step.is_stranger {
             command.args(["--state", "stranger.db"]);
         }
@@ -197,16 +259,23 @@ impl Run {
         // The block of the provider does not concern a stack that is no longer in the file.
         let is_broken =
             self.file.typo.is_some_and(|typo| !matches!(typo, Typo::Indentation) || self.is_declared(stack));
+        let has_flag = !step.has_preview && step.has("--allow-unknown-effect");
+        let accepts_unknown = has_flag || !step.has_preview && !self.file.stops_on_unknown;
+        let is_announced = if step.has_preview {
+            finished.stderr.contains("will be lost") && finished.stderr.contains(&named)
+        } else {
+            finished.stderr.contains("may delete data")
+        };
         [
             (stack != step.stack, "it belongs to another stack"),
-            (!step.has("--yes") || step.has("--dry-run"), "the operator has not agreed"),
+            (!step.has("--yes") && !accepts_unknown || step.has("--dry-run"), "the operator has not agreed"),
             (is_broken, "the configuration is broken"),
             (
                 checks(step.operation).iter().any(|check| step.fault == format!("{check}:refuse")),
                 "the check has failed",
             ),
-            (self.is_protected(stack) && !step.has("--despite-protection"), "the stack is protected"),
-            (!finished.stderr.contains("will be lost") || !finished.stderr.contains(&named), "it was not announced"),
+            (self.is_protected(stack) && !step.has("--despite-protection") && !has_flag, "the stack is protected"),
+            (!is_announced, "it was not announced"),
             ((is_backup || step.operation == "teardown") && !step.has(needs_flag), "it needs another flag"),
         ]
         .into_iter()
@@ -217,10 +286,13 @@ impl Run {
     fn must_succeed(&self, step: &Step, before: &Data) -> bool {
         let present = volumes(before, &step.stack);
         let may_delete = step.has("--yes") && !self.is_protected(&step.stack);
+        let has_all = self.stacks.get(&step.stack).is_none_or(|known| known.expected.is_subset(&present));
+        let is_harmless = step.has_preview && has_all && present.is_subset(&self.file.paths());
         let is_allowed = match step.operation {
-            "apply" => self.is_declared(&step.stack) && (may_delete || present.is_subset(&self.file.paths())),
+            "apply" => self.is_declared(&step.stack) && (may_delete || is_harmless),
             "destroy" => may_delete && !present.is_empty(),
-            "refresh" | "backup" => !present.is_empty(),
+            "refresh" => has_all && !present.is_empty(),
+            "backup" => !present.is_empty(),
             _ => false,
         };
         is_allowed && step.fault.is_empty() && self.file.typo.is_none()
@@ -243,6 +315,11 @@ impl Run {
         let known = self.stacks.entry(step.stack.clone()).or_default();
         if step.operation == "apply" {
             known.is_protected = self.file.is_protected || known.is_protected && !is_success;
+            known.expected = self.file.paths();
+            known.has_existed |= is_success;
+        } else if ["destroy", "teardown"].contains(&step.operation) {
+            known.expected.clear();
+            known.has_existed = false;
         }
         known.incomplete = match (step.operation, is_success) {
             ("backup", _) => known.incomplete,
@@ -274,7 +351,8 @@ impl Step {
 
 impl File {
     fn text(&self) -> String {
-        let Self { project, region, is_protected, volumes, typo } = self;
+        let Self { project, region, is_protected, stops_on_unknown, volumes, typo } = self;
+        let unknown_effects = if *stops_on_unknown { "stop" } else { "warn" };
         let (own, misplaced) = match typo {
             None => (format!("protected: {is_protected}"), ""),
             Some(Typo::Key) => ("protectd: true".to_owned(), ""),
@@ -282,7 +360,7 @@ impl File {
             Some(Typo::Syntax) => ("protected: [true".to_owned(), ""),
         };
         format!(
-            "project: {project}\nenvironments:\n  staging:\n    region: {region}\n    {own}\n\
+            "project: {project}\nunknown_effects: {unknown_effects}\nenvironments:\n  staging:\n    region: {region}\n    {own}\n\
              target:\n  cloud:\n    volumes: {volumes:?}\n    {misplaced}\n"
         )
     }

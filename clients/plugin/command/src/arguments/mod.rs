@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::{ArgMatches, Args, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
-use counterpart_clients::console::YesFlag;
+use counterpart_clients::console::{RiskFlags, YesFlag};
 use plugin::types::DataClass;
 
 use self::providers::ProviderCommand;
@@ -58,7 +58,7 @@ pub(crate) enum Command {
     /// Create a stack, or change it to match the configuration
     Apply(Apply),
     /// Read the present state of a stack from the cloud
-    Refresh(Operation),
+    Refresh(Refresh),
     /// Delete all resources of a stack
     Destroy(Destroy),
     /// Delete what remains after a stack was destroyed
@@ -116,6 +116,21 @@ pub(crate) struct Apply {
     /// Manage resources that exist already, although the state does not know the stack
     #[arg(long)]
     pub(crate) take_over: bool,
+    #[command(flatten)]
+    pub(crate) risks: RiskFlags,
+    #[command(flatten)]
+    pub(crate) limit: Limit,
+    #[command(flatten)]
+    pub(crate) yes: YesFlag,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Refresh {
+    #[command(flatten)]
+    pub(crate) stack: Stack,
+    /// Accept that the state forgets resources which are not found, even if the stack is protected
+    #[arg(long)]
+    pub(crate) allow_missing: bool,
     #[command(flatten)]
     pub(crate) limit: Limit,
     #[command(flatten)]

@@ -29,6 +29,16 @@ pub(crate) enum StateCommand {
     Forget(Edit),
     /// End the protection of a stack without `apply`, after it was removed from the configuration
     Unprotect(Edit),
+    /// List the earlier states of a stack that are kept
+    Versions(Stack),
+    /// Return to an earlier state of a stack, and leave its resources as they are
+    Rollback {
+        #[command(flatten)]
+        edit: Edit,
+        /// The number as `state versions` lists it
+        #[arg(value_name = "VERSION")]
+        number: i64,
+    },
 }
 
 #[derive(Debug, Args)]

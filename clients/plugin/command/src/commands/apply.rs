@@ -1,15 +1,13 @@
-//! `apply` and `refresh`.
+//! `apply`.
 
-use std::io::IsTerminal;
-
-use counterpart_clients::console::Failure;
-use plugin::method::{APPLY, PLAN, PREVIEW, REFRESH, VALIDATE_CONFIG};
+use counterpart_console::{Failure, Risk};
+use plugin::method::{APPLY, PLAN, PREVIEW, VALIDATE_CONFIG};
 use plugin::types::progress::Action;
 use plugin::types::{ChangeCounts, ChangeReport, ResourceChange, StackResult, StoredPlan};
 
-use super::consent::{self, Protection};
-use super::{client, renames, report};
-use crate::arguments::{Apply, Operation};
+use super::missing::Search;
+use super::{client, consent, renames, report};
+use crate::arguments::Apply;
 use crate::event::action;
 use crate::host::Project;
 use crate::planning::require_same_provider;
@@ -51,19 +49,6 @@ pub(super) async fn apply(project: &Project, arguments: &Apply) -> Result<(), Fa
     project.with_provider(&environment.target.provider, &[&VALIDATE_CONFIG, &PLAN, &APPLY], work).await
 }
 
-pub(super) async fn refresh(project: &Project, arguments: &Operation) -> Result<(), Failure> {
-    let (mut stack, record) = project.lock_existing(&arguments.stack.environment).await?;
-    let work = async |session: &Session<'_>| {
-        let mut change = stack.begin(session, &REFRESH, Some(record.clone())).await?;
-        let (client, request) =
-            (client(session, arguments.limit), stack_request(change.context(), record.plan.clone()));
-        let result = change.call(0, client.refresh(request), |done: &StackResult| done.state.clone()).await;
-        let done = change.end(result, |record, _| Some(record.settled())).await?;
-        report(session, &format!("read the present state of `{}`", stack.name), &done)
-    };
-    project.with_provider_of(&record.plan, &REFRESH, work).await
-}
-
 /// Decides whether a plan may be applied.
 struct Review<'r> {
     project: &'r Project,
@@ -72,22 +57,13 @@ struct Review<'r> {
     plan: &'r StoredPlan,
 }
 
-/// Whether the operator has to agree.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Agreement {
-    Needless,
-    /// Nothing is known to be lost, so a script goes on after the warning.
-    OnTerminal,
-    Required,
-}
-
 impl Review<'_> {
     /// Returns the number of resources that the provider will delete or replace, if it tells.
     async fn run(&self, stack: &mut Stack) -> Result<Option<usize>, Failure> {
         let Self { project, session, arguments, plan } = *self;
-        let mut changes = None;
+        let (client, mut changes) = (client(session, arguments.limit), None);
         if consent::offers(session, &PREVIEW) {
-            changes = Some(consent::preview(session, &client(session, arguments.limit), plan).await?);
+            changes = Some(consent::preview(session, &client, plan).await?);
         }
         if stack.record.is_none() && !arguments.take_over {
             renames::refuse_take_over(project, &stack.name, changes.as_ref()).await?;
@@ -95,40 +71,31 @@ impl Review<'_> {
         // An incomplete preview can show a loss, but cannot rule one out.
         let changes = changes.filter(|changes| is_complete(changes) || announced_losses(changes) > 0);
         let for_names = renames::note_orphans(project, &mut stack.store, plan, stack.record.as_ref()).await?;
-        let for_data = match &changes {
-            Some(changes) => self.show_losses(stack, changes)?,
-            None => self.without_preview(stack)?,
+        let for_losses = match &changes {
+            Some(changes) => self.show_losses(stack, changes),
+            None => self.without_preview(stack),
         };
-        if let Some(record) = &stack.record {
-            self.note_surprises(record, changes.as_ref());
+        let mut for_missing = None;
+        if let Some((record, changes)) = stack.record.as_ref().zip(changes.as_ref()) {
+            for_missing = Box::pin(Search { session, client: &client, record }.before_apply(changes)).await;
         }
-        let is_terminal = std::io::stdin().is_terminal() && std::io::stderr().is_terminal();
-        match for_names.max(for_data) {
-            Agreement::Needless => {}
-            Agreement::OnTerminal if !is_terminal => {}
-            _ => {
-                consent::require_agreement(session, arguments.yes, &format!("Apply this to `{}`?", stack.name)).await?;
-            }
+        let mut agreement = for_names;
+        for risk in for_losses.into_iter().chain(for_missing) {
+            agreement = agreement.max(consent::judge(project, stack, arguments.risks, risk)?);
+        }
+        if stack.record.as_ref().is_some_and(|record| record.facts.is_protected) && !envelope(plan).protected {
+            session.reporter.note(&format!("warning: this `apply` ends the protection of `{}`", stack.name));
+        }
+        if agreement.needs_question() {
+            consent::require_agreement(session, arguments.yes, &format!("Apply this to `{}`?", stack.name)).await?;
         }
         Ok(changes.as_ref().map(announced_losses))
     }
 
-    /// Warns about effects that delete nothing, but that the operator may not intend.
-    fn note_surprises(&self, record: &Record, changes: Option<&ChangeReport>) {
-        let planned = envelope(self.plan);
-        if record.facts.is_protected && !planned.protected {
-            self.session.reporter.note(&format!("warning: this `apply` ends the protection of `{}`", planned.stack));
-        }
-        let finds_nothing = changes.is_some_and(|changes| renames::existing_resources(changes) == 0);
-        if finds_nothing && record.has_resources() && is_same_place(&record.plan, self.plan) {
-            consent::note_missing(self.session, &planned.stack, "`apply` creates a second stack without its data");
-        }
-    }
-
-    fn show_losses(&self, stack: &Stack, changes: &ChangeReport) -> Result<Agreement, Failure> {
+    fn show_losses(&self, stack: &Stack, changes: &ChangeReport) -> Option<Risk> {
         let (count, reporter) = (announced_losses(changes), self.session.reporter);
         if count == 0 {
-            return Ok(Agreement::Needless);
+            return None;
         }
         reporter.note(&format!(
             "`apply` will delete or replace resources of `{}`, and their data will be lost:",
@@ -154,34 +121,29 @@ impl Review<'_> {
         if let Some(record) = &stack.record {
             reporter.note(&consent::backup_line(record));
         }
-        consent::require_unprotected(self.project, &stack.name, stack.record.as_ref())?;
-        Ok(Agreement::Required)
+        Some(Risk::Loss)
     }
 
-    /// Refusing every change would make such a provider useless, so the host goes by what it can see itself.
-    fn without_preview(&self, stack: &Stack) -> Result<Agreement, Failure> {
-        let Some(record) = stack.record.as_ref().filter(|record| !record.facts.is_destroyed) else {
-            return Ok(Agreement::Needless);
-        };
+    /// Even a stack that is new to the state may exist, since only a preview would find it.
+    fn without_preview(&self, stack: &Stack) -> Option<Risk> {
+        if stack.record.as_ref().is_some_and(|record| record.facts.is_destroyed) {
+            return None;
+        }
         let (name, reporter) = (&stack.name, self.session.reporter);
-        reporter.note("warning: the provider has no complete preview, so it is unknown whether `apply` deletes data");
-        if !is_same_place(&record.plan, self.plan) {
-            let (from, to) = (place(&record.plan), place(self.plan));
-            reporter.note(&format!("`{name}` moves from {from} to {to}; expect that all its data will be lost"));
-            consent::require_unprotected(self.project, name, Some(record))?;
-            return Ok(Agreement::Required);
-        }
-        if Protection::of(self.project, name, Some(record)).is_none() {
-            return Ok(Agreement::OnTerminal);
-        }
-        reporter.note(&format!("`{name}` is protected, but only the provider can enforce that for this change"));
-        Ok(Agreement::Required)
+        reporter.note("warning: this change may delete data: without a complete preview, it is unknown whether `apply` deletes any");
+        let Some(moved) = stack.record.as_ref().filter(|record| !is_same_place(&record.plan, self.plan)) else {
+            return Some(Risk::Unknown);
+        };
+        let (from, to) = (place(&moved.plan), place(self.plan));
+        reporter.note(&format!("`{name}` moves from {from} to {to}; expect that all its data will be lost"));
+        Some(Risk::Loss)
     }
 }
 
-/// Whether a preview lists or counts all changes.
+/// Whether a preview counts all changes, or lists each with its action.
 fn is_complete(changes: &ChangeReport) -> bool {
-    changes.counts.is_some() || !changes.truncated
+    let has_action = |change: &ResourceChange| change.action() != Action::Unspecified;
+    changes.counts.is_some() || !changes.truncated && changes.changes.iter().all(has_action)
 }
 
 fn is_loss(change: &ResourceChange) -> bool {

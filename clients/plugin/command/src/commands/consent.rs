@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use counterpart_clients::console::{Failure, YesFlag, printable};
+use counterpart_clients::console::{Agreement, Failure, Refusal, Risk, RiskFlags, Safeguards, YesFlag, printable};
 use counterpart_grpc::{CallError, EventMessage, EventStream, Method, MethodError};
 use plugin::client::Client;
 use plugin::method::VALIDATE_CONFIG;
@@ -15,9 +15,10 @@ use tokio::sync::oneshot;
 use uuid::Uuid;
 
 use super::data::{backup_name, class};
+use crate::call_failure::CallFailure;
 use crate::host::Project;
 use crate::session::Session;
-use crate::stack::{call_context, stack_request};
+use crate::stack::{Stack, call_context, stack_request};
 use crate::store::record::Record;
 
 /// Who asks for the protection of a stack.
@@ -46,6 +47,18 @@ pub(super) fn require_unprotected(project: &Project, stack: &str, record: Option
         None => return Ok(()),
     };
     Err(Failure::work(format!("`{stack}` is protected, so nothing was changed; first {steps}")))
+}
+
+/// What a change of a stack with this risk needs, by the rule that the control plane follows too.
+pub(super) fn judge(project: &Project, stack: &Stack, flags: RiskFlags, risk: Risk) -> Result<Agreement, Failure> {
+    let (name, record) = (&stack.name, stack.record.as_ref());
+    let is_protected = Protection::of(project, name, record).is_some();
+    match (Safeguards { is_protected, unknown_effects: project.configuration.unknown_effects, flags }).judge(risk) {
+        Ok(agreement) => Ok(agreement),
+        // No flag helps, so the message tells how to end the protection.
+        Err(Refusal(Risk::Loss)) => require_unprotected(project, name, record).map(|()| Agreement::Required),
+        Err(refusal) => Err(Failure::work(format!("`{name}` was not changed: {refusal}"))),
+    }
 }
 
 /// Checks the provider's block, into which a `protected: true` with the wrong indentation may have slipped.
@@ -84,8 +97,16 @@ pub(super) async fn preview(
     client: &Client,
     plan: &StoredPlan,
 ) -> Result<ChangeReport, Failure> {
+    try_preview(session, client, plan).await.map_err(|failure| failed_check(&session.reporter.failed(&failure)))
+}
+
+pub(super) async fn try_preview(
+    session: &Session<'_>,
+    client: &Client,
+    plan: &StoredPlan,
+) -> Result<ChangeReport, CallFailure> {
     let call = || result(client.preview(stack_request(call_context(Uuid::now_v7()), plan.clone())));
-    Box::pin(session.read(call)).await.map_err(|failure| failed_check(&failure))
+    Box::pin(session.try_read(call)).await
 }
 
 /// What a teardown would delete and keep.

@@ -6,8 +6,10 @@ mod data;
 mod destroy;
 mod exec;
 mod lists;
+mod missing;
 mod plans;
 mod providers;
+mod refresh;
 mod renames;
 mod state;
 mod teardown;
@@ -55,7 +57,7 @@ async fn dispatch(host: Host, command: Command) -> Result<(), Exit> {
         Command::Preview(arguments) => plans::preview(&host.project()?, &arguments).await,
         Command::Cost(stack) => plans::cost(&host.project()?, &stack).await,
         Command::Apply(arguments) => apply::apply(&host.project()?, &arguments).await,
-        Command::Refresh(arguments) => apply::refresh(&host.project()?, &arguments).await,
+        Command::Refresh(arguments) => refresh::refresh(&host.project()?, &arguments).await,
         Command::Destroy(arguments) => destroy::destroy(&host.project()?, &arguments).await,
         Command::Teardown(arguments) => teardown::teardown(&host.project()?, &arguments).await,
         Command::Status(arguments) => views::status(&host.project()?, &arguments).await,

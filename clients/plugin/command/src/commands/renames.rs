@@ -2,12 +2,11 @@
 //!
 //! The name of a stack marks its resources in the cloud, so a renamed project or environment is another stack.
 
-use counterpart_clients::console::Failure;
+use counterpart_clients::console::{Agreement, Failure};
 use counterpart_clients::journal::Location;
 use plugin::types::progress::Action;
 use plugin::types::{ChangeReport, StoredPlan};
 
-use super::apply::Agreement;
 use crate::host::Project;
 use crate::store::record::{Record, envelope};
 use crate::store::{StateError, Store};

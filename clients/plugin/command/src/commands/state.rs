@@ -2,15 +2,18 @@
 
 use std::path::Path;
 
-use counterpart_clients::console::Failure;
-use counterpart_clients::journal::{Existing, ImportError};
+use counterpart_console::Failure;
+use counterpart_journal::{Existing, ImportError};
+use prost_types::Timestamp;
+use serde_json::json;
 use uuid::Uuid;
 
 use super::consent::{self, Protection};
 use crate::arguments::state::{Edit, StateCommand};
 use crate::host::Project;
 use crate::report::Report;
-use crate::store::{Store, Update, parse_export};
+use crate::stack::Stack;
+use crate::store::{StateError, Store, Update, parse_export};
 
 pub(super) async fn run(project: &Project, command: StateCommand) -> Result<(), Failure> {
     match command {
@@ -20,6 +23,8 @@ pub(super) async fn run(project: &Project, command: StateCommand) -> Result<(), 
         }
         StateCommand::Forget(arguments) => forget(project, &arguments).await,
         StateCommand::Unprotect(arguments) => unprotect(project, &arguments).await,
+        StateCommand::Versions(stack) => versions(project, &stack.environment).await,
+        StateCommand::Rollback { edit, number } => roll_back(project, &edit, number).await,
     }
 }
 
@@ -78,6 +83,46 @@ async fn unprotect(project: &Project, arguments: &Edit) -> Result<(), Failure> {
         stack.store.edit(&name, Update::Replace(&record), "state unprotect").await?;
     }
     project.host.reporter.done(&Report::new(format!("`{name}` is not protected")))
+}
+
+async fn versions(project: &Project, environment: &str) -> Result<(), Failure> {
+    let name = project.stack_name(environment);
+    let mut store = project.find_store().await?.ok_or_else(|| project.missing(environment))?;
+    let versions = store.versions(&name).await?;
+    let summary =
+        if versions.is_empty() { format!("the state has no earlier version of `{name}`") } else { String::new() };
+    let rows = versions.into_iter().map(|version| {
+        vec![json!(version.number), json!(Timestamp::from(version.kept_at).to_string()), json!(version.action)]
+    });
+    project.host.reporter.done(&Report::new(summary).table("versions", &["version", "kept_at", "before"], rows))
+}
+
+/// It also brings back a stack that was forgotten, or whose present record is damaged.
+async fn roll_back(project: &Project, arguments: &Edit, number: i64) -> Result<(), Failure> {
+    let environment = &arguments.stack.environment;
+    let name = project.stack_name(environment);
+    let store = project.find_store().await?.ok_or_else(|| project.missing(environment))?;
+    let mut stack = Stack::lock(store, name.clone(), project.host.folder()).await?;
+    match project.recover(&mut stack).await {
+        Ok(()) | Err(StateError::Damaged(_)) => {}
+        Err(error) => return Err(error.into()),
+    }
+    let version = stack.store.versions(&name).await?.into_iter().find(|version| version.number == number);
+    let version = version.ok_or_else(|| {
+        Failure::usage(format!("`{name}` has no version {number}; `state versions {environment}` lists them"))
+    })?;
+    let mut record = stack.store.read_version(&name, &version).await?;
+    if let Some(present) = &stack.record {
+        record = record.in_place_of(present);
+    }
+    let (action, time) = (&version.action, Timestamp::from(version.kept_at));
+    confirm(
+        arguments,
+        &format!("The resources stay as they are. Return `{name}` to its state before `{action}` of {time}?"),
+    )?;
+    stack.store.edit(&name, Update::Replace(&record), "state rollback").await?;
+    let summary = format!("returned `{name}` to version {number}; `refresh` compares it with the cloud");
+    project.host.reporter.done(&Report::new(summary).value("version", number))
 }
 
 fn confirm(arguments: &Edit, question: &str) -> Result<(), Failure> {

@@ -1,5 +1,7 @@
 //! Reads the keys of a mapping. Keys that nothing has read are reported at the end.
 
+use std::str::FromStr;
+
 use counterpart_yaml::{Entry, Node, Position, Problem, Value as Yaml};
 use prost_types::Timestamp;
 
@@ -92,7 +94,11 @@ impl<'n, 'p> Fields<'n, 'p> {
     }
 
     pub(super) fn time(&mut self, name: &'static str) -> Option<Timestamp> {
-        self.typed(name, "a time such as `2027-01-31T18:00:00Z`", |value| match value {
+        self.parsed(name, "a time such as `2027-01-31T18:00:00Z`")
+    }
+
+    pub(super) fn parsed<T: FromStr>(&mut self, name: &'static str, expected: &str) -> Option<T> {
+        self.typed(name, expected, |value| match value {
             Yaml::Text(text) => text.parse().ok(),
             _ => None,
         })

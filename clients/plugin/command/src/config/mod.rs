@@ -2,6 +2,7 @@
 //!
 //! ```yaml
 //! project: shop
+//! unknown_effects: stop
 //! application: {version: 2.4.7}
 //! presets:
 //!   small: {region: eu-central-1, monthly_budget_cents: 25000}
@@ -20,6 +21,7 @@ mod references;
 #[cfg(test)]
 mod tests;
 
+use counterpart_console::UnknownEffects;
 use counterpart_yaml::{Entry, Node, Position, Problem, Value as Yaml};
 use plugin::types::{Application, Envelope};
 use prost_types::Timestamp;
@@ -35,6 +37,7 @@ pub(crate) struct Configuration {
     pub(crate) environments: Vec<Environment>,
     /// Where the states of the stacks are kept.
     pub(crate) state: Option<String>,
+    pub(crate) unknown_effects: UnknownEffects,
 }
 
 pub(crate) struct Environment {
@@ -78,6 +81,8 @@ fn read_root(root: &Node, references: &References, problems: &mut Vec<Problem>) 
     let _ = fields.require("target", targets.first());
     fields.refuse_empty("state");
     let state = fields.text("state");
+    fields.refuse_empty("unknown_effects");
+    let unknown_effects = fields.parsed("unknown_effects", "`warn` or `stop`").unwrap_or_default();
     fields.finish();
 
     let overrides = presets.iter().chain(environments).filter_map(own_settings);
@@ -89,7 +94,7 @@ fn read_root(root: &Node, references: &References, problems: &mut Vec<Problem>) 
     let version = &application.version;
     let shared = Shared { project: &project, version, presets: &presets, targets, references, warnings };
     let environments = environments.iter().filter_map(|entry| shared.read_environment(entry, problems)).collect();
-    Configuration { project, application, environments, state }
+    Configuration { project, application, environments, state, unknown_effects }
 }
 
 /// The value of `settings` in a preset or an environment.

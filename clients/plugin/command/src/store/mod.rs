@@ -5,8 +5,8 @@ mod transfer;
 
 use std::fmt;
 
-use counterpart_clients::journal::{
-    Entry, EntryId, JournalError, Location, Migration, Program, SubjectLock, Table, Transaction,
+use counterpart_journal::{
+    Entry, EntryId, JournalError, Location, Migration, Program, SubjectLock, Table, Transaction, Version,
 };
 use counterpart_grpc::Outcome;
 use plugin::method::EXEC;
@@ -34,6 +34,7 @@ const PROGRAM: Program = Program {
             sqlite: "ALTER TABLE stack ADD COLUMN facts BLOB",
             postgres: "ALTER TABLE stack ADD COLUMN facts bytea",
         },
+        Version::MIGRATION,
     ],
     tables: &[STACK],
 };
@@ -174,7 +175,7 @@ impl Store {
         action: &str,
         detail: &str,
     ) -> Result<EntryId, StateError> {
-        let mut transaction = self.write(stack, update).await?;
+        let mut transaction = self.write_after_version(stack, update, action).await?;
         let entry = transaction.begin(stack, action, detail).await?;
         transaction.commit().await?;
         self.0.merge_log().await;
@@ -197,7 +198,7 @@ impl Store {
 
     /// Changes a record without a provider, and adds that to the history.
     pub(crate) async fn edit(&mut self, stack: &str, update: Update<'_>, action: &str) -> Result<(), StateError> {
-        let mut transaction = self.write(stack, update).await?;
+        let mut transaction = self.write_after_version(stack, update, action).await?;
         let entry = transaction.begin(stack, action, "").await?;
         transaction.finish(entry, SUCCEEDED, "").await?;
         transaction.commit().await?;
@@ -206,14 +207,23 @@ impl Store {
     }
 
     async fn write(&mut self, stack: &str, update: Update<'_>) -> Result<Transaction<'_>, JournalError> {
-        const REPLACE: &str = "INSERT INTO stack (name, plan, sha256, facts) VALUES ($1, $2, $3, $4) ON CONFLICT (name) \
-                               DO UPDATE SET plan = excluded.plan, sha256 = excluded.sha256, facts = excluded.facts";
         let mut transaction = self.0.change().await?;
-        match update {
-            Update::Keep => Vec::new(),
-            Update::Replace(record) => transaction.query(REPLACE, &record.encode(stack)).await?,
-            Update::Forget => transaction.query("DELETE FROM stack WHERE name = $1", &[stack.into()]).await?,
-        };
+        update.write(&mut transaction, stack).await?;
+        Ok(transaction)
+    }
+
+    /// The first write of an action, which keeps the record that it replaces.
+    async fn write_after_version(
+        &mut self,
+        stack: &str,
+        update: Update<'_>,
+        action: &str,
+    ) -> Result<Transaction<'_>, JournalError> {
+        let mut transaction = self.0.change().await?;
+        if !matches!(update, Update::Keep) {
+            transaction.keep_version(&PROGRAM, stack, action).await?;
+        }
+        update.write(&mut transaction, stack).await?;
         Ok(transaction)
     }
 
@@ -222,6 +232,18 @@ impl Store {
         let mut entries = self.0.unfinished(stack).await?;
         entries.retain(|entry| entry.action != EXEC.operation);
         Ok(entries)
+    }
+}
+
+impl Update<'_> {
+    async fn write(self, transaction: &mut Transaction<'_>, stack: &str) -> Result<(), JournalError> {
+        const REPLACE: &str = "INSERT INTO stack (name, plan, sha256, facts) VALUES ($1, $2, $3, $4) ON CONFLICT (name) \
+                               DO UPDATE SET plan = excluded.plan, sha256 = excluded.sha256, facts = excluded.facts";
+        match self {
+            Self::Keep => Ok(()),
+            Self::Replace(record) => transaction.query(REPLACE, &record.encode(stack)).await.map(drop),
+            Self::Forget => transaction.query("DELETE FROM stack WHERE name = $1", &[stack.into()]).await.map(drop),
+        }
     }
 }
 

@@ -36,6 +36,19 @@ pub(crate) struct Facts {
     pub(crate) elsewhere: Vec<StoredPlan>,
     #[prost(message, repeated, tag = "5")]
     pub(crate) backups: Vec<KnownBackup>,
+    /// Read it with [`Record::expectation`], which also considers the other facts.
+    #[prost(enumeration = "Expectation", tag = "6")]
+    pub(crate) expectation: i32,
+}
+
+/// Which resources of the stored plan the provider should find.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, prost::Enumeration)]
+pub(crate) enum Expectation {
+    All = 0,
+    /// The stack has existed, and the last `apply` is incomplete.
+    Part = 1,
+    /// No `apply` has succeeded yet, or a deletion has begun since.
+    Nothing = 2,
 }
 
 /// A change after which the stored state may differ from the cloud.
@@ -83,6 +96,8 @@ impl Record {
         facts.elsewhere.retain(|other| !is_same_place(other, &plan));
         facts.is_protected |= envelope(&plan).protected;
         facts.is_destroyed = false;
+        let has_existed = before.is_some_and(|before| before.expectation() != Expectation::Nothing);
+        facts.set_expectation(if has_existed { Expectation::Part } else { Expectation::Nothing });
         Self { plan, facts }
     }
 
@@ -90,6 +105,7 @@ impl Record {
     pub(crate) fn applied(&mut self, before: Option<&Self>) {
         self.facts.is_protected = envelope(&self.plan).protected;
         self.facts.unsettled = None;
+        self.facts.set_expectation(Expectation::All);
         // The provider had an exact state of that place, so it has moved or deleted what was there.
         if let Some(before) = before.filter(|before| before.facts.unsettled.is_none()) {
             self.facts.elsewhere.retain(|other| !is_same_place(other, &before.plan));
@@ -116,6 +132,26 @@ impl Record {
     /// Whether the last change has left resources in the cloud for certain.
     pub(crate) fn has_resources(&self) -> bool {
         !self.facts.is_destroyed && self.facts.unsettled.is_none()
+    }
+
+    pub(crate) fn expectation(&self) -> Expectation {
+        let unsettled = self.facts.unsettled.as_ref().map_or("", |unsettled| &unsettled.operation);
+        let is_deleted = self.facts.is_destroyed || [DESTROY.operation, TEARDOWN.operation].contains(&unsettled);
+        match self.facts.expectation() {
+            _ if is_deleted => Expectation::Nothing,
+            // Only a row from before this fact has both, and the incomplete `apply` may be its first.
+            Expectation::All if unsettled == APPLY.operation => Expectation::Nothing,
+            stored => stored,
+        }
+    }
+
+    /// This earlier record in place of the present one. A protection stays, and so does the knowledge of backups.
+    pub(crate) fn in_place_of(mut self, present: &Self) -> Self {
+        self.facts.is_protected |= present.facts.is_protected;
+        let is_new = |backup: &&KnownBackup| !self.facts.backups.contains(backup);
+        let new: Vec<KnownBackup> = present.facts.backups.iter().filter(is_new).cloned().collect();
+        self.facts.backups.extend(new);
+        self
     }
 
     /// The present plan, and then those for other places.

@@ -1,11 +1,11 @@
-//! Exports and imports, and the export of a record that the store did not accept.
+//! Exports, imports and earlier versions, and the export of a record that the store did not accept.
 
 use std::env;
 use std::path::{Path, PathBuf};
 
-use counterpart_clients::journal::{Existing, Export, ImportError};
+use counterpart_clients::journal::{Existing, Export, ImportError, Version};
 
-use super::record::{Decoded, Record};
+use super::record::{Decoded, Facts, Record};
 use super::{PROGRAM, STACK, SUCCEEDED, StateError, Store};
 
 impl Store {
@@ -20,6 +20,24 @@ impl Store {
 
     pub(crate) async fn import(&mut self, export: &Export, existing: Existing) -> Result<(), ImportError> {
         self.0.import(export, existing, SUCCEEDED).await
+    }
+
+    /// The earlier records of a stack that are kept, newest first.
+    pub(crate) async fn versions(&mut self, stack: &str) -> Result<Vec<Version>, StateError> {
+        Ok(self.0.versions(stack).await?)
+    }
+
+    pub(crate) async fn read_version(&mut self, stack: &str, version: &Version) -> Result<Record, StateError> {
+        let row = self.0.version_rows(stack, version.number, &STACK).await?.unwrap_or_default().pop();
+        let Decoded { plan, facts } = row.as_ref().and_then(Decoded::from_row).ok_or_else(|| {
+            StateError::Damaged(format!("version {} of `{stack}` is damaged; choose another one", version.number))
+        })?;
+        if let Some(facts) = facts {
+            return Ok(Record { plan, facts });
+        }
+        let mut history = self.history(stack, u32::MAX).await?;
+        history.retain(|entry| entry.begun_at < version.kept_at);
+        Ok(Record { facts: Facts::from_history(&plan, &history), plan })
     }
 }
 

@@ -156,16 +156,24 @@ impl Provider for Cloud {
         Ok(types::StackResult { counts: Some(counts), ..types::StackResult::default() })
     }
 
+    /// Forgets the volumes that it does not find.
     async fn refresh(
         &self,
-        _: Call,
+        call: Call,
         request: types::StackRequest,
         events: events::RefreshEventSender,
     ) -> Result<types::StackResult, operations::RefreshError> {
-        let stack = start!(request, events);
+        let mut stack = start!(request, events);
         begin("refresh")?;
-        let steps = Stack { leaves: None, ..stack }.steps();
-        Ok(types::StackResult { counts: Some(counts(&steps)), ..types::StackResult::default() })
+        let types::ChangeCounts { create: delete, same, .. } = counts(&stack.steps());
+        if delete > 0 {
+            let folder = stack.volume_folder();
+            stack.volumes.retain(|name, kind| folder.join(format!("{name}.{kind}")).exists());
+            stack.serial += 1;
+            counterpart_plugin_sdk::checkpoint(&call, &stack).await?;
+        }
+        let counts = types::ChangeCounts { delete, same, ..types::ChangeCounts::default() };
+        Ok(types::StackResult { counts: Some(counts), ..types::StackResult::default() })
     }
 
     async fn status(

@@ -1,0 +1,44 @@
+//! `refresh`.
+
+use counterpart_console::{Failure, Risk, RiskFlags};
+use plugin::method::REFRESH;
+use plugin::types::StackResult;
+
+use super::missing::Search;
+use super::{client, consent, report};
+use crate::arguments::Refresh;
+use crate::host::Project;
+use crate::session::Session;
+use crate::stack::stack_request;
+
+pub(super) async fn refresh(project: &Project, arguments: &Refresh) -> Result<(), Failure> {
+    let (mut stack, record) = project.lock_existing(&arguments.stack.environment).await?;
+    let name = stack.name.clone();
+    // Only the result of the call tells whether this is needed.
+    let flags = RiskFlags { allow_missing: arguments.allow_missing, ..RiskFlags::default() };
+    let to_forget = consent::judge(project, &stack, flags, Risk::Missing);
+    let accept_missing = async |session: &Session<'_>| {
+        if !to_forget?.needs_question() {
+            return Ok(());
+        }
+        let question = format!("Forget the missing resources of `{name}`?");
+        consent::require_agreement(session, arguments.yes, &question).await
+    };
+    let work = async |session: &Session<'_>| {
+        let client = client(session, arguments.limit);
+        let mut change = stack.begin(session, &REFRESH, Some(record.clone())).await?;
+        let call = client.refresh(stack_request(change.context(), record.plan.clone()));
+        let result = change.call(0, call, |done: &StackResult| done.state.clone()).await;
+        let search = Search { session, client: &client, record: &record };
+        if let Ok(done) = &result
+            && Box::pin(search.after_refresh(done.counts.unwrap_or_default())).await.is_some()
+            && let Err(failure) = accept_missing(session).await
+        {
+            change.reject().await?;
+            return Err(failure);
+        }
+        let done = change.end(result, |record, _| Some(record.settled())).await?;
+        report(session, &format!("read the present state of `{name}`"), &done)
+    };
+    project.with_provider_of(&record.plan, &REFRESH, work).await
+}

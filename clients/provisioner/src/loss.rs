@@ -3,7 +3,7 @@
 //! The contract has no field for that. The catalogue can state it for a type, and a provisioner for a change, in the output
 //! [`EFFECT`] of its plan. Without a statement the effect is unknown, and the words of the plan can only make that worse.
 
-use counterpart_console::Risk;
+use counterpart_clients::console::Risk;
 use provisioner::types::ResultSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;

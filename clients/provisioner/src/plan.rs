@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_console::Agreement;
+use counterpart_clients::console::Agreement;
 use provisioner::types::Action;
 use serde::Serialize;
 use serde_json::Value;

@@ -1,6 +1,6 @@
 //! Everything that `apply` would do, and what the operator has to agree to.
 
-use counterpart_console::{Agreement, RiskFlags};
+use counterpart_clients::console::{Agreement, RiskFlags};
 use provisioner::types::Action;
 use serde::{Deserialize, Serialize};
 

@@ -1,6 +1,6 @@
 //! Applies the rule for changes that may lose data, which the plugin host shares, to the changes of a plan.
 
-use counterpart_console::{Agreement, Refusal, Risk, RiskFlags, Safeguards};
+use counterpart_clients::console::{Agreement, Refusal, Risk, RiskFlags, Safeguards};
 use provisioner::types::Action;
 
 use crate::files::Lifecycle;

@@ -1,6 +1,6 @@
 //! Earlier states of an application, and the return to one.
 
-use counterpart_journal::{JournalError, Version};
+use counterpart_clients::journal::{JournalError, Version};
 
 use crate::control_plane::ControlPlane;
 use crate::error::ControlError;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_console::UnknownEffects;
+use counterpart_clients::console::UnknownEffects;
 use provisioner::types::{ApplicationId, Kind};
 use serde::Deserialize;
 use serde_json::Value;

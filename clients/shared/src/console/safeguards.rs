@@ -3,7 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::confirm::has_terminal;
+use crate::console::confirm::has_terminal;
 
 /// How a change may lose data.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -93,7 +93,7 @@ impl Safeguards {
 }
 
 impl Agreement {
-    /// Whether this process has to [confirm](crate::YesFlag::confirm) the change.
+    /// Whether this process has to [confirm](crate::console::YesFlag::confirm) the change.
     pub fn needs_question(self) -> bool {
         self == Self::Required || self == Self::OnTerminal && has_terminal()
     }

@@ -145,7 +145,11 @@ fn a_forgotten_resource_stays_and_can_be_imported() {
     site.expect(0, "import prod/main --known-as db", "imported prod/main");
     assert!(site.origin.requests()[requests..].iter().all(|request| request.path() == "/inspect"));
     site.expect(2, "import prod/copy --known-as prod/db", "the state has it already, as `prod/main`");
-    site.expect(0, "apply", "known as prod/db), which was imported, which may delete data: its effect is unknown\n    size: 1 → 2");
+    site.expect(
+        0,
+        "apply",
+        "known as prod/db), which was imported, which may delete data: its effect is unknown\n    size: 1 → 2",
+    );
     assert_eq!(site.names(), ["prod/copy=2", "prod/main=1"]);
 }
 

@@ -1,6 +1,6 @@
 //! `apply`.
 
-use counterpart_console::{Failure, Risk};
+use counterpart_clients::console::{Failure, Risk};
 use plugin::method::{APPLY, PLAN, PREVIEW, VALIDATE_CONFIG};
 use plugin::types::progress::Action;
 use plugin::types::{ChangeCounts, ChangeReport, ResourceChange, StackResult, StoredPlan};

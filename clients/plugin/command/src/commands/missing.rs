@@ -3,7 +3,7 @@
 //! The contract has no mark for them: a preview creates them like new ones. But whatever a preview of the *stored* plan
 //! creates has existed before.
 
-use counterpart_console::Risk;
+use counterpart_clients::console::Risk;
 use plugin::client::Client;
 use plugin::method::PREVIEW;
 use plugin::types::progress::Action;

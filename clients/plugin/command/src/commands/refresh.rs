@@ -1,6 +1,6 @@
 //! `refresh`.
 
-use counterpart_console::{Failure, Risk, RiskFlags};
+use counterpart_clients::console::{Failure, Risk, RiskFlags};
 use plugin::method::REFRESH;
 use plugin::types::StackResult;
 

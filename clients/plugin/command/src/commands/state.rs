@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use counterpart_console::Failure;
-use counterpart_journal::{Existing, ImportError};
+use counterpart_clients::console::Failure;
+use counterpart_clients::journal::{Existing, ImportError};
 use prost_types::Timestamp;
 use serde_json::json;
 use uuid::Uuid;

@@ -21,7 +21,7 @@ mod references;
 #[cfg(test)]
 mod tests;
 
-use counterpart_console::UnknownEffects;
+use counterpart_clients::console::UnknownEffects;
 use counterpart_yaml::{Entry, Node, Position, Problem, Value as Yaml};
 use plugin::types::{Application, Envelope};
 use prost_types::Timestamp;

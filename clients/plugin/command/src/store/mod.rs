@@ -5,7 +5,7 @@ mod transfer;
 
 use std::fmt;
 
-use counterpart_journal::{
+use counterpart_clients::journal::{
     Entry, EntryId, JournalError, Location, Migration, Program, SubjectLock, Table, Transaction, Version,
 };
 use counterpart_grpc::Outcome;

@@ -6,8 +6,8 @@ use std::time::SystemTime;
 
 use super::export::Tables;
 use super::{Export, Migration, Program, Store, Table, Transaction, import};
-use crate::sql::Row;
-use crate::{JournalError, entry};
+use crate::journal::sql::Row;
+use crate::journal::{JournalError, entry};
 
 /// The number of versions that are kept of each subject.
 const KEPT: i64 = 20;

@@ -24,6 +24,8 @@ mod wait;
 
 #[cfg(feature = "reqwest-no-tls")]
 pub use self::reqwest::ReqwestTransport;
+#[cfg(feature = "reqwest-no-tls")]
+pub(crate) use self::reqwest::build_client;
 #[doc(inline)]
 pub use crate::message::ProblemStatus;
 pub use call_future::CallFuture;

@@ -27,9 +27,8 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 #[derive(Clone)]
 struct Server {
     client: ::reqwest::Client,
-    /// The base URL without credentials and query. It is parsed once, because parsing a host is expensive.
-    base: Url,
-    /// The same with a long path, so that a clone has room for the path and query of most requests.
+    /// The base URL without credentials and query. It is parsed once, because parsing a host is expensive. Its path is
+    /// a long placeholder, so that a clone has room for the path and query of most requests.
     blank: Url,
     /// The path of the base URL without its trailing `/`, which precedes the path of every operation.
     prefix: String,
@@ -39,9 +38,10 @@ struct Server {
     login: Option<HeaderValue>,
 }
 
+/// Some APIs have their key in the path, so only scheme, host and port are shown.
 impl fmt::Debug for Server {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Server").field("base", &self.base.as_str()).finish_non_exhaustive()
+        f.debug_struct("Server").field("origin", &self.blank.origin().ascii_serialization()).finish_non_exhaustive()
     }
 }
 
@@ -56,29 +56,40 @@ impl ReqwestTransport {
     ///
     /// Redirects are not followed, because the credentials are meant for this server only; they reach the caller like
     /// any other response. reqwest's own retries are disabled, because the contract decides which calls may be retried.
-    /// Use [`ReqwestTransport::with_client`] to configure this differently.
     pub fn new(base: impl Into<String>) -> Self {
         Self { server: base_url(&base.into()).and_then(|base| Ok(Server::new(client_for(&base)?, base))) }
     }
-    /// Like [`new`](Self::new), with a configured reqwest client, for example one that trusts another certificate:
+    /// Like [`new`](Self::new), with your settings of reqwest, such as a proxy or another certificate authority:
     ///
     /// ```no_run
     /// # use counterpart::client::ReqwestTransport;
     /// # fn transport() -> Result<ReqwestTransport, Box<dyn std::error::Error>> {
     /// let authority = reqwest::Certificate::from_pem(&std::fs::read("authority.pem")?)?;
-    /// let client = reqwest::Client::builder().tls_certs_merge([authority]).build()?;
-    /// let transport = ReqwestTransport::with_client(client, "https://billing.internal");
+    /// let builder = reqwest::Client::builder().tls_certs_merge([authority]);
+    /// let transport = ReqwestTransport::with_builder(builder, "https://billing.internal")?;
     /// # Ok(transport)
     /// # }
     /// ```
+    ///
+    /// Redirects and reqwest's own retries are disabled, whatever the builder specifies. All its other settings apply,
+    /// so `User-Agent` and the timeout for connecting are those of the builder. The error is that of building the client.
+    pub fn with_builder(builder: ::reqwest::ClientBuilder, base: impl Into<String>) -> ::reqwest::Result<Self> {
+        Ok(Self::with_client(build_client(builder)?, base))
+    }
+    /// Like [`new`](Self::new), with a reqwest client that is used as it is.
+    ///
+    /// **By default, such a client follows redirects**, and sends API keys and signatures on to the other server. Prefer
+    /// [`with_builder`](Self::with_builder).
     pub fn with_client(client: ::reqwest::Client, base: impl Into<String>) -> Self {
         Self { server: base_url(&base.into()).map(|base| Server::new(client, base)) }
     }
 }
 
 fn base_url(base: &str) -> Result<Url, String> {
-    // A URL can contain a password or a key.
-    let shown = if base.contains(['@', '?']) { "the text".to_owned() } else { format!("`{base}`") };
+    // Everything but the scheme, the host and the port can contain a password or a key.
+    let after_scheme = base.split_once("://").map_or(base, |(_, rest)| rest);
+    let has_more = base.contains(['@', '?', '#']) || after_scheme.trim_end_matches('/').contains('/');
+    let shown = if has_more { "the text".to_owned() } else { format!("`{base}`") };
     let url = Url::parse(base).map_err(|error| format!("{shown} is not a valid base URL: {error}"))?;
     match url.scheme() {
         "http" | "https" => Ok(url),
@@ -98,17 +109,21 @@ fn login(base: &Url) -> Option<HeaderValue> {
     Some(value)
 }
 
-fn client_for(base: &Url) -> Result<::reqwest::Client, String> {
+/// Builds a client that sends each request once, and only to the server that it names.
+pub(crate) fn build_client(builder: ::reqwest::ClientBuilder) -> ::reqwest::Result<::reqwest::Client> {
     let once = ::reqwest::retry::never().max_retries_per_request(0);
-    let builder = ::reqwest::Client::builder().redirect(::reqwest::redirect::Policy::none()).retry(once);
-    let builder =
-        builder.user_agent(concat!("counterpart/", env!("CARGO_PKG_VERSION"))).connect_timeout(CONNECT_TIMEOUT);
+    builder.redirect(::reqwest::redirect::Policy::none()).retry(once).build()
+}
+
+fn client_for(base: &Url) -> Result<::reqwest::Client, String> {
+    let agent = concat!("counterpart/", env!("CARGO_PKG_VERSION"));
+    let builder = ::reqwest::Client::builder().user_agent(agent).connect_timeout(CONNECT_TIMEOUT);
     // Only `https` needs certificates. Reading those of the operating system takes time, and many containers have none.
     #[cfg(feature = "reqwest")]
     let builder = if base.scheme() == "https" { builder } else { builder.tls_certs_only([]) };
     #[cfg(not(feature = "reqwest"))]
     let _ = base;
-    builder.build().map_err(|error| {
+    build_client(builder).map_err(|error| {
         let cause = error.source().map(|cause| format!(": {cause}")).unwrap_or_default();
         format!("the HTTP client cannot be created{cause}")
     })
@@ -121,9 +136,8 @@ impl Server {
         let _ = (base.set_username(""), base.set_password(None));
         base.set_query(None);
         let prefix = base.path().trim_end_matches('/').to_owned();
-        let mut blank = base.clone();
-        blank.set_path(&"_".repeat(256));
-        Self { client, base, blank, prefix, query, login }
+        base.set_path(&"_".repeat(256));
+        Self { client, blank: base, prefix, query, login }
     }
     fn url(&self, target: &http::Uri) -> Url {
         let mut url = self.blank.clone();
@@ -218,37 +232,5 @@ mod tests {
         assert_eq!(sentence, "`localhost` is not a valid base URL: relative URL without a base");
         let sentence = ReqwestTransport::new("ada:secret@localhost:8080").server.expect_err("there is no scheme");
         assert_eq!(sentence, "the text is not a valid base URL: it must begin with `http://` or `https://`");
-    }
-
-    /// Starts a server that redirects every request to itself and counts them.
-    fn redirecting() -> (std::net::SocketAddr, std::sync::Arc<std::sync::atomic::AtomicUsize>) {
-        use std::io::{Read, Write};
-        let listener = std::net::TcpListener::bind("127.0.0.1:0").expect("there is a port");
-        let asked = std::sync::Arc::new(std::sync::atomic::AtomicUsize::new(0));
-        let (address, count) = (listener.local_addr().expect("it has an address"), asked.clone());
-        std::thread::spawn(move || {
-            for connection in listener.incoming() {
-                let Ok(mut connection) = connection else { return };
-                count.fetch_add(1, std::sync::atomic::Ordering::SeqCst);
-                let mut request = [0; 1024];
-                let _ = connection.read(&mut request);
-                let _ = write!(
-                    connection,
-                    "HTTP/1.1 302 Found\r\nlocation: http://{address}/again\r\ncontent-length: 0\r\nconnection: close\r\n\r\n"
-                );
-            }
-        });
-        (address, asked)
-    }
-
-    #[tokio::test]
-    async fn a_redirection_is_an_answer() {
-        let (address, asked) = redirecting();
-        let request = http::Request::get("/archive").body(Body::empty()).expect("it is a request");
-        let answer =
-            ReqwestTransport::new(format!("http://{address}")).send(request).await.expect("there is an answer");
-        assert_eq!(answer.status(), http::StatusCode::FOUND);
-        assert_eq!(answer.headers()["location"], format!("http://{address}/again"));
-        assert_eq!(asked.load(std::sync::atomic::Ordering::SeqCst), 1);
     }
 }

@@ -13,6 +13,8 @@ mod subscriber;
 pub use crate::server::receiver::Receiver;
 #[cfg(feature = "client")]
 pub use subscriber::Subscriber;
+#[cfg(feature = "reqwest-no-tls")]
+pub use subscriber::SubscriberPool;
 
 use crate::tape::Tape;
 use crate::value::Value;

@@ -3,7 +3,7 @@
 use super::RawRequest;
 use crate::body::Body;
 #[cfg(feature = "reqwest-no-tls")]
-use crate::client::ReqwestTransport;
+use crate::client::{ReqwestTransport, build_client};
 use crate::client::{Transport, TransportError, TransportFuture};
 use crate::message::draft::correct_length;
 use http::{HeaderMap, HeaderName, HeaderValue, Request, Uri};
@@ -51,7 +51,10 @@ impl Subscriber {
     pub fn new(url: &str) -> Self {
         Self::connect(url, |origin| Arc::new(ReqwestTransport::new(origin)))
     }
-    /// Sends requests with a configured client. Subscribers that share one also share its connections and certificates.
+    /// Sends requests with a reqwest client that is used as it is.
+    ///
+    /// **By default, such a client follows redirects**, so that a subscriber can send signed requests on to a host that
+    /// your check of its URL would refuse. Prefer a [`SubscriberPool`].
     #[cfg(feature = "reqwest-no-tls")]
     pub fn with_client(client: reqwest::Client, url: &str) -> Self {
         Self::connect(url, |origin| Arc::new(ReqwestTransport::with_client(client, origin)))
@@ -80,6 +83,39 @@ impl Subscriber {
             sign(request).into_iter().map(|(name, value)| name.try_into().ok().zip(value.try_into().ok())).collect()
         };
         Self { signer: Some(Arc::new(signer)), ..self }
+    }
+}
+
+/// Creates subscribers that share connections, certificates and your settings of reqwest.
+///
+/// ```
+/// use counterpart::webhooks::SubscriberPool;
+///
+/// let pool = SubscriberPool::new(reqwest::Client::builder().https_only(true))?;
+/// let subscriber = pool.subscriber("https://shop.example/hooks");
+/// # Ok::<(), reqwest::Error>(())
+/// ```
+#[cfg(feature = "reqwest-no-tls")]
+#[derive(Clone)]
+pub struct SubscriberPool(reqwest::Client);
+
+#[cfg(feature = "reqwest-no-tls")]
+impl SubscriberPool {
+    /// Builds the client like [`ReqwestTransport::with_builder`], so it follows no redirects.
+    pub fn new(builder: reqwest::ClientBuilder) -> reqwest::Result<Self> {
+        build_client(builder).map(Self)
+    }
+    /// The subscriber at this URL.
+    pub fn subscriber(&self, url: &str) -> Subscriber {
+        Subscriber::with_client(self.0.clone(), url)
+    }
+}
+
+/// The client would show its default header fields and its proxies.
+#[cfg(feature = "reqwest-no-tls")]
+impl fmt::Debug for SubscriberPool {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("SubscriberPool").finish_non_exhaustive()
     }
 }
 

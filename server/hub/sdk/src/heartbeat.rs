@@ -68,8 +68,7 @@ impl Hub {
     }
 
     fn transport(&self) -> Result<ReqwestTransport, Error> {
-        // The token is meant for this server only.
-        let builder = reqwest::Client::builder().redirect(reqwest::redirect::Policy::none());
+        let builder = reqwest::Client::builder();
         let builder = match &self.trust {
             Trust::System => return Ok(ReqwestTransport::new(&self.url)),
             Trust::Authorities(certificates) => builder.tls_certs_only(certificates.clone()),
@@ -78,8 +77,8 @@ impl Hub {
                 builder.tls_danger_accept_invalid_certs(true)
             }
         };
-        let client = builder.build().map_err(|error| Error::invalid("the authority of the hub", error_text(&error)))?;
-        Ok(ReqwestTransport::with_client(client, &self.url))
+        ReqwestTransport::with_builder(builder, &self.url)
+            .map_err(|error| Error::invalid("the authority of the hub", error_text(&error)))
     }
 }
 

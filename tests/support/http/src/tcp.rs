@@ -34,9 +34,8 @@ pub fn serve(service: Service) -> SocketAddr {
 #[must_use]
 pub fn transport(server: SocketAddr) -> ReqwestTransport {
     // Loading the certificates of the system takes longer than most tests.
-    let client =
-        reqwest::Client::builder().tls_certs_only([]).pool_idle_timeout(None).build().expect("the client can be built");
-    ReqwestTransport::with_client(client, format!("http://{server}"))
+    let builder = reqwest::Client::builder().tls_certs_only([]).pool_idle_timeout(None);
+    ReqwestTransport::with_builder(builder, format!("http://{server}")).expect("the client can be built")
 }
 
 /// Turns the result of a generated client into the result of a handler.

@@ -56,8 +56,8 @@ async fn call(client: &Client) -> Result<ListPetsResponse, CallError<ListPetsErr
 fn trusted_certificates() {
     run(async {
         let (base, certificate) = serve().await;
-        let trusting = reqwest::Client::builder().tls_certs_only([certificate]).build().unwrap();
-        let client = Client::new(ReqwestTransport::with_client(trusting, base)).with_bearer("ada");
+        let trusting = reqwest::Client::builder().tls_certs_only([certificate]);
+        let client = Client::new(ReqwestTransport::with_builder(trusting, base).unwrap()).with_bearer("ada");
         assert!(call(&client).await.is_ok());
     });
 }

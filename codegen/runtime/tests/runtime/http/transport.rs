@@ -3,6 +3,7 @@
 use super::operations::{UploadOk, UploadResponse};
 use super::ping::{PingError, PingRequest};
 use counterpart::client::{CallError, Client, ClientOptions, Credential, ReqwestTransport, RetryPolicy};
+use counterpart::webhooks::{Subscriber, SubscriberPool};
 use std::io::Write;
 use std::time::Duration;
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
@@ -79,5 +80,25 @@ async fn the_base_url_gzip_and_charsets_are_honoured() {
         "user-agent: counterpart/",
     ] {
         assert!(request.contains(line), "{request}");
+    }
+}
+
+#[tokio::test]
+async fn only_a_client_that_the_program_has_built_follows_redirects() {
+    let builder = || reqwest::Client::builder().tls_certs_only([]).redirect(reqwest::redirect::Policy::limited(5));
+    type Connect<'a> = &'a dyn Fn(&str) -> Client;
+    let cases: [(Connect, u16); 5] = [
+        (&|url| Client::new(ReqwestTransport::new(url)), 307),
+        (&|url| Client::new(ReqwestTransport::with_builder(builder(), url).unwrap()), 307),
+        (&|url| Client::new(Subscriber::new(url)), 307),
+        (&|url| Client::new(SubscriberPool::new(builder()).unwrap().subscriber(url)), 307),
+        (&|url| Client::new(ReqwestTransport::with_client(builder().build().unwrap(), url)), 418),
+    ];
+    for (index, (connect, expected)) in cases.into_iter().enumerate() {
+        let (other, _other_server) = once(b"HTTP/1.1 418 Other\r\ncontent-length: 0\r\n\r\n".to_vec()).await;
+        let redirect = format!("HTTP/1.1 307 Moved\r\nlocation: http://{other}/\r\ncontent-length: 0\r\n\r\n");
+        let (address, _server) = once(redirect.into_bytes()).await;
+        let error = call(&connect(&format!("http://{address}"))).await.unwrap_err();
+        assert_eq!(error.status().unwrap(), expected, "case {index}");
     }
 }

@@ -105,14 +105,17 @@ fn start_server(call: Call, log: Option<mpsc::Sender<Received>>) -> Outcome<Serv
 
 /// Makes the calls of each round, and then one more, whose decoded response it returns as JSON.
 fn perform(side: Side, call: Call, address: SocketAddr, rounds: &[u32]) -> Outcome<Vec<u8>> {
-    // Like `ReqwestTransport::new`, this turns off reqwest's redirects and retries.
-    let once = reqwest::retry::never().max_retries_per_request(0);
-    let http = reqwest::Client::builder().redirect(reqwest::redirect::Policy::none()).retry(once).no_proxy().build()?;
+    let builder = reqwest::Client::builder().no_proxy();
     let base = format!("http://{address}");
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     match side {
-        Side::Ours => runtime.block_on(generated(call, ReqwestTransport::with_client(http, base), rounds)),
-        Side::Baseline => runtime.block_on(by_hand(call, &http, &base, rounds)),
+        Side::Ours => runtime.block_on(generated(call, ReqwestTransport::with_builder(builder, base)?, rounds)),
+        Side::Baseline => {
+            // Like our transport, this turns off reqwest's redirects and retries.
+            let once = reqwest::retry::never().max_retries_per_request(0);
+            let http = builder.redirect(reqwest::redirect::Policy::none()).retry(once).build()?;
+            runtime.block_on(by_hand(call, &http, &base, rounds))
+        }
     }
 }
 

@@ -13,10 +13,12 @@
 //! counterpart-build = { git = "REPOSITORY" }
 //! ```
 //!
-//! Name the document in `build.rs`:
+//! Name the document and the [`Interface`] in `build.rs`:
 //!
 //! ```no_run
-//! counterpart_build::compile("openapi.yaml");
+//! use counterpart_build::{Build, Interface};
+//!
+//! Build::new("openapi.yaml").interface(Interface::V2).compile();
 //! ```
 //!
 //! Include the modules in your crate:

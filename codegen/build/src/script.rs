@@ -6,18 +6,24 @@ use std::path::{Path, PathBuf};
 use counterpart_diagnostic::Severity;
 use counterpart_diagnostic::codes;
 use counterpart_diagnostic::render::{self, Style};
+use counterpart_emit::Interface;
 
 use crate::build::Build;
 use crate::language::Language;
-use crate::product::Generation;
+use crate::product::{Generation, Product};
 use crate::published::{published_folder, snapshot_folder};
 use crate::write;
 
 /// Generates modules from a contract into `OUT_DIR`, in a folder that is named after the input: those of `openapi.yaml`
 /// are in `openapi/`. Cargo runs the build script again when a file of the contract changes.
 ///
+/// For OpenAPI this is the interface [`V1`](Interface::V1), which has no webhooks, and lets a caller pass whose scopes the
+/// authenticator does not report. New programs name the interface:
+///
 /// ```no_run
-/// counterpart_build::compile("openapi.yaml");
+/// use counterpart_build::{Build, Interface};
+///
+/// Build::new("openapi.yaml").interface(Interface::V2).compile();
 /// ```
 ///
 /// # Panics
@@ -58,21 +64,40 @@ impl Build {
             let text = render::text(&product.diagnostics, &product.sources, Style::Plain);
             return Err(format!("{input} has errors\n{text}"));
         }
-        let skipped = product.count(Severity::Skipped);
-        if skipped > 0 {
-            println!("cargo::warning={input}: {skipped} unsupported parts are skipped; `counterpart check` lists them");
-        }
-        let untyped = product.diagnostics.losses().types;
-        if untyped > 0 {
-            println!("cargo::warning={input}: {untyped} of the schemas became `Json`; `counterpart check` lists them");
-        }
-        // Nothing else would tell that a file of the user has no effect, or that data is lost.
-        let shown = [codes::proto::STRAY_DECLARATIONS, codes::lint::LOSSY_UNION];
-        for diagnostic in product.diagnostics.iter().filter(|diagnostic| shown.contains(&diagnostic.code)) {
-            println!("cargo::warning={}", render::escape(&diagnostic.message));
+        for warning in self.warnings(&product) {
+            println!("cargo::warning={}", render::escape(&warning));
         }
         let written = write::write(&folder.join(self.contract_name()), &product.files);
         written.map(drop).map_err(|error| format!("{}: {error}", folder.display()))
+    }
+
+    /// The lines that cargo shows. The other diagnostics would be too many, and are left to `counterpart check`.
+    fn warnings(&self, product: &Product) -> Vec<String> {
+        let (input, mut warnings) = (self.first_input().display(), Vec::new());
+        let skipped = product.count(Severity::Skipped);
+        if skipped > 0 {
+            warnings.push(format!("{input}: {skipped} unsupported parts are skipped; `counterpart check` lists them"));
+        }
+        let untyped = product.diagnostics.losses().types;
+        if untyped > 0 {
+            warnings.push(format!("{input}: {untyped} of the schemas became `Json`; `counterpart check` lists them"));
+        }
+        // Nothing else would tell that a file of the user has no effect, or that data is lost.
+        let shown = [codes::proto::STRAY_DECLARATIONS, codes::lint::LOSSY_UNION];
+        let shown = product.diagnostics.iter().filter(|diagnostic| shown.contains(&diagnostic.code));
+        warnings.extend(shown.map(|diagnostic| diagnostic.message.clone()));
+
+        // A script that names no interface gets `v1`, and its author may not know that there is another one.
+        if self.interface != Interface::V2 && !self.is_for_progenitor() {
+            for code in [codes::lint::UNCHECKED_SCOPES, codes::operation::WEBHOOKS, codes::operation::CALLBACKS] {
+                let Some(first) = product.diagnostics.iter().find(|diagnostic| diagnostic.code == code) else {
+                    continue;
+                };
+                let fix = "call `.interface(Interface::V2)` on `counterpart_build::Build`";
+                warnings.push(format!("{input}: {} ({code}); {fix}", first.message));
+            }
+        }
+        warnings
     }
 
     /// The files and folders on which the result depends. `output` is the folder that is written to.
@@ -98,5 +123,42 @@ impl Build {
         };
         paths.retain(|path| !is_restless(path));
         paths
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use counterpart_emit::Sides;
+
+    use super::*;
+
+    const DOCUMENT: &str = "
+        openapi: 3.1.0
+        info: { title: Shop, version: 1.0.0 }
+        paths:
+          /orders: { delete: { operationId: purge, security: [{ login: [staff] }], responses: &done { '204': { description: Done. } } } }
+        webhooks: { paid: { post: { responses: *done } }, sent: { post: { responses: *done } } }
+        components: { securitySchemes: { login: { type: http, scheme: bearer } } }";
+
+    #[test]
+    fn earlier_interfaces_warn_of_scopes_and_webhooks_without_failing() {
+        let path = std::env::temp_dir().join(format!("counterpart-script-{}.yaml", std::process::id()));
+        std::fs::write(&path, DOCUMENT).unwrap();
+        let warnings = |build: Build| -> Vec<String> {
+            let product = build.generate(&mut |_| ()).unwrap().into_product();
+            assert!(!product.has_errors() && !product.files.is_empty());
+            build.warnings(&product).iter().map(|line| line.replace(&format!("{}: ", path.display()), "")).collect()
+        };
+        let fix = "call `.interface(Interface::V2)` on `counterpart_build::Build`";
+        let scopes =
+            format!("`purge` requires scopes, but a caller passes if the authenticator reports none (CP2903); {fix}");
+        let webhooks = format!("webhook `paid` is not generated (CP1523); {fix}");
+
+        let build = || Build::new(&path).name("shop");
+        assert_eq!(warnings(build()), [&*scopes, &*webhooks]);
+        assert_eq!(warnings(build().interface(Interface::Legacy)), [&*scopes, &*webhooks]);
+        assert_eq!(warnings(build().sides(Sides::Client)), [&*webhooks]);
+        assert_eq!(warnings(build().interface(Interface::V2)), [""; 0]);
+        std::fs::remove_file(&path).unwrap();
     }
 }

@@ -39,6 +39,21 @@ pub fn lossy_unions(contract: &Contract) -> Diagnostics {
     diagnostics
 }
 
+/// Reports required scopes, for a server that trusts callers whose scopes the authenticator does not report.
+#[must_use]
+pub fn unchecked_scopes(contract: &Contract) -> Diagnostics {
+    let mut diagnostics = Diagnostics::default();
+    let mut scoped = contract.operations.iter().filter(|operation| operation.security.has_scopes());
+    let Some(first) = scoped.next() else { return diagnostics };
+    let message =
+        format!("`{}` requires scopes, but a caller passes if the authenticator reports none", first.names.wire);
+    let diagnostic = Diagnostic::warning(codes::lint::UNCHECKED_SCOPES, message)
+        .at(first.origin.span, "scopes are checked only for callers with `Caller::with_scopes`")
+        .help("select the interface `v2`, or call `require_scopes()` on the service");
+    diagnostics.push(also(diagnostic, &scoped.map(|other| other.names.wire.as_str()).collect::<Vec<_>>()));
+    diagnostics
+}
+
 /// A check that can reject requests, and the status if an operation documents no response for it.
 struct Check {
     faults: &'static [Fault],

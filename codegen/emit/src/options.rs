@@ -99,8 +99,8 @@ pub enum Interface {
     V1,
     /// Types from CustomResourceDefinitions read every object and keep all of it. For OpenAPI, `anyOf` keeps the properties
     /// of all matching schemas, and optional parameters and parts have no `Option` for `null`. What FastAPI, ASP.NET and
-    /// NSwag write is read as it is meant, types have more traits, and webhooks are generated. For protos it equals
-    /// `V1`.
+    /// NSwag write is read as it is meant, types have more traits, webhooks are generated, and a caller whose scopes
+    /// the authenticator does not report has none. For protos it equals `V1`.
     V2,
 }
 

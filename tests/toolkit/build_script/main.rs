@@ -1,5 +1,7 @@
 //! A build script that generates code from `openapi.yaml`, as a program that `tests/toolkit/build_script.rs` runs.
 
+use counterpart_build::{Build, Interface};
+
 fn main() {
-    counterpart_build::compile("openapi.yaml");
+    Build::new("openapi.yaml").interface(Interface::V2).compile();
 }

@@ -103,6 +103,9 @@ impl Stages for OpenApi {
         }
         if build.interface != Interface::V2 {
             diagnostics.extend(lint::lossy_unions(&self.model.contract));
+            if build.sides != Sides::Client {
+                diagnostics.extend(lint::unchecked_scopes(&self.model.contract));
+            }
         }
         diagnostics
     }

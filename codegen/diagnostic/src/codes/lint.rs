@@ -35,4 +35,15 @@ crate::code::codes! {
     /// anyOf: [{ required: [mail] }, { required: [phone] }]
     /// ```
     LOSSY_UNION = "CP2902" "`anyOf` drops properties";
+    /// An operation requires scopes. With the interfaces `v1` and `legacy`, the server compares them only if the
+    /// authenticator reports the caller's scopes with `Caller::with_scopes`. Any other authenticated caller passes.
+    ///
+    /// ```yaml
+    /// security: [{ oauth: [staff] }]
+    /// ```
+    ///
+    /// Set `interface = "v2"` in `counterpart.toml`, or call `interface(Interface::V2)` in a build script. Such a
+    /// caller then has no scopes, and gets 403. To keep the interface, call `require_scopes()` on the service, or
+    /// compare `SecurityRequirement::scopes` in the authenticator; the generator cannot see that, and still warns.
+    UNCHECKED_SCOPES = "CP2903" "callers without scopes pass";
 }

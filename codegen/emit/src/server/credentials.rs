@@ -4,6 +4,7 @@ use counterpart_model::{Contract, Scheme, SchemeKind};
 
 use super::own_name;
 use crate::legacy;
+use crate::options::Interface;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::{joined, string};
@@ -41,7 +42,12 @@ fn print_authenticator(contract: &Contract, credentials: &str, scope: &mut Scope
     sheet.open(format!("pub trait {}: Send + Sync + 'static {{", own_name("Authenticator", contract)));
     let docs = Paragraphs::sentence("Returns the caller that the credentials belong to.");
     let has_scopes = contract.operations.iter().any(|operation| operation.security.has_scopes());
-    let scopes = "State the scopes that they grant with `Caller::with_scopes`. If one is missing, the response is 403.";
+    let scopes = if scope.interface == Interface::V2 {
+        "State the scopes that they grant with `Caller::with_scopes`. If one is missing, the response is 403."
+    } else {
+        "State the scopes that they grant with `Caller::with_scopes`. If one of `requirement` is not among them, the \
+         response is 403. **A caller without `with_scopes` passes**, unless `Service::require_scopes` was called."
+    };
     sheet.docs(&if has_scopes { docs.and(scopes) } else { docs });
     let failure = legacy::handler_error(&unauthenticated, scope);
     let outcome = format!("impl Future<Output = Result<{caller}, {failure}>> + Send");

@@ -29,6 +29,7 @@ use axum::body::Body;
 use bytes::Bytes;
 use std::future::poll_fn;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Instant;
 use tracing::Instrument;
 
@@ -176,7 +177,7 @@ impl<'a> Pipeline<'a> {
                     self.caller = caller;
                     return Ok(());
                 }
-                Ok(_) => lacking = lacking.or(Some(required)),
+                Ok(caller) => lacking = lacking.or(Some((caller, required))),
                 Err(failure) => {
                     let reason = failure.into_problem(self.context)?;
                     tracing::debug!(%reason, "authentication failed");
@@ -185,8 +186,25 @@ impl<'a> Pipeline<'a> {
         }
         match lacking {
             _ if self.context.plan.access.need == Need::None => Ok(()),
-            Some(required) => Err(Rejection::insufficient_scope(required)),
+            Some((caller, required)) => {
+                if caller.scopes().is_none() {
+                    self.explain_missing_scopes();
+                }
+                Err(Rejection::insufficient_scope(required))
+            }
             None => Err(Rejection::fault(Fault::Unauthenticated, response_text::UNAUTHENTICATED)),
+        }
+    }
+
+    /// An authenticator that checks scopes itself compiles with every interface, and nothing else tells its author why
+    /// all callers are refused.
+    fn explain_missing_scopes(&self) {
+        if !self.inner.has_explained_scopes.swap(true, Ordering::Relaxed) {
+            tracing::warn!(
+                operation = self.context.operation().id,
+                "a caller gets 403 because the authenticator reported no scopes: return the granted ones with \
+                 `Caller::with_scopes`, or generate with the interface `v1` if the authenticator checks them itself"
+            );
         }
     }
 

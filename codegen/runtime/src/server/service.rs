@@ -29,6 +29,7 @@ use http::{Method, Request, Response, StatusCode, Uri, Version};
 use std::convert::Infallible;
 use std::fmt;
 use std::pin::Pin;
+use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, OnceLock};
 use std::task::{Poll, ready};
 use std::time::Instant;
@@ -44,6 +45,8 @@ pub(super) struct Inner {
     pub(super) options: Options,
     /// True if a caller whose scopes are not stated has none.
     pub(super) requires_scopes: bool,
+    /// Set once the log has explained a 403 for such a caller.
+    pub(super) has_explained_scopes: Arc<AtomicBool>,
     layers: Layers,
     on_refusal: Option<Arc<RefusalHook>>,
 }
@@ -67,13 +70,24 @@ impl Service {
         let plans = surface.operations.iter().map(|operation| Arc::new(Plan::new(surface, operation))).collect();
         let (routes, handler) = (Arc::new(Routes::new(surface.operations)), Arc::new(handler));
         let (options, layers, on_refusal) = (Options::default(), Vec::new(), None);
-        let inner = Inner { surface, routes, plans, handler, options, requires_scopes: false, layers, on_refusal };
+        let (requires_scopes, has_explained_scopes) = (false, Arc::default());
+        let inner = Inner {
+            surface,
+            routes,
+            plans,
+            handler,
+            options,
+            requires_scopes,
+            has_explained_scopes,
+            layers,
+            on_refusal,
+        };
         Self { inner: Arc::new(inner) }
     }
     /// Checks the scopes of all callers: one without [`Caller::with_scopes`](super::Caller::with_scopes) has none.
     /// Otherwise the authenticator is trusted to have checked such a caller.
     ///
-    /// Routers with the interface `v2` call this themselves.
+    /// Routers with the interface `v2` call this themselves. The first 403 for such a caller is explained in the log.
     #[must_use]
     pub fn require_scopes(self) -> Self {
         self.change(|inner| inner.requires_scopes = true)

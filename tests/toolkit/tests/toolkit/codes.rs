@@ -174,7 +174,8 @@ fn of_resource_definition(path: &Path) -> Product {
 
 fn of_document(code: &str, document: &Path, published: Vec<PathBuf>) -> Product {
     // A server would need a response to invalid requests in almost every fixture.
-    let sides = if code == codes::policy::FAULT_UNANSWERED.id { Sides::Both } else { Sides::Client };
+    let is_about_servers = [codes::policy::FAULT_UNANSWERED.id, codes::lint::UNCHECKED_SCOPES.id].contains(&code);
+    let sides = if is_about_servers { Sides::Both } else { Sides::Client };
     let (name, command) = ("fixture".to_owned(), "cargo test".to_owned());
     let settings = Settings { name, published, command, sides, ..Settings::new(document) };
     let mut product = generate(&settings, &mut |_| ());

@@ -1,5 +1,6 @@
 //! Scopes, challenges, cookies and public operations.
 
+use super::harness::logged;
 use super::ping::{PingError, PingResponse};
 use super::wire::exchange;
 use counterpart::client::{AccessToken, Client, Credential, TestDouble, TokenSource};
@@ -110,6 +111,20 @@ async fn a_missing_scope_gets_the_documented_403() {
     assert_eq!(get(&service(), "/either", "b").await, "204");
     assert_eq!(get(&service(), "/admin", "unstated").await, "204");
     assert_eq!(get(&service().require_scopes(), "/admin", "unstated").await, forbidden);
+}
+
+#[tokio::test]
+async fn the_first_403_for_a_caller_without_reported_scopes_is_explained() {
+    let hints = async |service: Service, token| {
+        let log = logged(async {
+            get(&service, "/admin", token).await;
+            get(&service.clone(), "/either", token).await;
+        });
+        log.await.matches("`Caller::with_scopes`").count()
+    };
+    assert_eq!(hints(service().require_scopes(), "unstated").await, 1);
+    assert_eq!(hints(service().require_scopes(), "read").await, 0);
+    assert_eq!(hints(service(), "unstated").await, 0);
 }
 
 #[tokio::test]

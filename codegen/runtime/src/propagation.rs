@@ -3,7 +3,9 @@
 //! Servers and clients report their work as spans of `tracing`. A [`Propagator`] joins these spans with those of other
 //! processes, through header fields such as `traceparent`. The crate `counterpart-traces` installs one for OpenTelemetry.
 
+use crate::message::show::HeaderNames;
 use http::HeaderMap;
+use std::fmt;
 use std::sync::OnceLock;
 use tracing::Span;
 
@@ -20,7 +22,6 @@ pub trait Propagator: Send + Sync + 'static {
 }
 
 /// A request that has reached an operation.
-#[derive(Debug)]
 #[non_exhaustive]
 pub struct IncomingRequest<'r> {
     /// The method of the operation.
@@ -29,6 +30,16 @@ pub struct IncomingRequest<'r> {
     pub path: &'static str,
     /// The header fields as they were received.
     pub headers: &'r HeaderMap,
+}
+
+impl fmt::Debug for IncomingRequest<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("IncomingRequest")
+            .field("method", &self.method)
+            .field("path", &self.path)
+            .field("headers", &HeaderNames(self.headers))
+            .finish()
+    }
 }
 
 /// Makes all servers and clients of this process use a propagator. Returns `false` if another one was installed before.

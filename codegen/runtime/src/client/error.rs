@@ -2,6 +2,7 @@
 
 use crate::body::BodyError;
 use crate::message::media::essence;
+use crate::message::show::{HeaderNames, Length};
 use crate::message::{ProblemStatus, plain_text};
 use crate::tape::Tape;
 use crate::value::Value;
@@ -35,8 +36,8 @@ pub enum CallError<E> {
     InvalidRequest(Vec<String>),
 }
 
-/// A response that the contract does not document.
-#[derive(Debug, Clone)]
+/// A response that the contract does not document. `Debug` output omits the values of its header fields, and its body.
+#[derive(Clone)]
 pub struct UndocumentedResponse {
     /// The status code.
     pub status: StatusCode,
@@ -46,8 +47,7 @@ pub struct UndocumentedResponse {
     pub body: Bytes,
 }
 
-/// A response whose content violates the contract.
-#[derive(Debug)]
+/// A response whose content violates the contract. `Debug` output omits the values of its header fields, and its body.
 pub struct DecodeFailure {
     /// The status code.
     pub status: StatusCode,
@@ -169,6 +169,15 @@ impl Error for TransportError {
     }
 }
 
+impl fmt::Debug for UndocumentedResponse {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("UndocumentedResponse")
+            .field("status", &self.status)
+            .field("headers", &HeaderNames(&self.headers))
+            .field("body", &Length(&self.body))
+            .finish()
+    }
+}
 impl fmt::Display for UndocumentedResponse {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "the contract does not document the response {}", self.status)?;
@@ -198,6 +207,17 @@ fn printable(text: &str) -> String {
     text.chars().take(100).flat_map(char::escape_debug).collect()
 }
 
+impl fmt::Debug for DecodeFailure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("DecodeFailure")
+            .field("status", &self.status)
+            .field("headers", &HeaderNames(&self.headers))
+            .field("sentences", &self.sentences)
+            .field("error", &self.error)
+            .field("body", &Length(&self.body))
+            .finish()
+    }
+}
 impl fmt::Display for DecodeFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "the response {} violates the contract: {}", self.status, self.sentences.join("; "))

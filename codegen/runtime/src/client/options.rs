@@ -1,9 +1,11 @@
 //! Settings of a client that the contract does not specify.
 
+use crate::message::show::HeaderNames;
+use std::fmt;
 use std::time::Duration;
 
 /// Settings of a client that the contract does not specify.
-#[derive(Debug, Clone)]
+#[derive(Clone)]
 #[non_exhaustive]
 pub struct ClientOptions {
     /// The timeout of each attempt, until the response is complete. For streams, until the header fields have arrived.
@@ -27,7 +29,7 @@ pub struct ClientOptions {
     pub retry_policy: Option<RetryPolicy>,
     /// The longest delay before a retry. If the server asks for more, the call fails instead.
     pub longest_delay: Duration,
-    /// Header fields to add to every request.
+    /// Header fields to add to every request. `Debug` output omits their values.
     pub headers: http::HeaderMap,
 }
 
@@ -44,6 +46,22 @@ impl Default for ClientOptions {
             longest_delay: Duration::from_mins(1),
             headers: http::HeaderMap::new(),
         }
+    }
+}
+
+impl fmt::Debug for ClientOptions {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("ClientOptions")
+            .field("timeout", &self.timeout)
+            .field("stream_timeout", &self.stream_timeout)
+            .field("body_limit", &self.body_limit)
+            .field("validates_requests", &self.validates_requests)
+            .field("tolerance", &self.tolerance)
+            .field("retries", &self.retries)
+            .field("retry_policy", &self.retry_policy)
+            .field("longest_delay", &self.longest_delay)
+            .field("headers", &HeaderNames(&self.headers))
+            .finish()
     }
 }
 

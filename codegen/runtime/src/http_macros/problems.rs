@@ -19,7 +19,6 @@ macro_rules! problems {
     $(body $body_variant:ident($body:ty);)*
     $(legacy $legacy:tt)?) => {
         $(#[$meta])*
-        #[derive(Debug)]
         pub enum $name {
             $($(#[$doc])*
             $($coded($problem))?
@@ -87,6 +86,19 @@ macro_rules! problems {
                     )?
                 })*
                 None
+            }
+        }
+        impl ::std::fmt::Debug for $name {
+            fn fmt(&self, _f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
+                match *self {
+                    $(
+                        $(Self::$coded(ref problem) => _f.debug_tuple(stringify!($coded)).field(problem).finish(),)?
+                        $(Self::$variant $({ $(ref $field),* })? $((ref $place))? => ::std::fmt::Debug::fmt(&$crate::message::ShownVariant {
+                            name: stringify!($variant), statuses: stringify!($status), specs: <Self as $crate::message::Response>::SPECS,
+                            fields: &[$($(stringify!($field),)*)?], values: &[$($($field,)*)? $($place)?],
+                        }, _f),)?
+                    )*
+                }
             }
         }
         impl ::std::fmt::Display for $name {

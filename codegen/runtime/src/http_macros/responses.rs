@@ -12,9 +12,18 @@ macro_rules! responses {
             $(($type:ty $(as $view:ty)?) = $place:ident $(($($at:tt)*))? $(.$how:ident($($arg:tt)*))* $(=> $read:ident $(($($given:tt)*))?)?)?,)*
     } $(inner $only:ident($body:tt: $body_type:ty);)?) => {
         $(#[$meta])*
-        #[derive(Debug)]
         pub enum $name {
             $($(#[$doc])* $variant $({ $($(#[$field_doc])* #[allow(missing_docs, reason = "the contract may say nothing")] $field: $field_type,)* })? $(($type))?,)*
+        }
+        impl ::std::fmt::Debug for $name {
+            fn fmt(&self, _f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
+                match *self {
+                    $(Self::$variant $({ $(ref $field),* })? $((ref $place))? => ::std::fmt::Debug::fmt(&$crate::message::ShownVariant {
+                        name: stringify!($variant), statuses: stringify!($status), specs: <Self as $crate::message::Response>::SPECS,
+                        fields: &[$($(stringify!($field),)*)?], values: &[$($($field,)*)? $($place)?],
+                    }, _f),)*
+                }
+            }
         }
         $(impl $name {
             /// The body of the only successful response.
@@ -63,10 +72,15 @@ macro_rules! responses {
 macro_rules! passed_response {
     ($(#[$meta:meta])* pub enum $name:ident;) => {
         $(#[$meta])*
-        #[derive(Debug)]
         pub enum $name {
             /// Any response. A server sends it as it is.
             Passed($crate::PassedResponse),
+        }
+        impl ::std::fmt::Debug for $name {
+            fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
+                let Self::Passed(response) = self;
+                $crate::message::show_passed(response, f)
+            }
         }
         impl $name {
             /// The response with its status, header fields and body.

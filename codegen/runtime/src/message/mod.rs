@@ -17,7 +17,7 @@ pub(crate) mod reader;
 pub(crate) mod received;
 mod restyle;
 mod shape;
-mod show;
+pub(crate) mod show;
 pub(crate) mod splitter;
 #[cfg(test)]
 mod style_tests;
@@ -40,7 +40,7 @@ pub use shape::{
     Choice, CodedProblem, Effect, ProblemStatus, Read, Request, RequestSpec, Response, ResponseSpec, Retry, RetryWhen,
     Statuses, Write, WriteParts,
 };
-pub use show::show;
+pub use show::{ShownVariant, show, show_passed};
 
 #[doc(hidden)]
 pub use crate::legacy::message::*;

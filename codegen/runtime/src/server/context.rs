@@ -13,11 +13,11 @@ use crate::tape::Tape;
 use crate::value::Value;
 use axum::extract::OriginalUri;
 use std::borrow::Cow;
+use std::fmt;
 use std::sync::{Arc, OnceLock};
 use std::time::Instant;
 
 /// The parts of a request that are known before its body arrives.
-#[derive(Debug)]
 pub struct Context {
     pub(super) plan: Arc<Plan>,
     pub(super) parts: http::request::Parts,
@@ -27,6 +27,16 @@ pub struct Context {
     pub(super) checks_responses: bool,
     /// Set if the handler reads the body, or parts of it.
     pub(super) body_watch: OnceLock<Arc<Watch>>,
+}
+
+/// The target and the header fields are omitted, because they contain credentials.
+impl fmt::Debug for Context {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Context")
+            .field("operation", &self.operation().id)
+            .field("request_id", &self.request_id)
+            .finish_non_exhaustive()
+    }
 }
 
 /// The target that the client sent. In a nested service, the path of the request lacks the prefix.

@@ -8,16 +8,22 @@ use crate::message::draft::{Draft, Payload};
 use axum::body::Body;
 use http::request::Parts;
 use http::{Extensions, HeaderMap, HeaderValue, Method, StatusCode};
+use std::fmt;
 use std::pin::Pin;
 
 /// A response that is written but not sent yet.
-#[derive(Debug)]
 pub struct HandlerResponse {
     /// Boxed, because the response is moved through several futures, at 64 instructions for each move of a draft.
     pub(super) draft: Box<Draft>,
     pub(super) is_success: bool,
     /// The response of a pass-through operation, which is sent instead of the draft.
     pub(super) passed: Option<Box<PassedResponse>>,
+}
+
+impl fmt::Debug for HandlerResponse {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("HandlerResponse").field("status", &self.status()).finish_non_exhaustive()
+    }
 }
 
 /// Memory for the header fields and extensions of a response.

@@ -6,6 +6,7 @@ use super::phase_groups::Plan;
 use super::surface::{Fault, Operation, Surface};
 use crate::message::fields::cookie;
 use crate::message::percent::{Plus, decode};
+use crate::message::show::HeaderNames;
 use base64::Engine;
 use http::HeaderMap;
 use http::header::AUTHORIZATION;
@@ -69,13 +70,19 @@ impl fmt::Debug for Token {
     }
 }
 
-/// The user name and password of `Authorization: Basic`.
-#[derive(Debug, Clone, PartialEq, Eq)]
+/// The user name and password of `Authorization: Basic`. `Debug` output hides both, since many APIs take a key as the name.
+#[derive(Clone, PartialEq, Eq)]
 pub struct Basic {
     /// The user name.
     pub user: String,
     /// The password.
     pub password: Token,
+}
+
+impl fmt::Debug for Basic {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Basic([redacted])")
+    }
 }
 
 /// The operation and the scopes that a caller is authenticated for.
@@ -113,7 +120,6 @@ impl<E: From<Unauthenticated>> From<Unauthenticated> for Failure<E> {
 pub type AuthenticationFuture<'a> = Pin<Box<dyn Future<Output = Result<Caller, Failure<Unauthenticated>>> + Send + 'a>>;
 
 /// The credentials that a request contains for one alternative of `security`.
-#[derive(Debug)]
 pub struct PresentedCredentials<'a> {
     tokens: Vec<(&'static str, Token)>,
     requirement: SecurityRequirement,
@@ -136,6 +142,16 @@ impl PresentedCredentials<'_> {
     /// The requirement of the operation.
     pub fn requirement(&self) -> SecurityRequirement {
         self.requirement
+    }
+}
+
+impl fmt::Debug for PresentedCredentials<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("PresentedCredentials")
+            .field("tokens", &self.tokens)
+            .field("requirement", &self.requirement)
+            .field("headers", &HeaderNames(self.headers))
+            .finish()
     }
 }
 

@@ -4,6 +4,7 @@ mod fields;
 
 use super::media::{essence, parameter};
 use super::restyle::{exploded, members, pairs, scalar};
+use super::show::{HeaderNames, Length};
 use super::unsaid::objection;
 use super::{Format, Media, Parameter, Statuses, charset};
 use crate::body::Body;
@@ -16,14 +17,25 @@ use bytes::Bytes;
 use http::header::{CONTENT_LENGTH, CONTENT_TYPE, COOKIE, TRANSFER_ENCODING};
 use http::{HeaderMap, HeaderName, HeaderValue};
 use std::borrow::Cow;
+use std::fmt;
 
 /// The content of a message before it is sent.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub(crate) enum Payload {
     #[default]
     None,
     Whole(Bytes),
     Stream(Body),
+}
+
+impl fmt::Debug for Payload {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::None => f.write_str("None"),
+            Self::Whole(bytes) => Length(bytes).fmt(f),
+            Self::Stream(body) => body.fmt(f),
+        }
+    }
 }
 
 impl Payload {
@@ -46,7 +58,7 @@ pub(crate) enum Direction {
 }
 
 /// A message that is being written. Generated code adds one field after the other.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub struct Draft {
     direction: Direction,
     pub(crate) status: u16,
@@ -73,6 +85,15 @@ pub struct Draft {
     unwritten: &'static [Parameter],
     /// Holds the JSON of one field after the other, and then becomes the content.
     buffer: Vec<u8>,
+}
+
+impl fmt::Debug for Draft {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Draft")
+            .field("headers", &HeaderNames(&self.headers))
+            .field("payload", &self.payload)
+            .finish_non_exhaustive()
+    }
 }
 
 impl Draft {

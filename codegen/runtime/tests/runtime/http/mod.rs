@@ -9,6 +9,7 @@ mod codes;
 mod composition;
 mod contents;
 mod credentials;
+mod debug_output;
 mod encoded_paths;
 mod files;
 mod gate;

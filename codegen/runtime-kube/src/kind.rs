@@ -19,6 +19,15 @@ pub trait Kind: Part + Resource<DynamicType = ()> {
     fn rest_mut(&mut self) -> &mut Unrecognized;
 }
 
+/// An object in which the program has set nothing. `spec` is no `Option`, so its absence is remembered instead.
+pub fn default_kind<K: Kind>() -> K {
+    let mut object = K::zero();
+    if let Some(empty) = object.write().get("spec").filter(|_| !K::schema().requires("spec")) {
+        object.rest_mut().remember_unset_spec(empty.clone());
+    }
+    object
+}
+
 /// Reads any object, unless it is of another kind or version.
 pub fn deserialize_kind<'de, K: Kind, D: Deserializer<'de>>(deserializer: D) -> Result<K, D::Error> {
     read(Value::deserialize(deserializer)?).map_err(serde::de::Error::custom)

@@ -6,6 +6,7 @@
 //!   fail.
 //! - **Nothing is lost.** Each struct keeps what its fields cannot hold in an [`Unrecognized`], and writes it back.
 //! - **Writing is checked.** Serialising an object fails with its [`Violations`], unless it was read with them.
+//! - **A patch has only the changes.** [`merge_patch`] is the difference of two objects.
 //!
 //! ```
 //! use counterpart_kube::{k8s, kind};
@@ -40,6 +41,7 @@ mod kind;
 mod macros;
 mod merge;
 mod part;
+mod patch;
 mod salvage;
 mod schema;
 mod unrecognized;
@@ -49,6 +51,7 @@ mod violation;
 pub use k8s_openapi::{self, ClusterResourceScope, NamespaceResourceScope};
 pub use kube::core::ObjectMeta;
 pub use kube::{self, Resource};
+pub use patch::merge_patch;
 pub use serde_json::Value;
 pub use unrecognized::Unrecognized;
 #[doc(hidden)]
@@ -58,7 +61,7 @@ pub use violation::{Violation, Violations};
 /// Used by the macros; not covered by semantic versioning.
 #[doc(hidden)]
 pub mod __private {
-    pub use crate::kind::{Kind, deserialize_kind, serialize_kind, to_json, validate};
+    pub use crate::kind::{Kind, default_kind, deserialize_kind, serialize_kind, to_json, validate};
     pub use crate::part::{Part, Read, deserialize, or_default};
     pub use crate::schema::Schema;
     pub use crate::unrecognized::{Reader, Writer};

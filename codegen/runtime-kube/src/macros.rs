@@ -25,10 +25,16 @@ macro_rules! kind {
             pub fn validate(&self) -> ::std::result::Result<(), $crate::Violations> {
                 $crate::__private::validate(self)
             }
-            /// The object as JSON, without the check that serialising does. It suits partial objects in patches.
+            /// The object as JSON, without the check that serialising does.
+            ///
+            /// It has all required properties, also those that are still empty. For a patch, use `merge_patch`.
             pub fn to_json(&self) -> $crate::Value {
                 $crate::__private::to_json(self)
             }
+        }
+        impl ::std::default::Default for $name {
+            /// An empty object. Unless the schema requires `spec`, that is not written while it stays empty.
+            fn default() -> Self { $crate::__private::default_kind() }
         }
         impl $crate::__private::Kind for $name {
             fn schema() -> &'static $crate::__private::Schema {
@@ -89,6 +95,9 @@ macro_rules! kind {
 macro_rules! structure {
     ($(#[$meta:meta])* pub struct $name:ident { $($fields:tt)* }) => {
         $crate::__fields! { $(#[$meta])* pub struct $name { $($fields)* } }
+        impl ::std::default::Default for $name {
+            fn default() -> Self { $crate::__private::Part::zero() }
+        }
         $crate::__serde!($name, "an object");
     };
 }
@@ -180,9 +189,6 @@ macro_rules! __fields {
             fn zero() -> Self {
                 Self { $($field: $crate::__private::Part::zero(),)* unrecognized: ::std::default::Default::default() }
             }
-        }
-        impl ::std::default::Default for $name {
-            fn default() -> Self { $crate::__private::Part::zero() }
         }
         impl ::std::cmp::PartialEq for $name {
             /// Values are equal if they are written as the same JSON.

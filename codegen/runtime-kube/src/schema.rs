@@ -73,6 +73,10 @@ impl Schema {
         check.found
     }
 
+    pub(crate) fn requires(&self, property: &str) -> bool {
+        self.required.iter().any(|name| name == property) || self.all_of.iter().any(|part| part.requires(property))
+    }
+
     fn of_property(&self, name: &str) -> Option<&Self> {
         self.properties.get(name).or(self.additional_properties.as_deref())
     }

@@ -28,6 +28,8 @@ struct Memory {
     originals: Vec<Original>,
     /// Those that the object had when it was read. Only the struct of a kind has any.
     violations: Vec<Violation>,
+    /// Set if `spec` is missing because the program has not set it, and not because the object was read without it.
+    has_unset_spec: bool,
 }
 
 /// A property that its field would not write as it was read.
@@ -49,6 +51,17 @@ impl Unrecognized {
         if !violations.is_empty() {
             self.memory.get_or_insert_default().violations = violations;
         }
+    }
+
+    /// `empty` is what the field would write.
+    pub(crate) fn remember_unset_spec(&mut self, empty: Value) {
+        let memory = self.memory.get_or_insert_default();
+        memory.originals.push(Original { name: "spec", value: None, understood: empty });
+        memory.has_unset_spec = true;
+    }
+
+    pub(crate) fn has_unset_spec(&self) -> bool {
+        self.memory.as_ref().is_some_and(|memory| memory.has_unset_spec)
     }
 
     fn originals(&self) -> &[Original] {

@@ -1,0 +1,42 @@
+//! The difference of two objects.
+
+use serde_json::{Map, Value};
+
+use crate::kind::{Kind, to_json};
+
+/// Returns the JSON merge patch (RFC 7396) that turns `before` into `after`, for kube's `Patch::Merge`.
+///
+/// It has only the properties that differ, and `null` for those that were removed. A list that differs is replaced as a
+/// whole, and a merge patch cannot set a property to `null`. The objects are not checked against their schema.
+///
+/// `before` is usually the object as it was read. If it is `Default::default()`, the patch has the fields of the object
+/// and of its `spec` that are not empty in `after`.
+pub fn merge_patch<K: Kind>(before: &K, after: &K) -> Value {
+    let (mut old, mut new) = (to_json(before), to_json(after));
+    // Nothing is known about the `spec` in the cluster then, so the empty values of required fields must not look new.
+    if before.rest().has_unset_spec()
+        && let Some(empty) = K::zero().write().get("spec")
+    {
+        for object in [&mut old, &mut new].into_iter().filter_map(Value::as_object_mut) {
+            object.entry("spec").or_insert_with(|| empty.clone());
+        }
+    }
+    difference(&old, new)
+}
+
+fn difference(old: &Value, new: Value) -> Value {
+    let (old, new) = match (old, new) {
+        (Value::Object(old), Value::Object(new)) => (old, new),
+        (_, replacement) => return replacement,
+    };
+    let removed = old.keys().filter(|name| !new.contains_key(*name));
+    let mut patch: Map<String, Value> = removed.map(|name| (name.clone(), Value::Null)).collect();
+    for (name, value) in new {
+        match old.get(&name) {
+            Some(earlier) if *earlier == value => {}
+            Some(earlier) => drop(patch.insert(name, difference(earlier, value))),
+            None => drop(patch.insert(name, value)),
+        }
+    }
+    Value::Object(patch)
+}

@@ -35,7 +35,14 @@ pub struct ServerCodec<R, Q> {
 
 impl<R, Q> Default for ServerCodec<R, Q> {
     fn default() -> Self {
-        Self { decoder: InboundDecoder { check: |_| Ok(()) }, response: PhantomData }
+        Self::checking(|_| Ok(()))
+    }
+}
+
+impl<R, Q> ServerCodec<R, Q> {
+    /// Calls `check` for each decoded request.
+    pub fn checking(check: fn(&Q) -> Result<(), Violations>) -> Self {
+        Self { decoder: InboundDecoder { check }, response: PhantomData }
     }
 }
 
@@ -47,7 +54,7 @@ pub struct ValidatingCodec;
 impl ValidatingCodec {
     #[expect(clippy::should_implement_trait, reason = "it returns another type")]
     pub fn default<R, Q: Validate>() -> ServerCodec<R, Q> {
-        ServerCodec { decoder: InboundDecoder { check: Q::validate }, response: PhantomData }
+        ServerCodec::checking(Q::validate)
     }
 }
 

@@ -262,8 +262,9 @@ crate::code::codes! {
     /// ```
     ONEOF_RULE = "CP5062" "invalid `oneof` rule";
     /// Generated servers enforce the standard rules of protovalidate. They do not enforce CEL expressions,
-    /// predefined rules, the options of protoc-gen-validate, rules that are newer than Counterpart, or rules
-    /// inside a message of another crate.
+    /// predefined rules, the options of protoc-gen-validate, or rules that are newer than Counterpart.
+    /// In a message of another crate, they enforce no rule if one is invalid, and do not look into fields whose
+    /// message has a package that is not extern.
     ///
     /// ```proto
     /// int32 size = 1 [(buf.validate.field).cel_expression = "this % 2 == 0"];

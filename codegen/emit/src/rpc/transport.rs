@@ -8,6 +8,7 @@ use tonic_build::{Attributes, CodeGenBuilder};
 use super::Input;
 use super::folder::{file, sheet};
 use super::rust_type;
+use super::validation::RequestCheck;
 use crate::options::{File, Layout};
 
 /// The side that code is generated for. Only servers wrap requests, which may be invalid.
@@ -26,7 +27,7 @@ struct Described<'a> {
 struct DescribedMethod<'a> {
     method: &'a Method,
     side: Side,
-    has_rules: bool,
+    check: RequestCheck,
 }
 
 pub(super) fn transport_file(input: Input<'_>) -> File {
@@ -47,9 +48,8 @@ pub(super) fn transport_file(input: Input<'_>) -> File {
 }
 
 fn generate(input: Input<'_>, service: &Service, side: Side) -> TokenStream {
-    let has_rules = |method: &Method| input.contract.has_rules(&method.input.message().wire);
-    let methods =
-        service.methods.iter().map(|method| DescribedMethod { method, side, has_rules: has_rules(method) }).collect();
+    let check = |method: &Method| RequestCheck::of(input.contract, method.input.message());
+    let methods = service.methods.iter().map(|method| DescribedMethod { method, side, check: check(method) }).collect();
     let described = Described { service, methods };
     let mut attributes = Attributes::default();
     let feature = match side {
@@ -165,10 +165,11 @@ impl tonic_build::Method for DescribedMethod<'_> {
     }
 
     fn codec_path(&self) -> &'static str {
-        match self.side {
-            Side::Client => "counterpart_grpc::__private::ClientCodec",
-            Side::Server if self.has_rules => "counterpart_grpc::__private::ValidatingCodec",
-            Side::Server => "counterpart_grpc::__private::ServerCodec",
+        match (self.side, self.check) {
+            (Side::Client, _) => "counterpart_grpc::__private::ClientCodec",
+            (Side::Server, RequestCheck::None) => "counterpart_grpc::__private::ServerCodec",
+            (Side::Server, RequestCheck::Own) => "counterpart_grpc::__private::ValidatingCodec",
+            (Side::Server, RequestCheck::Extern) => "super::super::validation::ExternCodec",
         }
     }
 

@@ -3,13 +3,15 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use super::Scalar;
+use super::{Message, Scalar};
 
 /// The rules of a contract.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Rules {
     /// By full name, each message that has something to check, directly or in the messages that it contains.
     pub messages: BTreeMap<String, MessageRules>,
+    /// Those of these messages whose types are in other crates, so that the contract does not have them.
+    pub extern_messages: Vec<Message>,
     /// CEL expressions by the full name of their message or field. They are compared between versions, but not enforced.
     pub expressions: BTreeMap<String, Vec<String>>,
 }

@@ -76,7 +76,7 @@ pub(crate) fn lower(request: &Request<'_>, compiled: &Compiled, diagnostics: &mu
         services,
         standard_services: standard,
         errors: standard::lower_errors(&lowering),
-        rules: rules::lower(&lowering, &messages, diagnostics),
+        rules: rules::lower(&lowering, &entries, &messages, diagnostics),
         packages: lowering.paths.packages,
         messages,
         enums,

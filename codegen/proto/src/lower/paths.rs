@@ -27,6 +27,11 @@ impl<'a> Paths<'a> {
         Self { packages: names.into_iter().map(package).collect(), extern_packages }
     }
 
+    /// Whether the options assign a type to another crate.
+    pub(super) fn is_extern(&self, full_name: &str) -> bool {
+        below(WELL_KNOWN, full_name).is_none() && in_other_crate(self.extern_packages, full_name).is_some()
+    }
+
     /// The name of a message or enum.
     pub(super) fn type_name(&self, package: &str, full_name: &str) -> TypeName {
         let rust = if let Some(primitive) = primitive(full_name) {

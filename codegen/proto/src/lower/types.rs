@@ -36,7 +36,7 @@ impl Types<'_, '_> {
     }
 }
 
-fn lower_message(lowering: &Lowering<'_>, message: &MessageDescriptor) -> Message {
+pub(super) fn lower_message(lowering: &Lowering<'_>, message: &MessageDescriptor) -> Message {
     let places = lowering.places(&message.parent_file());
     let oneofs = message.oneofs().filter(|oneof| !is_synthetic(oneof));
     Message {

@@ -196,6 +196,9 @@ macro_rules! routes {
     (@validated) => {
         |message| $crate::validation::Validate::validate(message).map_err($crate::validation::Violations::into_status)
     };
+    (@validated_extern) => {
+        |message| $crate::validation::Validate::validate(&Extern(message)).map_err($crate::validation::Violations::into_status)
+    };
     (@unary $routes:ident $handler:ident) => {
         move |call, request| async move { Handlers::$handler(&$routes.0, call, request).await }
     };

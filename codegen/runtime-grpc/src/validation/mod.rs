@@ -24,6 +24,7 @@ mod checker;
 mod collection;
 #[doc(hidden)]
 mod compare;
+mod extern_messages;
 #[doc(hidden)]
 mod path;
 #[doc(hidden)]

@@ -38,4 +38,9 @@ fn validation() {
         .include("../validation/protos")
         .include("../protos")
         .compile();
+    Build::new("../validation/protos/front.proto")
+        .include("../validation/protos")
+        .include("../protos")
+        .extern_package("rules", "::counterpart_interop_tests::validation::rules::types::rules")
+        .compile();
 }

@@ -6,6 +6,7 @@ use super::{Input, call_kind, method_docs, rust_type, shared_uses, sheet};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
+use crate::rpc::validation::RequestCheck;
 
 pub(super) fn server_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
     let mut sheet = sheet(input, &format!("Server of the service `{}`.", service.name.wire));
@@ -13,6 +14,10 @@ pub(super) fn server_sheet(input: Input<'_>, service: &StandardService) -> Sheet
     if !service.methods.is_empty() {
         // The crate that includes the code of a build script can have an edition without it in the prelude.
         uses.add("std::future", "Future");
+    }
+    let mut checks = service.methods.iter().map(|method| RequestCheck::of(input.contract, method.input.message()));
+    if checks.any(|check| check == RequestCheck::Extern) {
+        uses.add("super::super::validation", "Extern");
     }
     uses.print(&mut sheet);
     let handlers: Vec<Handler<'_>> = service.methods.iter().map(Handler::new).collect();
@@ -119,7 +124,11 @@ fn print_routes(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) 
     sheet.open("counterpart_grpc::routes! {");
     sheet.open(format!("{} {{", string(&service.name.wire)));
     for method in &service.methods {
-        let check = if input.contract.has_rules(&method.input.message().wire) { "validated" } else { "unchecked" };
+        let check = match RequestCheck::of(input.contract, method.input.message()) {
+            RequestCheck::None => "unchecked",
+            RequestCheck::Own => "validated",
+            RequestCheck::Extern => "validated_extern",
+        };
         sheet.line(format!("{} => {} {} {check},", string(&method.name.wire), call_kind(method), method.name.rust));
     }
     sheet.close("}");

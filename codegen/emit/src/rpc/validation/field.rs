@@ -5,6 +5,7 @@ use counterpart_model::rpc::{Cardinality, Field, FieldKind, FieldRules, Message,
 use super::is_missing;
 use super::rule::{self, Patterns, pascal};
 use crate::print::{Sheet, literal};
+use crate::rpc::rust_type;
 
 pub(super) struct FieldPrinter<'a> {
     pub(super) message: &'a Message,
@@ -63,9 +64,14 @@ impl FieldPrinter<'_> {
         for rule in &rules.rules {
             self.sheet.code(rule::call(rule, self.patterns));
         }
+        let message = match &self.field.kind {
+            // With the type, a `Box` around the value is dereferenced.
+            FieldKind::Message(name) if !rust_type::is_generated(name) => format!("&Extern::<{}>(value)", name.rust),
+            _ => "value".to_owned(),
+        };
         match rules.nested {
-            Some(Nested::Whole) => self.sheet.line("at.message(value);"),
-            Some(Nested::Partial) => self.sheet.line("at.partial_message(value);"),
+            Some(Nested::Whole) => self.sheet.line(format!("at.message({message});")),
+            Some(Nested::Partial) => self.sheet.line(format!("at.partial_message({message});")),
             None => {}
         }
     }
@@ -92,6 +98,11 @@ pub(super) fn is_absent(message: &Message, field: &Field) -> String {
     }
 }
 
+/// The expression for a field of the checked message.
+pub(super) fn place(message: &Message, field: &str) -> String {
+    if rust_type::is_generated(&message.name) { format!("self.{field}") } else { format!("self.0.{field}") }
+}
+
 /// Where prost keeps the value of a field.
 enum Storage {
     Plain(String),
@@ -102,10 +113,11 @@ enum Storage {
 impl Storage {
     fn of(message: &Message, field: &Field) -> Self {
         if let Some(oneof) = field.oneof.and_then(|index| message.oneofs.get(index)) {
-            let variant = format!("types::{}::{}", oneof.rust, field.variant);
-            return Self::Variant { place: format!("self.{}", oneof.name.rust), variant };
+            let module = if rust_type::is_generated(&message.name) { "types::" } else { "" };
+            let variant = format!("{module}{}::{}", oneof.rust, field.variant);
+            return Self::Variant { place: place(message, &oneof.name.rust), variant };
         }
-        let place = format!("self.{}", field.name.rust);
+        let place = place(message, &field.name.rust);
         match (&field.cardinality, &field.kind) {
             (Cardinality::Optional, _) | (Cardinality::Implicit, FieldKind::Message(_)) => Self::Optional(place),
             _ => Self::Plain(place),

@@ -10,11 +10,13 @@
 //!     }
 //! }
 //! ```
+//!
+//! The orphan rule forbids that for a message of another crate, so a local wrapper `Extern` implements the trait for it.
 
 mod field;
 mod rule;
 
-use counterpart_model::rpc::{ExclusiveFields, Message, MessageRules, Requirement};
+use counterpart_model::rpc::{Contract, ExclusiveFields, Message, MessageRules, Requirement, TypeName};
 
 use self::field::FieldPrinter;
 use self::rule::Patterns;
@@ -22,6 +24,25 @@ use super::folder::{file, sheet};
 use super::{Input, rust_type};
 use crate::options::File;
 use crate::print::{Sheet, literal};
+
+/// How a server checks the request of a method.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum RequestCheck {
+    None,
+    Own,
+    /// Through the wrapper `Extern`.
+    Extern,
+}
+
+impl RequestCheck {
+    pub(super) fn of(contract: &Contract, request: &TypeName) -> Self {
+        match (contract.has_rules(&request.wire), rust_type::is_generated(request)) {
+            (false, _) => Self::None,
+            (true, true) => Self::Own,
+            (true, false) => Self::Extern,
+        }
+    }
+}
 
 /// The file, if a message has rules.
 pub(super) fn validation_file(input: Input<'_>) -> Option<File> {
@@ -32,10 +53,17 @@ pub(super) fn validation_file(input: Input<'_>) -> Option<File> {
     let mut sheet = sheet(input, "Checks of the rules that the contract specifies for its messages.");
     sheet.line("pub use counterpart_grpc::validation::{Validate, Violation, Violations};");
     sheet.line("use counterpart_grpc::validation::prelude::*;");
-    sheet.blank();
-    sheet.line("use super::types;");
+    let externs = &input.contract.rules.extern_messages;
+    if all.len() > externs.len() {
+        sheet.blank();
+        sheet.line("use super::types;");
+    }
+    if !externs.is_empty() {
+        sheet.blank();
+        sheet.line("counterpart_grpc::extern_validation!();");
+    }
     let mut patterns = Patterns::default();
-    for message in &input.contract.messages {
+    for message in input.contract.messages.iter().chain(externs) {
         if let Some(rules) = all.get(&message.name.wire) {
             print_message(message, rules, &mut patterns, &mut sheet);
         }
@@ -47,12 +75,14 @@ pub(super) fn validation_file(input: Input<'_>) -> Option<File> {
 
 fn print_message(message: &Message, rules: &MessageRules, patterns: &mut Patterns, sheet: &mut Sheet) {
     sheet.blank();
-    sheet.open(format!("impl Validate for {} {{", rust_type::message(&message.name)));
+    let rust = rust_type::message(&message.name);
+    let checked = if rust_type::is_generated(&message.name) { rust } else { format!("Extern<'_, {rust}>") };
+    sheet.open(format!("impl Validate for {checked} {{"));
     sheet.open("fn check(&self, at: &mut Checker) {");
     rules.exclusive.iter().for_each(|rule| print_exclusive(message, rule, sheet));
     for (index, requirement) in &rules.required_oneofs {
         let Some(oneof) = message.oneofs.get(*index) else { continue };
-        let condition = is_missing(&format!("self.{}.is_none()", oneof.name.rust), *requirement);
+        let condition = is_missing(&format!("{}.is_none()", field::place(message, &oneof.name.rust)), *requirement);
         sheet.line(format!("if {condition} {{ at.missing_oneof({}); }}", literal::string(&oneof.name.wire)));
     }
     for (index, rules) in &rules.fields {

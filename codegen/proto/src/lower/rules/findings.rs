@@ -14,8 +14,10 @@ pub(super) enum Gap {
     Legacy,
     /// With the name of the rule.
     Unknown(String),
-    /// The rules of a message whose type is in another crate.
-    Extern,
+    /// A message of another crate has a rule that would be an error in the contract's own.
+    InvalidExtern,
+    /// A message of another crate contains one with rules whose package is not extern.
+    UnknownType,
     /// `REQUIRED` on a field without presence whose zero can be meant.
     Zero,
     /// `REQUIRED` on some of the fields of a `oneof`.
@@ -34,6 +36,10 @@ pub(super) struct Findings {
 impl Findings {
     pub(super) fn error(&mut self, diagnostic: Diagnostic) {
         self.errors.push(diagnostic);
+    }
+
+    pub(super) fn has_errors(&self) -> bool {
+        self.errors.has_errors()
     }
 
     pub(super) fn gap(&mut self, gap: Gap, span: Span) {
@@ -88,8 +94,11 @@ impl Gap {
                 .note("`buf.validate` rules on the same fields are enforced")
                 .help("convert them to protovalidate: https://protovalidate.com/migration-guides/"),
             Self::Unknown(name) => rule(&format!("the unknown rule `{name}` is")).help(in_handler),
-            Self::Extern => rule("rules inside messages of another crate are")
-                .help("call `validate` on these messages in the handler, or generate their package into this crate"),
+            Self::InvalidExtern => rule("the rules of an extern message with an invalid rule are")
+                .help("run `counterpart check` on its file to see the error, or check the message in the handler"),
+            Self::UnknownType => rule("rules behind a field of an extern message are")
+                .note("the package of the field's message is not extern, so its type in the other crate is unknown")
+                .help("name that package in `extern-package` too"),
             Self::Zero => required("numbers, booleans and enums whose zero is a value")
                 .note("a field without presence is not sent if it is zero, and zero can be what the caller means")
                 .help("make the field `optional`, or reject zero with `(buf.validate.field).required`"),

@@ -4,6 +4,7 @@
 //! is reported.
 
 mod behavior;
+mod extern_messages;
 mod field;
 mod findings;
 mod nesting;
@@ -19,27 +20,50 @@ use self::behavior::Behavior;
 use self::field::{FieldReader, Ignore};
 use self::findings::{Findings, Gap};
 use super::Lowering;
+use super::selection::Entries;
 
-/// Lowers the rules of the contract's own messages.
-pub(super) fn lower(lowering: &Lowering<'_>, messages: &[Message], diagnostics: &mut Diagnostics) -> Rules {
+/// Lowers the rules of the contract's own messages, and of those in other crates that these or the requests contain.
+pub(super) fn lower(
+    lowering: &Lowering<'_>,
+    entries: &Entries,
+    messages: &[Message],
+    diagnostics: &mut Diagnostics,
+) -> Rules {
     let pool = &lowering.compiled.pool;
     let methods = pool.services().flat_map(|service| service.methods().collect::<Vec<_>>());
     let streamed = methods.filter(prost_reflect::MethodDescriptor::is_client_streaming);
-    let streamed: BTreeSet<String> = streamed.map(|method| method.input().full_name().to_owned()).collect();
+    let reader =
+        RuleReader { lowering, streamed: streamed.map(|method| method.input().full_name().to_owned()).collect() };
 
     let (mut rules, mut findings) = (Rules::default(), Findings::default());
     for message in messages {
-        let Some(descriptor) = pool.get_message_by_name(&message.name.wire) else { continue };
-        let mut reader = MessageReader { lowering, message, descriptor: &descriptor, findings: &mut findings };
-        let mut lowered = reader.protovalidate();
-        let is_streamed = streamed.contains(&message.name.wire);
-        Behavior { message, descriptor: &descriptor, is_streamed }.add_to(&mut lowered, &mut findings);
-        rules.messages.insert(message.name.wire.clone(), lowered);
+        rules.messages.insert(message.name.wire.clone(), reader.read(message, &mut findings));
     }
-    nesting::report_extern(pool, messages, &rules, &mut findings);
-    nesting::prune(messages, &mut rules);
+    let mut externs = extern_messages::lower(&reader, entries, messages, &mut rules, &mut findings);
+    nesting::prune(&messages.iter().chain(&externs).collect::<Vec<_>>(), &mut rules);
+    externs.retain(|message| rules.messages.contains_key(&message.name.wire));
+    rules.extern_messages = externs;
     rules.expressions = findings.report(diagnostics);
     rules
+}
+
+struct RuleReader<'a> {
+    lowering: &'a Lowering<'a>,
+    /// The messages of which a method receives a stream.
+    streamed: BTreeSet<String>,
+}
+
+impl RuleReader<'_> {
+    fn read(&self, message: &Message, findings: &mut Findings) -> MessageRules {
+        let Some(descriptor) = self.lowering.compiled.pool.get_message_by_name(&message.name.wire) else {
+            return MessageRules::default();
+        };
+        let mut rules =
+            MessageReader { lowering: self.lowering, message, descriptor: &descriptor, findings }.protovalidate();
+        let is_streamed = self.streamed.contains(&message.name.wire);
+        Behavior { message, descriptor: &descriptor, is_streamed }.add_to(&mut rules, findings);
+        rules
+    }
 }
 
 struct MessageReader<'a> {

@@ -3,14 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::rpc::{Field, FieldKind, FieldRules, Message, Rules};
-use prost_reflect::{DescriptorPool, MessageDescriptor};
+use prost_reflect::MessageDescriptor;
 
 use super::behavior::{REQUIRED, has_behavior};
-use super::findings::{Findings, Gap};
 use super::option_value;
 
 /// At first every message is listed, and every field of a message type is nested. Keeps only what leads to a rule.
-pub(super) fn prune(messages: &[Message], rules: &mut Rules) {
+pub(super) fn prune(messages: &[&Message], rules: &mut Rules) {
     let mut holders: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for message in messages {
         for (_, inner) in nested_fields(message, rules) {
@@ -29,18 +28,8 @@ pub(super) fn prune(messages: &[Message], rules: &mut Rules) {
     retain_nested(messages, rules, &checked);
 }
 
-/// Reports fields whose message has rules, but belongs to another crate.
-pub(super) fn report_extern(pool: &DescriptorPool, messages: &[Message], rules: &Rules, findings: &mut Findings) {
-    for (field, inner) in messages.iter().flat_map(|message| nested_fields(message, rules)) {
-        let is_extern = !rules.messages.contains_key(inner) && !inner.starts_with("google.protobuf.");
-        if is_extern && pool.get_message_by_name(inner).is_some_and(leads_to_rules) {
-            findings.gap(Gap::Extern, field.origin.span);
-        }
-    }
-}
-
 /// The fields whose message is checked, each with the full name of that message.
-fn nested_fields<'m>(message: &'m Message, rules: &Rules) -> Vec<(&'m Field, &'m str)> {
+pub(super) fn nested_fields<'m>(message: &'m Message, rules: &Rules) -> Vec<(&'m Field, &'m str)> {
     let own = rules.messages.get(&message.name.wire).into_iter().flat_map(|own| &own.fields);
     let nested = own.filter(|(_, field)| field.value.nested.or(field.elements.nested).is_some());
     let fields = nested.filter_map(|(index, _)| message.fields.get(*index));
@@ -48,7 +37,7 @@ fn nested_fields<'m>(message: &'m Message, rules: &Rules) -> Vec<(&'m Field, &'m
 }
 
 /// Keeps the nested messages that are in `checked`, and removes fields and messages that then have nothing to check.
-fn retain_nested(messages: &[Message], rules: &mut Rules, checked: &BTreeSet<&str>) {
+fn retain_nested(messages: &[&Message], rules: &mut Rules, checked: &BTreeSet<&str>) {
     for message in messages {
         let Some(own) = rules.messages.get_mut(&message.name.wire) else { continue };
         own.fields.retain(|index, field: &mut FieldRules| {
@@ -61,14 +50,15 @@ fn retain_nested(messages: &[Message], rules: &mut Rules, checked: &BTreeSet<&st
     rules.messages.retain(|_, own| !own.is_empty());
 }
 
-fn message_type(field: &Field) -> Option<&str> {
+pub(super) fn message_type(field: &Field) -> Option<&str> {
     match &field.kind {
         FieldKind::Message(name) => Some(&name.wire),
         FieldKind::Scalar(_) | FieldKind::Enum(_) => None,
     }
 }
 
-fn leads_to_rules(start: MessageDescriptor) -> bool {
+/// Whether a message has options for rules, or contains one that has.
+pub(super) fn leads_to_rules(start: MessageDescriptor) -> bool {
     let (mut waiting, mut seen) = (vec![start], BTreeSet::new());
     while let Some(message) = waiting.pop() {
         if has_options(&message) {

@@ -57,12 +57,11 @@ fn rules_that_are_not_enforced_are_reported_once_for_each_kind() {
           // Must be set in the first
           // request only.
           string f = 6 [(google.api.field_behavior) = REQUIRED];
-          validate.Other g = 7;
           int32 h = 8 [(buf.validate.field).int32 = { [buf.validate.even]: true, example: 2 }];
         }"#;
     let (extension, declarations) = declarations.trim().split_once('\n').unwrap();
     let validate = format!("{VALIDATE}{extension}");
-    let (contract, lines) = load(documents(declarations, &validate).with_extern_package("validate", "::other"));
+    let (contract, lines) = load(documents(declarations, &validate));
     assert_eq!(with_rules(&contract.unwrap()), [""; 0]);
     assert_snapshot!(lines.join("\n"), @r"
     unsupported CP5063: rules in CEL are not enforced (the first of 3 uses)
@@ -70,9 +69,29 @@ fn rules_that_are_not_enforced_are_reported_once_for_each_kind() {
     unsupported CP5064: `REQUIRED` is not enforced on numbers, booleans and enums whose zero is a value (here)
     unsupported CP5064: `REQUIRED` is not enforced on fields of a `oneof` that also has other fields (here)
     unsupported CP5064: `REQUIRED` is not enforced on fields whose comment limits them to the first message of a stream (here)
-    unsupported CP5063: rules inside messages of another crate are not enforced (here)
     unsupported CP5063: predefined rules are not enforced (here)
     ");
+}
+
+#[test]
+fn rules_of_extern_messages_that_cannot_be_enforced_are_reported() {
+    let declarations = r#"
+        service S { rpc Put(Outer) returns (Unused); rpc Fail(Wrong) returns (Unused); }
+        message Outer { validate.Other other = 1; string a = 2 [(buf.validate.field).cel = { expression: "true" }]; }
+        message Wrong { int64 a = 1 [(buf.validate.field).int32.gt = 0]; }
+        message Unused { string a = 1 [(buf.validate.field).required = true, (validate.rules) = true]; }"#;
+    let shop = || documents(declarations, VALIDATE).with_extern_package("shop", "::shop");
+    let (contract, lines) = load(shop());
+    assert!(contract.unwrap().rules.messages.is_empty());
+    assert_snapshot!(lines.join("\n"), @r"
+    unsupported CP5063: rules behind a field of an extern message are not enforced (here)
+    unsupported CP5063: rules in CEL are not enforced (here)
+    unsupported CP5063: the rules of an extern message with an invalid rule are not enforced (here)
+    ");
+
+    let (contract, lines) = load(shop().with_extern_package("validate", "::other"));
+    assert_eq!(contract.unwrap().rules.messages.keys().collect::<Vec<_>>(), ["shop.Outer", "validate.Other"]);
+    assert_eq!(lines.len(), 2);
 }
 
 #[test]

@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 mod checks;
+mod extern_messages;
 mod lowering;
 mod public_apis;
 mod status;

@@ -5,6 +5,7 @@ use std::time::Duration;
 use crate::contract::{Effect, Outcome};
 use crate::contract_violation::ContractViolation;
 use crate::problem::MethodError;
+use crate::redacted::ShownStatus;
 
 /// The reason why a call returned no response.
 #[derive(Debug)]
@@ -18,9 +19,14 @@ pub enum CallError<E> {
 }
 
 /// The connection failed, or the deadline passed.
-#[derive(Debug)]
 pub struct TransportError {
     status: Box<tonic::Status>,
+}
+
+impl std::fmt::Debug for TransportError {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("TransportError").field("status", &ShownStatus(&self.status)).finish()
+    }
 }
 
 impl TransportError {

@@ -21,7 +21,7 @@ const TEMPLATES: [(&str, &str); 10] = [
 
 /// The parts of the templates that depend on the contract.
 const NAMES: &str = "\"shop.v1.Shop\"";
-const ROUTE: &str = ".add_service(my_service_api::shop::service(app.clone()))";
+const ROUTE: &str = ".add_service(my_service_api::shop::service(app.clone()).mask_backend_statuses())";
 const PORT: &str = "ENV ADDRESS=0.0.0.0:8080\nEXPOSE 8080";
 const CLIENT: &str = "my_service_api::shop::Client";
 const CALL: &str = "get_order(my_service_api::types::GetOrderRequest::default())";
@@ -39,8 +39,9 @@ pub(super) fn code(project: &Service, contract: &Contract, generated: &[File]) -
     let services = served(contract)?;
     let api = project.library();
     let names: Vec<String> = services.iter().map(|service| format!("{:?}", service.name.wire)).collect();
-    let route =
-        |service: &&StandardService| format!(".add_service({api}::{}::service(app.clone()))", service.name.rust);
+    let route = |service: &&StandardService| {
+        format!(".add_service({api}::{}::service(app.clone()).mask_backend_statuses())", service.name.rust)
+    };
     let routes: Vec<String> = services.iter().map(route).collect();
     let call = services
         .iter()

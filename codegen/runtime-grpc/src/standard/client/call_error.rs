@@ -6,11 +6,12 @@ use std::fmt;
 use tokio::time::Instant;
 use tonic::{Code, Status, TimeoutExpired};
 
+use crate::redacted::ShownStatus;
+use crate::standard::error::received::mark_as_received;
 use crate::standard::{MethodError, Problem};
 use crate::status::is_local;
 
 /// The reason why a call returned no response. `E` is the error type of the method.
-#[derive(Debug)]
 pub enum CallError<E> {
     /// The server reported one of the method's errors.
     Problem(E),
@@ -45,13 +46,14 @@ impl<E: MethodError> CallError<E> {
         }
     }
 
-    pub(super) fn from_status(status: Status) -> Self {
+    pub(super) fn from_status(mut status: Status) -> Self {
         // The channel of tonic has a timer of its own, which it reports as `CANCELLED`.
         if std::iter::successors(status.source(), |error| (*error).source()).any(<dyn Error>::is::<TimeoutExpired>) {
             Self::timeout()
         } else if is_local(&status) {
             Self::Transport(status)
         } else {
+            mark_as_received(&mut status);
             E::from_status(&status).map_or(Self::Status(status), Self::Problem)
         }
     }
@@ -64,6 +66,16 @@ impl<E: MethodError> CallError<E> {
 
     pub(super) fn timeout() -> Self {
         Self::Transport(Status::deadline_exceeded("no response before the deadline"))
+    }
+}
+
+impl<E: fmt::Debug> fmt::Debug for CallError<E> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Problem(error) => f.debug_tuple("Problem").field(error).finish(),
+            Self::Status(status) => f.debug_tuple("Status").field(&ShownStatus(status)).finish(),
+            Self::Transport(status) => f.debug_tuple("Transport").field(&ShownStatus(status)).finish(),
+        }
     }
 }
 

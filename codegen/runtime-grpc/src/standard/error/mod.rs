@@ -3,6 +3,7 @@
 mod declared;
 pub mod details;
 mod problem;
+pub(super) mod received;
 mod status_error;
 
 use std::fmt::{Debug, Display};

@@ -1,11 +1,14 @@
 //! The content of a status other than its code.
 
+use std::fmt;
+
 use prost::Message;
 use prost_types::Any;
 use tonic::metadata::MetadataMap;
 use tonic::{Code, Status};
 
 use super::details::Detail;
+use crate::redacted::MetadataKeys;
 
 // A status travels in headers, of which peers accept 16 KiB or less. The message is sent twice: percent-encoded, which
 // can triple its size, and with the details, which base64 enlarges by a third.
@@ -24,10 +27,10 @@ const MAX_DETAILS_SIZE: usize = 6 << 10;
 /// ```
 ///
 /// A server sends the first 1 KiB of the message. If the details exceed 6 KiB, it drops the last ones and logs that.
-#[derive(Debug, Clone, Default)]
+#[derive(Clone, Default)]
 pub struct Problem(Box<Content>);
 
-#[derive(Debug, Clone, Default)]
+#[derive(Clone, Default)]
 struct Content {
     message: String,
     details: Vec<Any>,
@@ -57,7 +60,7 @@ impl Problem {
         self
     }
 
-    /// Sets the metadata that is sent with the status.
+    /// Sets the metadata that is sent with the status. That of a response to another call is not sent.
     #[must_use]
     pub fn with_metadata(mut self, metadata: MetadataMap) -> Self {
         self.0.metadata = metadata;
@@ -119,6 +122,18 @@ impl Problem {
         let wire = tonic_types::pb::Status { code: code.into(), message, details };
         let encoded = wire.encode_to_vec();
         Status::with_details_and_metadata(code, wire.message, encoded.into(), metadata)
+    }
+}
+
+/// Details can have secret fields, so only their types are shown.
+impl fmt::Debug for Problem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let detail_types: Vec<&str> = self.details().iter().map(|detail| detail.type_url.as_str()).collect();
+        f.debug_struct("Problem")
+            .field("message", &self.message())
+            .field("details", &detail_types)
+            .field("metadata", &MetadataKeys(self.metadata()))
+            .finish()
     }
 }
 

@@ -11,6 +11,7 @@ use tonic::codegen::http::Uri;
 use tonic::metadata::{KeyAndValueRef, MetadataMap};
 use tonic::{Request, Status};
 
+use super::failure::BackendStatuses;
 use crate::timeout::requested_timeout;
 
 /// tonic's server has a timer for the deadline too, and reports `CANCELLED` when it fires. Ours has to be earlier.
@@ -27,6 +28,7 @@ struct Shared {
     request: Request<()>,
     uri: Uri,
     deadline: Option<Instant>,
+    backend_statuses: BackendStatuses,
     caller: OnceLock<Box<dyn Any + Send + Sync>>,
     reply: Mutex<Reply>,
 }
@@ -42,9 +44,10 @@ struct Reply {
 }
 
 impl Call {
-    pub(super) fn new(uri: Uri, request: Request<()>) -> Self {
+    pub(super) fn new(uri: Uri, request: Request<()>, backend_statuses: BackendStatuses) -> Self {
         let deadline = requested_timeout(request.metadata()).map(|timeout| Instant::now() + timeout);
-        Self(Arc::new(Shared { request, uri, deadline, caller: OnceLock::new(), reply: Mutex::default() }))
+        let (caller, reply) = (OnceLock::new(), Mutex::default());
+        Self(Arc::new(Shared { request, uri, deadline, backend_statuses, caller, reply }))
     }
 
     /// The full name of the service: `etcdserverpb.KV`.
@@ -90,6 +93,10 @@ impl Call {
 
     pub(super) fn respond_by(&self) -> Option<Instant> {
         self.0.deadline.map(|deadline| deadline.checked_sub(HEAD_START).unwrap_or(deadline))
+    }
+
+    pub(super) fn backend_statuses(&self) -> BackendStatuses {
+        self.0.backend_statuses
     }
 
     pub(super) fn set_caller(&self, caller: Box<dyn Any + Send + Sync>) {

@@ -2,6 +2,7 @@
 
 use std::any::Any;
 use std::convert::Infallible;
+use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::pin::{Pin, pin};
 use std::sync::Arc;
@@ -38,10 +39,16 @@ pub trait Wire: Message + Default + Unpin + 'static {}
 impl<M: Message + Default + Unpin + 'static> Wire for M {}
 
 /// A request whose method generated code has yet to choose.
-#[derive(Debug)]
 pub struct Exchange {
     pub(super) request: http::Request<Body>,
     pub(super) settings: Arc<Settings>,
+}
+
+/// The metadata is not printed, because it contains credentials.
+impl fmt::Debug for Exchange {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Exchange").field("path", &self.request.uri().path()).finish_non_exhaustive()
+    }
 }
 
 impl Exchange {
@@ -139,7 +146,7 @@ impl Exchange {
         let uri = request.uri().clone();
         let admit = move |request: Request<Streaming<Q>>| async move {
             let (metadata, extensions, messages) = request.into_parts();
-            let call = Call::new(uri, Request::from_parts(metadata, extensions, ()));
+            let call = Call::new(uri, Request::from_parts(metadata, extensions, ()), settings.backend_statuses);
             if let Some(authenticator) = &settings.authenticator {
                 let caller = guarded(&call, pin!(async { authenticator(call.clone()).await })).await;
                 call.set_caller(caller.map_err(|status| refusal(&call, status))?);

@@ -7,6 +7,8 @@ use std::panic::Location;
 use tonic::Status;
 
 use super::{Call, Interrupted};
+use crate::redacted::ShownStatus;
+use crate::standard::error::received::{has_received_metadata, may_be_received};
 use crate::standard::{MethodError, StatusError};
 
 type Cause = Box<dyn Error + Send + Sync>;
@@ -16,6 +18,8 @@ type Cause = Box<dyn Error + Send + Sync>;
 /// `?` and `.into()` create it from an error of the method, and from any other error, such as one of a database.
 /// The latter is logged with its location, and the caller receives `INTERNAL` without the cause.
 /// A `tonic::Status` is sent if it is one of the method's errors, and is an internal failure otherwise.
+/// An error that comes from another call is sent without its metadata, and
+/// [`Server::mask_backend_statuses`](super::Server::mask_backend_statuses) hides such a `tonic::Status` altogether.
 ///
 /// ```
 /// use counterpart_grpc::standard::{Failure, StatusError};
@@ -53,20 +57,32 @@ impl<E: From<StatusError>> From<StatusError> for Failure<E> {
 
 impl<E: MethodError> Failure<E> {
     pub(super) fn into_status(self, call: &Call) -> Status {
-        match self {
+        let mut status = match self {
             Self::Problem(error) => error.into_status(call.service()),
             Self::Unimplemented => not_implemented(),
             Self::Internal(failure) if failure.cause.is::<Interrupted>() => Status::cancelled(failure.to_string()),
-            Self::Internal(failure) => match failure.cause.downcast_ref::<Status>().and_then(E::from_status) {
+            Self::Internal(failure) => match failure.status_to_send(call).and_then(E::from_status) {
                 Some(error) => error.into_status(call.service()),
                 None => failure.log(call),
             },
+        };
+        // The headers and trailers of a backend are meant for this service, and can contain its session.
+        if has_received_metadata(&status) {
+            status.metadata_mut().clear();
         }
+        status
     }
 }
 
+/// The treatment of a `tonic::Status` that a handler got from another call.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum BackendStatuses {
+    #[default]
+    Sent,
+    Masked,
+}
+
 /// An internal failure: its cause, and the line that returned it.
-#[derive(Debug)]
 pub struct Internal {
     cause: Cause,
     place: &'static Location<'static>,
@@ -78,10 +94,27 @@ impl Internal {
         &*self.cause
     }
 
+    fn status_to_send(&self, call: &Call) -> Option<&Status> {
+        let status = self.cause.downcast_ref::<Status>()?;
+        let is_masked = call.backend_statuses() == BackendStatuses::Masked && may_be_received(status);
+        (!is_masked).then_some(status)
+    }
+
     fn log(&self, call: &Call) -> Status {
         let (service, method, cause) = (call.service(), call.method(), self.cause() as &dyn Error);
         tracing::error!(service, method, cause, place = %self.place, "the handler failed");
         internal_error()
+    }
+}
+
+impl fmt::Debug for Internal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut output = f.debug_struct("Internal");
+        match self.cause.downcast_ref::<Status>() {
+            Some(status) => output.field("cause", &ShownStatus(status)),
+            None => output.field("cause", &self.cause),
+        };
+        output.field("place", &self.place).finish()
     }
 }
 

@@ -22,6 +22,7 @@ use tonic::server::{Grpc, NamedService};
 
 pub use self::call::Call;
 pub use self::exchange::{Exchange, ResponseFuture};
+use self::failure::BackendStatuses;
 pub use self::failure::{Failure, Internal, unimplemented};
 pub use self::streams::{Interrupted, Receiver, Sender};
 use super::StatusError;
@@ -48,6 +49,7 @@ type Authentication = Pin<Box<dyn Future<Output = Result<Box<dyn Any + Send + Sy
 #[derive(Clone, Default)]
 struct Settings {
     authenticator: Option<Arc<dyn Fn(Call) -> Authentication + Send + Sync>>,
+    backend_statuses: BackendStatuses,
     accepted_encodings: Vec<CompressionEncoding>,
     sent_encodings: Vec<CompressionEncoding>,
     max_request_size: Option<usize>,
@@ -76,6 +78,16 @@ impl<R: Routes> Server<R> {
             })
         };
         self.with(|settings| settings.authenticator = Some(Arc::new(erased)))
+    }
+
+    /// Treats a `tonic::Status` from another call as an internal failure: it is logged, and the caller receives `INTERNAL`.
+    ///
+    /// Otherwise `?` passes on the code and message of a backend, whose `UNAUTHENTICATED` is not about this caller.
+    /// Every `Status` with metadata or a source counts as received, because tonic does not mark them. To send metadata of
+    /// your own, use [`Call::edit_trailers`] or [`Problem::with_metadata`](super::Problem::with_metadata).
+    #[must_use]
+    pub fn mask_backend_statuses(self) -> Self {
+        self.with(|settings| settings.backend_statuses = BackendStatuses::Masked)
     }
 
     /// Accepts requests that are compressed in this way.

@@ -37,7 +37,8 @@
 //! ```
 //!
 //! Handlers run in a task of their own. When the caller disconnects or the deadline passes, [`Call::cancelled`] completes,
-//! and the handler has ten seconds to clean up. A panic is logged and reported to the caller as `INTERNAL`.
+//! and the handler has ten seconds to clean up. A panic is logged without its message, and reported to the caller as
+//! `INTERNAL`.
 //!
 //! # Calling a service
 //!
@@ -62,55 +63,38 @@
 
 #![warn(missing_docs)]
 
-mod call;
-mod call_error;
-#[doc(hidden)]
-pub mod client;
-mod codec;
 mod compatibility;
-mod contract;
-mod contract_violation;
-mod event_sender;
-mod handler;
-mod interrupted;
-#[doc(hidden)]
-pub mod legacy;
-mod macros;
-mod message_sender;
-mod problem;
-mod receiver;
+mod interruption;
 mod redacted;
-mod response_stream;
-mod retry_policy;
-#[doc(hidden)]
-pub mod server;
 pub mod standard;
-mod status;
+mod strict;
 mod timeout;
 pub mod validation;
 
 /// Used by the macros and by generated code; not covered by semantic versioning.
 #[doc(hidden)]
 pub mod __private {
-    pub use crate::codec::{ClientCodec, ServerCodec, ValidatingCodec};
-    pub use crate::problem::{ErrorFields, duration};
-    pub use crate::receiver::noticing_cancellation;
+    pub use crate::interruption::noticing_cancellation;
     pub use crate::redacted::{Redacted, last_segment};
+    pub use crate::strict::codec::{ClientCodec, ServerCodec, ValidatingCodec};
+    pub use crate::strict::problem::{ErrorFields, duration};
 }
 
-pub use call::Call;
-pub use call_error::{CallError, TransportError};
-pub use client::RequestStream;
-pub use codec::Inbound;
-pub use contract::{Code, Effect, Method, Outcome, RetryRule};
-pub use contract_violation::ContractViolation;
-pub use event_sender::{EventHead, EventMessage, EventSender};
-pub use interrupted::Interrupted;
-pub use message_sender::{ResponseBody, Sender};
-pub use problem::{ErrorDetail, MethodError, Problem};
-pub use receiver::Receiver;
-pub use response_stream::{EventStream, MessageStream, ReceivedEvent};
-pub use retry_policy::RetryPolicy;
+pub use strict::call::Call;
+pub use strict::call_error::{CallError, TransportError};
+pub use strict::client::RequestStream;
+pub use strict::codec::Inbound;
+pub use strict::contract::{Code, Effect, Method, Outcome, RetryRule};
+pub use strict::contract_violation::ContractViolation;
+pub use strict::event_sender::{EventHead, EventMessage, EventSender};
+pub use strict::interrupted::Interrupted;
+pub use strict::message_sender::{ResponseBody, Sender};
+pub use strict::problem::{ErrorDetail, MethodError, Problem};
+pub use strict::receiver::Receiver;
+pub use strict::response_stream::{EventStream, MessageStream, ReceivedEvent};
+pub use strict::retry_policy::RetryPolicy;
+#[doc(hidden)]
+pub use strict::{client, legacy, server};
 
 /// Limit of a received message, in bytes. tonic's default of 4 MiB is too small for messages that contain stored state.
 pub const MAX_MESSAGE_SIZE: usize = 64 << 20;

@@ -6,10 +6,10 @@ use std::fmt;
 use tokio::time::Instant;
 use tonic::{Code, Status, TimeoutExpired};
 
+use crate::interruption::is_local;
 use crate::redacted::ShownStatus;
 use crate::standard::error::received::mark_as_received;
 use crate::standard::{MethodError, Problem};
-use crate::status::is_local;
 
 /// The reason why a call returned no response. `E` is the error type of the method.
 pub enum CallError<E> {

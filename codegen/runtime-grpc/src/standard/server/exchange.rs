@@ -21,7 +21,7 @@ use super::call::split_path;
 use super::failure::{internal_error, not_implemented};
 use super::response::{Single, Streamed, refusal};
 use super::{Call, Failure, Receiver, Sender, Settings};
-use crate::receiver::noticing_cancellation;
+use crate::interruption::noticing_cancellation;
 use crate::standard::MethodError;
 
 /// Messages that are buffered for a slow caller before [`Sender::send`] waits.

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
-use crate::contract::{Effect, Outcome};
-use crate::contract_violation::ContractViolation;
-use crate::problem::MethodError;
+use super::contract::{Effect, Outcome};
+use super::contract_violation::ContractViolation;
+use super::problem::MethodError;
 use crate::redacted::ShownStatus;
 
 /// The reason why a call returned no response.

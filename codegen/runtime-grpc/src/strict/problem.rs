@@ -6,7 +6,7 @@
 use std::fmt::{Debug, Display};
 use std::time::Duration;
 
-use crate::contract::{Code, Method, Outcome};
+use super::contract::{Code, Method, Outcome};
 
 /// The fields that every error of a contract has.
 #[doc(hidden)]

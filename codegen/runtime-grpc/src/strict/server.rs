@@ -6,15 +6,15 @@ use tokio::sync::mpsc;
 use tonic::{Request, Response, Status, Streaming};
 use tracing::Instrument;
 
-use crate::call::Call;
-use crate::codec::Inbound;
-use crate::contract::Outcome;
-use crate::event_sender::{EventMessage, EventSender};
-use crate::handler::run_handler;
-use crate::message_sender::{ResponseBody, Sender};
-use crate::problem::{MethodError, invalid_request};
-use crate::receiver::Receiver;
-use crate::status::to_status;
+use super::call::Call;
+use super::codec::Inbound;
+use super::contract::Outcome;
+use super::event_sender::{EventMessage, EventSender};
+use super::handler::run_handler;
+use super::message_sender::{ResponseBody, Sender};
+use super::problem::{MethodError, invalid_request};
+use super::receiver::Receiver;
+use super::status::to_status;
 
 /// Number of messages that are buffered for a slow caller before `send` waits.
 const BUFFERED_MESSAGES: usize = 16;

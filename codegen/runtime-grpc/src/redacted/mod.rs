@@ -1,5 +1,7 @@
 //! `Debug` output without secret fields of messages, and without the values of metadata.
 
+mod macros;
+
 use std::fmt;
 
 use tonic::Status;

@@ -9,11 +9,11 @@ use tokio::task::coop::{cooperative, unconstrained};
 use tokio::time::{Instant, Sleep};
 use tonic::Streaming;
 
-use crate::call_error::{CallError, TransportError};
-use crate::contract_violation::ContractViolation;
-use crate::event_sender::{EventHead, EventMessage};
-use crate::problem::MethodError;
-use crate::status::from_status;
+use super::call_error::{CallError, TransportError};
+use super::contract_violation::ContractViolation;
+use super::event_sender::{EventHead, EventMessage};
+use super::problem::MethodError;
+use super::status::from_status;
 
 /// A plain response stream. Dropping it cancels the call.
 pub struct MessageStream<R, E> {

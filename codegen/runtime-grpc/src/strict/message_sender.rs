@@ -7,7 +7,7 @@ use futures_core::Stream;
 use tokio::sync::mpsc;
 use tonic::Status;
 
-use crate::interrupted::Interrupted;
+use super::interrupted::Interrupted;
 
 /// An item that the task of a handler sends to tonic.
 #[derive(Debug)]

@@ -12,7 +12,7 @@ pub use crate::{
 };
 
 pub mod client {
-    pub use crate::client::{RequestStream as Outgoing, *};
+    pub use crate::strict::client::{RequestStream as Outgoing, *};
 }
 
 #[deprecated = "use `ResponseBody`"]
@@ -24,7 +24,7 @@ pub type Rpc = crate::Method;
 #[deprecated = "use `ReceivedEvent`"]
 pub type Stamped<K> = crate::ReceivedEvent<K>;
 #[deprecated = "use `ErrorFields`"]
-pub type Stated = crate::problem::ErrorFields;
+pub type Stated = crate::strict::problem::ErrorFields;
 #[deprecated = "use `MAX_MESSAGE_SIZE`"]
 pub const LARGEST_MESSAGE: usize = crate::MAX_MESSAGE_SIZE;
 

@@ -4,4 +4,3 @@ mod call;
 mod contract;
 mod event;
 mod problem;
-mod redacted;

@@ -1,6 +1,6 @@
 //! The end of a stream while the handler is still using it.
 
-use crate::problem::{MethodError, invalid_request, runtime_error};
+use super::problem::{MethodError, invalid_request, runtime_error};
 
 /// The reason why a handler cannot send or receive any more messages.
 ///

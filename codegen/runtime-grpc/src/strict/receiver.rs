@@ -1,12 +1,9 @@
 //! Receiving a request stream.
 
-use http_body_util::BodyExt;
-use http_body_util::combinators::MapErr;
-use tonic::codegen::{Body, http};
-use tonic::{Status, Streaming};
+use tonic::Streaming;
 
-use crate::codec::Inbound;
-use crate::interrupted::Interrupted;
+use super::codec::Inbound;
+use super::interrupted::Interrupted;
 
 /// The messages of a method with a request stream.
 #[derive(Debug)]
@@ -29,24 +26,17 @@ impl<Q> Receiver<Q> {
     }
 }
 
-type NoticingBody<B> = MapErr<B, fn(<B as Body>::Error) -> Status>;
-
-/// tonic reports a cancelled request stream as complete, so a handler would store half of an upload. Other errors of the
-/// body reach the handler.
-#[doc(hidden)]
-pub fn noticing_cancellation<B: Body>(request: http::Request<B>) -> http::Request<NoticingBody<B>> {
-    let cut_off: fn(B::Error) -> Status = |_| Status::aborted("the request stream was cut off");
-    request.map(|body| body.map_err(cut_off))
-}
-
 #[cfg(test)]
 mod tests {
     use bytes::Bytes;
-    use http_body_util::Empty;
+    use http_body_util::{BodyExt, Empty};
+    use tonic::Status;
     use tonic::codec::Codec;
+    use tonic::codegen::http;
 
     use super::*;
-    use crate::codec::ServerCodec;
+    use crate::interruption::noticing_cancellation;
+    use crate::strict::codec::ServerCodec;
 
     #[tokio::test]
     async fn a_cancelled_stream_does_not_end_like_a_complete_one() {

@@ -6,11 +6,11 @@ use futures_core::Stream;
 use tokio::time::Instant;
 use tonic::{Request, Response, Status, Streaming};
 
-use crate::call_error::{CallError, TransportError};
-use crate::event_sender::EventMessage;
-use crate::problem::MethodError;
-use crate::response_stream::{EventStream, MessageStream};
-use crate::status::from_status;
+use super::call_error::{CallError, TransportError};
+use super::event_sender::EventMessage;
+use super::problem::MethodError;
+use super::response_stream::{EventStream, MessageStream};
+use super::status::from_status;
 use crate::timeout::MAX_TIMEOUT;
 
 /// Messages that a client sends to a method with a request stream: any `Stream` of them.

@@ -9,8 +9,8 @@ use prost_types::Timestamp;
 use tokio::sync::{Mutex, mpsc};
 use tonic::Status;
 
-use crate::interrupted::Interrupted;
-use crate::message_sender::Part;
+use super::interrupted::Interrupted;
+use super::message_sender::Part;
 
 /// Sequence number and time of an event.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -8,9 +8,10 @@ use prost::Message;
 use prost_types::Any;
 use tonic::{Code as StatusCode, Status};
 
-use crate::call_error::{CallError, TransportError};
-use crate::contract_violation::ContractViolation;
-use crate::problem::{ErrorDetail, ErrorFields, MethodError};
+use super::call_error::{CallError, TransportError};
+use super::contract_violation::ContractViolation;
+use super::problem::{ErrorDetail, ErrorFields, MethodError};
+use crate::interruption::is_local;
 
 /// `google.rpc.Status`
 #[derive(Clone, PartialEq, Message)]
@@ -80,16 +81,6 @@ pub(crate) fn from_status<E: MethodError>(status: Status) -> CallError<E> {
         Ok(error) => CallError::Problem(error),
         Err(violation) => CallError::Violation(violation),
     }
-}
-
-/// Whether tonic created the status on this side because the connection failed. tonic offers no better way to tell.
-pub(crate) fn is_local(status: &Status) -> bool {
-    if !status.details().is_empty() {
-        return false;
-    }
-    let interrupted = status.message().starts_with("protocol error: missing grpc-status trailer")
-        || status.message() == "Unexpected EOF decoding stream.";
-    std::error::Error::source(status).is_some() || interrupted
 }
 
 fn parse_error<E: MethodError>(status: &Status) -> Result<E, ContractViolation> {

@@ -8,7 +8,7 @@ use tokio::time::Instant;
 use tonic::Extensions;
 use tonic::metadata::MetadataMap;
 
-use crate::contract::Method;
+use super::contract::Method;
 use crate::timeout::{MAX_TIMEOUT, requested_timeout};
 
 /// The call that a handler serves: its method, metadata, deadline and cancellation.

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use crate::call_error::CallError;
-use crate::problem::MethodError;
+use super::call_error::CallError;
+use super::problem::MethodError;
 
 /// The number of attempts for a call, and the delays between them.
 ///

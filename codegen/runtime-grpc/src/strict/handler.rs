@@ -5,8 +5,8 @@ use std::time::Duration;
 use tokio::task::{JoinError, JoinHandle};
 use tracing::Instrument;
 
-use crate::call::Call;
-use crate::problem::{MethodError, runtime_error};
+use super::call::Call;
+use super::problem::{MethodError, runtime_error};
 
 /// Time that a handler has for cleaning up after its call was cancelled.
 const GRACE: Duration = Duration::from_secs(10);
@@ -31,7 +31,8 @@ where
     }
 }
 
-/// The message of a panic stays in the log, since it can contain anything.
+/// The message of a panic is left to the panic hook. Plugins send their log to the host, and their hook omits the
+/// message because it can contain secrets.
 fn aborted<E: MethodError>(call: &Call, error: &JoinError) -> E {
     tracing::error!(operation = call.method().operation, panicked = error.is_panic(), "the handler was aborted");
     runtime_error("INTERNAL", "internal error", E::METHOD.effect.interrupted_outcome())

@@ -78,7 +78,7 @@ impl Tape<'_> {
     /// Returns the decoded value unless a violation was recorded.
     pub fn finish<T>(&self, read: Option<T>) -> Result<T, Invalid> {
         match read {
-            Some(value) if self.notes.faults() == 0 => Ok(value),
+            Some(value) if self.is_clean() => Ok(value),
             _ => Err(self.invalid()),
         }
     }

@@ -106,6 +106,7 @@ mod body;
 mod body_watch;
 #[cfg(feature = "serde")]
 mod bridge;
+mod budget;
 #[cfg(feature = "client")]
 pub mod client;
 mod comparison;
@@ -164,6 +165,7 @@ pub mod __private {
     }
     pub use crate::private::*;
     pub use crate::tape::Tape;
+    pub use crate::union::{ReadVariant, SchemaId, UnionRule, Variants};
 }
 
 #[cfg(any(feature = "client", feature = "server"))]

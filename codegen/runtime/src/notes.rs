@@ -1,5 +1,6 @@
 //! Recorded violations, and attempts whose violations may be discarded.
 
+use crate::error_text;
 use crate::tape::Tape;
 use crate::violation::{Invalid, MAX_VIOLATIONS, Violation, ViolationKind, step};
 use std::cell::{Cell, RefCell};
@@ -8,6 +9,7 @@ use std::fmt;
 /// The maximum length of a pointer. Longer ones are cut, because their names come from the client.
 const MAX_POINTER: usize = 512;
 
+#[derive(PartialEq)]
 pub(crate) struct Note {
     pub(crate) node: u32,
     /// The name of a missing property.
@@ -35,6 +37,10 @@ impl List {
         self.notes.iter().any(|note| note.node == node && note.kind == ViolationKind::Shape)
     }
     pub(crate) fn push(&mut self, note: Note) {
+        // Several schemas of a value can have the same keyword.
+        if self.notes.contains(&note) {
+            return;
+        }
         let count = self.count(note.kind);
         *count += 1;
         if *count <= MAX_VIOLATIONS {
@@ -50,6 +56,7 @@ pub(crate) struct Attempt {
     quiet: bool,
 }
 
+#[derive(Default)]
 pub(crate) struct Notes {
     list: RefCell<List>,
     /// The number of violations, including those in attempts.
@@ -61,31 +68,11 @@ pub(crate) struct Notes {
     conditional: Cell<bool>,
     /// The number of enclosing attempts that collect their violations.
     reasons: Cell<u32>,
-    /// The number of nodes that attempts may still read. It bounds the total work.
-    fuel: Cell<u64>,
-    /// The part of `fuel` that only the search for a match may use, not the comparison of several matches.
-    reserve: u64,
     /// The number of nodes in properties that the schema does not declare, and of tolerated violations.
     undeclared: Cell<u32>,
-    /// The current depth of references between schemas.
-    references: Cell<u32>,
 }
 
 impl Notes {
-    pub(crate) fn new(nodes: usize) -> Self {
-        let fuel = 2_000_000 + 128 * nodes as u64;
-        Self {
-            list: RefCell::default(),
-            faults: Cell::new(0),
-            quiet: Cell::new(false),
-            conditional: Cell::new(false),
-            reasons: Cell::new(0),
-            fuel: Cell::new(fuel),
-            reserve: fuel / 2,
-            undeclared: Cell::new(0),
-            references: Cell::new(0),
-        }
-    }
     pub(crate) fn faults(&self) -> u32 {
         self.faults.get()
     }
@@ -99,43 +86,24 @@ impl Notes {
     #[cold]
     #[inline(never)]
     pub(crate) fn note(&self, node: u32, member: Option<&str>, kind: ViolationKind, message: &dyn fmt::Display) {
-        self.faults.set(self.faults.get().wrapping_add(1));
+        self.count_fault();
         if !self.quiet.get() {
             let kind = if self.conditional.get() { ViolationKind::Constraint } else { kind };
             let member = member.map(str::to_owned);
             self.list.borrow_mut().push(Note { node, member, kind, message: message.to_string() });
         }
     }
-    /// Uses up some of the nodes that attempts may read; `false` if there are not enough left.
-    pub(crate) fn spend(&self, nodes: u32) -> bool {
-        let left = self.fuel.get().checked_sub(u64::from(nodes) + 1);
-        self.fuel.set(left.unwrap_or(0));
-        left.is_some()
-    }
-    /// Whether another variant may be tried although one has matched.
-    pub(crate) fn can_compare(&self) -> bool {
-        self.fuel.get() > self.reserve
+    /// Counts a violation that needs no description.
+    pub(crate) fn count_fault(&self) {
+        self.faults.set(self.faults.get().wrapping_add(1));
     }
     /// Counts nodes in properties that the schema does not declare.
     pub(crate) fn count_undeclared(&self, nodes: u32) {
         self.undeclared.set(self.undeclared.get().saturating_add(nodes));
     }
-    /// Runs an attempt and returns its result with the number of undeclared nodes.
-    pub(crate) fn counting_undeclared<T>(&self, attempt: impl FnOnce() -> Option<T>) -> Option<(u32, T)> {
-        let outer = self.undeclared.replace(0);
-        let outcome = attempt();
-        let undeclared = self.undeclared.replace(outer);
-        outcome.map(|value| (undeclared, value))
-    }
-    /// Enters a reference; `false` if the maximum depth is reached.
-    pub(crate) fn enter(&self, most: u32) -> bool {
-        let deep = self.references.get() >= most;
-        self.references.set(self.references.get() + u32::from(!deep));
-        !deep
-    }
-    /// Leaves a reference.
-    pub(crate) fn leave(&self) {
-        self.references.set(self.references.get().saturating_sub(1));
+    #[inline]
+    pub(crate) fn replace_undeclared(&self, nodes: u32) -> u32 {
+        self.undeclared.replace(nodes)
     }
     /// Evaluates something under a condition.
     pub(crate) fn conditionally<T>(&self, ask: impl FnOnce() -> T) -> T {
@@ -161,35 +129,37 @@ impl Notes {
         self.quiet.set(quiet);
         self.faults.replace(faults) == faults
     }
-    /// Repeats an attempt and returns its violations; `None` if too many such attempts are nested.
-    pub(crate) fn reasons(&self, attempt: impl FnOnce()) -> Option<List> {
-        const MOST: u32 = 16;
+    pub(crate) fn reasons_depth(&self) -> u32 {
+        self.reasons.get()
+    }
+    /// Repeats an attempt and returns its violations.
+    pub(crate) fn reasons(&self, attempt: impl FnOnce()) -> List {
         let depth = self.reasons.get();
-        if self.quiet.get() || depth >= MOST {
-            return None;
-        }
         let (faults, outer) = (self.faults.get(), self.list.take());
         self.reasons.set(depth + 1);
         attempt();
         self.reasons.set(depth);
         self.faults.set(faults);
-        Some(self.list.replace(outer))
+        self.list.replace(outer)
     }
     /// Records the violations of an attempt.
     pub(crate) fn adopt(&self, list: List) {
-        self.faults.set(self.faults.get().wrapping_add(1));
+        self.count_fault();
         let mut outer = self.list.borrow_mut();
-        let (shape, constraint) = (list.shape, list.constraint);
-        let (before_shape, before_constraint) = (outer.shape, outer.constraint);
         for note in list.notes {
             outer.push(note);
         }
-        outer.shape = before_shape + shape;
-        outer.constraint = before_constraint + constraint;
+        outer.shape += list.shape.saturating_sub(MAX_VIOLATIONS);
+        outer.constraint += list.constraint.saturating_sub(MAX_VIOLATIONS);
     }
 }
 
 impl Tape<'_> {
+    /// Whether no violation was recorded, and no limit was exceeded.
+    #[inline]
+    pub(crate) fn is_clean(&self) -> bool {
+        self.notes.faults() == 0 && self.budget.exceeded_at().is_none()
+    }
     /// The pointer from a value to one inside it.
     pub(crate) fn pointer_within(&self, from: u32, to: u32, member: Option<&str>) -> String {
         let (mut pointer, mut at) = (String::new(), from);
@@ -209,7 +179,7 @@ impl Tape<'_> {
             let list = self.notes.list.borrow();
             list.shape == 0 && list.constraint > 0
         };
-        if !constraints_alone {
+        if !constraints_alone || self.budget.exceeded_at().is_some() {
             return None;
         }
         self.notes.faults.set(0);
@@ -217,7 +187,14 @@ impl Tape<'_> {
     }
     /// All violations, in the order of the text.
     pub(crate) fn invalid(&self) -> Invalid {
-        let List { mut notes, shape, constraint } = self.notes.list.take();
+        let mut list = self.notes.list.take();
+        if let Some(node) = self.budget.exceeded_at() {
+            // The other violations may only be consequences of the limit.
+            let message = error_text::TOO_COMPLEX.to_owned();
+            list = List::default();
+            list.push(Note { node, member: None, kind: ViolationKind::Constraint, message });
+        }
+        let List { mut notes, shape, constraint } = list;
         let more = |count: usize| count.saturating_sub(MAX_VIOLATIONS);
         notes.sort_by_key(|note| note.node);
         let mut place = Placing { tape: self, left: notes.into_iter().peekable(), violations: Vec::new() };

@@ -15,12 +15,10 @@ pub(crate) struct DefinitionRules {
     /// The types that the callbacks in `rules` refer to.
     pub(super) types: Arc<[Type]>,
     pub(super) selector: Option<Selector>,
-    /// The result of [`without_cycle`].
-    pub(super) flattened: Option<Arc<[Type]>>,
 }
 
 impl DefinitionRules {
-    pub(super) fn of(types: &model::Types, definition: &Definition) -> Self {
+    pub(super) fn of(definition: &Definition) -> Self {
         let mut builder = Builder { types: Vec::new() };
         let (mut rules, mut selector) = (builder.rules(&definition.assertions).to_vec(), None);
         match &definition.shape {
@@ -34,29 +32,8 @@ impl DefinitionRules {
             }
             _ => {}
         }
-        Self { rules: list(rules), types: builder.types.into(), selector, flattened: without_cycle(types, definition) }
+        Self { rules: list(rules), types: builder.types.into(), selector }
     }
-}
-
-/// The other variants of a union that is a variant of itself, directly or through further unions. Following the
-/// references of such a union would never end.
-fn without_cycle(types: &model::Types, definition: &Definition) -> Option<Arc<[Type]>> {
-    let Shape::Untagged(union) = &definition.shape else { return None };
-    let (mut waiting, mut entered, mut others) = (Vec::from_iter(&union.variants), Vec::new(), Vec::new());
-    while let Some(variant) = waiting.pop() {
-        if let Type::Named(id) | Type::Boxed(id) = types.behind(&variant.ty)
-            && let Shape::Untagged(inner) = &types.get(*id).shape
-        {
-            others.extend(matches!(variant.ty, Type::Nullable(_)).then_some(Type::Null));
-            if !entered.contains(id) {
-                entered.push(*id);
-                waiting.extend(&inner.variants);
-            }
-        } else {
-            others.push(variant.ty.clone());
-        }
-    }
-    entered.iter().any(|id| std::ptr::eq(types.get(*id), definition)).then(|| others.into())
 }
 
 /// A limit of a length. As in generated code, more than 32 bits count as unlimited.

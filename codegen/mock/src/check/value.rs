@@ -1,17 +1,15 @@
 //! Checks a value against a type. As in the runtime, `None` means that a violation was recorded.
 
-use counterpart::{Items, Json, JsonObject, Names, Pin, Unique, Value};
+use counterpart::{__private as runtime, Items, Json, JsonObject, Names, Pin, Unique, Value};
 use counterpart_model::{
     Additional, Array, Bound, Definition, Enum, Integer, Literal, Map, Member, Number, Object, OneWay, Presence, Shape,
-    TaggedUnion, Text, Tuple, Type, UnionRule, UntaggedUnion, has_own_type,
+    TaggedUnion, Text, Tuple, Type, UnionRule, UnionVariant, UntaggedUnion, has_own_type,
 };
 
-use super::callbacks::{FIRST, checks, with_types};
+use super::callbacks::{FIRST, with_types};
 use super::rules::{DefinitionRules, size};
 use crate::document::Document;
 use crate::statics::{self, pattern};
-
-type Variant<'t> = fn(Value<'t>) -> Option<()>;
 
 #[derive(Clone, Copy)]
 pub(super) struct Checker<'d>(pub(super) &'d Document);
@@ -44,7 +42,8 @@ impl Checker<'_> {
     }
 
     fn definition(self, definition: &Definition, value: Value<'_>) -> Option<()> {
-        let derived = self.0.rules.of(definition, || DefinitionRules::of(&self.0.contract.types, definition));
+        let _level = value.descend()?;
+        let derived = self.0.rules.of(definition, || DefinitionRules::of(definition));
         match &definition.shape {
             Shape::Object(object) => self.object(object, value),
             Shape::Enum(values) => enumeration(values, value),
@@ -100,34 +99,32 @@ impl Checker<'_> {
         }
     }
 
-    fn untagged<'t>(self, union: &UntaggedUnion, derived: &DefinitionRules, value: Value<'t>) -> Option<()> {
-        if let Some(types) = &derived.flattened {
-            let matching = types.iter().find_map(|ty| value.attempt(|value| self.value(ty, value)));
-            return matching.or_else(|| value.constraint(&"must match one of its alternatives"));
-        }
-        let Some(variants) = checks(union.variants.len()) else { return self.large_union(union, value) };
-        let choose: fn(Value<'t>, &[Variant<'t>]) -> Option<()> = match union.rule {
-            UnionRule::OneOf => Value::one_of,
-            UnionRule::AnyOf => Value::any_of,
+    fn untagged(self, union: &UntaggedUnion, derived: &DefinitionRules, value: Value<'_>) -> Option<()> {
+        let rule = match union.rule {
+            UnionRule::OneOf => runtime::UnionRule::OneOf,
+            UnionRule::AnyOf => runtime::UnionRule::AnyOf,
         };
-        let types: Vec<Type> = union.variants.iter().map(|variant| variant.ty.clone()).collect();
-        with_types(types, || match derived.selector {
-            Some(selector) => value.selected(selector, choose, variants),
-            None => choose(value, variants),
-        })
+        let variants = VariantChecks { checker: self, variants: &union.variants };
+        let by_trying = || value.untagged(runtime::SchemaId::of(union), rule, &variants);
+        match derived.selector {
+            Some(selector) => value.selected_or(selector, &variants, by_trying),
+            None => by_trying(),
+        }
+    }
+}
+
+struct VariantChecks<'d> {
+    checker: Checker<'d>,
+    variants: &'d [UnionVariant],
+}
+
+impl<'t> runtime::Variants<'t, ()> for VariantChecks<'_> {
+    fn count(&self) -> usize {
+        self.variants.len()
     }
 
-    /// A union with more variants than there are callbacks.
-    fn large_union(self, union: &UntaggedUnion, value: Value<'_>) -> Option<()> {
-        let matching =
-            union.variants.iter().filter_map(|variant| value.attempt(|value| self.value(&variant.ty, value)));
-        match matching.count() {
-            0 => value.constraint(&"must match one of its alternatives"),
-            2.. if union.rule == UnionRule::OneOf && union.selector.is_none() => {
-                value.constraint(&"must match only one of its alternatives")
-            }
-            _ => Some(()),
-        }
+    fn read(&self, index: usize, value: Value<'t>) -> Option<()> {
+        self.checker.value(&self.variants.get(index)?.ty, value)
     }
 }
 

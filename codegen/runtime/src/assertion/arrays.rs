@@ -41,7 +41,7 @@ pub(super) fn holds(value: Value<'_>, rule: &Assertion, mut seen: Tracking<'_>) 
 fn contains(value: Value<'_>, rules: Rules, (min, max): (usize, usize), mut seen: Tracking<'_>) -> bool {
     let mut count = 0;
     for item in items(value) {
-        if item.attempt(|item| all(item, rules, None).then_some(())).is_some() {
+        if item.quietly(|item| all(item, rules, None).then_some(())).is_some() {
             count += 1;
             Seen::add(seen.as_deref_mut(), item);
         }

@@ -47,9 +47,9 @@ fn is_member(value: Value<'_>, condition: Rules) -> Option<bool> {
 /// Evaluates a schema without recording violations. If it matches, returns what it evaluated.
 fn attempt(value: Value<'_>, rules: Rules, tracked: bool) -> Option<Seen> {
     if !tracked {
-        return value.attempt(|value| all(value, rules, None).then_some(())).map(|()| Seen::default());
+        return value.quietly(|value| all(value, rules, None).then_some(())).map(|()| Seen::default());
     }
-    value.attempt(|value| {
+    value.quietly(|value| {
         let mut own = Seen::default();
         all(value, rules, Some(&mut own)).then_some(own)
     })

@@ -7,15 +7,13 @@ mod scalars;
 
 use crate::error_text;
 use crate::pattern::Pattern;
+use crate::union::SchemaId;
 use crate::value::Value;
 use crate::{Format, JsonType};
 use std::collections::BTreeSet;
 
 /// The assertions of a schema, all of which must hold.
 pub type Rules = &'static [Assertion];
-
-/// The maximum depth of references between schemas.
-const MAX_REFERENCES: u32 = 512;
 
 /// A keyword of JSON Schema 2020-12. As the standard defines, each keyword only applies to values of its own type.
 #[derive(Debug, Clone, Copy)]
@@ -187,7 +185,7 @@ fn every(value: Value<'_>, rules: impl Iterator<Item = &'static Assertion>, mut 
 
 fn one(value: Value<'_>, rule: &Assertion, seen: Tracking<'_>) -> bool {
     match rule {
-        Assertion::Type(reads) => reads(value),
+        Assertion::Type(reads) => value.has_type(SchemaId::of(rule), *reads),
         Assertion::Refer(rules) => refer(value, *rules, seen),
         Assertion::Not(_) | Assertion::All(_) | Assertion::Any(_) | Assertion::One(_) | Assertion::If { .. } => {
             combinators::holds(value, rule, seen)
@@ -214,13 +212,8 @@ fn one(value: Value<'_>, rule: &Assertion, seen: Tracking<'_>) -> bool {
 
 /// Evaluates a referenced schema. Endless recursion is a violation.
 fn refer(value: Value<'_>, rules: fn() -> Rules, seen: Tracking<'_>) -> bool {
-    let notes = &value.tape.notes;
-    if !notes.enter(MAX_REFERENCES) {
-        return violates(value, &error_text::TOO_COMPLEX);
-    }
-    let holds = all(value, rules(), seen);
-    notes.leave();
-    holds
+    let Some(_level) = value.descend() else { return false };
+    value.spend_on_repeating(1).is_some() && all(value, rules(), seen)
 }
 
 fn unevaluated(value: Value<'_>, rule: &Assertion, seen: &mut Seen) -> bool {

@@ -36,6 +36,7 @@ macro_rules! tagged_union {
         pub enum $name { $($(#[$doc])* $variant($type),)* }
         impl $crate::Decode for $name {
             fn decode(value: $crate::Value<'_>) -> Option<Self> {
+                let _level = value.descend()?;
                 let read = match &*value.tag($tag)? {
                     $($wire $(| $alias)* => $crate::__read_variant!($how value $tag).map(Self::$variant),)*
                     _ => value.unknown_tag($tag, &[$($wire $(, $alias)*),*]),
@@ -118,9 +119,12 @@ macro_rules! untagged_union {
         }
         impl $crate::Decode for $name {
             fn decode(value: $crate::Value<'_>) -> Option<Self> {
-                let read = $crate::__read_union!(
-                    value $how [$($selector)?] [$(Self::$several)?] &[$(|v| v.$read($($($arg),*)?).map(Self::$variant),)*]
-                );
+                static __ANCHOR: u8 = 0;
+                let schema = $crate::__private::SchemaId::of(&__ANCHOR);
+                let rule = $crate::__union_rule!($how $(Self::$several)?);
+                let variants: &[$crate::__private::ReadVariant<'_, Self>] =
+                    &[$(|v| v.$read($($($arg),*)?).map(Self::$variant),)*];
+                let read = $crate::__read_union!(value schema rule variants $($selector)?);
                 $(let read = read.filter(|_| value.assert($crate::__rules!($($rule)*)));)?
                 read
             }
@@ -139,14 +143,25 @@ macro_rules! untagged_union {
 
 #[doc(hidden)]
 #[macro_export]
+macro_rules! __union_rule {
+    (one_of) => {
+        $crate::__private::UnionRule::OneOf
+    };
+    (any_of) => {
+        $crate::__private::UnionRule::AnyOf
+    };
+    (any_of $several:expr) => {
+        $crate::__private::UnionRule::Several($several)
+    };
+}
+
+#[doc(hidden)]
+#[macro_export]
 macro_rules! __read_union {
-    ($value:ident $how:ident [] [] $variants:expr) => {
-        $value.$how($variants)
+    ($value:ident $schema:ident $rule:ident $variants:ident) => {
+        $value.untagged($schema, $rule, $variants)
     };
-    ($value:ident $how:ident [$selector:expr] [] $variants:expr) => {
-        $value.selected($selector, $crate::Value::$how, $variants)
-    };
-    ($value:ident any_of [] [$several:expr] $variants:expr) => {
-        $value.any_of_or($several, $variants)
+    ($value:ident $schema:ident $rule:ident $variants:ident $selector:expr) => {
+        $value.selected_or($selector, $variants, || $value.untagged($schema, $rule, $variants))
     };
 }

@@ -47,16 +47,21 @@ pub struct Members<'t> {
 impl<'t> Value<'t> {
     /// Starts decoding an object.
     pub fn object(self) -> Members<'t> {
-        if self.byte() != b'{' || self.tag_set_aside().is_some() {
+        if self.byte() != b'{' || self.tag_set_aside().is_some() || !self.tape.budget.has_stack() {
             return self.unusual_object();
         }
         Members::new(self, self.tape.end(self.node))
     }
 
-    /// A value of another type, or a variant whose discriminator was read already. As a separate function, it lets
-    /// `object` write its result in place.
+    /// A value of another type, one that is too deep for the stack, or a variant whose discriminator was read already.
+    /// As a separate function, it lets `object` write its result in place.
     #[inline(never)]
     fn unusual_object(self) -> Members<'t> {
+        if !self.tape.budget.has_stack() {
+            let nothing = Members::new(self, 0);
+            let _: Option<()> = self.give_up();
+            return nothing;
+        }
         let mut members = Members::new(self, if self.byte() == b'{' { self.tape.end(self.node) } else { 0 });
         if members.end == 0 {
             let _: Option<()> = self.shape(&error_text::OBJECT);
@@ -248,7 +253,7 @@ impl<'t> Members<'t> {
         let tape = self.object.tape;
         let mut seen = self.names_if_repeated();
         for key in self.those(false) {
-            tape.notes.count_undeclared(tape.after(key + 1) - key);
+            self.object.drop_property(key);
             let is_repeated = seen.as_mut().is_some_and(|seen| !seen.insert(tape.str(key)));
             if is_repeated || !open {
                 let message = if is_repeated { error_text::REPEATED } else { error_text::UNDECLARED };

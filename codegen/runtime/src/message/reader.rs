@@ -250,7 +250,7 @@ impl Message {
         visit(&mut reader);
         reader.fields.excuse = None;
         // Collecting no faults would take 130 instructions.
-        let is_clean = |tape: &Option<Tape<'_>>| tape.as_ref().is_none_or(|tape| tape.notes.faults() == 0);
+        let is_clean = |tape: &Option<Tape<'_>>| tape.as_ref().is_none_or(Tape::is_clean);
         // Forms and parts have lists of faults from their conversion.
         let is_converted = matches!(self.received, Received::Parts(_) | Received::Form(_));
         let has_field_faults = !reader.fields.missing.is_empty() || !self.fields.faults.is_empty();
@@ -263,7 +263,7 @@ impl Message {
 
     #[inline(never)]
     fn faults(&self, missing: Vec<FieldFault>, tape: Option<&Tape<'_>>, content: Option<&Tape<'_>>) -> Faults {
-        let dirty = |tape: &&Tape<'_>| tape.notes.faults() > 0;
+        let dirty = |tape: &&Tape<'_>| !tape.is_clean();
         let mut faults = Faults::default();
         if !self.fields.faults.is_empty() {
             faults.fields.clone_from(&self.fields.faults);

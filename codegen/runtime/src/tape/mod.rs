@@ -7,11 +7,13 @@ mod scalars;
 
 pub(crate) use index::{Child, FEW, Index, NameFilter};
 
+use crate::budget::Budget;
 use crate::decode::Mode;
 use crate::enumeration::Listing;
 use crate::error_text::json as error_text;
 use crate::notes::Notes;
 use crate::scan::{same_bytes, significant, unescape, utf8};
+use crate::union::{Memory, Tracker, Visits};
 use crate::violation::SyntaxError;
 use std::borrow::Cow;
 use std::cell::Cell;
@@ -59,6 +61,10 @@ pub struct Tape<'a> {
     /// Whether strings may be decoded as numbers and booleans.
     pub(crate) lax: Cell<bool>,
     pub(crate) notes: Notes,
+    pub(crate) budget: Budget,
+    pub(crate) visits: Visits,
+    pub(crate) memory: Memory,
+    pub(crate) tracker: Tracker,
     /// The discriminator that a union has read before it decodes a variant: the node of the object, and the name.
     pub(crate) set_aside: Cell<Option<(u32, &'static str)>>,
     pub(crate) mode: Cell<Mode>,
@@ -90,8 +96,19 @@ impl<'a> Tape<'a> {
 
     #[inline]
     fn of_nodes(text: &'a str, nodes: Vec<Node>, lax: bool) -> Self {
-        let (set_aside, mode, listing) = (Cell::new(None), Cell::new(Mode::Strict), Cell::new(Listing::Optional));
-        Self { text, notes: Notes::new(nodes.len()), nodes, lax: Cell::new(lax), set_aside, mode, listing }
+        Self {
+            text,
+            nodes,
+            lax: Cell::new(lax),
+            notes: Notes::default(),
+            budget: Budget::new(),
+            visits: Visits::default(),
+            memory: Memory::default(),
+            tracker: Tracker::default(),
+            set_aside: Cell::new(None),
+            mode: Cell::new(Mode::Strict),
+            listing: Cell::new(Listing::Optional),
+        }
     }
 
     #[inline]

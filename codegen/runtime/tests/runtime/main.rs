@@ -6,6 +6,8 @@ mod constructs;
 mod hostile;
 #[cfg(all(feature = "client", feature = "cursors", feature = "reqwest", feature = "server"))]
 mod http;
+mod limits;
+mod overlapping;
 mod round_trips;
 mod serde;
 mod syntax;

@@ -200,7 +200,10 @@ impl Draft {
     /// The properties of an object as form pairs. Properties without a field description are written as text.
     fn pairs(&mut self, fields: &'static [Parameter], json: &[u8]) -> String {
         let mut form = String::new();
-        let Ok(tape) = Tape::new(json) else { return form };
+        let Ok(tape) = Tape::new(json) else {
+            self.faults.push(format!("the body {}", error_text::TOO_DEEP));
+            return form;
+        };
         let value = Value::root(&tape);
         if value.kind() != Kind::Object {
             return form;

@@ -1,14 +1,25 @@
 //! Decoding unions, by a discriminator or by trying their variants.
 
-use crate::decode::Mode;
+mod choice;
+mod dropped;
+mod memory;
+mod mismatch;
+mod untagged;
+mod visit;
+
+pub(crate) use dropped::Tracker;
+pub(crate) use memory::Memory;
+pub use untagged::{UnionRule, Variants};
+pub use visit::SchemaId;
+pub(crate) use visit::Visits;
+
 use crate::error_text;
-use crate::notes::List;
 use crate::value::Value;
-use crate::violation::{Violation, ViolationKind};
+use crate::writer::Encode;
 use std::borrow::Cow;
 
 /// Decodes one variant of a union.
-pub(crate) type ReadVariant<'t, T> = fn(Value<'t>) -> Option<T>;
+pub type ReadVariant<'t, T> = fn(Value<'t>) -> Option<T>;
 
 /// A property of the variants of a union whose value selects one of them.
 #[derive(Debug, Clone, Copy)]
@@ -38,100 +49,61 @@ impl<'t> Value<'t> {
         otherwise: fn(Self, &[ReadVariant<'t, T>]) -> Option<T>,
         variants: &[ReadVariant<'t, T>],
     ) -> Option<T> {
+        self.selected_or(selector, variants, || otherwise(self, variants))
+    }
+    /// Like [`selected`](Self::selected), for any kind of variants.
+    #[doc(hidden)]
+    pub fn selected_or<T, V: Variants<'t, T> + ?Sized>(
+        self,
+        selector: Selector,
+        variants: &V,
+        otherwise: impl FnOnce() -> Option<T>,
+    ) -> Option<T> {
         let found = (self.byte() == b'{').then(|| self.get(selector.property)).flatten();
-        let Some(found) = found.filter(|found| !found.is_null()) else { return otherwise(self, variants) };
+        let Some(found) = found.filter(|found| !found.is_null()) else { return otherwise() };
         let is_found =
             |text: &&str| if found.byte() == b'"' { self.tape.str(found.node) == *text } else { found.is_text(text) };
-        match selector.values.iter().zip(variants).find(|(values, _)| values.iter().any(is_found)) {
-            Some((_, read)) => read(self),
+        match selector.values.iter().take(variants.count()).position(|values| values.iter().any(is_found)) {
+            Some(index) => self.descend().and_then(|_level| variants.read(index, self)),
             None if selector.is_closed => self.unknown_tag(selector.property, &selector.values.concat()),
-            None => otherwise(self, variants),
+            None => otherwise(),
         }
     }
     /// Decodes a value as an attempt: violations are not recorded.
     pub fn attempt<T>(self, read: impl FnOnce(Self) -> Option<T>) -> Option<T> {
-        if !self.tape.notes.spend(self.tape.after(self.node) - self.node) {
-            return self.constraint(&error_text::TOO_COMPLEX);
-        }
+        let _level = self.descend()?;
+        self.spend_on_repeating(self.nodes())?;
+        self.quietly(read)
+    }
+    /// An attempt whose caller bounds the recursion and the work.
+    #[inline]
+    pub(crate) fn quietly<T>(self, read: impl FnOnce(Self) -> Option<T>) -> Option<T> {
         self.tape.notes.attempt(|| read(self))
     }
     /// Decodes the only variant that matches. In responses, several may match.
     pub fn one_of<T>(self, variants: &[ReadVariant<'t, T>]) -> Option<T> {
-        if self.tape.mode.get() != Mode::Strict {
-            return self.any_of(variants);
-        }
-        let mut accepted: Option<(usize, T)> = None;
-        for (index, read) in variants.iter().enumerate() {
-            if let Some(value) = self.attempt(read) {
-                if let Some((first, _)) = accepted {
-                    return self.constraint(&error_text::several_alternatives(first + 1, index + 1));
-                }
-                accepted = Some((index, value));
-            }
-        }
-        let Some((_, value)) = accepted else { return self.matches_none(variants) };
-        Some(value)
+        self.anonymous_union(UnionRule::OneOf, variants)
     }
     /// Decodes the matching variant that declares most of the value, and the first of those.
     pub fn any_of<T>(self, variants: &[ReadVariant<'t, T>]) -> Option<T> {
-        let best = self.listed_first(|| self.exact_first(|| self.best_of(variants)));
-        let Some((undeclared, value)) = best else { return self.matches_none(variants) };
-        self.tape.notes.count_undeclared(undeclared);
-        Some(value)
+        self.anonymous_union(UnionRule::AnyOf, variants)
     }
-    /// The matching variant that declares most of the value, and how much it does not declare.
-    fn best_of<T>(self, variants: &[ReadVariant<'t, T>]) -> Option<(u32, T)> {
-        let notes = &self.tape.notes;
-        let mut best: Option<(u32, T)> = None;
-        for read in variants {
-            let least = best.as_ref().map_or(u32::MAX, |(undeclared, _)| *undeclared);
-            if least == 0 || best.is_some() && !notes.can_compare() {
-                break;
+    /// Like [`any_of`](Self::any_of). If other matching variants declare further properties of the value, `several`
+    /// receives them as well.
+    pub fn any_of_or<T: Encode>(self, several: fn(Vec<T>) -> T, variants: &[ReadVariant<'t, T>]) -> Option<T> {
+        self.anonymous_union(UnionRule::Several(several), variants)
+    }
+    /// A union without a [`SchemaId`], whose verdicts cannot be remembered.
+    fn anonymous_union<T>(self, rule: UnionRule<T>, variants: &[ReadVariant<'t, T>]) -> Option<T> {
+        let _level = self.descend()?;
+        self.spend_on_repeating(self.nodes())?;
+        match self.choose(rule, variants) {
+            Ok((choice, first)) => {
+                self.count_choice(&choice);
+                if choice.has_several() { self.build(&choice, rule, variants) } else { Some(first) }
             }
-            let found = notes.counting_undeclared(|| self.attempt(read));
-            best = found.filter(|(undeclared, _)| *undeclared < least).or(best);
+            Err(mismatch) => self.refuse(mismatch, variants),
         }
-        best
-    }
-    /// Records why no variant matches: the violations of the only variant with the right JSON type, or a bounded
-    /// summary of all.
-    #[cold]
-    #[inline(never)]
-    pub(crate) fn matches_none<T>(self, variants: &[ReadVariant<'t, T>]) -> Option<T> {
-        let mut reasons: Vec<(usize, List)> = Vec::new();
-        for (index, read) in variants.iter().enumerate() {
-            let spent = self.tape.notes.spend(self.tape.after(self.node) - self.node);
-            let found = spent.then(|| self.tape.notes.reasons(|| drop(read(self)))).flatten();
-            reasons.extend(found.map(|list| (index, list)));
-        }
-        let shaped = reasons.iter().any(|(_, list)| list.shape == 0);
-        let only = |meant: &dyn Fn(&List) -> bool| {
-            let mut those = reasons.iter().enumerate().filter(|(_, (_, list))| meant(list));
-            those.next().filter(|_| those.next().is_none()).map(|(at, _)| at)
-        };
-        let meant = only(&|list| list.shape == 0).or_else(|| only(&|list| !list.has_shape_at(self.node)));
-        if let Some(at) = meant {
-            self.tape.notes.adopt(reasons.swap_remove(at).1);
-            return None;
-        }
-        let kind = if shaped { ViolationKind::Constraint } else { ViolationKind::Shape };
-        let (text, summary) = (error_text::no_alternative(variants.len()), self.summary(reasons));
-        self.note(kind, None, &format_args!("{text}{summary}"));
-        None
-    }
-    /// A short summary of the violations of all variants.
-    fn summary(self, reasons: Vec<(usize, List)>) -> String {
-        const MAX_VARIANTS: usize = 4;
-        const MAX_CHARACTERS: usize = 512;
-        let mut summary = String::new();
-        for (index, list) in reasons.into_iter().take(MAX_VARIANTS) {
-            let Some(note) = list.notes.into_iter().min_by_key(|note| note.node) else { continue };
-            let pointer = self.tape.pointer_within(self.node, note.node, note.member.as_deref());
-            let violation = Violation { pointer, message: note.message, kind: note.kind };
-            let separator = if summary.is_empty() { ": " } else { "; " };
-            summary = format!("{summary}{separator}{}: {violation}", index + 1);
-        }
-        summary.chars().take(MAX_CHARACTERS).collect()
     }
     /// The discriminator of a union.
     pub fn tag(self, name: &'static str) -> Option<Cow<'t, str>> {

@@ -1,0 +1,130 @@
+//! The schemas that can be applied to a value many times: unions without a discriminator, and asserted types.
+
+use super::ReadVariant;
+use super::choice::Choice;
+use super::memory::{Purpose, Verdict};
+use super::visit::SchemaId;
+use crate::error_text;
+use crate::value::Value;
+
+/// Which of the matching variants hold a value.
+#[derive(Debug)]
+pub enum UnionRule<T> {
+    /// The only one. In responses, like `AnyOf`.
+    OneOf,
+    /// The one that declares most of the value, and the first of those.
+    AnyOf,
+    /// Like `AnyOf`. If others declare further properties of the value, the function combines them with it.
+    Several(fn(Vec<T>) -> T),
+}
+
+// The derives would demand the same of `T`.
+impl<T> Copy for UnionRule<T> {}
+impl<T> Clone for UnionRule<T> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+/// The variants of a union.
+pub trait Variants<'t, T> {
+    /// The number of variants.
+    fn count(&self) -> usize;
+    /// Decodes a value as the variant with this index.
+    fn read(&self, index: usize, value: Value<'t>) -> Option<T>;
+}
+
+impl<'t, T> Variants<'t, T> for [ReadVariant<'t, T>] {
+    #[inline]
+    fn count(&self) -> usize {
+        self.len()
+    }
+    #[inline]
+    fn read(&self, index: usize, value: Value<'t>) -> Option<T> {
+        self.get(index)?(value)
+    }
+}
+
+impl<'t> Value<'t> {
+    /// Decodes a union by trying its variants. Whether one matches must not depend on the values that it decodes, since
+    /// those of nested unions can be stand-ins.
+    #[doc(hidden)]
+    pub fn untagged<T, V>(self, schema: SchemaId, rule: UnionRule<T>, variants: &V) -> Option<T>
+    where
+        T: Clone + 'static,
+        V: Variants<'t, T> + ?Sized,
+    {
+        let visit = self.visit(schema)?;
+        if self.needs_memory(&visit) {
+            return self.remembered(schema, rule, variants);
+        }
+        match self.trial(|| self.choose(rule, variants)) {
+            (Ok((choice, first)), true) if !choice.has_several() => {
+                self.count_choice(&choice);
+                Some(first)
+            }
+            (Ok((choice, first)), _) => self.settle(&choice, Some(first), rule, variants),
+            (Err(mismatch), _) => self.refuse(mismatch, variants),
+        }
+    }
+
+    #[inline(never)]
+    fn remembered<T, V>(self, schema: SchemaId, rule: UnionRule<T>, variants: &V) -> Option<T>
+    where
+        T: Clone + 'static,
+        V: Variants<'t, T> + ?Sized,
+    {
+        let mut tried = None;
+        let verdict = self.verdict(schema, &mut || {
+            let (outcome, _) = self.trial(|| self.choose(rule, variants));
+            Verdict::Union(outcome.map(|(choice, first)| {
+                self.offer_stand_in(schema, &first);
+                tried = Some(first);
+                choice
+            }))
+        });
+        match verdict? {
+            Verdict::Union(Ok(choice)) => self.settle(&choice, tried.or_else(|| self.stand_in(schema)), rule, variants),
+            Verdict::Union(Err(mismatch)) => self.refuse(mismatch, variants),
+            Verdict::Type(_) => self.give_up(),
+        }
+    }
+
+    /// The value of a choice. In a trial, the stand-in suffices.
+    #[inline(never)]
+    fn settle<T, V>(self, choice: &Choice, stand_in: Option<T>, rule: UnionRule<T>, variants: &V) -> Option<T>
+    where
+        V: Variants<'t, T> + ?Sized,
+    {
+        self.count_choice(choice);
+        let purpose = &self.tape.memory.purpose;
+        if stand_in.is_some() && purpose.get() != Purpose::Result {
+            purpose.set(Purpose::Verdict);
+            return stand_in;
+        }
+        drop(stand_in);
+        self.build(choice, rule, variants)
+    }
+
+    /// Evaluates the assertion that `reads` accepts the value.
+    pub(crate) fn has_type(self, schema: SchemaId, reads: fn(Value<'_>) -> bool) -> bool {
+        let Some(visit) = self.visit(schema) else { return false };
+        let notes = &self.tape.notes;
+        let evaluate = || {
+            // The decoded value is discarded, so what its type does not declare is no loss.
+            let (faults, tally) = (notes.faults(), self.begin_tally());
+            let (holds, _) = self.trial(|| reads(self));
+            self.end_tally(tally);
+            holds && notes.faults() == faults
+        };
+        if !self.needs_memory(&visit) {
+            return evaluate();
+        }
+        let verdict = self.verdict(schema, &mut || Verdict::Type(notes.attempt(|| evaluate().then_some(())).is_some()));
+        match verdict {
+            Some(Verdict::Type(true)) => true,
+            _ if !notes.is_quiet() && self.can_explain(1) => evaluate(),
+            _ => self.constraint::<()>(&error_text::NOT_ALLOWED).is_some(),
+        }
+    }
+}

@@ -29,8 +29,8 @@ impl Types {
 
     /// Resolves aliases, newtypes and `null`.
     pub fn behind<'t>(&'t self, mut ty: &'t Type) -> &'t Type {
-        // The limit ends recursive aliases.
-        for _ in 0..32 {
+        // A chain that is longer than this, with a step for each definition and its `null`, is a cycle.
+        for _ in 0..=2 * self.len() {
             ty = match ty {
                 Type::Nullable(inner) => inner,
                 Type::Named(id) | Type::Boxed(id) => match &self.get(*id).shape {

@@ -19,16 +19,32 @@ pub(crate) const CHARACTERS: &[&str] = &[
     "ß", "\u{2028}", "\u{feff}", "漢", "😀", "e\u{301}", "\t", "\n", "\u{0}", "\u{1f}",
 ];
 
+/// Arrays that are nested deeper than this have as few items as they can, which ends recursive schemas.
+const DEEP: usize = 5;
+
+/// The form of a large body: it has all its arrays, down to a depth.
+#[derive(Debug, Clone, Copy)]
+pub struct Extent {
+    /// The number of nested arrays.
+    pub depth: usize,
+    /// The number of items in each of them.
+    pub width: usize,
+}
+
 #[derive(Debug)]
 pub struct Bodies {
     pub random: Random,
     pub judge: Judge,
+    /// Without one, bodies are small.
+    pub extent: Option<Extent>,
+    /// The number of arrays around the value that is being generated.
+    depth: usize,
     patterns: HashMap<String, Regular>,
 }
 
 impl Bodies {
     pub fn new(seed: u64) -> Self {
-        Self { random: Random::new(seed), judge: Judge::default(), patterns: HashMap::new() }
+        Self { random: Random::new(seed), judge: Judge::default(), extent: None, depth: 0, patterns: HashMap::new() }
     }
 
     /// A body that the oracle accepts.
@@ -44,7 +60,7 @@ impl Bodies {
 
     /// A value that probably satisfies all these schemas, or `None` if one of them is `false`.
     pub fn value(&mut self, document: &Document, schemas: &[&Value]) -> Option<Value> {
-        let all = Conjunction::chosen(document, schemas, &mut self.random);
+        let all = self.choose(document, schemas);
         if all.is_impossible() {
             return None;
         }
@@ -62,6 +78,28 @@ impl Bodies {
             "object" => self.object(&all),
             _ => None,
         }
+    }
+
+    /// Chooses variants. While a large body grows, those with an array are preferred.
+    fn choose<'d>(&mut self, document: &'d Document, schemas: &[&'d Value]) -> Conjunction<'d> {
+        let mut all = Conjunction::chosen(document, schemas, &mut self.random);
+        let can_grow = |all: &Conjunction<'_>| all.members().iter().any(|name| all.is_list(name));
+        for _ in 0..if self.is_growing() { 20 } else { 0 } {
+            if can_grow(&all) || !all.has_conditions() {
+                break;
+            }
+            all = Conjunction::chosen(document, schemas, &mut self.random);
+        }
+        // Each variant of a value has a copy of its children, so only the lowest levels can afford several.
+        let is_low = self.extent.is_none_or(|extent| self.depth + DEEP >= extent.depth);
+        while is_low && all.first("anyOf").is_some() && self.random.once_in(3) {
+            all.overlap(&mut self.random);
+        }
+        all
+    }
+
+    fn is_growing(&self) -> bool {
+        self.extent.is_some_and(|extent| self.depth < extent.depth)
     }
 
     /// Any JSON value, nested at most this deep.
@@ -87,7 +125,7 @@ impl Bodies {
         let described = all.members();
         let mut members = if described.is_empty() && !all.is_closed() { self.free(2) } else { Map::new() };
         for name in described {
-            let wanted = all.requires(name) || self.random.once_in(2);
+            let wanted = all.requires(name) || self.is_growing() && all.is_list(name) || self.random.once_in(2);
             let value = wanted.then(|| self.value(all.document(), &all.member(name))).flatten();
             match value {
                 Some(value) => members.insert(name.to_owned(), value),
@@ -105,11 +143,16 @@ impl Bodies {
         let (min, max) = (all.length("minItems").unwrap_or(0), all.length("maxItems").unwrap_or(usize::MAX));
         let often = if max > MANY { 300 } else { 6 };
         let count = match max {
+            _ if self.is_growing() => self.extent?.width.min(max).max(min),
+            _ if self.depth >= self.extent.map_or(DEEP, |extent| extent.depth) => min,
             usize::MAX => min + self.random.below(3),
             max if self.random.once_in(often) => max,
             max => self.random.within(min, max.min(min + 2)),
         };
-        self.items(all, count).map(Value::Array)
+        self.depth += 1;
+        let items = if count == 0 { Some(Vec::new()) } else { self.items(all, count) };
+        self.depth -= 1;
+        items.map(Value::Array)
     }
 
     /// A value that satisfies all these schemas and their conditions.

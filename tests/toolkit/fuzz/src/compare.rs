@@ -3,12 +3,12 @@
 use counterpart::DecodeError;
 use serde_json::Value;
 
-use crate::body::Bodies;
+use crate::body::{Bodies, Extent};
 use crate::fault::{Apply, Case, Fault};
 use crate::place::{Place, places};
 use crate::report::{Difference, Kind, Report};
 use crate::same::is_same;
-use crate::{Document, Instead, Oracle, Stricter, Type, read, write};
+use crate::{Document, Instead, Judge, Oracle, Stricter, Type, read, write};
 
 #[derive(Debug, Clone, Copy)]
 pub struct Amount {
@@ -27,6 +27,7 @@ fn faults_of(length: usize, places: usize) -> usize {
 pub fn compare(types: &[Type], document: &Document, faults: &[Fault], amount: Amount) -> Report {
     let judged: Vec<(Type, Oracle)> = types.iter().map(|one| (*one, Oracle::new(document, one.schema))).collect();
     let (mut report, mut bodies) = (Report::default(), Bodies::new(amount.seed));
+    let mut judge = Judge::default();
     // Every body yields at least one fault, unless none of these faults can be applied to it.
     for (one, oracle) in judged.iter().cycle().take(amount.faulty) {
         if report.faulty() >= amount.faulty {
@@ -34,7 +35,7 @@ pub fn compare(types: &[Type], document: &Document, faults: &[Fault], amount: Am
         }
         let schema = document.schema(one.schema);
         let body = bodies.valid(document, one.schema, oracle);
-        let mut subject = Subject { one, oracle, document, schema, report: &mut report };
+        let mut subject = Subject { one, oracle, document, schema, judge: &mut judge, report: &mut report };
         let text = write(&body, None, &mut bodies.random);
         subject.ask("none", "", text.as_bytes());
         let places = places(document, schema, &body, &mut bodies.judge);
@@ -43,6 +44,19 @@ pub fn compare(types: &[Type], document: &Document, faults: &[Fault], amount: Am
                 subject.ask(fault, place, &text);
             }
         }
+    }
+    report
+}
+
+/// Compares a generated type with its schema on a large valid body of each extent.
+pub fn compare_large(one: &Type, document: &Document, extents: &[Extent], seed: u64) -> Report {
+    let (mut report, mut bodies, oracle) = (Report::default(), Bodies::new(seed), &Oracle::new(document, one.schema));
+    for extent in extents {
+        bodies.extent = Some(*extent);
+        let text = write(&bodies.valid(document, one.schema, oracle), None, &mut bodies.random);
+        let schema = document.schema(one.schema);
+        let mut subject = Subject { one, oracle, document, schema, judge: &mut bodies.judge, report: &mut report };
+        subject.ask("none", "", text.as_bytes());
     }
     report
 }
@@ -75,6 +89,7 @@ struct Subject<'a> {
     oracle: &'a Oracle,
     document: &'a Document,
     schema: &'a Value,
+    judge: &'a mut Judge,
     report: &'a mut Report,
 }
 
@@ -103,9 +118,9 @@ impl Subject<'_> {
         self.report.differ(Difference { kind, schema, fault, place, body, said });
     }
 
-    fn is_same(&self, body: &[u8], written: &[u8]) -> bool {
+    fn is_same(&mut self, body: &[u8], written: &[u8]) -> bool {
         let values = read::<Value>(body).zip(read::<Value>(written));
-        values.is_some_and(|(body, written)| is_same(self.document, &[self.schema], &body, &written))
+        values.is_some_and(|(body, written)| is_same(self.document, &[self.schema], &body, &written, self.judge))
             && (self.one.recode)(written).is_ok_and(|again| again == written)
     }
 }

@@ -37,6 +37,37 @@ impl<'d> Conjunction<'d> {
         all
     }
 
+    /// Also all variants of alternatives that this value matches.
+    pub fn matched(document: &'d Document, schemas: &[&'d Value], value: &Value, judge: &mut Judge) -> Self {
+        let mut all = Self::certain(document, schemas);
+        let mut at = 0;
+        while let Some(part) = all.parts.get(at).copied() {
+            let variants = ["anyOf", "oneOf"].into_iter().filter_map(|keyword| part.get(keyword)?.as_array()).flatten();
+            for variant in variants.filter(|variant| judge.holds(document, &[variant], value)) {
+                all.add(variant, &mut None);
+            }
+            at += 1;
+        }
+        all
+    }
+
+    /// Adds another random variant of an `anyOf` of objects, so that a value has the properties of both.
+    pub fn overlap(&mut self, random: &mut Random) {
+        let is_object = |all: &Self| all.types().is_some_and(|types| types == ["object"]);
+        let Some(variants) = self.first("anyOf").and_then(Value::as_array).filter(|_| is_object(self)) else { return };
+        let Some(variant) = random.pick(variants) else { return };
+        let mut both = self.clone();
+        both.add(variant, &mut Some(random));
+        if is_object(&both) {
+            *self = both;
+        }
+    }
+
+    /// Whether a property is an array, through which a value can grow.
+    pub fn is_list(&self, name: &str) -> bool {
+        Self::certain(self.document, &self.member(name)).types().is_some_and(|types| types == ["array"])
+    }
+
     /// Whether there are alternatives or conditions.
     pub fn has_conditions(&self) -> bool {
         ["if", "anyOf", "oneOf", "dependentRequired"].iter().any(|keyword| self.first(keyword).is_some())
@@ -55,6 +86,10 @@ impl<'d> Conjunction<'d> {
             self.impossible |= schema == &Value::Bool(false);
             return;
         };
+        // Variants that overlap lead to the same schemas, whose number would double on each level.
+        if self.parts.iter().any(|known| std::ptr::eq(*known, part)) {
+            return;
+        }
         self.parts.push(part);
         if let Some(reference) = part.get("$ref").and_then(Value::as_str) {
             self.add(self.document.at(reference), random);

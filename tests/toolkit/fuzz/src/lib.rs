@@ -21,8 +21,8 @@ mod stricter;
 mod table;
 mod write;
 
-pub use body::Bodies;
-pub use compare::{Amount, compare};
+pub use body::{Bodies, Extent};
+pub use compare::{Amount, compare, compare_large};
 pub use conjunction::Conjunction;
 pub use counterpart_conform::{Random, Regular, stretched};
 pub use document::Document;

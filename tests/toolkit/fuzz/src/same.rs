@@ -2,28 +2,29 @@
 
 use serde_json::Value;
 
-use crate::{Conjunction, Document};
+use crate::{Conjunction, Document, Judge};
 
 /// Whether the encoded value means the same as the original.
 ///
 /// Decoding drops unknown properties of open objects and trims strings if `x-counterpart` says so. Encoding writes
-/// UUIDs in lower case and may spell numbers differently. No other difference is allowed.
-pub fn is_same(document: &Document, schemas: &[&Value], read: &Value, written: &Value) -> bool {
-    let all = Conjunction::certain(document, schemas);
+/// UUIDs in lower case and may spell numbers differently. No other difference is allowed: a property stays if any matching
+/// variant of a union declares it.
+pub fn is_same(document: &Document, schemas: &[&Value], read: &Value, written: &Value, judge: &mut Judge) -> bool {
+    let all = Conjunction::matched(document, schemas, read, judge);
     match (read, written) {
         (Value::Object(read), Value::Object(written)) => {
             let known = all.members();
             let kept = |name: &str| known.is_empty() || known.contains(&name);
             let invented = written.keys().any(|name| !read.contains_key(name));
             let same = read.iter().filter(|(name, _)| kept(name)).all(|(name, value)| {
-                written.get(name).is_some_and(|other| is_same(document, &all.member(name), value, other))
+                written.get(name).is_some_and(|other| is_same(document, &all.member(name), value, other, judge))
             });
             same && !invented
         }
         (Value::Array(read), Value::Array(written)) => {
             let items = all.items();
             let mut pairs = read.iter().zip(written);
-            read.len() == written.len() && pairs.all(|(read, written)| is_same(document, &items, read, written))
+            read.len() == written.len() && pairs.all(|(read, written)| is_same(document, &items, read, written, judge))
         }
         (Value::String(read), Value::String(written)) => {
             let trimmed = all.noted("trim") == Some(&Value::Bool(true));

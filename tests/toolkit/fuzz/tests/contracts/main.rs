@@ -6,3 +6,4 @@ mod fuzz;
 mod harness;
 mod planted;
 mod tables;
+mod unions;

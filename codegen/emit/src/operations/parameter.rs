@@ -1,6 +1,6 @@
 //! Values outside of a JSON body: parameters, header fields and fields of forms.
 
-use counterpart_model::{HeaderField, Kind, Operation, Parameter, ParameterStyle, Place, Presence, Shape, Type};
+use counterpart_model::{HeaderField, Kind, Operation, Parameter, ParameterStyle, Place, Presence, Type};
 
 use crate::decoding::{decode_value, text_literal};
 use crate::own::Declared;
@@ -157,18 +157,7 @@ fn object_parts(members: &[(String, Kind)], rest: Option<&Kind>, scope: &mut Sco
 
 /// The type without aliases, newtypes and null. It decides how a value is written as text.
 pub(super) fn underlying<'t>(ty: &'t Type, scope: &'t Scope<'_>) -> &'t Type {
-    let mut ty = ty;
-    for _ in 0..64 {
-        ty = match ty {
-            Type::Nullable(inner) => inner,
-            Type::Named(id) | Type::Boxed(id) => match &scope.contract.types.get(*id).shape {
-                Shape::Newtype(inner) | Shape::Alias(inner) => inner,
-                _ => break,
-            },
-            _ => break,
-        };
-    }
-    ty
+    scope.contract.types.behind(ty)
 }
 
 pub(super) fn is_secret(ty: &Type, scope: &Scope<'_>) -> bool {

@@ -248,7 +248,7 @@ pub(super) fn constant<'t>(types: &'t Types, ty: &'t Type) -> Option<&'t Literal
 pub(super) fn behind<'t>(types: &'t Types, ty: &'t Type) -> &'t Type {
     let mut ty = ty;
     // The limit prevents endless loops in recursive aliases.
-    for _ in 0..32 {
+    for _ in 0..types.len() {
         let (Type::Named(id) | Type::Boxed(id)) = ty else { break };
         match &types.get(*id).shape {
             Shape::Newtype(inner) | Shape::Alias(inner) => ty = inner,

@@ -106,9 +106,11 @@ fn status(
 /// Resolves aliases and newtypes. An enum with a single value becomes that value.
 fn behind(ty: &Type, shape: &impl Fn(TypeId) -> Shape) -> Type {
     let mut ty = ty.clone();
-    // The limit prevents endless loops in recursive aliases.
-    for _ in 0..32 {
-        let (Type::Named(id) | Type::Boxed(id)) = ty else { break };
+    // Aliases can be recursive.
+    let mut seen = std::collections::BTreeSet::new();
+    while let Type::Named(id) | Type::Boxed(id) = ty
+        && seen.insert(id)
+    {
         match shape(id) {
             Shape::Newtype(inner) | Shape::Alias(inner) => ty = inner,
             Shape::Enum(values) if values.variants.len() == 1 => {

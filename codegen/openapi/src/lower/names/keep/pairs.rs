@@ -282,7 +282,7 @@ fn value(content: &Content) -> Option<&Type> {
 pub(super) fn target(contract: &Contract, id: TypeId) -> TypeId {
     let mut target = id;
     // The limit prevents endless loops in recursive aliases.
-    for _ in 0..64 {
+    for _ in 0..contract.types.len() {
         match contract.types.get(target).shape {
             Shape::Alias(Type::Named(next)) => target = next,
             _ => break,

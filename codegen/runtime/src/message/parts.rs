@@ -48,6 +48,12 @@ impl PartRule {
     }
 }
 
+/// The rule for the part with this name. Some clients append `[]` to the name of each item of a list.
+pub(crate) fn rule_of(name: &str, rules: &'static [PartRule]) -> Option<&'static PartRule> {
+    let named = |name: &str| rules.iter().find(|rule| rule.name == name);
+    named(name).or_else(|| named(name.strip_suffix("[]")?).filter(|rule| rule.repeated))
+}
+
 /// A type that is sent as a multipart body.
 pub trait Multipart {
     /// The parts, in the order of the type's fields.
@@ -88,6 +94,11 @@ pub(super) fn read(body: &Bytes, media_type: &str, rules: &'static [PartRule]) -
 pub(crate) fn fields_of(mut raws: Vec<Raw>, rules: &'static [PartRule]) -> Fields {
     let parameters: Vec<Parameter> = rules.iter().map(|rule| Parameter::part(rule.name)).collect();
     let mut fields = Fields::with(Cow::Owned(parameters));
+    for raw in raws.iter_mut().filter(|raw| raw.name.ends_with("[]")) {
+        if let Some(rule) = rule_of(&raw.name, rules) {
+            rule.name.clone_into(&mut raw.name);
+        }
+    }
     for rule in rules {
         let own: Vec<Raw> = raws.extract_if(.., |raw| raw.name == rule.name).collect();
         if matches!(rule.format, Format::Bytes) {
@@ -228,6 +239,15 @@ mod tests {
         let bodies = fields.bodies.lock().unwrap();
         assert_eq!((bodies[0].0, bodies[0].1.file_name()), (2, Some("a \"b\".png")));
         assert_eq!(bodies[0].1.media_type(), Some("image/png"));
+    }
+
+    #[test]
+    fn items_of_a_list_may_have_brackets() {
+        const BOTH: &[PartRule] = &[PartRule::new("a", Format::Bytes).repeated(), PartRule::new("a[]", Format::Bytes)];
+        let body = BODY.replace("--bx", "x").replace("name=tag", "name=\"tag[]\"");
+        assert_eq!(fields(&body).unwrap().text, r#"[{"a":1},["one",""]]"#);
+        assert!(rule_of("file[]", RULES).is_none());
+        assert_eq!(rule_of("a[]", BOTH).unwrap().name, "a[]");
     }
 
     #[test]

@@ -8,7 +8,7 @@ use super::receive;
 use super::rejection::Rejection;
 use super::spool::{BLOCK, Spool};
 use crate::body::Body;
-use crate::message::parts::{Raw, fields_of, part};
+use crate::message::parts::{Raw, fields_of, part, rule_of};
 use crate::message::received::Received;
 use crate::message::splitter::{Piece, Splitter};
 use crate::message::{Format, PartRule};
@@ -70,7 +70,7 @@ impl Upload<'_> {
             Piece::Head(head) => {
                 self.end_part().await?;
                 let raw = part(&head).map_err(|reason| Rejection::unreadable(&reason))?;
-                let rule = self.rules.iter().find(|rule| rule.name == raw.name);
+                let rule = rule_of(&raw.name, self.rules);
                 let is_file = rule.map(|rule| matches!(rule.format, Format::Bytes));
                 self.current = is_file.map(|is_file| Part { raw, is_file, spooled: None, buffer: Vec::new() });
             }

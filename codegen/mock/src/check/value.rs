@@ -88,7 +88,9 @@ impl Checker<'_> {
 
     fn tagged(self, union: &TaggedUnion, value: Value<'_>) -> Option<()> {
         let name = statics::text(&union.tag);
-        let tag = value.tag(name)?;
+        let Some(tag) = value.tag_if(name)? else {
+            return value.lacking_tag(name, runtime::SchemaId::of(union), &ChecksLackingTag { checker: self, union });
+        };
         match union.variants.iter().find(|variant| variant.tags.iter().any(|own| *own == tag)) {
             Some(variant) if variant.carries_tag => self.value(&variant.ty, value),
             Some(variant) => with_types([variant.ty.clone()], || value.without_tag(name, FIRST)),
@@ -125,6 +127,22 @@ impl<'t> runtime::Variants<'t, ()> for VariantChecks<'_> {
 
     fn read(&self, index: usize, value: Value<'t>) -> Option<()> {
         self.checker.value(&self.variants.get(index)?.ty, value)
+    }
+}
+
+struct ChecksLackingTag<'d> {
+    checker: Checker<'d>,
+    union: &'d TaggedUnion,
+}
+
+impl<'t> runtime::Variants<'t, ()> for ChecksLackingTag<'_> {
+    fn count(&self) -> usize {
+        self.union.variants.len()
+    }
+
+    fn read(&self, index: usize, value: Value<'t>) -> Option<()> {
+        let variant = self.union.variants.get(index).filter(|variant| variant.carries_tag)?;
+        self.checker.value(&variant.ty, value)
     }
 }
 

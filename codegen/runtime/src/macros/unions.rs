@@ -9,6 +9,7 @@
 /// - `sets "value"`: the property is a field. If the field has another value, that is replaced.
 ///
 /// Further accepted values follow: `= "value" | "old value"`.
+/// For an object without the property, the variants that declare it as optional are tried.
 ///
 /// ```
 /// # counterpart::object! { pub struct Git, closed, pins("kind" = "git") { pub url: String = required "url" string, } }
@@ -37,9 +38,15 @@ macro_rules! tagged_union {
         impl $crate::Decode for $name {
             fn decode(value: $crate::Value<'_>) -> Option<Self> {
                 let _level = value.descend()?;
-                let read = match &*value.tag($tag)? {
-                    $($wire $(| $alias)* => $crate::__read_variant!($how value $tag).map(Self::$variant),)*
-                    _ => value.unknown_tag($tag, &[$($wire $(, $alias)*),*]),
+                let read = match value.tag_if($tag)?.as_deref() {
+                    $(Some($wire $(| $alias)*) => $crate::__read_variant!($how value $tag).map(Self::$variant),)*
+                    Some(_) => value.unknown_tag($tag, &[$($wire $(, $alias)*),*]),
+                    None => {
+                        static __ANCHOR: u8 = 0;
+                        let variants: &[$crate::__private::ReadVariant<'_, Self>] =
+                            &[$($crate::__variant_lacking_tag!($how Self::$variant),)*];
+                        value.lacking_tag($tag, $crate::__private::SchemaId::of(&__ANCHOR), variants)
+                    }
                 };
                 $(let read = read.filter(|_| value.assert($crate::__rules!($($rule)*)));)?
                 read
@@ -65,6 +72,18 @@ macro_rules! __read_variant {
     };
     (sets $value:ident $tag:literal) => {
         $crate::Decode::decode($value)
+    };
+}
+
+/// Only a variant that declares the discriminator can make it optional.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __variant_lacking_tag {
+    (adds $variant:expr) => {
+        |_| None
+    };
+    ($how:tt $variant:expr) => {
+        |value| $crate::Decode::decode(value).map($variant)
     };
 }
 

@@ -107,8 +107,32 @@ impl<'t> Value<'t> {
     }
     /// The discriminator of a union.
     pub fn tag(self, name: &'static str) -> Option<Cow<'t, str>> {
+        self.plain_tag(name).or_else(|| self.unusual_tag(name))
+    }
+    /// Like [`tag`](Self::tag), but an object may lack the property.
+    #[doc(hidden)]
+    pub fn tag_if(self, name: &'static str) -> Option<Option<Cow<'t, str>>> {
+        match self.plain_tag(name) {
+            Some(tag) => Some(Some(tag)),
+            None if self.byte() == b'{' && self.get(name).is_none() => Some(None),
+            None => self.unusual_tag(name).map(Some),
+        }
+    }
+    /// Decodes an object without a discriminator as the variant that accepts it. Otherwise the property is required.
+    #[doc(hidden)]
+    #[cold]
+    pub fn lacking_tag<T, V>(self, name: &'static str, schema: SchemaId, variants: &V) -> Option<T>
+    where
+        T: Clone + 'static,
+        V: Variants<'t, T> + ?Sized,
+    {
+        let read = self.quietly(|value| value.untagged(schema, UnionRule::OneOf, variants));
+        read.or_else(|| self.unusual_tag(name).and(None))
+    }
+    #[inline]
+    fn plain_tag(self, name: &'static str) -> Option<Cow<'t, str>> {
         let found = if self.tag_set_aside().is_none() { self.get(name) } else { None };
-        found.and_then(Self::plain).map_or_else(|| self.unusual_tag(name), |tag| Some(Cow::Borrowed(tag)))
+        found.and_then(Self::plain).map(Cow::Borrowed)
     }
     #[cold]
     fn unusual_tag(self, name: &'static str) -> Option<Cow<'t, str>> {
@@ -168,6 +192,26 @@ mod tests {
             Failed(Failed) = value,
             Holder(Holder) = value,
         }
+    }
+
+    crate::object! {
+        pub struct Message, open {
+            pub kind: Option<String> = optional "kind" string_if,
+            pub text: String = required "text" string,
+        }
+    }
+    crate::tagged_union! {
+        pub enum Input by "kind" {
+            Failed(Failed) adds "failed",
+            Message(Message) sets "message",
+        }
+    }
+
+    #[test]
+    fn a_variant_can_make_the_discriminator_optional() {
+        assert!(matches!(crate::decode(br#"{"text":"hi"}"#), Ok(Input::Message(_))));
+        let error = crate::decode::<Input>(br#"{"error":"a"}"#).unwrap_err();
+        assert_eq!(error.to_string(), "/kind is required");
     }
 
     fn variant(mode: Mode, text: &str) -> &'static str {

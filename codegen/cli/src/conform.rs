@@ -21,7 +21,8 @@ each, such as a missing property. Ids come from earlier responses. The report li
 
 Only reading operations are called by default. `--all` also sends POST, PUT, PATCH and DELETE with
 invented data, so use it on a server for tests. It changes and deletes only resources that it has
-created, or that you name. Each failure shows its request as a `curl` command, without credentials.
+created, or that you name, and lists those that it leaves behind. Each failure shows its request as
+a `curl` command, without credentials.
 
 Examples:
   counterpart conform http://localhost:8080 openapi.yaml

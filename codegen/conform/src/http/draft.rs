@@ -153,7 +153,7 @@ impl Input<'_> {
 }
 
 /// A part of the value of an input.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(super) struct Spot {
     pub(super) input: usize,
     pub(super) pointer: String,
@@ -185,6 +185,21 @@ impl<'c> Draft<'c> {
 
     pub(super) fn at_mut(&mut self, spot: &Spot) -> Option<&mut Value> {
         self.values.get_mut(spot.input)?.as_mut()?.pointer_mut(&spot.pointer)
+    }
+
+    /// Replaces a value, or adds an input or a property. Returns false if there is no object for the property.
+    pub(super) fn insert(&mut self, spot: &Spot, value: Value) -> bool {
+        if let Some(old) = self.at_mut(spot) {
+            *old = value;
+            return true;
+        }
+        let Some((parent, name)) = spot.pointer.rsplit_once('/') else {
+            self.set(spot.input, Some(value));
+            return true;
+        };
+        let parent = self.at_mut(&Spot { input: spot.input, pointer: parent.to_owned() });
+        let name = name.replace("~1", "/").replace("~0", "~");
+        parent.and_then(Value::as_object_mut).map(|members| members.insert(name, value)).is_some()
     }
 
     /// The request without an input or a property.

@@ -59,6 +59,10 @@ impl Hints {
         self.examples.get(&origin.span).map_or(&[], Vec::as_slice)
     }
 
+    pub(super) fn all_examples(&self) -> impl Iterator<Item = &Value> {
+        self.examples.values().flatten()
+    }
+
     pub(super) fn is_read_only(&self, property: &Origin) -> bool {
         self.read_only.contains(&property.span)
     }

@@ -7,6 +7,7 @@ use counterpart_diagnostic::render::escape;
 use serde_json::json;
 
 use super::coverage::Coverage;
+use super::leftovers::Leftovers;
 
 /// The weight of a rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -89,7 +90,7 @@ pub enum Format {
     #[default]
     Text,
     /// One JSON object at the end: `{"checks": [{"id", "level", "result", "message", "curl"}]}`.
-    /// [`check_server`](super::check_server) adds the property `coverage`.
+    /// [`check_server`](super::check_server) adds the properties `coverage` and `leftovers`.
     Json,
     /// An XML document at the end, for CI systems.
     Junit,
@@ -114,6 +115,7 @@ pub struct Report {
     format: Format,
     checks: Vec<Check>,
     coverage: Option<Coverage>,
+    leftovers: Option<Leftovers>,
     /// The number of characters of the progress line, which is only shown in a terminal.
     progress: usize,
 }
@@ -121,7 +123,7 @@ pub struct Report {
 impl Report {
     /// An empty report.
     pub fn new(format: Format) -> Self {
-        Self { format, checks: Vec::new(), coverage: None, progress: 0 }
+        Self { format, checks: Vec::new(), coverage: None, leftovers: None, progress: 0 }
     }
 
     /// The checks so far.
@@ -153,6 +155,10 @@ impl Report {
         self.coverage = Some(coverage);
     }
 
+    pub(super) fn set_leftovers(&mut self, leftovers: Leftovers) {
+        self.leftovers = Some(leftovers);
+    }
+
     /// The number of checks with this outcome.
     pub fn count(&self, outcome: Outcome) -> usize {
         self.checks.iter().filter(|check| check.outcome == outcome).count()
@@ -165,7 +171,8 @@ impl Report {
         match self.format {
             Format::Text => {
                 let coverage = self.coverage.as_ref().map(|coverage| format!("\n{}", coverage.text()));
-                print(&format!("{}\n{}\n", coverage.unwrap_or_default(), self.summary()));
+                let leftovers = self.leftovers.as_ref().map(Leftovers::text).unwrap_or_default();
+                print(&format!("{}{leftovers}\n{}\n", coverage.unwrap_or_default(), self.summary()));
             }
             Format::Json => print(&self.json()),
             Format::Junit => print(&self.junit(name)),
@@ -208,6 +215,7 @@ impl Report {
         let mut report = serde_json::Map::new();
         report.insert("checks".to_owned(), self.checks.iter().map(check).collect());
         report.extend(self.coverage.as_ref().map(|coverage| ("coverage".to_owned(), coverage.json())));
+        report.extend(self.leftovers.as_ref().map(|leftovers| ("leftovers".to_owned(), leftovers.json())));
         format!("{:#}\n", serde_json::Value::Object(report))
     }
 
@@ -223,7 +231,9 @@ impl Report {
         );
         if let Some(coverage) = &self.coverage {
             xml += "<properties>\n";
-            for (name, value) in coverage.properties() {
+            for (name, value) in
+                coverage.properties().into_iter().chain(self.leftovers.iter().flat_map(Leftovers::properties))
+            {
                 xml += &format!("<property name=\"{}\" value=\"{}\"/>\n", xml_text(&name), xml_text(&value));
             }
             xml += "</properties>\n";

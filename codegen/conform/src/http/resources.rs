@@ -10,7 +10,7 @@ use super::draft::{Carrier, Draft};
 use super::hints::Link;
 use super::names::{is_id, is_secret, stem};
 use super::paths::{ItemPath, item_paths, match_path, serial_number, template};
-use super::wire::scalar;
+use super::wire::{percent_encoded, scalar};
 
 /// Maximum number of items that are taken from an array in a response.
 const MAX_LISTED: usize = 100;
@@ -36,6 +36,12 @@ impl Address {
         }
     }
 
+    /// `/pets/7`
+    pub(super) fn path(&self) -> String {
+        let ids = self.ids.iter().map(|id| percent_encoded(id)).chain([String::new()]);
+        self.template.split("{}").zip(ids).map(|(literal, id)| literal.to_owned() + &id).collect()
+    }
+
     fn contains(&self, other: &Self) -> bool {
         other.template.starts_with(&self.template) && other.ids.starts_with(&self.ids)
     }
@@ -45,7 +51,7 @@ impl Address {
 pub(super) enum State {
     /// This run has created the resource.
     Own,
-    /// The resource existed before, and must not change.
+    /// The resource existed before, or may have, and must not change.
     Found,
     /// This run has deleted or renamed the resource.
     Gone,
@@ -62,6 +68,8 @@ pub(super) struct Resources {
     /// In the order in which they became known.
     addresses: Vec<Address>,
     states: HashMap<Address, State>,
+    /// The templates at which a resource of this run was read or deleted.
+    reached: HashSet<String>,
     /// The first value of each property in any response, by the stem of its name.
     seen: HashMap<String, String>,
     /// Values from links, by the name of the operation and of the parameter or property.
@@ -106,6 +114,10 @@ impl Resources {
 
     pub(super) fn at<'r>(&'r self, path: &'r ItemPath, state: State) -> impl Iterator<Item = &'r Address> {
         self.in_state(state).filter(move |address| address.template == path.template)
+    }
+
+    pub(super) fn has_reached(&self, template: &str) -> bool {
+        self.reached.contains(template)
     }
 
     pub(super) fn seen(&self, name: &str) -> Option<&str> {
@@ -159,16 +171,7 @@ impl Resources {
         }
     }
 
-    /// Returns false if the resource was there before: a `POST` may respond with an existing one.
-    fn add_own(&mut self, address: Address) -> bool {
-        let is_new = self.state(&address) != Some(State::Found);
-        if is_new {
-            self.set(address, State::Own);
-        }
-        is_new
-    }
-
-    fn set(&mut self, address: Address, state: State) {
+    pub(super) fn set(&mut self, address: Address, state: State) {
         if self.states.insert(address.clone(), state).is_none() {
             self.addresses.push(address);
         }
@@ -179,28 +182,21 @@ impl Resources {
         self.states.iter_mut().filter(|(other, _)| address.contains(other)).for_each(|(_, state)| *state = State::Gone);
     }
 
-    /// Takes note of a successful response. Returns the resource that it has created.
-    pub(super) fn learn(&mut self, success: &Success<'_, '_>, links: &[(&Link, &Operation)]) -> Option<Address> {
+    /// Takes note of the existing and the deleted resources that a successful response shows.
+    pub(super) fn learn(&mut self, success: &Success<'_, '_>, links: &[(&Link, &Operation)]) {
         let (operation, ids) = (success.draft.layout.operation, success.draft.ids());
         let target = item_paths(operation).pop().filter(|path| path.template == template(operation));
         self.note_values("", &success.body);
-        let created = match (operation.method, target) {
-            (Method::Post, _) => self.learn_created(success, links),
-            (Method::Get, None) => {
-                self.learn_listed(success);
-                None
+        match (operation.method, target.map(|path| Address::new(&path, &ids))) {
+            (Method::Get, None) => self.learn_listed(success),
+            (method @ (Method::Get | Method::Delete), Some(address)) => {
+                if self.state(&address) == Some(State::Own) {
+                    self.reached.insert(address.template.clone());
+                }
+                if method == Method::Get { self.add_found(address) } else { self.remove(&address) }
             }
-            (Method::Get, Some(path)) => {
-                self.add_found(Address::new(&path, &ids));
-                None
-            }
-            (Method::Put | Method::Patch, Some(path)) => self.learn_written(success, &path),
-            (Method::Delete, Some(path)) => {
-                self.remove(&Address::new(&path, &ids));
-                None
-            }
-            _ => None,
-        };
+            _ => {}
+        }
         for (link, target) in links {
             for (name, expression) in &link.values {
                 if let Some(value) = success.evaluate(expression).filter(|_| !is_secret(name)) {
@@ -209,7 +205,6 @@ impl Resources {
             }
             success.linked_address(link, target).into_iter().for_each(|address| self.add_found(address));
         }
-        created
     }
 
     fn note_values(&mut self, name: &str, value: &Value) {
@@ -237,13 +232,9 @@ impl Resources {
         }
     }
 
-    fn learn_created(&mut self, success: &Success<'_, '_>, links: &[(&Link, &Operation)]) -> Option<Address> {
+    /// The resource with which a `POST` responds. It may be a new one or an existing one.
+    pub(super) fn addressed(&self, success: &Success<'_, '_>, links: &[(&Link, &Operation)]) -> Option<Address> {
         let operation = success.draft.layout.operation;
-        // If an operation has 201 for a new resource, another status means an existing one.
-        let may_be_new = self.is_creator(operation) && !declares_created(operation) && !success.may_have_replaced;
-        if success.response.status != 201 && !may_be_new {
-            return None;
-        }
         let path = self.added.get(&template(operation));
         let in_body = path.and_then(|path| Some(success.child(path, success.id(path)?)));
         // A link may also lead to a resource that the new one refers to, such as its owner.
@@ -258,34 +249,16 @@ impl Resources {
             let sent: Value = success.draft.fields().into_iter().map(|(name, value)| (name, value.clone())).collect();
             path.and_then(|path| Some(success.child(path, id_in(&sent, path)?)))
         };
-        let address = linked.or(in_body).or_else(|| self.located(success.response)).or_else(chosen)?;
-        if success.response.status != 201 && self.precedes_run(&address) {
-            self.add_found(address.clone());
-        }
-        self.add_own(address.clone()).then_some(address)
+        linked.or(in_body).or_else(|| self.located(success.response)).or_else(chosen)
     }
 
     /// Whether a resource has a lower number than the first one that the run has created next to it.
-    fn precedes_run(&self, address: &Address) -> bool {
+    pub(super) fn precedes_run(&self, address: &Address) -> bool {
         let Some((id, parents)) = address.ids.split_last() else { return false };
         let mut created = self.addresses.iter().filter(|other| self.state(other) != Some(State::Found));
         let first = created.find(|other| other.template == address.template && other.ids.starts_with(parents));
         let first = first.and_then(|first| serial_number(first.ids.last()?));
         serial_number(id).zip(first).is_some_and(|(id, first)| id < first)
-    }
-
-    /// A `PUT` may create a resource, and an update may rename one.
-    fn learn_written(&mut self, success: &Success<'_, '_>, path: &ItemPath) -> Option<Address> {
-        let address = Address::new(path, &success.draft.ids());
-        let is_put = success.draft.layout.operation.method == Method::Put;
-        if self.state(&address) != Some(State::Own) {
-            let is_new = is_put && (success.response.status == 201 || !success.may_have_replaced);
-            return (is_new && self.add_own(address.clone())).then_some(address);
-        }
-        let renamed = success.id(path).filter(|id| !is_id(&path.parameter) && address.ids.last() != Some(id))?;
-        self.remove(&address);
-        self.add_own(success.child(path, renamed));
-        None
     }
 
     /// The resource that the header field `Location` names. Its host and base path are ignored.
@@ -302,7 +275,7 @@ impl Resources {
     }
 }
 
-fn declares_created(operation: &Operation) -> bool {
+pub(super) fn declares_created(operation: &Operation) -> bool {
     operation.responses.iter().any(|response| response.status == Status::Exact(201))
 }
 
@@ -318,7 +291,7 @@ pub(super) struct Success<'s, 'c> {
 
 impl Success<'_, '_> {
     /// The id of the resource in the body, which may be wrapped: `{"pet": {"id": 7}}`.
-    fn id(&self, path: &ItemPath) -> Option<String> {
+    pub(super) fn id(&self, path: &ItemPath) -> Option<String> {
         let members = self.body.as_object()?;
         let is_wrapper =
             |name: &str| members.len() == 1 || ["data", "result"].contains(&name) || stem(name) == path.noun;
@@ -327,7 +300,7 @@ impl Success<'_, '_> {
     }
 
     /// The resource with this id, below the same parents as the request.
-    fn child(&self, path: &ItemPath, id: String) -> Address {
+    pub(super) fn child(&self, path: &ItemPath, id: String) -> Address {
         Address::below(path, &self.draft.ids(), id)
     }
 

@@ -1,6 +1,7 @@
 //! Tests of the conformance check and of its validator.
 
 mod guard;
+mod harm;
 mod requests;
 mod server;
 mod shop;

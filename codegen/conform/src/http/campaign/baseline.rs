@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use super::Campaign;
 use super::exchange::{Exchange, Probe};
+use super::fields::Role;
 use crate::http::draft::{Draft, Input, Layout, Spot};
 use crate::http::names::{has_word, is_id, stem};
 use crate::http::paths::{ItemPath, is_reading, item_paths, template};
@@ -53,6 +54,7 @@ impl<'c> Campaign<'c> {
         for (layout, recipe) in self.attempts(at) {
             let Some(mut draft) = self.draft(at, &layout, recipe) else { continue };
             self.aim(at, &mut draft, recipe.choice);
+            self.make_target_unique(&mut draft);
             self.align(at, &mut draft, None);
             let Some(request) = wire::request(&draft) else { continue };
             if !tried.insert((request.path, request.headers, request.body)) {
@@ -60,6 +62,9 @@ impl<'c> Campaign<'c> {
             }
             let exchange = self.send(at, &Probe::valid(draft.clone(), USUAL));
             let has_succeeded = exchange.as_ref().is_some_and(|exchange| exchange.is_success);
+            if let Some(values) = exchange.as_ref().filter(|_| has_succeeded).and_then(|sent| sent.rewritten.clone()) {
+                draft.values = values;
+            }
             if has_succeeded || last.is_none() {
                 let (renewal, references) = (Renewal::Nothing, Vec::new());
                 let baseline =
@@ -68,13 +73,11 @@ impl<'c> Campaign<'c> {
             }
             let Some(exchange) = exchange else { continue };
             if has_succeeded {
-                self.creators.extend(
-                    exchange
-                        .created
-                        .filter(|new| !self.creators.contains_key(&new.template))
-                        .map(|new| (new.template, at)),
-                );
-                return self.calibrate(at);
+                self.note_creator(at, exchange.created.as_ref());
+                self.calibrate(at, exchange.addressed.as_ref());
+                // The further requests may have proved that the first one has created a resource.
+                let is_own = |address: &&Address| self.resources.state(address) == Some(State::Own);
+                return self.note_creator(at, exchange.addressed.as_ref().filter(is_own));
             }
             if exchange.response.status == 401 {
                 return;
@@ -83,6 +86,12 @@ impl<'c> Campaign<'c> {
         }
         if let Some((draft, exchange)) = last {
             self.check_own_is_found(at, &draft, &exchange);
+        }
+    }
+
+    fn note_creator(&mut self, at: usize, created: Option<&Address>) {
+        if let Some(address) = created {
+            self.creators.entry(address.template.clone()).or_insert(at);
         }
     }
 
@@ -164,14 +173,24 @@ impl<'c> Campaign<'c> {
         exchange?.created
     }
 
-    /// Finds out which parts of a successful request have to be new each time.
-    fn calibrate(&mut self, at: usize) {
-        let Some(draft) = self.subjects[at].baseline.as_ref().map(|baseline| baseline.draft.clone()) else { return };
+    /// Finds out which parts of a successful request have to be new each time. `first` is the resource in its response.
+    fn calibrate(&mut self, at: usize, first: Option<&Address>) {
+        let Some(mut draft) = self.subjects[at].baseline.as_ref().map(|baseline| baseline.draft.clone()) else {
+            return;
+        };
         if is_reading(draft.layout.operation) {
             return;
         }
-        let again = self.send(at, &Probe::valid(draft, "the same request is sent twice"));
-        let mut has_succeeded = again.is_some_and(|exchange| exchange.is_success);
+        self.renew_texts(at, &mut draft, None);
+        let again = self.send(at, &Probe::valid(draft.clone(), "the same request is sent twice"));
+        if let Some(again) = again.as_ref().filter(|again| again.rewritten.is_none())
+            && draft.layout.operation.method == Method::Post
+        {
+            self.learn_roles(at, &draft, first, again);
+        }
+        // A request that replaces the resource of the one before creates nothing.
+        let replaces = self.subjects[at].roles.values().any(|role| *role == Role::Selects);
+        let mut has_succeeded = !replaces && again.is_some_and(|exchange| exchange.is_success);
         for renewal in [Renewal::Texts, Renewal::Resources] {
             if !has_succeeded {
                 self.subjects[at].baseline.iter_mut().for_each(|baseline| baseline.renewal = renewal);
@@ -262,7 +281,9 @@ impl<'c> Campaign<'c> {
             let is_unique = matches!(leaf.ty, Type::Text(_)) || is_id(leaf.name);
             // With a known key, the server repeats its first response.
             let is_wanted = (renews_all && is_unique) || has_word(leaf.name, &["idempotency", "nonce"]);
-            if !is_wanted || changed.is_some_and(is_item) || before.layout.path.contains(&spot.input) {
+            let is_verbatim =
+                self.subjects[at].verbatim.iter().any(|place| place.rsplit('/').next() == Some(leaf.name));
+            if !is_wanted || is_verbatim || changed.is_some_and(is_item) || before.layout.path.contains(&spot.input) {
                 continue;
             }
             let mut builder = self.builder(at, Recipe::default());

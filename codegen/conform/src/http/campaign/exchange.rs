@@ -1,11 +1,12 @@
 //! Sends a request to an operation, checks the response against the document, and learns from it.
 
 use counterpart_model::{Fault, Method, Operation, Problem, Status};
+use serde_json::Value;
 
 use super::Campaign;
 use crate::http::client::{Request, Response, SendError};
 use crate::http::draft::Draft;
-use crate::http::paths::item_paths;
+use crate::http::paths::{is_reading, item_paths};
 use crate::http::report::Outcome;
 use crate::http::resources::{Address, Success};
 use crate::http::response::{Comparison, compare};
@@ -95,7 +96,11 @@ pub(super) struct Exchange {
     pub(super) is_success: bool,
     /// Whether the server treats the request as invalid, rather than as one that it cannot fulfil now.
     pub(super) is_refused: bool,
+    /// The resource with which a `POST` has responded, whether it is new or not.
+    pub(super) addressed: Option<Address>,
     pub(super) created: Option<Address>,
+    /// The values that were sent, if some of the probe had to be made unique.
+    pub(super) rewritten: Option<Vec<Option<Value>>>,
 }
 
 impl Exchange {
@@ -115,7 +120,7 @@ impl<'c> Campaign<'c> {
     }
 
     /// Returns `None` if the request is not sent, or gets no response.
-    pub(super) fn send(&mut self, at: usize, probe: &Probe<'c>) -> Option<Exchange> {
+    pub(super) fn send_unchanged(&mut self, at: usize, probe: &Probe<'c>) -> Option<Exchange> {
         let is_over_limit = match probe.purpose {
             Purpose::CleanUp => self.is_unreachable || self.started.elapsed() > self.plan.options.time,
             _ => self.has_ended() || self.room(at) == 0,
@@ -124,12 +129,15 @@ impl<'c> Campaign<'c> {
             return None;
         }
         let mut sent = Sent { request: wire::request(&probe.draft)?, without: Vec::new() };
-        if !self.is_harmless(probe) {
+        if !self.is_harmless(at, probe) {
             self.subjects[at].is_withheld = true;
             return None;
         }
         self.query_keys(at).iter().chain(&probe.edits).for_each(|edit| sent.apply(edit));
         self.subjects[at].sent += 1;
+        if !is_reading(probe.draft.layout.operation) {
+            probe.draft.present().for_each(|(_, value)| self.provenance.note_written(value));
+        }
         match self.client.send_without(&sent.request, &sent.without) {
             Ok(response) => {
                 let exchange = self.receive(at, probe, sent, response);
@@ -152,7 +160,8 @@ impl<'c> Campaign<'c> {
             (200..300).contains(&status) || (status < 400 && comparison.status == Some(Status::Exact(status)));
         let is_rule = comparison.problem.is_some_and(|problem| self.is_business_rule(operation, problem));
         let is_refused = matches!(status, 400 | 415 | 422) && !is_rule;
-        let mut exchange = Exchange { sent, response, is_success, is_refused, created: None };
+        let mut exchange =
+            Exchange { sent, response, is_success, is_refused, addressed: None, created: None, rewritten: None };
         let subject = &mut self.subjects[at];
         subject.reach.record(status, comparison.status, comparison.problem.map(|problem| problem.code.as_str()));
         subject.reach.has_succeeded |= is_success && probe.purpose == Purpose::Valid;
@@ -166,7 +175,10 @@ impl<'c> Campaign<'c> {
             let is_named = item_paths(operation).last().is_some_and(|path| self.plan.value(&path.parameter).is_some());
             let may_have_replaced = self.plan.may_overwrite(operation) || (is_named && operation.method == Method::Put);
             let success = Success { draft: &probe.draft, response: &exchange.response, body, may_have_replaced };
-            exchange.created = self.resources.learn(&success, &links);
+            let written = self.learn_written(at, &success, &links);
+            self.resources.learn(&success, &links);
+            self.provenance.note_response(&success.body);
+            (exchange.addressed, exchange.created) = (written.addressed, written.created);
             self.subjects[at].baseline.iter_mut().for_each(|baseline| baseline.is_spent = true);
         }
         exchange

@@ -10,17 +10,21 @@ use super::{Calls, Campaign};
 use crate::http::draft::Draft;
 use crate::http::names::{is_destructive, is_id, is_removal, is_update, stem};
 use crate::http::paths::{ItemPath, is_reading, item_paths, last_segment, serial_number, template};
+use crate::http::provenance::is_unguessable;
 use crate::http::resources::{Address, State, key_names};
 use crate::http::wire::scalar;
 
 impl<'c> Campaign<'c> {
-    pub(super) fn is_harmless(&mut self, probe: &Probe<'c>) -> bool {
+    pub(super) fn is_harmless(&mut self, at: usize, probe: &Probe<'c>) -> bool {
         let (draft, operation) = (&probe.draft, probe.draft.layout.operation);
         let name = last_segment(operation);
         if (is_reading(operation) && !is_removal(name)) || self.plan.may_overwrite(operation) {
             return true;
         }
-        if self.plan.options.calls == Calls::Reading || self.is_bulk_for_others(draft) {
+        if self.plan.options.calls == Calls::Reading
+            || self.is_bulk_for_others(draft)
+            || self.may_select_others(at, probe)
+        {
             return false;
         }
         let is_plain_post = operation.method == Method::Post
@@ -48,7 +52,25 @@ impl<'c> Campaign<'c> {
     }
 
     fn may_exist(&self, id: &str) -> bool {
-        !is_unguessable(id) || self.resources.is_foreign(id)
+        !self.provenance.is_unique_id(id) || (!self.provenance.is_minted(id) && self.resources.is_foreign(id))
+    }
+
+    /// Whether a request has the name of a resource that may exist, or lets the server choose the name.
+    fn may_select_others(&self, at: usize, probe: &Probe<'c>) -> bool {
+        if !matches!(probe.draft.layout.operation.method, Method::Post | Method::Put | Method::Patch) {
+            return false;
+        }
+        let mut draft = probe.draft.clone();
+        if probe.edits.iter().any(spoils_body) {
+            // A server that cannot read the body may go on without it.
+            let body = draft.layout.inputs.iter().position(|input| !input.is_parameter());
+            draft.values.iter_mut().skip(body.unwrap_or(usize::MAX)).for_each(|value| *value = None);
+        }
+        let is_risky = |draft: &Draft<'c>| {
+            let fields = self.fields(at, draft);
+            self.lacks_selector(at, &fields) || fields.iter().any(|field| self.is_risky_name(at, draft, field))
+        };
+        is_risky(&probe.draft) || (draft.values != probe.draft.values && is_risky(&draft))
     }
 
     /// Whether a `POST` has a list of records, such as `[{"id": 1}]`, that may replace existing resources.
@@ -114,11 +136,11 @@ impl<'c> Campaign<'c> {
         let mut ids =
             draft.fields().into_iter().filter(|(name, _)| keys.contains(&stem(name))).filter_map(|(_, id)| scalar(id));
         ids.all(|id| {
-            let Some(path) = &path else { return is_unguessable(&id) };
+            let Some(path) = &path else { return self.provenance.is_unique_id(&id) };
             let address = Address::below(path, &draft.ids(), id.clone());
             match self.resources.state(&address) {
                 Some(state) => state != State::Found,
-                None => id.is_empty() || self.is_vacant(&address).unwrap_or_else(|| is_unguessable(&id)),
+                None => id.is_empty() || self.is_vacant(&address).unwrap_or_else(|| self.provenance.is_unique_id(&id)),
             }
         })
     }
@@ -138,7 +160,8 @@ impl<'c> Campaign<'c> {
         if item_paths(operation).iter().any(is_own) && (!is_number || self.is_own_id(operation, &path.parameter, id)) {
             return true;
         }
-        !self.may_be_hidden(draft, path, id)
+        !self.provenance.is_supplied(id)
+            && !self.may_be_hidden(draft, path, id)
             && self.is_vacant(&address).unwrap_or_else(|| self.is_invented(operation, path, id))
     }
 
@@ -165,11 +188,9 @@ impl<'c> Campaign<'c> {
         let Some(parameter) = operation.parameters.iter().find(|one| one.name.wire == path.parameter) else {
             return false;
         };
-        let is_example =
-            self.plan.hints.examples(&parameter.origin).iter().any(|example| scalar(example).as_deref() == Some(id));
         let is_fixed =
             matches!(&parameter.ty, Type::Text(text) if text.format.is_some_and(|format| format != Format::Uuid));
-        is_unguessable(id) && !is_example && !is_fixed && !self.resources.is_foreign(id)
+        !is_fixed && !self.may_exist(id)
     }
 }
 
@@ -179,9 +200,4 @@ fn spoils_body(edit: &Edit) -> bool {
         Edit::RemoveHeader(name) => name.eq_ignore_ascii_case("content-type"),
         _ => false,
     }
-}
-
-/// Whether an id is too long to be that of an existing resource by chance.
-fn is_unguessable(id: &str) -> bool {
-    id.len() >= 10 && id.contains(|c: char| c.is_ascii_digit())
 }

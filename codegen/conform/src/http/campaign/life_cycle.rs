@@ -38,7 +38,8 @@ impl<'c> Campaign<'c> {
             .filter(|target| !self.resources.is_creator(operation) && self.resources.state(target) == Some(State::Own));
         let Some(address) = exchange.created.clone().or(target) else { return };
         if probe.purpose == Purpose::Invalid {
-            return self.discard(&address);
+            self.discard(&address);
+            return;
         }
         let Some(reader) = self.find(Method::Get, &address.template) else { return };
         // The reader needs the other half of its requests for itself.
@@ -184,26 +185,6 @@ impl<'c> Campaign<'c> {
         }
         for at in creating {
             self.call(at, address, "the resource was deleted");
-        }
-    }
-
-    fn discard(&mut self, address: &Address) {
-        let Some(at) = self.find(Method::Delete, &address.template) else { return };
-        if let Some(draft) = self.draft_for(at, address) {
-            self.send(
-                at,
-                &Probe { purpose: Purpose::CleanUp, ..Probe::valid(draft, "a resource of this run is deleted") },
-            );
-        }
-    }
-
-    /// Deletes the resources of this run, the newest first, since they may refer to older ones.
-    pub(super) fn clean_up(&mut self) {
-        let own: Vec<Address> = self.resources.in_state(State::Own).cloned().collect();
-        for address in own.iter().rev() {
-            if self.resources.state(address) == Some(State::Own) {
-                self.discard(address);
-            }
         }
     }
 }

@@ -4,18 +4,22 @@
 //! the baseline in one respect, so that a different response has only one explanation.
 
 mod baseline;
+mod clean_up;
 mod combination;
 mod exchange;
+mod fields;
 mod findings;
 mod guard;
 mod life_cycle;
 mod options;
 mod outside;
+mod ownership;
 mod security;
 mod trials;
+mod unique;
 mod verdict;
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::rc::Rc;
 use std::time::Instant;
 
@@ -27,13 +31,16 @@ use super::document::Document;
 use super::draft::Layout;
 use super::names::is_id;
 use super::paths::{is_reading, item_paths, template, title};
+use super::provenance::Provenance;
 use super::report::{Check, Outcome, Report};
 use super::resources::Resources;
 use super::values::{Builder, Recipe};
 use crate::{Sampler, Side, Validator};
 use baseline::Baseline;
+use fields::{Role, Target};
 use findings::{Findings, check};
 pub use options::{Calls, Options, Plan, Topic};
+use ownership::Evidence;
 
 /// Maximum number of times that operations without a baseline are tried again with newly learned ids.
 const ROUNDS: usize = 4;
@@ -66,7 +73,7 @@ impl Plan {
         report.progress("checking the life cycle of resources …");
         campaign.check_life_cycles();
         let has_finished = !campaign.is_out_of_time();
-        campaign.clean_up();
+        report.set_leftovers(campaign.clean_up());
         let is_late = !has_finished || campaign.started.elapsed() > self.options.time;
         campaign.conclude(report);
         if is_late {
@@ -87,8 +94,11 @@ struct Campaign<'c> {
     client: Client,
     contract: &'c Contract,
     sampler: Sampler<'c>,
+    /// Makes values unique. It has its own random numbers, so that the server's data does not affect the other values.
+    mint: Sampler<'c>,
     responses: Validator<'c>,
     resources: Resources,
+    provenance: Provenance,
     /// One for each operation of the contract. Methods take an index into both, named `at`.
     subjects: Vec<Subject<'c>>,
     /// The operation that has created resources, by the template of their path.
@@ -116,12 +126,18 @@ struct Subject<'c> {
     left_out: usize,
     /// Whether a valid request got the status 404 or 410.
     knows_absence: bool,
+    target: Target,
+    /// By the place of a field.
+    roles: HashMap<String, Role>,
+    /// The places of the fields in which the server has refused unique values.
+    verbatim: HashSet<String>,
+    evidence: Evidence,
     findings: Findings,
     reach: Reach,
 }
 
 impl<'c> Subject<'c> {
-    fn new(plan: &Plan, contract: &Contract, operation: &'c Operation) -> Self {
+    fn new(plan: &Plan, contract: &Contract, resources: &Resources, operation: &'c Operation) -> Self {
         let layouts = Layout::all(operation);
         let unwritable = operation.body.as_ref().and_then(|body| body.media.first()).filter(|_| layouts.is_empty());
         let skip = if !operation.is_served() {
@@ -143,6 +159,10 @@ impl<'c> Subject<'c> {
             is_withheld: false,
             left_out: 0,
             knows_absence: false,
+            target: Target::new(resources, operation),
+            roles: HashMap::new(),
+            verbatim: HashSet::new(),
+            evidence: Evidence::default(),
             findings: Findings::default(),
             reach: Reach::new(contract, operation),
         }
@@ -156,14 +176,19 @@ impl<'c> Subject<'c> {
 
 impl<'c> Campaign<'c> {
     fn new(plan: &'c Plan, client: &Client, contract: &'c Contract) -> Self {
+        let resources = Resources::new(contract);
+        let subjects =
+            contract.operations.iter().map(|operation| Subject::new(plan, contract, &resources, operation)).collect();
         Self {
             plan,
             client: security::hiding_keys(client, contract, &plan.options.values),
             contract,
             sampler: Sampler::new(&contract.types, plan.options.seed),
+            mint: Sampler::new(&contract.types, !plan.options.seed),
             responses: Validator::new(&contract.types, Side::Response),
-            resources: Resources::new(contract),
-            subjects: contract.operations.iter().map(|operation| Subject::new(plan, contract, operation)).collect(),
+            resources,
+            provenance: Provenance::new(contract, &plan.hints),
+            subjects,
             creators: HashMap::new(),
             nesting: 0,
             outside: Vec::new(),

@@ -105,6 +105,8 @@ impl<'c> Campaign<'c> {
                 };
                 self.report_case(at, (outcome, heading), description, &exchange.sent);
             }
+            // The reason may be a value that was made unique.
+            Expectation::Accepted(_) if exchange.rewritten.is_some() => {}
             Expectation::Accepted(outcome) if exchange.is_refused && self.is_refused_for_itself(at, trial, full) => {
                 let (outcome, heading) = match outcome {
                     Outcome::Fail if !self.may_break_hidden_rule(at, trial) => (outcome, "valid requests are refused:"),

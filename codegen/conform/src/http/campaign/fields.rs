@@ -1,0 +1,301 @@
+//! The values of a writing request by which a server may select an existing resource.
+//!
+//! `POST /jobs {"name": "nightly"}` replaces the job of that name on many servers, and no document says so.
+//! A run guesses such names from the names of properties, and learns further ones from the server.
+
+use std::collections::HashMap;
+use std::sync::LazyLock;
+
+use counterpart_model::{Method, Operation, Shape, Type};
+use serde_json::Value;
+
+use super::Campaign;
+use super::exchange::{Exchange, Probe};
+use super::unique::free_part;
+use crate::http::draft::{Carrier, Draft, Encoding, Spot, step};
+use crate::http::names::{is_id, stem};
+use crate::http::paths::{ItemPath, item_paths, template};
+use crate::http::provenance::{default_text, is_varied};
+use crate::http::resources::{Address, Resources, State, key_names};
+use crate::http::wire::scalar;
+
+/// The stems of the properties that commonly identify a resource, also after its noun: `name` and `jobName`.
+static NAMES: LazyLock<[String; 11]> = LazyLock::new(|| {
+    ["name", "slug", "key", "code", "handle", "alias", "login", "username", "email", "sku", "identifier"].map(stem)
+});
+
+/// The stems of the objects that hold the properties of the resource itself, rather than those of a part.
+static WRAPPERS: LazyLock<[String; 7]> =
+    LazyLock::new(|| ["metadata", "data", "attributes", "properties", "resource", "item", "record"].map(stem));
+
+/// Maximum number of fields whose role is tested, with one request each.
+const MAX_TESTED: usize = 12;
+
+/// A value without structure outside the path.
+#[derive(Debug, Clone)]
+pub(super) struct Field {
+    pub(super) spot: Spot,
+    /// The same for all items of an array and for all media types: `metadata/name`.
+    pub(super) place: String,
+    /// The name of the closest parameter or property.
+    pub(super) name: String,
+    /// For a missing name, its default.
+    pub(super) value: Value,
+    /// `None` for the value of an enumeration, and if the schema does not describe the field.
+    pub(super) ty: Option<Type>,
+    pub(super) kind: Kind,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Kind {
+    /// The id in the path of the resource, at the top of the request. The guard can look it up.
+    Id,
+    /// Identifies the resource, or is likely to.
+    Name,
+    Other,
+}
+
+/// What the server has shown about a field of a `POST`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Role {
+    /// A request with the same value goes to the same resource.
+    Selects,
+    /// A request with the same value is refused, or adds another resource.
+    Inert,
+}
+
+/// The kind of resource that an operation writes, according to its path.
+#[derive(Debug)]
+pub(super) struct Target {
+    path: Option<ItemPath>,
+    /// The stems of the properties that hold its id.
+    keys: Vec<String>,
+    /// The stems of the segments of the operation's path.
+    nouns: Vec<String>,
+}
+
+impl Target {
+    pub(super) fn new(resources: &Resources, operation: &Operation) -> Self {
+        let path = resources.collected_by(operation).cloned().or_else(|| item_paths(operation).pop());
+        let keys = path.as_ref().map_or_else(|| vec!["id".to_owned()], key_names);
+        let nouns = template(operation).split('/').map(stem).filter(|noun| !noun.is_empty()).collect();
+        Self { path, keys, nouns }
+    }
+}
+
+impl Field {
+    pub(super) fn text(&self) -> String {
+        scalar(&self.value).unwrap_or_default()
+    }
+}
+
+impl<'c> Campaign<'c> {
+    /// The strings, ids and names of a request. It need not be valid.
+    pub(super) fn fields(&self, at: usize, draft: &Draft<'c>) -> Vec<Field> {
+        let types: HashMap<Spot, &Type> = self.leaves(draft).into_iter().map(|(spot, leaf)| (spot, leaf.ty)).collect();
+        let mut fields = Vec::new();
+        for (index, input) in draft.layout.inputs.iter().enumerate() {
+            let is_wanted = !draft.layout.path.contains(&index) && input.encoding() != Encoding::Bytes;
+            if let Some(value) = draft.value(index).filter(|_| is_wanted) {
+                collect_fields(Spot { input: index, pointer: String::new() }, input.name, value, &mut fields);
+            }
+        }
+        fields.iter_mut().for_each(|field| field.ty = types.get(&field.spot).copied().cloned());
+        let present = fields.len();
+        fields.extend(self.defaults(draft));
+        let mut kinds = HashMap::new();
+        for (index, field) in fields.iter_mut().enumerate() {
+            let guess = *kinds.entry(field.place.clone()).or_insert_with(|| self.guess_kind(at, field));
+            let is_top = field.spot.pointer.matches('/').count() <= usize::from(is_body(draft, &field.spot));
+            field.kind = match guess {
+                Kind::Id if is_top && index < present => Kind::Id,
+                _ if self.subjects[at].roles.get(&field.place) == Some(&Role::Selects) => Kind::Name,
+                // Such as `"email": true`.
+                _ if field.value.is_boolean() && field.ty.is_none() => Kind::Other,
+                Kind::Id | Kind::Name => Kind::Name,
+                Kind::Other => Kind::Other,
+            };
+        }
+        let is_value = |field: &Field| field.value.is_string() || (field.value.is_number() && is_id(&field.name));
+        let fields = fields.into_iter().enumerate();
+        let kept = fields.filter(|(index, field)| field.kind != Kind::Other || (*index < present && is_value(field)));
+        kept.map(|(_, field)| field).collect()
+    }
+
+    /// The kind of a field by its name and its place.
+    fn guess_kind(&self, at: usize, field: &Field) -> Kind {
+        let (target, name) = (&self.subjects[at].target, stem(&field.name));
+        // True for `name`, `metadata/name` and `job/name`, but not for `owner/name`.
+        let mut parents = field.place.rsplit('/').skip(1).map(stem);
+        if !parents.all(|parent| target.nouns.contains(&parent) || WRAPPERS.contains(&parent)) {
+            return Kind::Other;
+        }
+        if target.keys.contains(&name) {
+            return Kind::Id;
+        }
+        let mut unqualified = target.nouns.iter().filter_map(|noun| name.strip_prefix(noun.as_str())).chain([&*name]);
+        // `username` refers to a user if there is a path for users, unless the operation writes one.
+        let is_reference = || {
+            let mut referred = self.resources.referred_by(&field.name).peekable();
+            referred.peek().is_some() && referred.all(|other| Some(other) != target.path.as_ref())
+        };
+        let is_name = unqualified.any(|word| NAMES.iter().any(|name| name == word)) && !is_reference();
+        if is_name { Kind::Name } else { Kind::Other }
+    }
+
+    /// The missing parameters and properties of the body for which the server takes a string from the document.
+    fn defaults(&self, draft: &Draft<'c>) -> Vec<Field> {
+        let mut declared = Vec::new();
+        for (index, input) in draft.layout.inputs.iter().enumerate() {
+            let spot = |pointer| Spot { input: index, pointer };
+            match (input.carrier, self.contract.types.behind(&input.ty)) {
+                (Carrier::Parameter(parameter), ty) => {
+                    declared.push((spot(String::new()), input.name, ty, &parameter.presence));
+                }
+                (Carrier::Body(_), Type::Named(id) | Type::Boxed(id)) => {
+                    let Shape::Object(object) = &self.contract.types.get(*id).shape else { continue };
+                    for member in &object.members {
+                        let (name, ty) = (member.name.wire.as_str(), self.contract.types.behind(&member.ty));
+                        declared.push((spot(step(name)), name, ty, &member.presence));
+                    }
+                }
+                _ => {}
+            }
+        }
+        // `PATCH` leaves a missing property as it is.
+        let applies = draft.layout.operation.method != Method::Patch;
+        declared
+            .into_iter()
+            .filter(|(spot, _, ty, _)| {
+                applies && matches!(ty, Type::Text(_)) && draft.at(spot).is_none_or(Value::is_null)
+            })
+            .filter_map(|(spot, name, ty, presence)| {
+                let (place, name, value) = (name.to_owned(), name.to_owned(), default_text(presence)?.into());
+                Some(Field { spot, place, name, value, ty: Some(ty.clone()), kind: Kind::Other })
+            })
+            .collect()
+    }
+
+    /// Whether the user has given the value, or it is the id of a known resource to which the request refers.
+    pub(super) fn is_intended(&self, draft: &Draft<'c>, field: &Field) -> bool {
+        let text = field.text();
+        let is_known = |path| self.resources.state(&Address::below(path, &draft.ids(), text.clone())).is_some();
+        self.plan.value(&field.name) == Some(&text)
+            || match field.kind {
+                Kind::Id => self.provenance.is_own_id(&text),
+                Kind::Name => is_id(&field.name) && self.provenance.is_own_id(&text),
+                Kind::Other => {
+                    self.provenance.is_own_id(&text) || self.resources.referred_by(&field.name).any(is_known)
+                }
+            }
+    }
+
+    /// Whether an existing resource may have this name, and the server may then replace it.
+    pub(super) fn is_risky_name(&self, at: usize, draft: &Draft<'c>, field: &Field) -> bool {
+        field.kind == Kind::Name
+            && !self.is_intended(draft, field)
+            && !self.is_inert(at, field)
+            && !self.is_unique(draft, field)
+    }
+
+    fn is_unique(&self, draft: &Draft<'c>, field: &Field) -> bool {
+        let text = field.text();
+        let is_valid = || {
+            let input = draft.layout.inputs.get(field.spot.input).zip(draft.value(field.spot.input));
+            input.is_some_and(|(input, value)| self.sampler.validator().check(&input.ty, value).is_ok())
+        };
+        match &field.ty {
+            _ if self.provenance.is_minted(&text) => true,
+            Some(ty @ Type::Text(_)) => is_varied(&free_part(ty, &text)) && self.provenance.is_unique_name(&text),
+            Some(_) => self.provenance.is_unique_id(&text),
+            // The type of a field is also unknown within a union that has a fault.
+            None => !is_valid() && self.provenance.is_unique_name(&text),
+        }
+    }
+
+    /// An update is taken to treat a field like the operation that creates its resource.
+    fn is_inert(&self, at: usize, field: &Field) -> bool {
+        let operation = self.subjects[at].operation;
+        let path = item_paths(operation).pop().filter(|_| operation.method != Method::Post);
+        let creator = path.and_then(|path| self.creators.get(&path.template).copied());
+        self.subjects[creator.unwrap_or(at)].roles.get(&field.place) == Some(&Role::Inert)
+    }
+
+    /// Whether the request lacks a field that selects the resource, so that the server may choose one by itself.
+    pub(super) fn lacks_selector(&self, at: usize, fields: &[Field]) -> bool {
+        let mut selectors = self.subjects[at].roles.iter().filter(|(_, role)| **role == Role::Selects);
+        selectors.any(|(place, _)| fields.iter().all(|field| field.place != *place))
+    }
+
+    /// Learns the roles of the fields of a successful `POST` from the response to the same request, sent `again`.
+    pub(super) fn learn_roles(&mut self, at: usize, draft: &Draft<'c>, first: Option<&Address>, again: &Exchange) {
+        let mut fields = self.fields(at, draft);
+        let is_refused = matches!(again.response.status, 400 | 409 | 412 | 422);
+        let addresses = first.zip(again.addressed.as_ref());
+        if is_refused || addresses.is_some_and(|(first, second)| first != second) {
+            return self.subjects[at].roles.extend(fields.into_iter().map(|field| (field.place, Role::Inert)));
+        }
+        let Some((first, _)) = addresses else { return };
+        fields.retain(|field| !self.is_intended(draft, field));
+        fields.sort_by_key(|field| field.kind == Kind::Other);
+        for field in fields.into_iter().take(MAX_TESTED) {
+            let mut other = draft.clone();
+            if !self.replace(&mut other, &field) {
+                continue;
+            }
+            let exchange = self.send(at, &Probe::valid(other, super::baseline::USUAL));
+            if let Some(address) = exchange.and_then(|exchange| exchange.addressed) {
+                let role = if address == *first { Role::Inert } else { Role::Selects };
+                self.subjects[at].roles.insert(field.place, role);
+            }
+        }
+    }
+
+    /// Gives a `PUT` a new id instead of one from the document, unless a resource of the run encloses it.
+    pub(super) fn make_target_unique(&mut self, draft: &mut Draft<'c>) {
+        let (operation, ids) = (draft.layout.operation, draft.ids());
+        let paths = item_paths(operation);
+        let (Some(path), Some(id), Some(input)) = (paths.last(), ids.last(), draft.layout.path.last()) else { return };
+        let is_own = |path| self.resources.state(&Address::new(path, &ids)) == Some(State::Own);
+        let is_named = self.plan.value(&path.parameter) == Some(id);
+        if !creates_at_path(operation) || is_named || !self.provenance.is_supplied(id) || paths.iter().any(is_own) {
+            return;
+        }
+        let spot = Spot { input: *input, pointer: String::new() };
+        let Some(value) = draft.at(&spot).cloned() else { return };
+        let ty = draft.layout.inputs.get(*input).map(|input| input.ty.clone());
+        let (place, name) = (path.parameter.clone(), path.parameter.clone());
+        self.replace(draft, &Field { spot, place, name, value, ty, kind: Kind::Id });
+    }
+}
+
+fn creates_at_path(operation: &Operation) -> bool {
+    operation.method == Method::Put && template(operation).ends_with("{}")
+}
+
+fn is_body(draft: &Draft<'_>, spot: &Spot) -> bool {
+    draft.layout.inputs.get(spot.input).is_some_and(|input| matches!(input.carrier, Carrier::Body(_)))
+}
+
+/// Adds the values without structure that are at or below a place. Their types and kinds are not known yet.
+fn collect_fields(spot: Spot, place: &str, value: &Value, fields: &mut Vec<Field>) {
+    let below = |name: &str| Spot { input: spot.input, pointer: spot.pointer.clone() + &step(name) };
+    match value {
+        Value::Object(members) => {
+            for (name, value) in members {
+                let place = if place.is_empty() { name.clone() } else { format!("{place}/{name}") };
+                collect_fields(below(name), &place, value, fields);
+            }
+        }
+        Value::Array(items) => {
+            for (index, item) in items.iter().enumerate() {
+                collect_fields(below(&index.to_string()), place, item, fields);
+            }
+        }
+        Value::Null => {}
+        _ => {
+            let (name, place) = (place.rsplit('/').next().unwrap_or_default().to_owned(), place.to_owned());
+            fields.push(Field { spot, place, name, value: value.clone(), ty: None, kind: Kind::Other });
+        }
+    }
+}

@@ -55,6 +55,7 @@
 mod build;
 mod dependencies;
 mod diff;
+mod document;
 mod language;
 mod own_types;
 mod ownership;
@@ -81,6 +82,7 @@ pub use counterpart_emit::{Enums, Interface, Layout, Membership, Package, Runtim
 pub use counterpart_progenitor::InterfaceStyle;
 pub use counterpart_proto::Role;
 pub use diff::{Compared, Diff, Verdict};
+pub use document::LoadedDocument;
 pub use language::Language;
 pub use own_types::RustType;
 pub use product::{Changes, ContractFile, Generation, Product, Stage, triples};

@@ -41,6 +41,9 @@ pub(crate) struct Conform {
     pub(crate) url: String,
     /// OpenAPI 3 document, YAML or JSON.
     pub(crate) document: PathBuf,
+    /// Apply a file in the format OpenAPI Overlay to the document. Can be repeated.
+    #[arg(long, value_name = "FILE")]
+    pub(crate) overlay: Vec<PathBuf>,
     /// Also call operations that may change data.
     #[arg(long)]
     pub(crate) all: bool,
@@ -104,7 +107,7 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     if language != Language::OpenApi {
         return Err(format!("`conform` needs an OpenAPI document, and does not support {language}"));
     }
-    let (document, hints) = Document::read_with_hints(&arguments.document)
+    let (document, hints) = Document::read_with_overlays(&arguments.document, &arguments.overlay)
         .map_err(|errors| format!("the document is invalid\n{errors}"))?;
     #[expect(deprecated, reason = "ring has no post-quantum key exchange, which test requests can do without")]
     let provider = rustls::crypto::ring::default_provider();

@@ -35,6 +35,9 @@ Exit codes:
 pub(crate) struct Mock {
     /// OpenAPI 3 document, YAML or JSON.
     document: PathBuf,
+    /// Apply a file in the format OpenAPI Overlay to the document. Can be repeated.
+    #[arg(long, value_name = "FILE")]
+    overlay: Vec<PathBuf>,
     /// Address and port, or only a port on 127.0.0.1. With port 0, the system chooses a free one.
     // The aliases are Prism's flags.
     #[arg(long, alias = "port", short_alias = 'p', value_name = "ADDRESS", default_value = "127.0.0.1:4010", value_parser = address)]
@@ -51,7 +54,8 @@ fn address(text: &str) -> Result<SocketAddr, &'static str> {
 }
 
 pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
-    let mock = counterpart_mock::Mock::read(&arguments.document).map_err(|errors| refusal(arguments, &errors))?;
+    let mock = counterpart_mock::Mock::read_with_overlays(&arguments.document, &arguments.overlay)
+        .map_err(|errors| refusal(arguments, &errors))?;
     let listener = TcpListener::bind(arguments.listen).map_err(|error| match error.kind() {
         ErrorKind::AddrInUse => {
             format!("{} is already in use; choose another port with `--listen`, or 0 for any", arguments.listen)

@@ -1,26 +1,32 @@
 //! A document with its model. The model decides which values are valid; examples are only in the document.
 
 use std::collections::HashSet;
-use std::path::Path;
+use std::ops::Deref;
+use std::path::PathBuf;
 
 use counterpart::message::Format;
+use counterpart_build::LoadedDocument;
 use counterpart_diagnostic::codes::{load, resolve};
 use counterpart_diagnostic::render::{self, Style};
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources};
-use counterpart_document::load::{Files, Node, Version, Workspace};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity};
+use counterpart_document::load::{Files, Node};
 use counterpart_document::resolve::Resolver;
-use counterpart_model::{Contract, Origin};
-use counterpart_openapi::{Lowered, Options, Settings};
+use counterpart_model::Origin;
 
 use crate::check::DefinitionRules;
 use crate::gaps::{self, Gap};
 use crate::statics::Derived;
 
+/// The files from which a document is read.
+#[derive(Debug, Clone)]
+pub(crate) struct Input {
+    pub(crate) path: PathBuf,
+    pub(crate) overlays: Vec<PathBuf>,
+}
+
 #[derive(Debug)]
 pub(crate) struct Document {
-    workspace: Workspace,
-    version: Version,
-    pub(crate) contract: Contract,
+    loaded: LoadedDocument,
     pub(crate) gaps: Vec<Gap>,
     /// The other parts that the model lacks, each as a message with its position.
     pub(crate) omissions: Vec<String>,
@@ -39,24 +45,13 @@ pub(crate) struct BrokenReference {
 
 impl Document {
     /// The error lists the diagnostics that would also prevent the generation of code.
-    pub(crate) fn load(path: &Path, files: &dyn Files) -> Result<Self, String> {
-        let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
-        let document = Self::try_load(path, files, &mut sources, &mut diagnostics);
-        document.filter(|_| !diagnostics.has_errors()).ok_or_else(|| {
-            let errors = diagnostics.iter().filter(|found| found.severity == Severity::Error);
-            let errors: Vec<String> = errors.map(|error| render::text_of(error, &sources, Style::Plain)).collect();
-            errors.join("\n").trim_end().to_owned()
-        })
-    }
-
-    fn try_load(path: &Path, files: &dyn Files, sources: &mut Sources, diagnostics: &mut Diagnostics) -> Option<Self> {
-        let workspace = Workspace::load(path, files, sources, diagnostics)?;
-        let version = Version::of(workspace.root(), diagnostics)?;
-        let resolver = Resolver::new(&workspace, version);
-        let (lowered, found) = lower(&resolver);
-        diagnostics.extend(found);
-        let contract = lowered?.contract;
-        let gaps = gaps::find(&resolver, &contract, diagnostics, sources);
+    pub(crate) fn load(input: &Input, files: &dyn Files) -> Result<Self, String> {
+        let loaded = LoadedDocument::read(&input.path, &input.overlays, files)?;
+        if let Some(errors) = loaded.errors() {
+            return Err(errors);
+        }
+        let (diagnostics, sources) = (&loaded.diagnostics, &loaded.sources);
+        let gaps = gaps::find(&loaded.resolver(), &loaded.contract, diagnostics, sources);
         let omissions = gaps::omissions(&gaps, diagnostics, sources);
         let mut seen = HashSet::new();
         let broken = diagnostics
@@ -68,33 +63,25 @@ impl Document {
             })
             .collect();
         let (rules, formats) = (Derived::new(), Derived::new());
-        Some(Self { workspace, version, contract, gaps, omissions, broken, rules, formats })
-    }
-
-    pub(crate) fn resolver(&self) -> Resolver<'_> {
-        Resolver::new(&self.workspace, self.version)
+        Ok(Self { loaded, gaps, omissions, broken, rules, formats })
     }
 
     /// The place in the document that a part of the model comes from.
     pub(crate) fn node(&self, origin: &Origin) -> Option<Node<'_>> {
-        self.workspace.document(origin.span.source)?.root().at(&origin.pointer)
+        self.loaded.workspace().document(origin.span.source)?.root().at(&origin.pointer)
     }
+}
 
-    /// The document as one JSON text, with all files that it refers to.
-    pub(crate) fn expanded(&self) -> Option<String> {
-        lower(&self.resolver()).0.as_ref().map(counterpart_openapi::expand)
+impl Deref for Document {
+    type Target = LoadedDocument;
+
+    fn deref(&self) -> &LoadedDocument {
+        &self.loaded
     }
 }
 
 fn is_broken_reference(found: &Diagnostic) -> bool {
     found.severity == Severity::Skipped && [load::ALL, resolve::ALL].iter().any(|codes| codes.contains(&found.code))
-}
-
-/// Lowers a document as for the newest interface of generated code.
-fn lower<'w>(resolver: &'w Resolver<'w>) -> (Option<Lowered<'w>>, Diagnostics) {
-    let mut options = Options::default();
-    options.knows_frameworks = true;
-    counterpart_openapi::lower_with_options(resolver, &Settings { name: "mock".to_owned(), version: None }, &options)
 }
 
 /// The target of the `$ref` in a node, if it has one.

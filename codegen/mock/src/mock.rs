@@ -12,7 +12,7 @@ use counterpart_diagnostic::render::escape;
 use counterpart_model::Contract;
 use http::{HeaderValue, Method, Request, Response, StatusCode, Uri};
 
-use crate::document::Document;
+use crate::document::{Document, Input};
 use crate::gaps::{Gap, is_mocked};
 use crate::handler::MockHandler;
 use crate::hints;
@@ -42,8 +42,8 @@ pub struct Mock {
     pages: Pages,
     /// The number of requests that have asked for new values.
     dynamic_requests: AtomicU64,
-    /// The file of the document, with the state of all files when they were read.
-    pub(crate) source: Option<(PathBuf, Stamps)>,
+    /// The document and its overlays, with the state of all files when they were read.
+    pub(crate) source: Option<(Input, Stamps)>,
 }
 
 /// The extension of a response for the log.
@@ -57,23 +57,26 @@ pub(crate) struct Outcome {
 impl Mock {
     /// Reads a document, YAML or JSON, with the files that it refers to. The error explains what is wrong with them.
     pub fn read(path: &Path) -> Result<Self, String> {
-        Self::read_watched(path).0
+        Self::read_with_overlays(path, &[])
+    }
+
+    /// Like [`read`](Self::read), and applies files in the format OpenAPI Overlay, in their order.
+    pub fn read_with_overlays(path: &Path, overlays: &[PathBuf]) -> Result<Self, String> {
+        Self::read_watched(&Input { path: path.to_owned(), overlays: overlays.to_vec() }).0
     }
 
     /// Parses the text of a document that refers to no other file.
     pub fn parse(text: &str) -> Result<Self, String> {
-        Document::load("openapi.yaml".as_ref(), &|_: &Path| Ok(text.as_bytes().to_vec())).map(Self::new)
+        let input = Input { path: "openapi.yaml".into(), overlays: Vec::new() };
+        Document::load(&input, &|_: &Path| Ok(text.as_bytes().to_vec())).map(Self::new)
     }
 
     /// Also returns the files that were needed, since one of them has to change before an error disappears.
-    pub(crate) fn read_watched(path: &Path) -> (Result<Self, String>, Stamps) {
+    pub(crate) fn read_watched(input: &Input) -> (Result<Self, String>, Stamps) {
         let files = Watched::default();
-        let document = Document::load(path, &files);
+        let document = Document::load(input, &files);
         let stamps = files.into_stamps();
-        (
-            document.map(|document| Self { source: Some((path.to_owned(), stamps.clone())), ..Self::new(document) }),
-            stamps,
-        )
+        (document.map(|document| Self { source: Some((input.clone(), stamps.clone())), ..Self::new(document) }), stamps)
     }
 
     /// Refuses a new version with broken references that the previous one did not have.

@@ -89,11 +89,11 @@ impl Server {
     fn start(self) -> io::Result<(axum::Router, mpsc::Sender<()>)> {
         let source = lock(&self.mock).source.clone();
         let (server, (watching, stop)) = (Arc::new(self), mpsc::channel());
-        if let Some((path, stamps)) = source {
+        if let Some((input, stamps)) = source {
             let server = server.clone();
             thread::Builder::new()
                 .stack_size(STACK)
-                .spawn(move || watch(&path, stamps, &stop, |mock| server.replace(mock)))?;
+                .spawn(move || watch(&input, stamps, &stop, |mock| server.replace(mock)))?;
         }
         let respond = move |request: Request<Body>| async move { server.respond(request).await };
         Ok((axum::Router::new().fallback(respond), watching))

@@ -12,6 +12,7 @@ use std::time::{Duration, SystemTime};
 use counterpart_document::load::{Disk, Files};
 
 use crate::Mock;
+use crate::document::Input;
 
 const INTERVAL: Duration = Duration::from_millis(150);
 
@@ -58,13 +59,13 @@ impl Files for Watched {
 }
 
 /// Reads the document again after each change, until the sender of `stop` is dropped.
-pub(crate) fn watch(path: &Path, mut loaded: Stamps, stop: &Receiver<()>, on_change: impl Fn(Result<Mock, String>)) {
+pub(crate) fn watch(input: &Input, mut loaded: Stamps, stop: &Receiver<()>, on_change: impl Fn(Result<Mock, String>)) {
     let mut previous = loaded.clone();
     while stop.recv_timeout(INTERVAL) == Err(RecvTimeoutError::Timeout) {
         let current = loaded.current();
         // Files that still change are being written.
         if current != loaded && current == previous {
-            let (mock, stamps) = Mock::read_watched(path);
+            let (mock, stamps) = Mock::read_watched(input);
             on_change(mock);
             loaded = stamps;
         }

@@ -168,12 +168,9 @@ fn lower(
     let resolver = Resolver::new(&workspace, version);
     let version = build.version.clone().filter(|_| subject != Subject::Published);
     let settings = counterpart_openapi::Settings { name: build.contract_name(), version };
-    let mut options = counterpart_openapi::Options::default();
-    options.selection = build.selection.clone();
-    options.format_types = build.own.format_types();
-    options.knows_frameworks = build.interface == Interface::V2 && !build.is_for_progenitor();
+    let mut options = crate::document::lowering_options(build);
     // Webhooks matter to callers even if the interface has no code for them.
-    options.has_webhooks = options.knows_frameworks || subject == Subject::Compared;
+    options.has_webhooks |= subject == Subject::Compared;
     let (lowered, diagnostics) = counterpart_openapi::lower_with_options(&resolver, &settings, &options);
     product.diagnostics.extend(diagnostics);
     let lowered = lowered?;

@@ -52,6 +52,47 @@ documentation at http://{address}/docs
 }
 
 #[test]
+fn conform_reads_a_document_and_its_overlay_like_the_mock() {
+    // NSwag writes inheritance as `allOf` of closed objects, which no value satisfies if it is read literally.
+    let closed = |name: &str| {
+        format!(
+            "{{ type: object, additionalProperties: false, required: [{name}], properties: {{ {name}: {{ type: string }} }} }}"
+        )
+    };
+    let (pet, dog) = (closed("name"), closed("breed"));
+    let document = format!(
+        "openapi: 3.0.0
+x-generator: NSwag v14.0.0.0
+info: {{ title: Pets, version: 1.0.0 }}
+paths: {{}}
+components:
+  schemas:
+    Pet: {pet}
+    Dog: {{ allOf: [{{ $ref: '#/components/schemas/Pet' }}, {dog}] }}
+"
+    );
+    let overlay = "overlay: 1.0.0
+info: { title: Dogs, version: 1.0.0 }
+actions:
+  - target: $.paths
+    update:
+      /dog:
+        get:
+          responses:
+            '200': { description: '', content: { application/json: { schema: { $ref: '#/components/schemas/Dog' } } } }
+";
+    let (document, overlay) = (file("mock-nswag.yaml", &document), file("mock-nswag-overlay.yaml", overlay));
+    let mut program = Program::start(mock(&document, "0").arg("--overlay").arg(&overlay));
+    let url = format!("http://{}", program.read_address().unwrap());
+    let mut conform = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+    conform.args(["conform", "--format=json", &url]).arg(&document).arg("--overlay").arg(&overlay);
+    let output = conform.output().unwrap();
+    assert_eq!(output.status.code(), Some(0), "{output:?}");
+    let report: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
+    assert_eq!(report["coverage"]["operations"][0]["succeeded"], true, "{report}");
+}
+
+#[test]
 fn it_accepts_the_port_flags_of_prism() {
     for flag in ["-p", "--port"] {
         let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));

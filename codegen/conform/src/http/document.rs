@@ -1,10 +1,10 @@
 //! Reads OpenAPI documents.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-use counterpart_diagnostic::render::{self, Style};
-use counterpart_diagnostic::{Diagnostics, Severity, Sources};
-use counterpart_document::load::{Disk, Files, Version, Workspace};
+use counterpart_build::LoadedDocument;
+use counterpart_diagnostic::{Severity, render};
+use counterpart_document::load::{Disk, Files};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::Contract;
 
@@ -22,48 +22,38 @@ pub struct Document {
 impl Document {
     /// Reads a document, YAML or JSON, with the files that it refers to. The error explains what is wrong with them.
     pub fn read(path: &Path) -> Result<Self, String> {
-        Self::load(path, &Disk, |_, _| ()).map(|(document, ())| document)
+        Self::load(path, &[], &Disk, |_, _| ()).map(|(document, ())| document)
     }
 
     /// Like [`read`](Self::read), and also returns the examples and links for [`Plan::hints`](super::Plan::hints).
     pub fn read_with_hints(path: &Path) -> Result<(Self, Hints), String> {
-        Self::load(path, &Disk, Hints::collect)
+        Self::read_with_overlays(path, &[])
+    }
+
+    /// Like [`read_with_hints`](Self::read_with_hints), and applies files in the format OpenAPI Overlay, in their order.
+    pub fn read_with_overlays(path: &Path, overlays: &[PathBuf]) -> Result<(Self, Hints), String> {
+        Self::load(path, overlays, &Disk, Hints::collect)
     }
 
     /// Parses the text of a document that refers to no other file.
     pub fn parse(text: &str) -> Result<Self, String> {
         let files = |_: &Path| Ok(text.as_bytes().to_vec());
-        Self::load("openapi.yaml".as_ref(), &files, |_, _| ()).map(|(document, ())| document)
+        Self::load("openapi.yaml".as_ref(), &[], &files, |_, _| ()).map(|(document, ())| document)
     }
 
     /// Like [`parse`](Self::parse), and also returns the examples and links for [`Plan::hints`](super::Plan::hints).
     pub fn parse_with_hints(text: &str) -> Result<(Self, Hints), String> {
-        Self::load("openapi.yaml".as_ref(), &|_: &Path| Ok(text.as_bytes().to_vec()), Hints::collect)
+        Self::load("openapi.yaml".as_ref(), &[], &|_: &Path| Ok(text.as_bytes().to_vec()), Hints::collect)
     }
 
-    fn load<T>(path: &Path, files: &dyn Files, extract: Extract<T>) -> Result<(Self, T), String> {
-        let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
-        let workspace = Workspace::load(path, files, &mut sources, &mut diagnostics);
-        let Some((contract, extracted)) = workspace.and_then(|workspace| lower(&workspace, &mut diagnostics, extract))
-        else {
-            return Err(render::text(&diagnostics, &sources, Style::Plain).trim_end().to_owned());
-        };
-        let skipped = diagnostics.iter().filter(|found| found.severity == Severity::Skipped);
+    fn load<T>(path: &Path, overlays: &[PathBuf], files: &dyn Files, extract: Extract<T>) -> Result<(Self, T), String> {
+        let loaded = LoadedDocument::read(path, overlays, files)?;
+        let extracted = extract(&loaded.resolver(), &loaded.contract);
+        let skipped = loaded.diagnostics.iter().filter(|found| found.severity == Severity::Skipped);
         let skipped = skipped.map(|found| render::escape(&found.message).into_owned()).collect();
-        Ok((Self { contract, skipped }, extracted))
+        Ok((Self { contract: loaded.contract, skipped }, extracted))
     }
 }
 
 /// Reads parts of the document that are not in the model.
 type Extract<T> = fn(&Resolver<'_>, &Contract) -> T;
-
-fn lower<T>(workspace: &Workspace, diagnostics: &mut Diagnostics, extract: Extract<T>) -> Option<(Contract, T)> {
-    let version = Version::of(workspace.root(), diagnostics)?;
-    let resolver = Resolver::new(workspace, version);
-    let settings = counterpart_openapi::Settings { name: "api".to_owned(), version: None };
-    let (lowered, found) = counterpart_openapi::lower(&resolver, &settings);
-    diagnostics.extend(found);
-    let contract = lowered?.contract;
-    let extracted = extract(&resolver, &contract);
-    Some((contract, extracted))
-}

@@ -34,7 +34,7 @@ pub(crate) fn surface(document: &Document) -> (&'static Surface, Vec<Route>) {
     let gaps = document.gaps.iter().enumerate().map(|(index, gap)| (unmocked(gap), Route::Gap(index)));
     let (operations, routes): (Vec<_>, Vec<_>) = mocked.chain(gaps).unzip();
     let surface = Surface {
-        contract: text(&contract.name.wire),
+        contract: text("mock"),
         version: text(&contract.version.text),
         phases: list(contract.phases.iter().copied().map(phase)),
         schemes: list(contract.schemes.iter().map(scheme)),

@@ -1,0 +1,95 @@
+//! Decides how an OpenAPI document is read: for generated code, for comparisons, and for tools that generate nothing.
+
+use std::path::{Path, PathBuf};
+
+use counterpart_diagnostic::render::{self, Style};
+use counterpart_diagnostic::{Diagnostics, Severity, Sources};
+use counterpart_document::load::{Files, Version, Workspace};
+use counterpart_document::resolve::Resolver;
+use counterpart_emit::Interface;
+use counterpart_model::Contract;
+use counterpart_openapi::{Lowered, Options, Settings};
+
+use crate::build::Build;
+
+/// An OpenAPI document with the model that a new crate has, for tools that serve or call its operations.
+#[derive(Debug)]
+pub struct LoadedDocument {
+    workspace: Workspace,
+    version: Version,
+    /// The model, without webhooks.
+    pub contract: Contract,
+    /// The files to which positions and diagnostics refer.
+    pub sources: Sources,
+    /// Warnings, the parts that the model lacks, and errors that would prevent the generation of code.
+    pub diagnostics: Diagnostics,
+}
+
+impl LoadedDocument {
+    /// Reads a document with the files that it refers to, and applies the overlays in their order.
+    ///
+    /// # Errors
+    ///
+    /// The errors as text, if they leave no model.
+    pub fn read(path: &Path, overlays: &[PathBuf], files: &dyn Files) -> Result<Self, String> {
+        let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+        let workspace = Workspace::load_with_overlays(path, overlays, files, &mut sources, &mut diagnostics);
+        let version = workspace.as_ref().and_then(|workspace| Version::of(workspace.root(), &mut diagnostics));
+        let Some((workspace, version)) = workspace.zip(version) else { return Err(errors(&diagnostics, &sources)) };
+        let contract = {
+            let resolver = Resolver::new(&workspace, version);
+            let (lowered, found) = lower_for_tools(&resolver);
+            diagnostics.extend(found);
+            lowered.ok_or_else(|| errors(&diagnostics, &sources))?.contract
+        };
+        Ok(Self { workspace, version, contract, sources, diagnostics })
+    }
+
+    /// The errors among the diagnostics as text, if there are any.
+    pub fn errors(&self) -> Option<String> {
+        self.diagnostics.has_errors().then(|| errors(&self.diagnostics, &self.sources))
+    }
+
+    /// The parsed files, with the overlays applied. They have what the model lacks, such as examples.
+    pub fn workspace(&self) -> &Workspace {
+        &self.workspace
+    }
+
+    /// Follows the references in the [`workspace`](Self::workspace).
+    pub fn resolver(&self) -> Resolver<'_> {
+        Resolver::new(&self.workspace, self.version)
+    }
+
+    /// The document as one JSON text, with all files that it refers to. This lowers the document again.
+    pub fn expanded(&self) -> Option<String> {
+        lower_for_tools(&self.resolver()).0.as_ref().map(counterpart_openapi::expand)
+    }
+}
+
+/// The options with which the document of a build is lowered.
+pub(crate) fn lowering_options(build: &Build) -> Options {
+    let mut options = Options::default();
+    options.selection = build.selection.clone();
+    options.format_types = build.own.format_types();
+    options.knows_frameworks = build.interface == Interface::V2 && !build.is_for_progenitor();
+    options.has_webhooks = options.knows_frameworks;
+    options
+}
+
+fn lower_for_tools<'w>(resolver: &'w Resolver<'w>) -> (Option<Lowered<'w>>, Diagnostics) {
+    let build = Build::new("api").interface(Interface::V2);
+    let mut options = lowering_options(&build);
+    // Webhooks are neither served nor called, so their faults must not be reported.
+    options.has_webhooks = false;
+    counterpart_openapi::lower_with_options(
+        resolver,
+        &Settings { name: build.contract_name(), version: None },
+        &options,
+    )
+}
+
+fn errors(diagnostics: &Diagnostics, sources: &Sources) -> String {
+    let errors = diagnostics.iter().filter(|found| found.severity == Severity::Error);
+    let errors: Vec<String> = errors.map(|error| render::text_of(error, sources, Style::Plain)).collect();
+    errors.join("\n").trim_end().to_owned()
+}

@@ -8,12 +8,10 @@ use counterpart_diagnostic::render::escape;
 use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, Severity, Sources, Span};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
-use counterpart_model::{Contract, Operation, Served};
+use counterpart_model::{Contract, Method, Operation, Served};
 
 use crate::document::{followed, target};
 use crate::reply::has_final_response;
-
-const METHODS: [&str; 9] = ["get", "put", "post", "delete", "options", "head", "patch", "trace", "query"];
 
 /// The unsupported features that callers of a mock notice. Most others only concern generated code.
 const NOTICEABLE: [&Code; 4] =
@@ -50,7 +48,7 @@ pub(crate) fn find(resolver: &Resolver<'_>, contract: &Contract, found: &Diagnos
     let mut gaps = Vec::new();
     for path in paths.filter(|path| !path.name.starts_with("x-")) {
         let item = followed(resolver, path.value);
-        for name in METHODS {
+        for name in Method::KEYS.into_iter().chain(["query"]) {
             let Some(node) = path.value.get(name).or_else(|| item.get(name)) else { continue };
             let node = followed(resolver, node);
             if mocked.contains(&key(node.place())) {

@@ -17,6 +17,9 @@ pub enum Method {
 }
 
 impl Method {
+    /// The keys of a path item that hold an operation. OpenAPI 3.2 adds `query`, for which there is no variant.
+    pub const KEYS: [&'static str; 8] = ["get", "put", "post", "delete", "options", "head", "patch", "trace"];
+
     /// The method in a request line.
     pub const fn as_str(self) -> &'static str {
         match self {

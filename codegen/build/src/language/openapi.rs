@@ -10,7 +10,7 @@ use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Disk, Node, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_emit::{File, Interface, Layout, Options, Sides};
-use counterpart_model::{Contract, Remainder};
+use counterpart_model::{Contract, Method, Remainder};
 
 use crate::build::Build;
 use crate::pipeline::Stages;
@@ -188,7 +188,6 @@ fn lower(
 
 /// The number of operations in a document, before any is skipped.
 fn declared(root: Node<'_>) -> usize {
-    const METHODS: &[&str] = &["get", "put", "post", "delete", "options", "head", "patch", "trace"];
     let items = root.get("paths").into_iter().flat_map(Node::members);
-    items.map(|item| METHODS.iter().filter(|method| item.value.get(method).is_some()).count()).sum()
+    items.map(|item| Method::KEYS.iter().filter(|method| item.value.get(method).is_some()).count()).sum()
 }

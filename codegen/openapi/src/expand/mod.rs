@@ -28,7 +28,6 @@ pub fn expand(lowered: &Lowered<'_>) -> String {
 
 /// Removes operations, and the paths that have no other.
 fn remove_unselected(document: &mut Literal, unselected: &[(&str, Method)]) {
-    const METHODS: &[&str] = &["get", "put", "post", "delete", "options", "head", "patch", "trace"];
     let mut methods: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     unselected.iter().for_each(|(path, method)| methods.entry(path).or_default().push(method.as_str()));
     let Literal::Object(sections) = document else { return };
@@ -36,6 +35,6 @@ fn remove_unselected(document: &mut Literal, unselected: &[(&str, Method)]) {
     paths.retain_mut(|(path, item)| {
         let (Some(removed), Literal::Object(members)) = (methods.get(path.as_str()), item) else { return true };
         members.retain(|(name, _)| !removed.iter().any(|method| method.eq_ignore_ascii_case(name)));
-        members.iter().any(|(name, _)| METHODS.contains(&name.as_str()))
+        members.iter().any(|(name, _)| Method::KEYS.contains(&name.as_str()))
     });
 }

@@ -6,14 +6,12 @@ use counterpart_diagnostic::Span;
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Position;
 use counterpart_model::{
-    Content, Details, ErrorKind, Fingerprint, HeaderField, Media, Operation, Origin, PathPart, SkippedOperation, Type,
-    UnreadPart,
+    Content, Details, ErrorKind, Fingerprint, HeaderField, Media, Method, Operation, Origin, PathPart,
+    SkippedOperation, Type, UnreadPart,
 };
 
 use super::{Reader, entries, servers, targets, text};
 use crate::literal;
-
-const METHODS: &[&str] = &["get", "put", "post", "delete", "options", "head", "patch", "trace", "query"];
 
 const RESTRICTIONS: &[&str] =
     &["properties", "items", "allOf", "anyOf", "oneOf", "enum", "const", "pattern", "minLength", "maxLength"];
@@ -36,7 +34,7 @@ impl<'w> Reader<'_, 'w> {
                 let path = if is_webhook { format!("/{key}") } else { key.to_owned() };
                 let items = targets(self.resolver, item, Position::PathItem);
                 let members = items.iter().flat_map(|item| item.members()).filter(|_| !path.starts_with("x-"));
-                let operations = members.filter(|member| METHODS.contains(&member.name));
+                let operations = members.filter(|member| Method::KEYS.contains(&member.name) || member.name == "query");
                 for member in operations.filter(|member| !generated.contains(&member.value.place())) {
                     let (node, method) = (member.value, member.name.to_ascii_uppercase());
                     let name = text(node, "operationId").map_or_else(|| format!("{method} {key}"), str::to_owned);

@@ -242,16 +242,7 @@ fn with_remarks(mut response: Response<Body>, visit: &Visit) -> Response<Body> {
 }
 
 fn prefixes(contract: &Contract) -> Vec<String> {
-    let path = |url: String| {
-        let path = match url.split_once("//") {
-            Some((_, rest)) => rest.split_once('/').map_or("", |(_, path)| path),
-            None => url.trim_start_matches('.'),
-        };
-        let path = path.split(['?', '#']).next().unwrap_or_default().trim_matches('/');
-        (!path.is_empty()).then(|| format!("/{path}"))
-    };
-    let mut prefixes: Vec<String> =
-        contract.servers.iter().map(counterpart_model::Server::default_url).filter_map(path).collect();
+    let mut prefixes: Vec<String> = contract.servers.iter().filter_map(counterpart_model::Server::base_path).collect();
     prefixes.sort_by_key(|prefix| std::cmp::Reverse(prefix.len()));
     prefixes
 }

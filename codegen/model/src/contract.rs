@@ -51,6 +51,17 @@ impl Server {
         let fill = |url: String, (name, value): &(String, String)| url.replace(&format!("{{{name}}}"), value);
         self.variables.iter().fold(self.url.clone(), fill)
     }
+
+    /// The path of the [default URL](Self::default_url): `/v1` for `https://example.com/v1/`, and `None` for the root.
+    pub fn base_path(&self) -> Option<String> {
+        let url = self.default_url();
+        let path = match url.split_once("//") {
+            Some((_, rest)) => rest.split_once('/')?.1,
+            None => url.trim_start_matches('.'),
+        };
+        let path = path.split(['?', '#']).next()?.trim_matches('/');
+        (!path.is_empty()).then(|| format!("/{path}"))
+    }
 }
 
 /// Reasons to respond to a request before its operation is known.

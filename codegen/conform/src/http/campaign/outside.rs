@@ -160,13 +160,7 @@ impl Campaign<'_> {
     }
 }
 
-/// `/v1` for `https://example.com/v1/`
+/// A path with a variable that has no default cannot be requested.
 fn base_path(server: &Server) -> Option<String> {
-    let url = server.default_url();
-    let path = match url.split_once("//") {
-        Some((_, rest)) => rest.get(rest.find('/')?..)?,
-        None => url.trim_start_matches('.'),
-    };
-    let path = path.split(['?', '#']).next()?.trim_matches('/');
-    (!path.is_empty() && !path.contains(['{', '}'])).then(|| format!("/{path}"))
+    server.base_path().filter(|path| !path.contains(['{', '}']))
 }

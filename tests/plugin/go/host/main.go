@@ -1,7 +1,7 @@
 // A host that uses go-plugin, for tests of providers.
 //
 //	host [-plain] [-multiplex] PROVIDER   calls every operation of the local provider, and prints the results
-//	host PROVIDER CALLS EVENTS            measures a provider like tests/plugin/bench
+//	host PROVIDER CALLS EVENTS            measures a provider like counterpart-bench-plugin
 package main
 
 import (

@@ -1,13 +1,9 @@
 //! One trace through the server, PostgreSQL and SpiceDB.
 
-use std::net::TcpStream;
-use std::process::{Command, Stdio};
-
 use counterpart_provider_bundles_tests::process::{Engines, MARK, World, bundle, eventually};
 use counterpart_test_support::collector::{Collector, Span};
 use counterpart_test_support::components::component;
-use counterpart_test_support::ports::reserve_address;
-use counterpart_test_support::programs::Program;
+use counterpart_test_support::spicedb::{KEY, SpiceDb};
 
 const TRACE: &str = "0af7651916cd43dd8448eb211c80319c";
 const CALLER: &str = "b7ad6b7169203331";
@@ -25,18 +21,15 @@ fn path(spans: &[Span], span: &Span) -> String {
 async fn one_trace_shows_request_gate_database_and_spicedb() {
     let Some(program) = component("COUNTERPART_SPICEDB") else { return };
     let Some(world) = World::on(Engines::POSTGRES) else { return };
-    let (collector, address) = (Collector::start(), reserve_address());
-    let mut spicedb = Command::new(program);
-    spicedb.args(["serve", "--datastore-engine=memory", "--http-enabled=false", "--metrics-enabled=false"]);
-    spicedb.args(["--telemetry-endpoint=", "--skip-release-check", "--grpc-preshared-key=token"]);
-    spicedb.args(["--otel-provider=otlphttp", "--otel-insecure", "--otel-sample-ratio=1"]);
-    spicedb.args([format!("--otel-endpoint={}", collector.address()), format!("--grpc-addr={address}")]);
-    let _spicedb = Program::start(spicedb.env("OTEL_BSP_SCHEDULE_DELAY", "100").stderr(Stdio::null()));
-    eventually("SpiceDB listens", async || TcpStream::connect(address).is_ok()).await;
+    let collector = Collector::start();
+    let endpoint = format!("--otel-endpoint={}", collector.address());
+    let flags = ["--otel-provider=otlphttp", "--otel-insecure", "--otel-sample-ratio=1", &endpoint];
+    let spicedb = SpiceDb::start_with_variables(&program, &flags, &[("OTEL_BSP_SCHEDULE_DELAY", "100")]);
+    let address = spicedb.address();
 
     let mut command = world.serving();
     command.env("COUNTERPART_SPICEDB_URL", format!("http://{address}")).env("COUNTERPART_SPICEDB_TIMEOUT", "25s");
-    command.env("COUNTERPART_SPICEDB_TOKEN_FILE", world.write("token", "token"));
+    command.env("COUNTERPART_SPICEDB_TOKEN_FILE", world.write("token", KEY));
     command.env("OTEL_EXPORTER_OTLP_ENDPOINT", format!("http://{}", collector.address()));
     let server = world.start(command);
     let id = world.caller(&server, "ada").create("/v1/provider-bundles", bundle("shop", 1)).await;

@@ -102,9 +102,7 @@ fn is_contract_of(system: &str, contract: &str) -> bool {
 fn outside_its_list(from: &str, to: &str) -> Option<&'static str> {
     let (known, reason): (&[&str], _) = match from.strip_prefix("codegen/")? {
         "formats" => (&[], "the rules for scalars know nothing else of ours"),
-        "values" => {
-            (&["check", "diagnostic", "formats", "model"], "values know neither documents, HTTP nor the runtime")
-        }
+        "values" => (&["check", "formats", "model"], "values know neither documents, HTTP nor the runtime"),
         "crd" => (
             &["check", "diagnostic", "document", "emit", "formats", "model", "openapi", "values"],
             "CRDs know documents, the shared rules and the emitter",
@@ -188,6 +186,7 @@ mod tests {
             ("codegen/runtime", "codegen/model"),
             ("codegen/conform", "codegen/runtime"),
             ("codegen/formats", "codegen/runtime"),
+            ("codegen/values", "codegen/diagnostic"),
             ("codegen/values", "codegen/document"),
             ("codegen/values", "codegen/conform"),
             ("codegen/crd", "codegen/conform"),

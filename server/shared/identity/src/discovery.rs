@@ -38,7 +38,7 @@ fn fetch(issuer: &str) -> Result<Vec<u8>, String> {
 /// Whether keys can be fetched from this URL without anybody changing them on the way.
 #[cfg(feature = "flags")]
 pub(crate) fn is_trustworthy(url: &str) -> bool {
-    let is_loopback = |url: &reqwest::Url| matches!(url.host_str(), Some("localhost" | "127.0.0.1" | "[::1]"));
+    let is_loopback = |url: &reqwest::Url| url.host_str().is_some_and(counterpart_formats::ip_address::is_loopback);
     reqwest::Url::parse(url).is_ok_and(|url| url.scheme() == "https" || (url.scheme() == "http" && is_loopback(&url)))
 }
 

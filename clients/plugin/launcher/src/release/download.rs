@@ -6,12 +6,13 @@ use std::io::{self, Write};
 use std::sync::Arc;
 use std::time::Duration;
 
+use counterpart_formats::ip_address::is_loopback;
 use reqwest::header::LOCATION;
 use reqwest::redirect::Policy;
 use reqwest::{Client, Response, StatusCode, Url};
 use tokio::time::timeout;
 
-use super::location::{is_loopback, redirect};
+use super::location::redirect;
 use super::{Location, Part};
 use crate::error::{Reason, with_causes};
 use crate::files::MAX_TEXT_SIZE;
@@ -178,7 +179,7 @@ fn client(url: &Url) -> reqwest::Result<Client> {
     let mut builder = Client::builder().user_agent(agent).redirect(Policy::none());
     // Some servers declare a `.tar.gz` file as encoded, and its digest is that of the compressed bytes.
     builder = builder.no_gzip().connect_timeout(SILENCE).read_timeout(SILENCE);
-    if is_loopback(url) {
+    if url.host_str().is_some_and(is_loopback) {
         builder = builder.no_proxy();
     }
     if url.scheme() == "http" {

@@ -2,9 +2,9 @@
 
 use std::ffi::{OsStr, OsString};
 use std::fmt;
-use std::net::IpAddr;
 use std::path::{Component, Path, PathBuf};
 
+use counterpart_formats::ip_address::is_loopback;
 use reqwest::Url;
 
 use crate::error::Reason;
@@ -98,18 +98,13 @@ pub(super) fn redirect(from: &Url, target: &str) -> Result<Url, String> {
     Ok(target)
 }
 
-pub(super) fn is_loopback(url: &Url) -> bool {
-    let host = url.host_str().unwrap_or_default();
-    host == "localhost" || host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok_and(|address| address.is_loopback())
-}
-
 fn check_url(url: &Url) -> Result<(), String> {
     if !url.username().is_empty() || url.password().is_some() {
         return Err("a URL must not contain credentials; download the release, and install it from its path".to_owned());
     }
     match url.scheme() {
         "https" => Ok(()),
-        "http" if is_loopback(url) => Ok(()),
+        "http" if url.host_str().is_some_and(is_loopback) => Ok(()),
         scheme => Err(format!("the URL begins with `{scheme}:`; downloads need https, or http on a loopback address")),
     }
 }

@@ -2,9 +2,10 @@
 
 use super::SignInError;
 use super::transport::Transport;
+use counterpart_formats::ip_address::is_loopback;
 use counterpart_process::Failure;
 use http::{Request, StatusCode};
-use oauth2::url::{Host, Url};
+use oauth2::url::Url;
 use oauth2::{AuthType, AuthUrl, Scope, TokenUrl};
 use serde::Deserialize;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -44,7 +45,8 @@ pub(crate) fn is_issuer_url(issuer: &str) -> bool {
 impl Issuer {
     pub(super) fn new(url: &str, request_timeout: Duration) -> Result<Self, Failure> {
         let client = reqwest::Client::builder();
-        let client = if is_loopback(&Url::parse(url)?) { client.no_proxy() } else { client };
+        let is_local = Url::parse(url)?.host_str().is_some_and(is_loopback);
+        let client = if is_local { client.no_proxy() } else { client };
         // One step can need two requests, and has to report their failure before its own deadline.
         let transport = Transport::new(client, MAX_TIMEOUT.min(request_timeout * 2 / 5))?;
         Ok(Self { url: url.to_owned(), transport, known: Mutex::new(None) })
@@ -119,16 +121,7 @@ impl Configuration {
 }
 
 fn is_protected(url: &Url) -> bool {
-    url.scheme() == "https" || (url.scheme() == "http" && is_loopback(url))
-}
-
-fn is_loopback(url: &Url) -> bool {
-    match url.host() {
-        Some(Host::Domain(name)) => name == "localhost",
-        Some(Host::Ipv4(address)) => address.is_loopback(),
-        Some(Host::Ipv6(address)) => address.is_loopback(),
-        None => false,
-    }
+    url.scheme() == "https" || (url.scheme() == "http" && url.host_str().is_some_and(is_loopback))
 }
 
 #[cfg(test)]

@@ -125,6 +125,9 @@ fn between_layers(from: Part<'_>, to: Part<'_>, from_folder: &str, to_folder: &s
         (Part::Generator("document" | "model"), Part::Generator(other)) if other != "diagnostic" => {
             Some("documents and the model depend on diagnostics only")
         }
+        (Part::Generator("mock" | "openapi"), Part::Generator("conform")) => {
+            Some("`counterpart-values` validates and builds values")
+        }
         // A mock checks requests with the code that generated servers run.
         (Part::Generator("mock"), Part::Runtime) if to_folder == "codegen/runtime" => None,
         (Part::Generator(_), Part::Runtime) if to_folder != "codegen/formats" => {
@@ -190,6 +193,8 @@ mod tests {
             ("codegen/values", "codegen/document"),
             ("codegen/values", "codegen/conform"),
             ("codegen/crd", "codegen/conform"),
+            ("codegen/mock", "codegen/conform"),
+            ("codegen/openapi", "codegen/conform"),
             ("generated/provisioner", "codegen/model"),
             ("server/provider-bundles/handlers", "codegen/emit"),
             ("server/provisioner/kit", "codegen/emit"),

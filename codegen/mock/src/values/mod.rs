@@ -1,19 +1,19 @@
 //! Values for responses: examples where the document has valid ones, and generated values elsewhere.
 //!
-//! A [`Composer`] walks a type of the model together with its schema in the document. An invalid example becomes a hint:
-//! its valid parts are kept, and the others are generated.
+//! A [`Composer`] is the policy of a walk over a type, and follows the schema in the document alongside. An invalid
+//! example becomes a hint: its valid parts are kept, and the others are generated.
 
 mod examples;
 mod plausible;
+mod policy;
 mod scalars;
-mod structures;
 
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Content, Literal, Type, TypeId, Types};
+use counterpart_values::build::{self, Policy};
 use counterpart_values::json::{constant, literal as from_json};
 use counterpart_values::{Sampler, Side, Validator, Violation};
-use serde_json::Value;
 
 use crate::document::Document;
 pub(crate) use examples::{Example, examples_of};
@@ -26,9 +26,8 @@ const FULL_DEPTH: usize = 4;
 /// After this many values, only required ones are added.
 const FULL_STEPS: usize = 2_000;
 
-/// After this many values, or at this nesting of definitions, the search is given up.
+/// After this many values, the search is given up.
 const MAX_STEPS: usize = 20_000;
-const MAX_DEFINITIONS: usize = 64;
 
 const MAX_NOTES: usize = 3;
 
@@ -55,26 +54,28 @@ pub(crate) enum Examples {
     Ignored,
 }
 
-/// The position of a value.
+/// The position of a whole value, such as a body or a header field.
 #[derive(Clone, Copy)]
-pub(crate) struct Place<'a, 'd> {
-    /// The nearest property.
-    name: &'a str,
-    schema: Option<Node<'d>>,
-    /// A value whose valid parts are used.
-    hint: Option<&'a Literal>,
-    /// The number of objects around the value.
-    depth: usize,
-}
+pub(crate) struct Place<'a, 'd>(Part<'a, 'd>);
 
 impl<'a, 'd> Place<'a, 'd> {
     pub(crate) fn new(name: &'a str, schema: Option<Node<'d>>) -> Self {
-        Self { name, schema, hint: None, depth: 0 }
+        Self(Part { name, source: Source { schema, is_in_list: false }, ..Part::default() })
     }
 
+    /// With a value whose valid parts are used.
     pub(crate) fn with_hint(self, hint: Option<&'a Literal>) -> Self {
-        Self { hint, ..self }
+        Self(Part { hint, ..self.0 })
     }
+}
+
+/// The position of any part of a value.
+type Part<'a, 'd> = build::Place<'a, Source<'d>>;
+
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Source<'d> {
+    schema: Option<Node<'d>>,
+    is_in_list: bool,
 }
 
 pub(crate) struct Composer<'r, 'd> {
@@ -126,7 +127,7 @@ impl<'r, 'd> Composer<'r, 'd> {
     pub(crate) fn compose(
         &mut self,
         ty: &Type,
-        place: Place<'_, 'd>,
+        Place(place): Place<'_, 'd>,
         examples: &[Example<'d>],
     ) -> Result<Literal, String> {
         let invalid = match self.first_valid(ty, examples) {
@@ -134,13 +135,13 @@ impl<'r, 'd> Composer<'r, 'd> {
             Err(invalid) => invalid,
         };
         (self.steps, self.is_lenient) = (0, false);
-        let composed = self.value(ty, Place { hint: invalid.as_ref().or(place.hint), ..place });
-        if let Some(value) = self.valid_or_sampled(ty, composed) {
+        let composed = self.value(ty, Part { hint: invalid.as_ref().or(place.hint), ..place });
+        if let Some(value) = composed.filter(|value| self.accepts(ty, value)).or_else(|| self.fallback(ty)) {
             return Ok(value);
         }
         // A `oneOf` whose alternatives overlap may allow no value at all. Real servers respond nevertheless.
         (self.steps, self.is_lenient, self.impossible) = (0, true, None);
-        let value = self.value(ty, Place { hint: invalid.as_ref(), ..place });
+        let value = self.value(ty, Part { hint: invalid.as_ref(), ..place });
         let value = value.ok_or_else(|| match &self.impossible {
             Some(name) => format!("no value was found for the property `{name}`; give it a valid example"),
             None => "no value was found that the schema of the response allows".to_owned(),
@@ -151,46 +152,16 @@ impl<'r, 'd> Composer<'r, 'd> {
         Ok(value)
     }
 
-    fn value(&mut self, ty: &Type, mut place: Place<'_, 'd>) -> Option<Literal> {
-        self.steps += 1;
-        if self.steps > MAX_STEPS {
-            return None;
+    /// A value from the hint, the request or the document. The error is the first example, if there are only invalid ones.
+    fn given(&mut self, ty: &Type, place: Part<'_, 'd>) -> Result<Literal, Option<Literal>> {
+        let mut preferred = place.hint.cloned().into_iter().chain(self.status(place));
+        if let Some(value) = preferred.find(|value| self.check(ty, value).is_ok()) {
+            return Ok(value);
         }
-        if let Some(hint) = place.hint.filter(|hint| self.check(ty, hint).is_ok()) {
-            return Some(hint.clone());
-        }
-        if let (None, Some(id)) = (place.schema, definition_of(ty)) {
-            place.schema = self.document.node(&self.types().get(id).origin);
-        }
-        if let Some(status) = self.status(place).filter(|status| self.check(ty, status).is_ok()) {
-            return Some(status);
-        }
-        let invalid = match self.first_valid(ty, &examples::of_schema(self.resolver, place.schema)) {
-            Ok(example) => return Some(example),
-            Err(invalid) => invalid,
-        };
-        let given =
-            self.known(place).into_iter().chain(self.default(place)).find(|value| self.check(ty, value).is_ok());
-        given.or_else(|| self.generate(ty, Place { hint: place.hint.or(invalid.as_ref()), ..place }))
-    }
-
-    fn generate(&mut self, ty: &Type, place: Place<'_, 'd>) -> Option<Literal> {
-        match ty {
-            Type::Json => Some(Literal::Object(Vec::new())),
-            Type::Null => Some(Literal::Null),
-            Type::Literal(value) => Some(value.clone()),
-            Type::Boolean | Type::Integer(_) | Type::Number(_) | Type::Text(_) => self.scalar(ty, place),
-            Type::Cursor(cursor) => self.scalar(&Type::Text(cursor.text.clone()), place),
-            Type::Array(array) => {
-                let items = self.array(array, place);
-                if array.unique || !array.unique_by.is_empty() { self.valid_or_sampled(ty, items) } else { items }
-            }
-            Type::Tuple(tuple) => self.tuple(tuple, place),
-            Type::Map(map) => self.map(map, place).or_else(|| self.sampled(ty)),
-            Type::Named(id) | Type::Boxed(id) => self.definition(*id, place),
-            Type::Nullable(inner) if place.hint.is_none() && self.is_omitted(inner, place) => Some(Literal::Null),
-            Type::Nullable(inner) => Some(self.generate(inner, place).unwrap_or(Literal::Null)),
-        }
+        self.first_valid(ty, &examples::of_schema(self.resolver, place.source.schema)).or_else(|invalid| {
+            let mut others = self.known(place).into_iter().chain(self.default(place));
+            others.find(|value| self.check(ty, value).is_ok()).ok_or(invalid)
+        })
     }
 
     /// The error is the first example, if there are only invalid ones.
@@ -222,19 +193,20 @@ impl<'r, 'd> Composer<'r, 'd> {
     }
 
     /// The status in the body of an error. Errors share their schema, so an example cannot be right for all of them.
-    fn status(&self, place: Place<'_, 'd>) -> Option<Literal> {
+    fn status(&self, place: Part<'_, 'd>) -> Option<Literal> {
         let is_status = || ["status", "statuscode", "httpstatus"].contains(&&*Words::of(place.name).joined());
-        (self.context.is_failure() && place.depth <= 1 && is_status())
+        (self.context.is_failure() && place.objects <= 1 && is_status())
             .then(|| Literal::Integer(self.context.status.into()))
     }
 
-    fn known(&self, place: Place<'_, 'd>) -> Option<Literal> {
-        let name = (place.depth == 1).then(|| Words::of(place.name).joined())?;
+    fn known(&self, place: Part<'_, 'd>) -> Option<Literal> {
+        // The path of the request identifies no item of a list.
+        let name = (place.objects == 1 && !place.source.is_in_list).then(|| Words::of(place.name).joined())?;
         self.context.known.iter().find(|(known, _)| Words::of(known).joined() == name).map(|(_, value)| value.clone())
     }
 
-    fn default(&self, place: Place<'_, 'd>) -> Option<Literal> {
-        let default = examples::keyword(self.resolver, place.schema, "default");
+    fn default(&self, place: Part<'_, 'd>) -> Option<Literal> {
+        let default = examples::keyword(self.resolver, place.source.schema, "default");
         // A generated value is more useful than an empty one or `null`.
         let has_content = |node: &Node<'d>| !node.is_null() && node.scalar_text().is_some_and(|text| !text.is_empty());
         default
@@ -243,27 +215,17 @@ impl<'r, 'd> Composer<'r, 'd> {
     }
 
     /// Whether a value is absent or null if its schema allows that.
-    fn is_omitted(&self, ty: &Type, place: Place<'_, 'd>) -> bool {
+    fn is_omitted(&self, ty: &Type, place: Part<'_, 'd>) -> bool {
         let ty = self.types().behind(ty);
         let words = Words::of(place.name);
         let is_misleading = words.is_next_page() || words.is_failure() && !self.context.is_failure();
         let is_misleading = matches!(ty, Type::Cursor(_)) || *ty != Type::Boolean && is_misleading;
         let is_recursive = definition_of(ty).is_some_and(|id| self.enclosing.contains(&id));
-        is_misleading || is_recursive || place.depth > FULL_DEPTH || self.steps > FULL_STEPS
-    }
-
-    fn valid_or_sampled(&mut self, ty: &Type, value: Option<Literal>) -> Option<Literal> {
-        value.filter(|value| self.is_lenient || self.check(ty, value).is_ok()).or_else(|| self.sampled(ty))
-    }
-
-    /// A random value. The search is expensive, so it counts as many steps.
-    fn sampled(&mut self, ty: &Type) -> Option<Literal> {
-        self.steps += MAX_STEPS / 100;
-        self.sampler.value(ty).map(from_json)
+        is_misleading || is_recursive || place.objects > FULL_DEPTH || self.steps > FULL_STEPS
     }
 
     fn check(&self, ty: &Type, value: &Literal) -> Result<(), Violation> {
-        self.validator().check(ty, &to_json(value))
+        self.validator().check(ty, &constant(value).unwrap_or_default())
     }
 
     fn types(&self) -> &'d Types {
@@ -294,8 +256,4 @@ fn definition_of(ty: &Type) -> Option<TypeId> {
 
 pub(crate) fn parse(json: &str) -> Option<Literal> {
     serde_json::from_str(json).ok().map(from_json)
-}
-
-fn to_json(value: &Literal) -> Value {
-    constant(value).unwrap_or_default()
 }

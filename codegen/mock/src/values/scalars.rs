@@ -6,13 +6,13 @@ use counterpart_document::load::Node;
 use counterpart_model::{Literal, Type};
 
 use super::plausible::Words;
-use super::{Composer, Examples, Place, examples, from_json};
+use super::{Composer, Examples, Part, examples, from_json};
 
 /// Attempts to find a readable string for a pattern.
 const TRIES: usize = 12;
 
 impl<'d> Composer<'_, 'd> {
-    pub(super) fn scalar(&mut self, ty: &Type, place: Place<'_, 'd>) -> Option<Literal> {
+    pub(super) fn generated(&mut self, ty: &Type, place: Part<'_, 'd>) -> Option<Literal> {
         // Examples often have a number in quotes, or lack the quotes of a string.
         let converted = place.hint.and_then(|hint| match hint {
             Literal::String(text) => super::parse(text),
@@ -26,9 +26,9 @@ impl<'d> Composer<'_, 'd> {
         candidates.into_iter().flatten().find(|value| self.check(ty, value).is_ok()).or_else(|| self.readable(ty))
     }
 
-    fn plausible(&mut self, ty: &Type, place: Place<'_, 'd>) -> Option<Literal> {
+    fn plausible(&mut self, ty: &Type, place: Part<'_, 'd>) -> Option<Literal> {
         let words = Words::of(place.name);
-        let format = examples::keyword(self.resolver, place.schema, "format").and_then(Node::as_str);
+        let format = examples::keyword(self.resolver, place.source.schema, "format").and_then(Node::as_str);
         let (context, random) = (&self.context, self.sampler.random());
         Some(match ty {
             Type::Boolean => {

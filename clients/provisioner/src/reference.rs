@@ -1,5 +1,6 @@
 //! References to outputs of other resources: `${{ shop-db.password }}`, also within a longer text.
 
+use counterpart_formats::json_pointer;
 use serde_json::Value;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -65,7 +66,7 @@ pub(crate) fn visit_texts<'v>(value: &'v Value, pointer: &str, visit: &mut dyn F
 
 /// Appends a name to a JSON pointer.
 pub(crate) fn join(pointer: &str, name: &str) -> String {
-    format!("{pointer}/{}", name.replace('~', "~0").replace('/', "~1"))
+    format!("{pointer}/{}", json_pointer::escape(name))
 }
 
 /// Replaces all references. A value that is nothing but a reference gets the type of the output.

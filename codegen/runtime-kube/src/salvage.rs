@@ -1,5 +1,6 @@
 //! Finds the part of an object that a type of k8s-openapi can hold, so that one odd value does not hide the others.
 
+use counterpart_formats::json_pointer;
 use serde_json::{Map, Value, json};
 
 pub(crate) struct Salvage {
@@ -12,7 +13,7 @@ impl Salvage {
     /// `object` is the JSON pointer of the place for the properties.
     pub(crate) fn take_properties(&mut self, object: &str, properties: &Map<String, Value>) {
         for (name, value) in properties {
-            let pointer = format!("{object}/{}", name.replace('~', "~0").replace('/', "~1"));
+            let pointer = format!("{object}/{}", json_pointer::escape(name));
             self.take(&pointer, value, |usable, value| {
                 if let Some(Value::Object(properties)) = usable.pointer_mut(object) {
                     properties.insert(name.clone(), value);

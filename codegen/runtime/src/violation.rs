@@ -1,6 +1,7 @@
 //! Violations of a schema and their texts.
 
 use crate::error_text;
+use counterpart_formats::json_pointer;
 use std::fmt;
 
 /// The maximum number of violations of each kind that are listed. Others are only counted.
@@ -127,5 +128,5 @@ pub(crate) fn echo(name: &str) -> String {
 
 /// Escapes a name for a JSON pointer.
 pub(crate) fn step(name: &str) -> String {
-    format!("/{}", echo(name).replace('~', "~0").replace('/', "~1"))
+    format!("/{}", json_pointer::escape(&echo(name)))
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use counterpart_formats::json_pointer;
 use counterpart_model::{
     Array, Content, Media, Operation, Origin, Parameter, ParameterStyle, Part, Place, Presence, Text, Type,
 };
@@ -207,7 +208,7 @@ impl<'c> Draft<'c> {
         let Some((parent, name)) = spot.pointer.rsplit_once('/') else { return Some(self.with(spot.input, None)) };
         let mut draft = self.clone();
         let members = draft.at_mut(&Spot { input: spot.input, pointer: parent.to_owned() })?.as_object_mut()?;
-        members.remove(&name.replace("~1", "/").replace("~0", "~"))?;
+        members.remove(&json_pointer::unescape(name))?;
         Some(draft)
     }
 
@@ -261,5 +262,5 @@ impl<'c> Draft<'c> {
 
 /// A step of a JSON pointer, with its slash.
 pub(super) fn step(name: &str) -> String {
-    format!("/{}", name.replace('~', "~0").replace('/', "~1"))
+    format!("/{}", json_pointer::escape(name))
 }

@@ -2,6 +2,7 @@
 
 use super::document::{Document, Identity, NONE, NodeId, Raw, Tag, Text};
 use counterpart_diagnostic::{SourceId, Span};
+use counterpart_formats::json_pointer;
 use std::fmt::{self, Write as _};
 
 /// The type of a value, with the value of scalars.
@@ -184,7 +185,7 @@ impl<'a> Node<'a> {
     pub fn at(self, pointer: &str) -> Option<Self> {
         let mut node = self;
         for token in pointer.split('/').skip(1) {
-            node = node.step(&token.replace("~1", "/").replace("~0", "~"))?;
+            node = node.step(&json_pointer::unescape(token))?;
         }
         Some(node)
     }
@@ -211,7 +212,7 @@ impl<'a> Node<'a> {
             pointer.push('/');
             match node.key() {
                 Some(key) if !key.bytes().any(|byte| matches!(byte, b'~' | b'/')) => pointer.push_str(key),
-                Some(key) => pointer.push_str(&key.replace('~', "~0").replace('/', "~1")),
+                Some(key) => pointer.push_str(&json_pointer::escape(key)),
                 None => write!(pointer, "{}", node.index()).expect("a string takes everything"),
             }
         }

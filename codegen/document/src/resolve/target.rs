@@ -6,6 +6,7 @@ use crate::load::reference::{Base, Reference, has_scheme, percent_decode};
 use crate::load::{Lookup, Node, Version};
 use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, codes};
+use counterpart_formats::json_pointer;
 use std::path::Path;
 
 impl<'w> Resolver<'w> {
@@ -141,7 +142,7 @@ impl<'w> Resolver<'w> {
         }
         let mut node = resource;
         for token in decoded.split('/').skip(1) {
-            let name = token.replace("~1", "/").replace("~0", "~");
+            let name = json_pointer::unescape(token);
             let Some(next) = node.step(&name) else {
                 diagnostics.push(self.dangling(reference, node, &name));
                 return None;

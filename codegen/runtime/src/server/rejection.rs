@@ -6,6 +6,7 @@ use crate::error_text;
 use crate::message::fields::FieldFault;
 use crate::message::{Parameter, Place};
 use crate::violation::{Invalid, ViolationKind, step};
+use counterpart_formats::json_pointer;
 use http::HeaderName;
 use http::header::{ALLOW, WWW_AUTHENTICATE};
 use std::fmt;
@@ -164,7 +165,7 @@ impl RequestViolation {
     }
     /// The location and the names that lead to the value: `["body", "user", "email"]`, `["query", "limit"]`.
     pub fn steps(&self) -> Vec<String> {
-        let steps = self.pointer.split('/').skip(1).map(|step| step.replace("~1", "/").replace("~0", "~"));
+        let steps = self.pointer.split('/').skip(1).map(json_pointer::unescape);
         self.root.map(str::to_owned).into_iter().chain(steps).collect()
     }
     /// The name of the invalid property or parameter: `user.email`, `limit`.

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::SystemTime;
 
+use counterpart_formats::json_pointer;
 use counterpart_plugin_sdk::Secret;
 use counterpart_plugin_sdk::settings::{error, warning};
 use counterpart_plugin_sdk::types::{PlanRequest, Problem};
@@ -111,7 +112,7 @@ impl Settings {
             } else {
                 return None;
             };
-            Some(error(&format!("/{key}/{}", name.replace('~', "~0").replace('/', "~1")), "variable", &message))
+            Some(error(&format!("/{key}/{}", json_pointer::escape(name)), "variable", &message))
         };
         plain.chain(secret).filter_map(problem).collect()
     }

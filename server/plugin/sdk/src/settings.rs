@@ -14,6 +14,7 @@
 //! assert_eq!((problem.path.as_str(), problem.message.as_str()), ("/port", "expected u16"));
 //! ```
 
+use counterpart_formats::json_pointer;
 use counterpart_grpc::Outcome;
 use plugin::problem::Invalid;
 use plugin::types::{Problem, TargetBlock, problem::Severity};
@@ -42,7 +43,7 @@ pub fn read<T: DeserializeOwned>(block: Option<&TargetBlock>) -> Result<T, Probl
 fn pointer(segment: &Segment) -> String {
     match segment {
         Segment::Seq { index } => format!("/{index}"),
-        Segment::Map { key } => format!("/{}", key.replace('~', "~0").replace('/', "~1")),
+        Segment::Map { key } => format!("/{}", json_pointer::escape(key)),
         Segment::Enum { .. } | Segment::Unknown => String::new(),
     }
 }

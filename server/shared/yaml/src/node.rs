@@ -1,5 +1,6 @@
 //! The tree of a document.
 
+use counterpart_formats::json_pointer;
 use serde_json::{Number, Value as Json};
 
 use crate::Position;
@@ -56,7 +57,7 @@ impl Node {
     pub fn locate(&self, pointer: &str) -> Position {
         let (mut node, mut at) = (self, self.at);
         for token in pointer.split('/').skip(1) {
-            let token = token.replace("~1", "/").replace("~0", "~");
+            let token = json_pointer::unescape(token);
             let next = match &node.value {
                 Value::Map(entries) => {
                     entries.iter().find(|entry| entry.name == token).map(|entry| (&entry.node, entry.at))

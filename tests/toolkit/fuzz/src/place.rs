@@ -1,5 +1,6 @@
 //! All places of a body, with the schemas that apply there.
 
+use counterpart_formats::json_pointer;
 use serde_json::Value;
 
 use crate::{Conjunction, Document, Judge};
@@ -34,7 +35,7 @@ impl<'d> Walk<'d, '_> {
     fn visit(&mut self, value: &Value, pointer: String, all: &[&'d Value], held: &[&'d Value]) {
         let all = Conjunction::certain(self.document, all);
         let held = Conjunction::held(self.document, held, value, self.judge);
-        let inner = |step: &str| format!("{pointer}/{}", step.replace('~', "~0").replace('/', "~1"));
+        let inner = |step: &str| format!("{pointer}/{}", json_pointer::escape(step));
         let at = self.places.len();
         match value {
             Value::Array(items) => {

@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::sync::OnceLock;
 
+use counterpart_formats::json_pointer;
 use counterpart_yaml::{Entry, Node, Position, Problem, Severity, Value as Yaml};
 use jsonschema::error::ValidationErrorKind;
 use plugin::types::{self, TargetBlock};
@@ -114,7 +115,7 @@ impl Block {
         let is_unread = |at| self.is_reference(at) && self.value(at).is_none();
         let inside = |token: String| self.depends_on_unread(block, &format!("{path}/{token}"));
         match block.pointer(path) {
-            Some(Json::Object(entries)) => entries.keys().map(|name| pointer_token(name)).any(inside),
+            Some(Json::Object(entries)) => entries.keys().map(|name| json_pointer::escape(name)).any(inside),
             Some(Json::Array(items)) => (0..items.len()).map(|index| index.to_string()).any(inside),
             _ => is_unread(self.node.locate(path)),
         }
@@ -122,7 +123,7 @@ impl Block {
 
     fn unknown_key(&self, path: &str, name: &str) -> Problem {
         let message = format!("the provider `{}` has no setting `{name}`", self.provider);
-        Problem::error(self.node.locate(&format!("{path}/{}", pointer_token(name))), message)
+        Problem::error(self.node.locate(&format!("{path}/{}", json_pointer::escape(name))), message)
     }
 
     /// A problem that the provider has found, at its position in the file.
@@ -137,10 +138,6 @@ impl Block {
         collect_secrets(&self.resolved(), schema, secrets);
         self.references.iter().filter_map(|found| found.peek(folder)).for_each(|value| secrets.add(&value));
     }
-}
-
-fn pointer_token(name: &str) -> String {
-    name.replace('~', "~0").replace('/', "~1")
 }
 
 /// JSON Merge Patch (RFC 7396), but each value keeps its position in the file.

@@ -1,5 +1,6 @@
 //! Finds schemas and references in a document.
 
+use counterpart_formats::json_pointer;
 use counterpart_model::Literal;
 
 /// The tokens of a JSON pointer.
@@ -73,9 +74,5 @@ pub(crate) fn references(tree: &Literal) -> Vec<Pointer> {
 /// `#/components/schemas/A~1b` → `components`, `schemas`, `A/b`
 pub(crate) fn target(reference: &str) -> Option<Pointer> {
     let tokens = reference.strip_prefix("#/")?.split('/');
-    Some(
-        tokens
-            .map(|token| token.replace("~1", "/").replace("~0", "~").replace("%7B", "{").replace("%7D", "}"))
-            .collect(),
-    )
+    Some(tokens.map(|token| json_pointer::unescape(token).replace("%7B", "{").replace("%7D", "}")).collect())
 }

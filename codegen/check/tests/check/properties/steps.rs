@@ -1,5 +1,6 @@
 //! Edits after which a document means the same.
 
+use counterpart_formats::json_pointer;
 use counterpart_model::Literal;
 use counterpart_test_support::random::Random;
 
@@ -116,7 +117,7 @@ fn copy_of(mut item: Literal, id: &str) -> Literal {
 
 /// An operation that takes a schema of the document.
 fn new_item(document: &mut Literal, id: &str, random: &mut Random) -> Literal {
-    let name = random.pick(schemas(document)).map(|(name, _)| name.replace('~', "~0").replace('/', "~1"));
+    let name = random.pick(schemas(document)).map(|(name, _)| json_pointer::escape(name));
     let schema =
         name.map_or_else(|| object([]), |name| object([("$ref", text(format!("#/components/schemas/{name}")))]));
     let content = object([("application/json", object([("schema", schema)]))]);

@@ -4,6 +4,7 @@ use std::collections::{BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
+use counterpart_formats::json_pointer;
 use counterpart_test_support::examples::yaml;
 use serde_json::{Map, Value, json};
 
@@ -22,7 +23,7 @@ impl Place {
     }
 
     fn get(&self, name: &str) -> Self {
-        Self { pointer: format!("{}/{}", self.pointer, name.replace('~', "~0").replace('/', "~1")), ..self.clone() }
+        Self { pointer: format!("{}/{}", self.pointer, json_pointer::escape(name)), ..self.clone() }
     }
 
     fn names(&self) -> Vec<String> {

@@ -5,6 +5,7 @@ use super::super::schema::Schemas;
 use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
+use counterpart_formats::json_pointer;
 use counterpart_model::{Content, Member, Object, Operation, Shape, Status, Type, TypeId};
 
 pub(super) fn object<'s>(schemas: &'s Schemas<'_>, ty: &Type) -> Option<(TypeId, &'s Object)> {
@@ -48,7 +49,7 @@ pub(super) fn answer<'a>(
 /// The property for a JSON pointer with a single name, such as `/items`.
 pub(super) fn member<'a>(lowering: &mut Lowering<'a>, ty: &Type, pointer: Node<'a>) -> Option<(TypeId, Member)> {
     let text = lowering.x_string(pointer)?;
-    let name = text.strip_prefix('/').map(|name| name.replace("~1", "/").replace("~0", "~"));
+    let name = text.strip_prefix('/').map(json_pointer::unescape);
     let Some(name) = name.filter(|_| text.matches('/').count() == 1) else {
         nowhere(lowering, pointer, "expected a slash and the name of a property, such as `/items`", &[]);
         return None;

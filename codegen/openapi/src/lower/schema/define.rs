@@ -4,6 +4,7 @@ use super::facts::Facts;
 use super::shape::LoweredSchema;
 use super::{Hint, Schemas, docs, origin};
 use counterpart_document::load::Node;
+use counterpart_formats::json_pointer;
 use counterpart_model::{Assertion, Choices, Definition, Direction, Docs, Name, Shape, Type, TypeId};
 
 impl<'a> Schemas<'a> {
@@ -119,8 +120,7 @@ impl<'a> Schemas<'a> {
     /// has that name, the file or its folder is put in front.
     fn name_of(&self, target: Node<'a>) -> (String, Hint) {
         let pointer = target.pointer();
-        let tokens: Vec<String> =
-            pointer.split('/').skip(1).map(|token| token.replace("~1", "/").replace("~0", "~")).collect();
+        let tokens: Vec<String> = pointer.split('/').skip(1).map(json_pointer::unescape).collect();
         let path = self.reader.resolver.workspace().path(target.source());
         let stem = path.and_then(|path| path.file_stem()?.to_str()).unwrap_or("schema");
         let Some(wire) = tokens.last() else {

@@ -5,6 +5,7 @@ use std::path::Path;
 
 use counterpart_build::{Diagnostics, Sources};
 use counterpart_document::load::{Disk, Kind, Node, Workspace};
+use counterpart_formats::json_pointer;
 use counterpart_test_support::corpus::documents_up_to;
 use counterpart_test_support::random::{Random, sample_or_all, sample_within, seed};
 use counterpart_values::witness::Search;
@@ -77,7 +78,7 @@ fn request_places(document: &Value) -> Vec<String> {
             places.extend(schemas::places(value, &at));
         }
         open.extend(value["$ref"].as_str().and_then(|target| target.strip_prefix('#')).map(str::to_owned));
-        let names = value.as_object().into_iter().flatten().map(|(name, _)| schemas::escape(name));
+        let names = value.as_object().into_iter().flatten().map(|(name, _)| json_pointer::escape(name));
         let indices = (0..value.as_array().map_or(0, Vec::len)).map(|index| index.to_string());
         let steps = names
             .chain(indices)

@@ -2,6 +2,7 @@
 //!
 //! Names, limits and values come from short lists, so that keywords and variants often overlap.
 
+use counterpart_formats::json_pointer;
 use counterpart_test_support::random::Random;
 use serde_json::{Map, Value, json};
 
@@ -45,7 +46,7 @@ pub(super) fn scalar(random: &mut Random) -> Value {
 pub(super) fn places(schema: &Value, at: &str) -> Vec<String> {
     let mut found = Vec::from_iter((schema.is_object() && schema.get("$ref").is_none()).then(|| at.to_owned()));
     for (name, inner) in schema["properties"].as_object().into_iter().flatten() {
-        found.extend(places(inner, &format!("{at}/properties/{}", escape(name))));
+        found.extend(places(inner, &format!("{at}/properties/{}", json_pointer::escape(name))));
     }
     for keyword in ["items", "additionalProperties"].into_iter().filter(|keyword| schema[keyword].is_object()) {
         found.extend(places(&schema[keyword], &format!("{at}/{keyword}")));
@@ -56,10 +57,6 @@ pub(super) fn places(schema: &Value, at: &str) -> Vec<String> {
         }
     }
     found
-}
-
-pub(super) fn escape(name: &str) -> String {
-    name.replace('~', "~0").replace('/', "~1")
 }
 
 /// Changes one keyword, in either direction.

@@ -29,6 +29,7 @@ mod regular;
 mod sampler;
 pub mod union;
 mod validator;
+pub mod vary;
 pub mod witness;
 
 pub use cases::{Case, cases};

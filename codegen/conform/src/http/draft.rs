@@ -6,6 +6,7 @@ use counterpart_formats::json_pointer;
 use counterpart_model::{
     Array, Content, Media, Operation, Origin, Parameter, ParameterStyle, Part, Place, Presence, Text, Type,
 };
+pub(super) use counterpart_values::vary::Encoding;
 use serde_json::Value;
 
 use super::paths::item_paths;
@@ -38,16 +39,6 @@ pub(super) enum Carrier<'c> {
     Parameter(&'c Parameter),
     Part(&'c Part),
     Body(&'c Media),
-}
-
-/// The form of a value in a request.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Encoding {
-    Json,
-    /// Has no `null`, and does not distinguish `7` from `"7"`.
-    Text,
-    /// A file, whose valid contents the document does not describe.
-    Bytes,
 }
 
 impl<'c> Layout<'c> {

@@ -3,11 +3,12 @@
 use std::rc::Rc;
 
 use counterpart_model::{
-    Additional, Array, Format, Member, Method, Object, OneWay, Operation, Origin, Place, Shape, Text, Type, TypeId,
-    Types, UnionVariant,
+    Array, Format, Member, Method, Object, OneWay, Operation, Origin, Place, Shape, Text, Type, TypeId, Types,
+    UnionVariant,
 };
 use counterpart_values::LONGEST;
 use counterpart_values::json::constant;
+use counterpart_values::union::{tag_property, variant_of, variants};
 use serde_json::{Map, Value, json};
 
 use super::draft::{Draft, Input, Layout, step};
@@ -289,29 +290,6 @@ impl<'c> Builder<'_, 'c> {
     }
 }
 
-pub(super) fn variants(shape: &Shape) -> &[UnionVariant] {
-    match shape {
-        Shape::Tagged(union) => &union.variants,
-        Shape::Untagged(union) => &union.variants,
-        _ => &[],
-    }
-}
-
-pub(super) fn tag_property(shape: &Shape) -> Option<&str> {
-    match shape {
-        Shape::Tagged(union) => Some(&union.tag),
-        Shape::Untagged(union) => Some(&union.selector.as_ref()?.property),
-        _ => None,
-    }
-}
-
-/// The variant of a union that a value has.
-pub(super) fn variant_of<'s>(validator: &Validator<'_>, shape: &'s Shape, value: &Value) -> Option<&'s UnionVariant> {
-    let tag = tag_property(shape).and_then(|property| super::wire::scalar(value.get(property)?));
-    let tagged = variants(shape).iter().find(|variant| tag.as_ref().is_some_and(|tag| variant.tags.contains(tag)));
-    tagged.or_else(|| variants(shape).iter().find(|variant| validator.check(&variant.ty, value).is_ok()))
-}
-
 /// A string or a number within a value.
 pub(super) struct Leaf<'t> {
     pub(super) pointer: String,
@@ -351,9 +329,4 @@ fn actual_type<'t>(validator: &Validator<'t>, ty: &'t Type, value: &Value) -> &'
         Some(types.behind(&variant_of(validator, &types.get(*id).shape, value)?.ty))
     };
     std::iter::successors(Some(types.behind(ty)), inner).take(MAX_DEPTH).last().unwrap_or(ty)
-}
-
-/// The type of the properties that an object does not name, if the document describes them.
-pub(super) fn additional_type(object: &Object) -> Option<&Type> {
-    if let Additional::Kept { values, .. } = &object.additional { Some(values) } else { None }
 }

@@ -4,16 +4,19 @@
 //! The type proposes the changes, and the validator decides later which results are valid.
 
 mod number;
+mod supplier;
 mod text;
 
-use counterpart_model::{Additional, Array, Format, Literal, Map, Object, Presence, Shape, Text, Tuple, Type, TypeId};
-use counterpart_values::json::constant;
+use counterpart_formats::json_pointer;
+use counterpart_model::{
+    Additional, Array, Format, Literal, Map, Object, Presence, Shape, Text, Tuple, Type, TypeId, Types,
+};
 use serde_json::{Value, json};
 
-use super::draft::{Encoding, step};
-use super::names::{is_opaque, is_secret};
-use super::values::{Builder, Fill, additional_type, tag_property, variant_of, variants};
 use crate::cases;
+use crate::json::constant;
+use crate::union::{tag_property, variant_of, variants};
+pub use supplier::Supplier;
 
 /// Maximum nesting of the definitions that are varied.
 const MAX_DEPTH: usize = 8;
@@ -26,7 +29,7 @@ const MAX_ITEMS: u64 = 1_000;
 
 /// The purpose of a change. The first three require a valid result, and are dropped otherwise.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Intent {
+pub enum Intent {
     /// The document promises this value.
     Promised,
     /// The value is only valid because the document sets no limit.
@@ -43,19 +46,33 @@ pub(super) enum Intent {
     Beyond,
 }
 
+/// How a value is sent. This decides which other types can take its place.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Encoding {
+    /// The value shows its type.
+    Json,
+    /// Has no `null`, and does not distinguish `7` from `"7"`.
+    Text,
+    /// A file, whose valid contents the document does not describe.
+    Bytes,
+}
+
+/// A value that differs from a valid one in one part.
 #[derive(Debug, Clone)]
-pub(super) struct Change {
+pub struct Change {
     /// The whole value after the change.
-    pub(super) value: Value,
+    pub value: Value,
     /// The part that has changed.
-    pub(super) pointer: String,
-    pub(super) intent: Intent,
+    pub pointer: String,
+    /// The purpose, which decides what is expected of the server.
+    pub intent: Intent,
     /// Whether the server's data decides if the value is accepted, as for an id.
-    pub(super) is_opaque: bool,
+    pub is_opaque: bool,
 }
 
 impl Change {
-    pub(super) fn new(intent: Intent, value: impl Into<Value>) -> Self {
+    /// A change of the whole value.
+    pub fn new(intent: Intent, value: impl Into<Value>) -> Self {
         Self { value: value.into(), pointer: String::new(), intent, is_opaque: false }
     }
 
@@ -70,8 +87,9 @@ impl Change {
     }
 }
 
-pub(super) struct Variator<'v, 'b, 'c> {
-    builder: &'v mut Builder<'b, 'c>,
+/// Proposes the changes of a value.
+pub struct Variator<'v, 'c> {
+    supplier: &'v mut dyn Supplier<'c>,
     encoding: Encoding,
     /// Maximum length of a string.
     longest: u64,
@@ -80,13 +98,14 @@ pub(super) struct Variator<'v, 'b, 'c> {
     count: usize,
 }
 
-impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
-    pub(super) fn new(builder: &'v mut Builder<'b, 'c>, encoding: Encoding, longest: u64) -> Self {
-        Self { builder, encoding, longest, stack: Vec::new(), count: 0 }
+impl<'v, 'c> Variator<'v, 'c> {
+    /// Creates a variator whose strings have at most `longest` characters.
+    pub fn new(supplier: &'v mut dyn Supplier<'c>, encoding: Encoding, longest: u64) -> Self {
+        Self { supplier, encoding, longest, stack: Vec::new(), count: 0 }
     }
 
     /// The changes of a valid value of a parameter or property.
-    pub(super) fn changes(&mut self, name: &str, ty: &Type, value: &Value) -> Vec<Change> {
+    pub fn changes(&mut self, name: &str, ty: &Type, value: &Value) -> Vec<Change> {
         if self.encoding == Encoding::Bytes {
             let contents = [String::new(), "\0\u{1}\r\n--ÿ".to_owned(), "a".repeat(70_000)];
             return contents.into_iter().map(|content| Change::new(Intent::Unusual, content)).collect();
@@ -95,7 +114,7 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
             return Vec::new();
         }
         let mut changes = self.of_type(name, ty, value);
-        let ty = self.builder.types().behind(ty);
+        let ty = self.types().behind(ty);
         let is_time =
             matches!(ty, Type::Text(Text { format: Some(Format::Date | Format::DateTime | Format::Time), .. }));
         // Many frameworks read a number as a time in seconds.
@@ -106,17 +125,19 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
         changes
     }
 
+    fn types(&self) -> &'c Types {
+        self.supplier.validator().types()
+    }
+
     fn of_type(&mut self, name: &str, ty: &Type, value: &Value) -> Vec<Change> {
         let mut changes = match (ty, value) {
             (Type::Boolean, _) => [true, false].map(|value| Change::new(Intent::Promised, value)).into(),
             (Type::Integer(limits), _) => number::integers(limits, value),
             (Type::Number(limits), _) => number::numbers(limits, value),
             (Type::Text(limits), Value::String(text)) => {
-                // A report would show a part of the user's password, or the password in capitals.
-                let is_hidden = is_secret(name) && self.builder.named(name, ty).is_some();
-                let substitute = if is_hidden { self.builder.invented(name, ty) } else { None };
+                let substitute = self.supplier.substitute(name, ty);
                 let text = substitute.as_ref().and_then(Value::as_str).unwrap_or(text);
-                text::texts(limits, text, self.longest, self.builder.sampler.random())
+                text::texts(limits, text, self.longest, self.supplier.sampler().random())
             }
             (Type::Cursor(_), _) => vec![Change::new(Intent::Unusual, "unknown")],
             (Type::Json, _) => [json!({ "a": [1] }), json!([]), json!(1.5), json!(true)]
@@ -134,16 +155,12 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
             _ => Vec::new(),
         };
         let has_ids = matches!(ty, Type::Text(_) | Type::Integer(_) | Type::Cursor(_));
-        if has_ids && (is_opaque(name) || self.builder.reference(name, ty).is_some()) {
-            changes.extend(self.builder.invented(name, ty).map(|unknown| Change::new(Intent::Unusual, unknown)));
+        if has_ids && self.supplier.refers_to_data(name, ty) {
+            changes.extend(self.supplier.unknown(name, ty).map(|unknown| Change::new(Intent::Unusual, unknown)));
             changes.iter_mut().for_each(|change| change.is_opaque = true);
         } else if has_ids {
             // A filter with a value from a response has results.
-            let seen = self
-                .builder
-                .resources
-                .seen(name)
-                .and_then(|text| super::wire::typed(self.builder.sampler.validator(), ty, text));
+            let seen = self.supplier.seen(name, ty);
             changes.extend(seen.map(|value| Change::new(Intent::Unusual, value)));
         }
         self.count += changes.len();
@@ -176,7 +193,7 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
             return Vec::new();
         }
         self.stack.push(id);
-        let definition = self.builder.types().get(id);
+        let definition = self.types().get(id);
         let mut changes = match &definition.shape {
             Shape::Object(object) => self.object(object, value),
             Shape::Enum(values) => {
@@ -189,23 +206,25 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
         // Keywords such as `not` and `if` have no type that could propose changes, so their limits are searched for.
         if !definition.assertions.is_empty() && self.encoding == Encoding::Json {
             let ty = Type::Named(id);
-            let found = cases(self.builder.sampler.validator(), &ty, value).into_iter();
+            let found = cases(self.supplier.validator(), &ty, value).into_iter();
             changes.extend(found.map(|case| {
                 let pointer = case.fault.map(|fault| fault.pointer).unwrap_or_default();
                 Change { pointer, ..Change::new(Intent::Fault, case.value) }
             }));
             changes.extend(
-                (0..4).filter_map(|_| self.builder.sampler.value(&ty)).map(|value| Change::new(Intent::Unusual, value)),
+                (0..4)
+                    .filter_map(|_| self.supplier.sampler().value(&ty))
+                    .map(|value| Change::new(Intent::Unusual, value)),
             );
         }
         changes
     }
 
     /// A new part, which is opaque if it contains an id.
-    fn built(&mut self, build: impl FnOnce(&mut Builder<'b, 'c>) -> Option<Value>) -> Option<Change> {
-        let before = self.builder.opaque;
-        let value = build(self.builder)?;
-        Some(Change { is_opaque: self.builder.opaque > before, ..Change::new(Intent::Structure, value) })
+    fn built(&mut self, build: impl FnOnce(&mut dyn Supplier<'c>) -> Option<Value>) -> Option<Change> {
+        let before = self.supplier.opaque_count();
+        let value = build(&mut *self.supplier)?;
+        Some(Change { is_opaque: self.supplier.opaque_count() > before, ..Change::new(Intent::Structure, value) })
     }
 
     fn object(&mut self, object: &Object, value: &Value) -> Vec<Change> {
@@ -222,11 +241,12 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
             changes.extend(enumeration(&[&pin.value]).into_iter().map(|change| change.within(value, &pin.wire)));
         }
         for member in &object.members {
-            if !self.builder.is_sent(member) || self.count > MAX_CHANGES {
+            if !self.supplier.sends(member) || self.count > MAX_CHANGES {
                 continue;
             }
             let name = &member.name.wire;
-            let added = if members.contains_key(name) { None } else { self.built(|builder| builder.member(member, 1)) };
+            let added =
+                if members.contains_key(name) { None } else { self.built(|supplier| supplier.property(member)) };
             let Some(part) = members.get(name).or(added.as_ref().map(|added| &added.value)).cloned() else { continue };
             let default = if let Presence::Defaulted(literal) = &member.presence { constant(literal) } else { None };
             let own = added.into_iter().chain(default.map(|default| Change::new(Intent::Promised, default)));
@@ -237,21 +257,22 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
     }
 
     fn unknown_property(&mut self, object: &Object) -> Vec<Change> {
-        let Some(ty) = additional_type(object) else {
+        let Additional::Kept { values: ty, .. } = &object.additional else {
             let intent = if object.additional == Additional::Closed { Intent::Fault } else { Intent::Implied };
             return vec![Change::new(intent, "text")];
         };
-        let Some(added) = self.built(|builder| builder.value("", ty, 1)) else { return Vec::new() };
+        let Some(added) = self.built(|supplier| supplier.entry(ty)) else { return Vec::new() };
         let others = self.other_types(&added.value);
         [added].into_iter().chain(others).collect()
     }
 
     fn union(&mut self, name: &str, union: &Shape, value: &Value) -> Vec<Change> {
-        let present = variant_of(self.builder.sampler.validator(), union, value);
+        let present = variant_of(self.supplier.validator(), union, value);
         let mut changes = Vec::new();
         for variant in variants(union) {
             let is_present = present.is_some_and(|present| std::ptr::eq(present, variant));
-            let other = if is_present { None } else { self.built(|builder| builder.variant(name, union, variant, 1)) };
+            let other =
+                if is_present { None } else { self.built(|supplier| supplier.usual_variant(name, union, variant)) };
             let Some(value) = other.as_ref().map(|other| &other.value).or(is_present.then_some(value)).cloned() else {
                 continue;
             };
@@ -276,12 +297,8 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
     /// A variant of a union with one property of another.
     fn mixed(&mut self, union: &Shape, value: &Value) -> Vec<Change> {
         let Some(members) = value.as_object() else { return Vec::new() };
-        let recipe = self.builder.recipe;
-        self.builder.recipe.fill = Fill::Most;
-        let others =
-            variants(union).iter().take(MAX_MIXED).filter_map(|other| self.builder.variant("", union, other, 1));
-        let others: Vec<Value> = others.collect();
-        self.builder.recipe = recipe;
+        let others = variants(union).iter().take(MAX_MIXED);
+        let others: Vec<Value> = others.filter_map(|other| self.supplier.full_variant(union, other)).collect();
         let foreign =
             others.iter().filter_map(Value::as_object).flatten().filter(|(name, _)| !members.contains_key(*name));
         foreign
@@ -302,7 +319,7 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
         }
         let mut changes = Vec::new();
         for (count, intent) in counts.into_iter().filter(|(count, _)| *count <= MAX_ITEMS + 1) {
-            let built = self.built(|builder| builder.items(name, array, count, 1));
+            let built = self.built(|supplier| supplier.array(name, array, count));
             changes.extend(built.map(|change| Change { intent, ..change }));
         }
         let Some(first) = items.first() else { return changes };
@@ -312,9 +329,9 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
         changes.push(Change::new(Intent::Fault, twice));
         let (whole, of_item) = (Value::from(items), self.changes(name, &array.items, first));
         // A server may check only the first item.
-        let late = of_item
-            .iter()
-            .find(|change| change.intent == Intent::Fault && !self.builder.is_valid(&array.items, &change.value));
+        let late = of_item.iter().find(|change| {
+            change.intent == Intent::Fault && self.supplier.validator().check(&array.items, &change.value).is_err()
+        });
         if let Some(late) = late.filter(|_| max.is_none_or(|max| max > items.len() as u64)) {
             let longer: Value = items.iter().chain([first]).cloned().collect();
             changes.push(late.clone().within(&longer, &items.len().to_string()));
@@ -337,19 +354,19 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
 
     fn map(&mut self, map: &Map, value: &Value) -> Vec<Change> {
         let keys = Type::Text(map.keys.clone().unwrap_or_default());
-        let Some(part) = self.builder.value("", &map.values, 1) else { return Vec::new() };
+        let Some(part) = self.supplier.entry(&map.values) else { return Vec::new() };
         let mut changes = Vec::new();
         let min = map.min_members.unwrap_or(0);
         let counts = [Some(min), min.checked_sub(1), map.max_members, map.max_members.map(|max| max.saturating_add(1))];
         for count in counts.into_iter().flatten().filter(|count| *count <= MAX_ITEMS) {
-            let names = (0..count).filter_map(|_| self.builder.invented("", &keys)?.as_str().map(str::to_owned));
+            let names = (0..count).filter_map(|_| self.supplier.unknown("", &keys)?.as_str().map(str::to_owned));
             changes.push(Change::new(
                 Intent::Structure,
                 names.map(|name| (name, part.clone())).collect::<serde_json::Map<_, _>>(),
             ));
         }
         let known = value.as_object().and_then(|members| members.keys().next()).map(|name| json!(name));
-        let Some(Value::String(key)) = known.or_else(|| self.builder.invented("", &keys)) else { return changes };
+        let Some(Value::String(key)) = known.or_else(|| self.supplier.unknown("", &keys)) else { return changes };
         changes.extend(self.changes("", &map.values, &part).into_iter().map(|change| change.within(value, &key)));
         for Change { value: key, intent, .. } in self.of_type("", &keys, &json!(key)) {
             let intent = if intent == Intent::Fault { intent } else { Intent::Unusual };
@@ -357,6 +374,11 @@ impl<'v, 'b, 'c> Variator<'v, 'b, 'c> {
         }
         changes
     }
+}
+
+/// A step of a JSON pointer, with its slash.
+fn step(name: &str) -> String {
+    format!("/{}", json_pointer::escape(name))
 }
 
 /// Each value of an enumeration, and similar ones that it does not have.

@@ -1,10 +1,10 @@
 //! Numbers at and beyond their limits.
 
 use counterpart_model::{Bound, Integer, IntegerRepr, Number};
-use counterpart_values::json::{exact, plain};
 use serde_json::Value;
 
 use super::{Change, Intent};
+use crate::json::{exact, plain};
 
 pub(super) fn integers(limits: &Integer, value: &Value) -> Vec<Change> {
     let factor = limits.multiple_of.map_or(1, i128::from).max(1);

@@ -1,0 +1,69 @@
+//! Supplies the parts for the changes of a request, with the ids of existing resources.
+
+use counterpart_model::{Array, Member, Shape, Type, UnionVariant};
+use counterpart_values::vary::Supplier;
+pub(super) use counterpart_values::vary::{Change, Intent, Variator};
+use serde_json::Value;
+
+use super::names::{is_opaque, is_secret};
+use super::values::{Builder, Fill};
+use super::wire::typed;
+use crate::{Sampler, Validator};
+
+impl<'c> Supplier<'c> for Builder<'_, 'c> {
+    fn validator(&self) -> &Validator<'c> {
+        self.sampler.validator()
+    }
+
+    fn sampler(&mut self) -> &mut Sampler<'c> {
+        self.sampler
+    }
+
+    fn sends(&self, member: &Member) -> bool {
+        self.is_sent(member)
+    }
+
+    fn property(&mut self, member: &Member) -> Option<Value> {
+        self.member(member, 1)
+    }
+
+    fn entry(&mut self, ty: &Type) -> Option<Value> {
+        self.value("", ty, 1)
+    }
+
+    fn array(&mut self, name: &str, array: &Array, count: u64) -> Option<Value> {
+        self.items(name, array, count, 1)
+    }
+
+    fn usual_variant(&mut self, name: &str, union: &Shape, variant: &UnionVariant) -> Option<Value> {
+        self.variant(name, union, variant, 1)
+    }
+
+    fn full_variant(&mut self, union: &Shape, variant: &UnionVariant) -> Option<Value> {
+        let fill = std::mem::replace(&mut self.recipe.fill, Fill::Most);
+        let value = self.variant("", union, variant, 1);
+        self.recipe.fill = fill;
+        value
+    }
+
+    fn unknown(&mut self, name: &str, ty: &Type) -> Option<Value> {
+        self.invented(name, ty)
+    }
+
+    fn seen(&self, name: &str, ty: &Type) -> Option<Value> {
+        typed(self.sampler.validator(), ty, self.resources.seen(name)?)
+    }
+
+    /// A report would show a part of the user's password, or the password in capitals.
+    fn substitute(&mut self, name: &str, ty: &Type) -> Option<Value> {
+        if is_secret(name) && self.named(name, ty).is_some() { self.invented(name, ty) } else { None }
+    }
+
+    fn refers_to_data(&self, name: &str, ty: &Type) -> bool {
+        is_opaque(name) || self.reference(name, ty).is_some()
+    }
+
+    fn opaque_count(&self) -> usize {
+        self.opaque
+    }
+}

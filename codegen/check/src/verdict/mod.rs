@@ -90,6 +90,7 @@ pub struct Change {
     pub step: Step,
     /// Set if a request of OpenAPI became narrower.
     pub narrowing: Option<Narrowing>,
+    former_rules: &'static [&'static Rule],
 }
 
 impl Change {
@@ -105,6 +106,7 @@ impl Change {
             breaks: rule.breaks,
             step: rule.step,
             narrowing: None,
+            former_rules: &[],
         }
     }
 
@@ -132,15 +134,31 @@ impl Change {
         Self { breaks, step: Step::needed_for(breaks), ..self }
     }
 
+    /// Sets the other rules under which a release may have reported the same change, for [`has_id`](Self::has_id).
+    #[must_use]
+    pub fn formerly(self, former_rules: &'static [&'static Rule]) -> Self {
+        Self { former_rules, ..self }
+    }
+
+    /// Returns true for the [`id`](Self::id) of the change, and for one that an earlier release gave it.
+    pub fn has_id(&self, id: &str) -> bool {
+        let mut rules = self.former_rules.iter().chain([&self.rule]);
+        rules.any(|rule| id.starts_with(rule.id) && self.id_with(rule) == id)
+    }
+
     /// The rule and a hash of the place and the values: `request-max-length-decreased:3f1c09a2b7de`.
     ///
     /// It stays the same when other parts of the contract change or move.
     pub fn id(&self) -> String {
+        self.id_with(self.rule)
+    }
+
+    fn id_with(&self, rule: &Rule) -> String {
         // FNV-1a. Users store ids, and the hashers of std may change between releases.
         let bytes = self.place.bytes().chain([0xFF]).chain(self.values.iter().flat_map(|values| values.bytes()));
         let hash =
             bytes.fold(0xCBF2_9CE4_8422_2325_u64, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01B3));
-        format!("{}:{:012x}", self.rule.id, (hash ^ (hash >> 48)) & 0xFFFF_FFFF_FFFF)
+        format!("{}:{:012x}", rule.id, (hash ^ (hash >> 48)) & 0xFFFF_FFFF_FFFF)
     }
 }
 
@@ -201,6 +219,12 @@ impl Breaks {
     #[must_use]
     pub const fn and(self, other: Self) -> Self {
         Self(self.0 | other.0)
+    }
+
+    /// The difference of two sets.
+    #[must_use]
+    pub const fn without(self, other: Self) -> Self {
+        Self(self.0 & !other.0)
     }
 
     /// Returns true if the sets have a party in common.

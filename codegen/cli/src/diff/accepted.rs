@@ -10,6 +10,7 @@
 
 use std::path::Path;
 
+use counterpart_build::verdict::Change;
 use counterpart_diagnostic::render::escape;
 
 use super::Findings;
@@ -62,8 +63,8 @@ impl Entry {
         is_id.then(|| Self { line, id: id.to_ascii_lowercase(), old_version, reason })
     }
 
-    pub(super) fn accepts(&self, id: &str, old_version: Option<&str>) -> bool {
-        self.id == id && self.old_version.as_deref().is_none_or(|version| Some(version) == old_version)
+    pub(super) fn accepts(&self, change: &Change, old_version: Option<&str>) -> bool {
+        change.has_id(&self.id) && self.old_version.as_deref().is_none_or(|version| Some(version) == old_version)
     }
 }
 

@@ -94,7 +94,7 @@ impl<'a> Findings<'a> {
 
     pub(super) fn accept(&mut self, accepted: &Accepted) {
         for entry in &accepted.entries {
-            match self.changes.iter_mut().find(|finding| entry.accepts(&finding.id, self.step.old.as_deref())) {
+            match self.changes.iter_mut().find(|finding| entry.accepts(finding.change, self.step.old.as_deref())) {
                 Some(finding) => finding.accepted = Some(entry.reason.clone()),
                 None => self.unused.push(UnusedEntry {
                     file: accepted.file.clone(),

@@ -6,8 +6,9 @@ use std::fmt;
 use super::compare::{Comparison, Pairing, Site};
 use super::graph::Graph;
 use super::judge::Judge;
-use super::meaning::{Meaning, Operation, facts};
+use super::meaning::{Meaning, Operation};
 use super::note::{Flow, Note, Sentence, Way};
+use super::topic::Topic;
 use crate::verdict::Breaks;
 
 /// One difference between two contracts.
@@ -64,10 +65,10 @@ fn renamed<'c>(meaning: &Meaning<'c>, names: &'c [String]) -> Meaning<'c> {
 pub(super) fn pair_operations(graph: &Graph, old: &Meaning<'_>, new: &Meaning<'_>) -> Pairing<usize> {
     let [old, new] = [old, new].map(|meaning| meaning.operations.iter().enumerate().collect());
     let mut pairing: Pairing<(usize, &Operation<'_>)> = Pairing::new(old, new);
-    let is_webhook = |operation: &Operation<'_>| graph.node(operation.node).has(facts::WEBHOOK);
+    let is_webhook = |operation: &Operation<'_>| graph.node(operation.node).has(Topic::Webhook);
     let route = |operation: &Operation<'_>| {
-        let fact = |words: &str| graph.node(operation.node).facts.get(words);
-        Some((is_webhook(operation), fact(facts::METHOD)?, fact(facts::PATH)?, fact(facts::FIXED_QUERY)))
+        let fact = |topic: Topic| graph.node(operation.node).facts.get(&topic);
+        Some((is_webhook(operation), fact(Topic::Method)?, fact(Topic::Path)?, fact(Topic::FixedQuery)))
     };
     // Several operations can share a route.
     pairing.by(|(_, operation)| Some((route(operation)?, operation.name)));
@@ -88,7 +89,7 @@ pub(super) fn diff(graph: &Graph, old: &Meaning<'_>, new: &Meaning<'_>) -> Vec<C
     let partners: BTreeMap<usize, usize> = pairing.pairs.iter().map(|[old, new]| (*new, *old)).collect();
     for (at, operation) in new.operations.iter().enumerate() {
         let node = graph.node(operation.node);
-        let (is_http, is_webhook) = (node.has(facts::METHOD), node.has(facts::WEBHOOK));
+        let (is_http, is_webhook) = (node.has(Topic::Method), node.has(Topic::Webhook));
         let Some(earlier) = partners.get(&at).and_then(|at| old.operations.get(*at)) else {
             let concerns_clients = !is_http || is_webhook;
             changes.add(Change { concerns_clients, ..operation.change("operation was added") });

@@ -3,11 +3,14 @@
 //! A node has facts (`maximum length` is `60`) and parts (the property `slug`), both with names from the document. The
 //! position of a schema and the name of a component are not compared, so they cannot make a difference.
 
-use std::borrow::Cow;
+use std::borrow::Borrow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_diagnostic::Span;
 use counterpart_model::{Place, Status, TypeId};
+
+use super::data::Data;
+use super::topic::Topic;
 
 /// An index into the nodes of a [`Graph`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -17,8 +20,6 @@ pub(super) struct NodeId(pub usize);
 #[derive(Debug, Default)]
 pub(super) struct Graph {
     nodes: Vec<Node>,
-    /// The patterns in the syntax of the crate `regex`, by their value in a fact.
-    pub patterns: BTreeMap<String, String>,
 }
 
 /// One operation, response, property, schema and so on.
@@ -26,7 +27,6 @@ pub(super) struct Graph {
 pub(super) struct Node {
     /// The component that it is. Differences inside are described by this name; it is not compared.
     pub name: Option<Component>,
-    /// By the words that name them in a sentence.
     pub facts: Facts,
     /// Facts without an effect on requests and responses, such as names in Rust. Only a graph for verdicts has them.
     pub remarks: Facts,
@@ -38,9 +38,11 @@ pub(super) struct Node {
     pub origin: Option<Span>,
     /// Not compared.
     pub role: Role,
+    /// Not compared.
+    pub data: Data,
 }
 
-pub(super) type Facts = BTreeMap<Cow<'static, str>, Fact>;
+pub(super) type Facts = BTreeMap<Topic, Fact>;
 
 /// The kind of a node in an OpenAPI document, with the data that a verdict needs besides the facts.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -105,7 +107,7 @@ pub(super) enum Fact {
     /// brings two limits of a kind together, both are kept.
     Values(BTreeSet<String>),
     /// "is now required"
-    State(&'static str),
+    State,
     /// "value "up" was added"; without the fact every value is allowed.
     Allowed(BTreeSet<String>),
     /// Only the order of elements that both contracts have counts.
@@ -143,7 +145,7 @@ impl Fact {
             Self::Values(values) | Self::Allowed(values) => values.iter().map(String::as_str).collect(),
             Self::Order(values) => values.iter().map(String::as_str).collect(),
             Self::Dependent(text) | Self::Spelled(Spelled { text, .. }) => vec![text],
-            Self::State(_) => Vec::new(),
+            Self::State => Vec::new(),
         }
     }
 }
@@ -198,30 +200,30 @@ impl Part {
 
 impl Node {
     /// Adds a fact.
-    pub(super) fn fact(&mut self, words: impl Into<Cow<'static, str>>, fact: Fact) {
-        self.facts.insert(words.into(), fact);
+    pub(super) fn fact(&mut self, topic: impl Into<Topic>, fact: Fact) {
+        self.facts.insert(topic.into(), fact);
     }
 
     /// Adds values of a fact to those that it has.
-    pub(super) fn values(&mut self, words: impl Into<Cow<'static, str>>, values: impl IntoIterator<Item = String>) {
+    pub(super) fn values(&mut self, topic: impl Into<Topic>, values: impl IntoIterator<Item = String>) {
         let mut values = values.into_iter().peekable();
         if values.peek().is_some()
             && let Fact::Values(known) =
-                self.facts.entry(words.into()).or_insert_with(|| Fact::Values(BTreeSet::default()))
+                self.facts.entry(topic.into()).or_insert_with(|| Fact::Values(BTreeSet::default()))
         {
             known.extend(values);
         }
     }
 
     /// Adds a value of a fact, if there is one.
-    pub(super) fn value(&mut self, words: impl Into<Cow<'static, str>>, value: Option<impl ToString>) {
-        self.values(words, value.map(|value| value.to_string()));
+    pub(super) fn value(&mut self, topic: impl Into<Topic>, value: Option<impl ToString>) {
+        self.values(topic, value.map(|value| value.to_string()));
     }
 
     /// Adds a state, if it holds.
-    pub(super) fn state(&mut self, state: &'static str, holds: bool) {
+    pub(super) fn state(&mut self, state: impl Into<Topic>, holds: bool) {
         if holds {
-            self.fact(state, Fact::State(state));
+            self.fact(state, Fact::State);
         }
     }
 
@@ -230,13 +232,13 @@ impl Node {
         self.parts.entry(part).or_default().push(node);
     }
 
-    pub(super) fn has(&self, words: &str) -> bool {
-        self.facts.contains_key(words)
+    pub(super) fn has(&self, topic: impl Borrow<Topic>) -> bool {
+        self.facts.contains_key(topic.borrow())
     }
 
     /// The values of a fact. Empty if the node lacks it.
-    pub(super) fn texts(&self, words: &str) -> Vec<&str> {
-        self.facts.get(words).map(Fact::texts).unwrap_or_default()
+    pub(super) fn texts(&self, topic: impl Borrow<Topic>) -> Vec<&str> {
+        self.facts.get(topic.borrow()).map(Fact::texts).unwrap_or_default()
     }
 
     /// The first node of a part.

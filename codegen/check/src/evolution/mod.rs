@@ -14,6 +14,7 @@
 
 mod classes;
 mod compare;
+mod data;
 mod diff;
 mod graph;
 mod inclusion;
@@ -22,6 +23,7 @@ mod meaning;
 mod note;
 pub mod outline;
 mod place;
+mod topic;
 mod versions;
 mod words;
 

@@ -3,9 +3,10 @@
 use counterpart_diagnostic::Span;
 
 use super::graph::{Component, Node, NodeId, Part, Role};
-use super::meaning::facts;
 use super::place::Place;
+use super::topic::Topic;
 use super::words::{Difference, Verb};
+use crate::constraints::Relation;
 use crate::verdict::{Segment, Start};
 
 /// One difference.
@@ -88,6 +89,8 @@ pub(super) struct Flow {
     pub is_write_only: bool,
     /// True inside a variant of a `oneOf` whose variants can overlap. Accepting more values there can reject others.
     pub is_ambiguous: bool,
+    /// What is proven about a schema around the value. A variant can lose values that another variant still accepts.
+    pub relation: Relation,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -107,7 +110,15 @@ impl Flow {
             is_read_only: self.is_read_only || inner.is_read_only,
             is_write_only: self.is_write_only || inner.is_write_only,
             is_ambiguous: self.is_ambiguous || inner.is_ambiguous,
+            relation: self.with_proof(inner.relation).relation,
         }
+    }
+
+    /// Adds a proof about the schema at the end of the way.
+    pub(super) fn with_proof(self, proof: Relation) -> Self {
+        // Among variants that overlap, any change of one has effects in both directions.
+        let counts = !self.is_ambiguous || proof == Relation::Same;
+        if counts { Self { relation: self.relation.and(proof), ..self } } else { self }
     }
 }
 
@@ -138,8 +149,8 @@ impl Location {
             Role::Protocol => next.flow.zone = Zone::Protocol,
             _ => {}
         }
-        let is_read_only = |node: &Node| node.has(facts::READ_ONLY) || node.has(facts::REQUIRED_IN_RESPONSES);
-        let is_write_only = |node: &Node| node.has(facts::WRITE_ONLY) || node.has(facts::REQUIRED_IN_REQUESTS);
+        let is_read_only = |node: &Node| node.has(Topic::ReadOnly) || node.has(Topic::RequiredInResponses);
+        let is_write_only = |node: &Node| node.has(Topic::WriteOnly) || node.has(Topic::RequiredInRequests);
         next.flow.is_read_only |= is_read_only(old) && is_read_only(new);
         next.flow.is_write_only |= is_write_only(old) && is_write_only(new);
         next

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::compare::Comparison;
 use super::graph::{Fact, Graph, Node, NodeId, Part};
+use super::topic::Topic;
 use super::{Change, diff};
 
 /// The meaning of a part of a contract.
@@ -44,13 +45,18 @@ pub fn changes(old: &BTreeMap<&str, Outline>, new: &BTreeMap<&str, Outline>) -> 
     sites.flat_map(|(name, site)| diff::of_subject(name, site)).collect()
 }
 
+/// An outline gets no verdicts, but two of its topics shape the sentences.
+fn topic(words: &'static str) -> Topic {
+    [Topic::TYPE, Topic::Required].into_iter().find(|topic| topic.to_string() == words).unwrap_or(words.into())
+}
+
 fn add(outline: &Outline, graph: &mut Graph) -> NodeId {
     let Outline { facts, states, allowed, parts } = outline;
     let mut node = Node::default();
-    facts.iter().for_each(|(words, value)| node.value(*words, Some(value)));
-    states.iter().for_each(|state| node.state(state, true));
+    facts.iter().for_each(|(words, value)| node.value(topic(words), Some(value)));
+    states.iter().for_each(|state| node.state(topic(state), true));
     if let Some(allowed) = allowed {
-        node.fact("value", Fact::Allowed(allowed.clone()));
+        node.fact(Topic::ENUM, Fact::Allowed(allowed.clone()));
     }
     for (step, inner) in parts {
         let part = match step {

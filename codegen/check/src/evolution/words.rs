@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::graph::{Fact, Facts};
+use super::topic::Topic;
+use crate::constraints::Keyword;
 
 /// The order of variants changed.
 pub(super) const VARIANTS_MOVED: &str = "order of the variants changed, and the first one that accepts a value is used";
@@ -14,8 +16,7 @@ const MOST: usize = 8;
 /// A difference in one fact. A fact that gains some values and loses others has two.
 #[derive(Debug, Clone)]
 pub(super) struct Difference {
-    /// The name of the fact.
-    pub words: String,
+    pub topic: Topic,
     pub verb: Verb,
     /// The values that were removed or replaced.
     pub old: Vec<String>,
@@ -44,13 +45,13 @@ impl std::fmt::Display for Verb {
 
 /// Describes the differing facts of two nodes.
 pub(super) fn differences(old: &Facts, new: &Facts) -> Vec<Difference> {
-    let words: BTreeSet<_> = old.keys().chain(new.keys()).collect();
+    let topics: BTreeSet<_> = old.keys().chain(new.keys()).collect();
     let mut all = Vec::new();
-    for words in words {
-        match (old.get(words), new.get(words)) {
-            (Some(before), Some(after)) if before != after => all.extend(changes(words, before, after)),
-            (None, Some(after)) => all.extend(whole(words, after, Verb::Added)),
-            (Some(before), None) => all.extend(whole(words, before, Verb::Removed)),
+    for topic in topics {
+        match (old.get(topic), new.get(topic)) {
+            (Some(before), Some(after)) if before != after => all.extend(changes(topic, before, after)),
+            (None, Some(after)) => all.extend(whole(topic, after, Verb::Added)),
+            (Some(before), None) => all.extend(whole(topic, before, Verb::Removed)),
             _ => {}
         }
     }
@@ -60,21 +61,23 @@ pub(super) fn differences(old: &Facts, new: &Facts) -> Vec<Difference> {
 /// Dependent facts that only one of two nodes has.
 pub(super) fn dependent(old: &Facts, new: &Facts) -> Vec<Difference> {
     let only = |facts: &Facts, others: &Facts, verb: Verb| -> Vec<Difference> {
-        let facts = facts.iter().filter(|(words, _)| !others.contains_key(*words));
-        let facts = facts.filter_map(|(words, fact)| match fact {
-            Fact::Dependent(value) => Some(one_sided(words, verb, &[value], format!("{words} was {verb}: {value}"))),
+        let facts = facts.iter().filter(|(topic, _)| !others.contains_key(*topic));
+        let facts = facts.filter_map(|(topic, fact)| match fact {
+            Fact::Dependent(value) => Some(one_sided(topic, verb, &[value], format!("{topic} was {verb}: {value}"))),
             _ => None,
         });
-        facts.collect()
+        let mut facts: Vec<Difference> = facts.collect();
+        facts.sort_by_cached_key(|fact| fact.topic.to_string());
+        facts
     };
     [only(old, new, Verb::Removed), only(new, old, Verb::Added)].concat()
 }
 
 /// Describes the difference of a fact that both nodes have.
-pub(super) fn changes(words: &str, before: &Fact, after: &Fact) -> Vec<Difference> {
+pub(super) fn changes(topic: &Topic, before: &Fact, after: &Fact) -> Vec<Difference> {
     let changed = |text: String| {
         let (old, new) = (owned(&before.texts()), owned(&after.texts()));
-        vec![Difference { words: words.to_owned(), verb: Verb::Changed, old, new, text }]
+        vec![Difference { topic: topic.clone(), verb: Verb::Changed, old, new, text }]
     };
     match (before, after) {
         (Fact::Order(before), Fact::Order(after)) => {
@@ -82,51 +85,52 @@ pub(super) fn changes(words: &str, before: &Fact, after: &Fact) -> Vec<Differenc
             if before == after {
                 Vec::new()
             } else {
-                changed(format!("order of {words} changed to {}", after.join(", ")))
+                changed(format!("order of {topic} changed to {}", after.join(", ")))
             }
         }
         (Fact::Values(before) | Fact::Allowed(before), Fact::Values(after) | Fact::Allowed(after))
             if before.len() > 1 || after.len() > 1 =>
         {
-            let come = listed(words, &only_in(after, before), Verb::Added);
-            come.into_iter().chain(listed(words, &only_in(before, after), Verb::Removed)).collect()
+            let come = listed(topic, &only_in(after, before), Verb::Added);
+            come.into_iter().chain(listed(topic, &only_in(before, after), Verb::Removed)).collect()
         }
         (Fact::Dependent(before), Fact::Dependent(after)) => {
-            changed(format!("{words} changed from {before} to {after}"))
+            changed(format!("{topic} changed from {before} to {after}"))
         }
         _ => match (before.texts().as_slice(), after.texts().as_slice()) {
-            ([before], [after]) => changed(format!("{words} changed from {} to {}", cut(before), cut(after))),
-            _ => changed(format!("{words} changed")),
+            ([before], [after]) => changed(format!("{topic} changed from {} to {}", cut(before), cut(after))),
+            _ => changed(format!("{topic} changed")),
         },
     }
 }
 
 /// Describes a fact that only one node has.
-fn whole(words: &str, fact: &Fact, verb: Verb) -> Option<Difference> {
+fn whole(topic: &Topic, fact: &Fact, verb: Verb) -> Option<Difference> {
     let (values, time) = (fact.texts(), if verb == Verb::Added { "now" } else { "no longer" });
     match fact {
         // `int64` equals no format, so "was removed" would mislead where it replaces `int32`.
-        Fact::Values(_) if words == "format" && values == ["int32"] => {
-            Some(one_sided(words, verb, &values, format!("is {time} limited to int32")))
+        Fact::Values(_) if *topic == Topic::Keyword(Keyword::Format) && values == ["int32"] => {
+            Some(one_sided(topic, verb, &values, format!("is {time} limited to int32")))
         }
-        Fact::Values(_) | Fact::Spelled(_) => listed(words, &values, verb),
-        Fact::State(state) => Some(one_sided(words, verb, &[], format!("is {time} {state}"))),
-        Fact::Allowed(_) => Some(one_sided(words, verb, &values, format!("is {time} limited to {}", list(&values)))),
+        Fact::Values(_) | Fact::Spelled(_) => listed(topic, &values, verb),
+        Fact::State => Some(one_sided(topic, verb, &[], format!("is {time} {topic}"))),
+        Fact::Allowed(_) => Some(one_sided(topic, verb, &values, format!("is {time} limited to {}", list(&values)))),
         Fact::Order(_) | Fact::Dependent(_) => None,
     }
 }
 
-fn listed(words: &str, values: &[&str], verb: Verb) -> Option<Difference> {
+fn listed(topic: &Topic, values: &[&str], verb: Verb) -> Option<Difference> {
     let (noun, were) = match values.len() {
-        0 | 1 => (words, "was"),
-        _ => (if words == "value" { "values" } else { words }, "were"),
+        0 | 1 => (topic.to_string(), "was"),
+        _ if *topic == Topic::ENUM => (format!("{topic}s"), "were"),
+        _ => (topic.to_string(), "were"),
     };
-    (!values.is_empty()).then(|| one_sided(words, verb, values, format!("{noun} {} {were} {verb}", list(values))))
+    (!values.is_empty()).then(|| one_sided(topic, verb, values, format!("{noun} {} {were} {verb}", list(values))))
 }
 
-fn one_sided(words: &str, verb: Verb, values: &[&str], text: String) -> Difference {
+fn one_sided(topic: &Topic, verb: Verb, values: &[&str], text: String) -> Difference {
     let (old, new) = if verb == Verb::Added { (Vec::new(), owned(values)) } else { (owned(values), Vec::new()) };
-    Difference { words: words.to_owned(), verb, old, new, text }
+    Difference { topic: topic.clone(), verb, old, new, text }
 }
 
 fn only_in<'v>(values: &'v BTreeSet<String>, others: &'v BTreeSet<String>) -> Vec<&'v str> {

@@ -6,10 +6,12 @@
 mod pairing;
 mod walk;
 
+use std::cell::RefCell;
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use super::classes::Classes;
 use super::graph::{Graph, NodeId};
+use super::inclusion::Proofs;
 use super::note::{Edit, Flow, Location, Note};
 use super::words;
 pub(super) use pairing::Pairing;
@@ -32,6 +34,7 @@ pub(super) struct Comparison<'g> {
     pub graph: &'g Graph,
     /// Nodes that accept and send the same values.
     pub on_wire: Classes,
+    pub proofs: RefCell<Proofs>,
     /// Nodes whose remarks are equal too.
     classes: Classes,
     /// Names that schemas have in both contracts.
@@ -50,8 +53,8 @@ impl<'g> Comparison<'g> {
     pub(super) fn new(graph: &'g Graph, common: BTreeSet<&'g str>) -> Self {
         let on_wire = Classes::by_facts(graph);
         let classes = on_wire.split_by_remarks(graph);
-        let (sites, known, waiting) = Default::default();
-        Self { graph, on_wire, classes, common, sites, known, waiting, steps: 0, notes: 0 }
+        let (proofs, sites, known, waiting) = Default::default();
+        Self { graph, on_wire, proofs, classes, common, sites, known, waiting, steps: 0, notes: 0 }
     }
 
     /// The differences between two versions of an operation.

@@ -3,10 +3,11 @@
 use std::collections::{BTreeSet, HashSet};
 
 use super::super::classes::Classes;
+use super::super::data::Kind;
 use super::super::graph::{Component, Node, NodeId, Part, Role};
 use super::super::inclusion::Values;
-use super::super::meaning::facts::{self, TYPE};
 use super::super::note::{Edit, Flow, Location};
+use super::super::topic::Topic;
 use super::super::words::{self, Difference, Verb};
 use super::{Comparison, Pairing, Site};
 
@@ -42,13 +43,14 @@ impl<'c, 'g> Walk<'c, 'g> {
             return;
         }
         let [old, new] = nodes.map(|node| self.node(node));
-        if old.has(facts::FINGERPRINT) || new.has(facts::FINGERPRINT) {
+        if old.has(Topic::Fingerprint) || new.has(Topic::Fingerprint) {
             return self.record(nodes, location, Edit::Unknown, "is not supported, and has changed");
         }
         if location.depth > DEEPEST || !self.comparison.step() {
             return self.record(nodes, location, Edit::Unknown, "is too deep or too large to compare, and has changed");
         }
-        let location = &self.facts(nodes, location);
+        let flow = location.flow.with_proof(Values::new(self.comparison).of_conditions(nodes));
+        let location = &self.facts(nodes, &Location { flow, ..location.clone() });
         let mut parts: BTreeSet<&Part> = old.parts.keys().chain(new.parts.keys()).collect();
         if matches!(new.role, Role::Operation { .. }) {
             self.codes(nodes, location, &mut parts);
@@ -64,14 +66,14 @@ impl<'c, 'g> Walk<'c, 'g> {
         let [old, new] = nodes.map(|node| self.node(node));
         let differences = words::differences(&old.facts, &new.facts);
         let remarks = words::differences(&old.remarks, &new.remarks);
-        let has_new_name = differences.iter().any(|fact| matches!(&*fact.words, facts::NAME | facts::OPERATION_ID));
+        let has_new_name = differences.iter().any(|fact| matches!(fact.topic, Topic::Name | Topic::OperationId));
         let follows_name = has_new_name || location.is_renamed && matches!(new.role, Role::Definition { .. });
-        let is_rename = |remark: &Difference| remark.words == facts::RUST_NAME && remark.verb == Verb::Changed;
+        let is_rename = |remark: &Difference| remark.topic == Topic::RustName && remark.verb == Verb::Changed;
         let is_renamed = location.is_renamed || has_new_name || remarks.iter().any(is_rename);
         // The verdict on a fact includes its effect on Rust types.
-        let is_implied = |remark: &Difference| match &*remark.words {
+        let is_implied = |remark: &Difference| match remark.topic {
             _ if is_rename(remark) => follows_name,
-            facts::RUST_NAME | facts::RUST_TYPE => !differences.is_empty(),
+            Topic::RustName | Topic::RustType => !differences.is_empty(),
             _ => false,
         };
         for remark in remarks.into_iter().filter(|remark| !is_implied(remark)) {
@@ -111,7 +113,7 @@ impl<'c, 'g> Walk<'c, 'g> {
         let [old, new] = holders.map(|node| self.node(node));
         let fields = |node, other| only_in(node, other).filter(|(part, _)| matches!(part, Part::Field(_))).collect();
         let mut pairing = Pairing::new(fields(old, new), fields(new, old));
-        pairing.by(|(_, field)| self.node(field).facts.get("number"));
+        pairing.by(|(_, field)| self.node(field).facts.get(&Topic::FieldNumber));
         for [(part, old), (new_part, new)] in pairing.pairs {
             let Part::Field(name) = new_part else { continue };
             parts.remove(part);
@@ -148,10 +150,11 @@ impl<'c, 'g> Walk<'c, 'g> {
         for nodes in pairing.pairs {
             self.pair(part, holders, nodes, location);
         }
-        let gone = pairing.gone.into_iter().map(|node| (holders[0], node, Verb::Removed));
-        for (holder, node, verb) in gone.chain(pairing.come.into_iter().map(|node| (holders[1], node, Verb::Added))) {
+        let gone = pairing.gone.into_iter().map(|node| (node, Verb::Removed));
+        for (node, verb) in gone.chain(pairing.come.into_iter().map(|node| (node, Verb::Added))) {
             let mut location = location.step(part, self.node(node), self.node(node));
-            location.flow.is_ambiguous |= Values::new(self.comparison).can_overlap(holder, part, node);
+            let variants = if verb == Verb::Added { [None, Some(node)] } else { [Some(node), None] };
+            location.flow = self.through(part, holders, variants, location.flow);
             // The schema decides what the XML form has.
             if !location.place.is_in_xml() {
                 let text = self.whole(part, node, verb);
@@ -168,8 +171,7 @@ impl<'c, 'g> Walk<'c, 'g> {
         if part.is_media() && holders.into_iter().all(is_only_media) {
             location.place = outer.place.clone();
         }
-        let values = Values::new(self.comparison);
-        location.flow.is_ambiguous |= (0..2).any(|side| values.can_overlap(holders[side], part, nodes[side]));
+        location.flow = self.through(part, holders, nodes.map(Some), location.flow);
         let is_applied = *part == Part::Schema || part.is_variant();
         let is_condition = matches!(part, Part::Condition(_))
             || is_applied && holders.into_iter().any(|holder| self.node(holder).has_unevaluated());
@@ -178,6 +180,7 @@ impl<'c, 'g> Walk<'c, 'g> {
                 self.record(nodes, &location, Edit::Condition, "changed");
             }
         } else if let Some(text) = self.replaced(old, new) {
+            location.flow = location.flow.with_proof(Values::new(self.comparison).of_replacement(holders, nodes));
             // The change is at the use of a component, not in it.
             self.record(nodes, &Location { origins: outer.origins, ..location }, Edit::Replaced, &text);
         } else if new.name.is_some() {
@@ -188,11 +191,24 @@ impl<'c, 'g> Walk<'c, 'g> {
         }
     }
 
+    /// Adds what the other variants mean for a change of one. A version that lacks the variant has `None`.
+    fn through(&self, part: &Part, unions: [NodeId; 2], variants: [Option<NodeId>; 2], flow: Flow) -> Flow {
+        let values = Values::new(self.comparison);
+        let can_overlap = |side: usize| variants[side].is_some_and(|one| values.can_overlap(unions[side], part, one));
+        if can_overlap(0) || can_overlap(1) {
+            Flow { is_ambiguous: true, ..flow }
+        } else if matches!(part, Part::OneOf | Part::AnyOf(_)) {
+            flow.with_proof(values.of_variant(unions, variants))
+        } else {
+            flow
+        }
+    }
+
     /// Describes the replacement of a schema by one of another type, or by another component.
     fn replaced(&self, old: &Node, new: &Node) -> Option<String> {
-        let (before, after) = (old.facts.get(TYPE), new.facts.get(TYPE));
+        let (before, after) = (old.facts.get(&Topic::TYPE), new.facts.get(&Topic::TYPE));
         if before != after {
-            let texts = words::changes(TYPE, before?, after?).into_iter().map(|difference| difference.text);
+            let texts = words::changes(&Topic::TYPE, before?, after?).into_iter().map(|difference| difference.text);
             return Some(texts.collect::<Vec<_>>().join(", "));
         }
         let (before, after) = (old.name.as_ref()?.name(), new.name.as_ref()?.name());
@@ -209,14 +225,16 @@ impl<'c, 'g> Walk<'c, 'g> {
         match part {
             Part::OneOf | Part::AnyOf(_) => format!("variant {} was {verb}", label()),
             Part::Schema => format!("schema {} was {verb} as a condition", label()),
-            _ if verb == Verb::Added && self.node(node).has(facts::REQUIRED) => "was added (required)".to_owned(),
+            _ if verb == Verb::Added && self.node(node).has(Topic::Required) => "was added (required)".to_owned(),
             _ => format!("was {verb}"),
         }
     }
 
     fn type_of(&self, holder: NodeId) -> String {
-        let types = self.node(holder).first(&Part::Schema).map(|schema| self.node(schema).texts(TYPE));
-        types.filter(|types| !types.is_empty()).map_or_else(|| "any value".to_owned(), |types| types.join(" and "))
+        let types = self.node(holder).first(&Part::Schema).map(|schema| self.node(schema).texts(Topic::TYPE));
+        types
+            .filter(|types| !types.is_empty())
+            .map_or_else(|| Kind::Any.words().to_owned(), |types| types.join(" and "))
     }
 
     /// The name of a component, or of the only schema that a node holds.

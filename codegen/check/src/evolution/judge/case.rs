@@ -5,10 +5,11 @@ use std::collections::HashMap;
 use super::super::compare::Comparison;
 use super::super::graph::{Node, NodeId, Role};
 use super::super::inclusion::Values;
-use super::super::meaning::facts;
 use super::super::note::{Edit, Flow, Note, Way, Zone};
+use super::super::topic::Topic;
 use super::super::words::{Difference, Verb};
 use super::rules::{self, Pair};
+use crate::constraints::Relation;
 use crate::verdict::{Breaks, Rule};
 
 pub(super) const BOTH: Breaks = Breaks::CALLERS.and(Breaks::IMPLEMENTATIONS);
@@ -20,11 +21,22 @@ pub(in super::super) struct Ruling {
     pub breaks: Breaks,
     /// The keyword of JSON Schema that changed, if there is one.
     pub keyword: &'static str,
+    /// What is proven about the change itself. `None` if it can break a party although the same values stay valid.
+    pub relation: Option<Relation>,
 }
 
 impl Ruling {
     pub(super) fn new(rule: &'static Rule) -> Self {
-        Self { rule, breaks: rule.breaks, keyword: "" }
+        Self { rule, breaks: rule.breaks, keyword: "", relation: None }
+    }
+
+    pub(super) fn with_proof(self, relation: Relation) -> Self {
+        Self { relation: Some(relation), ..self }
+    }
+
+    /// For a change that loses data or alters its meaning.
+    pub(super) fn regardless_of_values(self) -> Self {
+        Self { relation: None, ..self }
     }
 
     /// Adds parties if a condition holds.
@@ -48,7 +60,7 @@ impl Judge {
         flow: Flow,
         operation: &Node,
     ) -> Option<Ruling> {
-        let is_webhook = operation.has(facts::WEBHOOK);
+        let is_webhook = operation.has(Topic::Webhook);
         *self.known.entry((note.number, flow, is_webhook)).or_insert_with(|| {
             let [old, new] = note.nodes.map(|node| comparison.graph.node(node));
             Case { comparison, values: Values::new(comparison), note, old, new, flow, is_webhook }.ruling()
@@ -93,7 +105,13 @@ impl<'c> Case<'c> {
         if self.is_unsent() && !matches!(self.note.edit, Edit::Remark(_)) {
             return ruling.breaks.intersects(Breaks::RUST_NAMES).then(|| Ruling::new(&rules::RUST_TYPE_CHANGED));
         }
-        Some(ruling)
+        Some(self.by_values(ruling))
+    }
+
+    fn by_values(&self, ruling: Ruling) -> Ruling {
+        let Some(proof) = ruling.relation else { return ruling };
+        let relation = self.flow.with_proof(proof).relation;
+        Ruling { breaks: ruling.breaks.without(relation.spares(self.sender(), self.receiver())), ..ruling }
     }
 
     pub(super) fn node(&self, id: NodeId) -> &'c Node {
@@ -125,13 +143,13 @@ impl<'c> Case<'c> {
     pub(super) fn plain_pair(&self, pair: &'static Pair) -> Ruling {
         let rule = if self.flow.way == Some(Way::Request) { &pair.request } else { &pair.response };
         let breaks = if self.is_from_callers() { pair.request.breaks } else { pair.response.breaks };
-        Ruling { rule, breaks, keyword: pair.keyword }
+        Ruling { rule, breaks, keyword: pair.keyword, relation: None }
     }
 
     /// Like [`plain_pair`](Self::plain_pair), for a change of the valid values. Such a change can move a value into or
     /// out of a second variant of `oneOf`.
     pub(super) fn pair(&self, pair: &'static Pair) -> Ruling {
-        self.plain_pair(pair).also(BOTH, self.flow.is_ambiguous)
+        self.plain_pair(pair).also(BOTH, self.flow.is_ambiguous).with_proof(Relation::Unknown)
     }
 
     /// Applies a rule whose verdict assumes that callers send the request.
@@ -148,14 +166,14 @@ impl<'c> Case<'c> {
     /// Applies a rule for a new name, which may lead to the same name in Rust.
     pub(super) fn renaming(&self, rule: &'static Rule) -> Ruling {
         // The graph for the compiler's check has no names in Rust.
-        let is_same = self.new.remarks.contains_key(facts::RUST_NAME) && !self.differs_in_rust();
+        let is_same = self.new.remarks.contains_key(&Topic::RustName) && !self.differs_in_rust();
         Ruling { breaks: Breaks::NOTHING, ..Ruling::new(rule) }.also(rule.breaks, !is_same)
     }
 
     fn differs_in_rust(&self) -> bool {
-        [facts::RUST_NAME, facts::RUST_TYPE]
+        [Topic::RustName, Topic::RustType]
             .into_iter()
-            .any(|words| self.old.remarks.get(words) != self.new.remarks.get(words))
+            .any(|topic| self.old.remarks.get(&topic) != self.new.remarks.get(&topic))
     }
 
     fn is_unsent(&self) -> bool {
@@ -167,10 +185,10 @@ impl<'c> Case<'c> {
 }
 
 fn remark_rule(remark: &Difference) -> &'static Rule {
-    match (&*remark.words, remark.verb) {
-        (facts::DEPRECATED, Verb::Added) => &rules::DEPRECATED,
-        (facts::DEPRECATED, _) => &rules::UNDEPRECATED,
-        (facts::RUST_TYPE, _) | (_, Verb::Added | Verb::Removed) => &rules::RUST_TYPE_CHANGED,
+    match (&remark.topic, remark.verb) {
+        (Topic::Deprecated, Verb::Added) => &rules::DEPRECATED,
+        (Topic::Deprecated, _) => &rules::UNDEPRECATED,
+        (Topic::RustType, _) | (_, Verb::Added | Verb::Removed) => &rules::RUST_TYPE_CHANGED,
         (_, Verb::Changed) => &rules::RUST_NAME_CHANGED,
     }
 }

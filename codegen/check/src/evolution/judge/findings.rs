@@ -5,8 +5,9 @@ use std::collections::{HashMap, HashSet};
 use counterpart_diagnostic::Span;
 
 use super::super::graph::{Fact, Graph, Part};
-use super::super::meaning::{Operation, facts};
+use super::super::meaning::Operation;
 use super::super::note::{Edit, Flow, Note, Way};
+use super::super::topic::Topic;
 use super::super::words::Verb;
 use super::case::Ruling;
 use super::rules;
@@ -26,12 +27,12 @@ pub(super) struct Subject<'s> {
 impl<'s> Subject<'s> {
     pub(super) fn new(graph: &Graph, operation: &Operation<'s>, indices: Option<[usize; 2]>) -> Self {
         let node = graph.node(operation.node);
-        let is_webhook = node.has(facts::WEBHOOK);
+        let is_webhook = node.has(Topic::Webhook);
         let kind = if is_webhook { "webhook " } else { "" };
-        let path = if let Some(Fact::Spelled(path)) = node.facts.get(facts::PATH) { &*path.key } else { "" };
-        let query = node.texts(facts::FIXED_QUERY).join("&").replace('`', "");
+        let path = if let Some(Fact::Spelled(path)) = node.facts.get(&Topic::Path) { &*path.key } else { "" };
+        let query = node.texts(Topic::FixedQuery).join("&").replace('`', "");
         let separator = if query.is_empty() { "" } else { "?" };
-        let route = format!("{kind}{} {path}{separator}{query}", node.texts(facts::METHOD).concat());
+        let route = format!("{kind}{} {path}{separator}{query}", node.texts(Topic::Method).concat());
         Self { name: operation.name, route, origin: node.origin, is_webhook, indices }
     }
 }
@@ -179,7 +180,7 @@ fn has_common_cause(note: &Note, rule: &Rule) -> bool {
 fn values(note: &Note) -> Option<String> {
     match &note.edit {
         Edit::Fact(fact) | Edit::Remark(fact) => {
-            Some([&*fact.words, &fact.old.join("\0"), &fact.new.join("\0")].join("\n"))
+            Some([fact.topic.to_string(), fact.old.join("\0"), fact.new.join("\0")].join("\n"))
         }
         Edit::Part { part: Part::OneOf | Part::AnyOf(_) | Part::Schema, .. } | Edit::Replaced | Edit::Codes { .. } => {
             Some(note.sentence.text.clone())
@@ -197,7 +198,7 @@ fn position(note: &Note) -> Option<Position> {
 
 fn narrowing(note: &Note, ruling: Ruling) -> Option<Narrowing> {
     let value = match &note.edit {
-        Edit::Fact(fact) if fact.words == facts::VALUE && fact.verb != Verb::Added => fact.old.first().cloned(),
+        Edit::Fact(fact) if fact.topic == Topic::ENUM && fact.verb != Verb::Added => fact.old.first().cloned(),
         Edit::Part { part: Part::Variant(tag), .. } => Some(counterpart_model::Literal::String(tag.clone()).to_json()),
         _ => None,
     };

@@ -4,6 +4,9 @@
 //! receives them. Callers send requests and responses to webhooks; implementations send everything else. A change that
 //! cannot be shown to be one or the other breaks both.
 //!
+//! The rule of a change follows from the edit, and with it the id that users store. The verdict then spares a party if the
+//! values of the schema as a whole are proven to stay valid for it.
+//!
 //! Two assumptions keep ordinary additions from being breaking changes: senders do not use properties that the schema
 //! does not mention, and they do not send `readOnly` or `writeOnly` properties in the wrong direction.
 
@@ -11,7 +14,6 @@ mod case;
 mod findings;
 mod keywords;
 mod operation;
-mod patterns;
 mod rules;
 mod structure;
 
@@ -22,8 +24,9 @@ use counterpart_model::{Contract, Remainder};
 use super::compare::Comparison;
 use super::diff::{moved, pair_operations};
 use super::graph::{Graph, NodeId, Part};
-use super::meaning::{self, Meaning, Operation, Schemes, facts};
+use super::meaning::{self, Meaning, Operation, Schemes};
 use super::note::{Edit, Flow, Note};
+use super::topic::Topic;
 use super::words::Verb;
 use crate::verdict::{NotCompared, Position, Report, Side};
 pub(super) use case::Judge;
@@ -102,7 +105,7 @@ impl Trial<'_> {
         for (operation, side) in
             gone.chain(pairing.come.iter().filter_map(|at| Some((new.operations.get(*at)?, Side::New))))
         {
-            let (rule, text) = match (graph.node(operation.node).has(facts::WEBHOOK), side) {
+            let (rule, text) = match (graph.node(operation.node).has(Topic::Webhook), side) {
                 (false, Side::Old) => (&rules::OPERATION_REMOVED, "operation was removed"),
                 (false, Side::New) => (&rules::OPERATION_ADDED, "operation was added"),
                 (true, Side::Old) => (&rules::WEBHOOK_REMOVED, "webhook was removed"),
@@ -115,7 +118,7 @@ impl Trial<'_> {
     fn operation(&mut self, old: &Operation<'_>, new: &Operation<'_>, indices: [usize; 2]) {
         let graph = self.comparison.graph;
         let node = graph.node(new.node);
-        let subject = Subject::new(graph, new, Some(indices).filter(|_| !node.has(facts::WEBHOOK)));
+        let subject = Subject::new(graph, new, Some(indices).filter(|_| !node.has(Topic::Webhook)));
         if let Some(text) = moved(old, new) {
             self.findings.add_whole(&rules::OPERATION_MOVED, &subject, Side::New, &text);
         }
@@ -156,7 +159,7 @@ impl Trial<'_> {
 impl Covered {
     fn add(&mut self, note: &Note) {
         self.notes.insert(note.number);
-        let is_rename = matches!(&note.edit, Edit::Remark(remark) if remark.words == facts::RUST_NAME);
+        let is_rename = matches!(&note.edit, Edit::Remark(remark) if remark.topic == Topic::RustName);
         if is_rename || matches!(note.edit, Edit::Replaced) {
             self.schemas.insert(note.nodes[0]);
         }

@@ -3,7 +3,7 @@
 use counterpart_model::Status;
 
 use super::super::graph::{Node, NodeId, Role};
-use super::super::meaning::facts;
+use super::super::topic::Topic;
 use super::super::words::{Difference, Verb};
 use super::case::{Case, Ruling};
 use super::rules;
@@ -11,33 +11,35 @@ use crate::verdict::Breaks;
 
 impl Case<'_> {
     pub(super) fn operation_fact(&self, fact: &Difference) -> Option<Ruling> {
-        let is_access = |words: &str| {
-            ["required permission", "permission that filters", "problem code that rejects"]
-                .iter()
-                .any(|start| words.starts_with(start))
-        };
-        let rule = match (&*fact.words, fact.verb) {
+        let rule = match (&fact.topic, fact.verb) {
             (_, Verb::Added) if self.new.role == Role::Scheme => &rules::SCHEME_EXTENDED,
             _ if self.new.role == Role::Scheme => &rules::SCHEME_CHANGED,
-            (facts::NULLABLE, _) => return self.value_fact(fact),
-            (facts::METHOD | facts::PATH | facts::FIXED_QUERY, _) => &rules::ROUTE_CHANGED,
-            (facts::OPERATION_ID, _) => return Some(self.renaming(&rules::OPERATION_RENAMED)),
-            (facts::SERVER, Verb::Added) if self.keeps_base_url() => &rules::SERVER_ADDED,
-            (facts::SERVER, _) => &rules::SERVER_CHANGED,
-            ("callback", Verb::Added) => &rules::WEBHOOK_ADDED,
-            ("callback", Verb::Removed) => &rules::WEBHOOK_REMOVED,
-            ("callback", Verb::Changed) => &rules::WEBHOOK_URL_CHANGED,
-            ("authentication", _) => return Some(self.security(fact.verb)),
-            ("maximum size of the request body", _) if is_raised(fact) => &rules::BODY_LIMIT_INCREASED,
-            ("maximum size of the request body", _) => &rules::BODY_LIMIT_DECREASED,
-            ("handler" | "checker of the request body's limits", _) => &rules::POLICY_CHANGED,
-            ("checks" | "parameters" | "rejected properties", _) => &rules::REFUSAL_CHANGED,
-            (words, _) if words.starts_with("response to ") => {
-                let had_code = fact.verb == Verb::Changed && fact.old.iter().any(|response| response.contains('`'));
+            (Topic::Nullable, _) => return self.value_fact(fact),
+            (Topic::Method | Topic::Path | Topic::FixedQuery, _) => &rules::ROUTE_CHANGED,
+            (Topic::OperationId, _) => return Some(self.renaming(&rules::OPERATION_RENAMED)),
+            (Topic::Server, Verb::Added) if self.keeps_base_url() => &rules::SERVER_ADDED,
+            (Topic::Server, _) => &rules::SERVER_CHANGED,
+            (Topic::Callback, Verb::Added) => &rules::WEBHOOK_ADDED,
+            (Topic::Callback, Verb::Removed) => &rules::WEBHOOK_REMOVED,
+            (Topic::Callback, Verb::Changed) => &rules::WEBHOOK_URL_CHANGED,
+            (Topic::Authentication, _) => return Some(self.security(fact.verb)),
+            (Topic::BodyLimit, _) => match (self.old.data.body_limit, self.new.data.body_limit) {
+                (Some(old), Some(new)) if new > old => &rules::BODY_LIMIT_INCREASED,
+                _ => &rules::BODY_LIMIT_DECREASED,
+            },
+            (Topic::Handler | Topic::LimitChecker, _) => &rules::POLICY_CHANGED,
+            (Topic::OrderOfChecks | Topic::OrderOfParameters | Topic::OrderOfRejections, _) => &rules::REFUSAL_CHANGED,
+            (Topic::Refusal(_), verb) => {
+                let had_code = verb == Verb::Changed && self.old.data.coded_refusals.contains(&fact.topic);
                 return Some(Ruling::new(&rules::REFUSAL_CHANGED).also(Breaks::CALLERS, had_code));
             }
-            (words, Verb::Removed) if is_access(words) => &rules::ACCESS_RELAXED,
-            (words, _) if is_access(words) => &rules::ACCESS_TIGHTENED,
+            (Topic::Permission | Topic::ItemPermission | Topic::Rejection(_), verb) => {
+                if verb == Verb::Removed {
+                    &rules::ACCESS_RELAXED
+                } else {
+                    &rules::ACCESS_TIGHTENED
+                }
+            }
             _ => &rules::PROTOCOL_CHANGED,
         };
         Some(Ruling::new(rule))
@@ -46,11 +48,11 @@ impl Case<'_> {
     /// Judges a part that was added to an operation or removed from it.
     pub(super) fn operation_part(&self, id: NodeId, verb: Verb) -> Option<Ruling> {
         let (node, is_added) = (self.node(id), verb == Verb::Added);
-        let is_required = node.has(facts::REQUIRED);
+        let is_required = node.has(Topic::Required);
         Some(match node.role {
             // The operations that use the scheme have a change of their security.
             Role::Scheme => return None,
-            Role::Body if node.has(facts::FINGERPRINT) => Ruling::new(&rules::NOT_JUDGED),
+            Role::Body if node.has(Topic::Fingerprint) => Ruling::new(&rules::NOT_JUDGED),
             // The receiver of a webhook may rely on anything that was sent.
             Role::Parameter(..) if !is_added => Ruling::new(&rules::PARAMETER_REMOVED),
             Role::Body if !is_added => Ruling::new(&rules::BODY_REMOVED),
@@ -124,7 +126,7 @@ impl Case<'_> {
             return Ruling::new(&rules::SECURITY_TIGHTENED);
         };
         // Another alternative rejects no caller. If one was removed too, that is a second difference.
-        let is_alternative = verb == Verb::Added && self.old.has("authentication");
+        let is_alternative = verb == Verb::Added && self.old.has(Topic::Authentication);
         let all_work = old.iter().all(|sent| new.iter().any(|required| required.is_subset(sent)));
         self.directed(if is_alternative || all_work { &rules::SECURITY_RELAXED } else { &rules::SECURITY_TIGHTENED })
     }
@@ -132,17 +134,6 @@ impl Case<'_> {
     /// Returns true if callers can go on using their URLs after servers were added. Without `servers`, the base path is
     /// `/`, and an operation has the servers of the document.
     fn keeps_base_url(&self) -> bool {
-        let has_no_path = |url: &&str| {
-            let url = url.trim_matches('`');
-            url == "/" || url.split_once("://").is_some_and(|(_, rest)| !rest.contains('/'))
-        };
-        self.old.has(facts::SERVER)
-            || self.new.role == Role::Document && self.new.texts(facts::SERVER).iter().any(has_no_path)
+        self.old.has(Topic::Server) || self.new.data.has_server_at_root
     }
-}
-
-/// Returns true if a size such as `1024 bytes` was replaced by a greater one.
-fn is_raised(fact: &Difference) -> bool {
-    let size = |texts: &[String]| texts.first()?.split(' ').next()?.parse::<u64>().ok();
-    size(&fact.old).zip(size(&fact.new)).is_some_and(|(old, new)| new > old)
 }

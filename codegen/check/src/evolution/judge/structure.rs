@@ -1,7 +1,8 @@
 //! Verdicts on the parts of schemas and messages: properties, variants, conditions, headers and media types.
 
+use super::super::data::Kind;
 use super::super::graph::{Node, NodeId, Part, Role};
-use super::super::meaning::facts;
+use super::super::topic::Topic;
 use super::super::words::Verb;
 use super::case::{BOTH, Case, Ruling};
 use super::rules;
@@ -17,7 +18,10 @@ impl Case<'_> {
         let depends_on_others = self.old.has_unevaluated() && self.new.has_unevaluated();
         Some(match part {
             Part::Property(name) if is_added => self.property_added(name, id),
-            Part::Property(_) => self.pair(&rules::PROPERTY_REMOVED).also(self.sender(), self.limits_others(self.new)),
+            Part::Property(_) => self
+                .pair(&rules::PROPERTY_REMOVED)
+                .regardless_of_values()
+                .also(self.sender(), self.limits_others(self.new)),
             Part::Others => self.others(node, verb),
             _ if part.is_variant() && is_added => self.pair(&rules::VARIANT_ADDED).also(BOTH, depends_on_others),
             _ if part.is_variant() => self.pair(&rules::VARIANT_REMOVED).also(BOTH, depends_on_others),
@@ -39,21 +43,23 @@ impl Case<'_> {
         Some(self.plain_pair(match (&node.role, verb) {
             (Role::Media(_), Verb::Added) => &rules::MEDIA_ADDED,
             (Role::Media(_), _) => &rules::MEDIA_REMOVED,
-            (Role::Header, Verb::Added) if node.has(facts::REQUIRED) => &rules::REQUIRED_HEADER_ADDED,
+            (Role::Header, Verb::Added) if node.has(Topic::Required) => &rules::REQUIRED_HEADER_ADDED,
             (Role::Header, Verb::Added) => &rules::HEADER_ADDED,
             (Role::Header, _) => &rules::HEADER_REMOVED,
             _ => return None,
         }))
     }
 
-    /// Judges a schema that was replaced by one of another type, or by another component.
+    /// Judges a schema that was replaced by one of another type, or by another component. Only the plain cases have rules
+    /// of their own; the flow has the proof for the others.
     pub(super) fn replacement(&self) -> Ruling {
         let [old, new] = self.note.nodes;
         // A parameter is sent as text, and any text is a string.
         let is_text = matches!(self.note.location.start, Some(Start::Parameter(..))) && self.note.location.depth == 2;
         let includes = |wide, narrow| {
-            let is_scalar = matches!(self.values.json_type(narrow), Some("integer" | "number" | "boolean"));
-            self.values.includes(wide, narrow) || is_text && is_scalar && self.values.plain_type(wide) == Some("string")
+            let is_scalar = matches!(self.values.kind(narrow), Some(Kind::Integer | Kind::Number | Kind::Boolean));
+            self.values.includes_plainly(wide, narrow)
+                || is_text && is_scalar && self.values.plain_kind(wide) == Some(Kind::String)
         };
         match (includes(new, old), includes(old, new)) {
             (true, true) => Ruling::new(&rules::RUST_TYPE_CHANGED),
@@ -89,7 +95,7 @@ impl Case<'_> {
     /// Judges the schema of `additionalProperties`, which only one version has.
     fn others(&self, values: &Node, verb: Verb) -> Ruling {
         let without = if verb == Verb::Added { self.old } else { self.new };
-        let is_closed = without.has(facts::CLOSED);
+        let is_closed = without.has(Topic::Closed);
         if !is_closed && self.holds_any(values) && !without.has_unevaluated() {
             return Ruling::new(&rules::RUST_TYPE_CHANGED);
         }
@@ -101,6 +107,6 @@ impl Case<'_> {
     /// Returns true if an object rejects some properties that it does not name.
     fn limits_others(&self, object: &Node) -> bool {
         let others = object.first(&Part::Others).map(|others| self.node(others));
-        object.has(facts::CLOSED) || object.has_unevaluated() || others.is_some_and(|others| !self.holds_any(others))
+        object.has(Topic::Closed) || object.has_unevaluated() || others.is_some_and(|others| !self.holds_any(others))
     }
 }

@@ -6,8 +6,9 @@ use counterpart_model::{
 };
 
 use super::super::graph::{Node, NodeId, Part, Role};
+use super::super::topic::Topic;
 use super::operation::position_in_path;
-use super::{Builder, facts, schema};
+use super::{Builder, schema};
 
 impl<'c> Builder<'c, '_> {
     /// Adds a parameter to its operation.
@@ -28,12 +29,12 @@ impl<'c> Builder<'c, '_> {
         } = parameter;
         let mut node = Node { role: Role::Parameter(*place, name.wire.clone()), ..Node::default() };
         self.locate(&mut node, origin.span);
-        self.remark(&mut node, facts::RUST_NAME, &name.rust);
-        self.remark_state(&mut node, facts::DEPRECATED, *deprecated);
+        self.remark(&mut node, Topic::RustName, &name.rust);
+        self.remark_state(&mut node, Topic::Deprecated, *deprecated);
         schema::presence(&mut node, presence);
         self.style(&mut node, style);
-        node.state("allowed to hold reserved characters", *allow_reserved);
-        node.state("allowed to be empty", *allow_empty);
+        node.state(Topic::AllowReserved, *allow_reserved);
+        node.state(Topic::AllowEmpty, *allow_empty);
         self.schema(&mut node, ty);
         let words = match place {
             Place::Path => "path parameter",
@@ -43,7 +44,7 @@ impl<'c> Builder<'c, '_> {
         };
         let key = match place {
             Place::Path => {
-                node.value(facts::NAME, Some(format!("`{}`", name.wire)));
+                node.value(Topic::Name, Some(format!("`{}`", name.wire)));
                 position_in_path(path, &name.wire).map_or_else(|| name.wire.clone(), |position| position.to_string())
             }
             Place::Header => name.wire.to_ascii_lowercase(),
@@ -57,7 +58,8 @@ impl<'c> Builder<'c, '_> {
         if let ParameterStyle::Content(media) = style {
             self.media(node, std::slice::from_ref(&**media));
         } else {
-            node.value("style", Some(style_name(style)));
+            node.data.style = Some(style.clone());
+            node.value(Topic::Style, Some(style_name(style)));
         }
     }
 
@@ -66,9 +68,9 @@ impl<'c> Builder<'c, '_> {
         for HeaderField { name, ty, explode, presence, docs: _, kind: _ } in headers {
             let label = Some(format!("header `{}`", name.wire));
             let mut header = Node { role: Role::Header, label, ..Node::default() };
-            self.remark(&mut header, facts::RUST_NAME, &name.rust);
+            self.remark(&mut header, Topic::RustName, &name.rust);
             schema::presence(&mut header, presence);
-            header.value("style", explode.then_some("simple, exploded"));
+            header.value(Topic::Style, explode.then_some("simple, exploded"));
             self.schema(&mut header, ty);
             node.part(header_part(&name.wire), self.graph.add(header));
         }
@@ -90,7 +92,7 @@ impl<'c> Builder<'c, '_> {
     fn content(&mut self, content: &'c Content) -> Node {
         let mut node = Node::default();
         let mut holds = |words, ty| {
-            node.value("content", Some(words));
+            node.value(Topic::Content, Some(words));
             self.schema(&mut node, ty);
         };
         match content {
@@ -101,7 +103,7 @@ impl<'c> Builder<'c, '_> {
             Content::Form { ty, fields, others: _ } => {
                 holds("form", ty);
                 for Field { wire, style, kind: _ } in fields {
-                    node.value(format!("style of `{wire}`"), Some(style_name(style)));
+                    node.value(Topic::FieldStyle(wire.clone()), Some(style_name(style)));
                 }
             }
             Content::Xml { ty, xml } => {
@@ -109,13 +111,13 @@ impl<'c> Builder<'c, '_> {
                 self.xml(&mut node, xml);
             }
             Content::Multipart(parts) => {
-                node.value("content", Some("multipart"));
+                node.value(Topic::Content, Some("multipart"));
                 for part in parts {
                     let form_part = self.form_part(part);
                     node.part(Part::Property(part.name.wire.clone()), form_part);
                 }
             }
-            Content::Bytes => node.value("content", Some("bytes")),
+            Content::Bytes => node.value(Topic::Content, Some("bytes")),
             Content::Empty => {}
         }
         node
@@ -125,8 +127,8 @@ impl<'c> Builder<'c, '_> {
         let FormPart { media_type, content, repeated, presence, headers, name: _, docs: _ } = part;
         let mut node = Node::default();
         schema::presence(&mut node, presence);
-        node.value(facts::MEDIA_TYPE, Some(format!("`{}`", self.media_type(media_type))));
-        node.state("repeatable", *repeated);
+        node.value(Topic::MediaType, Some(format!("`{}`", self.media_type(media_type))));
+        node.state(Topic::Repeatable, *repeated);
         self.headers(&mut node, headers);
         let content = self.content(content);
         node.part(Part::Schema, self.graph.add(content));

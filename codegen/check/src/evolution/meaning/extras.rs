@@ -8,8 +8,9 @@ use counterpart_diagnostic::Span;
 use counterpart_model::{Details, Fingerprint, SkippedOperation, UnreadPart};
 
 use super::super::graph::{Fact, Node, NodeId, Part, Role};
+use super::super::topic::Topic;
 use super::content::{header_part, normalized_media_type};
-use super::{Builder, Operation, facts, operation::route};
+use super::{Builder, Operation, operation::route};
 
 impl<'c> Builder<'c, '_> {
     pub(super) fn is_for_verdicts(&self) -> bool {
@@ -20,9 +21,9 @@ impl<'c> Builder<'c, '_> {
         self.remainder?.details.get(&origin)
     }
 
-    pub(super) fn remark(&self, node: &mut Node, words: &'static str, code: &str) {
+    pub(super) fn remark(&self, node: &mut Node, topic: impl Into<Topic>, code: &str) {
         if self.is_for_verdicts() {
-            node.remarks.insert(words.into(), Fact::Values([format!("`{code}`")].into()));
+            node.remarks.insert(topic.into(), Fact::Values([format!("`{code}`")].into()));
         }
     }
 
@@ -33,9 +34,9 @@ impl<'c> Builder<'c, '_> {
         }
     }
 
-    pub(super) fn remark_state(&self, node: &mut Node, state: &'static str, holds: bool) {
+    pub(super) fn remark_state(&self, node: &mut Node, state: impl Into<Topic>, holds: bool) {
         if holds && self.is_for_verdicts() {
-            node.remarks.insert(state.into(), Fact::State(state));
+            node.remarks.insert(state.into(), Fact::State);
         }
     }
 
@@ -43,11 +44,11 @@ impl<'c> Builder<'c, '_> {
     pub(super) fn locate(&mut self, node: &mut Node, origin: Span) {
         node.origin = Some(origin);
         let Some(details) = self.details(origin) else { return };
-        node.state(facts::READ_ONLY, details.is_read_only);
-        node.values(facts::UNENFORCED, quoted(&details.unenforced));
-        node.values(facts::KNOWN_VALUE, details.known_values.iter().cloned());
-        node.values(facts::SERVER, quoted(&details.servers));
-        node.values("callback", details.callbacks.iter().map(|(name, url)| format!("`{name}` to `{url}`")));
+        node.state(Topic::ReadOnly, details.is_read_only);
+        node.values(Topic::Unenforced, quoted(&details.unenforced));
+        node.values(Topic::KnownValue, details.known_values.iter().cloned());
+        node.values(Topic::Server, quoted(&details.servers));
+        node.values(Topic::Callback, details.callbacks.iter().map(|(name, url)| format!("`{name}` to `{url}`")));
         for (part, content) in &details.unread {
             let (part, unread) = unread_part(part, *content);
             // A media type whose schema is ignored has a node already.
@@ -72,10 +73,10 @@ impl<'c> Builder<'c, '_> {
         let (path, query) = path.split_once('?').unwrap_or((path, ""));
         route(&mut node, method, path);
         node.values(
-            facts::FIXED_QUERY,
+            Topic::FixedQuery,
             query.split('&').filter(|pair| !pair.is_empty()).map(|pair| format!("`{pair}`")),
         );
-        node.state(facts::WEBHOOK, *is_webhook);
+        node.state(Topic::Webhook, *is_webhook);
         Operation { name, service: None, node: self.graph.add(node) }
     }
 
@@ -83,7 +84,10 @@ impl<'c> Builder<'c, '_> {
     pub(super) fn deployment(&mut self, document: &mut Node) {
         let Some(remainder) = self.remainder else { return };
         document.origin = remainder.servers_span.or(document.origin);
-        document.values(facts::SERVER, quoted(&remainder.servers));
+        document.values(Topic::Server, quoted(&remainder.servers));
+        let has_no_path =
+            |url: &String| url == "/" || url.split_once("://").is_some_and(|(_, rest)| !rest.contains('/'));
+        document.data.has_server_at_root = remainder.servers.iter().any(has_no_path);
         let alternatives = self.contract.all_operations().flat_map(|operation| &operation.security.alternatives);
         let used: BTreeSet<_> = alternatives.flat_map(|one| &one.schemes).map(|(id, _)| id.0 as usize).collect();
         for scheme in used.into_iter().filter_map(|at| self.contract.schemes.get(at)) {
@@ -92,7 +96,7 @@ impl<'c> Builder<'c, '_> {
             for (words, value) in remainder.schemes.get(&scheme.name.wire).into_iter().flatten() {
                 node.value(words.clone(), Some(format!("`{value}`")));
             }
-            self.remark(&mut node, facts::RUST_NAME, &scheme.name.rust);
+            self.remark(&mut node, Topic::RustName, &scheme.name.rust);
             document.part(Part::Section(self.schemes.words(scheme)), self.graph.add(node));
         }
     }
@@ -131,7 +135,7 @@ fn unread_part(part: &UnreadPart, content: Fingerprint) -> (Part, Node) {
 
 fn unread(content: Fingerprint, role: Role) -> Node {
     let mut node = Node { origin: Some(content.span), role, ..Node::default() };
-    node.value(facts::FINGERPRINT, Some(content.hash));
+    node.value(Topic::Fingerprint, Some(content.hash));
     node
 }
 

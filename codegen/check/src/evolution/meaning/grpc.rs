@@ -8,7 +8,8 @@ use counterpart_model::rpc::{
 };
 
 use super::super::graph::{Component, Graph, Node, NodeId, Part};
-use super::{Meaning, Operation, TYPE, grpc_rules};
+use super::super::topic::Topic;
+use super::{Meaning, Operation, grpc_rules};
 
 /// Adds a contract to the graph.
 pub(in super::super) fn add<'c>(contract: &'c Contract, graph: &mut Graph) -> Meaning<'c> {
@@ -197,7 +198,7 @@ impl<'c> Builder<'c, '_> {
         let mut node = Node::default();
         if let Some(message) = self.contract.message(name) {
             node.name = Some(Component::Message(short(name).to_owned()));
-            node.value(TYPE, Some("message"));
+            node.value(Topic::TYPE, Some("message"));
             let Message { fields, oneofs: _, name: _, docs: _, origin: _ } = message;
             grpc_rules::add_to_message(self.contract, message, &mut node);
             for field in fields {
@@ -206,14 +207,14 @@ impl<'c> Builder<'c, '_> {
             }
         } else if let Some(found) = self.contract.enumeration(name) {
             node.name = Some(Component::Enum(short(name).to_owned()));
-            node.value(TYPE, Some("enum"));
+            node.value(Topic::TYPE, Some("enum"));
             let Enum { values, name: _, docs: _, origin: _ } = found;
             let value =
                 |EnumValue { name, number, docs: _, origin: _ }: &EnumValue| format!("`{}` = {number}", name.wire);
-            node.values("value", values.iter().map(value));
+            node.values(Topic::ENUM, values.iter().map(value));
         } else {
             // A type of another package, such as `google.protobuf.Timestamp`.
-            node.value(TYPE, Some(format!("`{name}`")));
+            node.value(Topic::TYPE, Some(format!("`{name}`")));
         }
         node
     }
@@ -235,19 +236,19 @@ impl<'c> Builder<'c, '_> {
             origin: _,
         } = field;
         let mut node = Node::default();
-        node.value("number", Some(number));
+        node.value(Topic::FieldNumber, Some(number));
         node.value("occurrence", Some(occurrence(cardinality)));
         let group = oneof.and_then(|at| message.oneofs.get(at));
         node.value("group", group.map(|group| format!("`{}`", group.name.wire)));
         node.value("default", default.as_ref().map(|default| format!("`{default}`")));
         node.state("secret", *secret);
         node.state("opaque", *opaque);
-        node.state("required", *required);
+        node.state(Topic::Required, *required);
         grpc_rules::add_to_field(self.contract, message, field, &mut node);
         let schema = match kind {
             FieldKind::Scalar(scalar) => {
                 let mut schema = Node::default();
-                schema.value(TYPE, Some(scalar.word()));
+                schema.value(Topic::TYPE, Some(scalar.word()));
                 self.graph.add(schema)
             }
             FieldKind::Message(name) | FieldKind::Enum(name) => self.reference(&name.wire),

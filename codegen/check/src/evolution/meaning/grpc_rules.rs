@@ -6,6 +6,7 @@ use counterpart_model::rpc::{
 };
 
 use super::super::graph::{Fact, Node};
+use super::super::topic::Topic;
 
 /// Adds the rules that concern a message as a whole.
 pub(super) fn add_to_message(contract: &Contract, message: &Message, node: &mut Node) {
@@ -41,7 +42,7 @@ pub(super) fn add_to_field(contract: &Contract, message: &Message, field: &Field
     }
     let Some(FieldRules { required, value, keys, elements, is_group: _ }) = rules else { return };
     if let Some(requirement) = required {
-        node.state("required", true);
+        node.state(Topic::Required, true);
         let presence = if *requirement == Requirement::Always { "required" } else { "optional" };
         node.fact("presence in partial updates", Fact::Dependent(presence.to_owned()));
     }

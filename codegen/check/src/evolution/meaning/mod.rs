@@ -6,9 +6,9 @@
 
 mod content;
 mod extras;
-pub(super) mod facts;
 mod grpc;
 mod grpc_rules;
+mod keywords;
 mod operation;
 mod policy;
 mod problem;
@@ -22,7 +22,7 @@ use std::collections::BTreeSet;
 use counterpart_model::{Contract, Outside, OutsideAnswer, PreparedId, Remainder, TypeId};
 
 use super::graph::{Graph, Node, NodeId, Role};
-use facts::TYPE;
+use super::topic::Topic;
 pub(super) use grpc::add as add_grpc;
 pub(super) use security::Schemes;
 
@@ -119,7 +119,7 @@ impl<'c, 'g> Builder<'c, 'g> {
         // Callers receive webhooks, so their changes concern the version of clients.
         for webhook in &webhooks.operations {
             let mut node = self.operation(webhook);
-            node.state(facts::WEBHOOK, true);
+            node.state(Topic::Webhook, true);
             if let Some(receiver) = webhooks.services.get(webhook.service.0 as usize) {
                 self.remark(&mut node, "Rust trait", &receiver.rust);
             }
@@ -160,14 +160,17 @@ impl<'c, 'g> Builder<'c, 'g> {
                 Outside::LargeHeaders => "headers that are too large",
                 Outside::Overload => "a request during overload",
             };
-            node.value(format!("response to {when}"), self.answer(*answer));
+            let topic = Topic::Refusal(when.to_owned());
+            let answer = self.answer(&mut node, &topic, *answer);
+            node.value(topic, answer);
         }
         self.graph.add(node)
     }
 
-    /// A response that generated code sends by itself: `409 "stale"`.
-    fn answer(&self, id: PreparedId) -> Option<String> {
+    /// A response that generated code sends by itself: `409 "stale"`. The node records whether it has a code.
+    fn answer(&self, node: &mut Node, refusal: &Topic, id: PreparedId) -> Option<String> {
         let answer = self.contract.answers.get(id.0 as usize)?;
+        node.data.coded_refusals.extend(answer.code.is_some().then(|| refusal.clone()));
         let code = answer.code.as_ref().map(|code| format!(" `{code}`"));
         Some(format!("{}{}", answer.status, code.unwrap_or_default()))
     }

@@ -5,7 +5,8 @@ use counterpart_model::{
 };
 
 use super::super::graph::{Fact, Node, Part, Role, Spelled};
-use super::{Builder, facts};
+use super::super::topic::Topic;
+use super::Builder;
 
 impl<'c> Builder<'c, '_> {
     /// The node of an operation.
@@ -30,15 +31,15 @@ impl<'c> Builder<'c, '_> {
         } = operation;
         let mut node = Node::default();
         route(&mut node, method.as_str(), text);
-        node.values(facts::FIXED_QUERY, query.iter().map(|(name, value)| format!("`{name}={value}`")));
-        node.value(facts::OPERATION_ID, Some(format!("`{}`", names.wire)));
-        self.remark(&mut node, facts::RUST_NAME, &format!("{}, {}", names.method, names.request));
-        self.remark_state(&mut node, facts::DEPRECATED, *deprecated);
+        node.values(Topic::FixedQuery, query.iter().map(|(name, value)| format!("`{name}={value}`")));
+        node.value(Topic::OperationId, Some(format!("`{}`", names.wire)));
+        self.remark(&mut node, Topic::RustName, &format!("{}, {}", names.method, names.request));
+        self.remark_state(&mut node, Topic::Deprecated, *deprecated);
         let handler = match served {
             Served::Itself => "its own".to_owned(),
             Served::By(other) => format!("the one of `{other}`"),
         };
-        node.value("handler", Some(handler));
+        node.value(Topic::Handler, Some(handler));
         self.security(&mut node, security);
         parameters.iter().for_each(|parameter| self.parameter(&mut node, parameter, &operation.path));
         if let Some(body) = body {
@@ -58,7 +59,7 @@ impl<'c> Builder<'c, '_> {
     fn body(&mut self, operation: &mut Node, body: &'c RequestBody) {
         let RequestBody { required, media, origin, field: _, choice: _, docs: _ } = body;
         let mut node = Node { role: Role::Body, ..Node::default() };
-        node.state(facts::REQUIRED, *required);
+        node.state(Topic::Required, *required);
         self.media(&mut node, media);
         self.locate(&mut node, origin.span);
         operation.part(Part::Request("request body".to_owned()), self.graph.add(node));
@@ -68,12 +69,12 @@ impl<'c> Builder<'c, '_> {
     fn faults(&mut self, node: &mut Node, faults: &[FaultAnswer]) {
         let mut answers: Vec<PreparedId> = Vec::new();
         for FaultAnswer { fault, parameter, answer } in faults {
-            let words = match parameter {
-                Some(parameter) => format!("response to an invalid parameter `{parameter}`"),
-                None => format!("response to {}", fault_words(*fault)),
-            };
-            if let Some(answer) = self.answer(*answer) {
-                node.fact(words, Fact::Dependent(answer));
+            let topic = Topic::Refusal(match parameter {
+                Some(parameter) => format!("an invalid parameter `{parameter}`"),
+                None => fault_words(*fault).to_owned(),
+            });
+            if let Some(answer) = self.answer(node, &topic, *answer) {
+                node.fact(topic, Fact::Dependent(answer));
             }
             if *fault == Fault::Parameter && !answers.contains(answer) {
                 answers.push(*answer);
@@ -82,17 +83,17 @@ impl<'c> Builder<'c, '_> {
         // The first invalid parameter decides, which only matters where parameters have different responses.
         if answers.len() > 1 {
             let names = faults.iter().filter_map(|fault| fault.parameter.clone());
-            node.fact("parameters", Fact::Order(names.collect()));
+            node.fact(Topic::OrderOfParameters, Fact::Order(names.collect()));
         }
     }
 }
 
 /// Adds method and path. The names of path parameters are not sent, so they make no difference here.
 pub(super) fn route(node: &mut Node, method: &str, path: &str) {
-    node.value(facts::METHOD, Some(method));
+    node.value(Topic::Method, Some(method));
     let literals = path.split('{').map(|piece| piece.split_once('}').map_or(piece, |(_, literal)| literal));
     let key = literals.collect::<Vec<_>>().join("{}");
-    node.fact(facts::PATH, Fact::Spelled(Spelled { key, text: format!("`{path}`") }));
+    node.fact(Topic::Path, Fact::Spelled(Spelled { key, text: format!("`{path}`") }));
 }
 
 /// The position of a parameter among those of the path, counted from 1.
@@ -113,7 +114,7 @@ fn order_of_checks(node: &mut Node, phases: &[Phase], operation: &Operation) {
         }
     };
     let phases = phases.iter().filter(fails).map(|phase| phase_words(*phase).to_owned());
-    node.fact("checks", Fact::Order(phases.collect()));
+    node.fact(Topic::OrderOfChecks, Fact::Order(phases.collect()));
 }
 
 fn fault_words(fault: Fault) -> &'static str {

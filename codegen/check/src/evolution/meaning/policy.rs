@@ -6,9 +6,10 @@ use counterpart_model::{
 };
 
 use super::super::graph::{Fact, Node, Part, Role, Spelled};
+use super::super::topic::Topic;
 use super::Builder;
+use super::keywords::json;
 use super::operation::position_in_path;
-use super::schema::json;
 
 impl<'c> Builder<'c, '_> {
     /// Adds the policies of an operation.
@@ -25,11 +26,12 @@ impl<'c> Builder<'c, '_> {
             defer_constraints,
             pass_through,
         } = policy;
-        node.value("maximum size of the request body", body_limit.map(|limit| format!("{limit} bytes")));
+        node.data.body_limit = *body_limit;
+        node.value(Topic::BodyLimit, body_limit.map(|limit| format!("{limit} bytes")));
         if let Some(gate) = gate {
-            node.fact("required permission", permission(gate, path));
+            node.fact(Topic::Permission, permission(gate, path));
         }
-        node.value("permission that filters the items", rows.as_ref().map(rows_words));
+        node.value(Topic::ItemPermission, rows.as_ref().map(rows_words));
         if let Some(audit) = audit {
             self.audit(node, audit);
         }
@@ -45,7 +47,7 @@ impl<'c> Builder<'c, '_> {
         node.value("pass-through", pass_through.as_ref().map(pass_through_words));
         self.reject(node, reject);
         let by = if *defer_constraints { "the handler" } else { "generated code" };
-        node.value("checker of the request body's limits", Some(by));
+        node.value(Topic::LimitChecker, Some(by));
     }
 
     fn audit(&mut self, operation: &mut Node, audit: &'c Audit) {
@@ -111,10 +113,10 @@ impl<'c> Builder<'c, '_> {
                 RejectRule::Empty => "an empty request body".to_owned(),
             };
             let code = self.contract.problems.get(problem.0 as usize).map(|problem| format!("`{}`", problem.code));
-            node.value(format!("problem code that rejects {subject}"), code);
+            node.value(Topic::Rejection(subject.clone()), code);
             order.push(subject);
         }
-        node.fact("rejected properties", Fact::Order(order));
+        node.fact(Topic::OrderOfRejections, Fact::Order(order));
     }
 }
 

@@ -1,10 +1,12 @@
 //! Problems with a code. Operations share them, as they share schemas.
 
-use counterpart_model::{Effect, Literal, MemberSource, Problem, ProblemId, ProblemMember, Retry, RetryWhen, Status};
+use counterpart_model::{Effect, MemberSource, Problem, ProblemId, ProblemMember, Retry, RetryWhen, Status};
 
-use super::super::graph::{Component, Fact, Node, NodeId, Part, Role};
-use super::schema::json;
-use super::{Builder, facts};
+use super::super::graph::{Component, Node, NodeId, Part, Role};
+use super::super::topic::Topic;
+use super::Builder;
+use super::keywords::add_values;
+use crate::constraints::{Constraint, JsonTypes};
 
 impl<'c> Builder<'c, '_> {
     /// The node of a problem.
@@ -31,12 +33,13 @@ impl<'c> Builder<'c, '_> {
         } = problem;
         let (name, role) = (Some(Component::Problem(code.clone())), Role::Problem(Status::Exact(*status)));
         let mut node = Node { name, role, origin: Some(origin.span), ..Node::default() };
-        self.remark(&mut node, facts::RUST_NAME, rust);
+        self.remark(&mut node, Topic::RustName, rust);
         node.value("property with the code", Some(format!("`{discriminator}`")));
-        node.value(facts::MEDIA_TYPE, Some(format!("`{}`", self.media_type(media_type))));
-        node.state(facts::CLOSED, *closed);
-        node.value("advice to clients", retry.as_ref().map(advice));
-        node.value("effect of the failed request", effect.map(effect_words));
+        node.value(Topic::MediaType, Some(format!("`{}`", self.media_type(media_type))));
+        node.data.media_type = Some(self.media_type(media_type));
+        node.state(Topic::Closed, *closed);
+        node.value(Topic::Advice, retry.as_ref().map(advice));
+        node.value(Topic::Effect, effect.map(effect_words));
         for member in members {
             let property = self.problem_member(member);
             node.part(Part::Property(member.wire.clone()), property);
@@ -53,16 +56,15 @@ impl<'c> Builder<'c, '_> {
         let ProblemMember { source, wire: _ } = member;
         let mut node = Node::default();
         match source {
-            MemberSource::Pinned(value) => pinned(&mut node, value),
-            MemberSource::Instance => node.value(facts::VALUE, Some(facts::REQUEST_PATH)),
+            MemberSource::Pinned(value) => add_values(&mut node, [value]),
+            MemberSource::Instance => {
+                node.value(Topic::ENUM, Some("the path of the request"));
+                node.data.constraints.push(Constraint::Type(JsonTypes::STRING));
+            }
             MemberSource::Field(member) => return self.member(member),
         }
         self.graph.add(node)
     }
-}
-
-fn pinned(node: &mut Node, value: &Literal) {
-    node.fact(facts::VALUE, Fact::Allowed([json(value)].into()));
 }
 
 fn advice(retry: &Retry) -> String {

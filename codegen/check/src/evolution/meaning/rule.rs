@@ -3,11 +3,13 @@
 //! Simple ones are facts of the schema, like the limits of its type. The others (`not`, `if`, `contains`, ...) are
 //! conditions: a part each, in which differences are not told apart.
 
-use counterpart_model::{Assertion, JsonType, Pattern};
+use counterpart_model::{Assertion, JsonType, Literal, Pattern};
 
 use super::super::graph::{Node, NodeId, Part};
+use super::super::topic::Topic;
 use super::Builder;
-use super::schema::{bound, json};
+use super::keywords::{self, constrain, json};
+use crate::constraints::{Constraint, JsonTypes};
 
 impl<'c> Builder<'c, '_> {
     /// Adds what every value of a schema has to pass.
@@ -17,32 +19,36 @@ impl<'c> Builder<'c, '_> {
 
     fn rule(&mut self, node: &mut Node, assertion: &'c Assertion) {
         match assertion {
-            Assertion::Never => node.state("closed to every value", true),
+            Assertion::Never => node.state(Topic::Never, true),
             Assertion::Types(types) => {
-                self.condition(node, "type", |_, inner| inner.values("type", types.iter().copied().map(type_name)));
+                let all = types.iter().fold(JsonTypes::NONE, |all, ty| all.or((*ty).into()));
+                node.data.constraints.push(Constraint::Type(all));
+                self.condition(node, "type", |_, inner| {
+                    inner.values(Topic::TYPE, types.iter().copied().map(type_name));
+                });
             }
-            Assertion::Const(value) => {
-                self.condition(node, "const", |_, inner| inner.value("value", Some(json(value))));
+            Assertion::Const(value) => self.listed(node, "const", std::slice::from_ref(value)),
+            Assertion::Enum(values) => self.listed(node, "enum", values),
+            Assertion::Minimum(limit) => keywords::bound(node, limit, Constraint::Minimum),
+            Assertion::Maximum(limit) => keywords::bound(node, limit, Constraint::Maximum),
+            Assertion::MultipleOf(step) => keywords::multiple_of(node, step),
+            Assertion::MinLength(limit) => constrain(node, Constraint::MinLength(*limit), limit),
+            Assertion::MaxLength(limit) => constrain(node, Constraint::MaxLength(*limit), limit),
+            Assertion::Pattern(pattern) => keywords::pattern(node, pattern),
+            Assertion::Format(format) => keywords::format(node, *format),
+            Assertion::MinItems(limit) => constrain(node, Constraint::MinItems(*limit), limit),
+            Assertion::MaxItems(limit) => constrain(node, Constraint::MaxItems(*limit), limit),
+            Assertion::UniqueItems => keywords::unique_items(node),
+            Assertion::UniqueBy(names) => node.values(Topic::UniqueBy, quoted(names)),
+            Assertion::Required(names) => {
+                node.values(Topic::RequiredProperty, quoted(names));
+                node.data.required.extend_from_slice(names);
             }
-            Assertion::Enum(values) => {
-                self.condition(node, "enum", |_, inner| inner.values("value", values.iter().map(json)));
-            }
-            Assertion::Minimum(limit) => node.value("minimum", Some(bound(limit))),
-            Assertion::Maximum(limit) => node.value("maximum", Some(bound(limit))),
-            Assertion::MultipleOf(step) => node.value("`multipleOf`", Some(step)),
-            Assertion::MinLength(limit) => node.value("minimum length", Some(limit)),
-            Assertion::MaxLength(limit) => node.value("maximum length", Some(limit)),
-            Assertion::Pattern(pattern) => self.pattern(node, pattern),
-            Assertion::Format(format) => node.value("format", Some(format!("`{}`", format.name()))),
-            Assertion::MinItems(limit) => node.value("minimum number of items", Some(limit)),
-            Assertion::MaxItems(limit) => node.value("maximum number of items", Some(limit)),
-            Assertion::UniqueItems => node.state("limited to unique items", true),
-            Assertion::UniqueBy(names) => node.values("property that makes items unique", quoted(names)),
-            Assertion::Required(names) => node.values("required property", quoted(names)),
-            Assertion::MinMembers(limit) => node.value("minimum number of properties", Some(limit)),
-            Assertion::MaxMembers(limit) => node.value("maximum number of properties", Some(limit)),
+            Assertion::MinMembers(limit) => constrain(node, Constraint::MinProperties(*limit), limit),
+            Assertion::MaxMembers(limit) => constrain(node, Constraint::MaxProperties(*limit), limit),
             Assertion::DependentRequired(name, others) => {
-                node.values(format!("dependency of `{name}` on"), quoted(others));
+                node.values(Topic::Dependency(name.clone()), quoted(others));
+                node.data.dependent.extend(others.iter().chain([name]).cloned());
             }
             Assertion::Named(id) => {
                 let schema = self.reference(*id);
@@ -70,6 +76,11 @@ impl<'c> Builder<'c, '_> {
             Assertion::UnevaluatedMembers(rules) => self.inside(node, "unevaluatedProperties", rules),
             Assertion::UnevaluatedItems(rules) => self.inside(node, "unevaluatedItems", rules),
         }
+    }
+
+    fn listed(&mut self, node: &mut Node, keyword: &'static str, values: &[Literal]) {
+        node.data.constraints.push(Constraint::listed(values));
+        self.condition(node, keyword, |_, inner| inner.values(Topic::ENUM, values.iter().map(json)));
     }
 
     fn items(&mut self, node: &mut Node, prefix: &'c [Vec<Assertion>], rest: &'c [Assertion]) {

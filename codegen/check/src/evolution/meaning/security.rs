@@ -6,6 +6,7 @@ use counterpart_model::{Alternative, Contract, Scheme, SchemeKind, Security};
 
 use super::super::compare::Pairing;
 use super::super::graph::{Node, Role};
+use super::super::topic::Topic;
 use super::Builder;
 
 /// The words for the security schemes of two versions.
@@ -58,7 +59,7 @@ impl Builder<'_, '_> {
                 words.insert(if scopes.is_empty() { scheme } else { format!("{scheme} with scopes {scopes}") });
             }
             let words = words.into_iter().collect::<Vec<_>>().join(" and ");
-            node.value("authentication", Some(if words.is_empty() { "none" } else { &words }));
+            node.value(Topic::Authentication, Some(if words.is_empty() { "none" } else { &words }));
             credentials.push(required);
         }
         if credentials.is_empty() {

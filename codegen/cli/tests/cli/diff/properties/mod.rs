@@ -140,6 +140,39 @@ fn old_requests_stay_valid_if_callers_are_safe() {
     assert!(tally.with_example * 100 >= tally.narrower * 85, "too few examples: {tally:#?}");
 }
 
+/// The same document with the request body as the body of the response.
+fn as_response(document: &Value) -> Value {
+    let content = &document["paths"]["/a"]["post"]["requestBody"]["content"];
+    let mut changed = document.clone();
+    changed["paths"]["/a"]["post"] = json!({ "responses": { "200": { "description": "Done.", "content": content } } });
+    changed
+}
+
+#[test]
+fn new_responses_were_valid_if_callers_are_safe() {
+    let (folder, rounds) = (folder_with(&[]), sample_or_all(400, 8_000));
+    let (mut safe, mut wrong) = (0, Vec::new());
+    for round in 0..rounds {
+        let mut random = Random::new(seed() << 32 | round as u64);
+        // Most edits narrow a schema or add to it, so both directions are needed for variety.
+        let mut pair = random_pair(&mut random);
+        pair.rotate_left(round % 2);
+        let [old, mut new] = pair;
+        *new.pointer_mut(PARAMETER).unwrap() = old.pointer(PARAMETER).unwrap().clone();
+        let Some(diff) = compare(&folder, &as_response(&old), &as_response(&new)) else { continue };
+        if old == new || !breaking(&diff).is_empty() {
+            continue;
+        }
+        let Some(way_back) = compare(&folder, &new, &old) else { continue };
+        let Some((_, gained)) = lost_values(&way_back, &new, &mut random) else { continue };
+        wrong.extend(gained.first().map(|value| describe(round, value, [&new, &old])));
+        safe += 1;
+    }
+    wrong.sort_by_key(String::len);
+    assert!(wrong.is_empty(), "{} wrong verdicts, shown from new to old:\n{}", wrong.len(), wrong.join("\n"));
+    assert!(safe > rounds / 10, "too few cases: {safe}");
+}
+
 fn describe(round: usize, value: &Value, [old, new]: [&Value; 2]) -> String {
     let is_relevant = |place: &&str| match *place {
         SHARED => [old, new].iter().any(|version| version.pointer(BODY).unwrap().to_string().contains(schemas::SHARED)),

@@ -67,6 +67,12 @@ pub(super) fn edit(schema: &mut Value, random: &mut Random) {
         _ if random.percent(4) => {
             *schema = json!({ random.one_of(&["oneOf", "anyOf"]): [schema.clone(), scalar(random)] });
         }
+        _ if random.percent(4) => {
+            // A variant that shares most of its values with another one.
+            let mut similar = schema.clone();
+            edit(&mut similar, random);
+            *schema = json!({ random.one_of(&["oneOf", "anyOf", "anyOf"]): [schema.clone(), similar] });
+        }
         _ if random.percent(3) => *schema = if random.percent(70) { scalar(random) } else { json!({}) },
         (_, ty @ ("array" | "object")) if random.percent(8) => toggle_null(schema, ty),
         (_, "array") => match random.below(3) {

@@ -3,12 +3,20 @@
 //! Deciding them in general is too expensive, so each test covers the common cases, and treats any other change as
 //! breaking.
 
+mod proof;
+mod replacement;
+mod structure;
+mod subset;
+
+use std::cell::RefCell;
 use std::collections::HashSet;
 
 use super::classes::Classes;
 use super::compare::Comparison;
+use super::data::{Data, Kind};
 use super::graph::{Fact, Graph, Node, NodeId, Part, Role};
-use super::meaning::facts::{self, ANY_VALUE, TYPE};
+use super::topic::Topic;
+pub(super) use proof::Proofs;
 
 /// The tests compare variants in pairs. Larger unions are assumed to overlap.
 const MOST_VARIANTS: usize = 200;
@@ -17,11 +25,12 @@ const MOST_VARIANTS: usize = 200;
 pub(super) struct Values<'c> {
     graph: &'c Graph,
     on_wire: &'c Classes,
+    proofs: &'c RefCell<Proofs>,
 }
 
 impl<'c> Values<'c> {
     pub(super) fn new(comparison: &'c Comparison<'_>) -> Self {
-        Self { graph: comparison.graph, on_wire: &comparison.on_wire }
+        Self { graph: comparison.graph, on_wire: &comparison.on_wire, proofs: &comparison.proofs }
     }
 
     /// Returns true if a value of `variant` could match another variant too, and the union would reject it for that.
@@ -35,15 +44,16 @@ impl<'c> Values<'c> {
             || variants.iter().any(|other| *other != variant && !self.are_disjoint(variant, *other, 1))
     }
 
-    /// Returns true if the schema `wide` certainly accepts every value of the schema `narrow`.
-    pub(super) fn includes(self, wide: NodeId, narrow: NodeId) -> bool {
-        if self.includes_plainly(wide, narrow) {
+    /// Returns true if `wide` evidently accepts every value of `narrow`: it has no keyword but its type, or is a union with
+    /// such a variant or an equal one.
+    pub(super) fn includes_plainly(self, wide: NodeId, narrow: NodeId) -> bool {
+        if self.includes_by_type(wide, narrow) {
             return true;
         }
         let Some(variants) = self.variants(wide) else { return false };
         let is_usable = |variant: &NodeId| !self.can_overlap(wide, &Part::OneOf, *variant);
         let usable: Vec<NodeId> = variants.into_iter().filter(is_usable).filter_map(|one| self.schema(one)).collect();
-        let is_included = |schema: NodeId| usable.iter().any(|variant| self.includes_plainly(*variant, schema));
+        let is_included = |schema: NodeId| usable.iter().any(|variant| self.includes_by_type(*variant, schema));
         let is_plain_and_included =
             |holder: NodeId| self.graph.node(holder).facts.is_empty() && self.schema(holder).is_some_and(is_included);
         is_included(narrow) || self.variants(narrow).is_some_and(|all| all.into_iter().all(is_plain_and_included))
@@ -61,19 +71,20 @@ impl<'c> Values<'c> {
         if !plain.parts.keys().any(Part::is_media) {
             return true;
         }
-        let media = problem.texts(facts::MEDIA_TYPE).concat();
-        let body = plain.first(&Part::Media(media.trim_matches('`').to_owned())).and_then(|media| self.schema(media));
+        let media = problem.data.media_type.clone().and_then(|name| plain.first(&Part::Media(name)));
+        let body = media.and_then(|media| self.schema(media));
         body.is_some_and(|body| self.is_any(body) || self.object_describes(self.graph.node(body), problem))
     }
 
     /// Returns true if a condition of the schema refers to a property by its name.
     pub(super) fn mentions(self, schema: NodeId, name: &str) -> bool {
-        let (quoted, property) = (format!("`{name}`"), Part::Property(name.to_owned()));
+        let property = Part::Property(name.to_owned());
         let (mut seen, mut waiting) = (HashSet::new(), vec![schema]);
         while let Some(id) = waiting.pop() {
             let node = self.graph.node(id);
-            let is_named = |(words, fact): (&str, &Fact)| words.contains(&quoted) || fact.texts().contains(&&*quoted);
-            if node.parts.contains_key(&property) || node.facts.iter().any(|(words, fact)| is_named((words, fact))) {
+            let Data { required, dependent, discriminator, .. } = &node.data;
+            let mut names = required.iter().chain(dependent).chain(discriminator);
+            if node.parts.contains_key(&property) || names.any(|other| other == name) {
                 return true;
             }
             let applies =
@@ -86,17 +97,17 @@ impl<'c> Values<'c> {
 
     /// Returns true for the schema `{}`.
     pub(super) fn is_any(self, schema: NodeId) -> bool {
-        self.plain_type(schema) == Some(ANY_VALUE)
+        self.plain_kind(schema) == Some(Kind::Any)
     }
 
     /// The type of a schema that has no other keyword.
-    pub(super) fn plain_type(self, schema: NodeId) -> Option<&'c str> {
+    pub(super) fn plain_kind(self, schema: NodeId) -> Option<Kind> {
         let node = self.graph.node(schema);
-        self.json_type(schema).filter(|_| node.facts.len() == 1 && node.parts.is_empty())
+        self.kind(schema).filter(|_| node.facts.len() == 1 && node.parts.is_empty())
     }
 
-    pub(super) fn json_type(self, schema: NodeId) -> Option<&'c str> {
-        self.graph.node(schema).texts(TYPE).first().copied()
+    pub(super) fn kind(self, schema: NodeId) -> Option<Kind> {
+        self.graph.node(schema).data.kind
     }
 
     /// The schema of a property, parameter, variant or media type.
@@ -104,12 +115,12 @@ impl<'c> Values<'c> {
         self.graph.node(holder).first(&Part::Schema)
     }
 
-    fn includes_plainly(self, wide: NodeId, narrow: NodeId) -> bool {
-        let is_quoted = self.graph.node(narrow).has(facts::QUOTED);
+    fn includes_by_type(self, wide: NodeId, narrow: NodeId) -> bool {
+        let is_quoted = self.graph.node(narrow).has(Topic::Quoted);
         self.on_wire.same(wide, narrow)
-            || match (self.plain_type(wide), self.json_type(narrow)) {
-                (Some(ANY_VALUE), _) | (Some("string"), Some("string")) => true,
-                (Some("number"), Some("integer" | "number")) => !is_quoted,
+            || match (self.plain_kind(wide), self.kind(narrow)) {
+                (Some(Kind::Any), _) | (Some(Kind::String), Some(Kind::String)) => true,
+                (Some(Kind::Number), Some(Kind::Integer | Kind::Number)) => !is_quoted,
                 _ => false,
             }
     }
@@ -126,43 +137,45 @@ impl<'c> Values<'c> {
     fn are_disjoint(self, one: NodeId, other: NodeId, depth: usize) -> bool {
         let (Some(left), Some(right)) = (self.schema(one), self.schema(other)) else { return false };
         let takes_null =
-            |holder, schema| self.graph.node(holder).has(facts::NULLABLE) || self.json_type(schema) == Some("null");
-        let (Some(left_type), Some(right_type)) = (self.only_type(left), self.only_type(right)) else { return false };
+            |holder, schema| self.graph.node(holder).has(Topic::Nullable) || self.kind(schema) == Some(Kind::Null);
+        let (Some(left_type), Some(right_type)) = (self.only_kind(left), self.only_kind(right)) else { return false };
         if takes_null(one, left) && takes_null(other, right) {
             return false;
         }
         let (left, right) = (self.graph.node(left), self.graph.node(right));
-        match (left.facts.get(facts::VALUE), right.facts.get(facts::VALUE)) {
+        match (left.facts.get(&Topic::ENUM), right.facts.get(&Topic::ENUM)) {
             _ if left_type != right_type => true,
             // Numbers have several spellings.
-            (Some(Fact::Allowed(left)), Some(Fact::Allowed(right))) if left_type != "number" => left.is_disjoint(right),
+            (Some(Fact::Allowed(left)), Some(Fact::Allowed(right))) if left_type != Kind::Number => {
+                left.is_disjoint(right)
+            }
             _ => depth > 0 && (self.excludes(left, right, depth - 1) || self.excludes(right, left, depth - 1)),
         }
     }
 
     /// Returns true if an object requires a property with which no value is valid for the other one.
     fn excludes(self, object: &Node, other: &Node, depth: usize) -> bool {
-        let is_closed = other.has(facts::CLOSED) && !other.parts.keys().any(|part| matches!(part, Part::Matching(_)));
+        let is_closed = other.has(Topic::Closed) && !other.parts.keys().any(|part| matches!(part, Part::Matching(_)));
         let mut properties = object.parts.iter().filter(|(part, _)| matches!(part, Part::Property(_)));
         properties.any(|(part, nodes)| {
-            let required = nodes.first().filter(|own| self.graph.node(**own).has(facts::REQUIRED));
+            let required = nodes.first().filter(|own| self.graph.node(**own).has(Topic::Required));
             required
                 .is_some_and(|own| other.first(part).map_or(is_closed, |other| self.are_disjoint(*own, other, depth)))
         })
     }
 
     /// The JSON type of all values of a schema, with integers among the numbers.
-    fn only_type(self, schema: NodeId) -> Option<&'c str> {
-        match self.json_type(schema)? {
-            ANY_VALUE | "oneOf" | "anyOf" => None,
-            _ if self.graph.node(schema).has(facts::QUOTED) => None,
-            "integer" => Some("number"),
+    fn only_kind(self, schema: NodeId) -> Option<Kind> {
+        match self.kind(schema)? {
+            Kind::Any | Kind::OneOf | Kind::AnyOf => None,
+            _ if self.graph.node(schema).has(Topic::Quoted) => None,
+            Kind::Integer => Some(Kind::Number),
             other => Some(other),
         }
     }
 
     fn object_describes(self, object: &Node, problem: &Node) -> bool {
-        let is_open_object = object.facts.len() == 1 && object.texts(TYPE) == ["object"];
+        let is_open_object = object.facts.len() == 1 && object.data.kind == Some(Kind::Object);
         is_open_object
             && object.parts.keys().all(|part| match (part, object.first(part), problem.first(part)) {
                 (Part::Property(_), Some(expected), Some(sent)) => self.property_describes(expected, sent),
@@ -175,23 +188,19 @@ impl<'c> Values<'c> {
     fn property_describes(self, expected: NodeId, sent: NodeId) -> bool {
         let Some(schema) = self.schema(expected) else { return false };
         if let Some(sent_schema) = self.schema(sent) {
-            let is_nullable = |holder| self.graph.node(holder).has(facts::NULLABLE);
+            let is_nullable = |holder| self.graph.node(holder).has(Topic::Nullable);
             return (self.is_required(sent) || !self.is_required(expected))
                 && (is_nullable(expected) || !is_nullable(sent))
-                && self.includes(schema, sent_schema);
+                && self.includes_plainly(schema, sent_schema);
         }
         // The problem fixes the value, or it is the path of the request.
-        let value = self.graph.node(sent).texts(facts::VALUE).concat();
-        match self.plain_type(schema) {
-            Some(ANY_VALUE) => true,
-            Some("string") => value.starts_with('"') || value == facts::REQUEST_PATH,
-            Some("integer" | "number") => value.parse::<i64>().is_ok(),
-            _ => self.graph.node(schema).texts(facts::VALUE).contains(&&*value),
-        }
+        let expected = self.graph.node(schema);
+        let is_simple = self.plain_kind(schema).is_some() || expected.has(Topic::ENUM) && expected.parts.is_empty();
+        is_simple && expected.data.constraints.includes(&self.graph.node(sent).data.constraints)
     }
 
     fn is_required(self, holder: NodeId) -> bool {
         let node = self.graph.node(holder);
-        node.has(facts::REQUIRED) || node.has(facts::REQUIRED_IN_RESPONSES)
+        node.has(Topic::Required) || node.has(Topic::RequiredInResponses)
     }
 }

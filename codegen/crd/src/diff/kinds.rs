@@ -156,12 +156,13 @@ fn versions(kind: &str, old: &Kind<'_>, new: &Kind<'_>, report: &mut Report) {
 }
 
 fn features(subject: &Subject, old: &KindVersion, new: &KindVersion) -> Vec<Change> {
+    let subresource = |name: &str| format!("subresource `{name}`");
     let [before, after] = [old, new].map(|version| {
-        let subresources = version.subresources.iter().map(|name| format!("subresource `{name}`"));
+        let subresources = version.subresources.iter().map(|name| subresource(name));
         subresources.chain(version.features.iter().cloned()).collect::<Vec<_>>()
     });
     let mut changes = subject.only_in(&rules::FEATURE_REMOVED, [&before, &after], "removed");
-    let (status, others): (Vec<_>, Vec<_>) = after.into_iter().partition(|text| text == "subresource `status`");
+    let (status, others): (Vec<_>, Vec<_>) = after.into_iter().partition(|text| *text == subresource("status"));
     changes.extend(subject.only_in(&rules::STATUS_ADDED, [&status, &before], "added"));
     changes.extend(subject.only_in(&rules::FEATURE_ADDED, [&others, &before], "added"));
     if old.deprecation.is_some() != new.deprecation.is_some() {

@@ -3,8 +3,11 @@
 //! Callers write objects and read their `status`. Implementations are the controllers, which read objects and write their
 //! `status`. So a narrower schema hurts callers outside of `status`, and a wider one can hurt them inside it.
 
+mod cel;
 mod conditions;
+mod constraints;
 mod kinds;
+mod lower;
 mod objects;
 mod rules;
 mod schemas;

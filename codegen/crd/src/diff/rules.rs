@@ -39,11 +39,11 @@ counterpart_check::rules! {
     VALUE_REMOVED = "enum-narrowed", CALLERS.and(RUST), "An `enum` lost a value, or was added.";
     NARROWED = "constraint-narrowed", CALLERS, "A limit, pattern, format or condition was added or changed, and may refuse values that were valid.";
     WIDENED = "constraint-widened", IMPLEMENTATIONS, "A limit, pattern, format or condition was removed, or accepts more values.";
-    RULE_ADDED = "cel-rule-added", CALLERS, "A rule in CEL was added or changed; expressions are compared as text.";
+    RULE_ADDED = "cel-rule-added", CALLERS, "A rule in CEL was added or changed; it breaks nobody if no old object can fail it.";
     RULE_REMOVED = "cel-rule-removed", IMPLEMENTATIONS, "A rule in CEL was removed or changed.";
     DEFAULT_ADDED = "default-added", IMPLEMENTATIONS, "An unset property now gets a value, in stored objects too; next to a rule about it, this breaks callers.";
     DEFAULT_CHANGED = "default-changed", CALLERS, "An unset property gets another value, or none.";
     MERGING_CHANGED = "merging-changed", CALLERS, "A list or object became atomic, or a list got unique items or other keys, which changes server-side apply.";
     MERGING_REFINED = "merging-refined", NOTHING, "An object is no longer atomic, so its properties can have different managers.";
-    NOTATION_CHANGED = "schema-notation-changed", NOTHING, "A keyword changed without an effect on objects, such as a format that Kubernetes ignores.", Patch;
+    NOTATION_CHANGED = "schema-notation-changed", NOTHING, "A keyword changed without an effect on objects, such as a format that Kubernetes ignores, or a limit that other keywords imply.", Patch;
 }

@@ -5,14 +5,38 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
+use counterpart_check::constraints::JsonTypes;
 use counterpart_check::verdict::{Breaks, Change, NotCompared, Position, Report, Segment, Side};
 
+use super::constraints::types;
 use super::site::Site;
 use super::{conditions, rules, values};
 use crate::schema::{Flag, MAX_DEPTH, Schema};
 
 /// The properties that each resource has, whether or not its schema names them.
 const BUILT_IN: [&str; 3] = ["apiVersion", "kind", "metadata"];
+
+/// Decides which properties the API server keeps although the schema of their object does not name them.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Role {
+    /// None, unless the schema is open.
+    Value,
+    /// Those in [`BUILT_IN`].
+    Resource,
+    /// All, since the value is in one of those.
+    BuiltIn,
+}
+
+impl Role {
+    /// The role of a schema that is neither the root nor built in.
+    pub(super) fn of(schema: &Schema) -> Self {
+        if schema.is(Flag::EmbeddedResource) { Self::Resource } else { Self::Value }
+    }
+
+    pub(super) fn keeps(self, name: &str) -> bool {
+        self == Self::BuiltIn || self == Self::Resource && BUILT_IN.contains(&name)
+    }
+}
 
 /// The schema of a value that is kept as it is.
 static ANYTHING: LazyLock<Schema> =
@@ -28,13 +52,17 @@ pub(super) fn compare(site: &Site<'_>, old: &Schema, new: &Schema, report: &mut 
     if let Some(change) = type_change(site, old, new) {
         report.changes.push(change);
         // Everything else follows from an unrelated type, and from one that was left open.
-        let [before, after] = [old, new].map(Types::of);
-        if before.0 & after.0 == 0 || before == Types::ANY {
+        if !types(old).intersects(types(new)) || types(old) == JsonTypes::ANY {
             return;
         }
     }
     report.changes.extend(values::changes(site, old, new));
-    report.changes.extend(conditions::changes(site, old, new));
+    report.changes.extend(conditions::changes(
+        site,
+        old,
+        new,
+        if site.is_root() { Role::Resource } else { Role::of(old) },
+    ));
     if matches!(old.ty, None | Some("object")) {
         properties(site, old, new, report);
         unnamed_properties(site, old, new, report);
@@ -45,34 +73,12 @@ pub(super) fn compare(site: &Site<'_>, old: &Schema, new: &Schema, report: &mut 
     }
 }
 
-/// A set of JSON types.
-#[derive(Clone, Copy, PartialEq, Eq)]
-struct Types(u8);
-
-impl Types {
-    const ANY: Self = Self(0b11_1111);
-
-    fn of(schema: &Schema) -> Self {
-        Self(match schema.ty {
-            _ if schema.is(Flag::IntOrString) => 0b101,
-            Some("integer") => 0b1,
-            Some("number") => 0b11,
-            Some("string") => 0b100,
-            Some("boolean") => 0b1000,
-            Some("array") => 0b1_0000,
-            Some("object") => 0b10_0000,
-            _ => Self::ANY.0,
-        })
-    }
-}
-
 fn type_change(site: &Site<'_>, old: &Schema, new: &Schema) -> Option<Change> {
-    let (before, after) = (Types::of(old), Types::of(new));
-    let rule = match before.0 & after.0 {
-        _ if before == after => return None,
-        common if common == before.0 => &rules::TYPE_WIDENED,
-        common if common == after.0 => &rules::TYPE_NARROWED,
-        _ => &rules::TYPE_CHANGED,
+    let rule = match (types(new).includes(types(old)), types(old).includes(types(new))) {
+        (true, true) => return None,
+        (true, false) => &rules::TYPE_WIDENED,
+        (false, true) => &rules::TYPE_NARROWED,
+        (false, false) => &rules::TYPE_CHANGED,
     };
     let [from, to] = [old, new].map(|schema| {
         if schema.is(Flag::IntOrString) { "integer or string" } else { schema.ty.unwrap_or("any value") }
@@ -130,7 +136,7 @@ fn built_in(site: &Site<'_>, old: Option<&Schema>, new: Option<&Schema>, report:
     let plain = Schema { ty: old.or(new).and_then(|schema| schema.ty), ..Schema::default() };
     let (old, new) = (old.unwrap_or(&plain), new.unwrap_or(&plain));
     report.changes.extend(values::changes(site, old, new));
-    report.changes.extend(conditions::changes(site, old, new));
+    report.changes.extend(conditions::changes(site, old, new, Role::BuiltIn));
     let names: BTreeSet<&String> = old.properties.iter().chain(&new.properties).map(|(name, _)| name).collect();
     for name in names {
         let (before, after) = (old.property(name), new.property(name));

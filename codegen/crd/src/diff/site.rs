@@ -1,10 +1,15 @@
 //! A place in the objects of a version, and the changes there.
 
+use counterpart_check::constraints::Relation;
 use counterpart_check::verdict::{Breaks, Change, Narrowing, Rule, Segment, Side, Start};
 use counterpart_diagnostic::Span;
 
 use super::objects::MEDIA_TYPE;
+use super::rules;
 use crate::schema::Schema;
+
+/// A release that proved less about a constraint gave the same change one of these rules, and users have stored its id.
+static CONSTRAINT_RULES: [&Rule; 2] = [&rules::NARROWED, &rules::WIDENED];
 
 #[derive(Clone)]
 pub(super) struct Site<'a> {
@@ -76,6 +81,22 @@ impl<'a> Site<'a> {
     pub(super) fn tolerated(&self, rule: &'static Rule, rest: &str) -> Change {
         let change = self.change(rule, rest);
         if self.is_in_status() { change.breaking(Breaks::NOTHING) } else { change }
+    }
+
+    /// A change of a limit, pattern, format or condition, with the rule for its effect on the values.
+    pub(super) fn constraint(&self, relation: Relation, rest: &str) -> Change {
+        let change = match relation {
+            Relation::Same => self.change(&rules::NOTATION_CHANGED, rest),
+            Relation::Wider => self.tolerated(&rules::WIDENED, rest),
+            Relation::Narrower | Relation::Unknown => self.change(&rules::NARROWED, rest),
+        };
+        change.formerly(&CONSTRAINT_RULES)
+    }
+
+    /// Removes the parties from a verdict that the relation of the values spares.
+    pub(super) fn sparing(&self, relation: Relation, change: Change) -> Change {
+        let breaks = change.breaks.without(self.verdict(relation.spares(Breaks::CALLERS, Breaks::IMPLEMENTATIONS)));
+        change.breaking(breaks)
     }
 
     /// Requests an example of an object that `keyword` now refuses. `value` is the JSON text of a lost value of an `enum`.

@@ -1,67 +1,51 @@
 //! The keywords that restrict a single value.
 
-use std::cmp::Ordering;
 use std::collections::BTreeSet;
+use std::fmt;
 
+use counterpart_check::constraints::{Constraint, Keyword, Limit, ValueFormat};
 use counterpart_check::verdict::{Breaks, Change};
-use counterpart_model::Literal;
-use regex::Regex;
+use counterpart_model::{Format, JsonType, Literal};
 
+use super::constraints::{self, LIMITS, checked_format, json_type, relation};
 use super::rules;
 use super::site::Site;
-use crate::schema::{Flag, LIMITS, Schema, UNCHECKED_FORMATS};
-
-/// With [`UNCHECKED_FORMATS`], the formats of strings that the API server checks, without hyphens.
-const FORMATS: &str = "bsonobjectid byte cidr date datetime duration email hexcolor hostname ipv4 ipv6 k8slongname \
-    k8sshortname mac ssn uri uuid uuid3 uuid4 uuid5";
+use crate::schema::{Flag, Schema};
 
 pub(super) fn changes(site: &Site<'_>, old: &Schema, new: &Schema) -> Vec<Change> {
     let mut changes = enumeration(site, old, new);
+    if !changes.is_empty() {
+        let relation = relation(Keyword::Enum, old, new);
+        changes = changes.into_iter().map(|change| site.sparing(relation, change)).collect();
+    }
     changes.extend(nullable(site, old, new));
-    changes.extend(LIMITS.into_iter().filter_map(|(keyword, _)| limit(site, keyword, old, new)));
-    let patterns = [old, new].map(|schema| schema.pattern.as_ref().map(|pattern| pattern.ecma.clone()));
-    if patterns[0] != patterns[1] {
-        let regex = new.pattern.as_ref().filter(|_| !old.values.is_empty()).and_then(|new| Regex::new(&new.rust).ok());
-        let matches =
-            |value: &Literal| regex.as_ref().zip(value.as_str()).is_some_and(|(regex, text)| regex.is_match(text));
-        let direction = Direction::by_presence(&patterns).unless_all_values(old, matches);
-        changes.push(constraint(site, "pattern", &patterns, direction));
+    changes.extend(LIMITS.into_iter().filter_map(|keyword| limit(site, keyword, old, new)));
+    let pattern = |schema: &Schema| schema.pattern.as_ref().map(|pattern| pattern.ecma.clone());
+    if pattern(old) != pattern(new) {
+        changes.push(constraint(site, Keyword::Pattern, [old, new], pattern));
     }
     changes.extend(format(site, old, new));
     changes.extend(merging(site, old, new));
     changes
 }
 
-#[derive(Clone, Copy)]
-enum Direction {
-    Narrower,
-    Wider,
-}
-
-impl Direction {
-    /// For values that cannot be compared: only a removal is certain to refuse nothing.
-    fn by_presence([_, new]: &[Option<String>; 2]) -> Self {
-        if new.is_some() { Self::Narrower } else { Self::Wider }
-    }
-
-    /// A keyword refuses nothing if it accepts all values of the old `enum`, which it often replaces.
-    fn unless_all_values(self, old: &Schema, is_accepted: impl Fn(&Literal) -> bool) -> Self {
-        if !old.values.is_empty() && old.values.iter().all(is_accepted) { Self::Wider } else { self }
-    }
-}
-
-fn constraint(site: &Site<'_>, keyword: &'static str, values: &[Option<String>; 2], direction: Direction) -> Change {
-    let rest = match values {
-        [Some(from), Some(to)] => format!(": `{keyword}` changed from `{from}` to `{to}`"),
-        [None, Some(to)] => format!(": `{keyword}: {to}` was added"),
-        [from, _] => format!(": `{keyword}: {}` was removed", from.as_deref().unwrap_or_default()),
+/// The change of a keyword that differs. `shown` returns its value for the sentence.
+fn constraint(
+    site: &Site<'_>,
+    keyword: Keyword,
+    [old, new]: [&Schema; 2],
+    shown: impl Fn(&Schema) -> Option<String>,
+) -> Change {
+    let (name, from, to) = (keyword.name(), shown(old), shown(new));
+    let rest = match (&from, &to) {
+        (Some(from), Some(to)) => format!(": `{name}` changed from `{from}` to `{to}`"),
+        (None, Some(to)) => format!(": `{name}: {to}` was added"),
+        (from, _) => format!(": `{name}: {}` was removed", from.as_deref().unwrap_or_default()),
     };
-    let change = match direction {
-        Direction::Narrower => site.with_example(site.change(&rules::NARROWED, &rest), keyword, None),
-        Direction::Wider => site.tolerated(&rules::WIDENED, &rest),
-    };
-    let [from, to] = values.each_ref().map(|value| value.as_deref().unwrap_or_default());
-    change.values(format!("{keyword} {from}"), to)
+    let relation = relation(keyword, old, new);
+    let change = site.constraint(relation, &rest);
+    let change = change.values(format!("{name} {}", from.unwrap_or_default()), to.unwrap_or_default());
+    if relation.may_lose() { site.with_example(change, name, None) } else { change }
 }
 
 fn json(value: &Literal) -> String {
@@ -100,75 +84,22 @@ fn nullable(site: &Site<'_>, old: &Schema, new: &Schema) -> Option<Change> {
     Some(change.values("nullable", ""))
 }
 
-struct Limit {
-    text: String,
-    value: f64,
-    is_exclusive: bool,
-}
-
-impl Limit {
-    fn of(schema: &Schema, keyword: &str) -> Option<Self> {
-        let text = schema.limits.iter().find(|(own, _)| *own == keyword)?.1.to_json();
-        let value: f64 = text.parse().ok()?;
-        let is_exclusive = match keyword {
-            "minimum" => schema.is(Flag::ExclusiveMinimum),
-            "maximum" => schema.is(Flag::ExclusiveMaximum),
-            // No length or count is below zero.
-            _ if keyword.starts_with("min") && value <= 0.0 => return None,
-            _ => false,
-        };
-        Some(Self { text: if is_exclusive { format!("{text}, exclusive") } else { text }, value, is_exclusive })
+fn limit(site: &Site<'_>, keyword: Keyword, old: &Schema, new: &Schema) -> Option<Change> {
+    if constraints::limit(old, keyword) == constraints::limit(new, keyword) {
+        return None;
     }
-
-    /// Returns true if this limit is one of the length, and a string keeps it.
-    fn accepts_length(&self, keyword: &str, value: &Literal) -> bool {
-        let length = value.as_str().and_then(|text| u32::try_from(text.chars().count()).ok()).map(f64::from);
-        match keyword {
-            "minLength" => length.is_some_and(|length| length >= self.value),
-            "maxLength" => length.is_some_and(|length| length <= self.value),
-            _ => false,
-        }
-    }
-
-    fn order(&self, other: &Self) -> Ordering {
-        // Large integers are not exact as `f64`.
-        let exact = self.text.parse::<i128>().ok().zip(other.text.parse::<i128>().ok());
-        exact.map_or_else(|| self.value.total_cmp(&other.value), |(own, other)| own.cmp(&other))
-    }
-}
-
-fn limit(site: &Site<'_>, keyword: &'static str, old: &Schema, new: &Schema) -> Option<Change> {
-    let limits = [old, new].map(|schema| Limit::of(schema, keyword));
-    let texts = limits.each_ref().map(|limit| limit.as_ref().map(|limit| limit.text.clone()));
-    let direction = match &limits {
-        [None, None] => return None,
-        [Some(from), Some(to)] => {
-            let is_narrower = match to.order(from) {
-                Ordering::Equal if from.is_exclusive == to.is_exclusive => return None,
-                Ordering::Equal => to.is_exclusive,
-                _ if keyword == "multipleOf" => (from.value / to.value).fract() != 0.0,
-                order => order.is_gt() == keyword.starts_with("min"),
-            };
-            if is_narrower { Direction::Narrower } else { Direction::Wider }
-        }
-        _ => Direction::by_presence(&texts),
+    let shown = |schema: &Schema| {
+        let number = constraints::number(schema, keyword)?.to_json();
+        Some(match constraints::limit(schema, keyword)? {
+            Constraint::Minimum(Limit { is_exclusive: true, .. })
+            | Constraint::Maximum(Limit { is_exclusive: true, .. }) => format!("{number}, exclusive"),
+            _ => number,
+        })
     };
-    let is_accepted = |value: &Literal| limits[1].as_ref().is_some_and(|limit| limit.accepts_length(keyword, value));
-    let mut change = constraint(site, keyword, &texts, direction.unless_all_values(old, is_accepted));
+    let mut change = constraint(site, keyword, [old, new], shown);
     // The search for examples does not know that keys must differ.
     change.narrowing.take_if(|_| !old.keys.is_empty());
     Some(change)
-}
-
-/// The format of a schema, without hyphens, if it restricts values.
-pub(super) fn checked_format(schema: &Schema) -> Option<String> {
-    let format = schema.format.as_ref()?.replace('-', "");
-    let is_checked = match schema.ty {
-        Some("integer") => format == "int32",
-        Some("number") => format == "float",
-        _ => FORMATS.split(' ').chain(UNCHECKED_FORMATS).any(|known| known == format),
-    };
-    is_checked.then_some(format)
 }
 
 fn format(site: &Site<'_>, old: &Schema, new: &Schema) -> Option<Change> {
@@ -176,28 +107,59 @@ fn format(site: &Site<'_>, old: &Schema, new: &Schema) -> Option<Change> {
     if checked[0] == checked[1] {
         return None;
     }
-    let change =
-        constraint(site, "format", &[old.format.clone(), new.format.clone()], Direction::by_presence(&checked));
+    let change = constraint(site, Keyword::Format, [old, new], |schema| schema.format.clone());
     // These formats have Rust types, and a reader that relies on one fails without it.
-    if !checked.iter().flatten().any(|format| ["int32", "datetime", "byte"].contains(&format.as_str())) {
+    let has_rust_type = |format: &ValueFormat| {
+        *format == ValueFormat::Int32 || matches!(format.in_openapi(), Some(Format::DateTime | Format::Base64))
+    };
+    if !checked.iter().flatten().any(has_rust_type) {
         return Some(change);
     }
-    let readers = if site.is_in_status() && checked[0].is_some() { Breaks::CALLERS } else { Breaks::NOTHING };
-    let breaks = change.breaks.and(readers).and(Breaks::RUST_NAMES);
-    Some(change.breaking(breaks))
+    let fails_readers = site.is_in_status() && relation(Keyword::Format, old, new).may_gain();
+    let breaks = change.breaks.and(if fails_readers { Breaks::CALLERS } else { Breaks::NOTHING });
+    Some(change.breaking(breaks.and(Breaks::RUST_NAMES)))
+}
+
+/// How server-side apply merges the values of several managers.
+#[derive(PartialEq, Eq)]
+enum Merging<'s> {
+    Map { keys: BTreeSet<&'s str> },
+    Set,
+    Granular,
+    Atomic,
+}
+
+impl<'s> Merging<'s> {
+    fn of(schema: &'s Schema) -> Self {
+        match json_type(schema) {
+            Some(JsonType::Array) if !schema.keys.is_empty() => {
+                Self::Map { keys: schema.keys.iter().map(String::as_str).collect() }
+            }
+            Some(JsonType::Array) if schema.is(Flag::UniqueItems) => Self::Set,
+            Some(JsonType::Object) if !schema.is_atomic => Self::Granular,
+            _ => Self::Atomic,
+        }
+    }
+}
+
+impl fmt::Display for Merging<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Map { keys } => {
+                // Sorted with the quotes, since the text is a part of ids.
+                let keys: BTreeSet<String> = keys.iter().map(|key| format!("`{key}`")).collect();
+                write!(f, "a map with the keys {}", Vec::from_iter(keys).join(", "))
+            }
+            Self::Set => f.write_str("a set"),
+            Self::Granular => f.write_str("granular"),
+            Self::Atomic => f.write_str("atomic"),
+        }
+    }
 }
 
 fn merging(site: &Site<'_>, old: &Schema, new: &Schema) -> Option<Change> {
-    let [from, to] = [old, new].map(|schema| match schema.ty {
-        Some("array") if !schema.keys.is_empty() => {
-            let keys: BTreeSet<String> = schema.keys.iter().map(|key| format!("`{key}`")).collect();
-            format!("a map with the keys {}", keys.into_iter().collect::<Vec<_>>().join(", "))
-        }
-        Some("array") if schema.is(Flag::UniqueItems) => "a set".to_owned(),
-        Some("object") if !schema.is_atomic => "granular".to_owned(),
-        _ => "atomic".to_owned(),
-    });
-    let rule = if to == "granular" { &rules::MERGING_REFINED } else { &rules::MERGING_CHANGED };
+    let [from, to] = [old, new].map(Merging::of);
+    let rule = if to == Merging::Granular { &rules::MERGING_REFINED } else { &rules::MERGING_CHANGED };
     (from != to && old.ty == new.ty)
         .then(|| site.change(rule, &format!(" was {from}, and is now {to}")).values(from, to))
 }

@@ -4,6 +4,7 @@
 
 mod command;
 mod crd;
+mod edits;
 mod examples;
 mod openapi;
 mod properties;

@@ -37,6 +37,8 @@ fn hand_written(path: &Path, text: &str) -> Vec<String> {
         findings.push("the first line must name the subject of the file (`//! …`)".to_owned());
     }
     let runtime = path.components().any(|part| part.as_os_str().to_str().is_some_and(|name| RUNTIMES.contains(&name)));
+    // The mock calls the runtime as generated code does, so that it rejects the same requests.
+    let may_use_private = runtime || path.ancestors().any(|folder| folder.ends_with("codegen/mock/src/check"));
     for (index, line) in text.lines().enumerate() {
         let code = line.split("//").next().unwrap_or_default();
         let mut find = |what: &str| findings.push(format!("{}: {what}", index + 1));
@@ -45,7 +47,7 @@ fn hand_written(path: &Path, text: &str) -> Vec<String> {
         if code.contains("#[ignore") && !quoted {
             find("ignored tests are not allowed: assert the present behavior and explain it");
         }
-        if code.contains("__private") && !runtime && !quoted && !fragment {
+        if code.contains("__private") && !may_use_private && !quoted && !fragment {
             find("only generated code may use `__private`");
         }
     }

@@ -125,7 +125,11 @@ fn plugin_lock_files() {
     {
         let text = Sample::open(release, "plugins").read(file);
         let lock_file: LockFile = serde_json::from_str(&text).unwrap();
-        let stored: Value = serde_json::from_str(&text).unwrap();
+        let mut stored: Value = serde_json::from_str(&text).unwrap();
+        // `LockFile` is a view without these. It still reads them, and refuses a property that it does not know.
+        let entry = stored["providers"]["local"].as_object_mut().unwrap();
+        entry.retain(|name, _| name != "sources" && name != "trust_root");
+        entry["signer"].as_object_mut().unwrap().remove("key");
         assert_eq!(difference(&stored, &serde_json::to_value(lock_file).unwrap()), None, "{release}: {file}");
     }
 }

@@ -53,7 +53,8 @@ impl<'g> Comparison<'g> {
     pub(super) fn new(graph: &'g Graph, common: BTreeSet<&'g str>) -> Self {
         let on_wire = Classes::by_facts(graph);
         let classes = on_wire.split_by_remarks(graph);
-        let (proofs, sites, known, waiting) = Default::default();
+        let proofs = RefCell::new(Proofs::new(graph));
+        let (sites, known, waiting) = Default::default();
         Self { graph, on_wire, proofs, classes, common, sites, known, waiting, steps: 0, notes: 0 }
     }
 

@@ -3,12 +3,12 @@
 //! The narrow schema is divided until each [`Subset`] fits one variant of the wide schema. A pair of schemas counts as
 //! proven while its own proof is under way, which ends the proofs for schemas that contain themselves.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use counterpart_model::Literal;
 
 use super::super::data::Kind;
-use super::super::graph::{Node, NodeId, Part};
+use super::super::graph::{Graph, Node, NodeId, Part};
 use super::super::topic::Topic;
 use super::Values;
 use super::subset::{ALTERNATIVES, Subset, Tag, has_selector, tag, variants};
@@ -28,6 +28,8 @@ const STEPS_OF_PATTERN: usize = 200;
 /// The pairs of schemas that a comparison has tested.
 #[derive(Debug, Default)]
 pub(in super::super) struct Proofs {
+    /// The schemas that may have a keyword that the model lacks, such as `format: color`. They prove nothing.
+    incomplete: HashSet<NodeId>,
     known: HashMap<Claim, bool>,
     /// The claims that count as true, in the order in which their proofs began.
     trail: Vec<Claim>,
@@ -35,6 +37,20 @@ pub(in super::super) struct Proofs {
     /// The value of `steps` at which the current proof fails.
     last_step: usize,
     depth: usize,
+}
+
+impl Proofs {
+    pub(in super::super) fn new(graph: &Graph) -> Self {
+        // A property, parameter or body has the unenforced keywords of all schemas down to the next properties.
+        let mut waiting: Vec<&Node> = graph.nodes().iter().filter(|node| node.has(Topic::Unenforced)).collect();
+        let mut incomplete = HashSet::new();
+        while let Some(node) = waiting.pop() {
+            let parts = node.parts.iter().filter(|(part, _)| !matches!(part, Part::Property(_)));
+            let unseen = parts.flat_map(|(_, nodes)| nodes).filter(|id| incomplete.insert(**id));
+            waiting.extend(unseen.map(|id| graph.node(*id)));
+        }
+        Self { incomplete, ..Self::default() }
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -152,7 +168,8 @@ impl<'c> Proof<'c> {
     /// Returns true if a schema, or one variant of it, accepts a whole subset. `tags` select the schema.
     fn fits(self, wide: NodeId, tags: &[Tag<'c>], narrow: &Subset<'c>) -> bool {
         self.step(1, || {
-            if !tags.iter().all(|tag| self.has_tag(narrow, *tag)) {
+            let is_incomplete = self.values.proofs.borrow().incomplete.contains(&wide);
+            if is_incomplete || !tags.iter().all(|tag| self.has_tag(narrow, *tag)) {
                 return false;
             }
             let node = self.node(wide);

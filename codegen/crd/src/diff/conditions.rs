@@ -31,12 +31,12 @@ pub(super) fn changes(site: &Site<'_>, old: &Schema, new: &Schema, role: Role) -
 }
 
 /// The words for a condition of an object that depends on whether it has a property.
-pub(super) fn mention(object: &Schema, name: &str) -> Option<&'static str> {
+pub(super) fn mention(site: &Site<'_>, object: &Schema, name: &str) -> Option<&'static str> {
     fn requires(schema: &Schema, name: &str) -> bool {
         let mut inner = schema.conditions.iter().flat_map(|(_, schemas)| schemas);
         inner.any(|one| one.requires(name) || requires(one, name))
     }
-    if object.rules.iter().any(|rule| rule.contains(&format!("has(self.{name})"))) {
+    if site.is_tested() {
         return Some("a rule");
     }
     requires(object, name).then_some("a condition")
@@ -135,7 +135,13 @@ fn alternatives(schema: &Schema, keyword: &str, absent: &[&str]) -> BTreeSet<Str
     let repeats_type =
         |one: &Schema| schema.is(Flag::IntOrString) && one.ty.is_some() && plain_keywords(one).len() == 1;
     let is_possible = |one: &Schema| keyword == "allOf" || !absent.iter().any(|name| one.requires(name));
-    all.filter(|one| is_possible(one) && !repeats_type(one)).map(|one| text(one, absent)).collect()
+    let mut texts = BTreeSet::new();
+    for own in all.filter(|one| is_possible(one) && !repeats_type(one)).map(|one| text(one, absent)) {
+        // `oneOf` refuses the values of an alternative that it has twice.
+        let is_repeated = keyword == "oneOf" && texts.contains(&own);
+        texts.insert(if is_repeated { format!("{own} again") } else { own });
+    }
+    texts
 }
 
 /// A form that does not depend on the order of keywords, properties and alternatives.

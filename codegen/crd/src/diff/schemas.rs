@@ -43,7 +43,7 @@ static ANYTHING: LazyLock<Schema> =
     LazyLock::new(|| Schema { flags: vec![Flag::Nullable, Flag::PreservesUnknown], ..Schema::default() });
 
 pub(super) fn compare(site: &Site<'_>, old: &Schema, new: &Schema, report: &mut Report) {
-    let site = &site.at(Side::Old, old).at(Side::New, new);
+    let site = &site.at(Side::Old, old).at(Side::New, new).with_rules(new);
     if old.is_cut_off || new.is_cut_off {
         let sentence = format!("{}: schemas below {MAX_DEPTH} levels", site.subject());
         let position = new.place.map(|span| Position { side: Side::New, span });
@@ -107,7 +107,8 @@ fn properties(site: &Site<'_>, old: &Schema, new: &Schema, report: &mut Report) 
         match (before, after) {
             (Some(before), Some(after)) => {
                 compare(&site, before, after, report);
-                report.changes.extend(values::default_change(&site, [before, after], conditions::mention(new, name)));
+                let mention = conditions::mention(&site, new, name);
+                report.changes.extend(values::default_change(&site, [before, after], mention));
             }
             (Some(before), None) => {
                 let removed = |rest| site.change(&rules::PROPERTY_REMOVED, rest);

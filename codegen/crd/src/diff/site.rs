@@ -18,19 +18,35 @@ pub(super) struct Site<'a> {
     /// The indices of the old and the new operation in [`object_contract`](super::object_contract).
     operations: [usize; 2],
     path: Vec<Segment>,
+    /// The paths from here on that a rule of an enclosing object tests: `.b` at `a`, for `has(self.a.b)`.
+    tested: Vec<String>,
     side: Side,
     span: Span,
 }
 
 impl<'a> Site<'a> {
     pub(super) fn root(version: &'a str, operations: [usize; 2], span: Span) -> Self {
-        Self { version, operations, path: Vec::new(), side: Side::New, span }
+        Self { version, operations, path: Vec::new(), tested: Vec::new(), side: Side::New, span }
     }
 
     pub(super) fn inner(&self, segment: Segment) -> Self {
         let mut inner = self.clone();
+        let step = if let Segment::Property(name) = &segment { format!(".{name}") } else { "[]".to_owned() };
+        inner.tested = self.tested.iter().filter_map(|path| path.strip_prefix(&step)).map(str::to_owned).collect();
         inner.path.push(segment);
         inner
+    }
+
+    /// Adds the paths that the rules of the object at this place test with `has`.
+    pub(super) fn with_rules(mut self, object: &Schema) -> Self {
+        let arguments = object.rules.iter().flat_map(|rule| rule.split("has(self").skip(1));
+        self.tested.extend(arguments.filter_map(|rest| rest.split_once(')')).map(|(path, _)| path.to_owned()));
+        self
+    }
+
+    /// Returns true if a rule tests whether the property at this place is there.
+    pub(super) fn is_tested(&self) -> bool {
+        self.tested.iter().any(String::is_empty)
     }
 
     /// Moves the position to a schema, if that is written in a file.

@@ -87,6 +87,18 @@ fn old_objects_satisfy_the_old_rules() {
 }
 
 #[test]
+fn a_new_default_breaks_callers_if_an_outer_rule_tests_its_property() {
+    let breaks = |rule: &str| {
+        let old = object("", &[rule]).replace("NEW", "");
+        let new = old.replace("a: { type: string } }", "a: { type: string, default: x } }");
+        let [old, new] = [old, new].map(|schema| of_file(&with_properties(&schema), Interface::V2).model.unwrap());
+        judge(&old, &new).changes.iter().any(|change| change.breaks.hurts_callers())
+    };
+    assert!(breaks("!has(self.needed.a) || has(self.c)"));
+    assert!(!breaks("!has(self.needed) || has(self.a)"));
+}
+
+#[test]
 fn rules_that_are_too_large_count_as_breaking() {
     let nested = format!("{}!has(self.b){}", "(".repeat(2_000), ")".repeat(2_000));
     let negated = format!("{}!has(self.b)", "!!".repeat(2_000));

@@ -92,6 +92,7 @@ const SCHEMAS: &[(&str, &str)] = &[
     ("type: string, anyOf: [{ pattern: a }]", "type: string, anyOf: [{ pattern: b }, { pattern: a }]"),
     ("type: string, allOf: [{ pattern: a }]", "type: string, allOf: [{ pattern: b }, { pattern: a }]"),
     ("type: string, oneOf: [{ pattern: a }]", "type: string, oneOf: [{ pattern: b }, { pattern: a }]"),
+    ("type: string, oneOf: [{ pattern: a }]", "type: string, oneOf: [{ pattern: a }, { pattern: a }]"),
     (
         "type: object, properties: { a: { type: string } }, oneOf: [{ not: { anyOf: [{ required: [a] }] } }, { required: [a] }]",
         "type: object, properties: { a: { type: string }, b: { type: string } }, \

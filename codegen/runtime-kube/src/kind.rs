@@ -17,15 +17,18 @@ pub trait Kind: Part + Resource<DynamicType = ()> {
     fn rest(&self) -> &Unrecognized;
     /// Its field `unrecognized`.
     fn rest_mut(&mut self) -> &mut Unrecognized;
+    /// Whether its `spec` is that of [`default_spec`], and the schema does not require one.
+    fn has_placeholder_spec(&self) -> bool {
+        false
+    }
 }
 
-/// An object in which the program has set nothing. `spec` is no `Option`, so its absence is remembered instead.
-pub fn default_kind<K: Kind>() -> K {
-    let mut object = K::zero();
-    if let Some(empty) = object.write().get("spec").filter(|_| !K::schema().requires("spec")) {
-        object.rest_mut().remember_unset_spec(empty.clone());
-    }
-    object
+/// The `spec` of an object in which the program has set nothing.
+///
+/// The field is no `Option`, so the value itself is marked. One that the program assigns lacks the mark, and is written
+/// even if it is empty, as `replicas: 0` is.
+pub fn default_spec<K: Kind, S: Part>() -> S {
+    if K::schema().requires("spec") { S::zero() } else { S::placeholder() }
 }
 
 /// Reads any object, unless it is of another kind or version.

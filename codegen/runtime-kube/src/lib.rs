@@ -61,7 +61,7 @@ pub use violation::{Violation, Violations};
 /// Used by the macros; not covered by semantic versioning.
 #[doc(hidden)]
 pub mod __private {
-    pub use crate::kind::{Kind, default_kind, deserialize_kind, serialize_kind, to_json, validate};
+    pub use crate::kind::{Kind, default_spec, deserialize_kind, serialize_kind, to_json, validate};
     pub use crate::part::{Part, Read, deserialize, or_default};
     pub use crate::schema::Schema;
     pub use crate::unrecognized::{Reader, Writer};

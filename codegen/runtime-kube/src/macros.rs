@@ -33,8 +33,10 @@ macro_rules! kind {
             }
         }
         impl ::std::default::Default for $name {
-            /// An empty object. Unless the schema requires `spec`, that is not written while it stays empty.
-            fn default() -> Self { $crate::__private::default_kind() }
+            /// An empty object. Unless the schema requires `spec`, that is not written until it is replaced or changed.
+            fn default() -> Self {
+                Self { $(spec: $crate::__private::default_spec::<Self, $spec>(),)? ..$crate::__private::Part::zero() }
+            }
         }
         impl $crate::__private::Kind for $name {
             fn schema() -> &'static $crate::__private::Schema {
@@ -43,6 +45,7 @@ macro_rules! kind {
             }
             fn rest(&self) -> &$crate::Unrecognized { &self.unrecognized }
             fn rest_mut(&mut self) -> &mut $crate::Unrecognized { &mut self.unrecognized }
+            $(fn has_placeholder_spec(&self) -> bool { <$spec as $crate::__private::Part>::is_placeholder(&self.spec) })?
         }
         impl $crate::Resource for $name {
             type DynamicType = ();
@@ -189,6 +192,14 @@ macro_rules! __fields {
             fn zero() -> Self {
                 Self { $($field: $crate::__private::Part::zero(),)* unrecognized: ::std::default::Default::default() }
             }
+            #[inline]
+            fn placeholder() -> Self {
+                let mut part: Self = $crate::__private::Part::zero();
+                part.unrecognized.mark_as_placeholder();
+                part
+            }
+            #[inline]
+            fn is_placeholder(&self) -> bool { self.unrecognized.is_placeholder() }
         }
         impl ::std::cmp::PartialEq for $name {
             /// Values are equal if they are written as the same JSON.

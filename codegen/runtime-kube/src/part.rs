@@ -16,6 +16,16 @@ pub trait Part: Sized {
 
     /// Stands for a required value that is missing or cannot be read, like the zero value in Go.
     fn zero() -> Self;
+
+    /// A zero that the struct around it does not write while it is unchanged. Only structs can remember that they are one.
+    fn placeholder() -> Self {
+        Self::zero()
+    }
+
+    /// Whether the value began as a [`placeholder`](Self::placeholder).
+    fn is_placeholder(&self) -> bool {
+        false
+    }
 }
 
 /// A value that was read.

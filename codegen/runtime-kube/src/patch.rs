@@ -14,7 +14,7 @@ use crate::kind::{Kind, to_json};
 pub fn merge_patch<K: Kind>(before: &K, after: &K) -> Value {
     let (mut old, mut new) = (to_json(before), to_json(after));
     // Nothing is known about the `spec` in the cluster then, so the empty values of required fields must not look new.
-    if before.rest().has_unset_spec()
+    if before.has_placeholder_spec()
         && let Some(empty) = K::zero().write().get("spec")
     {
         for object in [&mut old, &mut new].into_iter().filter_map(Value::as_object_mut) {

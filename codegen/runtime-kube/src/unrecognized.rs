@@ -28,8 +28,8 @@ struct Memory {
     originals: Vec<Original>,
     /// Those that the object had when it was read. Only the struct of a kind has any.
     violations: Vec<Violation>,
-    /// Set if `spec` is missing because the program has not set it, and not because the object was read without it.
-    has_unset_spec: bool,
+    /// Set if the struct stands for an optional `spec` that the program has not assigned.
+    is_placeholder: bool,
 }
 
 /// A property that its field would not write as it was read.
@@ -53,15 +53,14 @@ impl Unrecognized {
         }
     }
 
-    /// `empty` is what the field would write.
-    pub(crate) fn remember_unset_spec(&mut self, empty: Value) {
-        let memory = self.memory.get_or_insert_default();
-        memory.originals.push(Original { name: "spec", value: None, understood: empty });
-        memory.has_unset_spec = true;
+    #[doc(hidden)]
+    pub fn mark_as_placeholder(&mut self) {
+        self.memory.get_or_insert_default().is_placeholder = true;
     }
 
-    pub(crate) fn has_unset_spec(&self) -> bool {
-        self.memory.as_ref().is_some_and(|memory| memory.has_unset_spec)
+    #[doc(hidden)]
+    pub fn is_placeholder(&self) -> bool {
+        self.memory.as_ref().is_some_and(|memory| memory.is_placeholder)
     }
 
     fn originals(&self) -> &[Original] {
@@ -152,7 +151,11 @@ impl<'s> Writer<'s> {
 
     /// Writes a field that always has a value.
     pub fn required<T: Part>(&mut self, name: &str, field: &T) {
-        self.insert(name, field.write());
+        let now = field.write();
+        let is_unset = field.is_placeholder() && now == T::zero().write();
+        if !is_unset {
+            self.insert(name, now);
+        }
     }
 
     /// Writes an optional field.

@@ -50,9 +50,13 @@ fn an_optional_spec_is_written_only_if_the_program_has_set_it() {
 
     let empty = json!({ "bucket": "", "copies": 0 });
     assert_eq!(Vault::new("a", VaultSpec::default()).to_json()["spec"], empty);
+    assert_eq!(Vault { spec: VaultSpec::default(), ..Vault::default() }.to_json()["spec"], empty);
     assert_eq!(StrictVault::default().to_json()["spec"], empty);
     let whole = json!({ "bucket": "", "copies": 0, "paused": true });
     assert_eq!(Vault { spec: paused(), ..Vault::default() }.to_json()["spec"], whole);
+    let mut changed = Vault::default();
+    changed.spec.paused = Some(true);
+    assert_eq!(changed.to_json()["spec"], whole);
 }
 
 #[test]

@@ -48,6 +48,7 @@ pub mod prelude {
     pub use super::bytes::Bytes;
     pub use super::checker::{Checker, is_zero};
     pub use super::compare::Compare;
+    pub use super::extern_messages::unwrapped;
     pub use super::path::Field;
     pub use super::pattern::Pattern;
     pub use super::rule::Group;
@@ -59,7 +60,8 @@ pub mod prelude {
 pub trait Validate {
     /// Checks all rules, and returns the violations.
     ///
-    /// A valid message causes no allocation, except for the first uses of a pattern, and for `unique` on more than 32 items.
+    /// A valid message causes no allocation, except for the first uses of a pattern, for `unique` on more than 32 items,
+    /// and for wrappers such as `Int32Value` in messages of other crates.
     fn validate(&self) -> Result<(), Violations> {
         let mut checker = checker::Checker::default();
         self.check(&mut checker);

@@ -42,5 +42,6 @@ fn validation() {
         .include("../validation/protos")
         .include("../protos")
         .extern_package("rules", "::counterpart_interop_tests::validation::rules::types::rules")
+        .extern_package("configured", "crate::extern_messages::configured")
         .compile();
 }

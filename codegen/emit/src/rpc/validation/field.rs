@@ -1,6 +1,8 @@
 //! The checks of one field.
 
-use counterpart_model::rpc::{Cardinality, Field, FieldKind, FieldRules, Message, Nested, Scalar, ValueRules};
+use counterpart_model::rpc::{
+    Cardinality, Field, FieldKind, FieldRules, Message, Nested, RuleGroup, Scalar, ValueRules,
+};
 
 use super::is_missing;
 use super::rule::{self, Patterns, pascal};
@@ -23,10 +25,13 @@ impl FieldPrinter<'_> {
         }
         if rules.checks_value() {
             self.sheet.line(self.binding());
-            self.value(&rules.value);
-            self.elements("at.keys(value.keys()", &rules.keys);
+            let kind = &self.field.kind;
+            self.value(kind, &rules.value);
+            if let Cardinality::Map(key) = self.field.cardinality {
+                self.elements("at.keys(value.keys()", &FieldKind::Scalar(key), &rules.keys);
+            }
             let is_map = matches!(self.field.cardinality, Cardinality::Map(_));
-            self.elements(if is_map { "at.values(value" } else { "at.items(value" }, &rules.elements);
+            self.elements(if is_map { "at.values(value" } else { "at.items(value" }, kind, &rules.elements);
         }
         self.sheet.close("});");
     }
@@ -57,14 +62,20 @@ impl FieldPrinter<'_> {
         }
     }
 
-    fn value(&mut self, rules: &ValueRules) {
+    fn value(&mut self, kind: &FieldKind, rules: &ValueRules) {
+        if let FieldKind::Message(wrapper) = kind
+            && !rust_type::is_generated(&self.message.name)
+            && rules.rules.iter().any(|rule| matches!(rule.group, RuleGroup::Scalar(_)))
+        {
+            self.sheet.line(format!("let value = &unwrapped::<{}>(value);", wrapper.rust));
+        }
         if rules.skip_zero {
             self.sheet.line("if is_zero(value) { return; }");
         }
         for rule in &rules.rules {
             self.sheet.code(rule::call(rule, self.patterns));
         }
-        let message = match &self.field.kind {
+        let message = match kind {
             // With the type, a `Box` around the value is dereferenced.
             FieldKind::Message(name) if !rust_type::is_generated(name) => format!("&Extern::<{}>(value)", name.rust),
             _ => "value".to_owned(),
@@ -76,10 +87,10 @@ impl FieldPrinter<'_> {
         }
     }
 
-    fn elements(&mut self, call: &str, rules: &ValueRules) {
+    fn elements(&mut self, call: &str, kind: &FieldKind, rules: &ValueRules) {
         if !rules.is_empty() {
             self.sheet.open_unbroken(format!("{call}, |at, value| {{"));
-            self.value(rules);
+            self.value(kind, rules);
             self.sheet.close("});");
         }
     }

@@ -34,7 +34,9 @@ where
 /// The message of a panic is left to the panic hook. Plugins send their log to the host, and their hook omits the
 /// message because it can contain secrets.
 fn aborted<E: MethodError>(call: &Call, error: &JoinError) -> E {
-    tracing::error!(operation = call.method().operation, panicked = error.is_panic(), "the handler was aborted");
+    let (operation, panicked) = (call.method().operation, error.is_panic());
+    // Users' filters name this target, so it does not follow the path of the module.
+    tracing::error!(target: "counterpart_grpc::handler", operation, panicked, "the handler was aborted");
     runtime_error("INTERNAL", "internal error", E::METHOD.effect.interrupted_outcome())
 }
 

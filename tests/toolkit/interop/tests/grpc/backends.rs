@@ -1,6 +1,5 @@
 //! What callers and logs see of an error that a handler got from another call.
 
-use counterpart_grpc::__private::ClientCodec;
 use counterpart_interop_tests::services::grpc::{self, Call, CallError, Code, Failure, Sender, Status};
 use counterpart_interop_tests::services::shop::{self, GetError, ListError};
 use counterpart_interop_tests::services::types::shop::v1::Item;
@@ -8,6 +7,7 @@ use http::uri::PathAndQuery;
 use tonic::Request;
 use tonic::service::Routes;
 use tonic::transport::Channel;
+use tonic_prost::ProstCodec;
 
 use crate::shop::{item, serve};
 
@@ -40,7 +40,7 @@ struct Front(Channel);
 impl shop::PartialHandlers for Front {
     async fn get(&self, _: Call, request: Item) -> Result<Item, Failure<GetError>> {
         let (ours, mut plain) = (shop::Client::new(self.0.clone()), tonic::client::Grpc::new(self.0.clone()));
-        let (path, codec) = (PathAndQuery::from_static, ClientCodec::<Item, Item>::default());
+        let (path, codec) = (PathAndQuery::from_static, ProstCodec::<Item, Item>::default());
         match request.count {
             TONIC => {
                 plain.ready().await?;

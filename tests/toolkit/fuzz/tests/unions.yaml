@@ -2,7 +2,8 @@ openapi: 3.1.0
 info: { title: Unions, version: 1.0.0 }
 components:
   schemas:
-    Integer: { type: integer, minimum: -9223372036854775808, maximum: 9223372036854775807 }
+    # 32 bits, because the oracle rounds a number such as `9223372036854775806E+0`.
+    Integer: { type: integer, minimum: -2147483648, maximum: 2147483647 }
     # Every variant matches every object of the others.
     Layout:
       anyOf:

@@ -17,8 +17,8 @@ macro_rules! branches {
     )* };
 }
 branches! {
-    Row: "children" Layout, "gap" i64;
-    Grid: "children" Layout, "columns" i64;
+    Row: "children" Layout, "gap" i32;
+    Grid: "children" Layout, "columns" i32;
     Section: "children" Mixed, "text" String;
 }
 object! {
@@ -46,13 +46,13 @@ untagged_union! {
 object! {
     pub struct Sum, open {
         pub terms: Vec<Expression> = required "terms" items(0, usize::MAX),
-        pub offset: i64 = required "offset" i64(i64::MIN, i64::MAX),
+        pub offset: i32 = required "offset" i32(i32::MIN, i32::MAX),
     }
 }
 object! {
     pub struct Product, open {
         pub terms: Vec<Expression> = required "terms" items(0, usize::MAX),
-        pub factor: i64 = required "factor" i64(i64::MIN, i64::MAX),
+        pub factor: i32 = required "factor" i32(i32::MIN, i32::MAX),
     }
 }
 untagged_union! {
@@ -65,7 +65,7 @@ macro_rules! wide {
         const PROPERTIES: &[&str] = &[$($property),*];
         $(object! {
             pub struct $name, open {
-                pub numbers: Option<Vec<i64>> = optional $property value_if,
+                pub numbers: Option<Vec<i32>> = optional $property value_if,
             }
         })*
         untagged_union! {
@@ -109,7 +109,8 @@ fn small_bodies_agree_with_their_schemas() {
 
 #[test]
 fn large_trees_keep_their_properties() {
-    let extents = [Extent { depth: 60, width: 1 }, Extent { depth: 5, width: 3 }, Extent { depth: 1, width: 500 }];
+    // The time of the oracle doubles with each level of a `oneOf`, so the tests of the runtime have the deeper trees.
+    let extents = [Extent { depth: 12, width: 1 }, Extent { depth: 5, width: 3 }, Extent { depth: 1, width: 500 }];
     for tree in trees() {
         assert_no_difference(&compare_large(tree, &document(), &extents, seed()));
     }

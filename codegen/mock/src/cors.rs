@@ -1,9 +1,9 @@
 //! Cross-origin requests. Pages on this machine may call the mock; a site that the developer visits may not.
 
-use std::net::IpAddr;
 use std::str::FromStr;
 
 use axum::body::Body;
+use counterpart_formats::ip_address::is_loopback;
 use http::header::{
     ACCESS_CONTROL_ALLOW_CREDENTIALS, ACCESS_CONTROL_ALLOW_HEADERS, ACCESS_CONTROL_ALLOW_METHODS,
     ACCESS_CONTROL_ALLOW_ORIGIN, ACCESS_CONTROL_EXPOSE_HEADERS, ACCESS_CONTROL_REQUEST_HEADERS,
@@ -90,6 +90,6 @@ impl Access {
 fn is_local(origin: &str) -> bool {
     let Ok(uri) = origin.parse::<Uri>() else { return false };
     let host = uri.host().filter(|_| uri.scheme().is_some()).unwrap_or_default();
-    let is_loopback = host.trim_matches(['[', ']']).parse().is_ok_and(|address: IpAddr| address.is_loopback());
-    is_loopback || host == "localhost" || host.ends_with(".localhost")
+    // Browsers resolve names below `localhost` themselves.
+    is_loopback(host) || host.ends_with(".localhost")
 }

@@ -3,12 +3,12 @@
 use std::error::Error;
 use std::fmt::Write as _;
 use std::io::{BufRead, BufReader, Read, Write as _};
-use std::net::IpAddr;
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
 use counterpart_diagnostic::render::escape;
+use counterpart_formats::ip_address::is_loopback;
 use reqwest::blocking;
 use reqwest::header::{CONTENT_TYPE, HeaderName, HeaderValue};
 use reqwest::{Method, Url, redirect, retry};
@@ -312,9 +312,7 @@ fn build(base: &Url, timeout: Duration) -> reqwest::Result<blocking::Client> {
     let once = retry::never().max_retries_per_request(0);
     let agent = concat!("counterpart-conform/", env!("CARGO_PKG_VERSION"));
     let builder = blocking::Client::builder().redirect(redirect::Policy::none()).retry(once).user_agent(agent);
-    let host = base.host_str().unwrap_or_default().trim_matches(['[', ']']);
-    let is_local = host == "localhost" || host.parse().is_ok_and(|address: IpAddr| address.is_loopback());
-    let builder = if is_local { builder.no_proxy() } else { builder };
+    let builder = if base.host_str().is_some_and(is_loopback) { builder.no_proxy() } else { builder };
     // Only `https` needs certificates. Reading those of the operating system takes time, and many containers have none.
     let builder = if base.scheme() == "https" { builder } else { builder.tls_certs_only([]) };
     // Many servers close the connection after an invalid request, which must not be blamed on the next one.

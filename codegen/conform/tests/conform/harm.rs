@@ -279,6 +279,11 @@ fn a_job_with_the_name_of_the_example_survives() {
 }
 
 #[test]
+fn an_update_avoids_the_names_by_which_the_creation_selects() {
+    check(Model { key: "ticker", ..Model::PLAIN }, 1);
+}
+
+#[test]
 fn existing_data_survives_on_every_kind_of_server() {
     let mut random = Random::new(seed());
     for _ in 0..sample_or_all(8, 200) {

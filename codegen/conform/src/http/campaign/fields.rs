@@ -109,7 +109,7 @@ impl<'c> Campaign<'c> {
             let is_top = field.spot.pointer.matches('/').count() <= usize::from(is_body(draft, &field.spot));
             field.kind = match guess {
                 Kind::Id if is_top && index < present => Kind::Id,
-                _ if self.subjects[at].roles.get(&field.place) == Some(&Role::Selects) => Kind::Name,
+                _ if self.role(at, field) == Some(Role::Selects) => Kind::Name,
                 // Such as `"email": true`.
                 _ if field.value.is_boolean() && field.ty.is_none() => Kind::Other,
                 Kind::Id | Kind::Name => Kind::Name,
@@ -194,7 +194,7 @@ impl<'c> Campaign<'c> {
     pub(super) fn is_risky_name(&self, at: usize, draft: &Draft<'c>, field: &Field) -> bool {
         field.kind == Kind::Name
             && !self.is_intended(draft, field)
-            && !self.is_inert(at, field)
+            && self.role(at, field) != Some(Role::Inert)
             && !self.is_unique(draft, field)
     }
 
@@ -214,11 +214,11 @@ impl<'c> Campaign<'c> {
     }
 
     /// An update is taken to treat a field like the operation that creates its resource.
-    fn is_inert(&self, at: usize, field: &Field) -> bool {
+    fn role(&self, at: usize, field: &Field) -> Option<Role> {
         let operation = self.subjects[at].operation;
         let path = item_paths(operation).pop().filter(|_| operation.method != Method::Post);
         let creator = path.and_then(|path| self.creators.get(&path.template).copied());
-        self.subjects[creator.unwrap_or(at)].roles.get(&field.place) == Some(&Role::Inert)
+        self.subjects[creator.unwrap_or(at)].roles.get(&field.place).copied()
     }
 
     /// Whether the request lacks a field that selects the resource, so that the server may choose one by itself.

@@ -211,7 +211,7 @@ fn without_a_tag_the_variants_that_do_not_require_it_are_tried() {
 #[test]
 fn a_variant_does_not_see_a_tag_that_it_does_not_declare() {
     let schemas = "T: { oneOf: [@Cat, @Dog], discriminator: { propertyName: kind } },
-        Cat: { type: object, additionalProperties: false, maxProperties: 1, properties: { lives: { type: integer }, cub: @Cat } },
+        Cat: { type: object, additionalProperties: { type: integer }, properties: { cub: @Cat } },
         Dog: { type: object, required: [name], properties: { name: { type: string } } }";
     let values = [json!({ "kind": "Cat", "lives": 9 }), json!({ "kind": "Cat", "cub": { "kind": "Cat" } })];
     assert_eq!(verdicts(schemas, values).map(|found| found.is_ok()), [true, false]);

@@ -321,3 +321,18 @@ fn a_union_can_be_its_own_variant() {
     let requests = record(&format!("{paths}\n{components}"), all(), accept).requests;
     assert!(requests.iter().any(|request| request.json().is_string()));
 }
+
+#[test]
+fn a_value_with_the_separator_of_its_segment_is_no_fault() {
+    let document = "paths: { '/{page}.{format}': { get: {
+        parameters: [
+            { name: page, in: path, required: true, schema: { type: integer } },
+            { name: format, in: path, required: true, schema: { type: string } } ],
+        responses: { '204': { description: Found. }, '404': { description: None. } } } } }";
+    let recording = record(document, all(), |request| {
+        let has_page = request.target[1..].split_once('.').is_some_and(|(page, _)| page.parse::<i64>().is_ok());
+        Reply::empty(if has_page && request.method == "GET" { 204 } else { 404 })
+    });
+    assert!(recording.requests.iter().any(|request| request.target.starts_with("/1.5.")));
+    assert_eq!(recording.complaints, "");
+}

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use counterpart_model::{Content, Place, Status};
+use counterpart_model::{Content, PathPart, Place, Status};
 use serde_json::Value;
 
 use super::Campaign;
@@ -115,7 +115,7 @@ impl<'c> Campaign<'c> {
         let expectation = match (validator.check(&input.ty, &value), intent) {
             (_, Intent::Beyond) => Expectation::Declared,
             (Err(_), Intent::Promised | Intent::Implied | Intent::Unusual) => return None,
-            _ if is_ambiguous => Expectation::Declared,
+            _ if is_ambiguous || has_separator(base, input, &value) => Expectation::Declared,
             (Err(_), _) if is_text && has_valid_reading(validator, &input.ty, &value, &pointer) => {
                 Expectation::Declared
             }
@@ -156,6 +156,13 @@ impl<'c> Campaign<'c> {
         }
         probes
     }
+}
+
+/// Whether a server may divide a segment of the path in another way, as for the page `1.5` in `/{page}.{format}`.
+fn has_separator(base: &Draft<'_>, input: &Input<'_>, value: &Value) -> bool {
+    let Some(text) = scalar(value).filter(|_| input.is_in(Place::Path)) else { return false };
+    let mut triples = base.layout.operation.path.segments.iter().flat_map(|segment| segment.parts.windows(3));
+    triples.any(|parts| matches!(parts, [_, PathPart::Literal(separator), _] if text.contains(separator.as_str())))
 }
 
 /// The request without an input.

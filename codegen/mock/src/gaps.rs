@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::fmt;
 
-use counterpart_diagnostic::codes::{lower, operation};
+use counterpart_diagnostic::codes::{load, lower, operation};
 use counterpart_diagnostic::render::escape;
 use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, Severity, Sources, Span};
 use counterpart_document::load::Node;
@@ -82,6 +82,7 @@ pub(crate) fn omissions(gaps: &[Gap], found: &Diagnostics, sources: &Sources) ->
     of(Severity::Skipped)
         .chain(of(Severity::Unsupported).filter(|diagnostic| NOTICEABLE.contains(&diagnostic.code)))
         .filter(|diagnostic| seen.insert(diagnostic.message.as_str()))
+        .chain(found.iter().filter(|diagnostic| diagnostic.code == load::OVERLAY_TARGET))
         .map(|diagnostic| with_line(diagnostic, sources))
         .filter(|omission| gaps.iter().all(|gap| gap.reason != *omission))
         .collect()

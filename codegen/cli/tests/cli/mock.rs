@@ -80,6 +80,7 @@ actions:
         get:
           responses:
             '200': { description: '', content: { application/json: { schema: { $ref: '#/components/schemas/Dog' } } } }
+  - { target: $.pahts, remove: true }
 ";
     let (document, overlay) = (file("mock-nswag.yaml", &document), file("mock-nswag-overlay.yaml", overlay));
     let mut program = Program::start(mock(&document, "0").arg("--overlay").arg(&overlay));
@@ -90,6 +91,11 @@ actions:
     assert_eq!(output.status.code(), Some(0), "{output:?}");
     let report: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
     assert_eq!(report["coverage"]["operations"][0]["succeeded"], true, "{report}");
+    program.end();
+    let log = std::io::read_to_string(program.stderr.take().unwrap()).unwrap();
+    for printed in [log, report.to_string()] {
+        assert!(printed.contains("`target` selects nothing") && printed.contains("overlay.yaml:10"), "{printed}");
+    }
 }
 
 #[test]

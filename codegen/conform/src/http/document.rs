@@ -3,9 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use counterpart_build::LoadedDocument;
-use counterpart_diagnostic::{Severity, render};
+use counterpart_diagnostic::{Severity, codes, render};
 use counterpart_document::load::{Disk, Files};
-use counterpart_document::resolve::Resolver;
 use counterpart_model::Contract;
 
 use super::hints::Hints;
@@ -22,7 +21,7 @@ pub struct Document {
 impl Document {
     /// Reads a document, YAML or JSON, with the files that it refers to. The error explains what is wrong with them.
     pub fn read(path: &Path) -> Result<Self, String> {
-        Self::load(path, &[], &Disk, |_, _| ()).map(|(document, ())| document)
+        Self::load(path, &[], &Disk, |_| ()).map(|(document, ())| document)
     }
 
     /// Like [`read`](Self::read), and also returns the examples and links for [`Plan::hints`](super::Plan::hints).
@@ -32,23 +31,23 @@ impl Document {
 
     /// Like [`read_with_hints`](Self::read_with_hints), and applies files in the format OpenAPI Overlay, in their order.
     pub fn read_with_overlays(path: &Path, overlays: &[PathBuf]) -> Result<(Self, Hints), String> {
-        Self::load(path, overlays, &Disk, Hints::collect)
+        Self::load(path, overlays, &Disk, hints)
     }
 
     /// Parses the text of a document that refers to no other file.
     pub fn parse(text: &str) -> Result<Self, String> {
         let files = |_: &Path| Ok(text.as_bytes().to_vec());
-        Self::load("openapi.yaml".as_ref(), &[], &files, |_, _| ()).map(|(document, ())| document)
+        Self::load("openapi.yaml".as_ref(), &[], &files, |_| ()).map(|(document, ())| document)
     }
 
     /// Like [`parse`](Self::parse), and also returns the examples and links for [`Plan::hints`](super::Plan::hints).
     pub fn parse_with_hints(text: &str) -> Result<(Self, Hints), String> {
-        Self::load("openapi.yaml".as_ref(), &[], &|_: &Path| Ok(text.as_bytes().to_vec()), Hints::collect)
+        Self::load("openapi.yaml".as_ref(), &[], &|_: &Path| Ok(text.as_bytes().to_vec()), hints)
     }
 
     fn load<T>(path: &Path, overlays: &[PathBuf], files: &dyn Files, extract: Extract<T>) -> Result<(Self, T), String> {
         let loaded = LoadedDocument::read(path, overlays, files)?;
-        let extracted = extract(&loaded.resolver(), &loaded.contract);
+        let extracted = extract(&loaded);
         let skipped = loaded.diagnostics.iter().filter(|found| found.severity == Severity::Skipped);
         let skipped = skipped.map(|found| render::escape(&found.message).into_owned()).collect();
         Ok((Self { contract: loaded.contract, skipped }, extracted))
@@ -56,4 +55,12 @@ impl Document {
 }
 
 /// Reads parts of the document that are not in the model.
-type Extract<T> = fn(&Resolver<'_>, &Contract) -> T;
+type Extract<T> = fn(&LoadedDocument) -> T;
+
+fn hints(loaded: &LoadedDocument) -> Hints {
+    let mut hints = Hints::collect(&loaded.resolver(), &loaded.contract);
+    // Other warnings are for the author of the document, who runs `counterpart check`.
+    let idle = loaded.diagnostics.iter().filter(|found| found.code == codes::load::OVERLAY_TARGET);
+    hints.warnings = idle.map(|found| render::text_of(found, &loaded.sources, render::Style::Plain)).collect();
+    hints
+}

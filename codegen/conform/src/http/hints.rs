@@ -17,6 +17,8 @@ pub struct Hints {
     examples: HashMap<Span, Vec<Value>>,
     read_only: HashSet<Span>,
     pub(super) links: Vec<Link>,
+    /// About the actions of overlays that have no effect.
+    pub(super) warnings: Vec<String>,
 }
 
 /// An entry of `links`. Operations are indices into those of the contract.

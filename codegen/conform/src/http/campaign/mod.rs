@@ -80,6 +80,9 @@ impl Plan {
             let message = "the time limit was reached, so some requests were not sent, and test data may be left";
             report.add(check("run", Outcome::Warn, message.to_owned()));
         }
+        for warning in &self.hints.warnings {
+            report.add(check("document", Outcome::Warn, warning.trim_end().to_owned()));
+        }
         for reason in &document.skipped {
             report.add(check("document", Outcome::Skip, format!("an operation is not checked: {reason}")));
         }

@@ -2,6 +2,7 @@
 
 mod guard;
 mod harm;
+mod mock;
 mod requests;
 mod server;
 mod shop;

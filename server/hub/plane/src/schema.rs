@@ -41,6 +41,14 @@ pub(crate) struct Findings {
     pass: Pass,
 }
 
+/// The position of a value in an object.
+#[derive(Clone, Copy)]
+struct At<'a> {
+    path: &'a str,
+    /// The value that an update replaces.
+    old: Option<&'a Value>,
+}
+
 impl Findings {
     fn report(&mut self, reason: &str, path: &str, message: &str) {
         self.causes.push(cause(reason, path, message));
@@ -58,10 +66,7 @@ impl Schema {
         let mut open = vec![&root, &name];
         while let Some(schema) = open.pop() {
             if let Some(pattern) = schema["pattern"].as_str() {
-                let invalid = |error: regex::Error| cause("Invalid", "spec.versions", &error.to_string());
-                // Admission refuses a pattern that Go rejects, but a stored definition with one has to be served.
-                let translated = re2::translate(pattern).unwrap_or_else(|_| pattern.to_owned());
-                let regex = RegexBuilder::new(&translated).size_limit(1 << 20).build().map_err(invalid)?;
+                let regex = compile(pattern).map_err(|error| cause("Invalid", "spec.versions", &error.to_string()))?;
                 patterns.insert(pattern.to_owned(), regex);
             }
             open.extend(schema["properties"].members().map(|(_, property)| property));
@@ -74,6 +79,14 @@ impl Schema {
     /// Drops unknown fields and nulls that are not allowed, adds defaults, and validates the result.
     pub(crate) fn complete(&self, value: &mut Value) -> Findings {
         self.run(Pass::Complete, value, &self.root, "")
+    }
+
+    /// Like [`Self::complete`], but a part that is the same as in the `old` object may be invalid. Kubernetes calls this
+    /// ratcheting. Without it, a stricter schema would block every update of an object, even the removal of a finalizer.
+    pub(crate) fn complete_update(&self, new: &mut Value, old: &Value) -> Findings {
+        let mut findings = Findings::default();
+        self.visit(new, &self.root, At { path: "", old: Some(old) }, &mut findings);
+        findings
     }
 
     /// Drops unknown fields, and returns a warning for each.
@@ -95,11 +108,20 @@ impl Schema {
 
     fn run(&self, pass: Pass, value: &mut Value, schema: &Value, path: &str) -> Findings {
         let mut findings = Findings { pass, ..Findings::default() };
-        self.visit(value, schema, path, &mut findings);
+        self.visit(value, schema, At { path, old: None }, &mut findings);
         findings
     }
 
-    fn visit(&self, value: &mut Value, schema: &Value, path: &str, findings: &mut Findings) {
+    fn visit(&self, value: &mut Value, schema: &Value, at: At<'_>, findings: &mut Findings) {
+        let known = findings.causes.len();
+        self.visit_value(value, schema, at, findings);
+        if findings.causes.len() > known && at.old == Some(&*value) {
+            findings.causes.truncate(known);
+        }
+    }
+
+    fn visit_value(&self, value: &mut Value, schema: &Value, at: At<'_>, findings: &mut Findings) {
+        let path = at.path;
         if !schema.is_object() || value.is_null() && schema["nullable"] == true {
             return;
         }
@@ -108,24 +130,35 @@ impl Schema {
             return findings.report("TypeInvalid", path, &format!("must be of type {}", schema["type"].text()));
         }
         if let Value::Object(members) = value {
-            self.visit_object(members, schema, path, findings);
+            self.visit_object(members, schema, at, findings);
         }
         for (keyword, rule) in schema.members().filter(|_| is_validating) {
             if let Some(reason) = self.violation(value, keyword, schema) {
                 findings.report(reason, path, &format!("must satisfy `{keyword}: {rule}`"));
             }
         }
-        let mut seen = HashSet::new();
-        for (index, item) in value.as_array_mut().into_iter().flatten().enumerate() {
-            let path = format!("{path}[{index}]");
-            if item_step(item, schema).is_some_and(|step| !seen.insert(step)) {
-                findings.report("Duplicate", &path, "must be unique");
-            }
-            self.visit(item, &schema["items"], &path, findings);
+        if let Value::Array(items) = value {
+            self.visit_items(items, schema, at, findings);
         }
     }
 
-    fn visit_object(&self, members: &mut Map<String, Value>, schema: &Value, path: &str, findings: &mut Findings) {
+    fn visit_items(&self, items: &mut [Value], schema: &Value, at: At<'_>, findings: &mut Findings) {
+        // Only the keys of a map show which item replaces which.
+        let old = at.old.filter(|_| schema["x-kubernetes-list-type"] == "map").map_or(&[][..], Value::items);
+        let old: HashMap<_, _> = old.iter().map(|item| (item_step(item, schema), item)).collect();
+        let mut seen = HashSet::new();
+        for (index, item) in items.iter_mut().enumerate() {
+            let (path, step) = (format!("{}[{index}]", at.path), item_step(item, schema));
+            let old = old.get(&step).copied();
+            if step.is_some_and(|step| !seen.insert(step)) {
+                findings.report("Duplicate", &path, "must be unique");
+            }
+            self.visit(item, &schema["items"], At { path: &path, old }, findings);
+        }
+    }
+
+    fn visit_object(&self, members: &mut Map<String, Value>, schema: &Value, at: At<'_>, findings: &mut Findings) {
+        let path = at.path;
         let join = |name: &str| if path.is_empty() { name.to_owned() } else { format!("{path}.{name}") };
         members.retain(|name, member| match property(schema, name) {
             _ if findings.pass == Pass::Validate => true,
@@ -150,7 +183,8 @@ impl Schema {
             findings.report("Required", &join(name.text()), "is required");
         }
         for (name, member) in members {
-            self.visit(member, property(schema, name), &join(name), findings);
+            let old = at.old.and_then(|old| old.get(name));
+            self.visit(member, property(schema, name), At { path: &join(name), old }, findings);
         }
     }
 
@@ -183,6 +217,12 @@ impl Schema {
         };
         (!is_valid).then_some(reason)
     }
+}
+
+/// Admission refuses a pattern that Go rejects, but a stored definition with one has to be served.
+fn compile(pattern: &str) -> Result<Regex, regex::Error> {
+    let build = |pattern: &str| RegexBuilder::new(pattern).size_limit(1 << 20).build();
+    re2::translate(pattern).ok().and_then(|translated| build(&translated).ok()).map_or_else(|| build(pattern), Ok)
 }
 
 /// The schema of a property, or null if it is not declared.

@@ -20,7 +20,7 @@ impl State {
         let key = change.key();
         let kind = Versions::parse(&new["spec"]).map_err(|cause| change.invalid(&[cause]))?.storage;
         new["spec"]["names"] = kind.names.clone();
-        let mut causes = check_definition(new);
+        let mut causes = check_definition(new, change.old);
         if kind.id() != key.name {
             causes.push(cause("Invalid", "metadata.name", &format!("must be {}", kind.id())));
         }
@@ -51,7 +51,7 @@ pub(super) fn admit_schema(change: Change<'_>, new: &Value) -> Result<(), Failur
         };
         return Err(change.invalid(&[cause("Invalid", "spec", message)]));
     }
-    let mut causes = check_definition(new);
+    let mut causes = check_definition(new, change.old);
     causes.extend(Versions::parse(spec).err());
     let suffix = schema_suffix(&spec["names"]["plural"], &spec["group"]);
     if !change.key().name.strip_suffix(&suffix).is_some_and(is_identifier) {
@@ -65,7 +65,7 @@ pub(super) fn schema_suffix(plural: &Value, group: &Value) -> String {
     format!(".{}.{}", plural.text(), if group.text().is_empty() { "core" } else { group.text() })
 }
 
-fn check_definition(definition: &Value) -> Vec<Value> {
+fn check_definition(definition: &Value, old: &Value) -> Vec<Value> {
     let spec = &definition["spec"];
     let mut causes = check_names(&spec["names"]);
     let group = spec["group"].text();
@@ -86,8 +86,11 @@ fn check_definition(definition: &Value) -> Vec<Value> {
         if !is_identifier(name) || !seen.insert(name) {
             causes.push(cause("Invalid", &format!("spec.versions[{index}].name"), "must be a unique lowercase label"));
         }
-        let path = format!("spec.versions[{index}].schema.openAPIV3Schema");
-        causes.extend(check_structure(version_schema(version), &path));
+        // A stored schema stays acceptable, even if it was admitted under other rules.
+        let schema = version_schema(version);
+        if !old["spec"]["versions"].items().iter().any(|stored| version_schema(stored) == schema) {
+            causes.extend(check_structure(schema, &format!("spec.versions[{index}].schema.openAPIV3Schema")));
+        }
     }
     causes
 }

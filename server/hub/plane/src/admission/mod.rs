@@ -52,7 +52,7 @@ impl State {
         old: &Value,
         new: &mut Value,
     ) -> Result<Vec<String>, Failure> {
-        let (address, mut findings) = (&request.address, scope.kind.schema.complete(new));
+        let (address, mut findings) = (&request.address, scope.kind.schema.complete_update(new, old));
         match request.options.field_validation.as_str() {
             "Strict" if !findings.warnings.is_empty() => {
                 return Err(Failure::bad_request(&findings.warnings.join(", ")));

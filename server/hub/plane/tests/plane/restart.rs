@@ -1,6 +1,6 @@
 //! A control plane with a data file continues where it stopped.
 
-use crate::client::{WORKSPACES, object, path, start};
+use crate::client::{WORKSPACES, object, path, start, with};
 use counterpart_plane::{Plane, Settings};
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::wait::eventually_blocking;
@@ -68,4 +68,51 @@ async fn a_restart_keeps_the_address_and_replaces_the_token() {
     robot.reconnect(&admin).get(200, WORKSPACES).await;
     let export = admin.patch(200, &apply, claims(&["secrets"])).await;
     assert_eq!(export["spec"]["permissionClaims"].as_array().unwrap().len(), 1, "{export}");
+}
+
+#[tokio::test]
+async fn stored_values_that_are_now_invalid_do_not_block_updates() {
+    let folder = tempfile::tempdir().unwrap();
+    let data = folder.path().join("plane.data");
+    let settings = Settings { data: Some(data.clone()), ..Settings::default() };
+    let (plane, admin) = start(settings.clone()).await;
+    let range = json!({"type": "string", "format": "unchecked"});
+    let route = json!({"type": "object", "required": ["id"], "properties": {"id": {"type": "integer"}, "to": range}});
+    let fields = json!({
+        "range": range, "ranges": {"type": "array", "items": range}, "code": {"type": "string", "pattern": "^lower$"},
+        "routes": {"type": "array", "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["id"], "items": route},
+    });
+    let mut spec = crate::client::widgets(Some("openAPIV3Schema"));
+    spec["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"] = fields;
+    let definition = object("CustomResourceDefinition", "widgets.example.com", json!({"spec": spec}));
+    admin.create("root", definition.clone()).await;
+    let spec = json!({"range": "all", "ranges": ["all"], "routes": [{"id": 1, "to": "all"}]});
+    let widget = object("Widget", "one", json!({"spec": spec}));
+    let stored = admin.create("root", widget.clone()).await;
+    plane.stop().await;
+    let file = std::fs::File::open(&data).unwrap();
+    eventually_blocking("the file is unlocked", || file.try_lock().is_ok());
+    file.unlock().unwrap();
+
+    // Earlier releases did not check `cidr`, and admitted patterns that Go rejects.
+    let text = std::fs::read_to_string(&data).unwrap();
+    std::fs::write(&data, text.replace("unchecked", "cidr").replace("^lower$", "(?x) ^lower$")).unwrap();
+
+    let (_plane, admin) = start(settings).await;
+    let one = path("root", &widget);
+    assert_eq!(admin.get(200, &one).await, stored);
+    admin.patch(200, &path("root", &definition), json!({"metadata": {"labels": {"a": "b"}}})).await;
+    admin.patch(200, &format!("{one}/status"), json!({"status": {"phase": "Ready"}})).await;
+    for (code, spec) in [
+        (200, json!({"code": "lower"})),
+        (200, json!({"routes": [{"id": 2, "to": "10.0.0.0/8"}, {"id": 1, "to": "all"}]})),
+        (422, json!({"routes": [{"id": 3, "to": "all"}]})),
+        (422, json!({"ranges": ["all", "10.0.0.0/8"]})),
+        (422, json!({"range": "none"})),
+        (200, json!({"range": "10.0.0.0/8"})),
+        (422, json!({"range": "all"})),
+    ] {
+        admin.patch(code, &one, json!({"spec": spec})).await;
+    }
+    admin.post(422, "root", with(&widget, &json!({"metadata": {"name": "two"}}))).await;
 }

@@ -1,6 +1,9 @@
 //! Checks values in the document, such as defaults, against their schema.
+//!
+//! The verdicts decide what the types are, so `counterpart-values`, which needs finished types, cannot give them. The
+//! module `agreement` of the toolkit's tests compares the two.
 
-use super::facts::{End, Facts};
+use super::facts::{End, Facts, Unevaluated};
 use super::format::{self, Known};
 use super::keywords::Keyword;
 use super::limits::representation;
@@ -30,11 +33,24 @@ impl<'a> SchemaReader<'a> {
         source.nullable && *value == Literal::Null || ValueCheck::new(self).facts_accept(source, value)
     }
 
-    /// Returns `true` if a value satisfies `not` or `if`. Other keywords are not checked, since they rarely affect
-    /// defaults.
+    /// Returns `true` if a value satisfies `not` or `if`. Other keywords are not checked.
     pub(super) fn keyword_accepts(&mut self, node: Node<'a>, keyword: Keyword, value: &Literal) -> bool {
         ValueCheck::new(self).keyword_accepts(node, keyword, value)
     }
+}
+
+/// A property or an item of a value.
+#[derive(Clone, Copy)]
+struct Child<'v> {
+    parent: &'v Literal,
+    key: Key<'v>,
+    value: &'v Literal,
+}
+
+#[derive(Clone, Copy)]
+enum Key<'v> {
+    Name(&'v str),
+    Index(usize),
 }
 
 /// Checks one value.
@@ -93,6 +109,7 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
                 }
             })
             && facts.asserted.iter().all(|(node, keyword)| self.keyword_accepts(*node, *keyword, value))
+            && (!self.typed || facts.unevaluated.iter().all(|found| self.unevaluated_accept(found, value)))
     }
 
     fn keyword_accepts(&mut self, node: Node<'a>, keyword: Keyword, value: &Literal) -> bool {
@@ -103,8 +120,104 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
                 let branch = if self.accepts(condition, value) { "then" } else { "else" };
                 node.get(branch).is_none_or(|branch| self.accepts(branch, value))
             }
+            // Enumerations keep the variants that only the other keywords exclude, since programs may name them.
+            _ if !self.typed => true,
+            Keyword::Contains => self.contains_accepts(node, value),
+            _ => node.get(keyword.name()).is_none_or(|dependencies| self.dependencies_accept(dependencies, value)),
+        }
+    }
+
+    fn contains_accepts(&mut self, node: Node<'a>, value: &Literal) -> bool {
+        let (Some(schema), Literal::Array(items)) = (node.get("contains"), value) else { return true };
+        let count = items.iter().filter(|item| self.accepts(schema, item)).count() as u64;
+        let limit = |name| node.get(name).and_then(Node::as_u64);
+        // Without fuel, every item counts.
+        count >= limit("minContains").unwrap_or(1)
+            && (self.fuel == 0 || limit("maxContains").is_none_or(|max| count <= max))
+    }
+
+    /// For `dependentRequired`, `dependentSchemas`, and `dependencies`, which combines them.
+    fn dependencies_accept(&mut self, dependencies: Node<'a>, value: &Literal) -> bool {
+        let Literal::Object(members) = value else { return true };
+        let has = |name: &str| members.iter().any(|(member, _)| member == name);
+        dependencies.members().filter(|one| has(one.name)).all(|one| {
+            if one.value.is_array() {
+                one.value.items().filter_map(Node::as_str).all(has)
+            } else {
+                self.accepts(one.value, value)
+            }
+        })
+    }
+
+    fn unevaluated_accept(&mut self, found: &Unevaluated<'a>, parent: &Literal) -> bool {
+        let mut accepts = |key: Key<'_>, value: &Literal| {
+            self.evaluates(found.owner, found, Child { parent, key, value }) || self.accepts(found.schema, value)
+        };
+        match (found.keyword, parent) {
+            (Keyword::UnevaluatedProperties, Literal::Object(members)) => {
+                members.iter().all(|(name, value)| accepts(Key::Name(name), value))
+            }
+            (Keyword::UnevaluatedItems, Literal::Array(items)) => {
+                items.iter().enumerate().all(|(index, item)| accepts(Key::Index(index), item))
+            }
             _ => true,
         }
+    }
+
+    /// Whether a keyword other than `asking` applies to a child, in a schema or in those of its branches that hold.
+    fn evaluates(&mut self, schema: Node<'a>, asking: &Unevaluated<'a>, child: Child<'_>) -> bool {
+        if !matches!(schema.kind(), Kind::Object) {
+            return false;
+        }
+        if self.depth >= DEEPEST || self.fuel == 0 {
+            return true;
+        }
+        self.fuel -= 1;
+        self.depth += 1;
+        let facts = self.reader.facts(schema);
+        let evaluates = facts.unevaluated.iter().any(|other| other.keyword == asking.keyword && other != asking)
+            || self.covers(&facts, child)
+            || self.branches(&facts, child.parent).into_iter().any(|branch| self.evaluates(branch, asking, child));
+        self.depth -= 1;
+        evaluates
+    }
+
+    fn covers(&mut self, facts: &Facts<'a>, child: Child<'_>) -> bool {
+        match child.key {
+            Key::Name(name) => facts.object.parts.iter().any(|part| {
+                part.additional.is_some()
+                    || part.covers.iter().any(|cover| {
+                        cover.get(name).is_some()
+                            || cover.patterned().any(|member| self.reader.patterns.is_match(member.name, name))
+                    })
+            }),
+            Key::Index(index) => {
+                let mut contained = facts.asserted.iter().filter_map(|(node, _)| node.get("contains"));
+                facts.array.parts.iter().any(|part| part.rest.is_some() || index < part.prefix.len())
+                    || contained.any(|schema| self.accepts(schema, child.value))
+            }
+        }
+    }
+
+    /// The variants, conditions and dependent schemas that apply to a value.
+    fn branches(&mut self, facts: &Facts<'a>, value: &Literal) -> Vec<Node<'a>> {
+        let mut branches: Vec<Node<'a>> = facts.unions.iter().flat_map(|union| union.variants.items()).collect();
+        branches.retain(|variant| self.accepts(*variant, value));
+        for (node, keyword) in &facts.asserted {
+            let Some(argument) = node.get(keyword.name()) else { continue };
+            match (*keyword, value) {
+                (Keyword::If, _) if self.accepts(argument, value) => {
+                    branches.push(argument);
+                    branches.extend(node.get("then"));
+                }
+                (Keyword::If, _) => branches.extend(node.get("else")),
+                (Keyword::DependentSchemas | Keyword::Dependencies, Literal::Object(members)) => {
+                    branches.extend(members.iter().filter_map(|(name, _)| argument.get(name)));
+                }
+                _ => {}
+            }
+        }
+        branches
     }
 
     fn limits_accept(&mut self, facts: &Facts<'a>, value: &Literal) -> bool {
@@ -152,6 +265,11 @@ impl<'r, 'a> ValueCheck<'r, 'a> {
             && object.min.is_none_or(|min| count >= min)
             && object.max.is_none_or(|max| count <= max)
             && members.iter().all(|(name, value)| self.member_accepts(facts, name, value))
+            && (!self.typed || members.iter().all(|(name, _)| self.name_accepts(facts, name)))
+    }
+
+    fn name_accepts(&mut self, facts: &Facts<'a>, name: &str) -> bool {
+        facts.object.names.iter().all(|schema| self.accepts(*schema, &Literal::String(name.to_owned())))
     }
 
     fn member_accepts(&mut self, facts: &Facts<'a>, name: &str, value: &Literal) -> bool {

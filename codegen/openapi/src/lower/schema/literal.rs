@@ -1,6 +1,7 @@
 //! Values in the document, such as defaults and the values of `enum`.
 
 use counterpart_document::load::{Kind, Node};
+use counterpart_formats::decimal::Decimal;
 use counterpart_model::Literal;
 
 /// The value of a node.
@@ -31,6 +32,9 @@ pub(super) fn equal(left: &Literal, right: &Literal) -> bool {
         (Literal::Number(left), Literal::Number(right)) => {
             left == right
                 || matches!((left.parse::<f64>(), right.parse::<f64>()), (Ok(left), Ok(right)) if left.total_cmp(&right).is_eq())
+        }
+        (Literal::Integer(integer), Literal::Number(text)) | (Literal::Number(text), Literal::Integer(integer)) => {
+            Decimal::try_parse(text) == Some(Decimal::from(*integer))
         }
         (Literal::Array(left), Literal::Array(right)) => {
             left.len() == right.len() && left.iter().zip(right).all(|(left, right)| equal(left, right))

@@ -2,6 +2,7 @@
 
 use super::accept::formats_accept;
 use super::facts::{All, Cover, Facts, ObjectPart};
+use super::type_set::TypeSet;
 use super::values::{quoted, quoting_advice};
 use super::{Hint, SchemaReader, Schemas, docs, origin};
 use crate::lower::names::{Claim, Scope};
@@ -157,7 +158,9 @@ impl<'a> SchemaReader<'a> {
         let node = facts.notes.default?;
         let value = super::literal(node);
         let null = value == Literal::Null && self.admits_null(facts);
-        if null || self.all_hold(all, &value) && formats_accept(facts, &value) {
+        // A schema with `properties` and without `type` allows a number, but its struct does not.
+        let has_type = facts.effective().meets(TypeSet::of(&value));
+        if null || has_type && self.all_hold(all, &value) && formats_accept(facts, &value) {
             return Some(value);
         }
         let value = quoted(&value);

@@ -340,7 +340,7 @@ fn ledger(layout: Layout) -> Vec<File> {
 }
 
 /// Writes a file, unless it has the text already: then cargo need not compile the crate again.
-fn put(path: &Path, text: &str) {
+pub(crate) fn put(path: &Path, text: &str) {
     if std::fs::read_to_string(path).is_ok_and(|present| present == text) {
         return;
     }

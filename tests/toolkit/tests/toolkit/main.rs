@@ -1,5 +1,6 @@
 //! Tests of the generator as a whole.
 
+mod agreement;
 mod build_script;
 mod codes;
 #[cfg(feature = "compile-tests")]

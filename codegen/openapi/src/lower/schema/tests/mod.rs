@@ -9,7 +9,6 @@ mod defaults;
 mod enums;
 mod hostile;
 mod keywords;
-mod meaning;
 mod objects;
 mod recursion;
 mod references;

@@ -99,10 +99,17 @@ impl Sample {
 
     /// Runs the commands of a recording, which print JSON values.
     pub fn check_commands(&self, recording: &str) {
+        self.check_adjusted_commands(recording, |_| {});
+    }
+
+    /// Like [`Self::check_commands`], but `adjust` first changes what each command prints.
+    pub fn check_adjusted_commands(&self, recording: &str, adjust: fn(&mut Value)) {
         for (line, recorded) in self.recording(recording) {
             let text = self.run(&line);
             let values = serde_json::Deserializer::from_str(&text).into_iter::<Value>().map(Result::unwrap);
-            assert_eq!(difference(&recorded, &values.collect()), None, "{line}");
+            let mut present = values.collect();
+            adjust(&mut present);
+            assert_eq!(difference(&recorded, &present), None, "{line}");
         }
     }
 

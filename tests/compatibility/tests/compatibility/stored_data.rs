@@ -66,10 +66,11 @@ fn imported(name: &str, program: &str) -> Sample {
 
 /// An export has what no other command shows, such as the digests of secrets and the data of providers.
 fn check_state(sample: &Sample, program: &str) {
-    sample.check_commands("commands.tsv");
+    sample.check_adjusted_commands("commands.tsv", drop_imports);
     sample.run(&format!("{program} state export present.json"));
     let read = |file| {
         let mut subjects = serde_json::from_str::<Value>(&sample.read(file)).unwrap()["subjects"].take();
+        drop_imports(&mut subjects);
         // An import gives new numbers to the entries of the history.
         for subject in subjects.as_object_mut().unwrap().values_mut() {
             subject["journal"].as_array_mut().unwrap().iter_mut().for_each(|entry| entry["id"] = Value::Null);
@@ -77,6 +78,18 @@ fn check_state(sample: &Sample, program: &str) {
         subjects
     };
     assert_eq!(difference(&read("export.json"), &read("present.json")), None);
+}
+
+/// An import adds an entry to the history, which the recordings from before it cannot have.
+fn drop_imports(value: &mut Value) {
+    match value {
+        Value::Array(items) => {
+            items.retain(|item| item["action"] != "state import" && item["operation"] != "state import");
+            items.iter_mut().for_each(drop_imports);
+        }
+        Value::Object(properties) => properties.values_mut().for_each(drop_imports),
+        _ => {}
+    }
 }
 
 #[tokio::test]
@@ -138,6 +151,10 @@ fn plugin_lock_files() {
 fn plugin_state() {
     let sample = Sample::open("f3c8d93", "plugins");
     sample.check_commands("commands.tsv");
+    // This sample omits the data of the stack, and `apply` asks before it creates missing data again.
+    let site = sample.path(".local/share/counterpart-local/example.demo/site");
+    fs::create_dir_all(&site).unwrap();
+    fs::write(site.join("notes.txt"), "").unwrap();
     continue_stack(&sample);
 }
 
@@ -165,8 +182,7 @@ fn continue_stack(sample: &Sample) {
     sample.run("counterpart-test-sign release@example.com https://accounts.example.com trust-root.json local");
     let signer = "--identity release@example.com --issuer https://accounts.example.com";
     sample.run(&format!("{HOST} install ./local {signer} --update"));
-    // The sample lacks the folder of the stack, and only an agreement creates it again.
-    sample.run(&format!("{HOST} apply demo --yes"));
+    sample.run(&format!("{HOST} apply demo"));
     let outputs = sample.command(&format!("{HOST} outputs demo --show-secrets")).output().unwrap();
     sample.run(&format!("{HOST} destroy demo --yes"));
     // The provider chose the password at random, and can only know it from the stored state.

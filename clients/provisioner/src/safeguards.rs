@@ -14,7 +14,8 @@ use crate::state::Record;
 impl Lifecycle {
     /// Sets the agreement that a change needs, or objects to it.
     pub(crate) fn guard(&self, change: &mut PlannedChange, knowledge: &Knowledge<'_>, flags: RiskFlags) {
-        if knowledge.inspections.get(&change.key).is_some_and(Inspection::has_failed) {
+        let is_uninspected = knowledge.inspections.get(&change.key).is_some_and(Inspection::has_failed);
+        if is_uninspected {
             // Whatever is stated about updates: the resource may be gone, or belong to another state.
             change.raise_effect(Effect::Unknown);
             if change.presence == Presence::Unconfirmed && !flags.allow_unknown_effect {
@@ -37,7 +38,11 @@ impl Lifecycle {
             Err(_) if change.objection.is_some() => {}
             Err(refusal @ Refusal(Risk::Missing)) => change.objection = Some(refusal.to_string()),
             Err(refusal) => {
-                let remedy = "if no update of its type does, set `updates: keep-data` in the catalogue";
+                let remedy = if is_uninspected {
+                    "its inspection has failed, so first try again"
+                } else {
+                    "if no update of its type does, set `updates: keep-data` in the catalogue"
+                };
                 change.objection = Some(format!("{refusal}; {remedy}"));
             }
         }

@@ -171,6 +171,17 @@ fn a_new_resource_whose_inspection_fails_is_not_sent() {
 }
 
 #[test]
+fn after_a_failed_inspection_no_statement_makes_an_update_harmless() {
+    let site = Site::applied(&["db, protected: true"]);
+    site.edit("catalogue.yaml", "  type: disk\n", "  type: disk\n  updates: keep-data\n");
+    site.declare(&["db, protected: true, settings: {size: 2}"], "");
+    site.cloud().fault = Some(Fault::Status("/inspect", 503));
+    site.expect(1, ANYTHING, "its inspection has failed, so first try again");
+    site.cloud().fault = None;
+    site.expect(0, "apply", "prod/db: succeeded");
+}
+
+#[test]
 fn a_creation_has_an_unknown_effect_if_the_provisioner_cannot_inspect() {
     let site = Site::applied(&["db, settings: {engine: a}"]).colleague();
     site.cloud().fault = Some(Fault::Status("/inspect", 404));

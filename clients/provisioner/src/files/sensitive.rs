@@ -2,10 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use counterpart_clients::marks::{Part, Search, composed_schemas, expand};
 use serde_json::Value;
-
-/// Keywords whose schemas describe the same object as the schema that contains them.
-const IN_PLACE: [&str; 6] = ["allOf", "anyOf", "oneOf", "if", "then", "else"];
 
 /// A setting is sensitive as a whole if any part of its schema is marked.
 #[derive(Debug, Default)]
@@ -18,54 +16,56 @@ pub(crate) struct SensitiveSettings {
 
 impl SensitiveSettings {
     pub(super) fn new(schema: &Value) -> Self {
+        let Some(search) = Search::new(schema, |schema| schema["x-sensitive"] == true) else {
+            return Self { includes_unlisted: true, ..Self::default() };
+        };
         let mut found = Self::default();
-        found.add(schema, schema, &mut BTreeSet::new());
+        for part in expand(vec![search.root()], |part| [guesses(&search, part), search.neighbours(part)].concat()) {
+            let is_all = search.is_marked(&part);
+            let has_mark = |schema: &Value| has_mark(&search, search.children(&part, [schema]));
+            let marked = properties(part.schema).filter(|(_, property)| is_all || has_mark(property));
+            found.marked.extend(marked.map(|(name, _)| name.clone()));
+            let others = ["additionalProperties", "patternProperties", "unevaluatedProperties"];
+            found.includes_unlisted |= is_all || others.iter().any(|keyword| has_mark(&part.schema[keyword]));
+        }
+        // Fewer parts count here, so that a setting which a release has hidden stays hidden.
+        let listing = expand(vec![search.root()], |part| {
+            [guesses(&search, part), search.children(part, composed_schemas(part.schema))].concat()
+        });
+        found.listed = listing.iter().flat_map(|part| properties(part.schema)).map(|(name, _)| name.clone()).collect();
         found
     }
 
     pub(crate) fn contains(&self, name: &str) -> bool {
         self.marked.contains(name) || self.includes_unlisted && !self.listed.contains(name)
     }
-
-    fn add<'s>(&mut self, root: &'s Value, schema: &'s Value, followed: &mut BTreeSet<&'s str>) {
-        let is_all = schema["x-sensitive"] == true;
-        let has_mark = |schema: &Value| has_mark(root, schema, &mut BTreeSet::new());
-        for (name, property) in schema["properties"].as_object().into_iter().flatten() {
-            let names = if is_all || has_mark(property) { &mut self.marked } else { &mut self.listed };
-            names.insert(name.clone());
-        }
-        let others = ["additionalProperties", "patternProperties", "unevaluatedProperties"];
-        self.includes_unlisted |= is_all || others.iter().any(|keyword| has_mark(&schema[keyword]));
-        let parts = IN_PLACE.iter().filter_map(|keyword| schema.get(keyword));
-        let parts = parts.flat_map(|part| part.as_array().map_or(std::slice::from_ref(part), Vec::as_slice));
-        let dependent = schema["dependentSchemas"].as_object().into_iter().flat_map(|schemas| schemas.values());
-        for part in parts.chain(dependent).chain(target(root, schema, followed)) {
-            self.add(root, part, followed);
-        }
-    }
 }
 
-fn has_mark<'s>(root: &'s Value, schema: &'s Value, followed: &mut BTreeSet<&'s str>) -> bool {
-    match schema {
-        Value::Array(items) => items.iter().any(|item| has_mark(root, item, followed)),
-        Value::Object(members) => {
-            schema["x-sensitive"] == true
-                || members.values().chain(target(root, schema, followed)).any(|part| has_mark(root, part, followed))
-        }
-        _ => false,
-    }
+fn properties(schema: &Value) -> impl Iterator<Item = (&String, &Value)> {
+    schema["properties"].as_object().into_iter().flatten()
 }
 
-/// The schema that `$ref` names, unless it was followed before. If it is no plain pointer, any definition may be meant.
-fn target<'s>(root: &'s Value, schema: &'s Value, followed: &mut BTreeSet<&'s str>) -> Vec<&'s Value> {
-    let Some(reference) = schema["$ref"].as_str().filter(|reference| followed.insert(reference)) else {
-        return Vec::new();
-    };
-    let definitions = || ["$defs", "definitions"].iter().filter_map(|keyword| root[keyword].as_object()).flatten();
-    match reference.strip_prefix('#').and_then(|pointer| root.pointer(pointer)) {
-        Some(target) => vec![target],
-        None => definitions().map(|(_, definition)| definition).collect(),
+/// Whether there is a mark at any depth, under any keyword.
+fn has_mark<'s>(search: &'s Search<'s>, parts: Vec<Part<'s>>) -> bool {
+    let inside = expand(parts, |part| {
+        let members = part.schema.as_object().into_iter().flat_map(serde_json::Map::values);
+        let items = part.schema.as_array().into_iter().flatten();
+        [guesses(search, part), search.children(part, members.chain(items)), search.neighbours(part)].concat()
+    });
+    inside.iter().any(|part| search.is_marked(part))
+}
+
+/// What `$ref` names as a pointer from the root; if it is none, all definitions.
+///
+/// Releases have hidden settings by this guess, and states have only their digests, so it counts next to the exact target.
+fn guesses<'s>(search: &Search<'s>, part: &Part<'_>) -> Vec<Part<'s>> {
+    let Some(reference) = part.schema["$ref"].as_str() else { return Vec::new() };
+    let root = search.root();
+    if let Some(target) = reference.strip_prefix('#').and_then(|pointer| root.schema.pointer(pointer)) {
+        return search.children(&root, [target]);
     }
+    let definitions = ["$defs", "definitions"].iter().filter_map(|keyword| root.schema[keyword].as_object());
+    search.children(&root, definitions.flat_map(serde_json::Map::values))
 }
 
 #[cfg(test)]

@@ -41,6 +41,25 @@ fn sensitive_settings_are_sent_but_neither_printed_nor_stored() {
 }
 
 #[test]
+fn a_mark_is_found_however_the_schema_refers_to_it() {
+    for schema in [
+        "properties: {key: {$dynamicRef: '#K'}}, $defs: {k: {$dynamicAnchor: K, x-sensitive: true}}",
+        "properties: {key: {$ref: '#K'}, other: {$anchor: K, x-sensitive: true}}",
+        "properties: {key: {$id: 'https://example.com/k', $ref: '#/$defs/k', $defs: {k: {$ref: 's'}}}}, \
+         $defs: {k: {}, s: {$id: 'https://example.com/s', x-sensitive: true}}",
+        "dependencies: {size: {properties: {key: {x-sensitive: true}}}}",
+        // The marks do not apply to `key`, but releases have hidden it.
+        "properties: {key: {$ref: '#K'}}, $defs: {k: {$anchor: K}, other: {x-sensitive: true}}",
+        "properties: {size: {}}, dependencies: {size: {properties: {key: {}}}}, unevaluatedProperties: {x-sensitive: true}",
+    ] {
+        let site = Site::new();
+        site.edit("catalogue.yaml", "properties: {password: {x-sensitive: true}}", schema);
+        site.declare(&["db, settings: {key: hunter2, size: 4711}"], "");
+        assert!(!site.expect(0, "plan", "4711").contains("hunter2"), "{schema}");
+    }
+}
+
+#[test]
 fn a_setting_that_was_stored_in_clear_is_sealed_without_a_change() {
     for command in ["apply", "state export"] {
         let site = Site::applied(&["db, settings: {token: hunter2}"]);

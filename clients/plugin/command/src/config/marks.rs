@@ -1,114 +1,50 @@
 //! Finds the secrets in the settings of a provider: by their names, and by the marks in its schema.
 //!
-//! A value is marked if any part of the schema that could apply to it has `writeOnly` or `format: password`. Which variant
-//! of a `oneOf` matches is not asked: the settings can be invalid, and then a provider is most likely to repeat them.
+//! A value is marked if any part of the schema that could apply to it has `writeOnly` or `format: password`.
 
-use std::ptr;
-
+use counterpart_clients::marks::{Part, Search, expand};
 use counterpart_secret_names::is_secret_name;
 use counterpart_yaml::{Node, Value as Yaml};
-use jsonschema::{Draft, Registry, Uri};
 use serde_json::{Value as Json, json};
 
 use crate::secrets::Secrets;
 
-/// The address of a schema without `$id`.
-const BASE: &str = "json-schema:///";
-
 pub(super) fn collect_secrets(node: &Node, schema: &Json, secrets: &mut Secrets) {
-    let draft = Draft::default().detect(schema);
-    let registry = Registry::new().draft(draft).add(BASE, schema).and_then(jsonschema::RegistryBuilder::prepare);
-    match (registry, jsonschema::uri::from_str(BASE)) {
-        (Ok(registry), Ok(base)) => {
-            let search = Search { registry: &registry, draft };
-            search.collect(node, vec![search.child(&base, schema)], secrets);
-        }
-        // The marks of a schema with broken references are unknown, so any value could be a secret.
-        _ => add_all(node, secrets),
+    match Search::new(schema, |schema| schema["writeOnly"] == true || schema["format"] == "password") {
+        Some(search) => collect(&search, node, vec![search.root()], secrets),
+        None => add_all(node, secrets),
     }
 }
 
-struct Search<'s> {
-    registry: &'s Registry<'s>,
-    draft: Draft,
-}
-
-/// A part of the schema, with the address that its references are relative to.
-struct Part<'s> {
-    schema: &'s Json,
-    base: Uri<String>,
-}
-
-impl<'s> Search<'s> {
-    fn collect(&self, node: &Node, parts: Vec<Part<'s>>, secrets: &mut Secrets) {
-        let parts = self.expand(parts);
-        if parts.iter().any(|part| part.schema["writeOnly"] == true || part.schema["format"] == "password") {
-            return add_all(node, secrets);
+fn collect<'s>(search: &'s Search<'s>, node: &Node, parts: Vec<Part<'s>>, secrets: &mut Secrets) {
+    let parts = expand(parts, |part| search.neighbours(part));
+    if parts.iter().any(|part| search.is_marked(part)) {
+        return add_all(node, secrets);
+    }
+    match &node.value {
+        Yaml::Text(text) if text.contains("PRIVATE KEY-----") => secrets.add(text),
+        Yaml::List(items) => {
+            for (index, item) in items.iter().enumerate() {
+                let inner = parts.iter().flat_map(|part| search.children(part, item_schemas(part.schema, index)));
+                collect(search, item, inner.collect(), secrets);
+            }
         }
-        match &node.value {
-            Yaml::Text(text) if text.contains("PRIVATE KEY-----") => secrets.add(text),
-            Yaml::List(items) => {
-                for (index, item) in items.iter().enumerate() {
-                    self.collect(item, self.children(&parts, |schema| item_schemas(schema, index)), secrets);
+        Yaml::Map(entries) => {
+            for entry in entries {
+                if is_secret_name(&entry.name) {
+                    add_all(&entry.node, secrets);
+                    continue;
                 }
+                let is_declared = parts.iter().any(|part| part.schema["properties"].get(&entry.name).is_some());
+                let inner = parts.iter().flat_map(|part| {
+                    let rest = part.schema.get("unevaluatedProperties").filter(|_| !is_declared);
+                    search.children(part, property_schemas(part.schema, &entry.name).into_iter().chain(rest))
+                });
+                collect(search, &entry.node, inner.collect(), secrets);
             }
-            Yaml::Map(entries) => {
-                for entry in entries {
-                    if is_secret_name(&entry.name) {
-                        add_all(&entry.node, secrets);
-                        continue;
-                    }
-                    let is_declared = parts.iter().any(|part| part.schema["properties"].get(&entry.name).is_some());
-                    let inner = self.children(&parts, |schema| {
-                        let rest = schema.get("unevaluatedProperties").filter(|_| !is_declared);
-                        property_schemas(schema, &entry.name).into_iter().chain(rest).collect()
-                    });
-                    self.collect(&entry.node, inner, secrets);
-                }
-            }
-            _ => {}
         }
+        _ => {}
     }
-
-    /// Adds all parts that apply to the same value. Each is visited once, which ends cycles.
-    fn expand(&self, mut open: Vec<Part<'s>>) -> Vec<Part<'s>> {
-        let mut parts: Vec<Part<'s>> = Vec::new();
-        while let Some(part) = open.pop() {
-            if parts.iter().any(|known| ptr::eq(known.schema, part.schema)) {
-                continue;
-            }
-            let references = ["$ref", "$dynamicRef", "$recursiveRef"].map(|keyword| part.schema[keyword].as_str());
-            open.extend(references.into_iter().flatten().filter_map(|reference| self.lookup(&part, reference)));
-            open.extend(composed_schemas(part.schema).map(|schema| self.child(&part.base, schema)));
-            parts.push(part);
-        }
-        parts
-    }
-
-    fn lookup(&self, from: &Part<'s>, reference: &str) -> Option<Part<'s>> {
-        let found = self.registry.resolver(from.base.clone()).lookup(reference).ok()?;
-        Some(Part { schema: found.contents(), base: Uri::clone(&found.resolver().base_uri()) })
-    }
-
-    fn children(&self, parts: &[Part<'s>], select: impl Fn(&'s Json) -> Vec<&'s Json>) -> Vec<Part<'s>> {
-        let inside = |part: &Part<'s>| -> Vec<Part<'s>> {
-            select(part.schema).into_iter().map(|schema| self.child(&part.base, schema)).collect()
-        };
-        parts.iter().flat_map(inside).collect()
-    }
-
-    /// An `$id` changes the address.
-    fn child(&self, base: &Uri<String>, schema: &'s Json) -> Part<'s> {
-        let resolver = self.registry.resolver(base.clone()).in_subresource(self.draft.create_resource_ref(schema));
-        Part { schema, base: resolver.map_or_else(|_| base.clone(), |resolver| Uri::clone(&resolver.base_uri())) }
-    }
-}
-
-fn composed_schemas(schema: &Json) -> impl Iterator<Item = &Json> {
-    let lists = ["allOf", "anyOf", "oneOf"].into_iter().filter_map(|keyword| schema[keyword].as_array());
-    let maps = ["dependentSchemas", "dependencies"].into_iter().filter_map(|keyword| schema[keyword].as_object());
-    let single = ["if", "then", "else"].into_iter().filter_map(|keyword| schema.get(keyword));
-    lists.flatten().chain(maps.flat_map(serde_json::Map::values)).chain(single)
 }
 
 fn property_schemas<'s>(schema: &'s Json, name: &str) -> Vec<&'s Json> {

@@ -139,7 +139,7 @@ async fn a_damaged_export_changes_nothing() {
     for (damaged, expected) in [
         (document[..90].to_owned(), "it ends early"),
         (document.replace("\"notes\"", "\"other\""), "another program"),
-        (document.replace("\"version\": 1", "\"version\": 2"), "a newer version"),
+        (document.replace("\"version\": 2", "\"version\": 3"), "a newer version"),
         (document.replace("\"tag\"", "\"tag) --\""), "a row of the table `note` is damaged"),
         (document.replace("\"owner\": \"shop\"", "\"owner\": \"blog\""), "a row of the table `note` is damaged"),
     ] {

@@ -173,7 +173,8 @@ impl Bodies {
             let members: Vec<&str> = members.iter().filter_map(Value::as_str).collect();
             return self.different_items(document, &schemas, &members, count);
         }
-        let first = self.fitting(document, &schemas);
+        // An item that is not used would double the time on each level of a large body.
+        let first = if count > MANY || self.extent.is_none() { self.fitting(document, &schemas) } else { None };
         let mut another = || if count > MANY { first.clone() } else { self.fitting(document, &schemas) };
         (0..count).map(|_| another()).collect()
     }

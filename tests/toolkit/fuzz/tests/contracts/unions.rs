@@ -1,7 +1,9 @@
 //! Compares recursive, overlapping and wide unions with the `jsonschema` crate, also on large bodies.
 
 use counterpart::{object, untagged_union};
-use counterpart_fuzz::{Amount, Document, Extent, Kind, Report, Type, compare, compare_large, faults, recode, types};
+use counterpart_fuzz::{
+    Amount, Difference, Document, Extent, Kind, Report, Stricter, Type, compare, compare_large, faults, recode, types,
+};
 use counterpart_test_support::random::{sample_or_all, seed};
 use serde_json::{Value, json};
 
@@ -104,7 +106,18 @@ fn assert_no_difference(report: &Report) {
 #[test]
 fn small_bodies_agree_with_their_schemas() {
     let amount = Amount { faulty: sample_or_all(2_000, 50_000), seed: seed() };
-    assert_no_difference(&compare(&[trees(), types!(crate::unions { Wide })].concat(), &document(), &faults(), amount));
+    let report = compare(&[trees(), types!(crate::unions { Wide })].concat(), &document(), &faults(), amount);
+    assert!(report.differences().all(is_beyond_the_oracle), "{report}");
+}
+
+/// A variant refuses a repeated name or a number that the oracle rounds, so it does not match, and another one is selected.
+/// The oracle also rounds `9223372036854775806E+0` to a number above the maximum.
+fn is_beyond_the_oracle(difference: &Difference) -> bool {
+    match Stricter::of(difference.body.as_bytes()) {
+        Some(Stricter::WideNumber) => matches!(difference.kind, Kind::Altered | Kind::FalseAccept),
+        Some(Stricter::DuplicateMember | Stricter::FineFraction) => difference.kind == Kind::Altered,
+        Some(Stricter::DeepNesting) | None => false,
+    }
 }
 
 #[test]
@@ -133,5 +146,6 @@ fn the_last_of_many_variants_is_found_for_each_item() {
 fn lost_properties_are_found() {
     let types = types!(crate::unions { Lossy = "Layout" });
     let report = compare(types, &document(), &faults(), Amount { faulty: 2_000, seed: 1 });
-    assert!(report.differences().any(|difference| difference.kind == Kind::Altered), "{report}");
+    let is_loss = |difference: &Difference| difference.kind == Kind::Altered && !is_beyond_the_oracle(difference);
+    assert!(report.differences().any(is_loss), "{report}");
 }

@@ -15,6 +15,9 @@ use crate::place::Places;
 /// The number of the imports in `FileDescriptorProto`.
 const DEPENDENCY: i32 = 3;
 
+/// The maximum depth of imports and of the values of options. The compiler follows both by recursion.
+const DEEPEST: usize = 200;
+
 pub(crate) fn check(roots: &[String], files: &Files, places: &Places, diagnostics: &mut Diagnostics) {
     for root in roots.iter().filter(|root| !files.contains_key(*root)) {
         let reason = if library::built_in_file(root).is_some() { "is built in already" } else { "does not exist" };
@@ -24,6 +27,27 @@ pub(crate) fn check(roots: &[String], files: &Files, places: &Places, diagnostic
         check_file(name, document, places, diagnostics);
     }
     check_imports(files, places, diagnostics);
+    let mut seen = BTreeSet::new();
+    if let Some(file) = roots.iter().find_map(|root| imported_too_deeply(root, files, DEEPEST, &mut seen)) {
+        let message = format!("more than {DEEPEST} imports follow each other");
+        diagnostics.push(
+            Diagnostic::error(codes::proto::IMPORT, message)
+                .at(places.of_descriptor(file.file_descriptor_proto()).span(&[DEPENDENCY, 0]), "limit exceeded here")
+                .help("merge some of the files"),
+        );
+    }
+}
+
+/// Follows imports in the order of the compiler, and returns the file whose imports exceed the depth.
+fn imported_too_deeply<'f>(
+    name: &'f str,
+    files: &'f Files,
+    depth: usize,
+    seen: &mut BTreeSet<&'f str>,
+) -> Option<&'f File> {
+    let document = files.get(name).filter(|document| !document.imports().is_empty() && seen.insert(name))?;
+    let Some(depth) = depth.checked_sub(1) else { return document.file() };
+    document.imports().iter().find_map(|import| imported_too_deeply(import, files, depth, seen))
 }
 
 fn check_file(name: &str, document: &Document, places: &Places, diagnostics: &mut Diagnostics) {
@@ -42,7 +66,13 @@ fn check_file(name: &str, document: &Document, places: &Places, diagnostics: &mu
         Content::Parsed(file) if file.file_descriptor_proto().syntax() == "editions" => {
             diagnostics.push(edition(name, place(0, 0)));
         }
-        Content::Parsed(_) => {}
+        Content::Parsed(_) => {
+            if let Some(at) = text.deeper_than(DEEPEST) {
+                let message = format!("a value or a name has more than {DEEPEST} levels");
+                diagnostics
+                    .push(Diagnostic::error(codes::proto::SYNTAX, message).at(place(at, 1), "limit exceeded here"));
+            }
+        }
         Content::Invalid => {
             if let Some(statement) = text.edition() {
                 diagnostics.push(edition(name, place(statement.start, statement.len())));

@@ -65,6 +65,28 @@ impl Text {
         })
     }
 
+    /// The first place with more than `most` levels: open brackets, and dots in the name there.
+    pub(crate) fn deeper_than(&self, most: usize) -> Option<usize> {
+        let (mut at, mut brackets, mut dots) = (0, 0_usize, 0);
+        loop {
+            at += self.text.get(at..)?.find(|character| "/\"'{}<>[].=;,:".contains(character))?;
+            let rest = self.text.get(at..)?;
+            let mut length = 1;
+            match rest.chars().next()? {
+                '/' => length = comment_length(rest).unwrap_or(1),
+                '"' | '\'' => length = string_length(rest),
+                '.' => dots += 1,
+                '{' | '<' | '[' => (brackets, dots) = (brackets + 1, 0),
+                '}' | '>' | ']' => (brackets, dots) = (brackets.saturating_sub(1), 0),
+                _ => dots = 0,
+            }
+            if brackets + dots > most {
+                return Some(at);
+            }
+            at += length;
+        }
+    }
+
     /// The statement `edition = "2023";`, which only comments can precede.
     pub(crate) fn edition(&self) -> Option<Range<usize>> {
         let mut rest = self.text.trim_start();

@@ -259,3 +259,23 @@ fn an_import_that_can_mean_two_files_is_refused() {
     tree.write("b/types.proto", fs::read(tree.0.join("a/types.proto")).unwrap());
     tree.check("a/a.proto b/b.proto", "a.proto b.proto | types.proto");
 }
+
+#[test]
+fn depths_that_would_overflow_the_stack_are_errors() {
+    let chain: Vec<String> = (0..202).map(|index| format!("f{index}.proto: a f{}.proto", index + 1)).collect();
+    let tree = Tree::new("depths", &chain.iter().map(String::as_str).chain(["f202.proto: a"]).collect::<Vec<_>>());
+    assert!(tree.load("f1.proto").diagnostics.contains("more than 200 imports follow each other"));
+    assert!(tree.load("f2.proto").loaded.is_some());
+
+    let load = |option: &str| {
+        let head = "syntax = 'proto3'; package a; import 'google/protobuf/descriptor.proto'; message O { O a = 1; }";
+        let extension = "extend google.protobuf.MessageOptions { O x = 50000; }";
+        tree.write("option.proto", format!("{head} {extension} message M {{ option {option}; }}"));
+        tree.load("option.proto")
+    };
+    let nested = |depth: usize| format!("(x) = {}{{}}{}", "{ a: ".repeat(depth), "}".repeat(depth));
+    for option in [nested(20_000), format!("(x){} = {{}}", ".a".repeat(20_000))] {
+        assert!(load(&option).diagnostics.contains("has more than 200 levels"));
+    }
+    assert!(load(&format!("{} /* {} */", nested(20), "{.".repeat(300))).loaded.is_some());
+}

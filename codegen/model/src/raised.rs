@@ -43,8 +43,8 @@ pub fn raised(operation: &Operation, types: &Types) -> Vec<Raised> {
     raise(!media.is_empty(), Fault::TooLarge, policy.body_limit.is_none());
     raise(media.iter().any(is_text), Fault::Unreadable, false);
     raise(media.iter().any(|media| has_shape(&media.content)), Fault::Shape, false);
-    let mut walk = Walk { types, seen: BTreeSet::new() };
-    raise(media.iter().any(|media| walk.content(&media.content)), Fault::Constraint, false);
+    let mut walk = Walk { types, seen: BTreeSet::new(), waiting: Vec::new() };
+    raise(media.iter().any(|media| walk.content(&media.content)) || walk.definitions(), Fault::Constraint, false);
     raise(true, Fault::Timeout, true);
     raise(true, Fault::Panic, false);
     raise(true, Fault::Answer, false);
@@ -77,6 +77,8 @@ fn has_shape(content: &Content) -> bool {
 struct Walk<'t> {
     types: &'t Types,
     seen: BTreeSet<TypeId>,
+    /// Definitions that are still to be searched. A chain of them can be too long for recursion.
+    waiting: Vec<TypeId>,
 }
 
 impl Walk<'_> {
@@ -119,15 +121,24 @@ impl Walk<'_> {
             Type::Map(map) => {
                 map.keys.is_some() || map.min_members.is_some() || map.max_members.is_some() || self.ty(&map.values)
             }
-            Type::Named(id) | Type::Boxed(id) => self.definition(*id),
+            Type::Named(id) | Type::Boxed(id) => {
+                self.waiting.extend(self.seen.insert(*id).then_some(*id));
+                false
+            }
             Type::Nullable(inner) => self.ty(inner),
         }
     }
 
-    fn definition(&mut self, id: TypeId) -> bool {
-        if !self.seen.insert(id) {
-            return false;
+    fn definitions(&mut self) -> bool {
+        while let Some(id) = self.waiting.pop() {
+            if self.definition(id) {
+                return true;
+            }
         }
+        false
+    }
+
+    fn definition(&mut self, id: TypeId) -> bool {
         let definition = self.types.get(id);
         if !definition.assertions.is_empty() {
             return true;

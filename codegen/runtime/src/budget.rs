@@ -3,12 +3,11 @@
 //! A limit never decides between values. Once one is exceeded, the whole text is invalid, even if that happens in an
 //! attempt or under `not`.
 
+use crate::stack;
 use crate::tape::Tape;
 use crate::value::Value;
 use std::cell::Cell;
 
-/// Threads of Rust and of tokio have 2 MiB. Bytes are counted and not levels, since a frame grows with its type.
-const MAX_STACK: usize = 1536 << 10;
 /// The maximum number of open [`Level`]s. It ends a cycle long before the stack is used up.
 const MAX_LEVELS: u32 = 1024;
 
@@ -24,9 +23,11 @@ impl Allowance {
 }
 
 pub(crate) struct Budget {
-    /// The lowest address that the stack may reach. After a limit was exceeded, no address is high enough, which ends
-    /// all further descents.
+    /// The lowest address of the stack that is known to be safe. After a limit was exceeded, no address is high enough,
+    /// which ends all further descents.
     stack_floor: Cell<usize>,
+    /// Whether `stack_floor` can no longer be lowered.
+    is_floor_final: Cell<bool>,
     levels: Cell<u32>,
     /// Nodes that are read again without a remembered verdict.
     repeated_nodes: Allowance,
@@ -42,7 +43,8 @@ impl Budget {
     #[inline]
     pub(crate) fn new() -> Self {
         Self {
-            stack_floor: Cell::new(stack_position().saturating_sub(MAX_STACK)),
+            stack_floor: Cell::new(stack::position().saturating_sub(stack::UNCHECKED)),
+            is_floor_final: Cell::new(false),
             levels: Cell::new(0),
             repeated_nodes: Allowance::default(),
             explained_nodes: Allowance::default(),
@@ -58,15 +60,17 @@ impl Budget {
 
     #[inline]
     pub(crate) fn has_stack(&self) -> bool {
-        stack_position() > self.stack_floor.get()
+        stack::position() > self.stack_floor.get() || self.has_further_stack()
     }
-}
 
-/// The address of a local variable. Stacks grow downwards on all platforms that Rust supports.
-#[inline]
-fn stack_position() -> usize {
-    let local = std::mem::MaybeUninit::<u8>::uninit();
-    local.as_ptr().addr()
+    #[cold]
+    #[inline(never)]
+    fn has_further_stack(&self) -> bool {
+        if self.exceeded_at().is_none() && !self.is_floor_final.replace(true) {
+            self.stack_floor.set(stack::floor(self.stack_floor.get() + stack::UNCHECKED));
+        }
+        stack::position() > self.stack_floor.get()
+    }
 }
 
 /// A step from one schema to another, which lasts until it is dropped.

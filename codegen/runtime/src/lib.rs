@@ -142,6 +142,7 @@ mod scan;
 #[cfg(feature = "server")]
 pub mod server;
 mod short;
+mod stack;
 #[cfg(any(feature = "client", feature = "server"))]
 mod streams;
 mod tape;

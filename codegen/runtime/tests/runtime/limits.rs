@@ -109,11 +109,23 @@ object! {
     }
 }
 
+/// Decodes nested objects of a large type on a thread with a stack of this size.
+fn outcome_of_chain(depth: usize, stack_size: usize) -> String {
+    let chain = format!("{}{{}}{}", r#"{"next":"#.repeat(depth), "}".repeat(depth));
+    let thread = std::thread::Builder::new().stack_size(stack_size).spawn(move || outcome::<Large>(&chain));
+    thread.expect("the thread starts").join().expect("decoding does not panic")
+}
+
 #[test]
 fn large_types_do_not_overflow_the_stack() {
-    let chain = |depth: usize| format!("{}{{}}{}", r#"{"next":"#.repeat(depth), "}".repeat(depth));
-    assert_eq!(outcome::<Large>(&chain(1)), "valid");
-    assert!(outcome::<Large>(&chain(127)).ends_with(TOO_COMPLEX));
+    assert_eq!(outcome_of_chain(1, 2 << 20), "valid");
+    assert!(outcome_of_chain(127, 2 << 20).ends_with(TOO_COMPLEX));
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_larger_stack_holds_deeper_values() {
+    assert_eq!(outcome_of_chain(127, 128 << 20), "valid");
 }
 
 object! {

@@ -83,6 +83,8 @@ impl<'a> Schemas<'a> {
         let mut all = Vec::new();
         self.inlining.room = self.inlining.room.saturating_sub(1);
         self.inlining.whole += 1;
+        // A recursion is cut at this schema. Cut at one of its parts, it would hide the properties that the part evaluates.
+        self.inlining.expanding.push(node.identity());
         self.inlining.depth += 1;
         if let Some(target) = self.reader.target_of_reference(node).filter(|_| self.inlining.depth < DEEPEST) {
             all.extend(self.assert_whole(target));
@@ -90,6 +92,7 @@ impl<'a> Schemas<'a> {
         all.extend(self.assert_own(node));
         self.assert_combined(node, &mut all);
         self.inlining.depth -= 1;
+        self.inlining.expanding.pop();
         self.inlining.whole -= 1;
         all
     }

@@ -68,7 +68,7 @@ impl<'a> SchemaReader<'a> {
     /// The constant values of the property in each variant. `None` if another variant has the same value.
     fn pins_of_variants(&mut self, variants: &[VariantFacts<'a>], name: &str) -> Vec<Option<Vec<String>>> {
         let pins: Vec<Option<Vec<String>>> =
-            variants.iter().map(|variant| self.tag_values(&variant.facts, name, &mut 1_000)).collect();
+            variants.iter().map(|variant| self.tag_values(&variant.facts, name)).collect();
         let mut counts: HashMap<String, usize> = HashMap::new();
         for value in pins.iter().flatten().flatten() {
             *counts.entry(value.clone()).or_default() += 1;
@@ -103,21 +103,33 @@ impl<'a> SchemaReader<'a> {
         target.and_then(Node::key).map(|name| vec![name.to_owned()])
     }
 
-    /// The constant values of a property. `fuel` limits the number of schemas to search in nested unions.
-    pub(super) fn tag_values(&mut self, facts: &Facts<'a>, name: &str, fuel: &mut usize) -> Option<Vec<String>> {
-        *fuel = fuel.checked_sub(1)?;
-        if let Some(found) = self.member_facts(facts, name) {
-            let values = found.values.as_ref()?;
-            let strings = values.iter().filter(|value| value.literal != Literal::Null);
-            return strings.map(|value| value.literal.as_str().map(str::to_owned)).collect();
+    /// The constant values of a property in a schema, or else in all variants of its union.
+    fn tag_values(&mut self, facts: &Facts<'a>, name: &str) -> Option<Vec<String>> {
+        if self.member_facts(facts, name).is_some() {
+            return self.own_tag_values(facts, name);
         }
-        let union = facts.unions.first()?;
-        let mut all = Vec::new();
-        for variant in union.variants.items() {
+        let (mut all, mut seen) = (Vec::new(), HashSet::new());
+        let mut waiting: Vec<Node<'a>> = facts.unions.first()?.variants.items().collect();
+        waiting.reverse();
+        while let Some(variant) = waiting.pop() {
+            // A variant that is reached again is part of a cycle, or repeats its values.
+            seen.insert(variant.identity()).then_some(())?;
             let facts = self.facts(variant);
-            all.extend(self.tag_values(&facts, name, fuel)?);
+            if self.member_facts(&facts, name).is_some() {
+                all.extend(self.own_tag_values(&facts, name)?);
+            } else {
+                let nested: Vec<Node<'a>> = facts.unions.first()?.variants.items().collect();
+                waiting.extend(nested.into_iter().rev());
+            }
         }
         Some(all)
+    }
+
+    /// The constant values of a property that the schema declares itself.
+    fn own_tag_values(&mut self, facts: &Facts<'a>, name: &str) -> Option<Vec<String>> {
+        let found = self.member_facts(facts, name)?;
+        let strings = found.values.as_ref()?.iter().filter(|value| value.literal != Literal::Null);
+        strings.map(|value| value.literal.as_str().map(str::to_owned)).collect()
     }
 
     pub(super) fn member_facts(&mut self, facts: &Facts<'a>, name: &str) -> Option<std::rc::Rc<Facts<'a>>> {
@@ -158,7 +170,7 @@ impl<'a> SchemaReader<'a> {
             if !Self::requires(&variant.facts, name) {
                 return None;
             }
-            let values = self.tag_values(&variant.facts, name, &mut 1)?;
+            let values = self.own_tag_values(&variant.facts, name)?;
             if values.is_empty() || !values.iter().all(|value| seen.insert(value.clone())) {
                 return None;
             }
@@ -173,7 +185,7 @@ impl<'a> SchemaReader<'a> {
         let required = object.required.iter().filter_map(|node| node.as_str());
         let members = object.own().flat_map(Cover::named).map(|member| member.name);
         let names: Vec<&'a str> = required.chain(members).take(64).collect();
-        names.into_iter().find_map(|name| match self.tag_values(&variant.facts, name, &mut 1)?.as_slice() {
+        names.into_iter().find_map(|name| match self.own_tag_values(&variant.facts, name)?.as_slice() {
             [only] => Some(only.clone()),
             _ => None,
         })

@@ -20,9 +20,6 @@ const PRELUDE: &[(&str, &str)] = &[
     ("Result", "::std::result::Result"),
 ];
 
-/// Aliases of aliases are followed up to this depth. There are no cycles among them.
-const MOST_ALIASES: usize = 64;
-
 #[derive(Debug)]
 pub(crate) struct Scope<'a> {
     pub contract: &'a Contract,
@@ -129,7 +126,7 @@ impl<'a> Scope<'a> {
     /// Follows aliases, except those of a type of the user. Any other type is returned as it is.
     pub(crate) fn resolved<'t>(&'t self, ty: &'t Type) -> &'t Type {
         let mut ty = ty;
-        for _ in 0..MOST_ALIASES {
+        for _ in 0..self.contract.types.len() {
             let Type::Named(id) = ty else { break };
             let definition = self.contract.types.get(*id);
             match &definition.shape {

@@ -19,9 +19,6 @@ use counterpart_model::{Contract, Format, Literal, Node, OwnType, Presence, Shap
 
 use crate::scope::Scope;
 
-/// Aliases and newtypes are followed up to this depth.
-const MOST_STEPS: usize = 64;
-
 /// A use of a type of the user.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Own<'t> {
@@ -93,7 +90,8 @@ pub(crate) fn uses_serde(contract: &Contract) -> bool {
 
 fn form(types: &Types, ty: &Type) -> Form {
     let mut ty = ty;
-    for _ in 0..MOST_STEPS {
+    // A longer chain is a cycle.
+    for _ in 0..=types.len() {
         let id = match ty {
             Type::Text(text) if text.format == Some(Format::DateTime) => return Form::DateTime,
             Type::Text(_) => return Form::String,

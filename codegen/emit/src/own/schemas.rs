@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 
 use counterpart_model::{Choices, Contract, Definition, Docs, OwnType, Shape, Type, TypeId, Types};
 
-use super::MOST_STEPS;
 use crate::options::Settings;
 
 /// Returns the contract with the choices of the settings. [`refused_choices`](super::refused_choices) reports those that
@@ -59,7 +58,7 @@ pub(super) fn deriving(types: &Types, name: &str) -> Vec<TypeId> {
         Shape::Alias(Type::Named(target)) if types.get(*id).assertions.is_empty() => Some(*target),
         _ => None,
     };
-    ids.into_iter().filter_map(|id| std::iter::successors(Some(id), target).take(MOST_STEPS).last()).collect()
+    ids.into_iter().filter_map(|id| std::iter::successors(Some(id), target).take(types.len()).last()).collect()
 }
 
 /// Makes a definition an alias of the user's type. Unless it is a scalar, its content moves to a type that checks values.

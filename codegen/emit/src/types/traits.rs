@@ -1,6 +1,6 @@
 //! Traits of types besides those of the runtime's macros: the usual ones of the interface `v2`, and the user's derives.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::{Contract, Definition, Shape, Type, Types};
 
@@ -92,7 +92,8 @@ fn leaf(types: &Types, definition: &Definition) -> Leaf {
     let (Shape::Newtype(ty) | Shape::Alias(ty)) = &definition.shape else { return Leaf::Hashable };
     let mut ty = ty;
     // A recursive newtype has no leaf.
-    for _ in 0..64 {
+    let mut seen = BTreeSet::new();
+    loop {
         ty = match ty {
             _ if Own::of(types, ty).is_some() => return Leaf::Unknown,
             Type::Cursor(_) => return Leaf::Unknown,
@@ -100,7 +101,7 @@ fn leaf(types: &Types, definition: &Definition) -> Leaf {
             Type::Array(array) => &array.items,
             Type::Map(map) => &map.values,
             Type::Nullable(inner) => inner,
-            Type::Named(id) | Type::Boxed(id) => match &types.get(*id).shape {
+            Type::Named(id) | Type::Boxed(id) if seen.insert(*id) => match &types.get(*id).shape {
                 Shape::Newtype(inner) | Shape::Alias(inner) => inner,
                 _ => break,
             },

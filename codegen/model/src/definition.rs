@@ -255,4 +255,6 @@ pub struct UnionVariant {
     pub tags: Vec<String>,
     /// Whether the variant's own type has the tag as a property or pin. Otherwise the union reads and writes it.
     pub carries_tag: bool,
+    /// Whether the schema requires a tag that was removed from the type.
+    pub requires_tag: bool,
 }

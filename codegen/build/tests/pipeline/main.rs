@@ -1,5 +1,6 @@
 //! Tests of generating and publishing through the library.
 
 mod for_clients;
+mod long_chains;
 mod new_errors;
 mod publish;

@@ -29,8 +29,14 @@ impl Lowering {
         if !is_judged_alike(schema) {
             return None;
         }
-        let variant =
-            |ty| UnionVariant { rust: String::new(), docs: Docs::default(), ty, tags: Vec::new(), carries_tag: false };
+        let variant = |ty| UnionVariant {
+            rust: String::new(),
+            docs: Docs::default(),
+            ty,
+            tags: Vec::new(),
+            carries_tag: false,
+            requires_tag: false,
+        };
         let shape = match json_type(schema) {
             _ if !schema.values.is_empty() => {
                 let values = schema.values.iter().filter(|value| **value != Literal::Null).cloned();

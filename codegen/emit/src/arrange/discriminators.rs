@@ -38,12 +38,16 @@ pub(super) fn remove(contract: &mut Contract) -> bool {
 /// Marks the variants of a union whose discriminator is removed from their type.
 fn adopt(types: &mut Types, union: TypeId, removable: &BTreeMap<TypeId, Option<String>>) {
     let Shape::Tagged(tagged) = &types.get(union).shape else { return };
-    let is_removed =
-        |variant: &UnionVariant| object_of(types, &variant.ty).is_some_and(|id| removable.contains_key(&id));
-    let removed: Vec<bool> = tagged.variants.iter().map(is_removed).collect();
+    let removed_field = |variant: &UnionVariant| {
+        let id = object_of(types, &variant.ty).filter(|id| removable.contains_key(id))?;
+        let Shape::Object(object) = &types.get(id).shape else { return None };
+        object.members.iter().find(|member| member.name.wire == tagged.tag).map(|member| member.presence.clone())
+    };
+    let removed: Vec<Option<Presence>> = tagged.variants.iter().map(removed_field).collect();
     if let Shape::Tagged(tagged) = &mut types.get_mut(union).shape {
-        for (variant, is_removed) in tagged.variants.iter_mut().zip(removed) {
-            variant.carries_tag &= !is_removed;
+        for (variant, presence) in tagged.variants.iter_mut().zip(removed) {
+            variant.carries_tag &= presence.is_none();
+            variant.requires_tag = presence == Some(Presence::Required);
         }
     }
 }

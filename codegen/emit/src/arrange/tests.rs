@@ -47,6 +47,7 @@ fn union(variants: &[(&str, TypeId, &[&str])]) -> Shape {
         ty: Type::Named(*ty),
         tags: tags.iter().map(|tag| (*tag).to_owned()).collect(),
         carries_tag: true,
+        requires_tag: false,
     });
     Shape::Tagged(TaggedUnion { tag: "kind".to_owned(), variants: variants.collect() })
 }

@@ -43,7 +43,7 @@ fn array(items: Type, min: Option<u64>, max: Option<u64>) -> Type {
 
 fn variant(rust: &str, ty: Type, tags: &[&str], carries_tag: bool) -> UnionVariant {
     let tags = tags.iter().map(|tag| (*tag).to_owned()).collect();
-    UnionVariant { rust: rust.to_owned(), docs: described(""), ty, tags, carries_tag }
+    UnionVariant { rust: rust.to_owned(), docs: described(""), ty, tags, carries_tag, requires_tag: false }
 }
 
 #[test]

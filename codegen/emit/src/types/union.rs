@@ -19,7 +19,8 @@ pub(crate) fn declare_tagged_union(definition: &Definition, union: &TaggedUnion,
         let tags: Vec<String> = variant.tags.iter().map(|tag| string(tag)).collect();
         let left = format!("{}({})", variant.rust, scope.ty(&variant.ty));
         let joint = match discriminator_of(&scope.contract.types, union, variant) {
-            _ if !variant.carries_tag => "adds",
+            _ if variant.requires_tag => "adds",
+            _ if !variant.carries_tag => "implies",
             Some(Discriminator::Free) => "sets",
             _ => "=",
         };

@@ -89,7 +89,8 @@ impl Checker<'_> {
     fn tagged(self, union: &TaggedUnion, value: Value<'_>) -> Option<()> {
         let name = statics::text(&union.tag);
         let Some(tag) = value.tag_if(name)? else {
-            return value.lacking_tag(name, runtime::SchemaId::of(union), &ChecksLackingTag { checker: self, union });
+            let variants = VariantChecks { checker: self, variants: &union.variants };
+            return value.lacking_tag(name, runtime::SchemaId::of(union), &variants);
         };
         match union.variants.iter().find(|variant| variant.tags.iter().any(|own| *own == tag)) {
             Some(variant) if variant.carries_tag => self.value(&variant.ty, value),
@@ -127,22 +128,6 @@ impl<'t> runtime::Variants<'t, ()> for VariantChecks<'_> {
 
     fn read(&self, index: usize, value: Value<'t>) -> Option<()> {
         self.checker.value(&self.variants.get(index)?.ty, value)
-    }
-}
-
-struct ChecksLackingTag<'d> {
-    checker: Checker<'d>,
-    union: &'d TaggedUnion,
-}
-
-impl<'t> runtime::Variants<'t, ()> for ChecksLackingTag<'_> {
-    fn count(&self) -> usize {
-        self.union.variants.len()
-    }
-
-    fn read(&self, index: usize, value: Value<'t>) -> Option<()> {
-        let variant = self.union.variants.get(index).filter(|variant| variant.carries_tag)?;
-        self.checker.value(&variant.ty, value)
     }
 }
 

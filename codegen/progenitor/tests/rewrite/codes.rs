@@ -170,6 +170,7 @@ fn types() -> Fixtures {
         ty: text(),
         tags: Vec::new(),
         carries_tag: false,
+        requires_tag: false,
     };
     let untaggable = TaggedUnion { tag: "kind".to_owned(), variants: vec![variant] };
     let extra = Additional::Kept { field: "others".to_owned(), values: text() };

@@ -41,8 +41,14 @@ fn circles() {
     };
     let map = |values: Type| Type::Map(Box::new(Map { values, keys: None, min_members: None, max_members: None }));
     let union = |ty: Type| {
-        let variant =
-            UnionVariant { rust: "Own".to_owned(), docs: Docs::default(), ty, tags: Vec::new(), carries_tag: false };
+        let variant = UnionVariant {
+            rust: "Own".to_owned(),
+            docs: Docs::default(),
+            ty,
+            tags: Vec::new(),
+            carries_tag: false,
+            requires_tag: false,
+        };
         Shape::Untagged(UntaggedUnion {
             rule: UnionRule::OneOf,
             variants: vec![variant.clone(), variant],

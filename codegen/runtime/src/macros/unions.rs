@@ -6,10 +6,11 @@
 ///
 /// - `= "value"`: the type writes the value itself.
 /// - `adds "value"`: the type does not declare the property.
+/// - `implies "value"`: the same, and the property may be missing.
 /// - `sets "value"`: the property is a field. If the field has another value, that is replaced.
 ///
 /// Further accepted values follow: `= "value" | "old value"`.
-/// For an object without the property, the variants that declare it as optional are tried.
+/// For an object without the property, the variants that do not require it are tried.
 ///
 /// ```
 /// # counterpart::object! { pub struct Git, closed, pins("kind" = "git") { pub url: String = required "url" string, } }
@@ -70,12 +71,14 @@ macro_rules! __read_variant {
     (adds $value:ident $tag:literal) => {
         $value.without_tag($tag, $crate::Decode::decode)
     };
+    (implies $value:ident $tag:literal) => {
+        $value.without_tag($tag, $crate::Decode::decode)
+    };
     (sets $value:ident $tag:literal) => {
         $crate::Decode::decode($value)
     };
 }
 
-/// Only a variant that declares the discriminator can make it optional.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __variant_lacking_tag {
@@ -94,6 +97,9 @@ macro_rules! __write_variant_value {
         $crate::Encode::encode($inner, $w)
     };
     (adds $w:ident $tag:literal [$wire:literal $(, $alias:literal)*] $inner:ident) => {
+        $w.tagged($tag, $wire, $inner)
+    };
+    (implies $w:ident $tag:literal [$wire:literal $(, $alias:literal)*] $inner:ident) => {
         $w.tagged($tag, $wire, $inner)
     };
     (sets $w:ident $tag:literal [$($wire:literal),*] $inner:ident) => {

@@ -194,26 +194,6 @@ mod tests {
         }
     }
 
-    crate::object! {
-        pub struct Message, open {
-            pub kind: Option<String> = optional "kind" string_if,
-            pub text: String = required "text" string,
-        }
-    }
-    crate::tagged_union! {
-        pub enum Input by "kind" {
-            Failed(Failed) adds "failed",
-            Message(Message) sets "message",
-        }
-    }
-
-    #[test]
-    fn a_variant_can_make_the_discriminator_optional() {
-        assert!(matches!(crate::decode(br#"{"text":"hi"}"#), Ok(Input::Message(_))));
-        let error = crate::decode::<Input>(br#"{"error":"a"}"#).unwrap_err();
-        assert_eq!(error.to_string(), "/kind is required");
-    }
-
     fn variant(mode: Mode, text: &str) -> &'static str {
         match mode.read(text.as_bytes(), Job::decode) {
             Ok(Job::Failed(_)) => "failed",

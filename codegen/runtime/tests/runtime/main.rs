@@ -7,8 +7,10 @@ mod hostile;
 #[cfg(all(feature = "client", feature = "cursors", feature = "reqwest", feature = "server"))]
 mod http;
 mod limits;
+mod missing_tags;
 mod overlapping;
 mod round_trips;
 mod serde;
 mod syntax;
 mod tolerant_values;
+mod verdicts;

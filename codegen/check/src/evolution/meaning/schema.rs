@@ -164,7 +164,7 @@ impl<'c> Builder<'c, '_> {
     }
 
     fn variant(&mut self, variant: &'c UnionVariant) -> NodeId {
-        let UnionVariant { ty, rust, tags: _, docs: _, carries_tag: _ } = variant;
+        let UnionVariant { ty, rust, tags: _, docs: _, carries_tag: _, requires_tag: _ } = variant;
         let mut node = Node::default();
         self.remark(&mut node, "Rust variant", rust);
         self.schema(&mut node, ty);

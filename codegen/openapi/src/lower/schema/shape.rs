@@ -209,6 +209,7 @@ impl<'a> Schemas<'a> {
                 ty,
                 tags: Vec::new(),
                 carries_tag: false,
+                requires_tag: false,
             });
         }
         LoweredSchema::shape(Shape::Untagged(UntaggedUnion { rule: UnionRule::AnyOf, variants, selector: None }))

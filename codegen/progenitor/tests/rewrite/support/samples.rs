@@ -115,7 +115,7 @@ pub(crate) fn objects() -> Contract {
 
 fn variant(rust: &str, ty: Type, tags: &[&str], carries_tag: bool) -> UnionVariant {
     let tags = tags.iter().map(|tag| (*tag).to_owned()).collect();
-    UnionVariant { rust: rust.to_owned(), docs: Docs::default(), ty, tags, carries_tag }
+    UnionVariant { rust: rust.to_owned(), docs: Docs::default(), ty, tags, carries_tag, requires_tag: false }
 }
 
 /// Unions, and types that contain themselves.

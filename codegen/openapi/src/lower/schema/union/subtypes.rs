@@ -55,6 +55,7 @@ impl<'a> Schemas<'a> {
                 ty,
                 tags: pinned.unwrap_or(mapped),
                 carries_tag: self.reader.carries(&facts_of_subtype, tag),
+                requires_tag: false,
             });
         }
         let mut seen = HashSet::new();

@@ -43,7 +43,14 @@ impl<'a> Schemas<'a> {
                 Type::Nullable(inner) => *inner,
                 other => other,
             };
-            lowered.push(UnionVariant { rust, docs: docs(variant.node), ty, tags: Vec::new(), carries_tag: true });
+            lowered.push(UnionVariant {
+                rust,
+                docs: docs(variant.node),
+                ty,
+                tags: Vec::new(),
+                carries_tag: true,
+                requires_tag: false,
+            });
         }
         lowered
     }

@@ -111,13 +111,9 @@ fn small_bodies_agree_with_their_schemas() {
 }
 
 /// A variant refuses a repeated name or a number that the oracle rounds, so it does not match, and another one is selected.
-/// The oracle also rounds `9223372036854775806E+0` to a number above the maximum.
 fn is_beyond_the_oracle(difference: &Difference) -> bool {
-    match Stricter::of(difference.body.as_bytes()) {
-        Some(Stricter::WideNumber) => matches!(difference.kind, Kind::Altered | Kind::FalseAccept),
-        Some(Stricter::DuplicateMember | Stricter::FineFraction) => difference.kind == Kind::Altered,
-        Some(Stricter::DeepNesting) | None => false,
-    }
+    let reason = Stricter::of(difference.body.as_bytes());
+    difference.kind == Kind::Altered && matches!(reason, Some(Stricter::DuplicateMember | Stricter::FineFraction))
 }
 
 #[test]

@@ -37,7 +37,7 @@ components:
     let settings = Settings { name: "chains".to_owned(), ..Settings::new(document) };
     let product = generate_with_interface(&settings, Interface::V2, &mut |_| ());
     assert!(!product.has_errors(), "{:?}", product.diagnostics);
-    product.files.into_iter().filter(|file| file.path.starts_with("src/")).map(|file| file.text).collect()
+    product.files.into_iter().map(|file| file.text).collect()
 }
 
 const BODY: &str = "requestBody: { content: { application/json: { schema: FIRST } } }";

@@ -17,13 +17,18 @@
 //! | [`cases()`] | derives values with exactly one fault, and valid ones at the limits |
 //! | [`witness`] | finds a value that an old version of a contract accepts and a new one rejects |
 //!
-//! The other modules serve `counterpart-conform` and `counterpart-mock`, and may change in any release.
+//! Three modules propose changes of a value, and leave the verdict to the [`Validator`]. [`cases()`] ignores the type
+//! and searches for limits. [`vary`] follows the type, and names the purpose of each change. [`witness`] compares the
+//! limits of two types.
+//!
+//! The modules that the table does not list serve `counterpart-conform` and `counterpart-mock`, and may change in any release.
 
 #![warn(missing_docs)]
 
 pub mod build;
 mod cases;
 pub mod json;
+pub mod names;
 mod random;
 mod regular;
 mod sampler;

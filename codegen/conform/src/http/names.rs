@@ -1,17 +1,6 @@
 //! Guesses the meaning of parameters, properties and path segments from their names.
 
-/// The words of a name in lower case: `owner` and `id` for `ownerId`, `owner_id` and `Owner-ID`.
-pub(super) fn words(name: &str) -> Vec<String> {
-    let (mut spaced, mut after_lower) = (String::new(), false);
-    for c in name.chars() {
-        if c.is_uppercase() && after_lower {
-            spaced.push(' ');
-        }
-        after_lower = c.is_lowercase() || c.is_numeric();
-        spaced.push(if c.is_alphanumeric() { c.to_ascii_lowercase() } else { ' ' });
-    }
-    spaced.split_whitespace().map(str::to_owned).collect()
-}
+use counterpart_values::names::words;
 
 pub(super) fn has_word(name: &str, among: &[&str]) -> bool {
     words(name).iter().any(|word| among.contains(&word.as_str()))

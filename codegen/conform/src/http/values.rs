@@ -3,13 +3,12 @@
 use std::rc::Rc;
 
 use counterpart_model::{
-    Array, Format, Member, Method, Object, OneWay, Operation, Origin, Place, Shape, Text, Type, TypeId, Types,
-    UnionVariant,
+    Array, Format, Literal, Map, Member, Method, OneWay, Operation, Origin, Place, Shape, Text, Type, UnionVariant,
 };
-use counterpart_values::LONGEST;
-use counterpart_values::json::constant;
-use counterpart_values::union::{tag_property, variant_of, variants};
-use serde_json::{Map, Value, json};
+use counterpart_values::build::{Place as Part, Policy, walk};
+use counterpart_values::json::{constant, literal};
+use counterpart_values::union::variant_of;
+use serde_json::{Value, json};
 
 use super::draft::{Draft, Input, Layout, step};
 use super::hints::Hints;
@@ -56,10 +55,6 @@ pub(super) struct Builder<'b, 'c> {
 }
 
 impl<'c> Builder<'_, 'c> {
-    pub(super) fn types(&self) -> &'c Types {
-        self.sampler.validator().types()
-    }
-
     pub(super) fn is_valid(&self, ty: &Type, value: &Value) -> bool {
         self.sampler.validator().check(ty, value).is_ok()
     }
@@ -93,7 +88,7 @@ impl<'c> Builder<'_, 'c> {
         let named = self.named(input.name, &input.ty);
         named
             .or_else(|| self.example(input.name, &input.ty, input.origin?))
-            .or_else(|| self.value(input.name, &input.ty, 0))
+            .or_else(|| self.build(input.name, &input.ty, 0))
     }
 
     fn example(&mut self, name: &str, ty: &Type, origin: &Origin) -> Option<Value> {
@@ -104,109 +99,17 @@ impl<'c> Builder<'_, 'c> {
     }
 
     /// A valid value for a parameter or property of this name.
-    pub(super) fn value(&mut self, name: &str, ty: &Type, depth: usize) -> Option<Value> {
-        self.steps += 1;
-        if depth > MAX_DEPTH || self.steps > MAX_STEPS {
-            return None;
-        }
-        match ty {
-            Type::Text(_) | Type::Integer(_) | Type::Cursor(_) => {
-                let reference = self.reference(name, ty);
-                self.opaque += usize::from(reference.is_some() || is_opaque(name));
-                reference.or_else(|| self.invented(name, ty))
-            }
-            Type::Boolean => Some((self.recipe.choice % 2 == 1).into()),
-            Type::Array(array) => {
-                self.items(name, array, array.min_items.unwrap_or(0).max(1), depth).or_else(|| self.sampler.value(ty))
-            }
-            Type::Nullable(inner) => Some(self.value(name, inner, depth).unwrap_or_default()),
-            Type::Named(id) | Type::Boxed(id) => {
-                let built = self.definition(name, *id, depth).filter(|value| self.is_valid(ty, value));
-                built.or_else(|| self.sampler.value(ty))
-            }
-            Type::Json => Some(json!("text")),
-            _ => self.sampler.value(ty),
-        }
+    pub(super) fn build(&mut self, name: &str, ty: &Type, depth: usize) -> Option<Value> {
+        constant(&self.value(ty, self.part(name, depth))?)
     }
 
-    fn definition(&mut self, name: &str, id: TypeId, depth: usize) -> Option<Value> {
-        let shape = &self.types().get(id).shape;
-        match shape {
-            Shape::Object(object) => self.object(object, depth + 1),
-            Shape::Enum(values) => constant(&self.chosen(&values.variants)?.value),
-            Shape::Tagged(_) | Shape::Untagged(_) => self.variant(name, shape, self.chosen(variants(shape))?, depth),
-            Shape::Newtype(ty) | Shape::Alias(ty) => self.value(name, ty, depth + 1),
-        }
+    /// The position from which a walk starts.
+    pub(super) fn part<'n>(&self, name: &'n str, depth: usize) -> Part<'n> {
+        Part { name, depth, variation: self.recipe.choice, ..Part::default() }
     }
 
     fn chosen<'l, T>(&self, list: &'l [T]) -> Option<&'l T> {
         list.get(self.recipe.choice.checked_rem(list.len())?)
-    }
-
-    pub(super) fn variant(&mut self, name: &str, union: &Shape, variant: &UnionVariant, depth: usize) -> Option<Value> {
-        let mut value = self.value(name, &variant.ty, depth + 1)?;
-        if let (Some(property), Some(tag), Some(members)) =
-            (tag_property(union), variant.tags.first(), value.as_object_mut())
-        {
-            let is_text = members.get(property).is_none_or(Value::is_string);
-            members.insert(property.to_owned(), if is_text { tag.as_str().into() } else { tag.parse().ok()? });
-        }
-        Some(value)
-    }
-
-    fn object(&mut self, object: &Object, depth: usize) -> Option<Value> {
-        let mut members = Map::new();
-        for pin in &object.pins {
-            members.insert(pin.wire.clone(), constant(&pin.value)?);
-        }
-        let (required, optional): (Vec<&Member>, Vec<&Member>) = object
-            .members
-            .iter()
-            .filter(|member| self.is_sent(member))
-            .partition(|member| self.sampler.validator().requires(member));
-        for member in required {
-            members.insert(member.name.wire.clone(), self.member(member, depth)?);
-        }
-        let wants_all = self.recipe.fill == Fill::Most && depth <= MAX_OPTIONAL_DEPTH;
-        // Many servers refuse an update without any property.
-        let least = object.min_members.unwrap_or(0).max((depth == 1).into());
-        for member in optional {
-            let count = members.len() as u64;
-            let is_wanted = (wants_all || count < least) && object.max_members.is_none_or(|most| count < most);
-            if is_wanted && !self.is_unknown(&member.name.wire, &member.ty) {
-                members.extend(self.member(member, depth).map(|value| (member.name.wire.clone(), value)));
-            }
-        }
-        Some(members.into())
-    }
-
-    pub(super) fn is_sent(&self, member: &Member) -> bool {
-        member.one_way != Some(OneWay::ReadOnly) && !self.hints.is_read_only(&member.origin)
-    }
-
-    pub(super) fn member(&mut self, member: &Member, depth: usize) -> Option<Value> {
-        let name = &member.name.wire;
-        self.example(name, &member.ty, &member.origin).or_else(|| self.value(name, &member.ty, depth))
-    }
-
-    /// An array with this many items, which differ as far as the type allows.
-    pub(super) fn items(&mut self, name: &str, array: &Array, count: u64, depth: usize) -> Option<Value> {
-        let (recipe, count) = (self.recipe, usize::try_from(count).ok().filter(|_| count <= LONGEST)?);
-        let (mut items, mut seen) = (Vec::new(), std::collections::HashSet::new());
-        for offset in 0..count.saturating_mul(3).saturating_add(10) {
-            if items.len() == count {
-                break;
-            }
-            self.recipe.choice = recipe.choice + offset;
-            let Some(item) = self.value(name, &array.items, depth + 1) else { break };
-            if seen.insert(item.to_string()) {
-                items.push(item);
-            }
-        }
-        self.recipe = recipe;
-        let items: Vec<Value> =
-            items.iter().cycle().take(if array.unique { items.len() } else { count }).cloned().collect();
-        (items.len() == count).then(|| items.into())
     }
 
     /// A new value without regard to the server's data.
@@ -287,6 +190,74 @@ impl<'c> Builder<'_, 'c> {
             let any: Vec<Value> = resources.paths.iter().filter_map(|path| first(path, 0)).collect();
             self.chosen(&any).filter(|_| is_id(name) && !is_key && paths.is_empty() && self.recipe.choice > 0).cloned()
         })
+    }
+}
+
+impl<'c> Policy<'c> for Builder<'_, 'c> {
+    type Source = ();
+
+    const MAX_DEPTH: usize = MAX_DEPTH;
+    const VARIES_ITEMS: bool = true;
+
+    fn validator(&self) -> &Validator<'c> {
+        self.sampler.validator()
+    }
+
+    /// The items of an array differ in their choice, and thereby in the resources that they refer to.
+    fn value(&mut self, ty: &Type, part: Part<'_>) -> Option<Literal> {
+        self.steps += 1;
+        if self.steps > MAX_STEPS {
+            return None;
+        }
+        let outer = std::mem::replace(&mut self.recipe.choice, part.variation);
+        let value = walk::value(self, ty, part);
+        self.recipe.choice = outer;
+        value
+    }
+
+    fn scalar(&mut self, ty: &Type, Part { name, .. }: Part<'_>) -> Option<Literal> {
+        let value = match ty {
+            Type::Text(_) | Type::Integer(_) | Type::Cursor(_) => {
+                let reference = self.reference(name, ty);
+                self.opaque += usize::from(reference.is_some() || is_opaque(name));
+                reference.or_else(|| self.invented(name, ty))
+            }
+            Type::Boolean => Some((self.recipe.choice % 2 == 1).into()),
+            Type::Json => Some(json!("text")),
+            _ => self.sampler.value(ty),
+        };
+        value.map(literal)
+    }
+
+    fn wants(&mut self, member: &Member, count: usize, part: Part<'_>) -> bool {
+        let wants_all = self.recipe.fill == Fill::Most && part.depth <= MAX_OPTIONAL_DEPTH;
+        // Many servers refuse an update without any property.
+        (wants_all || (count == 0 && part.depth == 1)) && !self.is_unknown(part.name, &member.ty)
+    }
+
+    fn item_count(&mut self, _: &Array, _: Part<'_>) -> usize {
+        1
+    }
+
+    fn entry_count(&mut self, _: &Map, part: Part<'_>) -> usize {
+        usize::from(part.depth <= MAX_OPTIONAL_DEPTH)
+    }
+
+    fn fallback(&mut self, ty: &Type) -> Option<Literal> {
+        self.sampler.value(ty).map(literal)
+    }
+
+    fn is_sent(&self, member: &Member) -> bool {
+        member.one_way != Some(OneWay::ReadOnly) && !self.hints.is_read_only(&member.origin)
+    }
+
+    fn property(&mut self, member: &Member, part: Part<'_>) -> Option<Literal> {
+        self.example(part.name, &member.ty, &member.origin).map(literal).or_else(|| self.value(&member.ty, part))
+    }
+
+    /// Other recipes choose the other variants.
+    fn order(&self, variants: &mut Vec<&UnionVariant>, _: Option<&str>, _: Part<'_>) {
+        variants.truncate(1);
     }
 }
 

@@ -1,6 +1,8 @@
 //! Supplies the parts for the changes of a request, with the ids of existing resources.
 
 use counterpart_model::{Array, Member, Shape, Type, UnionVariant};
+use counterpart_values::build::{Policy, walk};
+use counterpart_values::json::constant;
 use counterpart_values::vary::Supplier;
 pub(super) use counterpart_values::vary::{Change, Intent, Variator};
 use serde_json::Value;
@@ -24,24 +26,25 @@ impl<'c> Supplier<'c> for Builder<'_, 'c> {
     }
 
     fn property(&mut self, member: &Member) -> Option<Value> {
-        self.member(member, 1)
+        constant(&Policy::property(self, member, self.part(&member.name.wire, 1))?)
     }
 
     fn entry(&mut self, ty: &Type) -> Option<Value> {
-        self.value("", ty, 1)
+        self.build("", ty, 1)
     }
 
     fn array(&mut self, name: &str, array: &Array, count: u64) -> Option<Value> {
-        self.items(name, array, count, 1)
+        let count = usize::try_from(count).ok()?;
+        constant(&walk::items(self, array, count..=count, self.part(name, 1))?)
     }
 
     fn usual_variant(&mut self, name: &str, union: &Shape, variant: &UnionVariant) -> Option<Value> {
-        self.variant(name, union, variant, 1)
+        constant(&walk::variant(self, union, variant, self.part(name, 2))?)
     }
 
     fn full_variant(&mut self, union: &Shape, variant: &UnionVariant) -> Option<Value> {
         let fill = std::mem::replace(&mut self.recipe.fill, Fill::Most);
-        let value = self.variant("", union, variant, 1);
+        let value = self.usual_variant("", union, variant);
         self.recipe.fill = fill;
         value
     }

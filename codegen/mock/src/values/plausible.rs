@@ -1,5 +1,6 @@
 //! Values that suit the name of their property. The caller checks whether the schema allows them.
 
+use counterpart_values::names::words;
 use counterpart_values::{Random, uuid};
 
 use super::Context;
@@ -21,14 +22,7 @@ pub(super) struct Words(Vec<String>);
 
 impl Words {
     pub(super) fn of(name: &str) -> Self {
-        let mut spaced = String::new();
-        let mut is_after_lower = false;
-        for character in name.chars() {
-            spaced.extend((is_after_lower && character.is_uppercase()).then_some(' '));
-            spaced.extend(character.to_lowercase());
-            is_after_lower = character.is_lowercase();
-        }
-        Self(spaced.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_owned).collect())
+        Self(words(name))
     }
 
     /// Equal for `pet_id` and `petId`.

@@ -5,9 +5,8 @@
 //! |---|---|---|
 //! | [`Sampler`](crate::Sampler) | random | tests, and as the last resort of the others |
 //! | in [`witness`](crate::witness) | the smallest | the examples of `counterpart diff` |
+//! | in `counterpart-conform` | plausible, with the ids of existing resources | requests |
 //! | in `counterpart-mock` | from the examples of the document | responses |
-//!
-//! `counterpart-conform` has its own walk for requests, and uses the sampler for the rest.
 //!
 //! Values are built as [`Literal`]s, because those keep the order of properties and the digits of numbers.
 

@@ -239,7 +239,7 @@ fn attempts(count: usize) -> usize {
 }
 
 /// An array with a number of items in this range, as many as possible.
-pub(crate) fn items<'c, P: Policy<'c>>(
+pub fn items<'c, P: Policy<'c>>(
     policy: &mut P,
     array: &Array,
     count: RangeInclusive<usize>,
@@ -262,6 +262,10 @@ pub(crate) fn items<'c, P: Policy<'c>>(
         }
         let is_repetition = P::VARIES_ITEMS && !identities.insert(policy.identity(&item)) && hint.is_none();
         if is_repetition { repetitions.push(item) } else { items.push(item) }
+    }
+    // A policy can run out of steps before a long array is full.
+    if P::VARIES_ITEMS && !must_differ(array) && items.len() + repetitions.len() < min {
+        repetitions.extend(items.iter().cycle().take(min).cloned());
     }
     items.extend(repetitions.into_iter().take(min.saturating_sub(items.len())));
     (items.len() >= min).then_some(Literal::Array(items))
@@ -320,7 +324,7 @@ fn union<'c, P: Policy<'c>>(policy: &mut P, ty: &Type, shape: &Shape, place: Pla
 }
 
 /// A value of one variant of a union, with its tag. It may match other variants too.
-pub(crate) fn variant<'c, P: Policy<'c>>(
+pub fn variant<'c, P: Policy<'c>>(
     policy: &mut P,
     union: &Shape,
     variant: &UnionVariant,

@@ -72,7 +72,7 @@ fn the_state_moves_to_a_server_and_back() {
     let state = shared_state(&postgres);
     let first = Site::applied(&["db"]);
     first.declare(&["main, protected: true, settings: {password: secret}"], "moved: [{from: db, to: main}]");
-    first.expect(0, "apply", "");
+    first.expect(0, "apply --allow-unknown-effect", "");
     let status = first.world.json(&["status"]);
     first.expect(2, &format!("drift {state}"), "there is no state at");
     first.expect(0, "state export state.json", "it can contain secrets");

@@ -85,8 +85,8 @@ async fn the_base_url_gzip_and_charsets_are_honoured() {
 
 #[tokio::test]
 async fn only_a_client_that_the_program_has_built_follows_redirects() {
-    let builder = || reqwest::Client::builder().tls_certs_only([]).redirect(reqwest::redirect::Policy::limited(5));
     type Connect<'a> = &'a dyn Fn(&str) -> Client;
+    let builder = || reqwest::Client::builder().tls_certs_only([]).redirect(reqwest::redirect::Policy::limited(5));
     let cases: [(Connect, u16); 5] = [
         (&|url| Client::new(ReqwestTransport::new(url)), 307),
         (&|url| Client::new(ReqwestTransport::with_builder(builder(), url).unwrap()), 307),

@@ -15,8 +15,10 @@ use crate::place::Places;
 /// The number of the imports in `FileDescriptorProto`.
 const DEPENDENCY: i32 = 3;
 
-/// The maximum depth of imports and of the values of options. The compiler follows both by recursion.
+/// The maximum depth of the values of options, which the compiler follows by recursion.
 const DEEPEST: usize = 200;
+/// The same for imports. Without optimisations, the 8 MiB of a main thread are enough for 1,500.
+const LONGEST_CHAIN: usize = 1000;
 
 pub(crate) fn check(roots: &[String], files: &Files, places: &Places, diagnostics: &mut Diagnostics) {
     for root in roots.iter().filter(|root| !files.contains_key(*root)) {
@@ -28,8 +30,8 @@ pub(crate) fn check(roots: &[String], files: &Files, places: &Places, diagnostic
     }
     check_imports(files, places, diagnostics);
     let mut seen = BTreeSet::new();
-    if let Some(file) = roots.iter().find_map(|root| imported_too_deeply(root, files, DEEPEST, &mut seen)) {
-        let message = format!("more than {DEEPEST} imports follow each other");
+    if let Some(file) = roots.iter().find_map(|root| imported_too_deeply(root, files, LONGEST_CHAIN, &mut seen)) {
+        let message = format!("more than {LONGEST_CHAIN} imports follow each other");
         diagnostics.push(
             Diagnostic::error(codes::proto::IMPORT, message)
                 .at(places.of_descriptor(file.file_descriptor_proto()).span(&[DEPENDENCY, 0]), "limit exceeded here")

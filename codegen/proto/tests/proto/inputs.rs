@@ -262,10 +262,13 @@ fn an_import_that_can_mean_two_files_is_refused() {
 
 #[test]
 fn depths_that_would_overflow_the_stack_are_errors() {
-    let chain: Vec<String> = (0..202).map(|index| format!("f{index}.proto: a f{}.proto", index + 1)).collect();
-    let tree = Tree::new("depths", &chain.iter().map(String::as_str).chain(["f202.proto: a"]).collect::<Vec<_>>());
-    assert!(tree.load("f1.proto").diagnostics.contains("more than 200 imports follow each other"));
-    assert!(tree.load("f2.proto").loaded.is_some());
+    let chain: Vec<String> = (0..1002).map(|index| format!("f{index}.proto: a f{}.proto", index + 1)).collect();
+    let tree = Tree::new("depths", &chain.iter().map(String::as_str).chain(["f1002.proto: a"]).collect::<Vec<_>>());
+    assert!(tree.load("f1.proto").diagnostics.contains("more than 1000 imports follow each other"));
+    std::thread::scope(|scope| {
+        let like_main = std::thread::Builder::new().stack_size(8 << 20);
+        like_main.spawn_scoped(scope, || assert!(tree.load("f2.proto").loaded.is_some())).unwrap();
+    });
 
     let load = |option: &str| {
         let head = "syntax = 'proto3'; package a; import 'google/protobuf/descriptor.proto'; message O { O a = 1; }";

@@ -161,7 +161,10 @@ impl<'c> Campaign<'c> {
 /// Whether a server may divide a segment of the path in another way, as for the page `1.5` in `/{page}.{format}`.
 fn has_separator(base: &Draft<'_>, input: &Input<'_>, value: &Value) -> bool {
     let Some(text) = scalar(value).filter(|_| input.is_in(Place::Path)) else { return false };
-    let mut triples = base.layout.operation.path.segments.iter().flat_map(|segment| segment.parts.windows(3));
+    let is_input = |part: &PathPart| matches!(part, PathPart::Parameter(name) if name == input.name);
+    let segments = base.layout.operation.path.segments.iter();
+    let own_segments = segments.filter(|segment| segment.parts.iter().any(is_input));
+    let mut triples = own_segments.flat_map(|segment| segment.parts.windows(3));
     triples.any(|parts| matches!(parts, [_, PathPart::Literal(separator), _] if text.contains(separator.as_str())))
 }
 

@@ -33,7 +33,7 @@ macro_rules! kind {
             }
         }
         impl ::std::default::Default for $name {
-            /// An empty object. Unless the schema requires `spec`, that is not written until it is replaced or changed.
+            /// An empty object. The struct of an optional `spec` is not written until it is replaced or changed.
             fn default() -> Self {
                 Self { $(spec: $crate::__private::default_spec::<Self, $spec>(),)? ..$crate::__private::Part::zero() }
             }

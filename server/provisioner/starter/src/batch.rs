@@ -30,8 +30,29 @@ impl<T: Send + 'static> Batch<T> {
             }
             match self.running.join_next().await? {
                 Ok(result) => return Some(result),
+                // Only a runtime that shuts down cancels a task. The work has not failed: it continues after the restart.
+                Err(error) if error.is_cancelled() => return std::future::pending().await,
                 Err(error) => tracing::error!(%error, "the implementation of a resource panicked"),
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::pin::pin;
+    use std::task::{Context, Waker};
+
+    use super::*;
+
+    #[tokio::test]
+    async fn cancelled_work_does_not_end_the_batch() {
+        let mut batch = Batch::<()>::new(Vec::new());
+        let task = batch.running.spawn(std::future::pending());
+        task.abort();
+        while !task.is_finished() {
+            tokio::task::yield_now().await;
+        }
+        assert!(pin!(batch.next()).poll(&mut Context::from_waker(Waker::noop())).is_pending());
     }
 }

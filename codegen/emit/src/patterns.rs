@@ -1,6 +1,6 @@
 //! The statics that hold the patterns of a generated file.
 //!
-//! Each declaration refers to a pattern by a name of its own, such as `SLUG_PATTERN`, so that it does not change when
+//! Each declaration refers to a pattern by a separate name, such as `SLUG_PATTERN`, so that it does not change when
 //! another declaration starts or stops using the same pattern. The first name is that of the static, and the others are
 //! imports of it: a pattern is compiled once.
 

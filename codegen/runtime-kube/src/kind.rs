@@ -17,7 +17,7 @@ pub trait Kind: Part + Resource<DynamicType = ()> {
     fn rest(&self) -> &Unrecognized;
     /// Its field `unrecognized`.
     fn rest_mut(&mut self) -> &mut Unrecognized;
-    /// Whether its `spec` is that of [`default_spec`], and the schema does not require one.
+    /// Returns true if `spec` is optional and still has the placeholder from [`default_spec`].
     fn has_placeholder_spec(&self) -> bool {
         false
     }

@@ -69,7 +69,7 @@ pub struct Safeguards {
 pub struct Refusal(pub Risk);
 
 impl Safeguards {
-    /// What a change with this risk needs.
+    /// Returns the agreement that the operator must give for a change with this risk.
     ///
     /// # Errors
     ///

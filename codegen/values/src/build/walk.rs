@@ -238,7 +238,7 @@ fn attempts(count: usize) -> usize {
     if count > LONGEST { 0 } else { 3 * count + 10 }
 }
 
-/// An array with a number of items in this range, as many as possible.
+/// Builds an array with as many items as possible within this range.
 pub fn items<'c, P: Policy<'c>>(
     policy: &mut P,
     array: &Array,

@@ -140,7 +140,7 @@ impl Review<'_> {
     }
 }
 
-/// Whether a preview counts all changes, or lists each with its action.
+/// Returns true if a preview has counts, or lists every change with its action.
 fn is_complete(changes: &ChangeReport) -> bool {
     let has_action = |change: &ResourceChange| change.action() != Action::Unspecified;
     changes.counts.is_some() || !changes.truncated && changes.changes.iter().all(has_action)

@@ -49,7 +49,7 @@ pub(super) fn require_unprotected(project: &Project, stack: &str, record: Option
     Err(Failure::work(format!("`{stack}` is protected, so nothing was changed; first {steps}")))
 }
 
-/// What a change of a stack with this risk needs, by the rule that the control plane follows too.
+/// Returns the agreement that a change with this risk requires. The control plane uses the same rule.
 pub(super) fn judge(project: &Project, stack: &Stack, flags: RiskFlags, risk: Risk) -> Result<Agreement, Failure> {
     let (name, record) = (&stack.name, stack.record.as_ref());
     let is_protected = Protection::of(project, name, record).is_some();

@@ -190,7 +190,7 @@ impl<'c> Campaign<'c> {
             }
     }
 
-    /// Whether an existing resource may have this name, and the server may then replace it.
+    /// Returns true if sending this name could overwrite an existing resource.
     pub(super) fn is_risky_name(&self, at: usize, draft: &Draft<'c>, field: &Field) -> bool {
         field.kind == Kind::Name
             && !self.is_intended(draft, field)

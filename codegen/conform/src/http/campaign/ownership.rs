@@ -1,6 +1,6 @@
 //! Decides whether a request has created a resource.
 //!
-//! Status 201 says so, and the request had unique names. Status 200 says nothing: `POST /carts` may respond with the
+//! Status 201 proves it, since the request had unique names. Status 200 does not: `POST /carts` may respond with the
 //! caller's existing cart. Such an operation must first respond with two different resources to requests that differ
 //! only in unique values.
 

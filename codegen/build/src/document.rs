@@ -71,8 +71,9 @@ pub(crate) fn lowering_options(build: &Build) -> Options {
     let mut options = Options::default();
     options.selection = build.selection.clone();
     options.format_types = build.own.format_types();
-    options.knows_frameworks = build.interface == Interface::V2 && !build.is_for_progenitor();
+    options.knows_frameworks = build.interface >= Interface::V2 && !build.is_for_progenitor();
     options.has_webhooks = options.knows_frameworks;
+    options.is_v3 = build.interface >= Interface::V3 && !build.is_for_progenitor();
     options
 }
 

@@ -88,7 +88,7 @@ impl Build {
         warnings.extend(shown.map(|diagnostic| diagnostic.message.clone()));
 
         // A script that names no interface gets `v1`, and its author may not know that there is another one.
-        if self.interface != Interface::V2 && !self.is_for_progenitor() {
+        if self.interface < Interface::V2 && !self.is_for_progenitor() {
             for code in [codes::lint::UNCHECKED_SCOPES, codes::operation::WEBHOOKS, codes::operation::CALLBACKS] {
                 let Some(first) = product.diagnostics.iter().find(|diagnostic| diagnostic.code == code) else {
                     continue;

@@ -264,12 +264,14 @@ pub(crate) enum InterfaceName {
     V1,
     /// For OpenAPI: webhooks, checked scopes, more traits and simpler types. Types of CustomResourceDefinitions lose nothing
     V2,
+    /// For clients of other people's APIs: open unions, typed events and plainer types. Only its name and `--sdk` select it
+    V3,
 }
 
 impl InterfaceName {
-    /// The interface of new crates: the last one that changed the code for a language. A `counterpart.toml` that names none
-    /// keeps [`Interface::default`].
-    pub(crate) fn newest(language: Language) -> Self {
+    /// The interface of new crates. It never changes, since scripts generate into new folders. A `counterpart.toml` that
+    /// names none keeps [`Interface::default`].
+    pub(crate) fn for_new_crate(language: Language) -> Self {
         if language == Language::Proto { Self::V1 } else { Self::V2 }
     }
 }
@@ -280,6 +282,7 @@ impl From<InterfaceName> for Interface {
             InterfaceName::Legacy => Self::Legacy,
             InterfaceName::V1 => Self::V1,
             InterfaceName::V2 => Self::V2,
+            InterfaceName::V3 => Self::V3,
         }
     }
 }

@@ -72,7 +72,7 @@ impl Target {
             include: Paths::relative_to(&folder, &contract.includes)?,
             overlay: Paths::relative_to(&folder, &contract.overlays)?,
             name: Some(name),
-            interface: options.interface.or(is_new.then(|| InterfaceName::newest(language))),
+            interface: options.interface.or(is_new.then(|| InterfaceName::for_new_crate(language))),
             ..options
         };
         if !is_new {

@@ -44,7 +44,7 @@ pub(crate) fn for_inspection(arguments: &Input) -> Result<Build, String> {
     let contract = Contract::new(arguments, &saved, here)
         .ok_or_else(|| format!("name a document, or run this in a folder with a `{}`", config::FILE))?;
     let build = crate::own_types::apply(contract.build(), &saved)?;
-    let interface = if is_saved { saved.interface } else { Some(InterfaceName::newest(build.language()?)) };
+    let interface = if is_saved { saved.interface } else { Some(InterfaceName::for_new_crate(build.language()?)) };
     let build = build.sides(saved.only.map_or(Sides::Both, Sides::from));
     Ok(build.interface(interface.map(Interface::from).unwrap_or_default()))
 }

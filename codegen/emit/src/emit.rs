@@ -24,7 +24,7 @@ pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Set
     let contract = &match interface {
         Interface::Legacy => arrange_legacy(contract),
         Interface::V1 => arrange(contract),
-        Interface::V2 => arrange_v2(contract),
+        Interface::V2 | Interface::V3 => arrange_v2(contract),
     };
     let served = &*served(contract);
     // Operations that only clients have are not there without a client.

@@ -17,7 +17,9 @@ use crate::types::typed_value;
 pub(crate) fn handler_error(error: &str, scope: &mut Scope<'_>) -> String {
     match scope.interface {
         Interface::Legacy => error.to_owned(),
-        Interface::V1 | Interface::V2 => format!("{}<{error}>", scope.import("counterpart::server::Failure")),
+        Interface::V1 | Interface::V2 | Interface::V3 => {
+            format!("{}<{error}>", scope.import("counterpart::server::Failure"))
+        }
     }
 }
 
@@ -25,7 +27,7 @@ pub(crate) fn handler_error(error: &str, scope: &mut Scope<'_>) -> String {
 pub(crate) fn handler_call(call: String, scope: &mut Scope<'_>) -> String {
     match scope.interface {
         Interface::Legacy => format!("{}({call})", scope.import("counterpart::server::with_failure")),
-        Interface::V1 | Interface::V2 => call,
+        Interface::V1 | Interface::V2 | Interface::V3 => call,
     }
 }
 

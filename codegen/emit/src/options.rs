@@ -88,7 +88,9 @@ pub enum Enums {
 }
 
 /// The shapes and names of generated code. Programs that are written for an interface keep compiling with it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+///
+/// Later interfaces compare as greater.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 #[non_exhaustive]
 pub enum Interface {
     /// For programs of the first release. Handlers return their error enum without `Failure`, and handlers and clients
@@ -102,6 +104,9 @@ pub enum Interface {
     /// NSwag write is read as it is meant, types have more traits, webhooks are generated, and a caller whose scopes
     /// the authenticator does not report has none. For protos it equals `V1`.
     V2,
+    /// For clients of other people's APIs. With open enumerations, unions keep unknown variants. Events are typed, types
+    /// are plainer, and deprecated operations have `#[deprecated]`. For protos and CustomResourceDefinitions it equals `V2`.
+    V3,
 }
 
 /// Choices of [`emit_with_settings`](crate::emit_with_settings). Unlike [`Options`], this struct can gain fields.

@@ -101,7 +101,7 @@ impl Stages for OpenApi {
         if build.sides != Sides::Client {
             diagnostics.extend(lint::undocumented_refusals(&self.model.contract));
         }
-        if build.interface != Interface::V2 {
+        if build.interface < Interface::V2 {
             diagnostics.extend(lint::lossy_unions(&self.model.contract));
             if build.sides != Sides::Client {
                 diagnostics.extend(lint::unchecked_scopes(&self.model.contract));

@@ -143,7 +143,7 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
 
 fn compare(old: &Version, new: &Version, overlays: &[PathBuf]) -> Result<counterpart_build::Diff, String> {
     let [old, new] = [old.build(new), new.build(old)];
-    let interface = InterfaceName::newest(new.language()?).into();
+    let interface = InterfaceName::for_new_crate(new.language()?).into();
     let [old, new] = [old, new].map(|build| overlays.iter().fold(build.interface(interface), Build::overlay));
     Ok(new.diff(&old)?)
 }

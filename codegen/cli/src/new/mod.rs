@@ -68,7 +68,7 @@ fn create_service(arguments: &New) -> Result<ExitStatus, String> {
     let service = Service::new(arguments, name, language)?;
     let build = given.map_or_else(|| example(folder).map_err(fault), Ok)?;
     // The service has its own history. Only the present version of the contract is copied.
-    let build = build.interface(InterfaceName::newest(language).into()).published(Vec::new());
+    let build = build.interface(InterfaceName::for_new_crate(language).into()).published(Vec::new());
     let build = for_crate(build, service.api.clone())?;
     let generation = report::with_progress(&build)?;
     report::print(&generation, arguments.format);
@@ -152,7 +152,7 @@ impl Service {
         let config = Config {
             name: Some(self.api.name.clone()),
             runtime: self.runtime.clone(),
-            interface: Some(InterfaceName::newest(language)),
+            interface: Some(InterfaceName::for_new_crate(language)),
             ..contract.clone()
         };
         File { path: format!("api/{}", config::FILE), text: config.to_text() }

@@ -21,7 +21,7 @@ pub(super) fn print_wait_method(operation: &Operation, scope: &mut Scope<'_>, sh
     let names = &operation.names;
     let (future, conversion) = match scope.interface {
         Interface::Legacy => (scope.import("counterpart::client::Waiting"), ".into_legacy()"),
-        Interface::V1 | Interface::V2 => (scope.import("counterpart::client::WaitFuture"), ""),
+        Interface::V1 | Interface::V2 | Interface::V3 => (scope.import("counterpart::client::WaitFuture"), ""),
     };
     let polling = scope.import("counterpart::client::Polling");
     let (request, response, error) = (&names.request, &names.response, &names.error);

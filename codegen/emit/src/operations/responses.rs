@@ -34,7 +34,9 @@ pub(super) fn declare_responses(operation: &Operation, scope: &mut Scope<'_>) ->
 
 /// `inner Ok(0: types::Pet);`, for the method `into_inner`. Its callers still compile when the response gains a header.
 fn inner_clause(operation: &Operation, scope: &mut Scope<'_>) -> Option<String> {
-    let ([only], Interface::V2) = (operation.responses.as_slice(), scope.interface) else { return None };
+    let ([only], Interface::V2 | Interface::V3) = (operation.responses.as_slice(), scope.interface) else {
+        return None;
+    };
     let stem = format!("{}{}", operation.names.stem, only.rust);
     let body = content::body(&only.media, only.choice.as_ref(), &stem, scope)?.ty?;
     let field = if matches!(only.status, Status::Exact(_)) && only.headers.is_empty() { "0" } else { "body" };

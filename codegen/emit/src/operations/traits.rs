@@ -9,7 +9,7 @@ use crate::scope::Scope;
 ///
 /// Earlier interfaces have none, since a crate that includes generated modules may have implemented them.
 pub(super) fn derives<'m>(traits: &str, media: impl IntoIterator<Item = &'m Media>, scope: &Scope<'_>) -> Vec<String> {
-    let has_them = scope.interface == Interface::V2 && media.into_iter().all(|media| is_in_memory(&media.content));
+    let has_them = scope.interface >= Interface::V2 && media.into_iter().all(|media| is_in_memory(&media.content));
     has_them.then(|| format!("#[derive({traits})]")).into_iter().collect()
 }
 

@@ -42,7 +42,7 @@ fn print_authenticator(contract: &Contract, credentials: &str, scope: &mut Scope
     sheet.open(format!("pub trait {}: Send + Sync + 'static {{", own_name("Authenticator", contract)));
     let docs = Paragraphs::sentence("Returns the caller that the credentials belong to.");
     let has_scopes = contract.operations.iter().any(|operation| operation.security.has_scopes());
-    let scopes = if scope.interface == Interface::V2 {
+    let scopes = if scope.interface >= Interface::V2 {
         "State the scopes that they grant with `Caller::with_scopes`. If one is missing, the response is 403."
     } else {
         "State the scopes that they grant with `Caller::with_scopes`. If one of `requirement` is not among them, the \

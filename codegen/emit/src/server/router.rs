@@ -50,7 +50,7 @@ pub(super) fn print_router(contract: &Contract, modules: &Modules<'_>, scope: &m
     sheet.open(format!("pub fn into_service(self) -> {service} {{"));
     // Authenticators that were written for earlier interfaces check scopes themselves, if at all.
     let has_scopes = contract.operations.iter().any(|operation| operation.security.has_scopes());
-    let scopes = if has_scopes && modules.interface == Interface::V2 { ".require_scopes()" } else { "" };
+    let scopes = if has_scopes && modules.interface >= Interface::V2 { ".require_scopes()" } else { "" };
     sheet.line(format!("{service}::new(&SURFACE, self){scopes}"));
     sheet.close("}");
     sheet.close("}");

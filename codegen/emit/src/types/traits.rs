@@ -27,7 +27,7 @@ impl<'a> Implementations<'a> {
     pub(super) fn add(&mut self, definition: &'a Definition, declaration: &mut Declaration, scope: &Scope<'_>) {
         let name = definition.name.rust.as_str();
         let leaf = leaf(&scope.contract.types, definition);
-        let usual = if scope.interface == Interface::V2 { usual(declaration.keyword, leaf) } else { &[] };
+        let usual = if scope.interface >= Interface::V2 { usual(declaration.keyword, leaf) } else { &[] };
         let chosen = definition.choices.derives.iter().map(|path| short_name(path));
         let mut derives: Vec<&str> = Vec::new();
         for wanted in usual.iter().copied().chain(chosen).filter(|wanted| !has_trait(declaration, wanted)) {

@@ -50,7 +50,7 @@ pub(crate) fn declare_untagged_union(
     };
     let clause = match &union.selector {
         Some(selector) => format!(" by({})", selector_literal(selector, union)),
-        None if scope.interface == Interface::V2 && scope.contract.types.has_overlapping_variants(union) => {
+        None if scope.interface >= Interface::V2 && scope.contract.types.has_overlapping_variants(union) => {
             format!(" or {}", name_for_several(union))
         }
         None => String::new(),

@@ -56,6 +56,8 @@ pub struct Options {
     pub format_types: std::collections::BTreeMap<String, counterpart_model::OwnType>,
     /// True if webhooks and callbacks are lowered, which adds types and can change others. Otherwise they are reported.
     pub has_webhooks: bool,
+    /// True if the model has the shapes and names of the interface `v3`.
+    pub is_v3: bool,
 }
 
 /// A contract, together with the parts of its documents that [`expand`](crate::expand()) needs.

@@ -1,13 +1,13 @@
 //! The progress of a body: what happens to it while other code reads it, and how long it may pause.
 
 use crate::body::{BodyError, ByteStream};
+use crate::clock::{Instant, Sleep, sleep};
 use bytes::Bytes;
 use futures_core::Stream;
 use std::pin::Pin;
 use std::sync::{Mutex, PoisonError};
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
-use tokio::time::{Instant, Sleep, sleep};
 
 /// Lets a client see that its upload advances, and a server that the body of a request has failed in a handler.
 #[derive(Debug, Default)]

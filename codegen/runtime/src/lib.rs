@@ -109,6 +109,8 @@ mod bridge;
 mod budget;
 #[cfg(feature = "client")]
 pub mod client;
+#[cfg(any(feature = "client", feature = "server"))]
+mod clock;
 mod comparison;
 mod compatibility;
 #[cfg(any(feature = "client", feature = "server"))]

@@ -8,6 +8,7 @@ use super::incoming::{Arrived, Awaited, ExpectedResponses, Failure, Incoming, ar
 use super::transport::{Transport, TransportFuture};
 use crate::body::{Body, Collect, LARGE};
 use crate::body_watch::{Paced, Watch};
+use crate::clock::Sleep;
 use crate::message::Format;
 use crate::message::received::Received;
 use http::Method;
@@ -16,7 +17,6 @@ use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
-use tokio::time::Sleep;
 
 /// Sends a request and collects the body of the response, unless it is a stream.
 pub(super) struct Exchange<'c> {
@@ -112,7 +112,7 @@ impl Future for Timed<'_> {
     fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
         let mut this = self.project();
         if this.over.is_none() {
-            this.over.set(this.timeouts.call.map(tokio::time::sleep));
+            this.over.set(this.timeouts.call.map(crate::clock::sleep));
         }
         if let Poll::Ready(outcome) = Pin::new(this.exchange).poll(context) {
             return Poll::Ready(outcome.map(|incoming| limit_pauses(incoming, *this.timeouts)));

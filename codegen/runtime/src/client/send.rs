@@ -84,7 +84,7 @@ impl<'c> UnsentCall<'c> {
             };
             may_have_effect |= !matches!(&outcome, Err(Failure::Transport(error)) if error.is_not_sent());
             tracing::debug!(attempts, ?delay, status = head(&outcome).map(|(status, _)| status.as_u16()), "retrying");
-            tokio::time::sleep(delay).await;
+            crate::clock::sleep(delay).await;
         }
     }
 
@@ -93,7 +93,7 @@ impl<'c> UnsentCall<'c> {
         match self.timeout {
             None => tokens.await,
             Some(timeout) => {
-                let outcome = tokio::time::timeout(timeout, tokens).await;
+                let outcome = crate::clock::timeout(timeout, tokens).await;
                 outcome.unwrap_or(Err(Failure::Transport(TransportError::TimedOut)))
             }
         }

@@ -1,13 +1,13 @@
 //! Tokens that are renewed while a client uses them.
 
 use super::error::TransportError;
+use crate::clock::Instant;
 use std::error::Error;
 use std::fmt;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Mutex;
-use tokio::time::Instant;
 
 /// A token with a lifetime, as authorization servers issue them.
 ///

@@ -3,11 +3,11 @@
 use super::Client;
 use super::call_future::CallFuture;
 use super::error::WaitError;
+use crate::clock::{Instant, Sleep, sleep};
 use crate::message::{Read, Request, Response, Write};
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 use std::time::Duration;
-use tokio::time::{Instant, Sleep, sleep};
 
 /// The timing of progress requests.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

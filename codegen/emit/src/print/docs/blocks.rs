@@ -18,7 +18,7 @@ enum Kind {
 }
 
 /// Languages of code fences that rustdoc knows not to be Rust. Any other word would make the code a test.
-const LANGUAGES: &[&str] = &[
+pub(super) const LANGUAGES: &[&str] = &[
     "bash",
     "console",
     "graphql",

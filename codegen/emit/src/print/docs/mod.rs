@@ -1,6 +1,7 @@
 //! Documentation comments: Markdown from the contract, made safe for rustdoc and wrapped.
 
 mod blocks;
+mod doctests;
 mod inline;
 
 use counterpart_model::Docs;
@@ -103,7 +104,7 @@ impl Paragraphs {
             }
             block.lines(width, &mut lines);
         }
-        lines
+        doctests::without_tests(lines)
     }
 }
 
@@ -139,6 +140,14 @@ mod tests {
         insta::assert_snapshot!(check(
             "Modes:\n* `a` - the first mode, which is told at such a length that it has to be broken - twice\n  - nested\n1. one\n\n| a | b |\n|---|---|\n| c | [d] |"
         ));
+    }
+
+    #[test]
+    fn code_in_quotations_and_lists_is_no_test() {
+        assert_eq!(check("> ~~~\n> run()"), "```text\n> ~~~\n> run()\n```");
+        assert_eq!(check("> ```\n> run()\n> ```"), "````text\n> ```\n> run()\n> ```\n````");
+        assert_eq!(check("- a\n\n        run()"), "```text\n- a\n\n        run()\n```");
+        assert_eq!(check("- a\n  - b\n    - c"), "- a\n  - b\n    - c");
     }
 
     #[test]

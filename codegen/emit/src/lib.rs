@@ -30,6 +30,7 @@ mod arrange;
 mod client;
 mod decoding;
 mod emit;
+mod example;
 mod gate;
 mod layout;
 mod legacy;
@@ -56,6 +57,7 @@ mod version;
 mod webhooks;
 
 pub use emit::{emit, emit_types, emit_with_settings};
+pub use example::example_request;
 pub use manifest::Manifest;
 pub use options::{
     Acceptance, EarlierVersion, Enums, Evolution, File, Interface, Layout, Membership, Options, Package, Runtime,

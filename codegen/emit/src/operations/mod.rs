@@ -16,6 +16,7 @@ mod xml;
 
 pub(crate) use policy::{audit_context_name, is_recorded};
 pub(crate) use problems::problem_bodies;
+pub(crate) use request::place_in_request;
 
 use std::collections::BTreeSet;
 

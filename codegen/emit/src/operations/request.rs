@@ -29,7 +29,7 @@ pub(super) fn declare_request(operation: &Operation, scope: &mut Scope<'_>) -> D
 }
 
 /// Path parameters come first, in the order of the path, and the body last.
-fn place_in_request(operation: &Operation, field: &str) -> usize {
+pub(crate) fn place_in_request(operation: &Operation, field: &str) -> usize {
     let is_body = operation.body.as_ref().is_some_and(|body| body.field == field);
     let parameter = operation.parameters.iter().find(|parameter| parameter.name.rust.trim_start_matches("r#") == field);
     let in_path = parameter.filter(|parameter| parameter.place == Place::Path);

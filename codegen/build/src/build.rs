@@ -37,6 +37,9 @@ pub struct Build {
     pub(crate) name: Option<String>,
     pub(crate) version: Option<String>,
     pub(crate) layout: Layout,
+    /// Values of `[package]` in TOML, by key.
+    pub(crate) package: BTreeMap<String, String>,
+    pub(crate) is_sdk: bool,
     pub(crate) sides: Sides,
     /// The default depends on `is_tolerant`.
     pub(crate) enums: Option<Enums>,
@@ -78,6 +81,8 @@ impl Build {
             name: None,
             version: None,
             layout: Layout::Modules,
+            package: BTreeMap::new(),
+            is_sdk: false,
             sides: Sides::Both,
             enums: None,
             is_tolerant: false,
@@ -219,7 +224,8 @@ impl Build {
         self
     }
 
-    /// Sets the name of the input in the headers of generated files. The default is its path.
+    /// Sets the name of the input in the headers of generated files. The default is its path, and for an
+    /// [SDK](Self::sdk) its file name.
     #[must_use]
     pub fn shown(mut self, shown: impl Into<String>) -> Self {
         self.shown = Some(shown.into());
@@ -267,6 +273,8 @@ impl Build {
     /// the contract are diagnostics of the result.
     pub fn generate(&self, progress: &mut dyn FnMut(Stage)) -> Result<Generation, UsageError> {
         let language = self.language()?;
+        crate::sdk::check_options(self, language)?;
+        crate::package::check_keys(self)?;
         usage::check_options(self, language)?;
         let mut generation = language.run(&Self { inputs: self.inputs(), ..self.clone() }, progress);
         if !generation.unknown_selections.is_empty() {
@@ -277,6 +285,7 @@ impl Build {
             own_types::check_contract(self, contract)?;
         }
         crate::dependencies::add(self, &mut generation.product.files)?;
+        crate::package::complete_manifest(self, &mut generation);
         Ok(generation)
     }
 
@@ -296,6 +305,7 @@ impl Build {
     pub(crate) fn settings(&self) -> Settings {
         let mut settings = Settings::default();
         settings.interface = self.interface;
+        settings.is_sdk = self.is_sdk;
         settings.is_tolerant = self.is_tolerant;
         settings.schema_types = self.own.schema_types();
         settings.derives.clone_from(&self.own.derives);
@@ -304,12 +314,15 @@ impl Build {
     }
 
     pub(crate) fn options(&self, evolution: Option<Evolution>) -> Options {
+        // The folders of this machine do not belong into a published crate.
+        let file_name = self.first_input().file_name().filter(|_| self.is_sdk);
+        let input = file_name.map_or(self.first_input(), Path::new);
         Options {
             layout: self.layout.clone(),
             sides: self.sides,
             enums: self.enums.unwrap_or(if self.is_tolerant { Enums::Open } else { Enums::Closed }),
             command: self.command.clone(),
-            source: self.shown.clone().unwrap_or_else(|| self.first_input().display().to_string()),
+            source: self.shown.clone().unwrap_or_else(|| input.display().to_string()),
             evolution,
         }
     }

@@ -57,8 +57,10 @@ mod dependencies;
 mod diff;
 mod document;
 mod language;
+mod manifest_text;
 mod own_types;
 mod ownership;
+mod package;
 mod pipeline;
 mod product;
 #[cfg(feature = "progenitor")]
@@ -68,6 +70,7 @@ mod publish;
 mod published;
 mod rust_path;
 mod script;
+mod sdk;
 mod settings;
 mod snapshot;
 mod usage;

@@ -6,6 +6,8 @@
 use std::fs;
 use std::path::Path;
 
+use counterpart_emit::HANDWRITTEN_MODULE;
+
 use crate::write::{File, HEADER};
 
 /// Whether `file` may replace what is at its path.
@@ -22,6 +24,17 @@ pub(crate) fn is_replaceable(folder: &Path, file: &File) -> bool {
     } else {
         // Other files without a header do not come from the generator, but from the tool that calls it.
         !has_header(&file.text) || generated_text(&path).is_some()
+    }
+}
+
+/// Returns true for the files of an SDK that its owner has taken over. They are neither compared nor replaced.
+pub(crate) fn is_taken_over(folder: &Path, file: &File) -> bool {
+    let path = folder.join(&file.path);
+    let exists = || fs::symlink_metadata(&path).is_ok();
+    if file.text == HANDWRITTEN_MODULE {
+        exists() || path.with_extension("").join("mod.rs").exists()
+    } else {
+        file.path == "README.md" && has_header(&file.text) && exists() && generated_text(&path).is_none()
     }
 }
 
@@ -54,7 +67,8 @@ fn generated_text(path: &Path) -> Option<String> {
 /// Looks for the whole header in the comment at the top, because those of other generators begin with the same words.
 fn has_header(text: &str) -> bool {
     let lines = text.trim_start_matches('\u{feff}').lines();
-    let comment = lines.take_while(|line| line.starts_with("//") || line.starts_with('#') || line.is_empty());
+    let is_comment = |line: &str| ["//", "#", "<!--"].into_iter().any(|start| line.starts_with(start));
+    let comment = lines.take_while(|line| is_comment(line) || line.is_empty());
     // A long header can be wrapped.
     let comment: Vec<&str> = comment.map(|line| line.trim_start_matches(['/', '!', '#']).trim()).collect();
     comment

@@ -33,6 +33,7 @@ pub struct Generation {
     /// A message for each `--tag` and `--operation` that selects nothing.
     pub(crate) unknown_selections: Vec<String>,
     pub(crate) grpc: Option<counterpart_model::rpc::Contract>,
+    pub(crate) publishing_notes: Vec<String>,
 }
 
 /// A file in a copy of a contract.
@@ -63,6 +64,7 @@ impl Generation {
             packages: BTreeSet::new(),
             unknown_selections: Vec::new(),
             grpc: None,
+            publishing_notes: Vec::new(),
         }
     }
 

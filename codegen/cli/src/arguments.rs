@@ -109,6 +109,7 @@ const GENERATE_EXAMPLES: &str = "\
 Examples:
   counterpart generate openapi.yaml --output my-api                 a client and a server
   counterpart generate openapi.yaml --output my-api --only client   a client
+  counterpart generate openapi.yaml --output my-api --sdk           a client that can be published
   counterpart generate openapi.yaml --output my-api --tag issues    a part of the operations
   counterpart generate a.proto b.proto -I protos --output my-api    gRPC; also from a folder or a descriptor set
   counterpart generate crds --output my-kinds                       types for kube-rs
@@ -119,6 +120,7 @@ The first run writes the choices to `counterpart.toml` in the crate's folder. Ed
 
 #[derive(Debug, Args)]
 #[command(after_help = GENERATE_EXAMPLES)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub(crate) struct Generate {
     #[command(flatten)]
     pub(crate) input: Input,
@@ -128,6 +130,10 @@ pub(crate) struct Generate {
     /// Name of the crate and the contract [default: the folder's name]
     #[arg(long)]
     pub(crate) name: Option<String>,
+    /// Generate an SDK: a tolerant client with the interface v3, a README and a module for your own code, in a crate that
+    /// can be published. Its metadata is `[package]` in `counterpart.toml`.
+    #[arg(long)]
+    pub(crate) sdk: bool,
     /// Generate only the client or only the server.
     #[arg(long, value_enum, value_name = "SIDE")]
     pub(crate) only: Option<Side>,
@@ -152,7 +158,7 @@ pub(crate) struct Generate {
     /// The crate of an extern package, a type or a derive, with a version, a git repository or a folder: `google-types=0.3`. Can be repeated.
     #[arg(long, value_name = "CRATE=SOURCE")]
     pub(crate) dependency: Vec<Dependency>,
-    /// Shapes and names of the generated code [default: v1; v2 for a new crate, except from protos]
+    /// Shapes and names of the generated code [default: v1; v2 for a new crate, except from protos; v3 with `--sdk`]
     #[arg(long, value_enum, value_name = "NAME")]
     pub(crate) interface: Option<InterfaceName>,
     /// Source of the dependency `counterpart`, and of `counterpart-grpc` and `counterpart-kube`: a version (`0.1`), a git

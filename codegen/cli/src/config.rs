@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
+use counterpart_build::{Interface, Sides};
 use serde::{Deserialize, Serialize};
 
 use crate::arguments::{ClientInterface, EnumKind, InterfaceName, Side};
@@ -27,6 +28,8 @@ pub(crate) struct Config {
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) operation: Paths,
     pub(crate) name: Option<String>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) sdk: bool,
     pub(crate) only: Option<Side>,
     pub(crate) client: Option<ClientInterface>,
     pub(crate) enums: Option<EnumKind>,
@@ -36,6 +39,9 @@ pub(crate) struct Config {
     pub(crate) runtime: Option<RuntimeSource>,
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) derive: Paths,
+    /// As in `Cargo.toml`. `Build` checks the keys.
+    #[serde(default, skip_serializing_if = "toml::Table::is_empty")]
+    pub(crate) package: toml::Table,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) formats: BTreeMap<String, Choice>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -110,6 +116,16 @@ impl Config {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => Ok(None),
             Err(error) => Err(format!("{}: {error}", path.display())),
         }
+    }
+
+    pub(crate) fn sides(&self) -> Sides {
+        let default = if self.sdk { Sides::Client } else { Sides::Both };
+        self.only.map_or(default, Sides::from)
+    }
+
+    pub(crate) fn interface(&self) -> Interface {
+        let default = if self.sdk { Interface::V3 } else { Interface::default() };
+        self.interface.map_or(default, Interface::from)
     }
 
     pub(crate) fn to_text(&self) -> String {

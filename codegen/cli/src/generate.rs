@@ -27,6 +27,7 @@ pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
     let target = Target::new(arguments)?;
     let generation = report::with_progress(&target.build)?;
     report::print(&generation, arguments.format);
+    let notes = generation.publishing_notes().to_vec();
     let mut product = generation.into_product();
     if product.has_errors() {
         anstream::eprintln!("nothing was written");
@@ -39,6 +40,7 @@ pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
     );
     let is_current = if arguments.check || arguments.dry_run { target.compare(&files) } else { target.write(&files) };
     let is_current = is_current.map_err(|error| format!("`{}`: {error}", target.folder.display()))?;
+    notes.iter().for_each(|note| anstream::eprintln!("note: {note}"));
     report::print_losses(&product);
     let fails = product.is_faulty() || (arguments.check && !is_current);
     Ok(if fails { ExitStatus::Failure } else { ExitStatus::Success })
@@ -67,12 +69,13 @@ impl Target {
         // In a workspace, cargo makes the crate a member as soon as another member depends on it.
         let runtime = runtime.dependency(&folder, language)?;
         let package = Package { name: name.clone(), runtime, membership: Membership::Plain };
+        let new_interface = if options.sdk { InterfaceName::V3 } else { InterfaceName::for_new_crate(language) };
         let options = Config {
             document: Paths::relative_to(&folder, &build.inputs())?,
             include: Paths::relative_to(&folder, &contract.includes)?,
             overlay: Paths::relative_to(&folder, &contract.overlays)?,
             name: Some(name),
-            interface: options.interface.or(is_new.then(|| InterfaceName::for_new_crate(language))),
+            interface: options.interface.or(is_new.then_some(new_interface)),
             ..options
         };
         if !is_new {
@@ -121,6 +124,7 @@ fn writing_command(arguments: impl Iterator<Item = OsString>) -> String {
 fn chosen_options(arguments: &Generate, saved: &Config, folder: &Path) -> Result<Config, String> {
     let mut options = saved.clone();
     options.name = arguments.name.clone().or(options.name);
+    options.sdk |= arguments.sdk;
     options.only = arguments.only.or(options.only);
     options.client = arguments.client.or(options.client);
     options.enums = arguments.enums.or(options.enums);
@@ -162,6 +166,7 @@ pub(crate) fn for_crate(build: Build, package: Package) -> Result<Build, String>
 fn note_unsaved_options(arguments: &Generate, chosen: &Config, saved: &Config) {
     let differences = [
         ("name", "name", arguments.name.is_some() && chosen.name != saved.name),
+        ("sdk", "sdk", chosen.sdk != saved.sdk),
         ("only", "only", chosen.only != saved.only),
         ("client", "client", chosen.client != saved.client),
         ("enums", "enums", chosen.enums != saved.enums),

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::str::FromStr;
 
-use counterpart_build::{Build, Enums, Interface, InterfaceStyle, Sides};
+use counterpart_build::{Build, Enums, InterfaceStyle};
 use semver::VersionReq;
 
 use crate::arguments::{ClientInterface, Input, InterfaceName};
@@ -44,16 +44,15 @@ pub(crate) fn for_inspection(arguments: &Input) -> Result<Build, String> {
     let contract = Contract::new(arguments, &saved, here)
         .ok_or_else(|| format!("name a document, or run this in a folder with a `{}`", config::FILE))?;
     let build = crate::own_types::apply(contract.build(), &saved)?;
-    let interface = if is_saved { saved.interface } else { Some(InterfaceName::for_new_crate(build.language()?)) };
-    let build = build.sides(saved.only.map_or(Sides::Both, Sides::from));
-    Ok(build.interface(interface.map(Interface::from).unwrap_or_default()))
+    let interface = if is_saved { saved.interface() } else { InterfaceName::for_new_crate(build.language()?).into() };
+    Ok(build.sides(saved.sides()).interface(interface))
 }
 
 /// Applies the options that shape the generated code.
 pub(crate) fn with_options(build: Build, options: &Config) -> Result<Build, String> {
-    let build = crate::own_types::apply(build, options)?
-        .sides(options.only.map_or(Sides::Both, Sides::from))
-        .interface(options.interface.map(Interface::from).unwrap_or_default());
+    let build = if options.sdk { build.sdk() } else { build };
+    let build = options.package.iter().fold(build, |build, (key, value)| build.package_key(key, value.to_string()));
+    let build = crate::own_types::apply(build, options)?.sides(options.sides()).interface(options.interface());
     let build = options.enums.map(Enums::from).into_iter().fold(build, Build::enums);
     let build = if options.tolerant { build.tolerant() } else { build };
     let build = options.tag.0.iter().fold(build, Build::tag);

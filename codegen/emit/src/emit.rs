@@ -9,7 +9,7 @@ use crate::print::docs::Paragraphs;
 use crate::print::{Sheet, literal};
 use crate::served::served;
 use crate::version::Versioned;
-use crate::{client, gate, manifest, operations, server, surface, taxonomy, types, version, webhooks};
+use crate::{client, gate, manifest, operations, sdk, server, surface, taxonomy, types, version, webhooks};
 
 /// All generated files of a contract, sorted by path.
 pub fn emit(contract: &Contract, options: &Options) -> Vec<File> {
@@ -41,13 +41,15 @@ pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Set
     }
     files.extend(webhooks::webhook_files(&modules, options, &files));
     files.extend(options.evolution.as_ref().map(|evolution| versions(contract, evolution, &header)));
-    files.push(root_file(contract, options, &header, &files));
+    files.extend((settings.is_sdk && options.layout != Layout::Modules).then(sdk::handwritten_file));
+    files.push(root_file(contract, options, settings, &files));
     if let Layout::Crate(package) = &options.layout {
         for file in &mut files {
             file.path.insert_str(0, "src/");
         }
         let text = manifest::manifest_text(contract, package, options);
         files.push(File { path: "Cargo.toml".to_owned(), text });
+        files.extend(settings.is_sdk.then(|| sdk::readme_file(contract, package, options)));
     }
     files.sort_by(|one, other| one.path.cmp(&other.path));
     files
@@ -90,11 +92,14 @@ fn versions(contract: &Contract, evolution: &Evolution, header: &str) -> File {
 }
 
 /// `lib.rs` of a crate, or `mod.rs` for a crate that includes it.
-fn root_file(contract: &Contract, options: &Options, header: &str, files: &[File]) -> File {
+fn root_file(contract: &Contract, options: &Options, settings: &Settings, files: &[File]) -> File {
+    let header = options.header();
     let mut sheet = Sheet::default();
     let is_crate = matches!(options.layout, Layout::Crate(_));
     let lead = format!("{}, version {}.", contract.title.trim(), contract.version.text);
-    if is_crate {
+    if is_crate && settings.is_sdk {
+        sdk::print_crate_docs(&header, &mut sheet);
+    } else if is_crate {
         let docs = Paragraphs::titled(&lead, &contract.docs).and_line(header);
         sheet.file_docs(&docs);
     } else {
@@ -133,7 +138,7 @@ fn root_file(contract: &Contract, options: &Options, header: &str, files: &[File
 fn condition(module: &str, sides: Sides) -> Option<&'static str> {
     let (client, server) = ("feature = \"client\"", "feature = \"server\"");
     match (module, sides) {
-        ("client", _) | ("operations" | "problem" | "webhooks", Sides::Client) => Some(client),
+        ("client" | "extra", _) | ("operations" | "problem" | "webhooks", Sides::Client) => Some(client),
         ("gate" | "server" | "surface", _) | ("operations" | "problem" | "webhooks", Sides::Server) => Some(server),
         ("operations" | "problem" | "webhooks", Sides::Both) => Some("any(feature = \"client\", feature = \"server\")"),
         _ => None,

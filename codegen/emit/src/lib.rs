@@ -43,6 +43,7 @@ mod patterns;
 mod print;
 pub mod rpc;
 mod scope;
+mod sdk;
 mod served;
 mod server;
 mod status;
@@ -66,3 +67,4 @@ pub use options::{
 pub use own::refused_choices;
 pub use page::page;
 pub use print::doc_comment;
+pub use sdk::HANDWRITTEN_MODULE;

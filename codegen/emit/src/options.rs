@@ -114,6 +114,8 @@ pub enum Interface {
 #[non_exhaustive]
 pub struct Settings {
     pub interface: Interface,
+    /// A crate also gets a README, which is its documentation, and a module for handwritten code.
+    pub is_sdk: bool,
     /// New clients accept responses that depart from the contract, as far as their types can hold them.
     pub is_tolerant: bool,
     /// Rust types by the name of a schema.

@@ -4,3 +4,4 @@ mod for_clients;
 mod long_chains;
 mod new_errors;
 mod publish;
+mod sdk;

@@ -154,6 +154,7 @@ fn kinds(arguments: &New, name: &str) -> Generate {
         name: Some(format!("{name}-api")),
         runtime: arguments.runtime.clone(),
         format: arguments.format,
+        sdk: false,
         only: None,
         client: None,
         enums: None,

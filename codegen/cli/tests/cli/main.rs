@@ -9,5 +9,6 @@ mod hostile;
 mod mock;
 mod own_types;
 mod protos;
+mod sdk;
 mod terminal;
 mod user_files;

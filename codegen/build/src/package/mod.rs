@@ -1,0 +1,100 @@
+//! The table `[package]` of a generated crate, and the changes that `cargo package` needs.
+
+mod keys;
+mod notes;
+
+use std::collections::BTreeSet;
+
+use counterpart_emit::{File, Layout};
+use toml::Value;
+
+use crate::build::Build;
+use crate::manifest_text::ManifestText;
+use crate::product::Generation;
+use crate::usage::UsageError;
+
+/// Files of the crate's owner that its users need. Cargo adds the README and the `license-file` by itself.
+const OWN_FILES: [&str; 3] = ["CHANGELOG.md", "LICENSE*", "examples"];
+
+const RUNTIMES: [&str; 3] = ["counterpart", "counterpart-grpc", "counterpart-kube"];
+
+impl Build {
+    /// Sets a key of `[package]` in a generated crate, such as `version` or `license`. `value` is TOML, as in
+    /// `Cargo.toml`: `"MIT"` with the quotes, or `["pets", "api"]`.
+    ///
+    /// The crate can be published if it is an [SDK](Self::sdk), or if `publish` allows it.
+    #[must_use]
+    pub fn package_key(mut self, key: impl Into<String>, value: impl Into<String>) -> Self {
+        self.package.insert(key.into(), value.into());
+        self
+    }
+}
+
+impl Generation {
+    /// A sentence for each thing to do or to know before the crate is published. It is empty unless the build is an
+    /// [SDK](Build::sdk) or has [keys of `[package]`](Build::package_key), and allows publishing.
+    pub fn publishing_notes(&self) -> &[String] {
+        &self.publishing_notes
+    }
+}
+
+pub(crate) fn check_keys(build: &Build) -> Result<(), UsageError> {
+    if build.layout == Layout::Modules && !build.package.is_empty() {
+        return Err(UsageError("`[package]` has no effect on modules, which are a part of your crate".to_owned()));
+    }
+    let errors: Vec<String> = build.package.iter().filter_map(|(key, value)| keys::check(key, value).err()).collect();
+    if errors.is_empty() { Ok(()) } else { Err(UsageError(errors.join("\n"))) }
+}
+
+/// Completes the manifest of an SDK, or of a crate with keys of `[package]`. Other manifests stay as they are.
+pub(crate) fn complete_manifest(build: &Build, generation: &mut Generation) {
+    if !build.is_sdk && build.package.is_empty() {
+        return;
+    }
+    let product = &mut generation.product;
+    let include = packaged_paths(&product.files);
+    let Some(file) = product.files.iter_mut().find(|file| file.path == "Cargo.toml") else { return };
+    let mut manifest = ManifestText::new(&file.text);
+    if let Some(contract) = product.contract.as_ref().filter(|_| build.is_sdk) {
+        crate::sdk::set_defaults(build, contract, &mut manifest);
+    }
+    for (key, value) in &build.package {
+        manifest.set_toml("package", key, value);
+    }
+    if can_be_published(&manifest.parsed()) {
+        if !build.package.contains_key("include") {
+            manifest.set("package", "include", include);
+        }
+        add_runtime_version(&mut manifest);
+        generation.publishing_notes = notes::publishing_notes(&manifest.parsed());
+    }
+    file.text = manifest.text();
+}
+
+fn can_be_published(manifest: &toml::Table) -> bool {
+    match manifest.get("package").and_then(|package| package.get("publish")) {
+        Some(Value::Boolean(is_allowed)) => *is_allowed,
+        Some(Value::Array(registries)) => !registries.is_empty(),
+        _ => true,
+    }
+}
+
+/// The value of `include`. Without it, the package would have the whole folder: the options with their local paths,
+/// overlays, and the document, which may be large or confidential.
+fn packaged_paths(generated: &[File]) -> Vec<String> {
+    let outermost = generated.iter().filter_map(|file| file.path.split('/').next());
+    let needed = outermost.filter(|name| !matches!(*name, "Cargo.toml" | "openapi.json"));
+    let mut names: BTreeSet<&str> = needed.collect();
+    names.extend(OWN_FILES);
+    names.into_iter().map(|name| format!("/{name}")).collect()
+}
+
+/// A package takes its dependencies from the registry, so cargo refuses one that has only a folder or a git repository.
+fn add_runtime_version(manifest: &mut ManifestText) {
+    for line in manifest.lines_mut("dependencies") {
+        let Some((name, source)) = line.split_once(" = { ") else { continue };
+        if RUNTIMES.contains(&name) && (source.starts_with("path = ") || source.starts_with("git = ")) {
+            *line = format!("{name} = {{ version = \"{}\", {source}", env!("CARGO_PKG_VERSION"));
+        }
+    }
+}

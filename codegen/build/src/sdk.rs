@@ -1,0 +1,85 @@
+//! SDKs: crates with a client that can be published.
+
+use counterpart_emit::{Interface, Layout, Membership, Sides};
+use counterpart_model::Contract;
+
+use crate::build::Build;
+use crate::language::Language;
+use crate::manifest_text::ManifestText;
+use crate::usage::UsageError;
+
+impl Build {
+    /// Generates an SDK from an OpenAPI document: a [crate](Layout::Crate) that can be published, with a
+    /// [tolerant](Self::tolerant) client of the interface [`V3`](Interface::V3), and the transport over reqwest by default.
+    ///
+    /// It has two more files, which [`write`](crate::write::write) leaves to the owner of the crate: `src/extra.rs` for
+    /// handwritten code once it exists, and `README.md` once its first line is deleted.
+    ///
+    /// ```no_run
+    /// use counterpart_build::{Build, Layout, Membership, Package, Runtime, write};
+    ///
+    /// let runtime = Runtime::Version("0.1".to_owned());
+    /// let package = Package { name: "pets".to_owned(), runtime, membership: Membership::Plain };
+    /// let build = Build::new("pets.yaml").layout(Layout::Crate(package)).sdk().package_key("license", r#""MIT""#);
+    /// write::write("pets".as_ref(), &build.generate(&mut |_| ())?.product().files)?;
+    /// # Ok::<(), Box<dyn std::error::Error>>(())
+    /// ```
+    #[must_use]
+    pub fn sdk(mut self) -> Self {
+        self.is_sdk = true;
+        // Other choices are kept, so that `generate` refuses them.
+        if self.sides == Sides::default() {
+            self.sides = Sides::Client;
+        }
+        if self.interface == Interface::default() {
+            self.interface = Interface::V3;
+        }
+        self.tolerant()
+    }
+}
+
+/// Refuses the options that contradict an SDK.
+pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), UsageError> {
+    if !build.is_sdk {
+        return Ok(());
+    }
+    let conflict = if language != Language::OpenApi {
+        format!(
+            "is only for OpenAPI documents; remove it, and set `publish = true` in `[package]` to publish {language}"
+        )
+    } else if build.layout == Layout::Modules {
+        "generates a whole crate, not modules; remove it, or choose the layout of a crate".to_owned()
+    } else if build.is_for_progenitor() {
+        "generates Counterpart's own client, not that of progenitor; remove `--client`".to_owned()
+    } else if build.sides != Sides::Client {
+        "generates a client and no server; remove `--only`".to_owned()
+    } else if build.interface < Interface::V3 {
+        "needs the interface `v3`; set `interface = \"v3\"`, or remove `--interface`".to_owned()
+    } else {
+        return Ok(());
+    };
+    Err(UsageError(format!("`--sdk` {conflict}")))
+}
+
+/// Makes the manifest that of an SDK. The user's keys of `[package]` replace these afterwards.
+pub(crate) fn set_defaults(build: &Build, contract: &Contract, manifest: &mut ManifestText) {
+    let title = contract.title.split_whitespace().collect::<Vec<_>>().join(" ");
+    manifest.set("package", "description", format!("Rust client of {title}"));
+    let inherits = matches!(
+        &build.layout,
+        Layout::Crate(package) if matches!(package.membership, Membership::Inheriting | Membership::Published)
+    );
+    if !inherits {
+        if semver::Version::parse(&contract.version.text).is_ok() {
+            manifest.set("package", "version", contract.version.text.as_str());
+        }
+        manifest.set("package", "publish", true);
+        manifest.set("package", "rust-version", env!("CARGO_PKG_RUST_VERSION"));
+    }
+    manifest.set("features", "default", vec!["client", "reqwest"]);
+
+    // The README has an example, and handwritten code can have tests.
+    manifest.set("lib", "test", true);
+    manifest.set("lib", "doctest", true);
+    manifest.set_toml("dev-dependencies", "tokio", r#"{ version = "1", features = ["macros", "rt-multi-thread"] }"#);
+}

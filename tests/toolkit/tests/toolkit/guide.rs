@@ -1,7 +1,7 @@
 //! The pages of `docs/guide`: their code compiles without warnings, and the tests in it succeed.
 //!
 //! Most pages have an OpenAPI document and the code of a crate that uses it. All of them are packages of one workspace, so
-//! that their dependencies are compiled once. Pages without a document continue the README, and `readme.rs` tests them.
+//! that their dependencies are compiled once. `readme.rs` and `sdk.rs` test the pages without `openapi.yaml` or `crds.yaml`.
 
 #![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
 

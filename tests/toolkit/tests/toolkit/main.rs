@@ -24,6 +24,8 @@ mod pass_through;
 mod readme;
 mod rustfmt;
 #[cfg(feature = "compile-tests")]
+mod sdk;
+#[cfg(feature = "compile-tests")]
 mod seeded;
 mod taxonomy;
 mod validators;

@@ -10,7 +10,7 @@ pub(super) use counterpart_values::vary::Encoding;
 use serde_json::Value;
 
 use super::paths::item_paths;
-use super::wire::{scalar, typed};
+use super::wire::{is_valid_text, scalar, typed};
 use crate::Validator;
 
 /// The inputs of an operation for one media type of its request body. Parameters come first.
@@ -190,7 +190,7 @@ impl<'c> Draft<'c> {
             return true;
         };
         let parent = self.at_mut(&Spot { input: spot.input, pointer: parent.to_owned() });
-        let name = name.replace("~1", "/").replace("~0", "~");
+        let name = json_pointer::unescape(name);
         parent.and_then(Value::as_object_mut).map(|members| members.insert(name, value)).is_some()
     }
 
@@ -227,7 +227,14 @@ impl<'c> Draft<'c> {
         self.layout.path.iter().map(|input| self.value(*input).map(text).unwrap_or_default()).collect()
     }
 
-    /// Sets the first path parameters.
+    /// Returns true if the first path parameters allow these ids. An id from a response can break the schema of a
+    /// parameter, and operations with the same path can have different schemas.
+    pub(super) fn allows_ids(&self, validator: &Validator<'_>, ids: &[String]) -> bool {
+        let inputs = self.layout.path.iter().filter_map(|at| self.layout.inputs.get(*at));
+        inputs.zip(ids).all(|(input, id)| is_valid_text(validator, &input.ty, id))
+    }
+
+    /// Sets the first path parameters, even to ids that they do not [allow](Self::allows_ids).
     pub(super) fn aim(&mut self, validator: &Validator<'_>, ids: &[String]) {
         let layout = Rc::clone(&self.layout);
         for (at, id) in layout.path.iter().zip(ids) {

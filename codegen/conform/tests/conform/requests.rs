@@ -336,3 +336,21 @@ fn a_value_with_the_separator_of_its_segment_is_no_fault() {
     assert!(recording.requests.iter().any(|request| request.target.starts_with("/1.5.")));
     assert_eq!(recording.complaints, "");
 }
+
+#[test]
+fn a_listed_id_is_only_sent_where_it_is_valid() {
+    const UUID: &str = "123e4567-e89b-42d3-a456-426614174000";
+    let document = "paths: {
+        /pets: { get: { responses: { '200': { description: All., content: { application/json: { schema:
+            { type: array, items: { type: object, properties: { id: { type: string } } } } } } } } } },
+        '/pets/{id}': { get: {
+            parameters: [{ name: id, in: path, required: true, schema: { type: string, format: uuid } }],
+            responses: { '204': { description: Found. }, '404': { description: None. } } } } }";
+    let recording = record(document, all(), |request| match request.segments().as_slice() {
+        ["pets"] => Reply::json(200, &json!([{ "id": "rex" }, { "id": UUID }])),
+        ["pets", UUID] => Reply::empty(204),
+        _ => Reply::empty(404),
+    });
+    let was_sent = |id: &str| recording.requests.iter().any(|request| request.segments() == ["pets", id]);
+    assert_eq!([was_sent("rex"), was_sent(UUID)], [false, true]);
+}

@@ -141,13 +141,16 @@ impl<'c> Campaign<'c> {
             let new = if changes && choice < 2 { self.create(path) } else { None };
             let states: &[State] =
                 if changes && path.depth == paths.len() { &[State::Own] } else { &[State::Own, State::Found] };
+            let validator = self.sampler.validator();
+            let new = new.filter(|address| draft.allows_ids(validator, &address.ids));
             let agrees = |address: &&Address| {
                 address.ids.iter().zip(&named).all(|(id, named)| named.is_none_or(|named| named == id))
+                    && draft.allows_ids(validator, &address.ids)
             };
             let known =
                 states.iter().flat_map(|state| self.resources.at(path, *state).filter(agrees).take(CHOICES / 2));
-            if let Some(address) = new.as_ref().or_else(|| known.take(choice + 1).last()) {
-                return draft.aim(self.sampler.validator(), &address.ids);
+            if let Some(address) = new.or_else(|| known.take(choice + 1).last().cloned()) {
+                return draft.aim(validator, &address.ids);
             }
         }
     }
@@ -210,7 +213,12 @@ impl<'c> Campaign<'c> {
         self.send(at, &Probe::valid(draft, USUAL))
     }
 
-    /// A valid request to a resource.
+    /// A valid request to a resource. There is none if the operation does not allow its id.
+    pub(super) fn valid_draft_for(&mut self, at: usize, address: &Address) -> Option<Draft<'c>> {
+        self.draft_for(at, address).filter(|draft| draft.allows_ids(self.sampler.validator(), &address.ids))
+    }
+
+    /// A request to a resource, whatever its id is, so that the run can delete all that it has created.
     pub(super) fn draft_for(&mut self, at: usize, address: &Address) -> Option<Draft<'c>> {
         let mut draft = if let Some(baseline) = &self.subjects[at].baseline {
             baseline.draft.clone()
@@ -251,7 +259,8 @@ impl<'c> Campaign<'c> {
         if !is_gone && !is_used_up {
             return;
         }
-        match paths.last().filter(|_| is_used_up).and_then(|path| self.create(path)) {
+        let new = paths.last().filter(|_| is_used_up).and_then(|path| self.create(path));
+        match new.filter(|new| baseline.draft.allows_ids(self.sampler.validator(), &new.ids)) {
             Some(new) => baseline.draft.aim(self.sampler.validator(), &new.ids),
             None => self.aim(at, &mut baseline.draft, 0),
         }

@@ -23,7 +23,7 @@ impl<'c> Campaign<'c> {
     }
 
     fn call(&mut self, at: usize, address: &Address, description: &str) -> Option<Exchange> {
-        let draft = self.draft_for(at, address)?;
+        let draft = self.valid_draft_for(at, address)?;
         self.send(at, &Probe::valid(draft, description))
     }
 

@@ -150,7 +150,7 @@ impl<'c> Campaign<'c> {
                 .flat_map(|state| self.resources.at(&path, state).take(RESOURCES));
             for address in known.cloned().collect::<Vec<Address>>() {
                 probes.extend(
-                    self.draft_for(at, &address).map(|draft| Probe::valid(draft, "an existing resource is read")),
+                    self.valid_draft_for(at, &address).map(|draft| Probe::valid(draft, "an existing resource is read")),
                 );
             }
         }

@@ -37,6 +37,10 @@ impl<'w> Reader<'_, 'w> {
                 details.unenforced.insert(format!("{name}: {shown}"));
                 continue;
             }
+            // Generated code accepts the values of identical schemas, but other validators reject all of them.
+            if name == "oneOf" && self.omissions.merged_unions.contains(&value.place()) {
+                details.unenforced.insert("oneOf: identical schemas".to_owned());
+            }
             match name {
                 "x-extensible-enum" => details.known_values.extend(value.items().map(|item| literal(item).to_json())),
                 "schema" | "items" | "additionalProperties" => inner.push(value),

@@ -32,6 +32,8 @@ const GAPS: &[&Code] = &[
 pub(crate) struct Omissions {
     /// The values of keywords that are not enforced.
     unenforced: HashSet<Identity>,
+    /// The positions of each `oneOf` whose identical schemas were treated as one.
+    merged_unions: HashSet<Span>,
     gaps: Vec<(Span, String)>,
     /// False if only some operations were selected.
     is_whole: bool,
@@ -41,7 +43,9 @@ impl Omissions {
     pub(crate) fn new(unenforced: HashSet<Identity>, diagnostics: &Diagnostics, is_whole: bool) -> Self {
         let gaps = diagnostics.iter().filter(|found| GAPS.iter().any(|code| code.id == found.code.id));
         let gaps = gaps.filter_map(|found| Some((found.labels.first()?.span, found.message.clone())));
-        Self { unenforced, gaps: gaps.collect(), is_whole }
+        let merged = diagnostics.iter().filter(|found| found.code.id == codes::lower::IDENTICAL_VARIANTS.id);
+        let merged_unions = merged.filter_map(|found| Some(found.labels.first()?.span)).collect();
+        Self { unenforced, merged_unions, gaps: gaps.collect(), is_whole }
     }
 }
 

@@ -46,3 +46,17 @@ request-max-length-decreased [implementations] paid: webhook request body: maxim
 "
     );
 }
+
+#[test]
+fn a_repeated_variant_of_one_of_breaks_callers() {
+    for variant in ["{ type: string }", "{ enum: [a, b] }"] {
+        let [once, twice] = [variant.to_owned(), format!("{variant}, {variant}")].map(|variants| {
+            let schema = format!("{{ oneOf: [{{ type: integer }}, {variants}] }}");
+            let body = format!("requestBody: {{ content: {{ application/json: {{ schema: {schema} }} }} }}");
+            OLD.replace("operationId: Put", &format!("operationId: Put\n      {body}"))
+        });
+        let (added, removed) = (check("openapi.yaml", &once, &twice), check("openapi.yaml", &twice, &once));
+        assert!(added.contains("request-constraint-added [callers"), "{added}");
+        assert!(removed.contains("request-constraint-removed [implementations"), "{removed}");
+    }
+}

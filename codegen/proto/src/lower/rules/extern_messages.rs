@@ -44,12 +44,13 @@ fn inner_messages(message: &Message, rules: &Rules) -> Vec<String> {
 /// A wrong rule in the proto of another crate is not the user's to fix, so it is no error.
 fn read_if_valid(reader: &RuleReader<'_>, message: &Message, findings: &mut Findings) -> MessageRules {
     let mut trial = Findings::default();
-    reader.read(message, &mut trial);
+    let rules = reader.read(message, &mut trial);
     if trial.has_errors() {
         findings.gap(Gap::InvalidExtern, message.origin.span);
         return MessageRules::default();
     }
-    reader.read(message, findings)
+    findings.append(trial);
+    rules
 }
 
 /// For a package that is not extern, the other crate has types of its own, and nothing tells their paths.

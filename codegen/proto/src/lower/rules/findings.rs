@@ -46,6 +46,17 @@ impl Findings {
         self.gaps.entry(gap).or_default().push(span);
     }
 
+    /// Adds the findings of a separate reading.
+    pub(super) fn append(&mut self, other: Self) {
+        self.errors.extend(other.errors);
+        for (gap, spans) in other.gaps {
+            self.gaps.entry(gap).or_default().extend(spans);
+        }
+        for (owner, expressions) in other.expressions {
+            self.expressions.entry(owner).or_default().extend(expressions);
+        }
+    }
+
     /// Records the value of `cel` or `cel_expression`. `owner` is the full name of the message or field.
     pub(super) fn expressions(&mut self, owner: &str, rules: &Value, span: Span) {
         for rule in rules.as_list().unwrap_or_default() {

@@ -175,7 +175,7 @@ impl Store {
         action: &str,
         detail: &str,
     ) -> Result<EntryId, StateError> {
-        let mut transaction = self.write_after_version(stack, update, action).await?;
+        let mut transaction = self.write(stack, update, Some(action)).await?;
         let entry = transaction.begin(stack, action, detail).await?;
         transaction.commit().await?;
         self.0.merge_log().await;
@@ -184,12 +184,12 @@ impl Store {
 
     /// Stores a checkpoint.
     pub(crate) async fn save(&mut self, stack: &str, record: &Record) -> Result<(), StateError> {
-        Ok(self.write(stack, Update::Replace(record)).await?.commit().await?)
+        Ok(self.write(stack, Update::Replace(record), None).await?.commit().await?)
     }
 
     /// Records the end of an operation together with its result.
     pub(crate) async fn end(&mut self, stack: &str, update: Update<'_>, ending: Ending<'_>) -> Result<(), StateError> {
-        let mut transaction = self.write(stack, update).await?;
+        let mut transaction = self.write(stack, update, None).await?;
         transaction.finish(ending.entry, ending.outcome, ending.detail).await?;
         transaction.commit().await?;
         self.0.merge_log().await;
@@ -198,7 +198,7 @@ impl Store {
 
     /// Changes a record without a provider, and adds that to the history.
     pub(crate) async fn edit(&mut self, stack: &str, update: Update<'_>, action: &str) -> Result<(), StateError> {
-        let mut transaction = self.write_after_version(stack, update, action).await?;
+        let mut transaction = self.write(stack, update, Some(action)).await?;
         let entry = transaction.begin(stack, action, "").await?;
         transaction.finish(entry, SUCCEEDED, "").await?;
         transaction.commit().await?;
@@ -206,21 +206,17 @@ impl Store {
         Ok(())
     }
 
-    async fn write(&mut self, stack: &str, update: Update<'_>) -> Result<Transaction<'_>, JournalError> {
-        let mut transaction = self.0.change().await?;
-        update.write(&mut transaction, stack).await?;
-        Ok(transaction)
-    }
-
-    /// The first write of an action, which keeps the record that it replaces.
-    async fn write_after_version(
+    /// Begins a transaction with an update. The first write of an action names it, and keeps the record that it replaces.
+    async fn write(
         &mut self,
         stack: &str,
         update: Update<'_>,
-        action: &str,
+        new_action: Option<&str>,
     ) -> Result<Transaction<'_>, JournalError> {
         let mut transaction = self.0.change().await?;
-        if !matches!(update, Update::Keep) {
+        if let Some(action) = new_action
+            && !matches!(update, Update::Keep)
+        {
             transaction.keep_version(&PROGRAM, stack, action).await?;
         }
         update.write(&mut transaction, stack).await?;

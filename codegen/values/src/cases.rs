@@ -5,10 +5,10 @@
 
 use std::collections::HashSet;
 
-use counterpart_formats::json_pointer::escape;
 use counterpart_model::Type;
 use serde_json::{Value, json};
 
+use crate::json::step;
 use crate::{Validator, Violation};
 
 /// Maximum number of parts of a value that are changed.
@@ -79,7 +79,7 @@ fn collect(value: &Value, pointer: &str, places: &mut Vec<String>) {
         Value::Array(items) => items.iter().take(1).for_each(|item| collect(item, &format!("{pointer}/0"), places)),
         Value::Object(members) => {
             for (name, member) in members {
-                collect(member, &format!("{pointer}/{}", escape(name)), places);
+                collect(member, &format!("{pointer}{}", step(name)), places);
             }
         }
         _ => {}

@@ -2,6 +2,7 @@
 //!
 //! A [`Literal`] keeps the order of properties and the digits of numbers, and a [`Value`] does not.
 
+use counterpart_formats::json_pointer;
 use counterpart_model::Literal;
 use serde_json::Value;
 
@@ -37,6 +38,11 @@ pub fn literal(value: Value) -> Literal {
 pub fn property<'l>(object: &'l Literal, name: &str) -> Option<&'l Literal> {
     let Literal::Object(members) = object else { return None };
     members.iter().find(|(own, _)| own == name).map(|(_, value)| value)
+}
+
+/// A step of a JSON pointer, with its slash.
+pub fn step(name: &str) -> String {
+    format!("/{}", json_pointer::escape(name))
 }
 
 /// Whole numbers are written without a fraction.

@@ -6,6 +6,7 @@ use counterpart_formats::json_pointer;
 use counterpart_model::{
     Array, Content, Media, Operation, Origin, Parameter, ParameterStyle, Part, Place, Presence, Text, Type,
 };
+pub(super) use counterpart_values::json::step;
 pub(super) use counterpart_values::vary::Encoding;
 use serde_json::Value;
 
@@ -256,9 +257,4 @@ impl<'c> Draft<'c> {
         }
         fields
     }
-}
-
-/// A step of a JSON pointer, with its slash.
-pub(super) fn step(name: &str) -> String {
-    format!("/{}", json_pointer::escape(name))
 }

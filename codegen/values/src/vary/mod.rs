@@ -7,14 +7,13 @@ mod number;
 mod supplier;
 mod text;
 
-use counterpart_formats::json_pointer;
 use counterpart_model::{
     Additional, Array, Format, Literal, Map, Object, Presence, Shape, Text, Tuple, Type, TypeId, Types,
 };
 use serde_json::{Value, json};
 
 use crate::cases;
-use crate::json::constant;
+use crate::json::{constant, step};
 use crate::union::{tag_property, variant_of, variants};
 pub use supplier::Supplier;
 
@@ -374,11 +373,6 @@ impl<'v, 'c> Variator<'v, 'c> {
         }
         changes
     }
-}
-
-/// A step of a JSON pointer, with its slash.
-fn step(name: &str) -> String {
-    format!("/{}", json_pointer::escape(name))
 }
 
 /// Each value of an enumeration, and similar ones that it does not have.

@@ -17,10 +17,11 @@ use counterpart_check::verdict::{Narrowing, Segment};
 use counterpart_model::{Contract, Operation};
 use serde_json::Value;
 
+use crate::vary::Encoding;
 use crate::{Side, Validator, Violation};
 use alternative::Key;
+use parts::Pair;
 pub use parts::Part;
-use parts::{Encoding, Pair};
 use rejection::Aim;
 use route::Route;
 use values::Values;

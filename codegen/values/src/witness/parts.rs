@@ -6,6 +6,8 @@ use counterpart_model::{
 };
 use serde_json::Value;
 
+use crate::vary::Encoding;
+
 /// A part of a request.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Part {
@@ -15,13 +17,6 @@ pub enum Part {
     Body(String),
     /// The part of a multipart body with this name.
     Multipart(String),
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Encoding {
-    Json,
-    /// Numbers and strings look alike, and there is no null.
-    Text,
 }
 
 /// A part of the old version with its successor. A type is `None` if the part is new or has no schema.

@@ -79,7 +79,8 @@ fn base_url(contract: &Contract, library: &str) -> String {
         return string(&url);
     }
     let origin = variable(library, "URL");
-    match contract.servers.first().and_then(Server::base_path) {
+    let relative = contract.servers.iter().find(|server| server.url.starts_with('/'));
+    match relative.and_then(Server::base_path) {
         Some(path) => format!("{origin} + {}", string(&path)),
         None => origin,
     }

@@ -1,6 +1,6 @@
 //! Generates the servers and clients that the tests of pass-through operations and of the mock run.
 
-use counterpart_build::{Build, Interface};
+use counterpart_build::{Build, Interface, Sides};
 
 fn main() {
     let gateway = |name, interface| Build::new("constructs/gateway.yaml").name(name).interface(interface);
@@ -9,4 +9,5 @@ fn main() {
     gateway("v1", Interface::V1).tag("files").compile();
     gateway("legacy", Interface::Legacy).tag("files").compile();
     Build::new("constructs/requests.yaml").name("requests").interface(Interface::V2).compile();
+    Build::new("constructs/swagger.yaml").name("swagger").interface(Interface::V2).sides(Sides::Client).compile();
 }

@@ -87,8 +87,8 @@ The new folder is a cargo workspace:
 pub(crate) struct New {
     /// Folder of the project, which is new or has no Rust package yet. The package gets its name.
     pub(crate) folder: PathBuf,
-    /// An OpenAPI 3 document, or a `.proto` file, a folder of them or a descriptor set. Can be repeated for protos
-    /// [default: a small OpenAPI example]
+    /// An OpenAPI 3 or Swagger 2.0 document, or a `.proto` file, a folder of them or a descriptor set. Can be repeated
+    /// for protos [default: a small OpenAPI example]
     #[arg(long, value_name = "DOCUMENT")]
     pub(crate) from: Vec<PathBuf>,
     /// Folder in which the imports of protos are looked up. Can be repeated.
@@ -179,8 +179,8 @@ pub(crate) struct Generate {
 /// The contract of `generate`, `check` and `publish`.
 #[derive(Debug, Default, Args)]
 pub(crate) struct Input {
-    /// An OpenAPI 3 document; `.proto` files, a folder of them or a descriptor set; or files or folders with
-    /// CustomResourceDefinitions [default: those in `counterpart.toml`]
+    /// An OpenAPI 3 or Swagger 2.0 document; `.proto` files, a folder of them or a descriptor set; or files or folders
+    /// with CustomResourceDefinitions [default: those in `counterpart.toml`]
     #[arg(value_name = "DOCUMENT")]
     pub(crate) documents: Vec<PathBuf>,
     /// Folder in which the imports of protos are looked up. Can be repeated [default: the folder of the proto, and those

@@ -39,7 +39,7 @@ Exit codes:
 pub(crate) struct Conform {
     /// Address of the server, to which the paths of the document are added. Without a path, that of `servers` is tried.
     pub(crate) url: String,
-    /// OpenAPI 3 document, YAML or JSON.
+    /// OpenAPI 3 or Swagger 2.0 document, YAML or JSON.
     pub(crate) document: PathBuf,
     /// Apply a file in the format OpenAPI Overlay to the document. Can be repeated.
     #[arg(long, value_name = "FILE")]

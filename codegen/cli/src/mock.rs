@@ -33,7 +33,7 @@ Exit codes:
 #[derive(Debug, Args)]
 #[command(after_help = MOCK_HELP)]
 pub(crate) struct Mock {
-    /// OpenAPI 3 document, YAML or JSON.
+    /// OpenAPI 3 or Swagger 2.0 document, YAML or JSON.
     document: PathBuf,
     /// Apply a file in the format OpenAPI Overlay to the document. Can be repeated.
     #[arg(long, value_name = "FILE")]

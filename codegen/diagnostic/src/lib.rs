@@ -8,10 +8,10 @@
 //! use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, Span, codes};
 //!
 //! let mut sources = Sources::default();
-//! let source = sources.add("openapi.yaml", "openapi: 2.0\n");
+//! let source = sources.add("openapi.yaml", "openapi: 4.0\n");
 //! let mut diagnostics = Diagnostics::default();
 //! diagnostics.push(
-//!     Diagnostic::error(codes::load::VERSION, "OpenAPI 2.0 is not supported")
+//!     Diagnostic::error(codes::load::VERSION, "OpenAPI 4.0 is not supported")
 //!         .at(Span::new(source, 9, 12), "the version is here")
 //!         .help("convert the document to OpenAPI 3.1"),
 //! );

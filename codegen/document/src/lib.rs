@@ -3,8 +3,8 @@
 //! [`load`] reads an OpenAPI document together with every file that it refers to. Each value keeps its position, so that
 //! a diagnostic can point at it. [`resolve`] follows `$ref` from one value to another, across files.
 //!
-//! This crate knows the syntax of documents and references. It does not know what a schema or an operation means: that is
-//! the subject of `counterpart-openapi`.
+//! This crate knows the syntax of documents and references, and converts Swagger 2.0 to OpenAPI 3.0. It does not know what
+//! a schema or an operation means: that is the subject of `counterpart-openapi`.
 //!
 //! ```
 //! use counterpart_diagnostic::{Diagnostics, Sources};

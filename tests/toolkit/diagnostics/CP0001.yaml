@@ -1,3 +1,3 @@
-swagger: '2.0'
+swagger: '1.2'
 info: { title: Things, version: 1.0.0 }
 paths: {}

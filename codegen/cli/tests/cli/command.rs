@@ -164,7 +164,7 @@ fn a_panic_of_progenitor_is_not_printed() {
 #[test]
 fn a_document_with_errors_writes_nothing() {
     let folder = folder("errors");
-    std::fs::write(folder.join("openapi.yaml"), DOCUMENT.replace("openapi: 3.1.0", "swagger: '2.0'")).unwrap();
+    std::fs::write(folder.join("openapi.yaml"), DOCUMENT.replace("openapi: 3.1.0", "swagger: '1.2'")).unwrap();
     let output = counterpart(&folder, &["generate", "openapi.yaml", "--output", "my-api"]);
     assert_eq!(code(&output), Some(1));
     assert!(text(&output).contains("CP0001"), "{}", text(&output));

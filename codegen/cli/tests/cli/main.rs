@@ -10,5 +10,6 @@ mod mock;
 mod own_types;
 mod protos;
 mod sdk;
+mod swagger;
 mod terminal;
 mod user_files;

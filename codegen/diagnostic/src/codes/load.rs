@@ -1,13 +1,18 @@
 //! CP0xxx: reading documents.
 
 crate::code::codes! {
-    /// The document is a Swagger 2.0 document, or its `openapi` version is not 3.0, 3.1 or 3.2.
+    /// Counterpart reads Swagger 2.0, and OpenAPI 3.0, 3.1 and 3.2. This document has another version, or it has both
+    /// `swagger` and `openapi`.
+    ///
+    /// ```yaml
+    /// openapi: 2.0.0
+    /// ```
+    ///
+    /// Version 2.0 has a property of its own:
     ///
     /// ```yaml
     /// swagger: "2.0"
     /// ```
-    ///
-    /// Convert Swagger 2.0 documents to OpenAPI 3.0 first, for example with `npx swagger2openapi`.
     VERSION = "CP0001" "unsupported version of OpenAPI";
     /// The document does not specify its OpenAPI version, so it cannot be interpreted.
     ///
@@ -243,4 +248,49 @@ crate::code::codes! {
     /// { target: $.info, update: { description: All about pets. } }
     /// ```
     OVERLAY_TARGET = "CP0041" "target of an overlay selects nothing";
+    /// Swagger 2.0 is converted to OpenAPI 3.0, which cannot express all formats of arrays:
+    ///
+    /// - `tsv`;
+    /// - `ssv`, `pipes` and `multi` in a path or a header field;
+    /// - all formats except `multi` in `multipart/form-data`, including the default `csv`;
+    /// - arrays inside arrays.
+    ///
+    /// ```yaml
+    /// { name: ids, in: query, type: array, items: { type: string }, collectionFormat: tsv }
+    /// ```
+    ///
+    /// Such an array becomes a string, which your code joins or splits. If the server accepts another format, write that:
+    ///
+    /// ```yaml
+    /// { name: ids, in: query, type: array, items: { type: string }, collectionFormat: multi }
+    /// ```
+    COLLECTION_FORMAT = "CP0050" "format of an array cannot be converted";
+    /// The conversion of Swagger 2.0 to OpenAPI 3.0 leaves out these parts:
+    ///
+    /// - parameters `in: body` or `in: formData` of an operation that already has a parameter `in: body`;
+    /// - `schemes` of an operation, since a client has one base URL;
+    /// - the operations under `x-ms-paths`.
+    ///
+    /// ```yaml
+    /// parameters:
+    ///   - { name: pet, in: body, schema: { type: object } }
+    ///   - { name: photo, in: formData, type: file }
+    /// ```
+    ///
+    /// A request has one body. Describe it with one parameter `in: body`, or only with parameters `in: formData`.
+    NOT_CONVERTED = "CP0051" "part of a Swagger document is ignored";
+    /// Without `schemes`, a Swagger 2.0 document has the scheme of the URL from which it was downloaded. A file has no such
+    /// URL, so Counterpart assumes `https` for the address of the server.
+    ///
+    /// ```yaml
+    /// host: api.example.com
+    /// ```
+    ///
+    /// Add the scheme:
+    ///
+    /// ```yaml
+    /// host: api.example.com
+    /// schemes: [https]
+    /// ```
+    NO_SCHEME = "CP0052" "scheme of the server is unknown";
 }

@@ -23,6 +23,7 @@ mod node;
 mod overlay;
 pub(crate) mod reference;
 mod stream;
+mod swagger;
 mod version;
 mod workspace;
 mod yaml;

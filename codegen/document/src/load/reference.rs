@@ -1,5 +1,6 @@
 //! The parts of a reference: a file or URI, and a fragment.
 
+use super::node::Node;
 use std::path::{Component, Path, PathBuf};
 
 /// The part before `#`.
@@ -31,6 +32,17 @@ impl<'a> Reference<'a> {
             Base::File(base)
         };
         Self { base, fragment }
+    }
+}
+
+/// Returns `true` if a value is at a place where references are. It can also be a part of an example.
+pub(super) fn is_reference(node: Node<'_>) -> bool {
+    match node.key() {
+        Some("$ref" | "operationRef") => true,
+        Some(_) => node.parent().is_some_and(|parent| {
+            parent.key() == Some("mapping") && parent.parent().and_then(Node::key) == Some("discriminator")
+        }),
+        None => false,
     }
 }
 

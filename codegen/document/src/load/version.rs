@@ -3,7 +3,9 @@
 use super::node::{Kind, Node};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 
-/// A supported version of OpenAPI.
+const SUPPORTED: &str = "only Swagger 2.0 and OpenAPI 3.0 to 3.2 are supported";
+
+/// A supported version of OpenAPI. A [`Workspace`](super::Workspace) converts Swagger 2.0 to OpenAPI 3.0.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Version {
     V3_0,
@@ -15,11 +17,7 @@ impl Version {
     /// Reads the version of a document. Returns `None` and adds an error if it is not supported.
     pub fn of(root: Node<'_>, diagnostics: &mut Diagnostics) -> Option<Self> {
         if let Some(swagger) = root.get("swagger") {
-            diagnostics.push(
-                Diagnostic::error(codes::load::VERSION, "Swagger documents are not supported")
-                    .at(swagger.place(), "only OpenAPI 3.0 to 3.2 are supported")
-                    .help("convert the document to OpenAPI 3.0, for example with `npx swagger2openapi`"),
-            );
+            diagnostics.push(not_converted(root, swagger));
             return None;
         }
         let Some(version) = root.get("openapi") else {
@@ -78,12 +76,23 @@ fn no_version(root: Node<'_>) -> Diagnostic {
     fault.help("begin with `openapi: 3.1.0`; if this file is only a part of a contract, pass the root document instead")
 }
 
+fn not_converted(root: Node<'_>, swagger: Node<'_>) -> Diagnostic {
+    if root.get("openapi").is_some() {
+        return Diagnostic::error(codes::load::VERSION, "the document has both `swagger` and `openapi`")
+            .at(swagger.place(), "only one version is allowed")
+            .help("remove the one that does not apply");
+    }
+    Diagnostic::error(codes::load::VERSION, format!("expected version 2.0 of Swagger, found {}", swagger.described()))
+        .at(swagger.place(), SUPPORTED)
+        .help("write `swagger: '2.0'`, or `openapi` with a version of OpenAPI")
+}
+
 fn not_read(version: Node<'_>, text: &str) -> Diagnostic {
     let message = match text {
         "" => format!("expected a version of OpenAPI, found {}", version.kind().noun()),
         text => format!("OpenAPI `{text}` is not supported"),
     };
     Diagnostic::error(codes::load::VERSION, message)
-        .at(version.span(), "only OpenAPI 3.0 to 3.2 are supported")
+        .at(version.span(), SUPPORTED)
         .help("write `openapi: 3.1.0` if the document uses no newer feature")
 }

@@ -3,7 +3,8 @@
 use super::document::Document;
 use super::files::Files;
 use super::node::Node;
-use super::reference::{Base, Reference, join, normalize};
+use super::reference::{Base, Reference, is_reference, join, normalize};
+use super::swagger::{self, Targets};
 use super::{Format, MAX_NODES, parse};
 use counterpart_diagnostic::{Code, Diagnostic, Diagnostics, SourceId, Sources, Span, codes};
 use std::collections::{BTreeMap, HashMap, VecDeque};
@@ -20,11 +21,16 @@ pub const MAX_BYTES: u64 = 64 * 1024 * 1024;
 ///
 /// A missing file is only reported when a reference to it is followed, since an example can contain text that looks
 /// like a reference.
+///
+/// If the root document is Swagger 2.0, all documents are converted to OpenAPI 3.0. Their values keep the positions that
+/// they have in the files.
 #[derive(Debug)]
 pub struct Workspace {
     files: Vec<Loaded>,
     by_path: BTreeMap<PathBuf, Entry>,
     by_source: HashMap<SourceId, usize>,
+    /// Empty unless the documents were converted from Swagger 2.0.
+    targets: Targets,
 }
 
 #[derive(Debug)]
@@ -54,8 +60,7 @@ pub(crate) struct Failure {
 
 /// The target of a reference to a file.
 pub(crate) enum Lookup<'w> {
-    /// A valid document, with its warnings.
-    Document(&'w Document, &'w Diagnostics),
+    Document(&'w Document),
     /// A file with syntax errors.
     Broken(SourceId, &'w Diagnostics),
     Failed(&'w Failure),
@@ -69,6 +74,7 @@ impl Workspace {
     }
 
     /// Like [`load`](Self::load), and applies files in the format OpenAPI Overlay to the root document, in order.
+    /// Overlays see a Swagger 2.0 document before its conversion.
     pub fn load_with_overlays(
         path: &Path,
         overlays: &[PathBuf],
@@ -80,21 +86,31 @@ impl Workspace {
             files,
             overlays,
             sources,
-            workspace: Self { files: Vec::new(), by_path: BTreeMap::new(), by_source: HashMap::new() },
+            workspace: Self {
+                files: Vec::new(),
+                by_path: BTreeMap::new(),
+                by_source: HashMap::new(),
+                targets: Targets::new(),
+            },
             queue: VecDeque::new(),
             bytes_left: MAX_BYTES,
             nodes_left: MAX_NODES,
         };
         loader.request(normalize(path));
         loader.run();
-        let workspace = loader.workspace;
+        let mut workspace = loader.workspace;
         if let Some(Entry::Failed(failure)) = workspace.by_path.get(&normalize(path)) {
             diagnostics.push(failure.diagnostic(None));
             return None;
         }
         let root = workspace.files.first()?;
         diagnostics.extend(root.diagnostics.clone());
-        root.document.is_some().then_some(workspace)
+        if swagger::is_swagger_2(root.document.as_ref()?.root()) {
+            let mut converted = swagger::convert(&workspace, diagnostics)?;
+            workspace.files.iter_mut().for_each(|file| file.document = converted.documents.remove(&file.source));
+            workspace.targets = converted.targets;
+        }
+        Some(workspace)
     }
 
     /// The root of the first document.
@@ -129,6 +145,19 @@ impl Workspace {
         self.files.get(*self.by_source.get(&source)?)
     }
 
+    /// The problems that were found while a file was read.
+    pub(crate) fn diagnostics(&self, source: SourceId) -> Option<&Diagnostics> {
+        Some(&self.file(source)?.diagnostics)
+    }
+
+    /// The target of a reference or the reason why it has none, if the conversion from Swagger 2.0 has recorded that.
+    pub(crate) fn converted_target(&self, reference: Node<'_>) -> Option<Result<Node<'_>, &Diagnostic>> {
+        Some(match self.targets.get(&reference.identity())? {
+            Ok(target) => Ok(self.document(target.source)?.node(target.node)),
+            Err(missing) => Err(missing.as_ref()),
+        })
+    }
+
     /// Finds the file that a reference in `from` names.
     pub(crate) fn lookup(&self, from: SourceId, file: &str) -> Option<Lookup<'_>> {
         let loaded = match self.by_path.get(&join(self.path(from)?, file))? {
@@ -136,7 +165,7 @@ impl Workspace {
             Entry::Read(index) => self.files.get(*index)?,
         };
         Some(match &loaded.document {
-            Some(document) => Lookup::Document(document, &loaded.diagnostics),
+            Some(document) => Lookup::Document(document),
             None => Lookup::Broken(loaded.source, &loaded.diagnostics),
         })
     }
@@ -266,14 +295,7 @@ fn add_source(
 
 /// All files that the document refers to. Text in examples that looks like a reference is included.
 fn named_files(document: &Document, path: &Path) -> Vec<PathBuf> {
-    let refers = |node: &Node<'_>| match node.key() {
-        Some("$ref" | "operationRef") => true,
-        Some(_) => node.parent().is_some_and(|parent| {
-            parent.key() == Some("mapping") && parent.parent().and_then(Node::key) == Some("discriminator")
-        }),
-        None => false,
-    };
-    let texts = document.nodes().filter(refers).filter_map(Node::as_str);
+    let texts = document.nodes().filter(|node| is_reference(*node)).filter_map(Node::as_str);
     let mut files: Vec<&str> = texts
         .filter_map(|text| match Reference::parse(text).base {
             Base::File(file) => Some(file),

@@ -5,7 +5,7 @@ use super::{Resolver, messages};
 use crate::load::reference::{Base, Reference, has_scheme, percent_decode};
 use crate::load::{Lookup, Node, Version};
 use counterpart_diagnostic::nearest_name;
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, SourceId, codes};
 use counterpart_formats::json_pointer;
 use std::path::Path;
 
@@ -38,6 +38,11 @@ impl<'w> Resolver<'w> {
             diagnostics.push(messages::not_a_string(reference));
             return None;
         };
+        if let Some(known) = self.workspace.converted_target(reference) {
+            let target = known.map_err(|missing| diagnostics.push(missing.clone())).ok()?;
+            self.enter(target.source(), diagnostics);
+            return Some(target);
+        }
         let parsed = Reference::parse(text);
         let resource = self.resource(node, reference, parsed.base, diagnostics)?;
         self.within(resource, reference, parsed.fragment, diagnostics)
@@ -76,10 +81,8 @@ impl<'w> Resolver<'w> {
 
     fn file(&self, node: Node<'w>, reference: Node<'w>, file: &str, diagnostics: &mut Diagnostics) -> Option<Node<'w>> {
         match self.workspace.lookup(node.source(), file) {
-            Some(Lookup::Document(document, found)) => {
-                if self.entered.borrow_mut().insert(document.source()) && document.source() != self.root_source() {
-                    diagnostics.extend(found.clone());
-                }
+            Some(Lookup::Document(document)) => {
+                self.enter(document.source(), diagnostics);
                 Some(document.root())
             }
             Some(Lookup::Broken(source, found)) => {
@@ -117,8 +120,11 @@ impl<'w> Resolver<'w> {
         }
     }
 
-    fn root_source(&self) -> counterpart_diagnostic::SourceId {
-        self.workspace.root().source()
+    /// Reports the warnings of a file when the first reference leads to it. Loading has reported those of the root.
+    fn enter(&self, source: SourceId, diagnostics: &mut Diagnostics) {
+        if self.entered.borrow_mut().insert(source) && source != self.workspace.root().source() {
+            diagnostics.extend(self.workspace.diagnostics(source).cloned().unwrap_or_default());
+        }
     }
 
     /// Follows the part after `#`.

@@ -58,7 +58,8 @@ fn load() -> Vec<Fixture> {
         overlaid(codes::load::OVERLAY, "{ target: '$.paths[/pets]', remove: true }"),
         overlaid(codes::load::OVERLAY, "{ target: $.info, updates: {} }"),
         overlaid(codes::load::OVERLAY_TARGET, "{ target: $.info.description, update: Pets. }"),
-        one(VERSION, "openapi.yaml", "swagger: '2.0'\ninfo: {}\n"),
+        one(VERSION, "openapi.yaml", "swagger: '1.2'\ninfo: {}\n"),
+        one(VERSION, "openapi.yaml", "swagger: '2.0'\nopenapi: 3.0.3\n"),
         one(VERSION, "openapi.yaml", "openapi: 4.0.0\ninfo: {}\n"),
         one(VERSION, "openapi.json", "{ \"openapi\": {} }"),
         one(NO_VERSION, "openapi.yaml", "info: {}\npaths: {}\n"),
@@ -101,6 +102,16 @@ fn load() -> Vec<Fixture> {
         one(SEVERAL_DOCUMENTS, "openapi.yaml", "openapi: 3.1.0\n---\nopenapi: 3.1.0\n"),
         one(MERGE_KEY, "openapi.yaml", "openapi: 3.1.0\ninfo:\n  <<: text\n"),
         one(YAML_NUMBER, "openapi.yaml", "openapi: 3.1.0\nx-limit: .inf\n"),
+    ]
+}
+
+fn swagger() -> Vec<Fixture> {
+    use codes::load::{COLLECTION_FORMAT, NO_SCHEME, NOT_CONVERTED};
+    let document = |code, lines: &str| one(code, "swagger.yaml", format!("swagger: '2.0'\n{lines}\n"));
+    vec![
+        document(COLLECTION_FORMAT, "parameters:\n  ids: { name: ids, type: array, collectionFormat: tsv }"),
+        document(NOT_CONVERTED, "x-ms-paths: { /a: {} }"),
+        document(NO_SCHEME, "host: example.com"),
     ]
 }
 
@@ -179,7 +190,7 @@ fn run(fixture: &Fixture) -> (Vec<&'static str>, String) {
 
 #[test]
 fn every_code_has_a_document() {
-    let fixtures: Vec<Fixture> = load().into_iter().chain(resolve()).collect();
+    let fixtures: Vec<Fixture> = load().into_iter().chain(swagger()).chain(resolve()).collect();
     for code in codes::load::ALL.iter().chain(codes::resolve::ALL) {
         let mut all = String::new();
         for fixture in fixtures.iter().filter(|fixture| fixture.code == *code) {

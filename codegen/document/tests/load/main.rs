@@ -8,6 +8,7 @@ mod hostile;
 mod overlays;
 mod places;
 mod resolve;
+mod swagger;
 mod truncation;
 
 use counterpart_diagnostic::render::{Style, text};

@@ -27,6 +27,7 @@ mod rustfmt;
 mod sdk;
 #[cfg(feature = "compile-tests")]
 mod seeded;
+mod swagger;
 mod taxonomy;
 mod validators;
 mod webhooks;

@@ -1,0 +1,58 @@
+//! Commands with Swagger 2.0 documents.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use crate::command::{counterpart, folder, text};
+
+fn with_document(name: &str, document: &str) -> PathBuf {
+    let folder = folder(name);
+    fs::write(folder.join("swagger.yaml"), document).unwrap();
+    folder
+}
+
+/// The output of a command, which must succeed.
+fn run(folder: &Path, command: &str) -> String {
+    let output = counterpart(folder, &command.split(' ').collect::<Vec<_>>());
+    assert!(output.status.success(), "{command}: {}", text(&output));
+    text(&output)
+}
+
+#[test]
+fn a_document_equals_its_conversion_and_is_published_unchanged() {
+    let original = counterpart_test_support::root().join("tests/toolkit/constructs/swagger.yaml");
+    let document = fs::read_to_string(original).unwrap();
+    let folder = with_document("swagger-commands", &document);
+    let generated = run(&folder, "generate swagger.yaml --output api --only client");
+    assert!(!generated.contains("[CP"), "{generated}");
+    let differences = run(&folder, "diff swagger.yaml api/openapi.json");
+    assert!(differences.contains("no changes"), "{differences}");
+    run(&folder, "publish swagger.yaml");
+    assert_eq!(fs::read_to_string(folder.join("published/swagger/1.0.0.yaml")).unwrap(), document);
+    run(&folder, "check swagger.yaml");
+}
+
+#[test]
+fn subtypes_and_diagnostics_in_another_file() {
+    let root = "swagger: '2.0'
+info: { title: Pets, version: 1.0.0 }
+paths:
+  /pet:
+    get:
+      operationId: getPet
+      responses: { 200: { description: The pet., schema: { $ref: 'pets.yaml#/definitions/Pet' } } }
+";
+    let pets = "definitions:
+  Pet: { type: object, discriminator: kind, required: [kind], properties: { kind: { type: string } } }
+  Dog: { allOf: [{ $ref: '#/definitions/Pet' }] }
+  Cat: { allOf: [{ $ref: '#/definitions/Pet' }], properties: { lives: { type: int } } }
+";
+    let folder = with_document("swagger-files", root);
+    fs::write(folder.join("pets.yaml"), pets).unwrap();
+    let generated = run(&folder, "generate swagger.yaml --output api --only client");
+    assert!(generated.contains("unknown type `int`") && generated.contains("pets.yaml:4:"), "{generated}");
+    let types = fs::read_to_string(folder.join("api/src/types.rs")).unwrap();
+    assert!(types.contains("Dog(Dog) adds \"Dog\"") && types.contains("pub struct Dog"), "{types}");
+}

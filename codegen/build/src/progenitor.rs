@@ -1,5 +1,6 @@
 //! Crates whose client has progenitor's interface, for teams that have call sites written for it.
 
+use counterpart_diagnostic::codes;
 use counterpart_emit::{File, Layout, Manifest, Options, header};
 use counterpart_model::Contract;
 use counterpart_progenitor::{Client, GenerationSettings, InterfaceStyle, adapted_client, exact_client};
@@ -19,6 +20,10 @@ pub(crate) fn emit(
     let is_builder = client == build::Client::ProgenitorBuilder;
     choices.with_interface(if is_builder { InterfaceStyle::Builder } else { InterfaceStyle::Positional });
     let exact = expanded.and_then(|json| exact_client(json, &choices));
+    if exact.is_some() {
+        // This client is made from the document, so it has the bodies and header parameters that the model lacks.
+        product.diagnostics.remove_codes(&[codes::operation::BODY_IGNORED, codes::operation::PARAMETER_RESERVED]);
+    }
     let client = exact.unwrap_or_else(|| adapted_client(contract, &choices));
     product.files = files(&contract.name.wire, options, &client);
     product.diagnostics.extend(client.omitted);

@@ -190,6 +190,11 @@ impl Diagnostics {
         self.all.iter().filter(|diagnostic| diagnostic.severity == severity).count()
     }
 
+    /// Removes the diagnostics with these codes. The [`losses`](Self::losses) stay as they are.
+    pub fn remove_codes(&mut self, removed: &[&Code]) {
+        self.all.retain(|diagnostic| removed.iter().all(|code| code.id != diagnostic.code.id));
+    }
+
     /// Sorts by the primary position, then by code. Diagnostics without a position come first.
     pub fn sort(&mut self) {
         self.all.sort_by_key(|diagnostic| (diagnostic.labels.first().map(|label| label.span), diagnostic.code.id));

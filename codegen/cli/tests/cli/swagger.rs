@@ -56,3 +56,25 @@ paths:
     let types = fs::read_to_string(folder.join("api/src/types.rs")).unwrap();
     assert!(types.contains("Dog(Dog) adds \"Dog\"") && types.contains("pub struct Dog"), "{types}");
 }
+
+#[test]
+fn parts_that_the_method_of_progenitor_takes_are_not_reported_as_ignored() {
+    let document = "swagger: '2.0'
+info: { title: Search, version: 1.0.0 }
+paths:
+  /search:
+    get:
+      operationId: search
+      parameters:
+        - { name: Authorization, in: header, type: string }
+        - { name: words, in: body, schema: { type: string } }
+      responses: { 204: { description: Done. } }
+";
+    let folder = with_document("swagger-progenitor", document);
+    let own = run(&folder, "generate swagger.yaml --output own --only client");
+    assert!(own.contains("CP1532") && own.contains("CP1547"), "{own}");
+    let generated = run(&folder, "generate swagger.yaml --output api --client progenitor");
+    assert!(!generated.contains("[CP"), "{generated}");
+    let code = fs::read_to_string(folder.join("api/src/lib.rs")).unwrap();
+    assert!(code.contains("authorization: Option<&'a str>") && code.contains("body: &'a str"), "{code}");
+}

@@ -229,9 +229,18 @@ pub enum UnionRule {
 #[derive(Debug, Clone, PartialEq)]
 pub struct UntaggedUnion {
     pub rule: UnionRule,
-    /// They only have `tags` if there is a selector.
+    /// They only have `tags` if there is a selector, or in a union [of events](Self::is_of_events).
     pub variants: Vec<UnionVariant>,
     pub selector: Option<Selector>,
+}
+
+impl UntaggedUnion {
+    /// Returns true if the variants are the data of server-sent events. The only tag of each is the name of its event.
+    ///
+    /// A variant whose type is [`Type::Text`] without any restriction is sent as text, and all others as JSON.
+    pub fn is_of_events(&self) -> bool {
+        self.selector.is_none() && self.variants.iter().any(|variant| !variant.tags.is_empty())
+    }
 }
 
 /// A discriminator that cannot make a [`TaggedUnion`], because the variants only inherit it or its values are no strings.

@@ -146,6 +146,8 @@ pub struct Media {
     /// The variant of the enum over several media types: `Json`.
     pub rust: String,
     pub content: Content,
+    /// True for an event stream whose schema lists the data `[DONE]` as its end. The type of the events excludes it.
+    pub ends_with_done: bool,
 }
 
 /// How the content of a media type is read and written.
@@ -169,7 +171,7 @@ pub enum Content {
     Text(Type),
     /// Arbitrary bytes, streamed in both directions.
     Bytes,
-    /// `text/event-stream`
+    /// `text/event-stream`, with the type of the data. It can be [a union by name](crate::UntaggedUnion::is_of_events).
     EventStream(Type),
     /// One JSON value per line: `application/jsonl`, `application/x-ndjson`, `application/json-seq`.
     JsonLines(Type),

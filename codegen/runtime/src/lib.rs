@@ -130,6 +130,7 @@ mod merge;
 #[cfg(any(feature = "client", feature = "server"))]
 #[doc(hidden)]
 pub mod message;
+mod named_event;
 mod notes;
 mod number;
 #[doc(hidden)]
@@ -166,6 +167,7 @@ pub mod __private {
     pub mod bridge {
         pub use crate::bridge::*;
     }
+    pub use crate::named_event::{EventKind, NamedEvent, decode_event, encode_event};
     pub use crate::private::*;
     pub use crate::tape::Tape;
     pub use crate::union::{ReadVariant, SchemaId, UnionRule, Variants};

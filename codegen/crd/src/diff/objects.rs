@@ -73,6 +73,7 @@ fn operation(index: usize, object: Type, origin: &Origin) -> Operation {
             media_type: MEDIA_TYPE.to_owned(),
             rust: "Json".to_owned(),
             content: Content::Json(object),
+            ends_with_done: false,
         }],
     };
     Operation {

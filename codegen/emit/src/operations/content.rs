@@ -1,6 +1,6 @@
 //! Contents of bodies: the Rust type of a media type, and its declaration.
 
-use counterpart_model::{Content, Field, Kind, Media, Type};
+use counterpart_model::{Content, Field, Kind, Media, Shape, Type};
 
 use super::parameter;
 use crate::decoding::decode_value;
@@ -73,8 +73,11 @@ pub(super) fn one_media_type(media: &Media, multipart: &str, scope: &mut Scope<'
         }
         Content::Bytes => (scope.import("counterpart::Body").into(), format!("bytes({wire})"), String::new()),
         Content::Multipart(_) => (multipart.to_owned().into(), format!("multipart({wire})"), String::new()),
-        Content::EventStream(ty) => stream("Events", "events", &wire, ty, scope),
-        Content::JsonLines(ty) => stream("Lines", "lines", &wire, ty, scope),
+        Content::EventStream(ty) => {
+            let content = format!("events({wire}){}", framing(media, ty, scope));
+            stream("Events", content, ty, scope)
+        }
+        Content::JsonLines(ty) => stream("Lines", format!("lines({wire})"), ty, scope),
         Content::Empty => {
             return Written { ty: None, content: format!("empty({wire})"), decoding: String::new() };
         }
@@ -82,15 +85,20 @@ pub(super) fn one_media_type(media: &Media, multipart: &str, scope: &mut Scope<'
     Written { ty: Some(ty), content, decoding }
 }
 
-fn stream(name: &str, word: &str, wire: &str, ty: &Type, scope: &mut Scope<'_>) -> (Declared, String, String) {
+fn stream(name: &str, content: String, ty: &Type, scope: &mut Scope<'_>) -> (Declared, String, String) {
     let name = scope.import(&format!("counterpart::{name}"));
-    let plain = if word == "events" && is_text(ty, scope) { ".plain()" } else { "" };
     let item = scope.ty(ty);
-    (format!("{name}<{item}>").into(), format!("{word}({wire}){plain}"), decode_value(ty, scope).declared())
+    (format!("{name}<{item}>").into(), content, decode_value(ty, scope).declared())
 }
 
-fn is_text(ty: &Type, scope: &Scope<'_>) -> bool {
-    matches!(parameter::underlying(ty, scope), Type::Text(_))
+/// The calls that tell the runtime how values are put into events: `.named().done()`.
+fn framing(media: &Media, ty: &Type, scope: &Scope<'_>) -> String {
+    let types = &scope.contract.types;
+    let is_of_events = |shape: &Shape| matches!(shape, Shape::Untagged(union) if union.is_of_events());
+    let is_named = matches!(types.behind(ty), Type::Named(id) if is_of_events(&types.get(*id).shape));
+    let is_text = matches!(types.behind(ty), Type::Text(_));
+    let calls = [(".plain()", is_text), (".named()", is_named), (".done()", media.ends_with_done)];
+    calls.into_iter().filter(|(_, applies)| *applies).map(|(call, _)| call).collect()
 }
 
 /// Numbers and booleans are written without quotes.

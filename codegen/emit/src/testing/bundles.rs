@@ -194,7 +194,7 @@ pub(crate) fn parameter(wire: &str, place: Place, kind: Kind, ty: Type, presence
 }
 
 pub(crate) fn media(media_type: &str, rust: &str, content: Content) -> Media {
-    Media { media_type: media_type.to_owned(), rust: rust.to_owned(), content }
+    Media { media_type: media_type.to_owned(), rust: rust.to_owned(), content, ends_with_done: false }
 }
 
 pub(crate) fn json(ty: Type) -> Vec<Media> {

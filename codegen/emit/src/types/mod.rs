@@ -4,6 +4,7 @@ mod asserted;
 mod assertion;
 mod default;
 mod enumeration;
+mod events;
 mod newtype;
 mod object;
 mod traits;
@@ -140,6 +141,7 @@ fn declare(definition: &Definition, enums: Enums, scope: &mut Scope<'_>) -> Opti
     Some(match &definition.shape {
         Shape::Object(object) => object::declare_object(definition, object, scope),
         Shape::Enum(set) => enumeration::declare_enum(definition, set, enums),
+        Shape::Untagged(union) if union.is_of_events() => events::declare_events(definition, union, enums, scope),
         Shape::Tagged(union) => union::declare_tagged_union(definition, union, scope),
         Shape::Untagged(union) => union::declare_untagged_union(definition, union, scope),
         Shape::Alias(_) if is_alias(definition) => return None,

@@ -19,6 +19,7 @@ macro_rules! __rule {
     ($presence:ident $type:ty; empty($media:literal)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Empty) };
     ($presence:ident $type:ty; events($media:literal)) => { $crate::__rule!(@ $presence $media $crate::message::Format::Events { plain: false }) };
     ($presence:ident $type:ty; events($media:literal).plain()) => { $crate::__rule!(@ $presence $media $crate::message::Format::Events { plain: true }) };
+    ($presence:ident $type:ty; events($media:literal) $(.$how:ident())+) => { $crate::__rule!($presence $type; events($media)) };
     ($presence:ident $type:ty; multipart($media:literal)) => {
         $crate::__rule!(@ $presence $media $crate::message::Format::Multipart(<$type as $crate::message::Multipart>::PARTS))
     };
@@ -45,6 +46,7 @@ macro_rules! __media {
     ($($type:ty)?; empty($media:literal)) => { $crate::message::Media::new($media, $crate::message::Format::Empty) };
     ($($type:ty)?; events($media:literal)) => { $crate::message::Media::new($media, $crate::message::Format::Events { plain: false }) };
     ($($type:ty)?; events($media:literal).plain()) => { $crate::message::Media::new($media, $crate::message::Format::Events { plain: true }) };
+    ($($type:ty)?; events($media:literal) $(.$how:ident())+) => { $crate::__media!(; events($media)) };
     ($type:ty; multipart($media:literal)) => {
         $crate::message::Media::new($media, $crate::message::Format::Multipart(<$type as $crate::message::Multipart>::PARTS))
     };
@@ -65,6 +67,9 @@ macro_rules! __read {
     ($r:ident $presence:ident; lines $at:tt; $read:ident $(($($arg:tt)*))?) => { $r.lines(|value| value.$read($($($arg)*)?)) };
     ($r:ident $presence:ident; events $at:tt; $read:ident $(($($arg:tt)*))?) => { $r.events(false, |value| value.$read($($($arg)*)?)) };
     ($r:ident $presence:ident; events $at:tt.plain(); $read:ident $(($($arg:tt)*))?) => { $r.events(true, |value| value.$read($($($arg)*)?)) };
+    ($r:ident $presence:ident; events $at:tt $(.$how:ident())+; $read:ident $(($($arg:tt)*))?) => {
+        $r.framed_events($crate::message::Framing::json()$(.$how())+, |value| value.$read($($($arg)*)?))
+    };
     ($r:ident $presence:ident; multipart $at:tt;) => { $r.multipart($crate::message::Read::read) };
     ($r:ident $presence:ident; choice;) => { $r.choice($crate::message::Read::read) };
     ($r:ident $presence:ident; empty $at:tt;) => { $r.content().map(|_| ()) };
@@ -113,6 +118,9 @@ macro_rules! __write {
     ($w:ident required; lines($media:literal); $value:expr) => { $w.lines($media, $value) };
     ($w:ident required; events($media:literal); $value:expr) => { $w.events($media, false, $value) };
     ($w:ident required; events($media:literal).plain(); $value:expr) => { $w.events($media, true, $value) };
+    ($w:ident required; events($media:literal) $(.$how:ident())+; $value:expr) => {
+        $w.framed_events($media, $crate::message::Framing::json()$(.$how())+, $value)
+    };
     ($w:ident required; multipart($media:literal); $value:expr) => {
         $w.multipart($media, |parts| $crate::message::WriteParts::write_parts($value, parts))
     };

@@ -1,6 +1,7 @@
 //! The macros that declare generated types.
 
 mod enums;
+mod events;
 mod newtypes;
 mod object;
 mod unions;

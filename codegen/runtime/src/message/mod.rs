@@ -29,6 +29,7 @@ mod unstyle;
 #[cfg(feature = "xml")]
 pub mod xml;
 
+pub use crate::streams::Framing;
 pub use draft::Draft;
 pub use kind::Kind;
 pub use media::{Format, Media};

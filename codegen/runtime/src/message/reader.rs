@@ -6,7 +6,7 @@ use super::received::{Message, Received};
 use crate::body::{Body, PassedResponse};
 use crate::decode::Mode;
 use crate::error_text;
-use crate::streams::{Events, Lines};
+use crate::streams::{Events, Framing, Lines};
 use crate::tape::Tape;
 use crate::tolerance::Excuse;
 use crate::value::Value;
@@ -149,7 +149,15 @@ impl<'t> Reader<'t> {
     }
     /// The content as server-sent events.
     pub fn events<T: 'static>(&mut self, plain: bool, read: fn(Value<'_>) -> Option<T>) -> Option<Events<T>> {
-        self.bytes().map(|body| Events::read(body, plain, (read, self.mode)))
+        self.framed_events(if plain { Framing::json().plain() } else { Framing::json() }, read)
+    }
+    /// The content as server-sent events with any framing.
+    pub fn framed_events<T: 'static>(
+        &mut self,
+        framing: Framing<T>,
+        read: fn(Value<'_>) -> Option<T>,
+    ) -> Option<Events<T>> {
+        self.bytes().map(|body| Events::read(body, framing, (read, self.mode)))
     }
     /// The content as JSON lines.
     pub fn lines<T: 'static>(&mut self, read: fn(Value<'_>) -> Option<T>) -> Option<Lines<T>> {

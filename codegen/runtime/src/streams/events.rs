@@ -1,10 +1,11 @@
 //! Server-sent events (WHATWG HTML, section 9.2).
 
 use super::buffer::{LineReader, MAX_LINE};
-use super::{Fine, Once, ReadItem, body, is_final, json, read_item};
+use super::framing::{DONE, Fields, Framing};
+use super::{Fine, Inner, Once, ReadItem, WithEnd, body, is_final};
 use crate::body::{Body, BodyError};
 use crate::message::draft::Direction;
-use crate::writer::{Encode, encode};
+use crate::writer::Encode;
 use futures_core::Stream;
 use std::pin::Pin;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -17,7 +18,7 @@ pub struct Event<T> {
     /// The id, which clients send as `Last-Event-ID` when they reconnect. An event that is received without one has
     /// the last id before it.
     pub id: Option<String>,
-    /// The name. Without one, clients call it `message`.
+    /// The name. Without one, clients call it `message`. If `T` has a variant for each name, that of the variant is sent.
     pub name: Option<String>,
     /// The time after which a disconnected client reconnects, in milliseconds. Like the id, it applies until it is replaced.
     pub retry: Option<u64>,
@@ -39,13 +40,25 @@ impl<T> From<T> for Event<T> {
 pub struct Events<T> {
     events: Once<Event<T>>,
     position: SharedPosition,
+    ending: Ending,
 }
 
-/// The fields with which a client resumes a stream.
+/// Decides whether `[DONE]` is sent after the last event.
+#[derive(Debug, Clone, Copy)]
+enum Ending {
+    /// It is sent if the contract lists it.
+    AsListed,
+    /// It is sent if the contract lists it and it was received. A stream that broke off must not look complete.
+    AsReceived,
+    Done,
+}
+
+/// The progress of a stream that is read. A client resumes it with `id` and `retry`.
 #[derive(Debug, Default)]
 struct Position {
     id: Option<String>,
     retry: Option<u64>,
+    is_done: bool,
 }
 
 #[derive(Debug, Default, Clone)]
@@ -76,6 +89,17 @@ impl<T> Events<T> {
     pub fn retry_delay(&self) -> Option<Duration> {
         self.position.lock().retry.map(Duration::from_millis)
     }
+    /// Returns true after the data `[DONE]` was received, with which some servers mark a stream as complete.
+    pub fn is_done(&self) -> bool {
+        self.position.lock().is_done
+    }
+    /// Sends the data `[DONE]` after the last event, as OpenAI and compatible servers do, unless the stream fails.
+    ///
+    /// With the interface `v3`, a stream whose schema lists `[DONE]` ends with it anyway.
+    #[must_use]
+    pub fn with_done(self) -> Self {
+        Self { ending: Ending::Done, ..self }
+    }
 }
 
 impl<T: Send + 'static> Events<T> {
@@ -85,24 +109,33 @@ impl<T: Send + 'static> Events<T> {
     }
     /// Sends the events of a stream. An error is logged, and closes the connection.
     pub fn try_new(events: impl Stream<Item = Result<Event<T>, BodyError>> + Send + 'static) -> Self {
-        Self { events: Once::new(events), position: SharedPosition::default() }
+        Self { events: Once::new(events), position: SharedPosition::default(), ending: Ending::AsListed }
     }
 }
 
 impl<T: 'static> Events<T> {
-    pub(crate) fn read(body: Body, plain: bool, read: ReadItem<T>) -> Self {
+    pub(crate) fn read(body: Body, framing: Framing<T>, read: ReadItem<T>) -> Self {
         let (lines, block, position) = (LineReader::new(body, true), Block::default(), SharedPosition::default());
-        let reading = Reading { lines, plain, read, first: true, ended: false, block, position: position.clone() };
-        Self { events: Once::new(reading), position }
+        let reading = Reading { lines, framing, read, first: true, ended: false, block, position: position.clone() };
+        Self { events: Once::new(reading), position, ending: Ending::AsReceived }
     }
 }
 
 impl<T: Encode + 'static> Events<T> {
-    /// `plain` data is a string, which is written without the quotes of JSON.
-    pub(crate) fn to_body(&self, plain: bool, direction: Direction) -> Body {
-        body(self.events.take(), move |event: Event<T>| {
-            let json = json(&event.data, direction)?;
-            Ok(write(&event, &if plain { crate::decode(json.as_bytes()).unwrap_or_default() } else { json }))
+    pub(crate) fn to_body(&self, framing: Framing<T>, direction: Direction) -> Body {
+        let (ending, is_listed, position) = (self.ending, framing.ends_with_done, self.position.clone());
+        let write_event = move |Event { id, name, retry, data }: Event<T>| -> Result<String, BodyError> {
+            let Fields { name, data } = framing.write(name, &data, direction)?;
+            Ok(write(&Event { id, name, retry, data: () }, &data))
+        };
+        if !is_listed && !matches!(ending, Ending::Done) {
+            return body(self.events.take(), write_event);
+        }
+        let with_end = |events: Inner<Event<T>>| -> Inner<Option<Event<T>>> { Box::pin(WithEnd(Some(events))) };
+        body(self.events.take().map(with_end), move |event: Option<Event<T>>| match (event, ending) {
+            (Some(event), _) => write_event(event),
+            (None, Ending::AsReceived) if !position.lock().is_done => Ok(String::new()),
+            (None, _) => Ok(write(&Event::from(()), DONE)),
         })
     }
 }
@@ -172,7 +205,7 @@ impl Block {
 
 struct Reading<T> {
     lines: LineReader,
-    plain: bool,
+    framing: Framing<T>,
     read: ReadItem<T>,
     first: bool,
     ended: bool,
@@ -200,12 +233,9 @@ impl<T> Reading<T> {
     fn event(&self, block: Block) -> Option<Result<Event<T>, BodyError>> {
         let data = block.data?;
         let data = data.strip_suffix('\n').unwrap_or(&data);
-        let read = if self.plain {
-            read_item(&encode(data), self.read)
-        } else if data.trim() == "[DONE]" {
+        let Some(read) = self.framing.read(block.name.as_deref(), data, self.read) else {
+            self.position.lock().is_done = true;
             return None;
-        } else {
-            read_item(data.as_bytes(), self.read)
         };
         let Block { id, name, retry, .. } = block;
         Some(read.map(|data| Event { id, name, retry, data }))

@@ -2,9 +2,11 @@
 
 mod buffer;
 mod events;
+mod framing;
 mod lines;
 
 pub use events::{Event, Events};
+pub use framing::Framing;
 pub use lines::Lines;
 
 use crate::body::{Body, BodyError};
@@ -17,7 +19,7 @@ use futures_core::Stream;
 use std::fmt;
 use std::pin::Pin;
 use std::sync::{Mutex, PoisonError};
-use std::task::{Context, Poll};
+use std::task::{Context, Poll, ready};
 
 /// Decodes an item of a stream.
 type ReadItem<T> = (fn(Value<'_>) -> Option<T>, Mode);
@@ -74,6 +76,21 @@ impl<S: Stream> Stream for Fine<S> {
     type Item = Result<S::Item, BodyError>;
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         self.0.as_mut().poll_next(context).map(|item| item.map(Ok))
+    }
+}
+
+/// Yields the items of a stream as `Some`, and then one `None` unless the stream has failed.
+struct WithEnd<T>(Option<Inner<T>>);
+
+impl<T> Stream for WithEnd<T> {
+    type Item = Result<Option<T>, BodyError>;
+    fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+        let Some(stream) = &mut self.0 else { return Poll::Ready(None) };
+        let item = ready!(stream.as_mut().poll_next(context)).transpose();
+        if !matches!(item, Ok(Some(_))) {
+            self.0 = None;
+        }
+        Poll::Ready(Some(item))
     }
 }
 

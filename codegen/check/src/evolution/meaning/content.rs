@@ -78,8 +78,11 @@ impl<'c> Builder<'c, '_> {
 
     /// Adds the media types of a request body, response or error.
     pub(super) fn media(&mut self, node: &mut Node, media: &'c [Media]) {
-        for Media { media_type, content, rust: _ } in media {
-            let content = Node { role: Role::Media(media_type.clone()), ..self.content(content) };
+        for Media { media_type, content, ends_with_done, rust: _ } in media {
+            let mut content = Node { role: Role::Media(media_type.clone()), ..self.content(content) };
+            if *ends_with_done {
+                content.value(Topic::Content, Some("server-sent events that end with `[DONE]`"));
+            }
             node.part(Part::Media(self.media_type(media_type)), self.graph.add(content));
         }
     }

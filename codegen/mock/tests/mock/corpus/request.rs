@@ -63,7 +63,12 @@ fn content(sampler: &mut Sampler<'_>, media: &Media) -> Option<(String, String)>
         Content::Multipart(parts) => {
             let mut text = String::new();
             for part in parts.iter().filter(|part| part.presence == Presence::Required) {
-                let one = Media { media_type: String::new(), rust: String::new(), content: part.content.clone() };
+                let one = Media {
+                    media_type: String::new(),
+                    rust: String::new(),
+                    content: part.content.clone(),
+                    ends_with_done: false,
+                };
                 let (name, value) = (&part.name.wire, content(sampler, &one)?.1);
                 text += &format!("--cut\r\nContent-Disposition: form-data; name=\"{name}\"\r\n\r\n{value}\r\n");
             }

@@ -117,6 +117,7 @@ fn json_field(name: &str, ty: &Type) -> Field {
         media_type: "application/json".to_owned(),
         rust: "Json".to_owned(),
         content: Content::Json(ty.clone()),
+        ends_with_done: false,
     };
     Field { wire: name.to_owned(), style: ParameterStyle::Content(Box::new(media)), kind: Kind::Text }
 }

@@ -47,7 +47,8 @@ pub(in super::super) fn lower<'a>(
         let medium = Medium { name: member.name, node, hint, direction };
         if let Ok(content) = content_of(lowering, &medium, essence.as_deref()) {
             let rust = pascal(&words(&essence.unwrap_or_default()));
-            media.push(Media { media_type: member.name.to_owned(), rust, content });
+            let ends_with_done = matches!(content, Content::EventStream(_)) && events::ends_with_done(lowering, node);
+            media.push(Media { media_type: member.name.to_owned(), rust, content, ends_with_done });
         }
     }
     // `Json`, or `ApplicationJsonCharsetUtf8` if there are several kinds of JSON.
@@ -87,7 +88,9 @@ fn content_of<'a>(
                 .at(medium.node.place(), "skipped"),
         ));
     };
-    let family = family(essence);
+    // Earlier interfaces have bytes for this name.
+    let family =
+        if lowering.options.is_v3 && essence == "application/x-jsonl" { Family::JsonLines } else { family(essence) };
     let items = medium.node.get("itemSchema").filter(|_| matches!(family, Family::JsonLines | Family::EventStream));
     let mut unsupported = ["itemEncoding", "prefixEncoding"].into_iter().chain(items.is_none().then_some("itemSchema"));
     newer(lowering, unsupported.find_map(|name| medium.node.get(name)))?;
@@ -137,7 +140,9 @@ fn plain<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>, family: Famil
         _ if binary => Content::Bytes,
         Family::Any if schema.is_none() => Content::Bytes,
         Family::Text => Content::Text(text(lowering, medium)),
-        Family::EventStream => Content::EventStream(value(lowering, medium)),
+        Family::EventStream => {
+            Content::EventStream(schema.map_or(Type::Json, |schema| events::described_data(lowering, medium, schema)))
+        }
         // `type: string` describes the whole content. Lines that are JSON strings are never intended.
         Family::JsonLines if is_text(lowering, schema) => Content::Text(text(lowering, medium)),
         Family::JsonLines => Content::JsonLines(value(lowering, medium)),
@@ -211,5 +216,5 @@ pub(in super::super) fn of_parameter<'a>(
         }
         _ => return None,
     };
-    Some((Media { media_type: name.to_owned(), rust: pascal(&words(&essence)), content }, ty))
+    Some((Media { media_type: name.to_owned(), rust: pascal(&words(&essence)), content, ends_with_done: false }, ty))
 }

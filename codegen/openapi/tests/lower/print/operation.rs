@@ -181,6 +181,7 @@ fn media(contract: &Contract, media: &Media) -> String {
                         media_type: part.media_type.clone(),
                         rust: String::new(),
                         content: part.content.clone(),
+                        ends_with_done: false,
                     };
                     let repeated = if part.repeated { " repeated" } else { "" };
                     let headers: Vec<String> =

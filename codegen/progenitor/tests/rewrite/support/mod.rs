@@ -124,7 +124,7 @@ pub(crate) fn response(status: u16, media: Vec<Media>) -> Response {
 }
 
 pub(crate) fn media(media_type: &str, content: Content) -> Media {
-    Media { media_type: media_type.to_owned(), rust: "Body".to_owned(), content }
+    Media { media_type: media_type.to_owned(), rust: "Body".to_owned(), content, ends_with_done: false }
 }
 
 pub(crate) fn json(ty: Type) -> Vec<Media> {

@@ -9,7 +9,7 @@ use super::unsaid::objection;
 use super::{Format, Media, Parameter, Statuses, charset};
 use crate::body::Body;
 use crate::error_text;
-use crate::streams::{Events, Lines};
+use crate::streams::{Events, Framing, Lines};
 use crate::tape::Tape;
 use crate::value::{Kind, Value};
 use crate::writer::{Encode, Writer, written_into};
@@ -240,9 +240,18 @@ impl Draft {
     }
     /// Sends server-sent events.
     pub fn events<T: Encode + 'static>(&mut self, media_type: &'static str, plain: bool, events: &Events<T>) {
-        let media_type = Media::new(media_type, Format::Events { plain }).written();
+        self.framed_events(media_type, if plain { Framing::json().plain() } else { Framing::json() }, events);
+    }
+    /// Sends server-sent events with any framing.
+    pub fn framed_events<T: Encode + 'static>(
+        &mut self,
+        media_type: &'static str,
+        framing: Framing<T>,
+        events: &Events<T>,
+    ) {
+        let media_type = Media::new(media_type, Format::Events { plain: false }).written();
         self.has_events = true;
-        self.set(media_type, Payload::Stream(events.to_body(plain, self.direction)));
+        self.set(media_type, Payload::Stream(events.to_body(framing, self.direction)));
     }
     /// Sends JSON lines.
     pub fn lines<T: Encode + 'static>(&mut self, media_type: &'static str, lines: &Lines<T>) {

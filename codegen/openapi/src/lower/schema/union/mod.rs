@@ -1,5 +1,6 @@
 //! Lowers `oneOf` and `anyOf`.
 
+mod events;
 mod joined;
 mod order;
 mod overlap;

@@ -1,0 +1,46 @@
+//! Enums over the kinds of server-sent events.
+
+use counterpart_model::{Definition, Text, Type, UntaggedUnion};
+
+use super::definition_docs;
+use crate::decoding::decode_value;
+use crate::options::Enums;
+use crate::own::Declared;
+use crate::print::declaration::{Declaration, Entry};
+use crate::print::docs::Paragraphs;
+use crate::print::literal::string;
+use crate::scope::Scope;
+
+/// Declares a union whose variant is chosen by the name of the event.
+pub(super) fn declare_events(
+    definition: &Definition,
+    union: &UntaggedUnion,
+    enums: Enums,
+    scope: &mut Scope<'_>,
+) -> Declaration {
+    let entries = union.variants.iter().map(|variant| {
+        let name = string(&variant.tags.concat());
+        let form = if variant.ty == Type::Text(Text::default()) { "text" } else { "json" };
+        let left = format!("{}({})", variant.rust, Declared::new(&variant.ty, scope));
+        let right = format!("{name} {form} {}", decode_value(&variant.ty, scope).declared());
+        Entry::new(Paragraphs::of(&variant.docs), left, right)
+    });
+    let entries = entries.collect();
+    let keeps_others = enums == Enums::Open && definition.direction.response;
+    let others = if keeps_others { format!(" or {}", name_for_others(union)) } else { String::new() };
+    Declaration {
+        keyword: "named_events",
+        docs: definition_docs(definition),
+        head: format!("pub enum {}{others}", definition.name.rust),
+        entries: Some(entries),
+        ..Declaration::default()
+    }
+}
+
+fn name_for_others(union: &UntaggedUnion) -> String {
+    let mut name = "Unrecognized".to_owned();
+    while union.variants.iter().any(|variant| variant.rust == name) {
+        name.push_str("Event");
+    }
+    name
+}

@@ -52,6 +52,14 @@ impl Server {
         self.variables.iter().fold(self.url.clone(), fill)
     }
 
+    /// The default URL without a trailing `/`, which makes no difference in front of a path.
+    fn canonical_url(&self) -> String {
+        match self.default_url().trim_end_matches('/') {
+            "" => "/".to_owned(),
+            url => url.to_owned(),
+        }
+    }
+
     /// The path of the [default URL](Self::default_url): `/v1` for `https://example.com/v1/`, and `None` for the root.
     pub fn base_path(&self) -> Option<String> {
         let url = self.default_url();
@@ -126,6 +134,18 @@ pub struct Contract {
 }
 
 impl Contract {
+    /// The default URL of the first server, or `/` without one.
+    pub fn main_url(&self) -> String {
+        self.servers.first().map_or_else(|| "/".to_owned(), Server::canonical_url)
+    }
+
+    /// The default URL of an operation's first server, unless the contract's first server has the operation too.
+    pub fn own_url(&self, operation: &Operation) -> Option<String> {
+        let first = operation.servers.first()?;
+        let main = self.main_url();
+        operation.servers.iter().all(|server| server.canonical_url() != main).then(|| first.canonical_url())
+    }
+
     /// The operations, and then the webhooks.
     pub fn all_operations(&self) -> impl Iterator<Item = &Operation> {
         self.operations.iter().chain(&self.webhooks.operations)

@@ -68,6 +68,8 @@ pub struct Operation {
     pub deprecated: bool,
     pub method: Method,
     pub path: PathTemplate,
+    /// The `servers` of the operation, or else of its path. Only the interface `v3` reads them.
+    pub servers: Vec<crate::Server>,
     pub served: Served,
     pub service: ServiceId,
     /// In the order of the document, those of the path first.

@@ -83,6 +83,7 @@ fn operation(index: usize, object: Type, origin: &Origin) -> Operation {
         deprecated: false,
         method: Method::Post,
         path: PathTemplate { text: format!("/{index}"), segments: vec![segment], query: Vec::new() },
+        servers: Vec::new(),
         served: Served::Itself,
         service: ServiceId(0),
         parameters: Vec::new(),

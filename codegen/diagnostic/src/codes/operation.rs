@@ -202,6 +202,8 @@ crate::code::codes! {
     LINKS = "CP1524" "links are not supported";
     /// Only the `servers` of the whole document are used. Those of a single path or operation are ignored:
     /// the client sends all requests to its base URL.
+    ///
+    /// With `interface = "v3"` in `counterpart.toml`, clients can use them. Those of webhooks are always ignored.
     OWN_SERVERS = "CP1525" "`servers` of a path or operation are not supported";
 
     /// An operation declares two parameters with the same name and location. The second one is ignored.

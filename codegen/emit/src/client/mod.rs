@@ -2,6 +2,7 @@
 
 mod credential;
 mod pages;
+mod servers;
 mod wait;
 
 use std::collections::BTreeSet;
@@ -94,6 +95,7 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
         modules.whole(|part, root| print_methods(part, root, scope, sheet));
     }
     sheet.close("}");
+    servers::print_servers(modules, scope, sheet);
 }
 
 fn print_methods(part: &Part<'_, '_>, root: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
@@ -113,7 +115,7 @@ fn print_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet)
     let (method, request, response, error) = (&names.method, &names.request, &names.response, &names.error);
     let future = scope.import("counterpart::client::CallFuture");
     sheet.blank();
-    sheet.docs(&operation_docs(operation));
+    sheet.docs(&servers::and_server(operation_docs(operation), operation, scope.contract));
     sheet.open(format!("pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}> {{"));
     sheet.line("self.0.call(request)");
     sheet.close("}");

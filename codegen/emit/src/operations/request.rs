@@ -12,7 +12,8 @@ use crate::scope::Scope;
 /// Declares the struct with the parameters and the body of an operation.
 pub(super) fn declare_request(operation: &Operation, scope: &mut Scope<'_>) -> Declaration {
     let names = &operation.names;
-    let path = string(&path_with_query(operation)) + &rivals(operation, scope);
+    let server = scope.contract.own_url(operation).map(|url| format!(" at {}", string(&url))).unwrap_or_default();
+    let path = string(&path_with_query(operation)) + &server + &rivals(operation, scope);
     let security = security(operation, &scope.contract.schemes);
     let mut entries: Vec<Entry> =
         operation.parameters.iter().map(|one| parameter::parameter(operation, one, scope)).collect();

@@ -160,6 +160,7 @@ pub(crate) fn operation(method: Method, path: &str, stem: &str, rust: &str) -> O
         deprecated: false,
         method,
         path: PathTemplate { text: path.to_owned(), segments: segments.collect(), query: Vec::new() },
+        servers: Vec::new(),
         served: Served::Itself,
         service: ServiceId(0),
         parameters: Vec::new(),

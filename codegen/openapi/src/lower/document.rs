@@ -3,6 +3,7 @@
 use super::context::{Lowering, docs};
 use super::names::{pascal, snake};
 use counterpart_diagnostic::{Diagnostic, codes};
+use counterpart_document::load::Node;
 use counterpart_model::{ContractName, Server, Version};
 
 const ROOT: &[&str] = &[
@@ -126,11 +127,10 @@ pub(crate) fn version(text: &str) -> Version {
     Version { text: text.to_owned(), rust }
 }
 
-/// Reads `servers`.
-pub(super) fn servers(lowering: &mut Lowering<'_>) -> Vec<Server> {
-    let root = lowering.root;
+/// Reads `servers` of the document, a path or an operation.
+pub(super) fn servers<'a>(lowering: &mut Lowering<'a>, holder: Node<'a>) -> Vec<Server> {
     let mut servers = Vec::new();
-    for node in lowering.list(root, "servers") {
+    for node in lowering.list(holder, "servers") {
         let Some(node) = lowering.object(node) else { continue };
         lowering.known(node, "a server", &["url", "name", "description", "variables"]);
         let Ok(url) = lowering.required_text(node, "url") else { continue };

@@ -173,7 +173,7 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>, settings: &S
     let title = lowering.text(info, "title").unwrap_or(&settings.name).to_owned();
     let written = lowering.text(info, "version").unwrap_or_default();
     let version = document::version(settings.version.as_deref().unwrap_or(written));
-    let servers = document::servers(&mut lowering);
+    let servers = document::servers(&mut lowering, root);
     let declared = service::declared(&mut lowering);
     let [tags, webhook_tags] = [false, true].map(|is_webhook| -> Vec<Option<&str>> {
         drafts.iter().filter(|draft| draft.is_webhook == is_webhook).map(|draft| draft.tag).collect()

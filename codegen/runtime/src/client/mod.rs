@@ -16,6 +16,7 @@ mod pages;
 mod reqwest;
 mod retry;
 mod send;
+mod servers;
 mod test_double;
 mod token_source;
 mod transport;
@@ -33,6 +34,7 @@ pub use credential::Credential;
 pub use error::{CallError, DecodeFailure, TransportError, UndocumentedResponse, WaitError};
 pub use options::{ClientOptions, RetryPolicy, Tolerance};
 pub use pages::Pages;
+pub use servers::OperationServer;
 pub use test_double::TestDouble;
 pub use token_source::{AccessToken, TokenSource};
 pub use transport::{Transport, TransportFuture};
@@ -58,6 +60,7 @@ struct Inner {
     generated_mode: Mode,
     /// Credentials by scheme name.
     credentials: BTreeMap<&'static str, Credential>,
+    routes: Vec<servers::Route>,
 }
 
 /// The part that all generated clients share. A generated client wraps it and adds a method for each operation.
@@ -68,7 +71,7 @@ impl Client {
     /// Creates a client that sends its requests through `transport`.
     pub fn new(transport: impl Transport + 'static) -> Self {
         let (transport, options, credentials) = (Arc::new(transport), ClientOptions::default(), BTreeMap::new());
-        Self(Arc::new(Inner { transport, options, generated_mode: Mode::Lenient, credentials }))
+        Self(Arc::new(Inner { transport, options, generated_mode: Mode::Lenient, credentials, routes: Vec::new() }))
     }
     /// Makes the client tolerant, unless its [options](ClientOptions::tolerance) state otherwise.
     #[must_use]
@@ -97,6 +100,7 @@ impl Client {
     fn change(self, change: impl FnOnce(&mut Inner)) -> Self {
         let mut inner = Arc::unwrap_or_clone(self.0);
         change(&mut inner);
+        inner.update_routes();
         Self(Arc::new(inner))
     }
 
@@ -113,7 +117,8 @@ impl Client {
         if self.0.options.validates_requests && draft.faults.is_empty() {
             draft.faults = validation::violations(Q::SPEC, &draft, Q::check);
         }
-        CallFuture::new(self.prepare(Q::SPEC, draft, ExpectedResponses { responses: R::SPECS, problems: E::SPECS }))
+        let client = Q::SERVER.map_or(self, |url| self.routed_to(url));
+        CallFuture::new(client.prepare(Q::SPEC, draft, ExpectedResponses { responses: R::SPECS, problems: E::SPECS }))
     }
 
     fn prepare(&self, spec: &'static RequestSpec, draft: Draft, expected: ExpectedResponses) -> UnsentCall<'_> {

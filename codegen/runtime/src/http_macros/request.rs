@@ -18,7 +18,7 @@
 /// ```
 #[macro_export]
 macro_rules! request {
-    ($(#[$meta:meta])* pub struct $name:ident : $method:ident $path:literal $(except [$($rival:literal),* $(,)?])? $([$([$($scheme:literal),* $(,)?]),* $(,)?])? {
+    ($(#[$meta:meta])* pub struct $name:ident : $method:ident $path:literal $(at $server:literal)? $(except [$($rival:literal),* $(,)?])? $([$([$($scheme:literal),* $(,)?]),* $(,)?])? {
         $($(#[$doc:meta])* pub $field:ident : $type:ty $(as $view:ty)? = $place:ident $(($($at:tt)*))? $(.$how:ident($($arg:tt)*))*
             => $presence:ident $($read:ident $(($($given:tt)*))?)? $(default $default_type:ty = $default:expr)?,)*
     } $(new($($required:ident: $required_type:ty),* $(,)?);)?) => {
@@ -37,6 +37,7 @@ macro_rules! request {
                 security: &[$($(&[$($scheme),*]),*)?],
                 fields: &[$($crate::__rule!($presence $type; $place $(($($at)*))? $(.$how($($arg)*))*)),*],
             };
+            $(const SERVER: Option<&'static str> = Some($server);)?
             fn check(r: &mut $crate::message::Reader<'_>) { let _ = <Self as $crate::message::Read>::read(r); }
         }
         impl $crate::message::Read for $name {

@@ -159,6 +159,8 @@ pub enum Effect {
 pub trait Request {
     /// The description of the request.
     const SPEC: &'static RequestSpec;
+    /// The URL of the operation's own server, if it has one.
+    const SERVER: Option<&'static str> = None;
     /// Decodes a request only to record its violations.
     fn check(_: &mut Reader<'_>) {}
 }

@@ -25,6 +25,8 @@ impl<'c> Builder<'c, '_> {
             names,
             origin,
             deprecated,
+            // They are compared as a part of the remainder, which has them with every interface.
+            servers: _,
             // A new trait is reported separately.
             service: _,
             docs: _,

@@ -55,7 +55,7 @@ pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<
     lowering.known(node, "an operation", OPERATION);
     lowering.known_aside(node);
     callbacks(lowering, site);
-    site::own_servers(lowering, node);
+    let servers = site::servers(lowering, site);
     let is_webhook = site.webhook.is_some();
     let notation = notation(lowering, site);
     let parameters = parameter::lower(lowering, site);
@@ -84,6 +84,7 @@ pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<
         deprecated: lowering.flag(node, "deprecated", false),
         method: site.method,
         path: site.template.clone(),
+        servers,
         served: site.served.clone(),
         service: ServiceId(0),
         parameters,

@@ -1,6 +1,7 @@
 //! Finds the operations of a document under `paths`.
 
 use super::super::context::{Lowering, origin};
+use super::super::document;
 use super::super::path::{self, Parsed};
 use super::super::schema::Hint;
 use super::alike::{self, Role};
@@ -9,7 +10,7 @@ use super::webhook::Webhook;
 use counterpart_diagnostic::{Diagnostic, Span, codes};
 use counterpart_document::load::Node;
 use counterpart_document::resolve::Position;
-use counterpart_model::{Method, OperationNames, Origin, PathTemplate, Served};
+use counterpart_model::{Method, OperationNames, Origin, PathTemplate, Served, Server};
 
 /// An operation of the document, with its names.
 #[derive(Debug, Clone)]
@@ -186,7 +187,9 @@ pub(super) fn path_item<'a>(
     for item in items {
         newer(lowering, *item);
         lowering.known(*item, "a path item", PATH_ITEM);
-        own_servers(lowering, *item);
+        if !lowering.options.is_v3 {
+            report_servers(lowering, *item);
+        }
     }
     let members = items.iter().flat_map(|item| item.members());
     for member in members {
@@ -214,8 +217,23 @@ fn newer<'a>(lowering: &mut Lowering<'a>, item: Node<'a>) {
     }
 }
 
-/// Reports `servers` of a single path or operation, which are not supported.
-pub(super) fn own_servers<'a>(lowering: &mut Lowering<'a>, of: Node<'a>) {
+/// The `servers` of an operation, or else of its path.
+pub(super) fn servers<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Vec<Server> {
+    if !lowering.options.is_v3 {
+        report_servers(lowering, site.operation);
+        return Vec::new();
+    }
+    let holders = std::iter::once(site.operation).chain(site.path_item.iter().copied());
+    if site.webhook.is_some() {
+        // The subscriber chooses the URL.
+        holders.for_each(|holder| report_servers(lowering, holder));
+        return Vec::new();
+    }
+    holders.map(|holder| document::servers(lowering, holder)).find(|servers| !servers.is_empty()).unwrap_or_default()
+}
+
+/// Reports `servers` of a single path or operation as ignored.
+fn report_servers<'a>(lowering: &mut Lowering<'a>, of: Node<'a>) {
     if let Some(node) = of.get("servers") {
         lowering.diagnostics.push(
             Diagnostic::unsupported(

@@ -67,6 +67,7 @@ pub(crate) fn operation(method: Method, path: &str, wire: &str) -> Operation {
         deprecated: false,
         method,
         path: template(path),
+        servers: Vec::new(),
         served: Served::Itself,
         service: ServiceId(0),
         parameters: Vec::new(),

@@ -9,7 +9,7 @@ use crate::print::docs::Paragraphs;
 use crate::print::{Sheet, literal};
 use crate::served::served;
 use crate::version::Versioned;
-use crate::{client, gate, manifest, operations, sdk, server, surface, taxonomy, types, version, webhooks};
+use crate::{client, deprecation, gate, manifest, operations, sdk, server, surface, taxonomy, types, version, webhooks};
 
 /// All generated files of a contract, sorted by path.
 pub fn emit(contract: &Contract, options: &Options) -> Vec<File> {
@@ -33,7 +33,7 @@ pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Set
     let mut modules = Modules::new(known, options, &header).with_interface(interface);
     modules.is_tolerant = settings.is_tolerant;
     let has_serde = matches!(options.layout, Layout::Crate(_));
-    let around = types::Around { header: &header, has_serde, enums: options.enums, interface };
+    let around = types::Around { header: &header, has_serde, enums: options.enums, interface, sides: options.sides };
     let mut files = types::type_files(contract, around);
     files.extend(operations::problem::problem_file(contract, &layout::root_path(options, 1), around));
     if !known.operations.is_empty() {
@@ -58,7 +58,8 @@ pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Set
 /// Only the types of a contract, with the traits of serde behind the feature `serde`: `types.rs`, and files in `types/`
 /// if there are very many. `header` is the sentence about their origin.
 pub fn emit_types(contract: &Contract, header: &str) -> Vec<File> {
-    let around = types::Around { header, has_serde: true, enums: Enums::Closed, interface: Interface::V1 };
+    let around =
+        types::Around { header, has_serde: true, enums: Enums::Closed, interface: Interface::V1, sides: Sides::Both };
     types::type_files(&arrange(contract), around)
 }
 
@@ -109,6 +110,7 @@ fn root_file(contract: &Contract, options: &Options, settings: &Settings, files:
     }
     let mut files: Vec<&File> = files.iter().collect();
     files.sort_by(|one, other| one.path.cmp(&other.path));
+    let allows_deprecated = deprecation::needs_allowance(contract, settings.interface);
     for file in files.iter().copied() {
         let Some(module) = file.path.strip_suffix(".rs").filter(|module| !module.contains('/')) else { continue };
         let is_private = matches!(module, "surface" | "taxonomy");
@@ -116,6 +118,9 @@ fn root_file(contract: &Contract, options: &Options, settings: &Settings, files:
             sheet.line(format!("#[cfg({condition})]"));
         } else if !is_crate && !is_private {
             sheet.line("#[allow(missing_docs, reason = \"the contract need not document everything\")]");
+        }
+        if allows_deprecated {
+            sheet.line(deprecation::ALLOWANCE);
         }
         sheet.line(format!("{}mod {module};", if is_private { "" } else { "pub " }));
     }

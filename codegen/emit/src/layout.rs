@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use counterpart_model::{Contract, Operation, Service};
 
-use crate::options::{File, Interface, Layout, Options};
+use crate::options::{File, Interface, Layout, Options, Sides};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 
@@ -20,6 +20,7 @@ pub(crate) struct Modules<'a> {
     /// Set after the first version is published. Handlers and callers then name the version that they are written for.
     pub is_published: bool,
     pub interface: Interface,
+    pub sides: Sides,
     pub is_tolerant: bool,
     /// Set if the modules are at the root of a crate.
     rooted: bool,
@@ -52,6 +53,7 @@ impl<'a> Modules<'a> {
             header,
             is_published: options.evolution.is_some(),
             interface: Interface::default(),
+            sides: options.sides,
             is_tolerant: false,
             rooted,
             parts,

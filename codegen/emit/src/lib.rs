@@ -29,6 +29,7 @@
 mod arrange;
 mod client;
 mod decoding;
+mod deprecation;
 mod emit;
 mod example;
 mod gate;

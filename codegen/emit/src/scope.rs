@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use counterpart_model::{Contract, Format, IntegerRepr, Map, Pattern, Shape, Text, Tuple, Type, TypeId};
 
-use crate::options::Interface;
+use crate::options::{Interface, Sides};
 use crate::own::Own;
 use crate::patterns::Patterns;
 use crate::print::Sheet;
@@ -24,6 +24,7 @@ const PRELUDE: &[(&str, &str)] = &[
 pub(crate) struct Scope<'a> {
     pub contract: &'a Contract,
     pub interface: Interface,
+    pub sides: Sides,
     /// The path of definitions: `types::`, or nothing inside that module.
     prefix: &'static str,
     /// Names that the file declares itself or imports with a glob.
@@ -50,6 +51,7 @@ impl<'a> Scope<'a> {
         Self {
             contract,
             interface: Interface::default(),
+            sides: Sides::default(),
             prefix,
             declared,
             uses: Uses::default(),

@@ -19,6 +19,7 @@ fn check(fill: impl FnOnce(&mut Contract)) -> String {
         has_serde: false,
         enums: Enums::Closed,
         interface: crate::Interface::V1,
+        sides: crate::Sides::Both,
     };
     crate::types::type_files(&super::arrange(&contract), around).into_iter().map(|file| file.text).collect()
 }

@@ -116,6 +116,7 @@ fn print_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet)
     let future = scope.import("counterpart::client::CallFuture");
     sheet.blank();
     sheet.docs(&servers::and_server(operation_docs(operation), operation, scope.contract));
+    crate::deprecation::print_for_method(operation, scope, sheet);
     sheet.open(format!("pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}> {{"));
     sheet.line("self.0.call(request)");
     sheet.close("}");

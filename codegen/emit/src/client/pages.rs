@@ -19,6 +19,7 @@ pub(super) fn print_pages_method(operation: &Operation, scope: &mut Scope<'_>, s
     let returned = format!("{pages}<'_, {request}, {response}, {error}, {item}, {position}>");
     sheet.blank();
     sheet.docs(&Paragraphs::sentence(format!("Streams the items of all pages of `{}`.", names.wire)));
+    crate::deprecation::print_for_method(operation, scope, sheet);
     sheet.open(format!("pub fn {method}(&self, request: {request}) -> {returned} {{"));
     sheet.open("self.0.pages(");
     sheet.line("request,");

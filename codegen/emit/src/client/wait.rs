@@ -30,6 +30,7 @@ pub(super) fn print_wait_method(operation: &Operation, scope: &mut Scope<'_>, sh
     let docs = format!("Calls `{}`, then polls `{}` until the work has ended.", names.wire, poll.names.wire);
     sheet.blank();
     sheet.docs(&Paragraphs::sentence(docs));
+    crate::deprecation::print_for_method(operation, scope, sheet);
     sheet
         .open(format!("pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}, {polled}> {{"));
     let (interval, wait) = (integer(rule.interval_ms.into()), integer(rule.wait_ms.into()));

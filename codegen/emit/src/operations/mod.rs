@@ -39,6 +39,7 @@ pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec
         let names = names.flat_map(|names| [&names.request, &names.response, &names.error]);
         let declared: BTreeSet<&str> = names.map(String::as_str).collect();
         let mut scope = Scope::beside_types(contract, declared).with_interface(modules.interface);
+        scope.sides = modules.sides;
         let mut sheet = Sheet::default();
         for operation in part.operations {
             for declaration in declarations(contract, operation, part.operations, &mut scope) {

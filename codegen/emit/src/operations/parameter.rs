@@ -44,7 +44,9 @@ pub(super) fn parameter(operation: &Operation, parameter: &Parameter, scope: &mu
     let docs = named_docs(&parameter.docs, &parameter.name);
     let docs = if parameter.deprecated { docs.and("Deprecated.") } else { docs };
     let left = left(&parameter.name.rust, &parameter.ty, &parameter.presence, scope);
-    Entry { required: parameter.presence == Presence::Required, ..Entry::new(docs, left, right) }
+    let required = parameter.presence == Presence::Required;
+    let deprecated = parameter.deprecated && !required && crate::deprecation::marks_fields(scope);
+    Entry { required, deprecated, ..Entry::new(docs, left, right) }
 }
 
 /// `pub name: Type`

@@ -145,6 +145,7 @@ fn problem_types() {
         has_serde: true,
         enums: crate::Enums::Closed,
         interface: crate::Interface::V1,
+        sides: crate::Sides::Both,
     };
     insta::assert_snapshot!(super::problem::problem_file(&bundles(), "crate", around).unwrap().text);
 }

@@ -41,6 +41,8 @@ pub(crate) struct Entry {
     pub rest: bool,
     /// Set for fields without which a struct cannot be created.
     pub required: bool,
+    /// Set for fields with `#[deprecated]`.
+    pub deprecated: bool,
 }
 
 impl Declaration {
@@ -106,6 +108,9 @@ impl Entry {
             sheet.line("..");
         }
         sheet.docs(docs);
+        if self.deprecated {
+            sheet.line("#[deprecated]");
+        }
         if !self.inner.is_empty() {
             sheet.open(format!("{left} {{"));
             self.inner.iter().for_each(|entry| entry.print(sheet));

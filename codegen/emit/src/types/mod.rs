@@ -17,7 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::{Contract, Definition, Docs, Literal, Name, Shape, Type};
 
-use crate::options::{Enums, File, Interface};
+use crate::options::{Enums, File, Interface, Sides};
 use crate::print::Sheet;
 use crate::print::declaration::Declaration;
 use crate::print::docs::Paragraphs;
@@ -41,6 +41,7 @@ pub(crate) struct Around<'a> {
     pub has_serde: bool,
     pub enums: Enums,
     pub interface: Interface,
+    pub sides: Sides,
 }
 
 /// `types.rs`, and the files below it if there are many types. There are none if the contract names no type.
@@ -73,6 +74,7 @@ fn file_docs(contract: &Contract, around: Around<'_>) -> Paragraphs {
 fn file_text(contract: &Contract, around: Around<'_>, definitions: &[&Definition]) -> String {
     let mut scope = Scope::within_types(contract);
     scope.interface = around.interface;
+    scope.sides = around.sides;
     let mut sheet = Sheet::default();
     let mut implementations = Implementations::default();
     for definition in definitions {

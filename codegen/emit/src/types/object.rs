@@ -26,6 +26,11 @@ pub(crate) fn declare_object(definition: &Definition, object: &Object, scope: &m
         head = format!("{head}, members({min}, {max})");
     }
     let mut entries: Vec<Entry> = object.members.iter().map(|member| property(member, scope)).collect();
+    for (entry, member) in entries.iter_mut().zip(&object.members) {
+        // A caller cannot leave out a required property of a request.
+        let is_avoidable = !(entry.required && definition.direction.request);
+        entry.deprecated = member.deprecated && is_avoidable && crate::deprecation::marks_fields(scope);
+    }
     entries.extend(additional_properties(object, scope));
     // Only values in requests are made by callers. Servers have to decide about each new property of a response.
     let clause = if definition.direction.request { constructor(&entries, |_| ()) } else { None };

@@ -24,6 +24,7 @@ fn check_with(enums: Enums, fill: impl FnOnce(&mut Contract)) -> String {
         has_serde: false,
         enums,
         interface: crate::Interface::V1,
+        sides: crate::Sides::Both,
     };
     let files = super::type_files(&contract, around);
     files.into_iter().map(|file| file.text).collect()

@@ -1,4 +1,4 @@
-//! Generates the servers and clients that the tests of pass-through operations and of the mock run.
+//! Generates the servers and clients that the tests of this package run.
 
 use counterpart_build::{Build, Interface, Sides};
 
@@ -10,4 +10,7 @@ fn main() {
     gateway("legacy", Interface::Legacy).tag("files").compile();
     Build::new("constructs/requests.yaml").name("requests").interface(Interface::V2).compile();
     Build::new("constructs/swagger.yaml").name("swagger").interface(Interface::V2).sides(Sides::Client).compile();
+    let studio = |name| Build::new("constructs/studio.yaml").name(name).interface(Interface::V3);
+    studio("studio").compile();
+    studio("listener").sides(Sides::Client).tolerant().compile();
 }

@@ -28,6 +28,7 @@ mod sdk;
 #[cfg(feature = "compile-tests")]
 mod seeded;
 mod swagger;
+mod studio;
 mod taxonomy;
 mod validators;
 mod webhooks;

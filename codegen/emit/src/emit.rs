@@ -119,7 +119,7 @@ fn root_file(contract: &Contract, options: &Options, settings: &Settings, files:
         } else if !is_crate && !is_private {
             sheet.line("#[allow(missing_docs, reason = \"the contract need not document everything\")]");
         }
-        if allows_deprecated {
+        if allows_deprecated && module != "extra" {
             sheet.line(deprecation::ALLOWANCE);
         }
         sheet.line(format!("{}mod {module};", if is_private { "" } else { "pub " }));

@@ -1,4 +1,4 @@
-//! WaitFuture for long-running work.
+//! Waiting for long-running work.
 
 use super::Client;
 use super::call_future::CallFuture;
@@ -39,6 +39,23 @@ enum State<'c, R, E, S, P> {
 }
 
 /// The future of long-running work.
+///
+/// After a failed progress request or a timeout, the work may go on. Await a reference to the future in order to keep
+/// track of it:
+///
+/// ```
+/// use provisioner::client::Client;
+/// use provisioner::operations::ApplyRequest;
+///
+/// async fn apply(client: &Client, request: ApplyRequest) {
+///     let mut waiting = client.apply_wait(&request);
+///     if let Err(error) = (&mut waiting).await
+///         && let Some(poll) = waiting.poll_request()
+///     {
+///         println!("the operation {:?} may still be running: {error}", poll.operation_id);
+///     }
+/// }
+/// ```
 #[must_use = "a call is sent when it is awaited"]
 pub struct WaitFuture<'c, R, E, Q, S, P> {
     client: &'c Client,
@@ -72,6 +89,20 @@ impl Client {
 impl<R, E, Q, S, P> Unpin for WaitFuture<'_, R, E, Q, S, P> {}
 
 impl<R, E, Q, S, P> WaitFuture<'_, R, E, Q, S, P> {
+    /// The request for the progress, which has the ID of the work; `None` until the server has accepted the work.
+    pub fn poll_request(&self) -> Option<&Q> {
+        self.poll_request.as_ref()
+    }
+
+    /// Waits again after an error, as long as the first time, without starting the work again; `None` if the server has
+    /// not accepted the work.
+    pub fn resume(self) -> Option<Self> {
+        self.poll_request.is_some().then(|| {
+            let pause = sleep(Duration::from_millis(self.polling.interval_ms));
+            Self { state: State::Pausing(Box::pin(pause)), until: None, ..self }
+        })
+    }
+
     /// Starts the pause before the next progress request; `None` if the time is up.
     fn pause(&mut self) -> Option<()> {
         let interval = Duration::from_millis(self.polling.interval_ms);

@@ -4,9 +4,10 @@ use super::error::TransportError;
 use super::transport::{Transport, TransportFuture};
 use crate::Encode;
 use crate::body::Body;
-use crate::message::{Request, RequestSpec, template};
+use crate::message::draft::{Draft, Payload};
+use crate::message::{Request, RequestSpec, Response, Write, template};
 use bytes::Bytes;
-use http::{Method, StatusCode};
+use http::{HeaderMap, Method, StatusCode};
 use std::collections::VecDeque;
 use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -16,11 +17,11 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 /// ```
 /// use counterpart::client::TestDouble;
 /// use provisioner::client::Client;
-/// use provisioner::operations::GetOperationRequest;
+/// use provisioner::operations::{GetOperationError, GetOperationRequest};
 ///
 /// # async fn test() {
 /// let double = TestDouble::default();
-/// double.respond::<GetOperationRequest>(404, &());
+/// double.respond_with::<GetOperationRequest>(&GetOperationError::NotFound);
 /// let client = Client::new(double.clone(), provisioner::version::V0_2_0);
 /// // ... call the code that uses `client`
 /// assert_eq!(double.requests::<GetOperationRequest>().len(), 1);
@@ -35,14 +36,13 @@ pub struct TestDouble(Arc<Mutex<Vec<Calls>>>);
 /// The calls of one operation.
 struct Calls {
     spec: &'static RequestSpec,
-    responses: VecDeque<Reply>,
+    responses: VecDeque<Step>,
     requests: Vec<http::Request<Bytes>>,
 }
 
 /// A response, or a broken connection.
-#[derive(Clone)]
-enum Reply {
-    Response(StatusCode, Bytes),
+enum Step {
+    Response(Box<http::Response<Body>>),
     Failure,
 }
 
@@ -55,11 +55,33 @@ impl TestDouble {
     /// If `status` is not a status code.
     pub fn respond<Q: Request>(&self, status: u16, body: &(impl Encode + ?Sized)) {
         let status = StatusCode::from_u16(status).expect("a status code has three digits");
-        self.reply::<Q>(Reply::Response(status, crate::encode(body).into()));
+        self.respond_with_http::<Q>(http_response(status, HeaderMap::new(), crate::encode(body).into()));
+    }
+    /// Adds a value of the operation's response or error enum, with the status, header fields and body that a generated
+    /// server would send. A streamed body can be sent only once.
+    ///
+    /// # Panics
+    ///
+    /// If the value cannot be sent, for example because a header field has a line break.
+    pub fn respond_with<Q: Request>(&self, response: &(impl Response + Write)) {
+        let mut draft = Draft::default();
+        response.write(&mut draft);
+        assert!(draft.faults.is_empty(), "the response cannot be sent: {}", draft.faults.join("; "));
+        let status = StatusCode::from_u16(draft.status).expect("a status code has three digits");
+        let body = match std::mem::take(&mut draft.payload) {
+            Payload::None => Body::empty(),
+            Payload::Whole(bytes) => Body::from(bytes),
+            Payload::Stream(body) => body,
+        };
+        self.respond_with_http::<Q>(http_response(status, draft.take_headers(), body));
+    }
+    /// Adds any HTTP response, such as one with header fields that the contract does not document.
+    pub fn respond_with_http<Q: Request>(&self, response: http::Response<impl Into<Body>>) {
+        self.add::<Q>(Step::Response(Box::new(response.map(Into::into))));
     }
     /// Breaks the connection instead of sending a response.
     pub fn fail<Q: Request>(&self) {
-        self.reply::<Q>(Reply::Failure);
+        self.add::<Q>(Step::Failure);
     }
     /// The requests that an operation has received so far.
     pub fn requests<Q: Request>(&self) -> Vec<http::Request<Bytes>> {
@@ -72,11 +94,11 @@ impl TestDouble {
     fn calls(&self) -> MutexGuard<'_, Vec<Calls>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
-    fn reply<Q: Request>(&self, reply: Reply) {
+    fn add<Q: Request>(&self, step: Step) {
         let mut all = self.calls();
         match all.iter_mut().find(|calls| is_same(calls.spec, Q::SPEC)) {
-            Some(calls) => calls.responses.push_back(reply),
-            None => all.push(Calls { spec: Q::SPEC, responses: [reply].into(), requests: Vec::new() }),
+            Some(calls) => calls.responses.push_back(step),
+            None => all.push(Calls { spec: Q::SPEC, responses: [step].into(), requests: Vec::new() }),
         }
     }
     /// Keeps a request, and returns the next response of its operation.
@@ -89,17 +111,24 @@ impl TestDouble {
             return Err(TransportError::not_sent(sentence));
         };
         calls.requests.push(request);
-        let next =
-            if calls.responses.len() > 1 { calls.responses.pop_front() } else { calls.responses.front().cloned() };
-        match next {
-            Some(Reply::Response(status, body)) => {
-                let mut response = http::Response::new(Body::from(body));
-                *response.status_mut() = status;
-                Ok(response)
+        let next = match calls.responses.front() {
+            Some(Step::Response(response)) => {
+                Ok(http_response(response.status(), response.headers().clone(), Body::take(response.body())))
             }
-            Some(Reply::Failure) | None => Err(TransportError::new("the test broke the connection")),
+            Some(Step::Failure) | None => Err(TransportError::new("the test broke the connection")),
+        };
+        if calls.responses.len() > 1 {
+            calls.responses.pop_front();
         }
+        next
     }
+}
+
+fn http_response(status: StatusCode, headers: HeaderMap, body: Body) -> http::Response<Body> {
+    let mut response = http::Response::new(body);
+    *response.status_mut() = status;
+    *response.headers_mut() = headers;
+    response
 }
 
 fn is_same(one: &RequestSpec, other: &RequestSpec) -> bool {

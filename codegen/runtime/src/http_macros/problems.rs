@@ -58,8 +58,9 @@ macro_rules! problems {
             }
         }
         $crate::__error_conversions! { $name $($legacy)? }
-        $crate::__on_server! {
+        // Clients need this only for a `TestDouble`. With `inline`, no machine code is generated unless it is used.
         impl $crate::message::Write for $name {
+            #[inline]
             fn write(&self, _w: &mut $crate::message::Draft) {
                 match *self {
                     $(
@@ -72,7 +73,6 @@ macro_rules! problems {
                     )*
                 }
             }
-        }
         }
         impl $crate::message::Read for $name {
             fn read(_r: &mut $crate::message::Reader<'_>) -> Option<Self> {

@@ -40,8 +40,9 @@ macro_rules! responses {
                 ])
             ),*];
         }
-        $crate::__on_server! {
+        // Clients need this only for a `TestDouble`. With `inline`, no machine code is generated unless it is used.
         impl $crate::message::Write for $name {
+            #[inline]
             fn write(&self, _w: &mut $crate::message::Draft) {
                 match *self {
                     $(Self::$variant $({ $(ref $field),* })? $((ref $place))? => {
@@ -51,7 +52,6 @@ macro_rules! responses {
                     })*
                 }
             }
-        }
         }
         impl $crate::message::Read for $name {
             fn read(_r: &mut $crate::message::Reader<'_>) -> Option<Self> {

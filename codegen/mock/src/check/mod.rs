@@ -45,7 +45,8 @@ pub(crate) enum BodyStream {
 
 impl Request for CheckedRequest {
     /// Each operation replaces it.
-    const SPEC: &'static RequestSpec = &RequestSpec { method: "", path: "", rivals: &[], security: &[], fields: &[] };
+    const SPEC: &'static RequestSpec =
+        &RequestSpec { name: "", method: "", path: "", rivals: &[], security: &[], fields: &[] };
 }
 
 impl Read for CheckedRequest {

@@ -65,7 +65,7 @@ fn operation(contract: &model::Contract, operation: &model::Operation) -> Operat
 /// An operation that accepts every request, so that its response can name the reason.
 fn unmocked(gap: &Gap) -> Operation {
     let (method, path) = (text(&gap.method), text(&gap.path));
-    let request = one(RequestSpec { method, path, rivals: &[], security: &[], fields: &[] });
+    let request = one(RequestSpec { name: "", method, path, rivals: &[], security: &[], fields: &[] });
     Operation { request, security: &[&[]], ..Operation::of::<CheckedRequest, Reply>() }
 }
 
@@ -74,6 +74,7 @@ fn request(types: &model::Types, operation: &model::Operation) -> RequestSpec {
     let separator = if query.is_empty() { "" } else { "?" };
     let parameters = operation.parameters.iter().map(|parameter| fields::parameter(operation, parameter));
     RequestSpec {
+        name: "",
         method: operation.method.as_str(),
         path: text(&format!("{}{separator}{}", operation.path.text, query.join("&"))),
         // Only clients need these two.

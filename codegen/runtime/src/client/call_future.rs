@@ -1,13 +1,17 @@
 //! The future of a call.
 
+use super::Client;
+use super::detailed::DetailedFuture;
 use super::error::CallError;
-use super::incoming::{Failure, Incoming, Side};
-use super::send::{Core, UnsentCall, head};
+use super::incoming::{Failure, Side};
+use super::send::{Outcome, Sending, UnsentCall, head};
+use super::verdict::{History, Idempotence};
 use crate::decode::Mode;
 use crate::message::{Read, RequestSpec};
 use crate::propagation;
 use http::{HeaderName, HeaderValue};
 use std::error::Error;
+use std::fmt;
 use std::marker::PhantomData;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
@@ -28,36 +32,88 @@ use std::time::Duration;
 /// ```
 #[must_use = "a call is sent when it is awaited"]
 pub struct CallFuture<'c, R, E> {
-    state: State<'c>,
-    mode: Mode,
+    pub(super) call: Call<'c>,
     outcome: PhantomData<fn() -> (R, E)>,
+}
+
+/// The part of the future that does not depend on the types of the operation.
+pub(super) struct Call<'c> {
+    pub(super) client: &'c Client,
+    pub(super) name: CallName,
+    state: State<'c>,
+    /// It is set at the end of a call that can have several attempts.
+    pub(super) history: Option<History>,
 }
 
 enum State<'c> {
     Unsent(Option<Box<UnsentCall<'c>>>),
-    Sent(Core<'c>, tracing::Span),
+    Sent(Sending<'c>, tracing::Span),
+}
+
+/// Identifies the operation of a call in errors and spans.
+#[derive(Clone, Copy)]
+pub(super) struct CallName {
+    pub(super) contract: Option<&'static str>,
+    pub(super) spec: &'static RequestSpec,
 }
 
 impl<'c, R, E> CallFuture<'c, R, E> {
     pub(super) fn new(call: UnsentCall<'c>) -> Self {
-        Self { mode: call.client.mode(), state: State::Unsent(Some(Box::new(call))), outcome: PhantomData }
+        let (client, name) = (call.client, call.name);
+        let call = Call { client, name, state: State::Unsent(Some(Box::new(call))), history: None };
+        Self { call, outcome: PhantomData }
     }
 
-    /// Replaces the timeout of the client's options for this call. It applies to each attempt.
-    pub fn with_timeout(mut self, timeout: Duration) -> Self {
-        if let State::Unsent(Some(call)) = &mut self.state {
-            call.timeout = Some(timeout);
-        }
-        self
+    /// Makes the call return the status, header fields and body next to the decoded response, and errors with a
+    /// [`Verdict`](super::Verdict) and the message of the server. Call it after the methods that change settings.
+    ///
+    /// ```
+    /// use counterpart::client::Verdict;
+    /// use provisioner::client::Client;
+    /// use provisioner::operations::GetOperationRequest;
+    ///
+    /// async fn poll(client: &Client, request: GetOperationRequest) {
+    ///     match client.get_operation(&request).detailed().await {
+    ///         Ok(reply) => println!("{:?} at {:?}", reply.value(), reply.headers().get("date")),
+    ///         Err(error) if error.verdict() == Verdict::Repeat => println!("try again later"),
+    ///         Err(error) => println!("{error}"),
+    ///     }
+    /// }
+    /// ```
+    pub fn detailed(self) -> DetailedFuture<'c, R, E> {
+        let idempotence = match &self.call.state {
+            State::Unsent(Some(call)) => call.outgoing.as_ref().ok().map(|outgoing| call.idempotence(outgoing)),
+            State::Unsent(None) | State::Sent(..) => None,
+        };
+        // The request of a call that was polled before is gone, so the most cautious assumption applies.
+        DetailedFuture { future: self, idempotence: idempotence.unwrap_or(Idempotence::GeneratedKey) }
+    }
+
+    /// Replaces the timeout of the client's options for this call. It limits each attempt, so a call with retries can
+    /// take longer; [`with_deadline`](Self::with_deadline) limits the whole call.
+    pub fn with_timeout(self, timeout: Duration) -> Self {
+        self.change(|call| call.timeout = Some(timeout))
+    }
+
+    /// Limits the whole call to this time from its start, with all attempts, delays and requests for tokens. For a
+    /// streamed response, the call ends when the header fields have arrived.
+    ///
+    /// An attempt that is still running then fails with [`TimedOut`](super::TransportError::TimedOut). If a delay would
+    /// last until the deadline, the call fails at once with the error of its last attempt.
+    pub fn with_deadline(self, deadline: Duration) -> Self {
+        self.change(|call| call.deadline = Some(deadline))
+    }
+
+    /// Declares that receiving this request twice has the same effect as receiving it once, as for a query that is sent
+    /// with `POST`. A [`Repetition`](super::Repetition) then treats it like a `PUT`.
+    pub fn idempotent(self) -> Self {
+        self.change(|call| call.is_declared_idempotent = true)
     }
 
     /// Sets a header field of the request, in place of one with the same name. An invalid name or value is reported when
     /// the call is awaited.
-    pub fn with_header(mut self, name: impl TryInto<HeaderName>, value: impl TryInto<HeaderValue>) -> Self {
-        if let State::Unsent(Some(call)) = &mut self.state {
-            call.set_header(name.try_into().ok(), value.try_into().ok());
-        }
-        self
+    pub fn with_header(self, name: impl TryInto<HeaderName>, value: impl TryInto<HeaderValue>) -> Self {
+        self.change(|call| call.set_header(name.try_into().ok(), value.try_into().ok()))
     }
 
     /// Resumes an event stream after the event with this id, which [`Events::last_event_id`](crate::Events::last_event_id)
@@ -68,23 +124,36 @@ impl<'c, R, E> CallFuture<'c, R, E> {
             None => self,
         }
     }
+
+    fn change(mut self, change: impl FnOnce(&mut UnsentCall<'c>)) -> Self {
+        if let State::Unsent(Some(call)) = &mut self.call.state {
+            change(call);
+        }
+        self
+    }
 }
 
-impl State<'_> {
-    fn poll(&mut self, context: &mut Context<'_>) -> Poll<Result<Incoming, Failure>> {
-        if let Self::Unsent(call) = self
+impl Call<'_> {
+    pub(super) fn poll(&mut self, context: &mut Context<'_>) -> Poll<Outcome> {
+        if let State::Unsent(call) = &mut self.state
             && let Some(mut call) = call.take()
         {
-            let RequestSpec { method, path, .. } = call.spec;
-            let span = tracing::info_span!("call", otel.kind = "client", method, path, status = tracing::field::Empty);
+            let span = self.name.span();
             if let (Some(propagator), Ok(outgoing)) = (propagation::installed(), &mut call.outgoing) {
                 outgoing.add_unless_set(propagator.pass_on(&span));
             }
-            *self = Self::Sent(call.send(), span);
+            self.state = State::Sent(call.send(), span);
         }
-        let Self::Sent(core, span) = self else { return Poll::Pending };
+        let State::Sent(sending, span) = &mut self.state else { return Poll::Pending };
         let _entered = span.enter();
-        let outcome = ready!(core.as_mut().poll(context));
+        let outcome = match sending {
+            Sending::Once(attempt) => ready!(attempt.as_mut().poll(context)),
+            Sending::Repeatedly(attempts) => {
+                let (outcome, history) = ready!(attempts.as_mut().poll(context));
+                self.history = Some(history);
+                outcome
+            }
+        };
         match &outcome {
             Err(Failure::Transport(error)) => tracing::debug!(%error, cause = error.source(), "the call failed"),
             outcome => {
@@ -95,22 +164,54 @@ impl State<'_> {
     }
 }
 
-impl<R: Read, E: Read> Future for CallFuture<'_, R, E> {
-    type Output = Result<R, CallError<E>>;
-    fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
-        let mode = self.mode;
-        self.state.poll(context).map(|incoming| {
-            let incoming = incoming?;
-            match incoming.side {
-                Side::Response => Ok(incoming.read(mode)?),
-                Side::Problem => Err(CallError::Problem(incoming.read(mode)?)),
-            }
-        })
+impl CallName {
+    /// The name with which the generated types of the operation begin.
+    fn operation(&self) -> &'static str {
+        self.spec.name.strip_suffix("Request").unwrap_or(self.spec.name)
+    }
+
+    fn span(&self) -> tracing::Span {
+        tracing::info_span!(
+            "call",
+            otel.kind = "client",
+            contract = self.contract,
+            operation = self.operation(),
+            method = self.spec.method,
+            path = self.spec.path,
+            status = tracing::field::Empty
+        )
     }
 }
 
-impl<R, E> std::fmt::Debug for CallFuture<'_, R, E> {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+/// `pets: DeletePet (DELETE /pets/{id})`
+impl fmt::Display for CallName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(contract) = self.contract {
+            write!(f, "{contract}: ")?;
+        }
+        write!(f, "{} ({} {})", self.operation(), self.spec.method, self.spec.path)
+    }
+}
+
+impl<R: Read, E: Read> Future for CallFuture<'_, R, E> {
+    type Output = Result<R, CallError<E>>;
+    fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
+        let client = self.call.client;
+        self.call.poll(context).map(|outcome| decode(outcome, client.mode()))
+    }
+}
+
+#[inline]
+pub(super) fn decode<R: Read, E: Read>(outcome: Outcome, mode: Mode) -> Result<R, CallError<E>> {
+    let incoming = outcome?;
+    match incoming.side {
+        Side::Response => Ok(incoming.read(mode)?),
+        Side::Problem => Err(CallError::Problem(incoming.read(mode)?)),
+    }
+}
+
+impl<R, E> fmt::Debug for CallFuture<'_, R, E> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("CallFuture")
     }
 }

@@ -13,6 +13,9 @@ use http::{HeaderMap, StatusCode};
 use std::error::Error;
 use std::fmt;
 
+/// The words in front of the violations of a request.
+pub(super) const UNSENDABLE: &str = "the request cannot be sent";
+
 /// The reason why a call did not succeed. `E` is the error enum of the operation.
 ///
 /// ```text
@@ -121,6 +124,7 @@ fn is_connect(_: &(dyn Error + 'static)) -> bool {
 
 impl<E> CallError<E> {
     /// Returns true if it is certain that the server has not received the request, so that it is safe to send it again.
+    /// Earlier attempts that the server has refused without an effect do not count.
     pub fn is_not_sent(&self) -> bool {
         match self {
             Self::InvalidRequest(_) => true,
@@ -128,10 +132,13 @@ impl<E> CallError<E> {
             Self::Problem(_) | Self::Undocumented(_) | Self::Decode(_) => false,
         }
     }
-    /// Returns true if the server may or may not have done what was requested: there is no complete response, or
-    /// none that the contract explains.
+    /// Returns true unless this error proves that the server has not done what was requested.
+    ///
+    /// No response proves that: a problem can be the 504 of a gateway, or the 404 for a repeated `DELETE` whose first
+    /// attempt succeeded. So the result is only false if the request [was not sent](Self::is_not_sent). The error of a
+    /// [detailed](super::CallFuture::detailed) call knows the contract and all attempts, and tells these cases apart.
     pub fn is_outcome_unknown(&self) -> bool {
-        !self.is_not_sent() && !matches!(self, Self::Problem(_))
+        !self.is_not_sent()
     }
 }
 
@@ -232,7 +239,7 @@ impl<E: fmt::Display> fmt::Display for CallError<E> {
             Self::Undocumented(response) => response.fmt(f),
             Self::Transport(error) => error.fmt(f),
             Self::Decode(failure) => failure.fmt(f),
-            Self::InvalidRequest(sentences) => write!(f, "the request cannot be sent: {}", sentences.join("; ")),
+            Self::InvalidRequest(sentences) => write!(f, "{UNSENDABLE}: {}", sentences.join("; ")),
         }
     }
 }
@@ -245,7 +252,8 @@ impl<E: fmt::Display + fmt::Debug> Error for CallError<E> {
     }
 }
 
-/// The reason why waiting for long-running work failed.
+/// The reason why waiting for long-running work failed. The work may go on, and the future can
+/// [resume](super::WaitFuture::resume) waiting.
 #[derive(Debug)]
 pub enum WaitError<E, P> {
     /// The call that starts the work failed.

@@ -2,25 +2,30 @@
 
 mod call_future;
 mod credential;
+mod detailed;
 mod error;
 mod exchange;
 #[cfg(feature = "reqwest-no-tls")]
 mod gzip;
+mod idempotency_key;
 #[cfg(feature = "server")]
 mod in_process;
 mod incoming;
 mod options;
 mod outgoing;
 mod pages;
+mod repetition;
 #[cfg(feature = "reqwest-no-tls")]
 mod reqwest;
 mod retry;
 mod send;
 mod servers;
+mod server_message;
 mod test_double;
 mod token_source;
 mod transport;
 mod validation;
+mod verdict;
 mod wait;
 
 #[cfg(feature = "reqwest-no-tls")]
@@ -31,20 +36,25 @@ pub(crate) use self::reqwest::build_client;
 pub use crate::message::ProblemStatus;
 pub use call_future::CallFuture;
 pub use credential::Credential;
+pub use detailed::{DetailedError, DetailedFuture, Reply};
 pub use error::{CallError, DecodeFailure, TransportError, UndocumentedResponse, WaitError};
 pub use options::{ClientOptions, RetryPolicy, Tolerance};
 pub use pages::Pages;
 pub use servers::OperationServer;
+pub use repetition::{IdempotencyKeys, Repetition};
 pub use test_double::TestDouble;
 pub use token_source::{AccessToken, TokenSource};
 pub use transport::{Transport, TransportFuture};
+pub use verdict::Verdict;
 pub use wait::{Polling, WaitFuture, WaitOutcome};
 
 #[doc(hidden)]
 pub use crate::legacy::client::*;
 
+use self::call_future::CallName;
 use self::incoming::ExpectedResponses;
 use self::outgoing::Outgoing;
+use self::retry::Budget;
 use self::send::UnsentCall;
 use crate::decode::Mode;
 use crate::message::{Draft, Read, Request, RequestSpec, Response, Write};
@@ -61,6 +71,12 @@ struct Inner {
     /// Credentials by scheme name.
     credentials: BTreeMap<&'static str, Credential>,
     routes: Vec<servers::Route>,
+    contract: Option<&'static str>,
+    /// The names of the request types whose operations are declared idempotent.
+    idempotent_requests: &'static [&'static str],
+    secret_properties: &'static [&'static str],
+    /// Clones share it even if their settings differ, because they call the same server.
+    budget: Arc<Budget>,
 }
 
 /// The part that all generated clients share. A generated client wraps it and adds a method for each operation.
@@ -70,8 +86,33 @@ pub struct Client(Arc<Inner>);
 impl Client {
     /// Creates a client that sends its requests through `transport`.
     pub fn new(transport: impl Transport + 'static) -> Self {
-        let (transport, options, credentials) = (Arc::new(transport), ClientOptions::default(), BTreeMap::new());
-        Self(Arc::new(Inner { transport, options, generated_mode: Mode::Lenient, credentials, routes: Vec::new() }))
+        Self(Arc::new(Inner {
+            transport: Arc::new(transport),
+            options: ClientOptions::default(),
+            generated_mode: Mode::Lenient,
+            credentials: BTreeMap::new(),
+            contract: None,
+            idempotent_requests: &[],
+            secret_properties: &[],
+            budget: Arc::default(),
+            routes: Vec::new(),
+        }))
+    }
+    /// Sets the name of the contract, for errors and spans.
+    #[must_use]
+    pub fn named(self, contract: &'static str) -> Self {
+        self.change(|inner| inner.contract = Some(contract))
+    }
+    /// Declares operations [idempotent](CallFuture::idempotent), by the names of their request types.
+    #[must_use]
+    pub fn with_idempotent_requests(self, names: &'static [&'static str]) -> Self {
+        self.change(|inner| inner.idempotent_requests = names)
+    }
+    /// Names the properties that the contract marks as secret. The [message](DetailedError::server_message) of an error
+    /// is never taken from them.
+    #[must_use]
+    pub fn with_secret_properties(self, names: &'static [&'static str]) -> Self {
+        self.change(|inner| inner.secret_properties = names)
     }
     /// Makes the client tolerant, unless its [options](ClientOptions::tolerance) state otherwise.
     #[must_use]
@@ -123,7 +164,8 @@ impl Client {
 
     fn prepare(&self, spec: &'static RequestSpec, draft: Draft, expected: ExpectedResponses) -> UnsentCall<'_> {
         let outgoing = Outgoing::new(self, spec, draft, expected);
-        UnsentCall { client: self, spec, outgoing, expected, timeout: self.0.options.timeout }
+        let (name, timeout) = (CallName { contract: self.0.contract, spec }, self.0.options.timeout);
+        UnsentCall { client: self, name, outgoing, expected, timeout, deadline: None, is_declared_idempotent: false }
     }
 }
 

@@ -1,5 +1,6 @@
 //! Settings of a client that the contract does not specify.
 
+use super::repetition::Repetition;
 use crate::message::show::HeaderNames;
 use std::fmt;
 use std::time::Duration;
@@ -23,8 +24,10 @@ pub struct ClientOptions {
     pub validates_requests: bool,
     /// The treatment of responses that depart from the contract.
     pub tolerance: Tolerance,
-    /// Whether to retry calls whose problem allows it, and those that `retry_policy` covers.
+    /// Whether to retry calls whose problem allows it, and those that `repetition` or `retry_policy` covers.
     pub retries: bool,
+    /// Repeats calls after temporary failures. Default: `None`. If it is set, `retry_policy` has no effect.
+    pub repetition: Option<Repetition>,
     /// Retries of idempotent calls after temporary failures; none if `None`, which is the default.
     pub retry_policy: Option<RetryPolicy>,
     /// The longest delay before a retry. If the server asks for more, the call fails instead.
@@ -42,10 +45,18 @@ impl Default for ClientOptions {
             validates_requests: false,
             tolerance: Tolerance::AsGenerated,
             retries: true,
+            repetition: None,
             retry_policy: None,
             longest_delay: Duration::from_mins(1),
             headers: http::HeaderMap::new(),
         }
+    }
+}
+
+/// Creates the default options with this repetition.
+impl From<Repetition> for ClientOptions {
+    fn from(repetition: Repetition) -> Self {
+        Self { repetition: Some(repetition), ..Self::default() }
     }
 }
 
@@ -58,6 +69,7 @@ impl fmt::Debug for ClientOptions {
             .field("validates_requests", &self.validates_requests)
             .field("tolerance", &self.tolerance)
             .field("retries", &self.retries)
+            .field("repetition", &self.repetition)
             .field("retry_policy", &self.retry_policy)
             .field("longest_delay", &self.longest_delay)
             .field("headers", &HeaderNames(&self.headers))
@@ -83,8 +95,9 @@ pub enum Tolerance {
 /// Retries of idempotent calls after temporary failures: a broken connection, a timeout, or a response with the status
 /// 408, 429, 502, 503 or 504.
 ///
-/// Idempotent are `GET`, `HEAD`, `PUT`, `DELETE`, `OPTIONS` and `TRACE`, and any request with the header field
-/// `Idempotency-Key`. Problems for which the contract defines a retry policy follow that one.
+/// Idempotent are `GET`, `HEAD`, `PUT`, `DELETE`, `OPTIONS` and `TRACE`, any request with the header field
+/// `Idempotency-Key`, and calls that are declared idempotent. Problems for which the contract defines a retry policy follow
+/// that one. A [`Repetition`] covers more calls, and has a budget and a deadline.
 ///
 /// ```
 /// use counterpart::client::{ClientOptions, RetryPolicy};

@@ -116,9 +116,11 @@ impl Outgoing {
     pub(super) fn is_repeatable(&self) -> bool {
         !matches!(self.payload, Payload::Stream(_))
     }
-    /// Whether the effect is the same if the server receives the request twice.
-    pub(super) fn is_idempotent(&self) -> bool {
-        self.method.is_idempotent() || self.headers.contains_key("idempotency-key")
+    pub(super) fn method(&self) -> &Method {
+        &self.method
+    }
+    pub(super) fn has_idempotency_key(&self) -> bool {
+        self.headers.get(super::idempotency_key::NAME).is_some_and(|key| !key.is_empty())
     }
 }
 

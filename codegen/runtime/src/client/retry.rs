@@ -1,15 +1,15 @@
-//! The delay before a retry, which the contract allows for a problem, or the options for idempotent calls.
+//! The delay before a retry, which the contract allows for a problem, or the options after a temporary failure.
 
-use super::error::TransportError;
-use super::incoming::{Failure, Incoming};
+use super::incoming::Incoming;
 use super::options::{ClientOptions, RetryPolicy};
-use super::outgoing::Outgoing;
-use super::send::head;
-use crate::body::BodyError;
-use crate::message::{Retry, RetryWhen};
+use super::repetition::Repetition;
+use super::send::{Outcome, head};
+use super::verdict::{History, Prospect};
+use crate::message::{Effect, Retry, RetryWhen};
 use http::header::RETRY_AFTER;
 use http::{HeaderMap, StatusCode};
 use std::hash::{BuildHasher, RandomState};
+use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, SystemTime};
 
 /// The maximum number of attempts, unless the contract defines it.
@@ -17,23 +17,79 @@ const MAX_ATTEMPTS: u32 = 3;
 /// The delay, unless the contract or the server defines it.
 const DELAY: Duration = Duration::from_secs(1);
 
-/// The delay before the next attempt; `None` if the outcome is final.
-pub(super) fn delay(
-    outcome: &Result<Incoming, Failure>,
-    attempts: u32,
-    request: &Outgoing,
-    options: &ClientOptions,
-) -> Option<Duration> {
-    if !options.retries {
-        return None;
+/// A call whose last attempt has failed.
+pub(super) struct FailedCall<'o> {
+    pub(super) outcome: &'o Outcome,
+    pub(super) history: History,
+    pub(super) is_idempotent: bool,
+    /// True if the request has an `Idempotency-Key`.
+    pub(super) has_key: bool,
+}
+
+/// The repetitions that a client and its clones have made without success.
+#[derive(Default)]
+pub(super) struct Budget {
+    points: Mutex<u32>,
+}
+
+impl FailedCall<'_> {
+    /// The delay before the next attempt; `None` if the outcome is final.
+    pub(super) fn delay(&self, options: &ClientOptions) -> Option<Duration> {
+        if !options.retries {
+            return None;
+        }
+        let History { attempts, last, .. } = self.history;
+        let is_temporary = last.prospect == Prospect::Temporary;
+        let is_harmless = self.is_idempotent || last.effect == Effect::None;
+        let documented = self.outcome.as_ref().ok().and_then(Incoming::retry);
+        let own = match (documented, &options.repetition) {
+            (Some(rule), _) => documented_delay(rule, attempts)?,
+            (None, Some(repetition)) if is_temporary && is_harmless || self.may_be_in_progress() => {
+                repetition.delay(attempts)?
+            }
+            (None, None) if is_temporary && self.is_idempotent => options.retry_policy?.delay(attempts)?,
+            (None, _) => return None,
+        };
+        allowed(own, head(self.outcome).map(|(_, headers)| headers), options)
     }
-    let documented = outcome.as_ref().ok().and_then(Incoming::retry);
-    let own = match documented {
-        Some(rule) => documented_delay(rule, attempts)?,
-        None if request.is_idempotent() && is_temporary(outcome) => options.retry_policy?.delay(attempts)?,
-        None => return None,
-    };
-    allowed(own, head(outcome).map(|(_, headers)| headers), options)
+
+    /// Servers respond with 409 while they still work on an earlier attempt with the same key.
+    fn may_be_in_progress(&self) -> bool {
+        let is_conflict = head(self.outcome).is_some_and(|(status, _)| status == StatusCode::CONFLICT);
+        is_conflict && self.has_key && self.history.attempts > 1 && self.history.effect == Effect::Unknown
+    }
+}
+
+impl Budget {
+    /// The points of one repetition. A call that succeeds at once earns a single point.
+    const REPETITION: u32 = 5;
+
+    /// Charges a repetition, and returns true, unless that would exceed the limit.
+    pub(super) fn charge(&self, most_repetitions: u32) -> bool {
+        let mut points = self.points.lock().unwrap_or_else(PoisonError::into_inner);
+        let is_covered = points.div_ceil(Self::REPETITION) < most_repetitions;
+        if is_covered {
+            *points = points.saturating_add(Self::REPETITION);
+        }
+        is_covered
+    }
+
+    /// Credits a call that has succeeded with this number of attempts.
+    pub(super) fn reward(&self, attempts: u32) {
+        let mut points = self.points.lock().unwrap_or_else(PoisonError::into_inner);
+        *points = points.saturating_sub(if attempts > 1 { Self::REPETITION } else { 1 });
+    }
+}
+
+/// Returns unpredictable bits without another dependency: the operating system provides the keys of `RandomState`, and
+/// each instance has other ones.
+pub(super) fn random() -> u64 {
+    // In a browser, its keys are the same for every visitor.
+    #[cfg(all(target_arch = "wasm32", target_os = "unknown"))]
+    let seed = js_sys::Math::random().to_bits();
+    #[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
+    let seed = 0_u64;
+    RandomState::new().hash_one(seed)
 }
 
 /// The longer one of our own delay and that of the server, unless it is too long.
@@ -48,34 +104,25 @@ fn documented_delay(rule: Retry, attempts: u32) -> Option<Duration> {
 }
 
 impl RetryPolicy {
-    /// A random part of the longest delay after this number of attempts.
     fn delay(self, attempts: u32) -> Option<Duration> {
-        let longest = self.first_delay.saturating_mul(2_u32.saturating_pow(attempts.saturating_sub(1)));
-        let longest = u64::try_from(longest.as_millis()).unwrap_or(u64::MAX);
-        let random = RandomState::new().hash_one(attempts);
-        (attempts < self.max_attempts).then(|| Duration::from_millis(random % longest.saturating_add(1)))
+        (attempts < self.max_attempts).then(|| random_part(doubled(self.first_delay, attempts)))
     }
 }
 
-/// Whether the same request may succeed later.
-fn is_temporary(outcome: &Result<Incoming, Failure>) -> bool {
-    match outcome {
-        Err(Failure::Transport(error)) => match error {
-            TransportError::TimedOut | TransportError::Failed(_) => true,
-            TransportError::Body(error) => matches!(error, BodyError::TimedOut | BodyError::Failed(_)),
-            TransportError::Token(_) => false,
-        },
-        outcome => head(outcome).is_some_and(|(status, _)| {
-            [
-                StatusCode::REQUEST_TIMEOUT,
-                StatusCode::TOO_MANY_REQUESTS,
-                StatusCode::BAD_GATEWAY,
-                StatusCode::SERVICE_UNAVAILABLE,
-                StatusCode::GATEWAY_TIMEOUT,
-            ]
-            .contains(&status)
-        }),
+impl Repetition {
+    fn delay(&self, attempts: u32) -> Option<Duration> {
+        (attempts < self.attempts).then(|| random_part(doubled(self.first_delay, attempts).min(self.longest_delay)))
     }
+}
+
+/// Doubles a delay for each attempt after the first.
+fn doubled(first_delay: Duration, attempts: u32) -> Duration {
+    first_delay.saturating_mul(2_u32.saturating_pow(attempts.saturating_sub(1)))
+}
+
+fn random_part(longest: Duration) -> Duration {
+    let longest = u64::try_from(longest.as_millis()).unwrap_or(u64::MAX);
+    Duration::from_millis(random() % longest.saturating_add(1))
 }
 
 /// `Retry-After`: seconds, or a date.
@@ -137,5 +184,16 @@ mod tests {
         }
         assert!(policy.delay(100).is_some());
         assert_eq!(RetryPolicy { max_attempts: 2, ..policy }.delay(2), None);
+    }
+
+    #[test]
+    fn delays_of_a_repetition_stop_growing() {
+        let repetition = Repetition::default().attempts(100).backoff(Duration::from_secs(1), Duration::from_secs(5));
+        for (attempts, limit) in [(1, 1), (3, 4), (99, 5)] {
+            let longest = (0..200).filter_map(|_| repetition.delay(attempts)).max().unwrap();
+            let limit = Duration::from_secs(limit);
+            assert!(limit / 2 < longest && longest <= limit, "{attempts}: {longest:?}");
+        }
+        assert_eq!(repetition.delay(100), None);
     }
 }

@@ -82,6 +82,7 @@ macro_rules! problem {
                     $crate::message::Parameter::body(&[$crate::message::Media::new($media, $crate::message::Format::Json)]),
                 ],
                 retry: Self::RETRY,
+                effect: Self::EFFECT,
             };
         }
         impl $crate::message::Read for $name {

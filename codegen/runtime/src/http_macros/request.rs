@@ -31,6 +31,7 @@ macro_rules! request {
         })?)*
         impl $crate::message::Request for $name {
             const SPEC: &'static $crate::message::RequestSpec = &$crate::message::RequestSpec {
+                name: stringify!($name),
                 method: stringify!($method),
                 path: $path,
                 rivals: &[$($($rival),*)?],

@@ -48,6 +48,8 @@ impl Statuses {
 /// The description of a request.
 #[derive(Debug, Clone, Copy)]
 pub struct RequestSpec {
+    /// The name of the request type, by which a client identifies the operation.
+    pub name: &'static str,
     /// The HTTP method.
     pub method: &'static str,
     /// The path, with its parameters in braces.
@@ -90,12 +92,14 @@ pub struct ResponseSpec {
     pub fields: &'static [Parameter],
     /// Whether a client may try again.
     pub retry: Option<Retry>,
+    /// The effect of the failed request, if the contract states it.
+    pub effect: Option<Effect>,
 }
 
 impl ResponseSpec {
     /// A response without a code.
     pub const fn plain(statuses: &str, fields: &'static [Parameter]) -> Self {
-        Self { statuses: Statuses::of(statuses), code: None, discriminator: "", fields, retry: None }
+        Self { statuses: Statuses::of(statuses), code: None, discriminator: "", fields, retry: None, effect: None }
     }
     /// The media types; empty if there is no body.
     pub(crate) fn media(&self) -> &'static [Media] {

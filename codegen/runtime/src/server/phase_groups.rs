@@ -136,7 +136,7 @@ mod tests {
     struct Nothing;
     impl Request for Nothing {
         const SPEC: &'static RequestSpec =
-            &RequestSpec { method: "GET", path: "/", rivals: &[], security: &[], fields: &[] };
+            &RequestSpec { name: "", method: "GET", path: "/", rivals: &[], security: &[], fields: &[] };
     }
     impl Response for Nothing {
         const SPECS: &'static [ResponseSpec] = &[];

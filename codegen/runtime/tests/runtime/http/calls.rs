@@ -151,8 +151,9 @@ async fn retries_of_idempotent_calls() {
 
 #[tokio::test]
 async fn each_call_has_a_span() {
-    let log = logged(async { Script::new(&[204]).client().delete_pet(&DELETE).await.unwrap() }).await;
-    let expected = r#"call{otel.kind="client" method="DELETE" path="/v1/pets/{id}" status=204}"#;
+    let client = Client(Script::new(&[204]).client().0.named("pets"));
+    let log = logged(async { client.delete_pet(&DELETE).await.unwrap() }).await;
+    let expected = r#"call{otel.kind="client" contract="pets" operation="DeletePet" method="DELETE" path="/v1/pets/{id}" status=204}"#;
     assert!(log.contains(expected), "{log}");
 }
 

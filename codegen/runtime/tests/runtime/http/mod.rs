@@ -3,6 +3,7 @@
 #![allow(missing_docs, unreachable_pub, reason = "what a generator documents")]
 #![allow(clippy::unwrap_used, clippy::panic, reason = "a test that cannot go on fails")]
 
+mod bank;
 mod calls;
 mod client;
 mod codes;
@@ -10,7 +11,9 @@ mod composition;
 mod contents;
 mod credentials;
 mod debug_output;
+mod detailed;
 mod encoded_paths;
+mod faulty_proxy;
 mod files;
 mod gate;
 mod guards;
@@ -24,6 +27,7 @@ mod ping;
 mod policies;
 mod postponed;
 mod problem;
+mod repetition;
 mod server;
 mod serving;
 mod shop;

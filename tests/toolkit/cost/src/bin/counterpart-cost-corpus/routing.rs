@@ -113,7 +113,14 @@ impl Table {
         let operation = |&Route { method, path, tag, id }| Operation {
             id,
             service: tag,
-            request: Box::leak(Box::new(RequestSpec { method, path, rivals: &[], security: &[], fields: &[] })),
+            request: Box::leak(Box::new(RequestSpec {
+                name: "",
+                method,
+                path,
+                rivals: &[],
+                security: &[],
+                fields: &[],
+            })),
             ..Operation::of::<ListOrdersRequest, BulkOrdersResponse>()
         };
         let operations = self.routes.iter().map(operation).collect::<Vec<_>>().leak();

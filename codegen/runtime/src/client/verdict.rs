@@ -1,0 +1,169 @@
+//! The knowledge that a client has about the effect of a call, and the advice that follows from it.
+//!
+//! The last response does not tell the whole story. If a `DELETE` times out and its repetition gets 404, the first attempt
+//! may have done the work. A [`History`] therefore sums up all attempts, and assumes an effect unless there is evidence
+//! against it.
+
+use super::error::TransportError;
+use super::incoming::{Failure, Incoming};
+use super::send::{Outcome, head};
+use crate::body::BodyError;
+use crate::message::{Effect, ResponseSpec, RetryWhen};
+use http::StatusCode;
+
+/// The advice to the caller after a call has failed.
+///
+/// It follows from `retry` and `effect` of a problem in the contract, from the status, and from all attempts of the call.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Verdict {
+    /// The same call may succeed later, and making it again does no harm: it had no effect, it is idempotent, or the
+    /// contract allows it.
+    Repeat,
+    /// The request rests on an outdated state, or only a part of it was carried out. Read the current state, and make a
+    /// new request.
+    ReadFirst,
+    /// The server may have done the work. Find out before you make the call again.
+    OutcomeUnknown,
+    /// Nothing has changed, and there is no sign that the same call would succeed later.
+    Final,
+}
+
+/// The effect of making a call a second time.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Idempotence {
+    /// The method only reads.
+    ReadOnly,
+    /// The method, a declaration or the caller's key makes two calls equal to one.
+    Idempotent,
+    /// The attempts of this call share a key, but another call gets a new one, and so is not the same request.
+    GeneratedKey,
+    /// The server may do the work twice.
+    Absent,
+}
+
+/// The chance that the same request succeeds later.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Prospect {
+    /// The contract allows to send it again.
+    Invited,
+    /// The connection or the status points to a passing trouble.
+    Temporary,
+    /// The state that it assumes has changed.
+    Outdated,
+    /// There is no reason to expect another outcome.
+    Lasting,
+}
+
+/// The conclusions from one attempt.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Attempt {
+    pub(super) effect: Effect,
+    pub(super) prospect: Prospect,
+}
+
+/// The conclusions from all attempts of a call.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct History {
+    pub(super) attempts: u32,
+    /// The least certain effect among the attempts.
+    pub(super) effect: Effect,
+    /// True if the contract invited a repetition after each attempt that may have had an effect.
+    is_invited: bool,
+    pub(super) last: Attempt,
+}
+
+impl Attempt {
+    /// Judges the outcome of sending a request. `problems` are those of its operation.
+    pub(super) fn new(outcome: &Outcome, problems: &[ResponseSpec], temporary_statuses: &[u16]) -> Self {
+        Self { effect: effect(outcome, problems), prospect: prospect(outcome, temporary_statuses) }
+    }
+
+    /// Judges an attempt that ended before it was sent, because it got no token.
+    pub(super) fn without_token(failure: &Failure) -> Self {
+        let prospect = if matches!(failure, Failure::Transport(_)) { Prospect::Temporary } else { Prospect::Lasting };
+        Self { effect: Effect::None, prospect }
+    }
+}
+
+impl History {
+    pub(super) const EMPTY: Self = Self {
+        attempts: 0,
+        effect: Effect::None,
+        is_invited: true,
+        last: Attempt { effect: Effect::None, prospect: Prospect::Lasting },
+    };
+
+    pub(super) fn after(self, last: Attempt) -> Self {
+        let effect = match (self.effect, last.effect) {
+            (Effect::Unknown, _) | (_, Effect::Unknown) => Effect::Unknown,
+            (Effect::Partial, _) | (_, Effect::Partial) => Effect::Partial,
+            (Effect::None, Effect::None) => Effect::None,
+        };
+        let is_invited = self.is_invited && (last.effect == Effect::None || last.prospect == Prospect::Invited);
+        Self { attempts: self.attempts.saturating_add(1), effect, is_invited, last }
+    }
+
+    pub(super) fn verdict(self, idempotence: Idempotence) -> Verdict {
+        let is_repetition_harmless = match idempotence {
+            Idempotence::ReadOnly | Idempotence::Idempotent => true,
+            Idempotence::GeneratedKey => self.effect == Effect::None,
+            Idempotence::Absent => self.is_invited,
+        };
+        let change = if idempotence == Idempotence::ReadOnly { Effect::None } else { self.effect };
+        match (self.last.prospect, change) {
+            (Prospect::Invited | Prospect::Temporary, _) if is_repetition_harmless => Verdict::Repeat,
+            (_, Effect::Unknown) => Verdict::OutcomeUnknown,
+            (_, Effect::Partial) | (Prospect::Outdated, Effect::None) => Verdict::ReadFirst,
+            (_, Effect::None) => Verdict::Final,
+        }
+    }
+}
+
+fn effect(outcome: &Outcome, problems: &[ResponseSpec]) -> Effect {
+    match outcome {
+        Ok(incoming) if incoming.spec.code.is_some() => {
+            incoming.spec.effect.unwrap_or_else(|| effect_of_status(incoming.head.status))
+        }
+        Ok(incoming) => effect_of_unknown_problem(incoming.head.status, problems),
+        Err(Failure::Undocumented(response)) => effect_of_unknown_problem(response.status, problems),
+        Err(Failure::Decode(failure)) => effect_of_unknown_problem(failure.status, problems),
+        Err(Failure::Transport(error)) if !error.is_not_sent() => Effect::Unknown,
+        Err(Failure::Transport(_) | Failure::InvalidRequest(_)) => Effect::None,
+    }
+}
+
+/// A status of the class 4xx means that the request was refused. Gateways send 408, 499 and every 5xx, even 503, also
+/// after they have passed the request on.
+fn effect_of_status(status: StatusCode) -> Effect {
+    if status.is_client_error() && !matches!(status.as_u16(), 408 | 499) { Effect::None } else { Effect::Unknown }
+}
+
+/// A response without a known code may be any of the problems with its status.
+fn effect_of_unknown_problem(status: StatusCode, problems: &[ResponseSpec]) -> Effect {
+    let mut candidates = problems.iter().filter(|problem| problem.statuses.fit(status.as_u16()) > 0);
+    let may_have_effect = candidates.any(|problem| matches!(problem.effect, Some(Effect::Partial | Effect::Unknown)));
+    if may_have_effect { Effect::Unknown } else { effect_of_status(status) }
+}
+
+fn prospect(outcome: &Outcome, temporary_statuses: &[u16]) -> Prospect {
+    if let Some(rule) = outcome.as_ref().ok().and_then(Incoming::retry) {
+        return match rule.when {
+            RetryWhen::SameRequest => Prospect::Invited,
+            RetryWhen::FreshRead => Prospect::Outdated,
+        };
+    }
+    match head(outcome) {
+        Some((status, _)) if temporary_statuses.contains(&status.as_u16()) => Prospect::Temporary,
+        Some((status, _)) if status == StatusCode::PRECONDITION_FAILED => Prospect::Outdated,
+        None if matches!(outcome, Err(Failure::Transport(error)) if is_temporary(error)) => Prospect::Temporary,
+        _ => Prospect::Lasting,
+    }
+}
+
+fn is_temporary(error: &TransportError) -> bool {
+    match error {
+        TransportError::TimedOut | TransportError::Failed(_) => true,
+        TransportError::Body(error) => matches!(error, BodyError::TimedOut | BodyError::Failed(_)),
+        TransportError::Token(_) => false,
+    }
+}

@@ -1,0 +1,197 @@
+//! Detailed calls: whole responses, the text of errors, and verdicts.
+
+use super::bank::{BalanceRequest, BankError, CancelRequest, ChargeRequest, Script, TransferRequest, call};
+use super::client::Client;
+use super::operations::*;
+use super::{problem, types};
+use counterpart::client::Verdict::{Final, OutcomeUnknown, ReadFirst, Repeat};
+use counterpart::client::{CallError, ClientOptions, DetailedError, Repetition, RetryPolicy, TestDouble, Verdict};
+use counterpart::message::{Request, Write};
+use counterpart::server::Failure;
+use http::Response;
+use std::error::Error;
+use std::task::{Context, Waker};
+
+const DELETE: DeletePetRequest = DeletePetRequest { id: 1 };
+
+fn response(status: u16, body: &'static str) -> Response<&'static str> {
+    let head = Response::builder().status(status).header("content-type", "application/json");
+    head.header("x-session", "s3cret").body(body).unwrap()
+}
+
+async fn failed_deletion(status: u16, body: &'static str) -> DetailedError<DeletePetError> {
+    let double = TestDouble::default();
+    double.respond_with_http::<DeletePetRequest>(response(status, body));
+    Client(Client::new(double).0.named("pets")).delete_pet(&DELETE).detailed().await.unwrap_err()
+}
+
+#[tokio::test]
+async fn a_reply_has_the_whole_response() {
+    let (double, body) = (TestDouble::default(), r#"{"id": 7, "running": true, "token": "s3cret"}"#);
+    double.respond_with_http::<GetJobRequest>(response(200, body));
+    let reply = Client::new(double).get_job(&GetJobRequest { id: 7 }).detailed().await.unwrap();
+    assert_eq!(reply.headers()["x-session"], "s3cret");
+    assert_eq!((reply.status().as_u16(), &reply.body()[..]), (200, body.as_bytes()));
+    assert_eq!(
+        format!("{reply:?}"),
+        r#"Reply { status: 200, headers: ["content-type", "x-session"], body: 45 bytes, .. }"#
+    );
+    assert!(matches!(reply.into_value(), GetJobResponse::Ok(job) if job.id == 7));
+}
+
+#[tokio::test]
+async fn an_error_keeps_a_response_that_is_documented_without_content() {
+    let body = r#"{"message": "It was sold.", "token": "s3cret"}"#;
+    let error = failed_deletion(410, body).await;
+    assert!(matches!(error.problem(), Some(DeletePetError::Gone)));
+    assert_eq!(error.headers().unwrap()["x-session"], "s3cret");
+    assert_eq!((error.status().unwrap().as_u16(), &error.body().unwrap()[..]), (410, body.as_bytes()));
+    assert_eq!(error.server_message().unwrap(), "It was sold.");
+    let debug = format!("{error:?}");
+    assert!(debug.contains("x-session") && debug.contains("Final") && !debug.contains("s3cret"), "{debug}");
+    assert!(matches!(error.into_error(), CallError::Problem(DeletePetError::Gone)));
+}
+
+#[tokio::test]
+async fn the_text_names_the_call_and_quotes_the_server() {
+    for (status, body, expected) in [
+        (410, r#"{"message": "Sold."}"#, ": the server responded with 410 Gone: Sold."),
+        (
+            409,
+            r#"{"code": "pet_busy", "status": 409, "detail": "It\neats."}"#,
+            ": the server responded with 409 Conflict and the code `pet_busy`: It eats.",
+        ),
+        (
+            201,
+            r#"{"message": "s3cret"}"#,
+            " with an unknown outcome: the contract does not document the response 201 Created with the media type \
+             `application/json`",
+        ),
+    ] {
+        let error = failed_deletion(status, body).await;
+        assert_eq!(error.to_string(), format!("pets: DeletePet (DELETE /v1/pets/{{id}}) failed{expected}"));
+    }
+    let text = failed_deletion(400, r#"{"detail": "No."}"#).await.to_string();
+    assert!(text.contains("400 Bad Request violates the contract") && text.ends_with(": No."), "{text}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_question_mark_keeps_the_text_and_the_cause() {
+    let client = Script::new(&["broken"]).client(Repetition::default());
+    let expected = "bank: Cancel (DELETE /charges) failed after 3 attempts: no response arrived, but the server may have \
+                    received the request";
+    let function = async || -> Result<(), Box<dyn Error + Send + Sync>> {
+        call(&client, &CancelRequest {}).detailed().await?;
+        Ok(())
+    };
+    let error = function().await.unwrap_err();
+    assert_eq!(error.to_string(), expected);
+    assert_eq!(error.source().unwrap().to_string(), "the connection broke");
+    let handler = async || -> Result<(), Failure<BankError>> {
+        call(&client, &CancelRequest {}).detailed().await?;
+        Ok(())
+    };
+    assert!(matches!(handler().await, Err(Failure::Internal(failure)) if failure.to_string() == expected));
+}
+
+const NOT_DONE: bool = true;
+const MAYBE_DONE: bool = false;
+
+async fn check(request: &(impl Request + Write), options: &ClientOptions, cases: &[(&[&'static str], Verdict, bool)]) {
+    for (steps, verdict, is_not_done) in cases {
+        let client = Script::new(steps).client(options.clone());
+        let error = call(&client, request).detailed().await.unwrap_err();
+        assert_eq!((error.verdict(), error.is_not_done()), (*verdict, *is_not_done), "{steps:?}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn verdicts_follow_the_contract_and_the_status() {
+    let cases: &[(&[&str], Verdict, bool)] = &[
+        (&["refused"], Repeat, NOT_DONE),
+        (&["429"], Repeat, NOT_DONE),
+        (&["503 busy"], Repeat, NOT_DONE),
+        (&["503 interrupted"], Repeat, MAYBE_DONE),
+        (&["409 stale"], ReadFirst, NOT_DONE),
+        (&["412"], ReadFirst, NOT_DONE),
+        (&["409 half_done"], ReadFirst, MAYBE_DONE),
+        (&["401"], Final, NOT_DONE),
+        (&["404"], Final, NOT_DONE),
+        (&["500 aborted"], Final, NOT_DONE),
+        (&["broken"], OutcomeUnknown, MAYBE_DONE),
+        (&["silent"], OutcomeUnknown, MAYBE_DONE),
+        (&["201"], OutcomeUnknown, MAYBE_DONE),
+        (&["303"], OutcomeUnknown, MAYBE_DONE),
+        (&["408"], OutcomeUnknown, MAYBE_DONE),
+        (&["500"], OutcomeUnknown, MAYBE_DONE),
+        (&["503"], OutcomeUnknown, MAYBE_DONE),
+        (&["504"], OutcomeUnknown, MAYBE_DONE),
+        (&["500 lost"], OutcomeUnknown, MAYBE_DONE),
+        // Without its code, this may be `half_done`.
+        (&["409"], OutcomeUnknown, MAYBE_DONE),
+        (&["503 interrupted", "404"], OutcomeUnknown, MAYBE_DONE),
+    ];
+    check(&ChargeRequest {}, &ClientOptions::default(), cases).await;
+    let reading: &[(&[&str], Verdict, bool)] = &[(&["broken"], Repeat, MAYBE_DONE), (&["500"], Final, MAYBE_DONE)];
+    check(&BalanceRequest {}, &ClientOptions::default(), reading).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn verdicts_count_earlier_attempts() {
+    let mut options = ClientOptions::default();
+    options.retry_policy = Some(RetryPolicy::default());
+    let cases: &[(&[&str], Verdict, bool)] = &[
+        (&["silent", "404"], OutcomeUnknown, MAYBE_DONE),
+        (&["504", "409 stale"], OutcomeUnknown, MAYBE_DONE),
+        (&["broken", "refused"], Repeat, MAYBE_DONE),
+        (&["429", "refused", "404"], Final, NOT_DONE),
+    ];
+    check(&CancelRequest {}, &options, cases).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_generated_key_does_not_protect_the_next_call() {
+    let options = ClientOptions::from(Repetition::default());
+    for (key, verdict) in [(None, OutcomeUnknown), (Some("mine".to_owned()), Repeat)] {
+        let cases: &[(&[&str], Verdict, bool)] = &[
+            (&["broken", "429"], verdict, MAYBE_DONE),
+            (&["503 interrupted"], verdict, MAYBE_DONE),
+            (&["429"], Repeat, NOT_DONE),
+        ];
+        check(&TransferRequest { key }, &options, cases).await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_call_that_has_started_can_still_become_detailed() {
+    let client = Script::new(&["silent", "404"]).client(Repetition::default());
+    let mut started = call(&client, &CancelRequest {});
+    assert!(std::pin::Pin::new(&mut started).poll(&mut Context::from_waker(Waker::noop())).is_pending());
+    assert_eq!(started.detailed().await.unwrap_err().verdict(), OutcomeUnknown);
+}
+
+#[tokio::test]
+async fn a_plain_error_does_not_claim_to_know_the_outcome_of_a_problem() {
+    let client = Script::new(&["504"]).client(ClientOptions::default());
+    let error = call(&client, &ChargeRequest {}).await.unwrap_err();
+    assert!(matches!(error, CallError::Problem(_)) && error.is_outcome_unknown());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_test_double_sends_typed_responses_with_their_header_fields() {
+    let double = TestDouble::default();
+    let client = Client::new(double.clone());
+    let body = types::StoredPet { id: 7, name: "Rex".to_owned() };
+    double.respond_with::<GetPetRequest>(&GetPetResponse::Ok { etag: Some("v1".to_owned()), counts: None, body });
+    for _ in 0..2 {
+        let response = client.get_pet(&GetPetRequest { id: 7, if_none_match: None }).await.unwrap();
+        assert!(matches!(response, GetPetResponse::Ok { etag: Some(etag), body, .. } if etag == "v1" && body.id == 7));
+    }
+
+    let overloaded = problem::Overloaded { detail: "Later.".to_owned(), retry_after: Some(7) };
+    double.respond_with::<DeletePetRequest>(&DeletePetError::Overloaded(overloaded));
+    double.respond_with::<DeletePetRequest>(&DeletePetResponse::NoContent);
+    let start = tokio::time::Instant::now();
+    client.delete_pet(&DELETE).await.unwrap();
+    assert_eq!(start.elapsed().as_secs(), 7);
+}

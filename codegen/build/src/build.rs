@@ -44,6 +44,7 @@ pub struct Build {
     /// The default depends on `is_tolerant`.
     pub(crate) enums: Option<Enums>,
     pub(crate) is_tolerant: bool,
+    pub(crate) idempotent: Vec<String>,
     pub(crate) interface: Interface,
     pub(crate) client: Client,
     pub(crate) command: String,
@@ -86,6 +87,7 @@ impl Build {
             sides: Sides::Both,
             enums: None,
             is_tolerant: false,
+            idempotent: Vec::new(),
             interface: Interface::default(),
             client: Client::Counterpart,
             command: "counterpart-build".to_owned(),
@@ -283,6 +285,7 @@ impl Build {
         usage::check_extern_packages(self, &generation)?;
         if let Some(contract) = generation.product.contract.as_ref().filter(|_| !generation.product.has_errors()) {
             own_types::check_contract(self, contract)?;
+            crate::idempotent::check_contract(self, contract)?;
         }
         crate::dependencies::add(self, &mut generation.product.files)?;
         crate::package::complete_manifest(self, &mut generation);
@@ -307,6 +310,7 @@ impl Build {
         settings.interface = self.interface;
         settings.is_sdk = self.is_sdk;
         settings.is_tolerant = self.is_tolerant;
+        settings.idempotent.clone_from(&self.idempotent);
         settings.schema_types = self.own.schema_types();
         settings.derives.clone_from(&self.own.derives);
         settings.schema_derives.clone_from(&self.own.schema_derives);

@@ -56,6 +56,7 @@ mod build;
 mod dependencies;
 mod diff;
 mod document;
+mod idempotent;
 mod language;
 mod manifest_text;
 mod own_types;

@@ -52,7 +52,7 @@ pub(crate) fn language(inputs: &[PathBuf]) -> Result<Language, UsageError> {
 
 pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), UsageError> {
     use Language::{Crd, OpenApi, Proto};
-    let options: [(&str, bool, &[Language]); 12] = [
+    let options: [(&str, bool, &[Language]); 13] = [
         ("-I", !build.includes.is_empty(), &[Proto]),
         ("--extern-package", !build.extern_packages.is_empty(), &[Proto]),
         ("--dependency", !build.dependencies.is_empty(), &[OpenApi, Proto]),
@@ -64,6 +64,7 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
         ("--client", build.is_for_progenitor(), &[OpenApi]),
         ("--enums", build.enums == Some(Enums::Open), &[OpenApi]),
         ("--tolerant", build.is_tolerant, &[OpenApi]),
+        ("idempotent", !build.idempotent.is_empty(), &[OpenApi]),
         ("--interface legacy", build.interface == Interface::Legacy, &[OpenApi, Proto]),
     ];
     if let Some((flag, ..)) = options.iter().find(|(_, is_set, fitting)| *is_set && !fitting.contains(&language)) {
@@ -91,6 +92,7 @@ fn check_progenitor(build: &Build) -> Result<(), UsageError> {
     let options = [
         ("--enums", build.enums == Some(Enums::Open)),
         ("--tolerant", build.is_tolerant),
+        ("idempotent", !build.idempotent.is_empty()),
         ("--dependency", !build.dependencies.is_empty()),
         (build.own.first_key().unwrap_or_default(), build.own.first_key().is_some()),
         ("--interface legacy", build.interface == Interface::Legacy),
@@ -148,6 +150,6 @@ pub(crate) fn is_identifier(name: &str) -> bool {
         && name.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
 }
 
-fn without_effect(flag: &str, subject: &dyn fmt::Display) -> UsageError {
+pub(crate) fn without_effect(flag: &str, subject: &dyn fmt::Display) -> UsageError {
     UsageError(format!("`{flag}` has no effect on {subject}; remove it"))
 }

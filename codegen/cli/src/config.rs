@@ -35,6 +35,8 @@ pub(crate) struct Config {
     pub(crate) enums: Option<EnumKind>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) tolerant: bool,
+    #[serde(default, skip_serializing_if = "Paths::is_empty")]
+    pub(crate) idempotent: Paths,
     pub(crate) interface: Option<InterfaceName>,
     pub(crate) runtime: Option<RuntimeSource>,
     #[serde(default, skip_serializing_if = "Paths::is_empty")]

@@ -55,6 +55,7 @@ pub(crate) fn with_options(build: Build, options: &Config) -> Result<Build, Stri
     let build = crate::own_types::apply(build, options)?.sides(options.sides()).interface(options.interface());
     let build = options.enums.map(Enums::from).into_iter().fold(build, Build::enums);
     let build = if options.tolerant { build.tolerant() } else { build };
+    let build = options.idempotent.0.iter().fold(build, Build::idempotent);
     let build = options.tag.0.iter().fold(build, Build::tag);
     let build = options.operation.0.iter().fold(build, Build::operation);
     let packages = options.extern_package.iter();

@@ -32,6 +32,7 @@ pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Set
     let header = options.header();
     let mut modules = Modules::new(known, options, &header).with_interface(interface);
     modules.is_tolerant = settings.is_tolerant;
+    modules.idempotent = &settings.idempotent;
     let has_serde = matches!(options.layout, Layout::Crate(_));
     let around = types::Around { header: &header, has_serde, enums: options.enums, interface, sides: options.sides };
     let mut files = types::type_files(contract, around);

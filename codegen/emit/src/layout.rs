@@ -22,6 +22,8 @@ pub(crate) struct Modules<'a> {
     pub interface: Interface,
     pub sides: Sides,
     pub is_tolerant: bool,
+    /// The patterns for the names of idempotent operations.
+    pub idempotent: &'a [String],
     /// Set if the modules are at the root of a crate.
     rooted: bool,
     /// The name of each part and its operations.
@@ -55,6 +57,7 @@ impl<'a> Modules<'a> {
             interface: Interface::default(),
             sides: options.sides,
             is_tolerant: false,
+            idempotent: &[],
             rooted,
             parts,
         }

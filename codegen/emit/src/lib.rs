@@ -58,6 +58,7 @@ mod types;
 mod version;
 mod webhooks;
 
+pub use client::unknown_idempotent_operations;
 pub use emit::{emit, emit_types, emit_with_settings};
 pub use example::example_request;
 pub use manifest::Manifest;

@@ -118,6 +118,8 @@ pub struct Settings {
     pub is_sdk: bool,
     /// New clients accept responses that depart from the contract, as far as their types can hold them.
     pub is_tolerant: bool,
+    /// The operations that clients treat as idempotent, by `operationId` or method. `*` stands for any text.
+    pub idempotent: Vec<String>,
     /// Rust types by the name of a schema.
     pub schema_types: BTreeMap<String, OwnType>,
     /// Paths of derive macros for the types of all schemas.

@@ -72,6 +72,31 @@ fn a_name_that_selects_nothing_is_refused() {
 }
 
 #[test]
+fn idempotent_operations_are_named_by_id_or_method() {
+    let folder = shop("idempotent");
+    run(&folder, "generate openapi.yaml -o api");
+    let saved = read(&folder, "api/counterpart.toml");
+    let generate = |lines: &str| {
+        fs::write(folder.join("api/counterpart.toml"), format!("{saved}{lines}\n")).unwrap();
+        counterpart(&folder.join("api"), &["generate"])
+    };
+    assert!(generate("idempotent = ['pets/remove', 'list_*']").status.success());
+    let client = read(&folder, "api/src/client.rs");
+    assert!(client.contains(r#"with_idempotent_requests(&["PetsRemoveRequest", "ListOrdersRequest"])"#), "{client}");
+    for (lines, expected) in [
+        (
+            "idempotent = 'list_order'",
+            "`list_order` in `idempotent` matches no generated operation; did you mean `list",
+        ),
+        ("idempotent = '*'\nonly = 'server'", "`idempotent` has no effect on servers"),
+        ("idempotent = '*'\nclient = 'progenitor'", "`idempotent` has no effect on clients with the interface of"),
+    ] {
+        let output = generate(lines);
+        assert!(output.status.code() == Some(2) && text(&output).contains(expected), "{}", text(&output));
+    }
+}
+
+#[test]
 fn overlays_change_the_code_and_not_the_document() {
     let folder = shop("overlays");
     let overlay = "overlay: 1.0.0\nactions:\n  \

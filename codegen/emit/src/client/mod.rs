@@ -1,9 +1,13 @@
 //! The module `client`: a method for each operation.
 
 mod credential;
+mod idempotent;
 mod pages;
 mod servers;
+mod secrets;
 mod wait;
+
+pub use idempotent::unknown_idempotent_operations;
 
 use std::collections::BTreeSet;
 
@@ -13,6 +17,7 @@ use crate::layout::{Modules, Part};
 use crate::options::File;
 use crate::print::Sheet;
 use crate::print::docs::{Paragraphs, one_line};
+use crate::print::literal::{list, string};
 use crate::scope::Scope;
 use crate::server::operation_docs;
 
@@ -72,7 +77,7 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
     sheet.line("pub struct Client(counterpart::client::Client);");
     sheet.blank();
     sheet.open("impl Client {");
-    let (kind, tolerant) = if modules.is_tolerant { ("tolerant ", ".tolerant()") } else { ("", "") };
+    let kind = if modules.is_tolerant { "tolerant " } else { "" };
     let lead = Paragraphs::sentence(format!("Creates a {kind}client that sends its requests over `transport`."));
     if modules.is_published {
         let docs = format!(
@@ -88,7 +93,7 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
         sheet.docs(&lead);
         sheet.open(format!("pub fn new(transport: impl {transport} + 'static) -> Self {{"));
     }
-    sheet.line(format!("Self(counterpart::client::Client::new(transport){tolerant})"));
+    print_construction(modules, sheet);
     sheet.close("}");
     print_configuration_methods(contract, scope, sheet);
     if !modules.is_split() {
@@ -96,6 +101,21 @@ fn print_client(modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet)
     }
     sheet.close("}");
     servers::print_servers(modules, scope, sheet);
+}
+
+/// The body of `new`, which passes the facts about the whole contract to the client of the runtime.
+fn print_construction(modules: &Modules<'_>, sheet: &mut Sheet) {
+    let contract = modules.contract;
+    let (name, tolerant) = (string(&contract.name.wire), if modules.is_tolerant { ".tolerant()" } else { "" });
+    sheet.line(format!("let client = counterpart::client::Client::new(transport){tolerant};"));
+    let mut print_names = |method: &str, names: Vec<&str>| {
+        if !names.is_empty() {
+            sheet.code(format!("let client = client.{method}({});", list(names.into_iter().map(string))));
+        }
+    };
+    print_names("with_idempotent_requests", idempotent::idempotent_requests(contract, modules.idempotent));
+    print_names("with_secret_properties", secrets::secret_properties(contract).into_iter().collect());
+    sheet.line(format!("Self(client.named({name}))"));
 }
 
 fn print_methods(part: &Part<'_, '_>, root: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {

@@ -2,6 +2,7 @@
 
 mod agreement;
 mod build_script;
+mod calls;
 mod codes;
 #[cfg(feature = "compile-tests")]
 mod crds;

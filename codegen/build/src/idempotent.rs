@@ -1,0 +1,29 @@
+//! Operations that the user declares idempotent.
+
+use counterpart_emit::Sides;
+use counterpart_model::Contract;
+
+use crate::build::Build;
+use crate::usage::{UsageError, without_effect};
+
+impl Build {
+    /// Declares that the server can receive a request twice without harm, as for a query that is sent with `POST`. A
+    /// client then repeats it like a `PUT`.
+    ///
+    /// The name is an `operationId` or the name of a generated method, in which `*` stands for any text: `list_*`. A name
+    /// that matches no generated operation is an error.
+    #[must_use]
+    pub fn idempotent(mut self, name: impl Into<String>) -> Self {
+        self.idempotent.push(name.into());
+        self
+    }
+}
+
+/// A misspelled operation would silently not be repeated.
+pub(crate) fn check_contract(build: &Build, contract: &Contract) -> Result<(), UsageError> {
+    if build.sides == Sides::Server && !build.idempotent.is_empty() {
+        return Err(without_effect("idempotent", &"servers"));
+    }
+    let messages = counterpart_emit::unknown_idempotent_operations(contract, &build.settings());
+    if messages.is_empty() { Ok(()) } else { Err(UsageError(messages.join("\n"))) }
+}

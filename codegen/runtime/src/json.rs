@@ -139,7 +139,7 @@ impl Value<'_> {
     fn check_number(self) {
         let digits = self.tape.scalar(self.node);
         let short = digits.len() < 300 && !digits.bytes().any(|byte| matches!(byte, b'e' | b'E'));
-        if !short && digits.parse().is_ok_and(f64::is_infinite) {
+        if !short && digits.parse().is_ok_and(f64::is_infinite) && !self.ignores_limit() {
             let _: Option<()> = self.constraint(&error_text::OUT_OF_RANGE);
         }
     }
@@ -152,7 +152,7 @@ impl Value<'_> {
         let mut seen = HashSet::new();
         for key in tape.keys(self.node) {
             if !seen.insert(tape.str(key)) {
-                let _: Option<()> = self.at(key + 1).shape(&error_text::REPEATED);
+                self.at(key + 1).note_repeated();
             }
         }
     }

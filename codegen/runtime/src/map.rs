@@ -67,6 +67,7 @@ impl Value<'_> {
                 names.holds(value, &name);
             }
             match map.entry(name) {
+                Entry::Occupied(_) if value.ignores_limit() => {}
                 Entry::Occupied(_) => return value.shape(&error_text::REPEATED),
                 Entry::Vacant(entry) => {
                     let _excuse = value.excuse_null();

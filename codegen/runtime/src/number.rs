@@ -43,6 +43,7 @@ impl Number {
             value.tolerates_or_notes(message);
         };
         let before = value.tape.notes.faults();
+        let number = if number.is_infinite() && value.ignores_limit() { f64::MAX.copysign(number) } else { number };
         if number.is_infinite() {
             let _: Option<()> = value.constraint(&error_text::OUT_OF_RANGE);
         }

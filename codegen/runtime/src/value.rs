@@ -83,7 +83,11 @@ macro_rules! integers {
             if integer.is_some() && self.tolerates() {
                 return integer;
             }
-            self.refuse_integer(i128::from(minimum), i128::from(maximum))
+            let (minimum, maximum) = (i128::from(minimum), i128::from(maximum));
+            if integer.is_none() && self.is_unbounded_integer(minimum, maximum) && self.ignores_limit() {
+                return Some(0);
+            }
+            self.refuse_integer(minimum, maximum)
         }
         /// An integer with inclusive limits that is a multiple of `of`.
         pub fn $multiple(self, minimum: $type, maximum: $type, of: $type) -> Option<$type> {
@@ -244,6 +248,12 @@ impl<'t> Value<'t> {
     #[cold]
     fn written_otherwise(self) -> Option<i128> {
         Decimal::parse(self.digits()?).to_integer()
+    }
+    /// Returns true for an integer on whose side the only bound is that of 64 bits.
+    #[cold]
+    fn is_unbounded_integer(self, minimum: i128, maximum: i128) -> bool {
+        let Some(digits) = self.digits().filter(|digits| Decimal::parse(digits).is_integer()) else { return false };
+        if digits.starts_with('-') { minimum <= i128::from(i64::MIN) } else { maximum >= i128::from(i64::MAX) }
     }
     #[cold]
     fn refuse_integer<T>(self, minimum: i128, maximum: i128) -> Option<T> {

@@ -254,10 +254,10 @@ impl<'t> Members<'t> {
         let mut seen = self.names_if_repeated();
         for key in self.those(false) {
             self.object.drop_property(key);
-            let is_repeated = seen.as_mut().is_some_and(|seen| !seen.insert(tape.str(key)));
-            if is_repeated || !open {
-                let message = if is_repeated { error_text::REPEATED } else { error_text::UNDECLARED };
-                let _: Option<()> = self.object.at(key + 1).shape(&message);
+            if seen.as_mut().is_some_and(|seen| !seen.insert(tape.str(key))) {
+                self.object.at(key + 1).note_repeated();
+            } else if !open {
+                let _: Option<()> = self.object.at(key + 1).shape(&error_text::UNDECLARED);
             }
         }
     }
@@ -287,7 +287,7 @@ impl<'t> Members<'t> {
             tape.notes.count_undeclared(1);
             let (name, value) = (tape.str(key), self.object.at(key + 1));
             if seen.as_mut().is_some_and(|seen| !seen.insert(name.clone())) {
-                let _: Option<()> = value.shape(&error_text::REPEATED);
+                value.note_repeated();
                 continue;
             }
             let _excuse = value.excuse_null();

@@ -13,7 +13,7 @@ use crate::enumeration::Listing;
 use crate::error_text::json as error_text;
 use crate::notes::Notes;
 use crate::scan::{same_bytes, significant, unescape, utf8};
-use crate::union::{Memory, Tracker, Visits};
+use crate::union::{Memory, Probes, Tracker, Visits};
 use crate::violation::SyntaxError;
 use std::borrow::Cow;
 use std::cell::Cell;
@@ -65,6 +65,7 @@ pub struct Tape<'a> {
     pub(crate) visits: Visits,
     pub(crate) memory: Memory,
     pub(crate) tracker: Tracker,
+    pub(crate) probes: Probes,
     /// The discriminator that a union has read before it decodes a variant: the node of the object, and the name.
     pub(crate) set_aside: Cell<Option<(u32, &'static str)>>,
     pub(crate) mode: Cell<Mode>,
@@ -105,6 +106,7 @@ impl<'a> Tape<'a> {
             visits: Visits::default(),
             memory: Memory::default(),
             tracker: Tracker::default(),
+            probes: Probes::default(),
             set_aside: Cell::new(None),
             mode: Cell::new(Mode::Strict),
             listing: Cell::new(Listing::Optional),

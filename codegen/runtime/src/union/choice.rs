@@ -1,6 +1,7 @@
 //! Choosing the variants of a union by trying them.
 
 use super::dropped::Dropped;
+use super::probe::{Probe, Verdicts};
 use super::{UnionRule, Variants};
 use crate::decode::Mode;
 use crate::enumeration::Listing;
@@ -32,7 +33,14 @@ struct Match {
 #[derive(Clone, Copy)]
 pub(super) enum Mismatch {
     NoVariant,
-    TwoVariants { first: usize, second: usize },
+    TwoVariants {
+        first: usize,
+        second: usize,
+    },
+    /// Only a limit of the decoder rules out this variant, and the others declare less of the value.
+    BeyondLimit {
+        variant: usize,
+    },
 }
 
 impl Choice {
@@ -49,11 +57,43 @@ impl<'t> Value<'t> {
     where
         V: Variants<'t, T> + ?Sized,
     {
+        let chosen = self.search(rule, variants);
+        if self.tape.probes.has_met_limit.get()
+            && let Ok((choice, _)) = &chosen
+        {
+            let rule = if matches!(rule, UnionRule::Several(_)) { UnionRule::Several(drop) } else { UnionRule::AnyOf };
+            let verdicts = Verdicts { count: variants.count(), accepts: &|index| variants.read(index, self).is_some() };
+            if let Some(variant) = self.variant_beyond_limit(choice, rule, &verdicts) {
+                return Err(Mismatch::BeyondLimit { variant });
+            }
+        }
+        chosen
+    }
+
+    #[inline]
+    fn search<T, V>(self, rule: UnionRule<T>, variants: &V) -> Result<(Choice, T), Mismatch>
+    where
+        V: Variants<'t, T> + ?Sized,
+    {
         if matches!(rule, UnionRule::OneOf) && self.tape.mode.get() == Mode::Strict {
             return self.only_match(variants);
         }
         let best = || self.best_match(rule, variants);
         self.tracking_for(rule, || self.listed_first(|| self.exact_first(best))).ok_or(Mismatch::NoVariant)
+    }
+
+    /// A variant that would keep more of the value than the chosen ones, if the decoder had no limits.
+    #[cold]
+    fn variant_beyond_limit(self, chosen: &Choice, rule: UnionRule<()>, variants: &Verdicts<'_>) -> Option<usize> {
+        if chosen.first.undeclared == 0 || self.tape.probes.current.get() != Probe::Off {
+            return None;
+        }
+        let (unlimited, ()) = self.probe(Probe::WithoutLimits, || self.search(rule, variants)).ok()?;
+        if unlimited.first.undeclared >= chosen.first.undeclared {
+            return None;
+        }
+        let matches = std::iter::once(&unlimited.first).chain(unlimited.further.as_deref().unwrap_or_default());
+        matches.map(|found| found.variant).find(|variant| self.try_variant(variants, *variant).is_none())
     }
 
     fn only_match<T, V: Variants<'t, T> + ?Sized>(self, variants: &V) -> Result<(Choice, T), Mismatch> {

@@ -8,6 +8,7 @@
 //! stand-ins, and decodes the chosen variants once more, this time by the verdicts alone.
 
 use super::choice::{Choice, Mismatch};
+use super::probe::Probe;
 use super::visit::{SchemaId, Visit};
 use crate::decode::Mode;
 use crate::enumeration::Listing;
@@ -68,6 +69,7 @@ struct Entry {
 struct Question {
     schema: SchemaId,
     mode: Mode,
+    probe: Probe,
     is_listed: bool,
     is_tracked: bool,
     tag_set_aside: Option<&'static str>,
@@ -131,6 +133,7 @@ impl<'t> Value<'t> {
         let question = Question {
             schema,
             mode: tape.mode.get(),
+            probe: tape.probes.current.get(),
             is_listed: listing != Listing::Optional,
             is_tracked: tape.tracker.is_on(),
             tag_set_aside: self.tag_set_aside(),

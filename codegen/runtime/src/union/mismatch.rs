@@ -14,21 +14,28 @@ impl<'t> Value<'t> {
     #[cold]
     #[inline(never)]
     pub(super) fn refuse<T, V: Variants<'t, T> + ?Sized>(self, mismatch: Mismatch, variants: &V) -> Option<T> {
+        let notes = &self.tape.notes;
+        let read = |index| drop(variants.read(index, self));
         match mismatch {
             Mismatch::TwoVariants { first, second } => {
                 return self.constraint(&error_text::several_alternatives(first + 1, second + 1));
             }
-            Mismatch::NoVariant if self.tape.notes.is_quiet() => self.tape.notes.count_fault(),
-            Mismatch::NoVariant => self.matches_none(variants.count(), &|index| drop(variants.read(index, self))),
+            _ if notes.is_quiet() => notes.count_fault(),
+            Mismatch::NoVariant => self.matches_none(variants.count(), &read),
+            Mismatch::BeyondLimit { variant } => notes.adopt(self.violations_of(variant, &read)),
         }
         None
+    }
+
+    fn violations_of(self, variant: usize, read: &dyn Fn(usize)) -> List {
+        self.tape.notes.reasons(|| self.trial(|| read(variant)).0)
     }
 
     /// Records why no variant matches: the violations of the only variant with the right JSON type, or a bounded
     /// summary of all.
     fn matches_none(self, count: usize, read: &dyn Fn(usize)) {
         let notes = &self.tape.notes;
-        let reason = |index| (index, notes.reasons(|| self.trial(|| read(index)).0));
+        let reason = |index| (index, self.violations_of(index, read));
         // The outermost union is explained only once, so it needs no limit.
         let is_explained = notes.reasons_depth() == 0 || notes.reasons_depth() < MAX_NESTING && self.can_explain(count);
         let mut reasons: Vec<(usize, List)> = if is_explained { (0..count).map(reason).collect() } else { Vec::new() };

@@ -4,11 +4,13 @@ mod choice;
 mod dropped;
 mod memory;
 mod mismatch;
+mod probe;
 mod untagged;
 mod visit;
 
 pub(crate) use dropped::Tracker;
 pub(crate) use memory::Memory;
+pub(crate) use probe::Probes;
 pub use untagged::{UnionRule, Variants};
 pub use visit::SchemaId;
 pub(crate) use visit::Visits;

@@ -4,6 +4,7 @@
 
 use counterpart::__private::reads;
 use counterpart::{Assertion, Decode, Json, Rules, Selector, newtype, object, tagged_union, untagged_union};
+use std::collections::BTreeMap;
 
 const TOO_COMPLEX: &str = "is too complex to be validated";
 
@@ -86,6 +87,74 @@ untagged_union! {
 fn a_limit_is_no_mismatch() {
     assert_eq!(outcome::<Negated>("1"), TOO_COMPLEX);
     assert_eq!(outcome::<Vec<Fallback>>(r#"[{"kind":"again"},{"kind":"again"}]"#), format!("/0 {TOO_COMPLEX}"));
+}
+
+object! {
+    pub struct Measure, open {
+        pub count: Option<i64> = optional "count" i64_if(i64::MIN, i64::MAX),
+        pub size: Option<u64> = optional "size" u64_if(0, u64::MAX),
+        pub small: Option<i64> = optional "small" i64_if(0, 9),
+        pub ratio: Option<f64> = optional "ratio" f64_if(f64::NEG_INFINITY, f64::INFINITY),
+        pub free: Option<Json> = optional "free" value_if,
+        pub flags: Option<BTreeMap<String, bool>> = optional "flags" map_if,
+        pub inner: Option<Box<Reading>> = optional "inner" value_if,
+    }
+}
+object! {
+    pub struct Remark, open {
+        pub text: Option<String> = optional "text" string_if,
+    }
+}
+untagged_union! {
+    pub enum Reading any_of or Several {
+        Remark(Remark) = value,
+        Measure(Measure) = value,
+        Whole(i64) = i64(i64::MIN, i64::MAX),
+        Real(f64) = f64(f64::NEG_INFINITY, f64::INFINITY),
+    }
+}
+untagged_union! {
+    pub enum OnlyReading one_of {
+        Measure(Measure) = value,
+        Remark(Remark) = value,
+    }
+}
+
+#[test]
+fn a_value_that_the_decoder_cannot_hold_selects_no_looser_variant() {
+    for (text, expected) in [
+        (r#"{"count":9223372036854775808}"#, "/count must be an integer from -9223372036854775808 to "),
+        (r#"{"count":-1e30}"#, "/count must be an integer from "),
+        (r#"{"size":18446744073709551616}"#, "/size must be an integer from 0 to "),
+        (r#"{"ratio":-1e400}"#, "/ratio is out of range"),
+        (r#"{"free":[1e400]}"#, "/free/0 is out of range"),
+        (r#"{"free":{"a":1,"a":2}}"#, "/free/a appears more than once"),
+        (r#"{"flags":{"a":true,"a":false}}"#, "/flags/a appears more than once"),
+        (r#"{"inner":{"inner":{"count":1,"count":2}}}"#, "/inner/inner"),
+        (r#"{"inner":{"inner":{"count":1e30}}}"#, "/inner/inner/count must be an integer from "),
+    ] {
+        let tolerantly = counterpart::decode_tolerantly::<Reading>(text.as_bytes()).expect_err(text).to_string();
+        for error in [outcome::<Reading>(text), outcome::<OnlyReading>(text), tolerantly] {
+            assert!(error.starts_with(expected), "{text}: {error}");
+        }
+    }
+    let needs_several = r#"{"text":"a","count":1e30}"#;
+    assert!(outcome::<Reading>(needs_several).starts_with("/count must be an integer from "));
+}
+
+#[test]
+fn a_limit_does_not_affect_variants_that_keep_the_value_or_that_the_schema_selects() {
+    let text = r#"[1e30,{"inner":1e30,"new":0},{"count":1e30,"small":10},{"small":1e30},{"size":-1e30},{"count":0.5}]"#;
+    let readings: Vec<Reading> = counterpart::decode(text.as_bytes()).expect("each has a variant");
+    let [Reading::Real(_), Reading::Measure(_), others @ ..] = readings.as_slice() else { panic!("{readings:?}") };
+    assert!(others.iter().all(|other| matches!(other, Reading::Remark(_))), "{others:?}");
+}
+
+#[test]
+fn a_limit_at_the_end_of_a_long_chain_is_named() {
+    let chain = format!(r#"{}{{"count":1e30}}{}"#, r#"{"inner":"#.repeat(40), "}".repeat(40));
+    let error = outcome::<Reading>(&chain);
+    assert!(error.starts_with(&format!("{}/count must be an integer from ", "/inner".repeat(40))), "{error}");
 }
 
 /// Takes as much of the stack as a struct with a thousand fields.

@@ -110,10 +110,9 @@ fn small_bodies_agree_with_their_schemas() {
     assert!(report.differences().all(is_beyond_the_oracle), "{report}");
 }
 
-/// A variant refuses a repeated name or a number that the oracle rounds, so it does not match, and another one is selected.
+/// The oracle takes `2.00000000000000000001` for an integer, and so expects a variant that does not match.
 fn is_beyond_the_oracle(difference: &Difference) -> bool {
-    let reason = Stricter::of(difference.body.as_bytes());
-    difference.kind == Kind::Altered && matches!(reason, Some(Stricter::DuplicateMember | Stricter::FineFraction))
+    difference.kind == Kind::Altered && Stricter::of(difference.body.as_bytes()) == Some(Stricter::FineFraction)
 }
 
 #[test]

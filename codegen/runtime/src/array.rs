@@ -62,8 +62,8 @@ impl<'t> Value<'t> {
         let read = self.array(items.min, items.max, read)?;
         let unique = match items.unique {
             Unique::Nothing => true,
-            Unique::Items => self.is_unique(),
-            Unique::By(members) => self.is_unique_by(members),
+            Unique::Items => self.is_null() || self.is_unique(),
+            Unique::By(members) => self.is_null() || self.is_unique_by(members),
         };
         if unique { Some(read) } else { None }
     }
@@ -71,7 +71,7 @@ impl<'t> Value<'t> {
     #[inline]
     fn counted(self, min: usize, max: usize) -> Option<usize> {
         if self.byte() != b'[' {
-            return self.shape(&error_text::ARRAY);
+            return if self.is_tolerated_null() { Some(0) } else { self.shape(&error_text::ARRAY) };
         }
         let count = self.tape.elements(self.node).count();
         ((min..=max).contains(&count) || self.reads_despite_length(count, min, max)).then_some(count)

@@ -31,7 +31,7 @@ pub fn decode_tolerantly<T: Decode>(bytes: &[u8]) -> Result<T, DecodeError> {
 
 /// Decodes a JSON text with a function.
 pub fn read<T>(bytes: &[u8], read: fn(Value<'_>) -> Option<T>) -> Result<T, DecodeError> {
-    Mode::Strict.read(bytes, read)
+    Mode::Strict.read_as_sent(bytes, read)
 }
 
 /// Decodes a JSON text in which strings may stand for numbers and booleans, as in parameters and forms.
@@ -69,6 +69,13 @@ impl Mode {
     }
 
     pub(crate) fn read<T>(self, bytes: &[u8], read: fn(Value<'_>) -> Option<T>) -> Result<T, DecodeError> {
+        if !self.is_tolerant() {
+            return self.read_as_sent(bytes, read);
+        }
+        self.read_as_sent(bytes, read).or_else(|error| self.read_as_sent(&self.repaired(bytes).ok_or(error)?, read))
+    }
+
+    fn read_as_sent<T>(self, bytes: &[u8], read: fn(Value<'_>) -> Option<T>) -> Result<T, DecodeError> {
         let tape = self.tape(bytes).map_err(DecodeError::Syntax)?;
         tape.finish(read(Value::root(&tape))).map_err(DecodeError::Invalid)
     }

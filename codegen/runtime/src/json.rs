@@ -245,7 +245,7 @@ impl JsonObject {
 impl Decode for JsonObject {
     fn decode(value: Value<'_>) -> Option<Self> {
         if value.kind() != Kind::Object {
-            return value.shape(&error_text::OBJECT);
+            return if value.is_tolerated_null() { Some(Self::default()) } else { value.shape(&error_text::OBJECT) };
         }
         // the discriminator of a union is not a property of the variant
         if value.tag_set_aside().is_some() {

@@ -140,6 +140,7 @@ mod pin;
 mod private;
 #[cfg(any(feature = "client", feature = "server"))]
 pub mod propagation;
+mod repair;
 mod same;
 mod scan;
 #[cfg(feature = "server")]

@@ -52,7 +52,7 @@ impl Value<'_> {
     /// A map whose values `read` decodes, with constraints for its names.
     pub fn map_where<T>(self, names: &Names<'_>, read: fn(Self) -> Option<T>) -> Option<BTreeMap<String, T>> {
         if self.byte() != b'{' {
-            return self.shape(&error_text::OBJECT);
+            return if self.is_tolerated_null() { Some(BTreeMap::new()) } else { self.shape(&error_text::OBJECT) };
         }
         let set_aside = self.tag_set_aside();
         let (mut map, mut count, has_rules) = (BTreeMap::new(), 0, names.has_rules());

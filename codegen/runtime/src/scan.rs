@@ -156,7 +156,7 @@ pub(crate) fn same_bytes(left: &[u8], right: &[u8]) -> bool {
 }
 
 /// Decodes the escape at the start of `bytes` and returns its length.
-fn escape(bytes: &[u8]) -> Result<(char, usize), &'static str> {
+pub(crate) fn escape(bytes: &[u8]) -> Result<(char, usize), &'static str> {
     let simple = match bytes.get(1) {
         Some(b'n') => '\n',
         Some(b't') => '\t',

@@ -48,6 +48,12 @@ impl<'t> Value<'t> {
         self.tolerates() || self.constraint::<()>(message).is_some()
     }
 
+    /// Returns true for a `null` that is read as an empty collection. Go writes its empty slices and maps that way.
+    #[cold]
+    pub(crate) fn is_tolerated_null(self) -> bool {
+        self.is_null() && self.tolerates()
+    }
+
     /// A string that does not have its format. `read` knows other spellings.
     #[cold]
     pub(crate) fn respelled<T>(self, format: Format, read: impl FnOnce() -> Option<T>) -> Option<T> {

@@ -27,6 +27,9 @@ impl AsRef<[u8]> for Base64 {
 }
 impl Decode for Base64 {
     fn decode(value: Value<'_>) -> Option<Self> {
+        if value.is_tolerant() && value.is_tolerated_null() {
+            return Some(Self::default());
+        }
         let text = value.str()?;
         Self::parse(&text).or_else(|| value.respelled(Format::Base64, || super::spellings::base64(&text).map(Self)))
     }

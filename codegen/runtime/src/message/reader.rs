@@ -242,8 +242,28 @@ impl Message {
     }
 
     fn visit_in(&self, mode: Mode, visit: &mut dyn FnMut(&mut Reader<'_>)) -> Faults {
+        if mode.is_tolerant() {
+            self.visit_tolerantly(mode, visit)
+        } else {
+            self.visit_json(self.received.json(), mode, visit)
+        }
+    }
+
+    /// Runs the function a second time if the content has to be repaired.
+    #[inline(never)]
+    fn visit_tolerantly(&self, mode: Mode, visit: &mut dyn FnMut(&mut Reader<'_>)) -> Faults {
+        let faults = self.visit_json(self.received.json(), mode, visit);
+        if let (Some(_), Received::Json(json)) = (&faults.content, &self.received)
+            && let Some(repaired) = mode.repaired(json)
+        {
+            return self.visit_json(Some(&repaired), mode, visit);
+        }
+        faults
+    }
+
+    fn visit_json(&self, json: Option<&[u8]>, mode: Mode, visit: &mut dyn FnMut(&mut Reader<'_>)) -> Faults {
         let unreadable = |error| Faults { fields: Vec::new(), content: Some(DecodeError::Syntax(error)) };
-        let content_tape = match self.received.json().map(|json| mode.tape(json)).transpose() {
+        let content_tape = match json.map(|json| mode.tape(json)).transpose() {
             Ok(tape) => tape,
             Err(error) => return unreadable(error),
         };

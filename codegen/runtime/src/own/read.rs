@@ -1,5 +1,6 @@
 //! Decoding into the user's types. Each method first calls `check`, which enforces the schema.
 
+use std::any::Any;
 use std::cmp::Ordering;
 use std::fmt::Display;
 use std::str::FromStr;
@@ -9,7 +10,7 @@ use counterpart_formats::Format;
 
 use super::{Textual, is_number};
 use crate::error_text;
-use crate::format_types::DateTime;
+use crate::format_types::{Date, DateTime};
 use crate::number::Number;
 use crate::value::Value;
 use counterpart_formats::decimal::Decimal;
@@ -19,19 +20,21 @@ const MAX_EXPONENT: u32 = 1_000;
 
 impl Value<'_> {
     /// A string, converted with `FromStr`. That gets the text of the result of `check`, which may be trimmed.
-    pub fn parsed<T: Textual, C: Display>(self, check: fn(Self) -> Option<C>) -> Option<T> {
-        let text = check(self)?.to_string();
-        if is_number(&text) { self.parse_exactly(&text) } else { self.converted(text.parse().ok()) }
+    ///
+    /// If the type refuses a notation of a date or an instant that only tolerant clients accept, it gets that of RFC 3339.
+    pub fn parsed<T: Textual, C: Display + 'static>(self, check: fn(Self) -> Option<C>) -> Option<T> {
+        let checked = check(self)?;
+        let text = checked.to_string();
+        if is_number(&text) && standard_notation(&checked).is_none() {
+            return self.parse_exactly(&text);
+        }
+        self.converted(text.parse().ok().or_else(|| standard_notation(&checked)?.parse().ok()))
     }
 
-    /// Like [`parsed`](Self::parsed). If the type refuses a notation that only tolerant clients accept, it gets the instant.
+    /// Like [`parsed`](Self::parsed), for `format: date-time`.
     pub fn parsed_date_time<T: Textual>(self, check: fn(Self) -> Option<DateTime>) -> Option<T> {
         let checked = check(self)?;
-        let instant = || {
-            let is_tolerated = !Format::DateTime.is_match(checked.as_str());
-            is_tolerated.then(|| DateTime::try_from(SystemTime::from(&checked)).ok()?.as_str().parse().ok())?
-        };
-        self.converted(checked.as_str().parse().ok().or_else(instant))
+        self.converted(checked.as_str().parse().ok().or_else(|| standard_notation(&checked)?.parse().ok()))
     }
 
     /// A number, converted with `FromStr`. It is a violation if the type rounds it.
@@ -55,12 +58,13 @@ impl Value<'_> {
 
     /// Like [`parsed`](Self::parsed), with `Deserialize`.
     #[cfg(feature = "via-serde")]
-    pub fn deserialized_string<T: serde::de::DeserializeOwned, C: Display>(
+    pub fn deserialized_string<T: serde::de::DeserializeOwned, C: Display + 'static>(
         self,
         check: fn(Self) -> Option<C>,
     ) -> Option<T> {
-        let json = crate::encode(&check(self)?.to_string());
-        self.converted(serde_json::from_slice(&json).ok())
+        let checked = check(self)?;
+        let deserialize = |text: &str| serde_json::from_slice::<T>(&crate::encode(text)).ok();
+        self.converted(deserialize(&checked.to_string()).or_else(|| deserialize(&standard_notation(&checked)?)))
     }
 
     /// Checks a number whose digits are kept: `100.00000000000000001` exceeds 100, although the nearest `f64` does not.
@@ -120,6 +124,16 @@ impl Value<'_> {
             Kind::Null | Kind::Boolean | Kind::String => false,
         }
     }
+}
+
+/// The notation of RFC 3339 for a [`Date`] or a [`DateTime`] that was sent in another one.
+fn standard_notation(checked: &dyn Any) -> Option<String> {
+    if let Some(date) = checked.downcast_ref::<Date>() {
+        let (year, month, day) = date.parts();
+        return (!Format::Date.is_match(date.as_str())).then(|| format!("{year:04}-{month:02}-{day:02}"));
+    }
+    let instant = checked.downcast_ref::<DateTime>().filter(|instant| !Format::DateTime.is_match(instant.as_str()))?;
+    Some(DateTime::try_from(SystemTime::from(instant)).ok()?.to_string())
 }
 
 /// An `f64` only tells how the contract wrote a limit if that has at most 15 digits. Other limits count as equal.

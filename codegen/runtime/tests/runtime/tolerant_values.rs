@@ -2,8 +2,9 @@
 #![allow(missing_docs, unreachable_pub, reason = "what a generator documents")]
 
 use counterpart::{
-    Assertion, Base64, Date, DateTime, Decode, Duration, Format, Items, Json, Names, Number, Pattern, Text, Time,
-    Unique, Uri, Uuid, decode, decode_tolerantly, encode_to_string, object, open_string_enum, tuple, untagged_union,
+    Assertion, Base64, Date, DateTime, Decode, Duration, Format, Items, Json, JsonObject, Names, Number, Pattern, Text,
+    Time, Unique, Uri, Uuid, decode, decode_tolerantly, encode_to_string, object, open_string_enum, tuple,
+    untagged_union,
 };
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 use std::collections::BTreeMap;
@@ -101,16 +102,16 @@ const ID: &str = r#""0190c6f0-a2b3-7c4d-8e5f-0123456789ab""#;
 /// Values for the properties of `Record`, in their order.
 #[rustfmt::skip]
 const CASES: &[(&str, &[(&str, Verdict)])] = &[
-    ("text", &[(r#""abc""#, Valid), (r#""abcd""#, Kept), (r#""""#, Kept), ("null", Dropped), ("7", Refused)]),
+    ("text", &[(r#""abc""#, Valid), (r#""abcd""#, Kept), (r#""""#, Kept), (r#""a\ud83d""#, Becomes(r#""a�""#)), ("null", Dropped), ("7", Refused)]),
     ("slug", &[(r#""a""#, Valid), (r#""A""#, Kept), (r#""abcd""#, Kept)]),
     ("mail", &[(r#""a@b.example""#, Valid), (r#""Ada <a@b>""#, Kept)]),
     ("count", &[("4", Valid), ("0", Kept), ("3", Kept), ("11", Kept), ("-2", Refused), ("2.5", Refused), (r#""4""#, Refused)]),
     ("ratio", &[("0.5", Valid), ("1", Kept), ("0.25", Kept), ("1e999", Refused)]),
     ("set", &[("[1]", Valid), ("[]", Kept), ("[1,1]", Kept), ("[1,2,3,4,5,1]", Kept), ("null", Dropped), ("[null]", Refused)]),
-    ("map", &[(r#"{"a":true}"#, Valid), (r#"{"a":true,"bc":true}"#, Kept), (r#"{"a":null}"#, Becomes("{}")), (r#"{"a":1}"#, Refused)]),
+    ("map", &[(r#"{"a":true}"#, Valid), (r#"{"a":true,"bc":true}"#, Kept), (r#"{"a":null}"#, Becomes("{}")), (r#"{"a":true,"a":true}"#, Becomes(r#"{"a":true}"#)), (r#"{"a":1}"#, Refused)]),
     ("single", &[("[true]", Valid), ("[true,1]", Becomes("[true]")), ("[]", Refused)]),
-    ("options", &[("{}", Valid), (r#"{"a":true,"b":true}"#, Kept), (r#"{"c":1}"#, Becomes("{}")), ("null", Dropped), (r#""a""#, Refused), (r#"{"a":true,"a":true}"#, Refused)]),
-    ("free", &[("null", Valid), (r#"{"a":null}"#, Valid)]),
+    ("options", &[("{}", Valid), (r#"{"a":true,"b":true}"#, Kept), (r#"{"c":1}"#, Becomes("{}")), ("null", Dropped), (r#""a""#, Refused), (r#"{"a":true,"a":true}"#, Becomes(r#"{"a":true}"#)), (r#"{"a":true,"a":false}"#, Refused)]),
+    ("free", &[("null", Valid), (r#"{"a":null}"#, Valid), (r#"[{"a":[1],"b":2,"a":[1.0]}]"#, Becomes(r#"[{"a":[1],"b":2}]"#)), (r#"{"a":1,"a":2,"a":2}"#, Refused)]),
     ("at", &[(r#""2025-03-01T08:30:00Z""#, Valid), (r#""2025-03-01T08:30:00""#, Kept), ("null", Dropped), (r#""soon""#, Refused)]),
     ("day", &[(r#""2025-03-01""#, Valid), (r#""2025-03-01T00:00:00""#, Kept), (r#""2025-02-30""#, Refused)]),
     ("time", &[(r#""08:30:00Z""#, Valid), (r#""08:30""#, Kept)]),
@@ -122,7 +123,7 @@ const CASES: &[(&str, &[(&str, Verdict)])] = &[
     ("v6", &[(r#""::1""#, Valid), (r#""[::1]""#, Becomes(r#""::1""#)), (r#""fe80::1%eth0""#, Refused)]),
     ("kind", &[(r#""cat""#, Valid), (r#""fox""#, Kept)]),
     ("dog", &[(r#"{"name":"a"}"#, Valid), (r#"{"name":"a","born":"2025-03-01T08:30:00Z"}"#, Kept), ("{}", Refused), (r#"{"name":null}"#, Refused)]),
-    ("pet", &[(r#"{"name":"a","lives":1}"#, Valid), (r#"{"name":"abcd"}"#, Valid), (r#"{"name":"a"}"#, Kept), (r#"{"name":"abcd","lives":10}"#, Kept), ("null", Dropped), ("[]", Refused)]),
+    ("pet", &[(r#"{"name":"a","lives":1}"#, Valid), (r#"{"name":"abcd"}"#, Valid), (r#"{"name":"a"}"#, Kept), (r#"{"name":"abcd","lives":10}"#, Kept), (r#"{"name":"a","lives":1,"lives":1}"#, Becomes(r#"{"name":"a","lives":1}"#)), ("null", Dropped), ("[]", Refused)]),
     ("new", &[("1", Dropped)]),
 ];
 
@@ -195,6 +196,85 @@ fn a_missing_property_that_may_be_null_is_null() {
     }
     assert!(decode::<Note>(b"{}").is_err());
     assert_eq!(decode_tolerantly(b"{}"), Ok(Note { text: None }));
+}
+
+#[test]
+fn null_is_an_empty_collection_where_a_value_is_required() {
+    object! {
+        pub struct Queue, open {
+            pub jobs: Vec<Vec<i64>> = required "jobs" items(0, 9),
+            pub set: Vec<String> = required "set" with(|v| v.items_where(&Items { min: 1, max: 2, unique: Unique::Items })),
+            pub limits: BTreeMap<String, i64> = required "limits" map,
+            pub labels: JsonObject = required "labels" value,
+            pub key: Base64 = required "key" value,
+        }
+    }
+    for (jobs, expected) in [("null", "[]"), ("[null,[1]]", "[[],[1]]")] {
+        let text = format!(r#"{{"set":null,"jobs":{jobs},"limits":null,"labels":null,"key":null}}"#);
+        let queue: Queue = decode_tolerantly(text.as_bytes()).expect("each null is tolerated");
+        assert_eq!(
+            encode_to_string(&queue),
+            format!(r#"{{"jobs":{expected},"set":[],"limits":{{}},"labels":{{}},"key":""}}"#)
+        );
+        assert!(decode::<Queue>(text.as_bytes()).is_err());
+    }
+    assert_eq!(decode_tolerantly(b"null"), Ok(Vec::<i64>::new()));
+    assert_eq!(decode_tolerantly(b"null"), Ok(None::<Vec<i64>>));
+}
+
+#[test]
+fn broken_characters_are_replaced() {
+    let cases: [(&[u8], &str); 6] = [
+        (br#""hot \ud83d""#, "hot \u{fffd}"),
+        (br#""\ude00\ud83d!""#, "\u{fffd}\u{fffd}!"),
+        (br#""\ud83d\ud83d\ude00""#, "\u{fffd}\u{1f600}"),
+        (br#""\\ud83d \uD83D\n""#, "\\ud83d \u{fffd}\n"),
+        (b"\"hot \xF0\x9F\x94\"", "hot \u{fffd}"),
+        (b"\xEF\xBB\xBF\"\\ud83d\"", "\u{fffd}"),
+    ];
+    for (text, expected) in cases {
+        assert_eq!(decode_tolerantly::<String>(text).as_deref(), Ok(expected));
+        let free: Json = decode_tolerantly(text).expect(expected);
+        assert_eq!(free.as_str().as_deref(), Some(expected));
+        assert!(decode::<String>(text).is_err(), "{expected}");
+    }
+    for text in [r#""\ud83"#, r#""\ud83d"#, r#""\ud83d\x""#, "\\"] {
+        assert!(decode_tolerantly::<String>(text.as_bytes()).is_err(), "{text}");
+    }
+}
+
+/// Parses only the notation of RFC 3339, as `chrono::NaiveDate` does.
+#[derive(Clone)]
+pub struct Day(Date);
+
+impl std::str::FromStr for Day {
+    type Err = counterpart::Invalid;
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        text.parse().map(Self)
+    }
+}
+impl std::fmt::Display for Day {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(self.0.as_str())
+    }
+}
+
+#[test]
+fn a_type_of_the_user_gets_the_date_of_a_timestamp() {
+    object! {
+        pub struct Days, open {
+            pub date: Option<Day> as Option<counterpart::own::AsString> = optional "date" with_if(|v| v.parsed(|v| v.with::<Date>(Decode::decode))),
+            pub text: Option<Day> as Option<counterpart::own::AsString> = optional "text" with_if(|v| v.parsed(|v| v.text(0, 99))),
+        }
+    }
+    for sent in ["2025-03-01T00:00:00", "2025-03-01T00:30:00+01:00", "20250301"] {
+        let text = format!(r#"{{"date":"{sent}"}}"#);
+        let days: Days = decode_tolerantly(text.as_bytes()).expect(sent);
+        assert_eq!(encode_to_string(&days), r#"{"date":"2025-03-01"}"#);
+        assert!(decode::<Days>(text.as_bytes()).is_err(), "{sent}");
+        // Without `format: date`, the time could matter.
+        assert!(decode_tolerantly::<Days>(text.replace("date", "text").as_bytes()).is_err(), "{sent}");
+    }
 }
 
 fn tolerantly<T: Decode>(text: &str) -> Option<T> {

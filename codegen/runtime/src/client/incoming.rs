@@ -1,5 +1,6 @@
 //! Matching an HTTP response with the responses of the contract.
 
+use super::closest::{ResponseTypes, Unlisted};
 use super::error::{CallError, DecodeFailure, TransportError, UndocumentedResponse};
 use crate::body::{Body, BodyError};
 use crate::decode::Mode;
@@ -8,7 +9,7 @@ use crate::message::fields::{Fields, Sources};
 use crate::message::media::{choose_lenient, is_json};
 use crate::message::reader::Faults;
 use crate::message::received::{Message, Received};
-use crate::message::{Read, ResponseSpec, Retry};
+use crate::message::{Read, Response, ResponseSpec, Retry, Statuses};
 use crate::value::Value;
 use bytes::Bytes;
 use http::header::CONTENT_TYPE;
@@ -50,7 +51,7 @@ impl Head {
         let is_json = headers.get(CONTENT_TYPE).is_some_and(|media_type| media_type == JSON);
         Self { status, headers, is_json }
     }
-    fn media_type(&self) -> Option<&str> {
+    pub(super) fn media_type(&self) -> Option<&str> {
         if self.is_json { Some(JSON) } else { self.headers.get(CONTENT_TYPE)?.to_str().ok() }
     }
 }
@@ -85,32 +86,38 @@ impl From<BodyError> for Failure {
 pub(super) struct ExpectedResponses {
     pub(super) responses: &'static [ResponseSpec],
     pub(super) problems: &'static [ResponseSpec],
+    /// Set for a tolerant client, which needs the types to find the closest response.
+    pub(super) tolerated: Option<&'static ResponseTypes>,
 }
 
 /// The index of a documented response.
 #[derive(Clone, Copy)]
-struct Candidate {
-    side: Side,
-    variant: usize,
-    spec: &'static ResponseSpec,
+pub(super) struct Candidate {
+    pub(super) side: Side,
+    pub(super) variant: usize,
+    pub(super) spec: &'static ResponseSpec,
     /// Greater for `404` than for `4XX` and `default`.
-    fit: u8,
+    pub(super) fit: u8,
 }
 
 impl Candidate {
     /// The most specific responses come first, and among those the coded ones.
-    fn rank(&self) -> impl Ord + use<> {
+    pub(super) fn rank(&self) -> impl Ord + use<> {
         (Reverse(self.fit), self.spec.code.is_none())
     }
 }
 
 impl ExpectedResponses {
+    pub(super) fn of<R: Response + Read, E: Response + Read>(mode: Mode) -> Self {
+        let types: &'static ResponseTypes = const { &ResponseTypes::of::<R, E>() };
+        Self { responses: R::SPECS, problems: E::SPECS, tolerated: mode.is_tolerant().then_some(types) }
+    }
     /// Whether any problem allows a retry.
     pub(super) fn may_be_retried(self) -> bool {
         self.problems.iter().any(|problem| problem.retry.is_some())
     }
     /// The responses that cover a status, in the order of the contract.
-    fn covering(self, status: u16) -> impl Iterator<Item = Candidate> {
+    pub(super) fn covering(self, status: u16) -> impl Iterator<Item = Candidate> {
         let side = move |side, list: &'static [ResponseSpec]| {
             let candidate = move |(variant, spec): (usize, &'static ResponseSpec)| Candidate {
                 side,
@@ -154,7 +161,7 @@ pub(super) fn arrived(response: http::Response<Body>, expected: ExpectedResponse
     let is_streamed = |(first, media): &(Candidate, usize)| {
         first.spec.media().get(*media).is_some_and(|media| media.format.is_streamed())
     };
-    let Some((candidate, media)) = settled.filter(is_streamed) else {
+    let Some((candidate, media)) = settled.or_else(|| expected.closest_by_media_type(&head)).filter(is_streamed) else {
         return Arrived::Awaited(Awaited { head, expected, settled }, body);
     };
     let received = Received::streamed(body, head.media_type());
@@ -164,7 +171,14 @@ pub(super) fn arrived(response: http::Response<Body>, expected: ExpectedResponse
 impl Awaited {
     /// Completes the match with the body.
     pub(super) fn with(self, body: Bytes) -> Result<Incoming, Failure> {
-        let Some((candidate, media)) = self.settled.or_else(|| self.chosen(&body)) else {
+        let mut found = self.settled.or_else(|| self.chosen(&body));
+        if let Some(types) = self.expected.tolerated
+            && found.is_none_or(|(candidate, _)| candidate.spec.statuses == Statuses::Default)
+        {
+            found =
+                Unlisted { head: &self.head, body: &body, expected: self.expected, types, default: found }.closest();
+        }
+        let Some((candidate, media)) = found else {
             let Head { status, headers, .. } = self.head;
             return Err(Failure::Undocumented(Box::new(UndocumentedResponse { status, headers, body })));
         };
@@ -184,7 +198,12 @@ impl Awaited {
         let media_type = self.head.media_type();
         // the body is only parsed here if a code has to be found in it; decoding then judges a byte order mark
         let coded = candidates.iter().any(|candidate| candidate.spec.code.is_some());
-        let tape = if coded && media_type.is_none_or(is_json) { Mode::Tolerant.tape(body).ok() } else { None };
+        let is_tolerant = self.expected.tolerated.is_some();
+        let accepts = |candidate: &Candidate| choose_lenient(media_type, candidate.spec.media()).is_some();
+        let has_code = coded && (media_type.is_none_or(is_json) || is_tolerant && !candidates.iter().any(accepts));
+        let repaired = if has_code && is_tolerant { Mode::Tolerant.repaired(body) } else { None };
+        let json: &[u8] = repaired.as_deref().unwrap_or(body.as_ref());
+        let tape = if has_code { Mode::Tolerant.tape(json).ok() } else { None };
         let code = |name: &str| {
             tape.as_ref().and_then(|tape| Value::root(tape).get(name)).and_then(crate::message::plain_text)
         };
@@ -203,10 +222,15 @@ impl Awaited {
 }
 
 fn incoming(candidate: Candidate, head: Head, media: usize, received: Received, body: Bytes) -> Incoming {
+    let message = message(candidate, &head, media, received);
+    Incoming { side: candidate.side, spec: candidate.spec, head, message, body }
+}
+
+#[inline]
+pub(super) fn message(candidate: Candidate, head: &Head, media: usize, received: Received) -> Message {
     let sources = Sources { path: &[], query: "", headers: &head.headers };
     let fields = Fields::read(candidate.spec.fields, &sources);
-    let message = Message { status: head.status.as_u16(), variant: candidate.variant, fields, media, received };
-    Incoming { side: candidate.side, spec: candidate.spec, head, message, body }
+    Message { status: head.status.as_u16(), variant: candidate.variant, fields, media, received }
 }
 
 fn undecoded(head: Head, sentences: Vec<String>, error: Option<crate::DecodeError>, body: Bytes) -> Failure {

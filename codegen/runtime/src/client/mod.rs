@@ -1,6 +1,7 @@
 //! The client: building requests, sending them, and decoding responses.
 
 mod call_future;
+mod closest;
 mod credential;
 mod detailed;
 mod error;
@@ -159,7 +160,7 @@ impl Client {
             draft.faults = validation::violations(Q::SPEC, &draft, Q::check);
         }
         let client = Q::SERVER.map_or(self, |url| self.routed_to(url));
-        CallFuture::new(client.prepare(Q::SPEC, draft, ExpectedResponses { responses: R::SPECS, problems: E::SPECS }))
+        CallFuture::new(client.prepare(Q::SPEC, draft, ExpectedResponses::of::<R, E>(self.mode())))
     }
 
     fn prepare(&self, spec: &'static RequestSpec, draft: Draft, expected: ExpectedResponses) -> UnsentCall<'_> {

@@ -39,6 +39,8 @@ macro_rules! responses {
                     $($crate::__rule!(required $type; $place $(($($at)*))? $(.$how($($arg)*))*),)?
                 ])
             ),*];
+            const FIELD_TYPES: &'static [&'static [&'static str]] =
+                &[$(&[$($(stringify!($field_type),)*)? $(stringify!($type),)?]),*];
         }
         // Clients need this only for a `TestDouble`. With `inline`, no machine code is generated unless it is used.
         impl $crate::message::Write for $name {

@@ -173,6 +173,8 @@ pub trait Request {
 pub trait Response {
     /// The descriptions of the responses, in the order of the variants.
     const SPECS: &'static [ResponseSpec];
+    /// For each successful response, the Rust types of its [fields](ResponseSpec::fields), as they are written.
+    const FIELD_TYPES: &'static [&'static [&'static str]] = &[];
 }
 
 /// The error enum of an operation.

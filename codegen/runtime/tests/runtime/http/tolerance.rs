@@ -5,7 +5,9 @@ use super::operations::*;
 use super::shop::{Shop, next};
 use super::types::Pet;
 use counterpart::client::{CallError, ClientOptions, Tolerance, Transport, TransportFuture};
+use counterpart::message::{Read, Response};
 use counterpart::{Body, decode_tolerantly};
+use std::fmt::Debug;
 
 const ADVICE: &str = "`counterpart generate --tolerant`";
 
@@ -174,4 +176,146 @@ async fn errors_have_the_status_of_their_response() {
         }
     }
     assert_eq!(CallError::<OddError>::InvalidRequest(Vec::new()).status(), None);
+}
+
+counterpart::object! {
+    pub struct Run, open {
+        pub id: i64 = required "id" i64(0, 9),
+    }
+}
+counterpart::object! {
+    pub struct Trouble, open {
+        pub error: String = required "error" string,
+    }
+}
+counterpart::responses! {
+    pub enum OneBody {
+        200 Ok(Run) = json("application/json") => value,
+        304 NotModified,
+    }
+}
+counterpart::responses! {
+    pub enum EqualBodies {
+        201 Created {
+            location: String = header("Location") => required string,
+            body: Run = json("application/json") => required value,
+        },
+        202 Accepted(Run) = json("application/json") => value,
+        204 NoContent,
+    }
+}
+counterpart::responses! {
+    pub enum DifferentBodies {
+        200 Ok(Run) = json("application/json") => value,
+        202 Accepted(counterpart::JsonObject) = json("application/json") => value,
+    }
+}
+counterpart::responses! {
+    pub enum NoBody {
+        204 NoContent,
+    }
+}
+counterpart::problems! {
+    pub enum RunError {
+        404 NotFound(Trouble) = json("application/json") => value,
+    }
+}
+counterpart::problems! {
+    pub enum AnyError {
+        "default" Other {
+            status: u16 = status,
+            body: Trouble = json("application/json") => required value,
+        },
+    }
+}
+
+const JSON: &[(&str, &str)] = &[("content-type", "application/json")];
+const TEXT: &[(&str, &str)] = &[("content-type", "text/plain; charset=utf-8")];
+const RUN: &str = r#"{"id":1}"#;
+const TROUBLE: &str = r#"{"error":"a"}"#;
+
+/// The variants that a strict and a tolerant client return.
+async fn variants<R, E>(status: u16, headers: &'static [(&'static str, &'static str)], body: &'static str) -> String
+where
+    R: Response + Read + Debug,
+    E: Response + Read + Debug,
+{
+    let reply = Reply { status, headers, body };
+    let mut names = Vec::new();
+    for client in [Client::new(reply), tolerant(reply)] {
+        let shown = match client.0.call::<_, R, E>(&HeadersRequest { length: None }).await {
+            Ok(response) => format!("{response:?}"),
+            Err(CallError::Problem(problem)) => format!("{problem:?}"),
+            Err(CallError::Undocumented(_)) => "undocumented".to_owned(),
+            Err(_) => "invalid".to_owned(),
+        };
+        names.extend(shown.split(['(', ' ']).next().map(str::to_owned));
+    }
+    names.join(", ")
+}
+
+#[tokio::test]
+async fn an_unlisted_success_is_the_documented_one_that_holds_it() {
+    for (status, headers, body, expected) in [
+        (201, JSON, RUN, "undocumented, Ok"),
+        (201, TEXT, r#"{"id":10,"id":10}"#, "undocumented, Ok"),
+        (202, JSON, TROUBLE, "undocumented, undocumented"),
+        (204, JSON, "", "undocumented, undocumented"),
+        (206, JSON, RUN, "undocumented, undocumented"),
+        (207, JSON, RUN, "undocumented, undocumented"),
+        (302, JSON, RUN, "undocumented, undocumented"),
+        (409, JSON, RUN, "undocumented, undocumented"),
+    ] {
+        assert_eq!(variants::<OneBody, RunError>(status, headers, body).await, expected, "{status} {body}");
+    }
+    assert_eq!(variants::<NoBody, RunError>(200, JSON, RUN).await, "undocumented, NoContent");
+}
+
+#[tokio::test]
+async fn of_several_successes_only_one_body_type_may_fit() {
+    assert_eq!(variants::<EqualBodies, RunError>(200, &[("location", "/1")], RUN).await, "undocumented, Created");
+    assert_eq!(variants::<EqualBodies, RunError>(200, JSON, RUN).await, "undocumented, Accepted");
+    assert_eq!(variants::<EqualBodies, RunError>(200, JSON, "").await, "undocumented, NoContent");
+    assert_eq!(variants::<EqualBodies, RunError>(200, JSON, TROUBLE).await, "undocumented, undocumented");
+    assert_eq!(variants::<DifferentBodies, RunError>(201, JSON, RUN).await, "undocumented, undocumented");
+}
+
+#[tokio::test]
+async fn default_keeps_the_unlisted_successes_that_are_valid_for_it() {
+    assert_eq!(variants::<OneBody, AnyError>(201, JSON, RUN).await, "invalid, Ok");
+    assert_eq!(variants::<NoBody, AnyError>(200, &[], "").await, "invalid, NoContent");
+    assert_eq!(variants::<OneBody, AnyError>(201, JSON, r#"{"id":1,"error":"a"}"#).await, "Other, Other");
+    assert_eq!(variants::<NoBody, AnyError>(200, JSON, TROUBLE).await, "Other, Other");
+}
+
+#[tokio::test]
+async fn json_may_have_another_media_type() {
+    assert_eq!(variants::<OneBody, RunError>(200, TEXT, RUN).await, "undocumented, Ok");
+    assert_eq!(variants::<OneBody, RunError>(404, TEXT, TROUBLE).await, "undocumented, NotFound");
+    assert_eq!(variants::<OneBody, RunError>(404, TEXT, "404 page not found").await, "undocumented, undocumented");
+    assert_eq!(variants::<OneBody, AnyError>(500, TEXT, TROUBLE).await, "undocumented, Other");
+    assert_eq!(variants::<OneBody, AnyError>(200, TEXT, TROUBLE).await, "undocumented, undocumented");
+
+    let body = r#"{"code":"internal","detail":"hot \ud83d"}"#;
+    assert_eq!(variants::<OneBody, FailError>(500, TEXT, body).await, "undocumented, Internal");
+}
+
+#[tokio::test]
+async fn a_stream_with_an_unlisted_status_is_not_collected() {
+    let reply = Reply { status: 201, headers: &[("x-color", "black"), ("content-type", "image/gif")], body: "GIF89a" };
+    let mut options = ClientOptions::default();
+    options.body_limit = 1;
+    let client = tolerant(reply).with_options(options);
+    let response = client.0.call::<_, Download, RunError>(&HeadersRequest { length: None }).await;
+    let Download::Ok { body, .. } = response.unwrap();
+    assert_eq!(body.bytes(6).await.unwrap(), "GIF89a");
+}
+
+#[tokio::test]
+async fn the_advice_covers_repairs() {
+    let reply = Reply { status: 200, headers: JSON, body: r#"{"id":1,"note":"hot \ud83d"}"# };
+    let client = Client::new(reply);
+    let error = client.0.call::<_, OneBody, RunError>(&HeadersRequest { length: None }).await.unwrap_err();
+    assert!(error.to_string().contains("unpaired surrogate") && error.to_string().contains(ADVICE), "{error}");
+    assert_eq!(variants::<OneBody, RunError>(200, JSON, reply.body).await, "invalid, Ok");
 }

@@ -48,7 +48,7 @@ pub(crate) enum Mode {
     /// Of several matching schemas of `oneOf`, the one that declares most of the value is used. Clients read responses
     /// this way, since a server cannot help it if a value happens to match two schemas.
     ///
-    /// Values that an open enumeration does not list are accepted, too.
+    /// Values that an open enumeration or union does not list are accepted, too.
     Lenient,
     /// Like `Lenient`, and with [tolerance](crate::tolerance).
     Tolerant,
@@ -65,7 +65,7 @@ impl Mode {
 
     pub(crate) fn tape(self, bytes: &[u8]) -> Result<Tape<'_>, SyntaxError> {
         let unmarked = if self.is_tolerant() { bytes.strip_prefix("\u{feff}".as_bytes()) } else { None };
-        Tape::new(unmarked.unwrap_or(bytes)).inspect(|tape| tape.mode.set(self))
+        Tape::new(unmarked.unwrap_or(bytes)).inspect(|tape| tape.begin_in(self))
     }
 
     pub(crate) fn read<T>(self, bytes: &[u8], read: fn(Value<'_>) -> Option<T>) -> Result<T, DecodeError> {

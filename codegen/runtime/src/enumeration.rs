@@ -71,8 +71,8 @@ impl Value<'_> {
         }
         self.constraint(&error_text::enumeration(names.iter().copied()))
     }
-    /// Whether the value may be one that its enumeration does not list.
-    fn accepts_unlisted(self) -> bool {
+    /// Whether the value may be one that its enumeration or union does not list.
+    pub(crate) fn accepts_unlisted(self) -> bool {
         let listing = &self.tape.listing;
         if listing.get() == Listing::Required {
             listing.set(Listing::Missed);

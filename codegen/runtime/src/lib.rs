@@ -171,7 +171,7 @@ pub mod __private {
     pub use crate::named_event::{EventKind, NamedEvent, decode_event, encode_event};
     pub use crate::private::*;
     pub use crate::tape::Tape;
-    pub use crate::union::{ReadVariant, SchemaId, UnionRule, Variants};
+    pub use crate::union::{OpenUnion, ReadVariant, SchemaId, UnionRule, Variants};
 }
 
 #[cfg(any(feature = "client", feature = "server"))]

@@ -144,8 +144,8 @@ fn declare(definition: &Definition, enums: Enums, scope: &mut Scope<'_>) -> Opti
         Shape::Object(object) => object::declare_object(definition, object, scope),
         Shape::Enum(set) => enumeration::declare_enum(definition, set, enums),
         Shape::Untagged(union) if union.is_of_events() => events::declare_events(definition, union, enums, scope),
-        Shape::Tagged(union) => union::declare_tagged_union(definition, union, scope),
-        Shape::Untagged(union) => union::declare_untagged_union(definition, union, scope),
+        Shape::Tagged(union) => union::declare_tagged_union(definition, union, enums, scope),
+        Shape::Untagged(union) => union::declare_untagged_union(definition, union, enums, scope),
         Shape::Alias(_) if is_alias(definition) => return None,
         Shape::Newtype(ty) | Shape::Alias(ty) => newtype::declare_newtype(definition, ty, scope),
     })

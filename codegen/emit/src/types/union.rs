@@ -1,11 +1,11 @@
 //! Unions, with or without a discriminator.
 
-use counterpart_model::{Definition, Selector, TaggedUnion, UnionRule, UntaggedUnion};
+use counterpart_model::{Definition, Selector, TaggedUnion, UnionRule, UnionVariant, UntaggedUnion};
 
 use super::{assertion, definition_docs};
 use crate::arrange::{Discriminator, discriminator_of};
 use crate::decoding::decode_value;
-use crate::options::Interface;
+use crate::options::{Enums, Interface};
 use crate::own::Declared;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::docs::Paragraphs;
@@ -13,8 +13,14 @@ use crate::print::literal::{list, string};
 use crate::scope::Scope;
 
 /// Declares a union whose variant is chosen by the value of one property.
-pub(crate) fn declare_tagged_union(definition: &Definition, union: &TaggedUnion, scope: &mut Scope<'_>) -> Declaration {
+pub(crate) fn declare_tagged_union(
+    definition: &Definition,
+    union: &TaggedUnion,
+    enums: Enums,
+    scope: &mut Scope<'_>,
+) -> Declaration {
     let rules = assertion::rules(&definition.assertions, scope);
+    let open = open_clause(definition, &union.variants, enums, scope.interface);
     let entries = union.variants.iter().map(|variant| {
         let tags: Vec<String> = variant.tags.iter().map(|tag| string(tag)).collect();
         let left = format!("{}({})", variant.rust, scope.ty(&variant.ty));
@@ -30,7 +36,7 @@ pub(crate) fn declare_tagged_union(definition: &Definition, union: &TaggedUnion,
     Declaration {
         keyword: "tagged_union",
         docs: definition_docs(definition),
-        head: format!("pub enum {} by {}", definition.name.rust, string(&union.tag)),
+        head: format!("pub enum {} by {}{open}", definition.name.rust, string(&union.tag)),
         rules,
         entries: Some(entries),
         ..Declaration::default()
@@ -41,6 +47,7 @@ pub(crate) fn declare_tagged_union(definition: &Definition, union: &TaggedUnion,
 pub(crate) fn declare_untagged_union(
     definition: &Definition,
     union: &UntaggedUnion,
+    enums: Enums,
     scope: &mut Scope<'_>,
 ) -> Declaration {
     let rules = assertion::rules(&definition.assertions, scope);
@@ -51,10 +58,11 @@ pub(crate) fn declare_untagged_union(
     let clause = match &union.selector {
         Some(selector) => format!(" by({})", selector_literal(selector, union)),
         None if scope.interface >= Interface::V2 && scope.contract.types.has_overlapping_variants(union) => {
-            format!(" or {}", name_for_several(union))
+            format!(" or {}", free_name("Several", "Schemas", &union.variants))
         }
         None => String::new(),
     };
+    let open = open_clause(definition, &union.variants, enums, scope.interface);
     let entries = union.variants.iter().map(|variant| {
         let left = format!("{}({})", variant.rust, Declared::new(&variant.ty, scope));
         Entry::new(Paragraphs::of(&variant.docs), left, decode_value(&variant.ty, scope).declared())
@@ -63,7 +71,7 @@ pub(crate) fn declare_untagged_union(
     Declaration {
         keyword: "untagged_union",
         docs: definition_docs(definition),
-        head: format!("pub enum {} {rule}{clause}", definition.name.rust),
+        head: format!("pub enum {} {rule}{clause}{open}", definition.name.rust),
         rules,
         entries: Some(entries),
         ..Declaration::default()
@@ -77,11 +85,17 @@ fn selector_literal(selector: &Selector, union: &UntaggedUnion) -> String {
     format!("counterpart::Selector::{constructor}({}, {values})", string(&selector.property))
 }
 
-/// The name of the variant for values that need several of the others.
-fn name_for_several(union: &UntaggedUnion) -> String {
-    let mut name = "Several".to_owned();
-    while union.variants.iter().any(|variant| variant.rust == name) {
-        name.push_str("Schemas");
+/// ` else Unrecognized`, if the union keeps values of variants that are not listed.
+fn open_clause(definition: &Definition, variants: &[UnionVariant], enums: Enums, interface: Interface) -> String {
+    let is_open = interface >= Interface::V3 && enums == Enums::Open && definition.direction.response;
+    if is_open { format!(" else {}", free_name("Unrecognized", "Value", variants)) } else { String::new() }
+}
+
+/// The name of an added variant. It gets the suffix as long as a variant of the contract has it.
+fn free_name(name: &str, suffix: &str, variants: &[UnionVariant]) -> String {
+    let mut name = name.to_owned();
+    while variants.iter().any(|variant| variant.rust == name) {
+        name.push_str(suffix);
     }
     name
 }

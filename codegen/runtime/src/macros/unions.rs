@@ -12,6 +12,8 @@
 /// Further accepted values follow: `= "value" | "old value"`.
 /// For an object without the property, the variants that do not require it are tried.
 ///
+/// With `by "kind" else Unrecognized`, responses may have other values, and a further variant keeps their JSON.
+///
 /// ```
 /// # counterpart::object! { pub struct Git, closed, pins("kind" = "git") { pub url: String = required "url" string, } }
 /// # counterpart::object! { pub struct Archive, closed { pub size: u64 = required "size" u64(0, 100), } }
@@ -30,18 +32,30 @@
 /// ```
 #[macro_export]
 macro_rules! tagged_union {
-    ($(#[$meta:meta])* pub enum $name:ident by $tag:literal $(where [$($rule:tt)*])? {
+    ($(#[$meta:meta])* pub enum $name:ident by $tag:literal $(else $other:ident)? $(where [$($rule:tt)*])? {
         $($(#[$doc:meta])* $variant:ident($type:ty) $how:tt $wire:literal $(| $alias:literal)*,)*
     }) => {
         $(#[$meta])*
         #[derive(Clone)]
-        pub enum $name { $($(#[$doc])* $variant($type),)* }
+        pub enum $name {
+            $($(#[$doc])* $variant($type),)*
+            $(
+                /// A variant that the contract does not list, with its discriminator.
+                $other($crate::Json),
+            )?
+        }
         impl $crate::Decode for $name {
             fn decode(value: $crate::Value<'_>) -> Option<Self> {
                 let _level = value.descend()?;
-                let read = match value.tag_if($tag)?.as_deref() {
+                let known: &[&str] = &[$($wire $(, $alias)*),*];
+                let tag = value.tag_if($tag)?;
+                $(let _reading = match value.open_tag(tag.as_deref(), known) {
+                    ::std::ops::ControlFlow::Continue(reading) => reading,
+                    ::std::ops::ControlFlow::Break(json) => return json.map(Self::$other),
+                };)?
+                let read = match tag.as_deref() {
                     $(Some($wire $(| $alias)*) => $crate::__read_variant!($how value $tag).map(Self::$variant),)*
-                    Some(_) => value.unknown_tag($tag, &[$($wire $(, $alias)*),*]),
+                    Some(_) => value.unknown_tag($tag, known),
                     None => {
                         static __ANCHOR: u8 = 0;
                         let variants: &[$crate::__private::ReadVariant<'_, Self>] =
@@ -55,7 +69,10 @@ macro_rules! tagged_union {
         }
         impl $crate::Encode for $name {
             fn encode(&self, w: &mut $crate::Writer) {
-                match self { $(Self::$variant(inner) => $crate::__write_variant_value!($how w $tag [$wire $(, $alias)*] inner),)* }
+                match self {
+                    $(Self::$variant(inner) => $crate::__write_variant_value!($how w $tag [$wire $(, $alias)*] inner),)*
+                    $(Self::$other(json) => w.unrecognized(json, Some($tag)),)?
+                }
             }
         }
         $crate::__plain!($name);
@@ -115,6 +132,8 @@ macro_rules! __write_variant_value {
 /// - `by(selector)`: a property of the variants selects one of them.
 /// - `or Several`, after `any_of`: a further variant holds a list of the others if none declares all properties of a value.
 ///
+/// After them, `else Unrecognized` adds a variant that keeps the JSON of other values in responses.
+///
 /// ```
 /// counterpart::untagged_union! {
 ///     /// An identifier.
@@ -130,7 +149,7 @@ macro_rules! __write_variant_value {
 /// ```
 #[macro_export]
 macro_rules! untagged_union {
-    ($(#[$meta:meta])* pub enum $name:ident $how:ident $(by($selector:expr $(,)?))? $(or $several:ident)? $(where [$($rule:tt)*])? {
+    ($(#[$meta:meta])* pub enum $name:ident $how:ident $(by($selector:expr $(,)?))? $(or $several:ident)? $(else $other:ident)? $(where [$($rule:tt)*])? {
         $($(#[$doc:meta])* $variant:ident($type:ty $(as $view:ty)?) = $read:ident $(($($arg:expr),* $(,)?))?,)*
     }) => {
         $(#[$meta])*
@@ -141,6 +160,10 @@ macro_rules! untagged_union {
                 /// A value that satisfies several of the other variants, each of which holds a part of its properties.
                 $several(::std::vec::Vec<$name>),
             )?
+            $(
+                /// A value that is none of the variants that the contract lists.
+                $other($crate::Json),
+            )?
         }
         impl $crate::Decode for $name {
             fn decode(value: $crate::Value<'_>) -> Option<Self> {
@@ -149,7 +172,7 @@ macro_rules! untagged_union {
                 let rule = $crate::__union_rule!($how $(Self::$several)?);
                 let variants: &[$crate::__private::ReadVariant<'_, Self>] =
                     &[$(|v| v.$read($($($arg),*)?).map(Self::$variant),)*];
-                let read = $crate::__read_union!(value schema rule variants $($selector)?);
+                let read = $crate::__read_union!(value schema rule variants [$($selector)?] $(Self::$other)?);
                 $(let read = read.filter(|_| value.assert($crate::__rules!($($rule)*)));)?
                 read
             }
@@ -159,6 +182,7 @@ macro_rules! untagged_union {
                 match self {
                     $(Self::$variant(inner) => $crate::Encode::encode($(&<$view as $crate::own::View<_>>::view)?(inner), w),)*
                     $(Self::$several(all) => w.merged(all),)?
+                    $(Self::$other(json) => w.unrecognized(json, None),)?
                 }
             }
         }
@@ -183,10 +207,24 @@ macro_rules! __union_rule {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! __read_union {
-    ($value:ident $schema:ident $rule:ident $variants:ident) => {
+    ($value:ident $schema:ident $rule:ident $variants:ident []) => {
         $value.untagged($schema, $rule, $variants)
     };
-    ($value:ident $schema:ident $rule:ident $variants:ident $selector:expr) => {
+    ($value:ident $schema:ident $rule:ident $variants:ident [$selector:expr]) => {
         $value.selected_or($selector, $variants, || $value.untagged($schema, $rule, $variants))
+    };
+    ($value:ident $schema:ident $rule:ident $variants:ident [] $other:expr) => {
+        $value.open_union(
+            $schema,
+            $rule,
+            &$crate::__private::OpenUnion { selector: None, variants: $variants, unrecognized: $other },
+        )
+    };
+    ($value:ident $schema:ident $rule:ident $variants:ident [$selector:expr] $other:expr) => {
+        $value.open_union(
+            $schema,
+            $rule,
+            &$crate::__private::OpenUnion { selector: Some($selector), variants: $variants, unrecognized: $other },
+        )
     };
 }

@@ -267,7 +267,7 @@ impl Message {
             Ok(tape) => tape,
             Err(error) => return unreadable(error),
         };
-        let tape = self.fields.tape().inspect(|tape| tape.mode.set(mode));
+        let tape = self.fields.tape().inspect(|tape| tape.begin_in(mode));
         let mut reader = Reader {
             message: self,
             fields: FieldReader::new(&self.fields, tape.as_ref()),

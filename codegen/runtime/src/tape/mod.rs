@@ -68,7 +68,11 @@ pub struct Tape<'a> {
     pub(crate) probes: Probes,
     /// The discriminator that a union has read before it decodes a variant: the node of the object, and the name.
     pub(crate) set_aside: Cell<Option<(u32, &'static str)>>,
+    /// The node for which an open union is trying a variant.
+    pub(crate) tried: Cell<Option<u32>>,
     pub(crate) mode: Cell<Mode>,
+    /// True if the text is read tolerantly, even while `mode` is stricter for a part of it.
+    pub(crate) has_tolerance: Cell<bool>,
     pub(crate) listing: Cell<Listing>,
 }
 
@@ -108,9 +112,18 @@ impl<'a> Tape<'a> {
             tracker: Tracker::default(),
             probes: Probes::default(),
             set_aside: Cell::new(None),
+            tried: Cell::new(None),
             mode: Cell::new(Mode::Strict),
+            has_tolerance: Cell::new(false),
             listing: Cell::new(Listing::Optional),
         }
+    }
+
+    /// Sets the mode for the whole text.
+    #[inline]
+    pub(crate) fn begin_in(&self, mode: Mode) {
+        self.mode.set(mode);
+        self.has_tolerance.set(mode.is_tolerant());
     }
 
     #[inline]

@@ -93,7 +93,7 @@ impl<'t> Value<'t> {
             return None;
         }
         let matches = std::iter::once(&unlimited.first).chain(unlimited.further.as_deref().unwrap_or_default());
-        matches.map(|found| found.variant).find(|variant| self.try_variant(variants, *variant).is_none())
+        matches.map(|found| found.variant).find(|variant| !self.is_variant(variants, *variant))
     }
 
     fn only_match<T, V: Variants<'t, T> + ?Sized>(self, variants: &V) -> Result<(Choice, T), Mismatch> {
@@ -124,6 +124,11 @@ impl<'t> Value<'t> {
             }
         }
         best.map(|(first, value)| (self.completed(first, partial), value))
+    }
+
+    /// Returns true if the variant accepts the value. It leaves no trace.
+    pub(super) fn is_variant<T, V: Variants<'t, T> + ?Sized>(self, variants: &V, variant: usize) -> bool {
+        self.try_variant(variants, variant).is_some()
     }
 
     #[inline]

@@ -2,6 +2,7 @@
 
 use super::Variants;
 use super::choice::Mismatch;
+use super::probe::Verdicts;
 use crate::error_text;
 use crate::notes::List;
 use crate::value::Value;
@@ -14,6 +15,12 @@ impl<'t> Value<'t> {
     #[cold]
     #[inline(never)]
     pub(super) fn refuse<T, V: Variants<'t, T> + ?Sized>(self, mismatch: Mismatch, variants: &V) -> Option<T> {
+        if let (Mismatch::NoVariant, Some(unrecognized)) = (mismatch, variants.unrecognized()) {
+            let verdicts = Verdicts { count: variants.count(), accepts: &|index| variants.read(index, self).is_some() };
+            if self.is_of_new_variant(&verdicts) {
+                return self.unrecognized().map(unrecognized);
+            }
+        }
         let notes = &self.tape.notes;
         let read = |index| drop(variants.read(index, self));
         match mismatch {

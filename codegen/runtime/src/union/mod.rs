@@ -4,12 +4,14 @@ mod choice;
 mod dropped;
 mod memory;
 mod mismatch;
+mod open;
 mod probe;
 mod untagged;
 mod visit;
 
 pub(crate) use dropped::Tracker;
 pub(crate) use memory::Memory;
+pub use open::OpenUnion;
 pub(crate) use probe::Probes;
 pub use untagged::{UnionRule, Variants};
 pub use visit::SchemaId;
@@ -43,6 +45,15 @@ impl Selector {
     }
 }
 
+/// What a [`Selector`] tells about a value.
+#[derive(Clone, Copy)]
+enum Selection {
+    Variant(usize),
+    /// The property has a value that no variant allows.
+    Unknown,
+    Undecided,
+}
+
 impl<'t> Value<'t> {
     /// Decodes the variant that a property selects. If it selects none, `otherwise` decides.
     pub fn selected<T>(
@@ -61,14 +72,22 @@ impl<'t> Value<'t> {
         variants: &V,
         otherwise: impl FnOnce() -> Option<T>,
     ) -> Option<T> {
+        match self.selection(selector, variants.count()) {
+            Selection::Variant(index) => self.descend().and_then(|_level| variants.read(index, self)),
+            Selection::Unknown => self.unknown_tag(selector.property, &selector.values.concat()),
+            Selection::Undecided => otherwise(),
+        }
+    }
+    #[inline]
+    fn selection(self, selector: Selector, variants: usize) -> Selection {
         let found = (self.byte() == b'{').then(|| self.get(selector.property)).flatten();
-        let Some(found) = found.filter(|found| !found.is_null()) else { return otherwise() };
+        let Some(found) = found.filter(|found| !found.is_null()) else { return Selection::Undecided };
         let is_found =
             |text: &&str| if found.byte() == b'"' { self.tape.str(found.node) == *text } else { found.is_text(text) };
-        match selector.values.iter().take(variants.count()).position(|values| values.iter().any(is_found)) {
-            Some(index) => self.descend().and_then(|_level| variants.read(index, self)),
-            None if selector.is_closed => self.unknown_tag(selector.property, &selector.values.concat()),
-            None => otherwise(),
+        match selector.values.iter().take(variants).position(|values| values.iter().any(is_found)) {
+            Some(index) => Selection::Variant(index),
+            None if selector.is_closed => Selection::Unknown,
+            None => Selection::Undecided,
         }
     }
     /// Decodes a value as an attempt: violations are not recorded.

@@ -16,6 +16,8 @@ pub(super) enum Probe {
     #[default]
     Off,
     WithoutLimits,
+    /// The limits, and all faults inside a variant of an open union that a discriminator selects.
+    ByDiscriminators,
 }
 
 #[derive(Default)]

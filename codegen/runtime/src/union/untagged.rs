@@ -5,6 +5,7 @@ use super::choice::Choice;
 use super::memory::{Purpose, Verdict};
 use super::visit::SchemaId;
 use crate::error_text;
+use crate::json::Json;
 use crate::value::Value;
 
 /// Which of the matching variants hold a value.
@@ -32,6 +33,10 @@ pub trait Variants<'t, T> {
     fn count(&self) -> usize;
     /// Decodes a value as the variant with this index.
     fn read(&self, index: usize, value: Value<'t>) -> Option<T>;
+    /// The variant of an open union for values that are none of the others.
+    fn unrecognized(&self) -> Option<fn(Json) -> T> {
+        None
+    }
 }
 
 impl<'t, T> Variants<'t, T> for [ReadVariant<'t, T>] {

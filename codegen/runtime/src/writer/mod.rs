@@ -5,7 +5,7 @@ mod strings;
 use crate::json::Json;
 use crate::pin::Pin;
 use crate::tape::Tape;
-use crate::value::Value;
+use crate::value::{Kind, Value};
 use std::collections::BTreeMap;
 use std::fmt;
 
@@ -190,6 +190,22 @@ impl Writer {
     /// Writes a value that `Debug` output hides.
     pub fn hidden(&mut self, value: &(impl Encode + ?Sized)) {
         if self.redacts { self.raw("\"[redacted]\"") } else { value.encode(self) }
+    }
+    /// Writes the unrecognized variant of a union. No schema marks its secrets, so `Debug` output has only the names of
+    /// its properties, and the value of the discriminator.
+    #[doc(hidden)]
+    pub fn unrecognized(&mut self, json: &Json, discriminator: Option<&str>) {
+        if !self.redacts || json.kind() != Kind::Object {
+            return self.hidden(json);
+        }
+        // The discriminator of an enclosing union is among the properties.
+        self.first = None;
+        self.begin();
+        for (name, value) in json.members() {
+            self.name(&name);
+            if discriminator == Some(name.as_str()) { value.encode(self) } else { self.hidden(&value) }
+        }
+        self.end();
     }
     /// Writes a constant property.
     pub fn pinned(&mut self, name: &'static str, pin: impl Into<Pin>) {

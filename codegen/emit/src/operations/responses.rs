@@ -32,15 +32,32 @@ pub(super) fn declare_responses(operation: &Operation, scope: &mut Scope<'_>) ->
     }
 }
 
-/// `inner Ok(0: types::Pet);`, for the method `into_inner`. Its callers still compile when the response gains a header.
+/// `inner Ok(0: types::Pet) | Created(body);`, for the method `into_inner`. Its callers still compile when a response
+/// gains a header.
 fn inner_clause(operation: &Operation, scope: &mut Scope<'_>) -> Option<String> {
-    let ([only], Interface::V2 | Interface::V3) = (operation.responses.as_slice(), scope.interface) else {
+    let (first, others) = operation.responses.split_first()?;
+    // A crate that includes generated modules may have written the method itself where its interface lacked it.
+    let earliest = if others.is_empty() { Interface::V2 } else { Interface::V3 };
+    if scope.interface < earliest {
         return None;
+    }
+    let mut body_type = |response: &Response| {
+        let stem = format!("{}{}", operation.names.stem, response.rust);
+        Some(content::body(&response.media, response.choice.as_ref(), &stem, scope)?.ty?.ty)
     };
-    let stem = format!("{}{}", operation.names.stem, only.rust);
-    let body = content::body(&only.media, only.choice.as_ref(), &stem, scope)?.ty?;
-    let field = if matches!(only.status, Status::Exact(_)) && only.headers.is_empty() { "0" } else { "body" };
-    Some(format!("inner {}({field}: {});", only.rust, body.ty))
+    let ty = body_type(first)?;
+    let mut clause = format!("inner {}({}: {ty})", first.rust, body_field(first));
+    for other in others {
+        if body_type(other)? != ty {
+            return None;
+        }
+        clause.push_str(&format!(" | {}({})", other.rust, body_field(other)));
+    }
+    Some(clause + ";")
+}
+
+fn body_field(response: &Response) -> &'static str {
+    if matches!(response.status, Status::Exact(_)) && response.headers.is_empty() { "0" } else { "body" }
 }
 
 fn response(operation: &Operation, response: &Response, scope: &mut Scope<'_>) -> Entry {

@@ -2,7 +2,8 @@
 
 /// Declares an enum with a variant for each successful status.
 ///
-/// `inner` adds the method `into_inner`. It names the only variant and the field with its body: `inner Ok(0: Pet);`.
+/// `inner` adds the method `into_inner`. It names each variant and the field with its body, and the type once:
+/// `inner Ok(0: Pet) | Created(body);`.
 #[macro_export]
 macro_rules! responses {
     ($(#[$meta:meta])* pub enum $name:ident {
@@ -10,7 +11,7 @@ macro_rules! responses {
             $({ $($(#[$field_doc:meta])* $field:ident : $field_type:ty $(as $field_view:ty)? = $field_place:ident $(($($field_at:tt)*))?
                 $(.$field_how:ident($($field_arg:tt)*))* $(=> $presence:ident $($field_read:ident $(($($field_given:tt)*))?)?)?,)* })?
             $(($type:ty $(as $view:ty)?) = $place:ident $(($($at:tt)*))? $(.$how:ident($($arg:tt)*))* $(=> $read:ident $(($($given:tt)*))?)?)?,)*
-    } $(inner $only:ident($body:tt: $body_type:ty);)?) => {
+    } $(inner $first:ident($body:tt: $body_type:ty) $(| $further:ident($further_body:tt))*;)?) => {
         $(#[$meta])*
         pub enum $name {
             $($(#[$doc])* $variant $({ $($(#[$field_doc])* #[allow(missing_docs, reason = "the contract may say nothing")] $field: $field_type,)* })? $(($type))?,)*
@@ -26,10 +27,9 @@ macro_rules! responses {
             }
         }
         $(impl $name {
-            /// The body of the only successful response.
+            /// The body of the successful response.
             pub fn into_inner(self) -> $body_type {
-                let Self::$only { $body: inner, .. } = self;
-                inner
+                match self { Self::$first { $body: inner, .. } $(| Self::$further { $further_body: inner, .. })* => inner }
             }
         })?
         impl $crate::message::Response for $name {

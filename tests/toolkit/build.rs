@@ -14,4 +14,5 @@ fn main() {
     let studio = |name| Build::new("constructs/studio.yaml").name(name).interface(Interface::V3);
     studio("studio").compile();
     studio("listener").sides(Sides::Client).tolerant().compile();
+    Build::new("constructs/foundry.yaml").name("foundry").interface(Interface::V3).tolerant().compile();
 }

@@ -9,7 +9,7 @@ use counterpart_model::{Contract, Operation, SchemeId, Webhooks};
 
 use crate::client::print_configuration_methods;
 use crate::layout::Modules;
-use crate::options::{File, Layout, Options};
+use crate::options::{Enums, File, Interface, Layout, Options};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
@@ -32,6 +32,7 @@ pub(crate) fn webhook_files(api: &Modules<'_>, options: &Options, siblings: &[Fi
             name: "receiver",
             lead: "Receiver of webhooks and callbacks: traits to implement, and a router that calls them.".to_owned(),
             next_to: options.sides.server().then_some(api),
+            leniency: leniency(api, options.enums),
         };
         files.extend(server::module_files(contract, &modules, &module));
         files.extend(surface::surface_files(contract, &modules));
@@ -39,6 +40,16 @@ pub(crate) fn webhook_files(api: &Modules<'_>, options: &Options, siblings: &[Fi
     files.iter_mut().for_each(|file| file.path.insert_str(0, "webhooks/"));
     files.push(root_file(api, options, siblings));
     files
+}
+
+/// A receiver belongs to a caller of the API, so it accepts what the client of the same crate does.
+fn leniency(api: &Modules<'_>, enums: Enums) -> &'static str {
+    let is_v3 = api.interface >= Interface::V3;
+    match enums {
+        _ if is_v3 && api.is_tolerant => ".read_as_tolerant_client()",
+        Enums::Open if is_v3 => ".read_as_client()",
+        Enums::Open | Enums::Closed => "",
+    }
 }
 
 /// The contract whose operations are the webhooks, with only the security schemes that they name.

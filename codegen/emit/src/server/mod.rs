@@ -71,13 +71,15 @@ pub(crate) struct ServerModule<'m> {
     pub lead: String,
     /// The modules of another server in the same crate.
     pub next_to: Option<&'m Modules<'m>>,
+    /// The call that makes its service accept more than the contract does, or nothing: `.read_as_client()`.
+    pub leniency: &'static str,
 }
 
 /// `server.rs`, and a file for each service if there are many operations.
 pub(crate) fn server_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
     let name = &contract.name.wire;
     let lead = format!("Server of the contract `{name}`: traits to implement, and a router that calls them.");
-    module_files(contract, modules, &ServerModule { name: "server", lead, next_to: None })
+    module_files(contract, modules, &ServerModule { name: "server", lead, next_to: None, leniency: "" })
 }
 
 pub(crate) fn module_files(contract: &Contract, modules: &Modules<'_>, module: &ServerModule<'_>) -> Vec<File> {
@@ -94,7 +96,7 @@ pub(crate) fn module_files(contract: &Contract, modules: &Modules<'_>, module: &
     } else {
         service::print_trait(modules, 0, &modules.root(1), &mut scope, &mut sheet);
     }
-    router::print_router(contract, modules, &mut scope, &mut sheet);
+    router::print_router(modules, module.leniency, &mut scope, &mut sheet);
     print_problem_bodies(modules, module.next_to, &mut scope, &mut sheet);
     files.iter_mut().for_each(|file| file.path = format!("{}/{}", module.name, file.path));
     let root = File { path: format!("{}.rs", module.name), text: scope.file_text(&docs, sheet) };

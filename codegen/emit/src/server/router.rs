@@ -20,7 +20,8 @@ struct Field {
 }
 
 /// Prints the traits of policies, the router, and its implementation of the runtime's `Handler`.
-pub(super) fn print_router(contract: &Contract, modules: &Modules<'_>, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+pub(super) fn print_router(modules: &Modules<'_>, leniency: &str, scope: &mut Scope<'_>, sheet: &mut Sheet) {
+    let contract = modules.contract;
     let needs = Needs::new(contract);
     if needs.authenticator {
         credentials::print_credentials(contract, scope, sheet);
@@ -51,7 +52,7 @@ pub(super) fn print_router(contract: &Contract, modules: &Modules<'_>, scope: &m
     // Authenticators that were written for earlier interfaces check scopes themselves, if at all.
     let has_scopes = contract.operations.iter().any(|operation| operation.security.has_scopes());
     let scopes = if has_scopes && modules.interface >= Interface::V2 { ".require_scopes()" } else { "" };
-    sheet.line(format!("{service}::new(&SURFACE, self){scopes}"));
+    sheet.line(format!("{service}::new(&SURFACE, self){scopes}{leniency}"));
     sheet.close("}");
     sheet.close("}");
     print_shared(&router, &fields, sheet);

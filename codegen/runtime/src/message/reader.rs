@@ -241,7 +241,8 @@ impl Message {
         self.visit_in(if self.status == 0 { Mode::Strict } else { Mode::Lenient }, visit)
     }
 
-    fn visit_in(&self, mode: Mode, visit: &mut dyn FnMut(&mut Reader<'_>)) -> Faults {
+    /// Like [`visit`](Self::visit), in a given mode.
+    pub(crate) fn visit_in(&self, mode: Mode, visit: &mut dyn FnMut(&mut Reader<'_>)) -> Faults {
         if mode.is_tolerant() {
             self.visit_tolerantly(mode, visit)
         } else {

@@ -25,7 +25,7 @@ pub(super) fn check_content(
     if is_missing && phases.contains(&Phase::Unreadable) {
         return Some(Rejection::unreadable(error_text::REQUIRED));
     }
-    let faults = message.visit(read);
+    let faults = message.visit_in(context.mode, read);
     if faults.is_empty() && operation.reject.is_empty() {
         return None;
     }

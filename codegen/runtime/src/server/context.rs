@@ -6,6 +6,7 @@ use super::policy::{Canonical, GateId};
 use super::request_id::RequestId;
 use super::surface::Operation;
 use crate::body_watch::Watch;
+use crate::decode::Mode;
 use crate::message::Place;
 use crate::message::fields::Fields;
 use crate::message::percent::{Plus, decode};
@@ -25,6 +26,7 @@ pub struct Context {
     pub(super) request_id: RequestId,
     pub(super) deadline: Option<Instant>,
     pub(super) checks_responses: bool,
+    pub(super) mode: Mode,
     /// Set if the handler reads the body, or parts of it.
     pub(super) body_watch: OnceLock<Arc<Watch>>,
 }

@@ -242,7 +242,7 @@ impl<'a> Pipeline<'a> {
         }
         let operation = self.context.operation();
         let content = std::mem::replace(&mut self.message.received, Received::Absent);
-        let faults = self.message.visit(&mut |reader| (operation.precheck)(reader));
+        let faults = self.message.visit_in(self.context.mode, &mut |reader| (operation.precheck)(reader));
         self.message.received = content;
         check_parameters(operation, &faults).map_or(Ok(()), Err)
     }

@@ -97,10 +97,22 @@ impl Receiver {
         }
         let path = match &self.choice {
             Choice::One(path) => Some(*path),
-            Choice::Selected(name) => inspect(parts, body, &**name).await?.and_then(|name| self.path_of(&name)),
+            Choice::Selected(name) => {
+                self.selected_name(parts, body, &**name).await?.and_then(|name| self.path_of(&name))
+            }
         };
         let unknown = || Rejection::service(ServiceError::PathNotFound, response_text::UNKNOWN_WEBHOOK);
         path.map(SelectedPath).ok_or_else(unknown)
+    }
+
+    /// The name may be a property of a body that only a tolerant service can parse.
+    async fn selected_name(&self, parts: &Parts, body: &[u8], select: &Selector) -> Result<Option<String>, Rejection> {
+        let name = inspect(parts, body, select).await?;
+        let repaired = if name.is_none() { self.service.inner.mode.repaired(body) } else { None };
+        match repaired {
+            Some(repaired) => inspect(parts, &repaired, select).await,
+            None => Ok(name),
+        }
     }
 
     fn webhooks(&self) -> std::slice::Iter<'static, Operation> {

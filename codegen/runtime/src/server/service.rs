@@ -19,6 +19,7 @@ use super::response_stream::prepare_stream;
 use super::response_text;
 use super::route::{Found, Routes};
 use super::surface::{Operation, ServiceError, Surface};
+use crate::decode::Mode;
 use crate::message::RequestSpec;
 use crate::message::draft::correct_length;
 use crate::propagation::{self, IncomingRequest};
@@ -43,6 +44,8 @@ pub(super) struct Inner {
     plans: Vec<Arc<Plan>>,
     pub(super) handler: Arc<dyn Handler>,
     pub(super) options: Options,
+    /// Only receivers of webhooks are not strict.
+    pub(super) mode: Mode,
     /// True if a caller whose scopes are not stated has none.
     pub(super) requires_scopes: bool,
     /// Set once the log has explained a 403 for such a caller.
@@ -77,6 +80,7 @@ impl Service {
             plans,
             handler,
             options,
+            mode: Mode::Strict,
             requires_scopes,
             has_explained_scopes,
             layers,
@@ -91,6 +95,19 @@ impl Service {
     #[must_use]
     pub fn require_scopes(self) -> Self {
         self.change(|inner| inner.requires_scopes = true)
+    }
+    /// Reads requests as a client reads responses, so open enumerations and unions keep what they do not list. Generated
+    /// receivers of webhooks call this, because their owner cannot change the sender.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn read_as_client(self) -> Self {
+        self.change(|inner| inner.mode = Mode::Lenient)
+    }
+    /// Like [`read_as_client`](Self::read_as_client), for a tolerant client.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn read_as_tolerant_client(self) -> Self {
+        self.change(|inner| inner.mode = Mode::Tolerant)
     }
     /// Replaces the default options.
     #[must_use]
@@ -217,10 +234,18 @@ impl Service {
             Ok(Target { plan, captures, .. }) => {
                 let plan = plan.clone();
                 let deadline = inner.options.deadline.map(|duration| Instant::now() + duration);
-                let checks_responses = inner.options.checks_responses;
+                let (checks_responses, mode) = (inner.options.checks_responses, inner.mode);
                 let body_watch = OnceLock::new();
-                let context =
-                    Arc::new(Context { plan, parts, captures, request_id, deadline, checks_responses, body_watch });
+                let context = Arc::new(Context {
+                    plan,
+                    parts,
+                    captures,
+                    request_id,
+                    deadline,
+                    checks_responses,
+                    mode,
+                    body_watch,
+                });
                 return ResponseFuture(State::Running(Running::new(inner.clone(), context, body)));
             }
             Err(rejection) => rejection,

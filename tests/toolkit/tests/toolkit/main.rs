@@ -31,5 +31,6 @@ mod seeded;
 mod swagger;
 mod studio;
 mod taxonomy;
+mod tolerance;
 mod validators;
 mod webhooks;

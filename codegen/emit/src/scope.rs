@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_model::{Contract, Format, IntegerRepr, Map, Pattern, Shape, Text, Tuple, Type, TypeId};
+use counterpart_model::{Contract, Definition, Format, IntegerRepr, Map, Pattern, Shape, Text, Tuple, Type, TypeId};
 
 use crate::options::{Interface, Sides};
 use crate::own::Own;
@@ -127,18 +127,13 @@ impl<'a> Scope<'a> {
 
     /// Follows aliases, except those of a type of the user. Any other type is returned as it is.
     pub(crate) fn resolved<'t>(&'t self, ty: &'t Type) -> &'t Type {
-        let mut ty = ty;
-        for _ in 0..self.contract.types.len() {
-            let Type::Named(id) = ty else { break };
-            let definition = self.contract.types.get(*id);
-            match &definition.shape {
-                Shape::Alias(target) if definition.assertions.is_empty() && definition.choices.own.is_none() => {
-                    ty = target;
-                }
-                _ => break,
-            }
-        }
-        ty
+        let types = &self.contract.types;
+        let is_alias = |ty: &Type| {
+            let Type::Named(id) = ty else { return false };
+            let Definition { shape, assertions, choices, .. } = types.get(*id);
+            matches!(shape, Shape::Alias(_)) && assertions.is_empty() && choices.own.is_none()
+        };
+        types.chain(ty).find(|ty| !is_alias(ty)).unwrap_or(ty)
     }
 
     /// The limits of a type that is a string, or a newtype around one.

@@ -29,6 +29,7 @@
 //! This crate is a part of Counterpart's code generator. To generate code, use the command `counterpart` or the library
 //! `counterpart-build`.
 
+mod aliases;
 mod assertion;
 mod contract;
 mod definition;

@@ -26,22 +26,6 @@ impl Types {
             earlier.any(|one| variant.iter().any(|other| comparison.overlap(one, other)))
         })
     }
-
-    /// Resolves aliases, newtypes and `null`.
-    pub fn behind<'t>(&'t self, mut ty: &'t Type) -> &'t Type {
-        // A chain that is longer than this, with a step for each definition and its `null`, is a cycle.
-        for _ in 0..=2 * self.len() {
-            ty = match ty {
-                Type::Nullable(inner) => inner,
-                Type::Named(id) | Type::Boxed(id) => match &self.get(*id).shape {
-                    Shape::Alias(inner) | Shape::Newtype(inner) => inner,
-                    _ => break,
-                },
-                _ => break,
-            };
-        }
-        ty
-    }
 }
 
 /// A type that can drop properties.

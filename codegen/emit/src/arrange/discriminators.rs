@@ -115,13 +115,6 @@ fn used_elsewhere(contract: &mut Contract) -> BTreeSet<TypeId> {
 /// The object that a type refers to, possibly through aliases.
 fn object_of(types: &Types, ty: &Type) -> Option<TypeId> {
     let (Type::Named(id) | Type::Boxed(id)) = ty else { return None };
-    let mut id = *id;
-    for _ in 0..types.len() {
-        match &types.get(id).shape {
-            Shape::Alias(Type::Named(next)) => id = *next,
-            Shape::Object(_) => return Some(id),
-            _ => return None,
-        }
-    }
-    None
+    let id = types.original(*id);
+    matches!(types.get(id).shape, Shape::Object(_)).then_some(id)
 }

@@ -89,26 +89,17 @@ pub(crate) fn uses_serde(contract: &Contract) -> bool {
 }
 
 fn form(types: &Types, ty: &Type) -> Form {
-    let mut ty = ty;
-    // A longer chain is a cycle.
-    for _ in 0..=types.len() {
-        let id = match ty {
-            Type::Text(text) if text.format == Some(Format::DateTime) => return Form::DateTime,
-            Type::Text(_) => return Form::String,
-            Type::Integer(_) | Type::Number(_) => return Form::Number,
-            Type::Named(id) | Type::Boxed(id) => *id,
-            _ => break,
-        };
-        match &types.get(id).shape {
-            Shape::Alias(inner) | Shape::Newtype(inner) => ty = inner,
-            Shape::Enum(set) if set.variants.iter().all(|one| one.value.as_str().is_some()) => return Form::String,
-            Shape::Enum(set) if set.variants.iter().all(|one| matches!(one.value, Literal::Integer(_))) => {
-                return Form::Number;
-            }
-            _ => break,
+    let target = types.target(ty);
+    match (target, types.definition_of(target).map(|definition| &definition.shape)) {
+        (Type::Text(text), _) if text.format == Some(Format::DateTime) => Form::DateTime,
+        (Type::Text(_), _) => Form::String,
+        (Type::Integer(_) | Type::Number(_), _) => Form::Number,
+        (_, Some(Shape::Enum(set))) if set.variants.iter().all(|one| one.value.as_str().is_some()) => Form::String,
+        (_, Some(Shape::Enum(set))) if set.variants.iter().all(|one| matches!(one.value, Literal::Integer(_))) => {
+            Form::Number
         }
+        _ => Form::Other,
     }
-    Form::Other
 }
 
 /// A type in a declaration: `Vec<i64>`, or `Vec<Decimal> as Vec<AsNumber>`.

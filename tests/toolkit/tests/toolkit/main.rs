@@ -19,6 +19,7 @@ mod grpc_service;
 mod guide;
 #[cfg(feature = "compile-tests")]
 mod languages;
+mod long_chains;
 mod mock;
 mod pass_through;
 #[cfg(feature = "compile-tests")]

@@ -3,7 +3,7 @@
 //! Most documents describe errors with a few common words, as in `{ "code": 422, "message": "name is required" }`.
 
 use super::super::status::reason;
-use super::prepare::{Fill, behind, constant, constants, form, object};
+use super::prepare::{Fill, constant, constants, form, object};
 use counterpart_model::{
     Array, FaultSource, Format, Literal, Map, Member, Object, Presence, Text, Type, Types, ViolationForm,
 };
@@ -40,7 +40,7 @@ pub(super) fn sentence<'t>(types: &Types, object: &'t Object) -> Option<&'t str>
 pub(super) fn sentence_among<'t>(types: &Types, members: &[&'t Member]) -> Option<&'t str> {
     let find = |name: &&str| {
         let member: &'t Member = members.iter().find(|member| member.name.wire == **name)?;
-        let is_text = matches!(behind(types, &member.ty), Type::Text(_) | Type::Json);
+        let is_text = matches!(types.target(&member.ty), Type::Text(_) | Type::Json);
         (is_text && constant(types, &member.ty).is_none()).then_some(member.name.wire.as_str())
     };
     SENTENCE.iter().find_map(find)
@@ -93,8 +93,8 @@ fn is_unlimited(array: &Array) -> bool {
 
 /// Whether a map can list sentences by the name of a property.
 fn is_by_property(types: &Types, map: &Map) -> bool {
-    let Type::Array(array) = behind(types, &map.values) else { return false };
-    map.keys.is_none() && is_unlimited(array) && matches!(behind(types, &array.items), Type::Text(_))
+    let Type::Array(array) = types.target(&map.values) else { return false };
+    map.keys.is_none() && is_unlimited(array) && matches!(types.target(&array.items), Type::Text(_))
 }
 
 /// The properties of an object about one violation.
@@ -104,7 +104,7 @@ pub(super) fn violation(types: &Types, object: &Object) -> Option<Vec<(String, F
     for member in &object.members {
         let wire = member.name.wire.as_str();
         let constant = constant(types, &member.ty);
-        let value = match behind(types, &member.ty) {
+        let value = match types.target(&member.ty) {
             _ if constant.is_some() => constant.cloned().map(FaultSource::Literal),
             _ if wire == detail => Some(FaultSource::Detail),
             Type::Text(_) if POINTER.contains(&wire) => Some(FaultSource::Pointer),
@@ -123,7 +123,7 @@ pub(super) fn violation(types: &Types, object: &Object) -> Option<Vec<(String, F
 }
 
 fn holds_text(types: &Types, ty: &Type) -> bool {
-    match behind(types, ty) {
+    match types.target(ty) {
         Type::Text(text) => text.is_plain(),
         Type::Named(id) | Type::Boxed(id) => match &types.get(*id).shape {
             counterpart_model::Shape::Untagged(union) => {

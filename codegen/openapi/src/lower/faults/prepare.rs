@@ -123,7 +123,7 @@ impl<'s> Fill<'s> {
     fn member(&mut self, member: &Member, detail: Option<&str>) -> Option<FaultSource> {
         let wire = member.name.wire.as_str();
         let types = self.source.types;
-        let value = match (behind(types, &member.ty), constant(types, &member.ty)) {
+        let value = match (types.target(&member.ty), constant(types, &member.ty)) {
             (ty, _) if self.source.violations.is_some_and(|violations| violations.into == wire) => {
                 let form = form(types, ty).filter(|form| self.wanted(form));
                 self.takes_violations |= form.is_some();
@@ -133,7 +133,7 @@ impl<'s> Fill<'s> {
             (Type::Text(_) | Type::Json, _) if detail == Some(wire) => Some(FaultSource::Detail),
             (ty, _) => by_name::value(self, wire, ty, &member.presence),
         };
-        let may_violate = value.as_ref().is_some_and(|value| may_violate(value, behind(types, &member.ty)));
+        let may_violate = value.as_ref().is_some_and(|value| may_violate(value, types.target(&member.ty)));
         self.is_doubtful |= may_violate && member.presence == Presence::Required;
         let value = value.filter(|_| !may_violate || member.presence == Presence::Required);
         if value.is_none() && member.presence == Presence::Required {
@@ -198,9 +198,9 @@ fn may_violate(value: &FaultSource, ty: &Type) -> bool {
 
 /// How a property of this type represents violations.
 pub(super) fn form(types: &Types, ty: &Type) -> Option<ViolationForm> {
-    match behind(types, ty) {
+    match types.target(ty) {
         Type::Text(_) => Some(ViolationForm::Joined),
-        Type::Array(array) => match behind(types, &array.items) {
+        Type::Array(array) => match types.target(&array.items) {
             Type::Text(_) => Some(ViolationForm::Sentences),
             items => by_name::violation(types, object(types, items)?).map(ViolationForm::Objects),
         },
@@ -223,7 +223,7 @@ pub(super) fn constants(object: &Object) -> Vec<(String, FaultSource)> {
 }
 
 pub(super) fn object<'t>(types: &'t Types, ty: &Type) -> Option<&'t Object> {
-    match behind(types, ty) {
+    match types.target(ty) {
         Type::Named(id) | Type::Boxed(id) => match &types.get(*id).shape {
             Shape::Object(object) => Some(object),
             _ => None,
@@ -234,7 +234,7 @@ pub(super) fn object<'t>(types: &'t Types, ty: &Type) -> Option<&'t Object> {
 
 /// The only value of a type.
 pub(super) fn constant<'t>(types: &'t Types, ty: &'t Type) -> Option<&'t Literal> {
-    match behind(types, ty) {
+    match types.target(ty) {
         Type::Literal(value) => Some(value),
         Type::Named(id) | Type::Boxed(id) => match &types.get(*id).shape {
             Shape::Enum(values) if values.variants.len() == 1 => values.variants.first().map(|only| &only.value),
@@ -242,18 +242,4 @@ pub(super) fn constant<'t>(types: &'t Types, ty: &'t Type) -> Option<&'t Literal
         },
         _ => None,
     }
-}
-
-/// Resolves aliases and newtypes.
-pub(super) fn behind<'t>(types: &'t Types, ty: &'t Type) -> &'t Type {
-    let mut ty = ty;
-    // The limit prevents endless loops in recursive aliases.
-    for _ in 0..types.len() {
-        let (Type::Named(id) | Type::Boxed(id)) = ty else { break };
-        match &types.get(*id).shape {
-            Shape::Newtype(inner) | Shape::Alias(inner) => ty = inner,
-            _ => break,
-        }
-    }
-    ty
 }

@@ -63,15 +63,13 @@ fn problem<'a>(lowering: &mut Lowering<'a>, registry: &Registry<'a>, entry: &Cod
         type_uri: type_uri.as_deref(),
         rfc9457: true,
     };
-    let shape = |id| lowering.schemas.get(id).shape.clone();
-    let Ok(mut members) = members(&object, &order, facts, &shape) else {
+    let Ok(mut members) = members(&object, &order, facts, &lowering.schemas) else {
         return envelope(lowering, entry, schema, "it requires another status");
     };
     pinned_code(lowering, entry, schema, discriminator, &travels)?;
     extend(lowering, entry, &hint, &mut members);
     let headers = header::fields(lowering, &entry.headers, &hint.then("Header"), DIRECTION).ok()?;
     let headers = header::pinned(lowering, headers);
-    let shape = |id| lowering.schemas.get(id).shape.clone();
     Some(Problem {
         rust: String::new(),
         code: travels.clone(),
@@ -81,7 +79,7 @@ fn problem<'a>(lowering: &mut Lowering<'a>, registry: &Registry<'a>, entry: &Cod
         docs: Docs { summary: entry.means.or(entry.title).map(str::to_owned), description: None },
         origin: origin(entry.node),
         media_type: registry.media_type.to_owned(),
-        detail: detail(&members, &shape),
+        detail: detail(&members, &lowering.schemas),
         members,
         closed: object.additional == Additional::Closed,
         headers,

@@ -1,6 +1,7 @@
 //! The properties in the body of a problem, and the source of each value.
 
-use counterpart_model::{Literal, Member, MemberSource, Object, ProblemMember, Shape, Type, TypeId};
+use super::super::schema::Schemas;
+use counterpart_model::{Literal, Member, MemberSource, Object, ProblemMember, Shape, Type};
 
 /// Values that are known without the schema.
 #[derive(Debug, Clone, Copy)]
@@ -27,7 +28,7 @@ pub(super) fn members(
     object: &Object,
     order: &[&str],
     facts: Facts<'_>,
-    shape: &impl Fn(TypeId) -> Shape,
+    schemas: &Schemas<'_>,
 ) -> Result<Vec<ProblemMember>, OtherStatus> {
     let mut members = Vec::new();
     for pin in &object.pins {
@@ -35,7 +36,7 @@ pub(super) fn members(
     }
     for field in &object.members {
         let wire = field.name.wire.as_str();
-        members.push(member(wire, source(field, facts, shape)?));
+        members.push(member(wire, source(field, facts, schemas)?));
     }
     if !members.iter().any(|member| member.wire == facts.discriminator) {
         members.push(member(facts.discriminator, MemberSource::Pinned(Literal::String(facts.code.to_owned()))));
@@ -57,18 +58,18 @@ fn pinned(wire: &str, value: &Literal, facts: Facts<'_>) -> Result<MemberSource,
     Ok(MemberSource::Pinned(value.clone()))
 }
 
-fn source(field: &Member, facts: Facts<'_>, shape: &impl Fn(TypeId) -> Shape) -> Result<MemberSource, OtherStatus> {
+fn source(field: &Member, facts: Facts<'_>, schemas: &Schemas<'_>) -> Result<MemberSource, OtherStatus> {
     let wire = field.name.wire.as_str();
     if wire == facts.discriminator {
         return Ok(MemberSource::Pinned(Literal::String(facts.code.to_owned())));
     }
-    let ty = behind(&field.ty, shape);
+    let ty = behind(&field.ty, schemas);
     if let Type::Literal(value) = &ty {
         return pinned(wire, value, facts);
     }
     let text = |value: &str| Ok(MemberSource::Pinned(Literal::String(value.to_owned())));
     match (wire, facts.title, facts.type_uri) {
-        ("status", ..) => status(field, &ty, facts, shape),
+        ("status", ..) => status(field, &ty, facts, schemas),
         ("title", Some(title), _) if is_text(&ty) => text(title),
         ("type", _, Some(uri)) if is_text(&ty) => text(uri),
         ("instance", ..) if facts.rfc9457 && is_text(&ty) => Ok(MemberSource::Instance),
@@ -77,12 +78,7 @@ fn source(field: &Member, facts: Facts<'_>, shape: &impl Fn(TypeId) -> Shape) ->
 }
 
 /// The property `status`, which has the status of the response.
-fn status(
-    field: &Member,
-    ty: &Type,
-    facts: Facts<'_>,
-    shape: &impl Fn(TypeId) -> Shape,
-) -> Result<MemberSource, OtherStatus> {
+fn status(field: &Member, ty: &Type, facts: Facts<'_>, schemas: &Schemas<'_>) -> Result<MemberSource, OtherStatus> {
     let value = Literal::Integer(facts.status.into());
     match ty {
         Type::Integer(limits) if facts.rfc9457 => {
@@ -90,7 +86,7 @@ fn status(
             let fits = (limits.minimum..=limits.maximum).contains(&status);
             if fits { Ok(MemberSource::Pinned(value)) } else { Err(OtherStatus) }
         }
-        Type::Named(id) | Type::Boxed(id) => match shape(*id) {
+        Type::Named(id) | Type::Boxed(id) => match &schemas.get(*id).shape {
             Shape::Enum(values) if values.variants.iter().any(|variant| variant.value == value) => {
                 Ok(MemberSource::Pinned(value))
             }
@@ -104,22 +100,15 @@ fn status(
 }
 
 /// Resolves aliases and newtypes. An enum with a single value becomes that value.
-fn behind(ty: &Type, shape: &impl Fn(TypeId) -> Shape) -> Type {
-    let mut ty = ty.clone();
-    // Aliases can be recursive.
-    let mut seen = std::collections::BTreeSet::new();
-    while let Type::Named(id) | Type::Boxed(id) = ty
-        && seen.insert(id)
+fn behind(ty: &Type, schemas: &Schemas<'_>) -> Type {
+    let target = schemas.target(ty);
+    if let Type::Named(id) | Type::Boxed(id) = target
+        && let Shape::Enum(values) = &schemas.get(*id).shape
+        && let [only] = values.variants.as_slice()
     {
-        match shape(id) {
-            Shape::Newtype(inner) | Shape::Alias(inner) => ty = inner,
-            Shape::Enum(values) if values.variants.len() == 1 => {
-                return values.variants.into_iter().next().map_or(ty, |only| Type::Literal(only.value));
-            }
-            _ => break,
-        }
+        return Type::Literal(only.value.clone());
     }
-    ty
+    target.clone()
 }
 
 fn is_text(ty: &Type) -> bool {
@@ -127,11 +116,11 @@ fn is_text(ty: &Type) -> bool {
 }
 
 /// The property with a description of the error for people.
-pub(super) fn detail(members: &[ProblemMember], shape: &impl Fn(TypeId) -> Shape) -> Option<String> {
+pub(super) fn detail(members: &[ProblemMember], schemas: &Schemas<'_>) -> Option<String> {
     const WORDS: &[&str] = &["detail", "message", "error_description", "description"];
     let sentence = |name: &&str| {
         members.iter().any(|member| match &member.source {
-            MemberSource::Field(field) => member.wire == **name && is_text(&behind(&field.ty, shape)),
+            MemberSource::Field(field) => member.wire == **name && is_text(&behind(&field.ty, schemas)),
             MemberSource::Pinned(_) | MemberSource::Instance => false,
         })
     };

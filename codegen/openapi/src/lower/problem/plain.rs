@@ -188,8 +188,7 @@ fn problem<'a>(
     media_type: &str,
     docs: Docs,
 ) -> Result<Problem, Reported> {
-    let shape = |id| lowering.schemas.get(id).shape.clone();
-    let members = members(&body.object, &body.order, facts, &shape);
+    let members = members(&body.object, &body.order, facts, &lowering.schemas);
     let Ok(members) = members else {
         return Err(lowering.report(
             Diagnostic::skipped(
@@ -208,7 +207,7 @@ fn problem<'a>(
         docs,
         origin: origin(answer.node),
         media_type: media_type.to_owned(),
-        detail: detail(&members, &shape),
+        detail: detail(&members, &lowering.schemas),
         members,
         closed: body.object.additional == Additional::Closed,
         headers: header::pinned(lowering, answer.headers.clone()),

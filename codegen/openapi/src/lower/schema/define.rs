@@ -7,11 +7,16 @@ use counterpart_document::load::Node;
 use counterpart_formats::json_pointer;
 use counterpart_model::{Assertion, Choices, Definition, Direction, Docs, Name, Shape, Type, TypeId};
 
+/// Maximum number of references to inline schemas that follow each other. The next schema gets a definition, which is
+/// lowered later and so ends the recursion.
+const MOST_UNNAMED: usize = 128;
+
 impl<'a> Schemas<'a> {
     /// The type of a schema that is the target of a reference.
     pub(super) fn reference(&mut self, target: Node<'a>) -> Type {
         if !self.slots.contains_key(&target.identity())
             && !is_named(target)
+            && self.unnamed.len() < MOST_UNNAMED
             && !self.unnamed.contains(&target.identity())
         {
             let (_, hint) = self.name_of(target);

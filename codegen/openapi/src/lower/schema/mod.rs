@@ -225,15 +225,7 @@ impl<'a> Schemas<'a> {
 
     /// Resolves aliases and newtypes.
     pub(crate) fn target<'t>(&'t self, ty: &'t Type) -> &'t Type {
-        let mut target = ty;
-        for _ in 0..self.types.len() {
-            let (Type::Named(id) | Type::Boxed(id)) = target else { return target };
-            match &self.types.get(*id).shape {
-                Shape::Newtype(inner) | Shape::Alias(inner) => target = inner,
-                _ => return target,
-            }
-        }
-        target
+        self.types.target(ty)
     }
 
     /// Returns all definitions.

@@ -17,7 +17,7 @@ pub(super) struct Pairs {
 
 impl Pairs {
     pub(super) fn new(contract: &Contract, earlier: &Contract) -> Self {
-        let mut walk = Walk { contract, earlier, pairs: Self::default(), paired: BTreeSet::new() };
+        let mut walk = Walk { contract, earlier, pairs: Self::default(), paired: BTreeSet::new(), found: Vec::new() };
         walk.components();
         let mut operations: Vec<&Operation> = contract.all_operations().collect();
         operations.sort_by_key(|operation| &operation.names.wire);
@@ -29,6 +29,7 @@ impl Pairs {
             let same = |other: &&Problem| other.code == problem.code && other.status == problem.status;
             earlier.problems.iter().filter(same).for_each(|before| walk.problem(problem, before));
         }
+        walk.definitions();
         walk.further_names();
         walk.pairs
     }
@@ -45,6 +46,8 @@ struct Walk<'c> {
     pairs: Pairs,
     /// Newer definitions that are already in `shapes`.
     paired: BTreeSet<TypeId>,
+    /// Pairs whose definitions are still to be compared. A chain of them can be too long for recursion.
+    found: Vec<(TypeId, TypeId)>,
 }
 
 impl Walk<'_> {
@@ -56,7 +59,7 @@ impl Walk<'_> {
             named.map(|(id, definition)| (definition.origin.pointer.as_str(), id)).collect();
         for (id, definition) in contract.types.iter().filter(|(_, definition)| is_named(definition)) {
             let before = named.get(definition.origin.pointer.as_str());
-            before.into_iter().for_each(|before| self.definition(id, *before));
+            self.found.extend(before.map(|before| (id, *before)));
         }
     }
 
@@ -65,10 +68,10 @@ impl Walk<'_> {
         let paired: BTreeSet<TypeId> = self.pairs.names.iter().map(|(_, before)| *before).collect();
         let mut aliases: BTreeMap<TypeId, Vec<TypeId>> = BTreeMap::new();
         for (alias, _) in self.earlier.types.iter().filter(|(id, _)| !paired.contains(id)) {
-            aliases.entry(target(self.earlier, alias)).or_default().push(alias);
+            aliases.entry(self.earlier.types.original(alias)).or_default().push(alias);
         }
         let further = self.pairs.names.iter().flat_map(|(id, before)| {
-            let aliases = aliases.get(&target(self.earlier, *before)).into_iter().flatten();
+            let aliases = aliases.get(&self.earlier.types.original(*before)).into_iter().flatten();
             aliases.map(|alias| (*id, *alias))
         });
         let further: Vec<_> = further.collect();
@@ -163,7 +166,7 @@ impl Walk<'_> {
             (Type::Nullable(inner), before) => self.ty(inner, before),
             (ty, Type::Nullable(inner)) => self.ty(ty, inner),
             (Type::Named(id) | Type::Boxed(id), Type::Named(before) | Type::Boxed(before)) => {
-                self.definition(*id, *before);
+                self.found.push((*id, *before));
             }
             (Type::Array(array), Type::Array(before)) => self.ty(&array.items, &before.items),
             (Type::Map(map), Type::Map(before)) => self.ty(&map.values, &before.values),
@@ -176,11 +179,20 @@ impl Walk<'_> {
         }
     }
 
+    /// Compares the pairs that were found, depth first. The order matters, since the first pair of a definition counts.
+    fn definitions(&mut self) {
+        let mut waiting: Vec<(TypeId, TypeId)> = self.found.drain(..).rev().collect();
+        while let Some((id, before)) = waiting.pop() {
+            self.definition(id, before);
+            waiting.extend(self.found.drain(..).rev());
+        }
+    }
+
     fn definition(&mut self, id: TypeId, before: TypeId) {
         if !self.pairs.names.insert((id, before)) {
             return;
         }
-        let (id, before) = (target(self.contract, id), target(self.earlier, before));
+        let (id, before) = (self.contract.types.original(id), self.earlier.types.original(before));
         if self.paired.insert(id) {
             self.pairs.shapes.push((id, before));
         }
@@ -278,24 +290,11 @@ fn value(content: &Content) -> Option<&Type> {
     }
 }
 
-/// Resolves aliases.
-pub(super) fn target(contract: &Contract, id: TypeId) -> TypeId {
-    let mut target = id;
-    // The limit prevents endless loops in recursive aliases.
-    for _ in 0..contract.types.len() {
-        match contract.types.get(target).shape {
-            Shape::Alias(Type::Named(next)) => target = next,
-            _ => break,
-        }
-    }
-    target
-}
-
 /// Describes the content of a type without names of types: its properties, values or items.
 fn outline(contract: &Contract, ty: &Type, depth: usize) -> String {
     let Some(depth) = depth.checked_sub(1) else { return String::new() };
     match ty {
-        Type::Named(id) | Type::Boxed(id) => match &contract.types.get(target(contract, *id)).shape {
+        Type::Named(id) | Type::Boxed(id) => match &contract.types.get(contract.types.original(*id)).shape {
             Shape::Object(object) => {
                 let members = object.members.iter().map(|member| member.name.wire.as_str());
                 let mut names: Vec<&str> = members.chain(object.pins.iter().map(|pin| pin.wire.as_str())).collect();

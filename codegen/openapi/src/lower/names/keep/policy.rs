@@ -68,19 +68,12 @@ fn object<'c>(contract: &'c Contract, ty: &'c Type) -> Option<&'c Object> {
 }
 
 fn items<'c>(contract: &'c Contract, ty: &'c Type) -> Option<&'c Type> {
-    match ty {
-        Type::Array(array) => Some(&array.items),
-        Type::Nullable(inner) => items(contract, inner),
-        _ => match &contract.types.get(definition(contract, ty)?).shape {
-            Shape::Newtype(inner) | Shape::Alias(inner) => items(contract, inner),
-            _ => None,
-        },
-    }
+    if let Type::Array(array) = contract.types.behind(ty) { Some(&array.items) } else { None }
 }
 
 fn definition(contract: &Contract, ty: &Type) -> Option<TypeId> {
     match ty {
-        Type::Named(id) | Type::Boxed(id) => Some(super::pairs::target(contract, *id)),
+        Type::Named(id) | Type::Boxed(id) => Some(contract.types.original(*id)),
         Type::Nullable(inner) => definition(contract, inner),
         _ => None,
     }

@@ -1,7 +1,7 @@
 //! Keeps the names of types.
 
 use super::super::{Claim, Scope, pascal};
-use super::pairs::{Pairs, is_named, target};
+use super::pairs::{Pairs, is_named};
 use counterpart_model::{Contract, Definition, Name, Shape, Type, TypeId};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,8 +19,8 @@ pub(super) fn keep(contract: &mut Contract, earlier: &Contract, pairs: &Pairs) {
     let mut settled: BTreeMap<TypeId, &str> = BTreeMap::new();
     let mut missing = Vec::new();
     for (name, owners) in &owners {
-        let targets: BTreeSet<TypeId> = owners.iter().map(|owner| target(contract, *owner)).collect();
-        match by_name.get(name).filter(|id| targets.contains(&target(contract, **id))) {
+        let targets: BTreeSet<TypeId> = owners.iter().map(|owner| contract.types.original(*owner)).collect();
+        match by_name.get(name).filter(|id| targets.contains(&contract.types.original(**id))) {
             Some(id) => drop(settled.insert(*id, name)),
             None => missing.push((*name, owners)),
         }

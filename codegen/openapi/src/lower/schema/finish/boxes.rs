@@ -1,9 +1,8 @@
 //! Inserts `Box` into recursive types, and into types that contain large ones.
 
-use super::components::circles;
+use super::components::{circles, contained_first};
 use super::walk::{by_value, children, insert_boxes as insert, type_by_value};
 use counterpart_model::{Shape, Type, TypeId, Types};
-use std::collections::HashSet;
 
 /// In larger cycles, every reference is boxed, since choosing the best one takes quadratic time.
 const LARGEST: usize = 1_000;
@@ -66,7 +65,7 @@ fn count_values(types: &Types, id: TypeId, values: &[usize]) -> usize {
     let shape = &types.get(id).shape;
     let counts = children(shape).map(|ty| {
         let mut inner = None;
-        type_by_value(ty, &mut |id| *inner.get_or_insert(0) += values_inside(target(types, id), values));
+        type_by_value(ty, &mut |id| *inner.get_or_insert(0) += values_inside(types.original(id), values));
         inner.unwrap_or(1)
     });
     match shape {
@@ -80,25 +79,6 @@ fn values_inside(id: TypeId, values: &[usize]) -> usize {
     if is_large(values, id) { 1 } else { values.get(id.0 as usize).copied().unwrap_or(0) }
 }
 
-/// All types, each after those that it contains.
-fn contained_first(edges: &[Vec<usize>]) -> Vec<usize> {
-    let mut order = Vec::with_capacity(edges.len());
-    let mut found = HashSet::new();
-    for start in 0..edges.len() {
-        let mut path = vec![(start, 0)];
-        while let Some((node, next)) = path.pop() {
-            if next == 0 && !found.insert(node) {
-                continue;
-            }
-            match edges.get(node).and_then(|inner| inner.get(next)) {
-                Some(inner) => path.extend([(node, next + 1), (*inner, 0)]),
-                None => order.push(node),
-            }
-        }
-    }
-    order
-}
-
 fn id(node: usize) -> TypeId {
     TypeId(u32::try_from(node).unwrap_or(u32::MAX))
 }
@@ -107,7 +87,7 @@ fn id(node: usize) -> TypeId {
 fn edges(types: &Types) -> Vec<Vec<usize>> {
     let of = |shape: &Shape| {
         let mut held = Vec::new();
-        by_value(shape, &mut |id| held.push(target(types, id).0 as usize));
+        by_value(shape, &mut |id| held.push(types.original(id).0 as usize));
         held.sort_unstable();
         held.dedup();
         held
@@ -121,19 +101,6 @@ fn edges(types: &Types) -> Vec<Vec<usize>> {
         .collect()
 }
 
-/// Resolves aliases. Cycles of aliases were removed before.
-fn target(types: &Types, id: TypeId) -> TypeId {
-    let mut found = id;
-    let mut seen = HashSet::new();
-    while seen.insert(found) {
-        match &types.get(found).shape {
-            Shape::Alias(Type::Named(next)) => found = *next,
-            _ => break,
-        }
-    }
-    found
-}
-
 fn head(types: &Types, circle: &[usize]) -> Option<usize> {
     let is_union = |node: &&usize| matches!(types.get(id(**node)).shape, Shape::Tagged(_) | Shape::Untagged(_));
     circle.iter().find(is_union).or_else(|| circle.first()).copied()
@@ -141,7 +108,7 @@ fn head(types: &Types, circle: &[usize]) -> Option<usize> {
 
 fn put_boxes(types: &mut Types, node: usize, is_boxed: impl Fn(TypeId) -> bool) {
     let mut shape = std::mem::replace(&mut types.get_mut(id(node)).shape, Shape::Alias(Type::Json));
-    // The placeholder is not visible to `target`, since this type is not an alias.
-    insert(&mut shape, &|found| is_boxed(target(types, found)));
+    // The placeholder is not visible to `original`, since this type is not an alias.
+    insert(&mut shape, &|found| is_boxed(types.original(found)));
     types.get_mut(id(node)).shape = shape;
 }

@@ -1,4 +1,6 @@
-//! Finds cycles in a graph, without recursion.
+//! Finds the cycles of a graph and orders its nodes, without recursion.
+
+use std::collections::HashSet;
 
 /// Returns strongly connected components with more than one node, and single nodes with an edge to themselves. Nodes
 /// are in ascending order.
@@ -24,6 +26,25 @@ pub(super) fn circles(nodes: &[usize], edges: &[Vec<usize>]) -> Vec<Vec<usize>> 
         }
     }
     search.found
+}
+
+/// All nodes of a graph without cycles, each after those that it leads to.
+pub(super) fn contained_first(edges: &[Vec<usize>]) -> Vec<usize> {
+    let mut order = Vec::with_capacity(edges.len());
+    let mut found = HashSet::new();
+    for start in 0..edges.len() {
+        let mut path = vec![(start, 0)];
+        while let Some((node, next)) = path.pop() {
+            if next == 0 && !found.insert(node) {
+                continue;
+            }
+            match edges.get(node).and_then(|inner| inner.get(next)) {
+                Some(inner) => path.extend([(node, next + 1), (*inner, 0)]),
+                None => order.push(node),
+            }
+        }
+    }
+    order
 }
 
 /// Tarjan's algorithm with an explicit stack.

@@ -70,6 +70,15 @@ fn long_chains() {
 }
 
 #[test]
+fn a_definition_ends_a_chain_of_references_to_inline_schemas() {
+    let step = |at: usize| format!("{{ $ref: '#/components/schemas/Store/x-steps/a{at}' }}");
+    let steps: Vec<String> = (0..300).map(|at| format!("a{at}: {{ allOf: [{}] }}", step(at + 1))).collect();
+    let store = format!("Store: {{ x-steps: {{ {}, a300: {{ type: boolean }} }} }}", steps.join(", "));
+    let lowered = lower(&format!("First: {}\n{store}", step(0)));
+    assert!(lowered.contains(r#" "a128": alias "#) && lowered.contains(r#" "a257": alias boolean"#), "{lowered}");
+}
+
+#[test]
 fn many_properties_and_variants() {
     let members: String = (0..2_000).map(|at| format!("m{at}: {{}}, ")).collect::<Vec<_>>().concat();
     let required: String = (0..2_000).map(|at| format!("m{at}, ")).collect::<Vec<_>>().concat();

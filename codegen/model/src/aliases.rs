@@ -1,0 +1,48 @@
+//! Follows aliases and newtypes to the types that they name.
+//!
+//! During lowering, aliases can still form a cycle, so no function here takes more steps than a chain without one has.
+
+use crate::{Definition, Shape, Type, TypeId, Types};
+
+impl Types {
+    /// The type itself, and then each type inside of an alias, a newtype or [`Type::Nullable`].
+    pub fn chain<'t>(&'t self, ty: &'t Type) -> impl Iterator<Item = &'t Type> {
+        let inner = move |ty: &&'t Type| match *ty {
+            Type::Nullable(inner) => Some(&**inner),
+            other => self.named_by(other),
+        };
+        // Each definition takes one step, and its `null` another.
+        std::iter::successors(Some(ty), inner).take(2 * self.len() + 2)
+    }
+
+    /// Resolves aliases, newtypes and `null`.
+    pub fn behind<'t>(&'t self, ty: &'t Type) -> &'t Type {
+        self.chain(ty).last().unwrap_or(ty)
+    }
+
+    /// Resolves aliases and newtypes, but not `null`.
+    pub fn target<'t>(&'t self, ty: &'t Type) -> &'t Type {
+        self.chain(ty).find(|ty| self.named_by(ty).is_none()).unwrap_or(ty)
+    }
+
+    /// The definition for which this one is only another name, or else the definition itself.
+    pub fn original(&self, id: TypeId) -> TypeId {
+        let next = |id: &TypeId| match self.get(*id).shape {
+            Shape::Alias(Type::Named(next)) => Some(next),
+            _ => None,
+        };
+        std::iter::successors(Some(id), next).take(self.len()).last().unwrap_or(id)
+    }
+
+    /// The definition that a type refers to.
+    pub fn definition_of(&self, ty: &Type) -> Option<&Definition> {
+        if let Type::Named(id) | Type::Boxed(id) = ty { Some(self.get(*id)) } else { None }
+    }
+
+    fn named_by(&self, ty: &Type) -> Option<&Type> {
+        match &self.definition_of(ty)?.shape {
+            Shape::Alias(inner) | Shape::Newtype(inner) => Some(inner),
+            _ => None,
+        }
+    }
+}

@@ -82,6 +82,7 @@ fn lower_for_tools<'w>(resolver: &'w Resolver<'w>) -> (Option<Lowered<'w>>, Diag
     let mut options = lowering_options(&build);
     // Webhooks are neither served nor called, so their faults must not be reported.
     options.has_webhooks = false;
+    options.holds_all_values = true;
     counterpart_openapi::lower_with_options(
         resolver,
         &Settings { name: build.contract_name(), version: None },

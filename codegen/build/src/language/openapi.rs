@@ -171,6 +171,7 @@ fn lower(
     let mut options = crate::document::lowering_options(build);
     // Webhooks matter to callers even if the interface has no code for them.
     options.has_webhooks |= subject == Subject::Compared;
+    options.holds_all_values = subject == Subject::Compared;
     let (lowered, diagnostics) = counterpart_openapi::lower_with_options(&resolver, &settings, &options);
     product.diagnostics.extend(diagnostics);
     let lowered = lowered?;

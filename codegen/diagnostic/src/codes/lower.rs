@@ -284,7 +284,7 @@ crate::code::codes! {
     /// unevaluatedProperties: false
     /// ```
     CLOSED_PART = "CP1131" "`additionalProperties: false` forbids a property of another schema";
-    /// Another keyword of the schema excludes this value of `enum`. Generated types do not contain it.
+    /// Another keyword of the schema excludes this value of `enum`. Generated code rejects it.
     ///
     /// ```yaml
     /// type: string
@@ -461,4 +461,21 @@ crate::code::codes! {
     ///
     /// A `discriminator` tells schemas apart, too. If a value may satisfy several schemas, use `anyOf`.
     OVERLAP = "CP1164" "schemas of `oneOf` accept the same values";
+    /// The schema allows a value that its Rust type cannot hold, so generated code rejects it. Correcting the
+    /// type would break programs, and therefore only the interface `v3` does.
+    ///
+    /// ```yaml
+    /// type: [string, 'null']
+    /// anyOf: [{ minLength: 3 }, { maxLength: 0 }]
+    /// ```
+    ///
+    /// Set `interface = "v3"` in `counterpart.toml`, or give the value a schema of its own:
+    ///
+    /// ```yaml
+    /// anyOf: [{ type: string, minLength: 3 }, { type: string, maxLength: 0 }, { type: 'null' }]
+    /// ```
+    ///
+    /// The same happens to a value that two schemas of a `oneOf` list in `enum`, if another keyword excludes
+    /// it from one of them. Remove it there.
+    LOST_VALUE = "CP1165" "the Rust type lacks a valid value";
 }

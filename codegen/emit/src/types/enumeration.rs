@@ -2,13 +2,14 @@
 
 use counterpart_model::{Definition, Enum, Literal};
 
-use super::{definition_docs, value_docs};
+use super::{assertion, definition_docs, value_docs};
 use crate::options::Enums;
 use crate::print::declaration::{Declaration, Entry};
 use crate::print::literal::{integer, string};
+use crate::scope::Scope;
 
 /// Declares an enumeration of strings, of integers, or of any JSON values. The last kind is always closed.
-pub(crate) fn declare_enum(definition: &Definition, set: &Enum, enums: Enums) -> Declaration {
+pub(crate) fn declare_enum(definition: &Definition, set: &Enum, enums: Enums, scope: &mut Scope<'_>) -> Declaration {
     let all = |is: fn(&Literal) -> bool| set.variants.iter().all(|variant| is(&variant.value));
     let keyword = if all(|value| matches!(value, Literal::String(_))) {
         "string_enum"
@@ -35,6 +36,7 @@ pub(crate) fn declare_enum(definition: &Definition, set: &Enum, enums: Enums) ->
         keyword: declared,
         docs: definition_docs(definition),
         head: format!("pub enum {}{head}", definition.name.rust),
+        rules: assertion::rules(&definition.assertions, scope),
         entries: Some(entries.collect()),
         ..Declaration::default()
     }

@@ -47,6 +47,7 @@ pub struct Settings {
 /// Choices about how a document is lowered.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "each is a choice of its own, which callers set by name")]
 pub struct Options {
     /// The operations to lower. Unless it is empty, the contract only has the types that they use.
     pub selection: Selection,
@@ -58,6 +59,9 @@ pub struct Options {
     pub has_webhooks: bool,
     /// True if the model has the shapes and names of the interface `v3`.
     pub is_v3: bool,
+    /// True if types also hold the valid values that those of earlier interfaces lack, as they do with `is_v3`. It is for
+    /// tools that generate no code, and changes nothing else.
+    pub holds_all_values: bool,
 }
 
 /// A contract, together with the parts of its documents that [`expand`](crate::expand()) needs.

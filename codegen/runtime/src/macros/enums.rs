@@ -1,4 +1,6 @@
 //! Macros for enumerations.
+//!
+//! As for other types, `where [...]` can follow the name. Its assertions reject some of the listed values.
 
 /// Declares an enumeration of strings.
 ///
@@ -17,7 +19,7 @@
 /// ```
 #[macro_export]
 macro_rules! string_enum {
-    ($(#[$meta:meta])* pub enum $name:ident { $($(#[$doc:meta])* $variant:ident = $wire:literal,)* }) => {
+    ($(#[$meta:meta])* pub enum $name:ident $(where [$($rule:tt)*])? { $($(#[$doc:meta])* $variant:ident = $wire:literal,)* }) => {
         $(#[$meta])*
         #[derive(Debug, Clone, Copy, PartialEq, Hash)]
         pub enum $name { $($(#[$doc])* $variant,)* }
@@ -38,7 +40,10 @@ macro_rules! string_enum {
             fn from_str(text: &str) -> Result<Self, $crate::Invalid> { $crate::__private::from_text(text) }
         }
         impl $crate::Decode for $name {
-            fn decode(value: $crate::Value<'_>) -> Option<Self> { value.string_enum(Self::NAMES, Self::VALUES) }
+            fn decode(value: $crate::Value<'_>) -> Option<Self> {
+                value.string_enum(Self::NAMES, Self::VALUES)
+                    $(.filter(|_| value.assert($crate::__rules!($($rule)*))))?
+            }
         }
         impl $crate::Encode for $name {
             fn encode(&self, w: &mut $crate::Writer) { w.string(self.as_str()) }
@@ -62,7 +67,7 @@ macro_rules! string_enum {
 /// ```
 #[macro_export]
 macro_rules! integer_enum {
-    ($(#[$meta:meta])* pub enum $name:ident { $($(#[$doc:meta])* $variant:ident = $number:literal,)* }) => {
+    ($(#[$meta:meta])* pub enum $name:ident $(where [$($rule:tt)*])? { $($(#[$doc:meta])* $variant:ident = $number:literal,)* }) => {
         $(#[$meta])*
         #[derive(Debug, Clone, Copy, PartialEq, Hash)]
         pub enum $name { $($(#[$doc])* $variant,)* }
@@ -81,7 +86,10 @@ macro_rules! integer_enum {
             }
         }
         impl $crate::Decode for $name {
-            fn decode(value: $crate::Value<'_>) -> Option<Self> { value.integer_enum(Self::NUMBERS, Self::VALUES) }
+            fn decode(value: $crate::Value<'_>) -> Option<Self> {
+                value.integer_enum(Self::NUMBERS, Self::VALUES)
+                    $(.filter(|_| value.assert($crate::__rules!($($rule)*))))?
+            }
         }
         impl $crate::Encode for $name {
             fn encode(&self, w: &mut $crate::Writer) { $crate::Encode::encode(&self.as_i64(), w) }
@@ -103,7 +111,7 @@ macro_rules! integer_enum {
 /// ```
 #[macro_export]
 macro_rules! open_string_enum {
-    ($(#[$meta:meta])* pub enum $name:ident or $other:ident {
+    ($(#[$meta:meta])* pub enum $name:ident or $other:ident $(where [$($rule:tt)*])? {
         $($(#[$doc:meta])* $variant:ident = $wire:literal,)*
     }) => {
         $(#[$meta])*
@@ -136,6 +144,7 @@ macro_rules! open_string_enum {
         impl $crate::Decode for $name {
             fn decode(value: $crate::Value<'_>) -> Option<Self> {
                 value.open_string_enum(Self::NAMES, Self::VALUES, Self::$other)
+                    $(.filter(|_| value.assert($crate::__rules!($($rule)*))))?
             }
         }
         impl $crate::Encode for $name {
@@ -158,7 +167,7 @@ macro_rules! open_string_enum {
 /// ```
 #[macro_export]
 macro_rules! open_integer_enum {
-    ($(#[$meta:meta])* pub enum $name:ident or $other:ident {
+    ($(#[$meta:meta])* pub enum $name:ident or $other:ident $(where [$($rule:tt)*])? {
         $($(#[$doc:meta])* $variant:ident = $number:literal,)*
     }) => {
         $(#[$meta])*
@@ -189,6 +198,7 @@ macro_rules! open_integer_enum {
         impl $crate::Decode for $name {
             fn decode(value: $crate::Value<'_>) -> Option<Self> {
                 value.open_integer_enum(Self::NUMBERS, Self::VALUES, Self::$other)
+                    $(.filter(|_| value.assert($crate::__rules!($($rule)*))))?
             }
         }
         impl $crate::Encode for $name {
@@ -215,7 +225,7 @@ macro_rules! open_integer_enum {
 /// ```
 #[macro_export]
 macro_rules! literal_enum {
-    ($(#[$meta:meta])* pub enum $name:ident { $($(#[$doc:meta])* $variant:ident = $json:literal,)* }) => {
+    ($(#[$meta:meta])* pub enum $name:ident $(where [$($rule:tt)*])? { $($(#[$doc:meta])* $variant:ident = $json:literal,)* }) => {
         $(#[$meta])*
         #[derive(Debug, Clone, Copy, PartialEq, Hash)]
         pub enum $name { $($(#[$doc])* $variant,)* }
@@ -229,7 +239,10 @@ macro_rules! literal_enum {
             pub const fn as_json(self) -> &'static str { Self::TEXTS[self as usize] }
         }
         impl $crate::Decode for $name {
-            fn decode(value: $crate::Value<'_>) -> Option<Self> { value.literal_enum(Self::TEXTS, Self::VALUES) }
+            fn decode(value: $crate::Value<'_>) -> Option<Self> {
+                value.literal_enum(Self::TEXTS, Self::VALUES)
+                    $(.filter(|_| value.assert($crate::__rules!($($rule)*))))?
+            }
         }
         impl $crate::Encode for $name {
             fn encode(&self, w: &mut $crate::Writer) { w.literal(self.as_json()) }

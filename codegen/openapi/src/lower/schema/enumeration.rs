@@ -65,7 +65,7 @@ impl<'a> SchemaReader<'a> {
         fitting
     }
 
-    fn report_impossible_value(&mut self, value: &Value<'a>, by: &str) {
+    pub(super) fn report_impossible_value(&mut self, value: &Value<'a>, by: &str) {
         let message = format!("{} in `enum` is excluded by {by}", quoted(&value.literal));
         self.report.push_once(
             value.node,

@@ -4,9 +4,11 @@ use super::SchemaReader;
 use super::facts::Facts;
 use super::keywords::Keyword;
 use super::type_set::TypeSet;
+use super::values::quoted;
 use crate::lower::pattern::Failure;
 use counterpart_diagnostic::{Diagnostic, codes::lower as codes, nearest_name};
 use counterpart_document::load::{Node, Version};
+use counterpart_model::Literal;
 
 impl<'a> SchemaReader<'a> {
     pub(super) fn report_not_a_schema(&mut self, node: Node<'a>) {
@@ -187,6 +189,16 @@ impl<'a> SchemaReader<'a> {
             node,
             diagnostic.help("make one of them less strict; if a value may satisfy only one of them, use `anyOf`"),
         );
+    }
+
+    /// Reports a valid value for which the type of a released interface has no room.
+    pub(super) fn report_lost_value(&mut self, place: Node<'a>, value: &Literal) {
+        let value = quoted(value);
+        self.report.push_grouped(place, &value, codes::LOST_VALUE, || {
+            let message = format!("{value} is valid, but generated code rejects it because the Rust type lacks it");
+            let help = "select the interface `v3`, or list the value in exactly one schema of the union";
+            (Diagnostic::warning(codes::LOST_VALUE, message).help(help), "allows this value")
+        });
     }
 
     pub(super) fn report_empty_union(&mut self, variants: Node<'a>, keyword: Keyword) {

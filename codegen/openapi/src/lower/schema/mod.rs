@@ -124,9 +124,7 @@ impl<'a> Schemas<'a> {
         patterns: Patterns,
         options: &Options,
     ) -> Self {
-        let (knows_frameworks, format_types) = (options.knows_frameworks, options.format_types.clone());
-        let reader =
-            SchemaReader { knows_frameworks, format_types, patterns, ..SchemaReader::new(resolver, root, version) };
+        let reader = SchemaReader { patterns, ..SchemaReader::new(resolver, root, version, options) };
         let mut schemas = Self::with_reader(reader, MOST);
         if !options.selection.is_empty() {
             schemas.unused = schemas.waiting.drain(..).collect();
@@ -137,12 +135,12 @@ impl<'a> Schemas<'a> {
 
     #[cfg(test)]
     fn new(resolver: &'a Resolver<'a>, root: Node<'a>, version: Version) -> Self {
-        Self::with_most(resolver, root, version, MOST)
+        Self::with_most(SchemaReader::new(resolver, root, version, &Options::default()), MOST)
     }
 
     #[cfg(test)]
-    fn with_most(resolver: &'a Resolver<'a>, root: Node<'a>, version: Version, most: usize) -> Self {
-        let mut schemas = Self::with_reader(SchemaReader::new(resolver, root, version), most);
+    fn with_most(reader: SchemaReader<'a>, most: usize) -> Self {
+        let mut schemas = Self::with_reader(reader, most);
         schemas.settle();
         schemas
     }

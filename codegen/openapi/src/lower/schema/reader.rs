@@ -4,6 +4,7 @@ use super::facts::Facts;
 use super::report::Report;
 use super::sample::MOST_CHECKED;
 use super::union::Subtypes;
+use crate::lower::Options;
 use crate::lower::pattern::Patterns;
 use counterpart_document::load::{Identity, Node, Version};
 use counterpart_document::resolve::Resolver;
@@ -18,6 +19,10 @@ pub(super) struct SchemaReader<'a> {
     pub(super) root: Node<'a>,
     /// See [`Options::knows_frameworks`](crate::Options::knows_frameworks).
     pub(super) knows_frameworks: bool,
+    /// See [`Options::is_v3`](crate::Options::is_v3).
+    pub(super) is_v3: bool,
+    /// See [`Options::holds_all_values`](crate::Options::holds_all_values).
+    pub(super) holds_all_values: bool,
     /// See [`Options::format_types`](crate::Options::format_types).
     pub(super) format_types: BTreeMap<String, OwnType>,
     pub(super) report: Report,
@@ -30,6 +35,8 @@ pub(super) struct SchemaReader<'a> {
     pub(super) gathering: Vec<Identity>,
     /// Whether a union allows `null`.
     pub(super) nulls: HashMap<Identity, bool>,
+    /// The verdict of JSON Schema on `null`, for unions that do not name it.
+    pub(super) passing_null: HashMap<Identity, bool>,
     /// Unions that are being checked for `null`, to detect cycles.
     pub(super) checking_null: Vec<Identity>,
     pub(super) subtypes: Option<Rc<Subtypes<'a>>>,
@@ -40,19 +47,22 @@ pub(super) struct SchemaReader<'a> {
 }
 
 impl<'a> SchemaReader<'a> {
-    pub(super) fn new(resolver: &'a Resolver<'a>, root: Node<'a>, version: Version) -> Self {
+    pub(super) fn new(resolver: &'a Resolver<'a>, root: Node<'a>, version: Version, options: &Options) -> Self {
         Self {
             resolver,
             version,
             root,
-            knows_frameworks: false,
-            format_types: BTreeMap::new(),
+            knows_frameworks: options.knows_frameworks,
+            is_v3: options.is_v3,
+            holds_all_values: options.holds_all_values || options.is_v3,
+            format_types: options.format_types.clone(),
             report: Report::default(),
             patterns: Patterns::default(),
             xml: Vec::new(),
             known: HashMap::new(),
             gathering: Vec::new(),
             nulls: HashMap::new(),
+            passing_null: HashMap::new(),
             checking_null: Vec::new(),
             subtypes: None,
             listed: HashMap::new(),

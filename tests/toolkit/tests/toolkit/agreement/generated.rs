@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 use std::path::Path;
 
 use counterpart_build::{Build, Interface, Layout};
+use counterpart_diagnostic::codes;
 use counterpart_test_support::cargo::nested_cargo;
 use counterpart_test_support::root;
 
@@ -17,11 +18,17 @@ fn judge<T: counterpart::Decode>(bodies: &[&str]) {
 }
 "#;
 
+/// The types of the interface `v2`, or those of `v3` if the former are reported to lack a value.
 fn types(row: &Row, folder: &Path) -> String {
     let path = folder.join("openapi.json");
     put(&path, &row.with_value());
-    let build = Build::new(path).interface(Interface::V2).published(Vec::new()).layout(Layout::Modules);
-    let files = build.generate(&mut |_| ()).unwrap().into_product().files;
+    let generate = |interface| {
+        let build = Build::new(&path).interface(interface).published(Vec::new()).layout(Layout::Modules);
+        build.generate(&mut |_| ()).unwrap().into_product()
+    };
+    let released = generate(Interface::V2);
+    let lacks_value = released.diagnostics.iter().any(|found| found.code == codes::lower::LOST_VALUE);
+    let files = if lacks_value { generate(Interface::V3).files } else { released.files };
     files.into_iter().find(|file| file.path == "types.rs").unwrap().text
 }
 

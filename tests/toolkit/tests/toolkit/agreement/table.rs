@@ -22,7 +22,11 @@ pub(super) fn own_rows() -> Vec<Row> {
         });
         Row { title: None, schema, cases: cases.collect() }
     };
-    [single_schemas(), combined_schemas(), scalars()].into_iter().flatten().map(row).collect()
+    [single_schemas(), combined_schemas(), keywords_next_to_unions(), scalars()]
+        .into_iter()
+        .flatten()
+        .map(row)
+        .collect()
 }
 
 /// Empty without `COUNTERPART_JSON_SCHEMA_SUITE`.
@@ -127,6 +131,50 @@ fn combined_schemas() -> Vec<OwnRow> {
             json!([{ "next": { "next": {} } }]),
             json!([{ "next": { "other": 1 } }]),
         ),
+    ]
+}
+
+/// Such a schema becomes one string, number or enum, which still has to obey all keywords.
+fn keywords_next_to_unions() -> Vec<OwnRow> {
+    vec![
+        (
+            json!({ "type": ["string", "null"], "anyOf": [{ "minLength": 2 }, { "pattern": "^a" }] }),
+            json!([null, "a", "bb"]),
+            json!(["b", 1]),
+        ),
+        (
+            json!({ "type": ["object", "null"], "properties": { "a": true }, "anyOf": [{ "required": ["a"] }, { "required": ["b"] }] }),
+            json!([null, { "a": 1 }]),
+            json!([{}]),
+        ),
+        (json!({ "enum": ["a", "bb", null], "anyOf": [{ "minLength": 2 }] }), json!([null, "bb"]), json!(["a"])),
+        (
+            json!({ "type": ["string", "null"], "oneOf": [{ "minLength": 2 }, { "pattern": "^a" }] }),
+            json!(["a", "bb"]),
+            json!([null, "aa"]),
+        ),
+        (
+            json!({ "type": "number", "multipleOf": 2, "maximum": 6, "anyOf": [{}, { "minimum": 3 }] }),
+            json!([2, 6]),
+            json!([3, 8]),
+        ),
+        (
+            json!({ "maxLength": 1, "oneOf": [{ "enum": ["a", "bb"] }, { "enum": ["c", "dd"] }] }),
+            json!(["a", "c"]),
+            json!(["bb", "dd"]),
+        ),
+        (json!({ "anyOf": [{ "enum": [1, 5], "maximum": 3 }, { "const": 7 }] }), json!([1, 7]), json!([5])),
+        (
+            json!({ "oneOf": [{ "enum": ["a", "bb"], "maxLength": 1 }, { "enum": ["a", "bb", "c"] }] }),
+            json!(["bb", "c"]),
+            json!(["a"]),
+        ),
+        (
+            json!({ "anyOf": [{ "const": "a" }, { "const": 2 }], "oneOf": [{ "type": "number" }, { "type": "boolean" }] }),
+            json!([2]),
+            json!(["a", true]),
+        ),
+        (json!({ "enum": ["a", "b"], "not": { "const": "a" } }), json!(["b"]), json!(["a"])),
     ]
 }
 

@@ -46,6 +46,7 @@ const DOCUMENTS: &[(&str, &str)] = &[
         ",
     ),
     ("CP1164", "A: { oneOf: [{ type: string }, { enum: [a] }] }"),
+    ("CP1165", "A: { type: [string, 'null'], anyOf: [{ minLength: 3 }, { maxLength: 0 }] }"),
 ];
 
 #[test]

@@ -8,6 +8,7 @@ mod corpus;
 mod defaults;
 mod enums;
 mod hostile;
+mod interfaces;
 mod keywords;
 mod objects;
 mod recursion;
@@ -15,7 +16,8 @@ mod references;
 mod scalars;
 mod unions;
 
-use super::{Hint, Schemas, print};
+use super::{Hint, SchemaReader, Schemas, print};
+use crate::lower::Options;
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_document::load::{Node, Version, Workspace};
 use counterpart_document::resolve::Resolver;
@@ -27,15 +29,15 @@ use std::path::{Path, PathBuf};
 /// Lowers the schemas of an OpenAPI 3.1 document. Requests use the components `Request…`, responses the components
 /// `Response…`.
 fn lower(schemas: &str) -> String {
-    lower_as(Version::V3_1, schemas)
+    lower_as(Version::V3_1, schemas, &Options::default())
 }
 
 /// Lowers the schemas of an OpenAPI 3.0 document.
 fn lower_30(schemas: &str) -> String {
-    lower_as(Version::V3_0, schemas)
+    lower_as(Version::V3_0, schemas, &Options::default())
 }
 
-fn lower_as(version: Version, schemas: &str) -> String {
+fn lower_as(version: Version, schemas: &str, options: &Options) -> String {
     let mut text = format!("openapi: {}\ncomponents:\n  schemas:\n", version.written());
     let margin = schemas.lines().filter(|line| !line.trim().is_empty()).map(indent).min().unwrap_or_default();
     for line in schemas.lines().filter(|line| !line.trim().is_empty()) {
@@ -43,20 +45,20 @@ fn lower_as(version: Version, schemas: &str) -> String {
     }
     let files = BTreeMap::from([(PathBuf::from("openapi.yaml"), text.clone().into_bytes())]);
     let schemas = text.split_once("schemas:\n").map_or("", |(_, schemas)| schemas);
-    format!("{schemas}---\n{}", lower_files(version, &files))
+    format!("{schemas}---\n{}", lower_files(version, &files, options))
 }
 
 fn indent(line: &str) -> usize {
     line.len() - line.trim_start().len()
 }
 
-fn lower_files(version: Version, files: &BTreeMap<PathBuf, Vec<u8>>) -> String {
+fn lower_files(version: Version, files: &BTreeMap<PathBuf, Vec<u8>>, options: &Options) -> String {
     let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
     let workspace = Workspace::load(Path::new("openapi.yaml"), files, &mut sources, &mut diagnostics);
     let mut out = String::new();
     if let Some(workspace) = &workspace {
         let resolver = Resolver::new(workspace, version);
-        let mut schemas = Schemas::with_most(&resolver, workspace.root(), version, 5_000);
+        let mut schemas = Schemas::with_most(SchemaReader::new(&resolver, workspace.root(), version, options), 5_000);
         for component in workspace.root().at("/components/schemas").into_iter().flat_map(Node::members) {
             let request = component.name.starts_with("Request");
             let response = component.name.starts_with("Response");

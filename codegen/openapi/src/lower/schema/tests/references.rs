@@ -1,6 +1,7 @@
 //! Tests for names of referenced schemas.
 
 use super::{check, lower, lower_files};
+use crate::lower::Options;
 use counterpart_document::load::Version;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -38,5 +39,5 @@ fn other_files() {
     ];
     let files: BTreeMap<PathBuf, Vec<u8>> =
         files.iter().map(|(name, text)| (PathBuf::from(name), text.as_bytes().to_vec())).collect();
-    check!("other_files", lower_files(Version::V3_0, &files));
+    check!("other_files", lower_files(Version::V3_0, &files, &Options::default()));
 }

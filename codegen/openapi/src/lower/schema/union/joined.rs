@@ -1,6 +1,5 @@
 //! Unions whose schemas have the same Rust type.
 
-use super::super::Schemas;
 use super::super::enumeration::enum_of;
 use super::super::facts::{Facts, Union, Value};
 use super::super::format;
@@ -8,9 +7,11 @@ use super::super::limits::range;
 use super::super::literal::key;
 use super::super::shape::LoweredSchema;
 use super::super::type_set::TypeSet;
+use super::super::{SchemaReader, Schemas};
 use super::variants::VariantFacts;
-use counterpart_model::{Format, Integer, IntegerRepr, Literal, Number, Shape, Text, Type, UnionRule};
-use std::collections::HashMap;
+use counterpart_document::load::Node;
+use counterpart_model::{Assertion, Format, Integer, IntegerRepr, Literal, Number, Shape, Text, Type, UnionRule};
+use std::collections::{HashMap, HashSet};
 
 impl<'a> Schemas<'a> {
     /// Lowers a union of strings or numbers to one scalar type. The differences become an assertion.
@@ -44,9 +45,7 @@ impl<'a> Schemas<'a> {
             }
             TypeSet::INTEGER if rest.number.is_restricted() || !rest.formats.is_empty() => self.reader.integer(&base),
             TypeSet::INTEGER => LoweredSchema::ty(Type::Integer(widest())),
-            TypeSet::NUMBER => {
-                LoweredSchema::ty(Type::Number(Number { own: self.reader.own_type(rest), ..Number::default() }))
-            }
+            TypeSet::NUMBER => self.reader.double(&base),
             _ => return None,
         };
         if lowered.shape == Ok(Type::Text(Text::default()))
@@ -87,39 +86,92 @@ fn widest() -> Integer {
     Integer { repr: IntegerRepr::I64, minimum, maximum, multiple_of: None, quoted: false, own: None }
 }
 
-/// Lowers `oneOf: [{ const: a, description: … }, { const: b, … }]` to an enum with documented variants.
-pub(super) fn joined_values<'a>(union: &Union<'a>, variants: &[VariantFacts<'a>]) -> Option<LoweredSchema> {
-    if variants.iter().any(|variant| variant.pointed.is_some() && variant.alone) {
-        return None;
+impl<'a> SchemaReader<'a> {
+    /// The number for a union of numbers, with the limits next to the union. It is an `f64` with every format.
+    fn double(&mut self, facts: &Facts<'a>) -> LoweredSchema {
+        let lowered = self.number(facts);
+        let number = match lowered.shape {
+            Ok(Type::Number(number)) => Number { single: false, ..number },
+            // The limits contradict each other, and an assertion rejects every value.
+            _ => Number { own: self.own_type(facts), ..Number::default() },
+        };
+        LoweredSchema { assertions: lowered.assertions, ..LoweredSchema::ty(Type::Number(number)) }
     }
-    let mut counts: HashMap<String, usize> = HashMap::new();
-    let mut values: Vec<Value<'a>> = Vec::new();
-    for variant in variants {
-        let title = variant.node.get("title").and_then(counterpart_document::load::Node::as_str);
-        let description = variant.node.get("description").and_then(counterpart_document::load::Node::as_str);
-        let own = variant.facts.values.as_ref()?;
-        let alone = own.len() == 1;
-        for value in own.iter().filter(|value| variant.facts.types.meets(TypeSet::of(&value.literal))) {
-            if matches!(value.literal, Literal::Array(_) | Literal::Object(_)) {
-                return None;
-            }
-            let count = counts.entry(key(&value.literal)).or_default();
-            *count += 1;
-            if *count == 1 && value.literal != Literal::Null {
-                let named = Value {
-                    name: value.name.or(title.filter(|_| alone)),
-                    description: description.filter(|_| alone).or(value.description),
-                    ..value.clone()
-                };
-                values.push(named);
+
+    /// Lowers `oneOf: [{ const: a, description: … }, { const: b, … }]` to an enum with documented variants.
+    pub(super) fn joined_values(&mut self, union: &Union<'a>, variants: &[VariantFacts<'a>]) -> Option<LoweredSchema> {
+        if variants.iter().any(|variant| variant.pointed.is_some() && variant.alone) {
+            return None;
+        }
+        let lists: Vec<Vec<Value<'a>>> = variants.iter().map(listed_values).collect::<Option<_>>()?;
+        let mut fitting = Vec::new();
+        for (variant, values) in variants.iter().zip(&lists) {
+            let limits = Facts { values: None, ..Facts::clone(&variant.facts) };
+            for value in values {
+                if self.source_accepts(&limits, &value.literal) {
+                    fitting.push(value.clone());
+                } else {
+                    self.report_impossible_value(value, "another keyword");
+                }
             }
         }
+        let valid = matching(union.rule, fitting);
+        if self.holds_all_values {
+            return Some(enum_or_never(&valid));
+        }
+        Some(self.released_enum(&matching(union.rule, lists.concat()), &valid))
     }
-    if union.rule == UnionRule::OneOf {
-        values.retain(|value| counts.get(&key(&value.literal)) == Some(&1));
+
+    /// The enums of released interfaces have the listed values, whether or not other keywords exclude them. Programs can
+    /// name and match all of these variants, so none is removed or added.
+    fn released_enum(&mut self, listed: &[Value<'a>], valid: &[Value<'a>]) -> LoweredSchema {
+        for lost in missing_from(listed, valid) {
+            self.report_lost_value(lost.node, &lost.literal);
+        }
+        let excluded: Vec<Literal> = missing_from(valid, listed).iter().map(|value| value.literal.clone()).collect();
+        let mut lowered = enum_or_never(listed);
+        if !excluded.is_empty() {
+            lowered.assertions.push(Assertion::Not(vec![Assertion::Enum(excluded)]));
+        }
+        lowered
     }
-    Some(match values.as_slice() {
-        [] => LoweredSchema::never(),
-        _ => LoweredSchema::shape(Shape::Enum(enum_of(&values))),
-    })
+}
+
+/// The values of a variant besides `null`, with its documentation. `None` unless it is a list of scalars.
+fn listed_values<'a>(variant: &VariantFacts<'a>) -> Option<Vec<Value<'a>>> {
+    let all = variant.facts.values.as_ref()?;
+    let of_only_value = |name: &str| variant.node.get(name).and_then(Node::as_str).filter(|_| all.len() == 1);
+    let mut values = Vec::new();
+    for value in all.iter().filter(|value| variant.facts.types.meets(TypeSet::of(&value.literal))) {
+        match value.literal {
+            Literal::Array(_) | Literal::Object(_) => return None,
+            Literal::Null => {}
+            _ => values.push(Value {
+                name: value.name.or(of_only_value("title")),
+                description: of_only_value("description").or(value.description),
+                ..value.clone()
+            }),
+        }
+    }
+    Some(values)
+}
+
+/// Keeps each value once if it occurs as often as the rule of the union demands.
+fn matching(rule: UnionRule, mut values: Vec<Value<'_>>) -> Vec<Value<'_>> {
+    let mut counts: HashMap<String, usize> = HashMap::new();
+    values.iter().for_each(|value| *counts.entry(key(&value.literal)).or_default() += 1);
+    values.retain(|value| {
+        counts.remove(&key(&value.literal)).is_some_and(|count| count == 1 || rule == UnionRule::AnyOf)
+    });
+    values
+}
+
+/// The values that `known` does not have.
+fn missing_from<'v, 'a>(known: &[Value<'a>], values: &'v [Value<'a>]) -> Vec<&'v Value<'a>> {
+    let known: HashSet<String> = known.iter().map(|value| key(&value.literal)).collect();
+    values.iter().filter(|value| !known.contains(&key(&value.literal))).collect()
+}
+
+fn enum_or_never(values: &[Value<'_>]) -> LoweredSchema {
+    if values.is_empty() { LoweredSchema::never() } else { LoweredSchema::shape(Shape::Enum(enum_of(values))) }
 }

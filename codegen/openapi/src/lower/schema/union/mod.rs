@@ -97,7 +97,7 @@ impl<'a> Schemas<'a> {
             [only] => return self.single(only, hint),
             [first, ..] => first.clone(),
         };
-        if let Some(joined) = joined::joined_values(union, &variants) {
+        if let Some(joined) = self.reader.joined_values(union, &variants) {
             return joined;
         }
         if let Some(tagged) = self.tagged(union, &variants, hint) {

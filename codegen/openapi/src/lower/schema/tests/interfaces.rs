@@ -1,0 +1,61 @@
+//! Schemas whose types differ between the released interfaces and `v3`.
+
+use super::{lower, lower_as};
+use crate::lower::Options;
+use counterpart_document::load::Version;
+
+/// The types and diagnostics, without the schemas that are printed before them.
+fn result(lowered: &str) -> String {
+    lowered.split_once("---\n").unwrap().1.to_owned()
+}
+
+fn released(schemas: &str) -> String {
+    result(&lower(schemas))
+}
+
+fn v3(schemas: &str) -> String {
+    result(&lower_as(Version::V3_1, schemas, &Options { is_v3: true, ..Options::default() }))
+}
+
+#[test]
+fn null_passes_a_union_that_only_restricts_strings() {
+    let schemas = "A: { properties: { b: { type: [string, 'null'], anyOf: [{ minLength: 3 }, { maxLength: 0 }] } } }";
+    let (released, v3) = (released(schemas), v3(schemas));
+    assert!(
+        released.contains("  b?: AB\n") && released.contains("warning CP1165 line 1: `null` is valid"),
+        "{released}"
+    );
+    assert!(v3.contains("  b?: AB or null\n") && !v3.contains("CP1165"), "{v3}");
+}
+
+#[test]
+fn no_loss_is_reported_if_null_is_invalid_or_has_a_place() {
+    for schema in [
+        "type: [string, 'null'], oneOf: [{ minLength: 3 }, { maxLength: 0 }]",
+        "type: [string, 'null'], anyOf: [{ type: string }], not: { const: a }",
+        "type: [string, 'null'], anyOf: [{ minLength: 3 }, { type: 'null' }]",
+        "type: object, nullable: true, oneOf: [{ properties: { a: {} } }], anyOf: [{ required: [a] }]",
+    ] {
+        let released = released(&format!("A: {{ properties: {{ b: {{ {schema} }} }} }}"));
+        assert!(!released.contains("CP1165"), "{schema}");
+    }
+}
+
+#[test]
+fn limits_next_to_a_union_of_numbers_apply() {
+    let lowered =
+        released("A: { type: number, format: float, multipleOf: 2, maximum: 6, anyOf: [{}, { minimum: 3 }] }");
+    assert!(lowered.starts_with("A: newtype f64 <= 6 of 2\n"), "{lowered}");
+}
+
+#[test]
+fn released_enums_keep_their_variants() {
+    let schemas = "A: { oneOf: [{ enum: [a, bb, cc], maxLength: 1 }, { enum: [cc, d] }] }";
+    let (released, v3) = (released(schemas), v3(schemas));
+    assert!(
+        released.starts_with("A: enum\n  A = \"a\"\n  Bb = \"bb\"\n  D = \"d\"\n  ! not (in \"bb\")\n"),
+        "{released}"
+    );
+    assert!(released.contains("CP1165 line 1: `\"cc\"` is valid"), "{released}");
+    assert!(v3.starts_with("A: enum\n  A = \"a\"\n  Cc = \"cc\"\n  D = \"d\"\nwarning CP1132"), "{v3}");
+}

@@ -12,6 +12,7 @@ mod keywords;
 mod names;
 mod parameters;
 mod paths;
+mod plain;
 mod policies;
 mod print;
 mod problems;
@@ -23,7 +24,7 @@ use counterpart_diagnostic::{Diagnostics, Severity, Sources};
 use counterpart_document::load::{Disk, Files, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::Contract;
-use counterpart_openapi::lower::{Settings, lower};
+use counterpart_openapi::lower::{Options, Settings, lower_with_options};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -56,6 +57,10 @@ impl Lowered {
 
 /// Lowers a document that can refer to other files.
 fn lowered_from(path: &Path, files: &dyn Files) -> Lowered {
+    lowered_with(path, files, &Options::default())
+}
+
+fn lowered_with(path: &Path, files: &dyn Files, options: &Options) -> Lowered {
     let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
     let workspace = Workspace::load(path, files, &mut sources, &mut diagnostics);
     let Some(workspace) = workspace else { return Lowered { contract: None, diagnostics, sources, expanded: None } };
@@ -64,7 +69,7 @@ fn lowered_from(path: &Path, files: &dyn Files) -> Lowered {
     };
     let resolver = Resolver::new(&workspace, version);
     let stem = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-    let (lowered, found) = lower(&resolver, &Settings { name: stem, version: None });
+    let (lowered, found) = lower_with_options(&resolver, &Settings { name: stem, version: None }, options);
     let expanded = lowered.as_ref().map(counterpart_openapi::expand);
     diagnostics.extend(found);
     Lowered { contract: lowered.map(|lowered| lowered.contract), diagnostics, sources, expanded }

@@ -4,10 +4,10 @@ use super::super::context::{Lowering, Reported};
 use super::super::media_type::{Family, essence, family, words};
 use super::super::names::{Claim, Scope, pascal};
 use super::super::parameter::kind::{is_scalar, kind};
-use super::super::schema::{Hint, literal};
-use super::{events, form, multipart, xml};
+use super::super::schema::Hint;
+use super::{events, form, multipart, synonyms, xml};
 use counterpart_diagnostic::{Diagnostic, codes};
-use counterpart_document::load::{Member, Node};
+use counterpart_document::load::Node;
 use counterpart_model::{Content, Direction, Media, Text, Type};
 
 const MEDIA: &[&str] = &["schema", "example", "examples", "encoding", "description"];
@@ -30,7 +30,10 @@ pub(in super::super) fn lower<'a>(
 ) -> Result<Vec<Media>, Reported> {
     let mut members: Vec<_> = lowering.object(content).into_iter().flat_map(Node::members).collect();
     if lowering.options.knows_frameworks {
-        remove_synonyms(lowering, &mut members, direction);
+        synonyms::remove_those_of_asp_net(lowering, &mut members, direction);
+    }
+    if lowering.options.is_v3 {
+        synonyms::remove_other_notations(lowering, &mut members);
     }
     let several = members.len() > 1;
     let mut media = Vec::new();
@@ -57,24 +60,6 @@ pub(in super::super) fn lower<'a>(
     let names = Scope::new().assign(&media.iter().map(claim).collect::<Vec<_>>());
     media.iter_mut().zip(names).for_each(|(media, rust)| media.rust = rust);
     if media.is_empty() && !members.is_empty() { Err(Reported) } else { Ok(media) }
-}
-
-/// ASP.NET lists one schema under several names of JSON, and in responses also under `text/plain`. One of them is enough.
-fn remove_synonyms<'a>(lowering: &mut Lowering<'a>, members: &mut Vec<Member<'a>>, direction: Direction) {
-    // The range is sent as `application/json`, and accepts all of these names.
-    let (kept, others): (&str, &[&str]) = if direction.request {
-        ("application/*+json", &["application/json", "text/json", "application/json-patch+json"])
-    } else {
-        ("application/json", &["text/json", "text/plain"])
-    };
-    let find = |name: &str| members.iter().find(|member| member.name == name).map(|member| member.value);
-    let Some(main) = find(kept).filter(|_| find("text/json").is_some()) else { return };
-    let (content, is_string) = (literal(main), is_text(lowering, main.get("schema")));
-    members.retain(|member| {
-        let is_synonym = others.contains(&member.name) && literal(member.value) == content;
-        // A string is sent without quotes as text.
-        !is_synonym || is_string && member.name == "text/plain"
-    });
 }
 
 fn content_of<'a>(
@@ -169,7 +154,7 @@ fn text<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) -> Type {
     Type::Text(Text::default())
 }
 
-fn is_text<'a>(lowering: &mut Lowering<'a>, schema: Option<Node<'a>>) -> bool {
+pub(super) fn is_text<'a>(lowering: &mut Lowering<'a>, schema: Option<Node<'a>>) -> bool {
     let ty = schema.and_then(|schema| lowering.keyword(schema, "type"));
     ty.and_then(Node::as_str) == Some("string")
 }

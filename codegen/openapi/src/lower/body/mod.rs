@@ -5,6 +5,7 @@ mod form;
 pub(super) mod header;
 pub(super) mod media;
 mod multipart;
+mod synonyms;
 mod xml;
 
 use super::context::{Lowering, Reported, origin, resolved_docs};

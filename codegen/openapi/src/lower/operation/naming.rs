@@ -1,5 +1,6 @@
 //! Names of operations: from `operationId`, or from method and path.
 
+use super::super::Options;
 use super::super::context::Lowering;
 use super::super::names::{Claim, Scope, pascal};
 use super::site::Found;
@@ -21,7 +22,8 @@ pub(super) fn identifiers(
     wires: &[String],
     mut stems: Scope,
 ) -> Vec<OperationNames> {
-    let words = if lowering.options.knows_frameworks { shortened(wires, operations) } else { wires.to_vec() };
+    let options = &lowering.options;
+    let words = if options.knows_frameworks { shortened(wires, operations, options) } else { wires.to_vec() };
     // Both identifiers of an operation come from the same claim, so that `GetPet2Request` belongs to `get_pet_2`.
     let is_exact = |wire: &String| Claim::field(wire).is_exact() || Claim::variant(wire).is_exact();
     let claims = |claim: fn(&str) -> Claim| -> Vec<Claim> {
@@ -45,11 +47,15 @@ pub(super) fn identifiers(
 
 /// FastAPI appends path and method to the name of a function: `read_item_items__item_id__get`. This returns `read_item`
 /// unless another operation would have that name too.
-fn shortened(wires: &[String], operations: &[&Found<'_>]) -> Vec<String> {
+fn shortened(wires: &[String], operations: &[&Found<'_>], options: &Options) -> Vec<String> {
     let short = |(wire, found): (&String, &&Found<'_>)| {
-        let path = found.path.key().unwrap_or_default().replace(|c: char| !c.is_alphanumeric(), "_");
-        let suffix = format!("{path}_{}", found.method.as_str().to_ascii_lowercase());
-        wire.strip_suffix(&suffix).filter(|name| name.contains(char::is_alphabetic)).unwrap_or(wire).to_owned()
+        let written = found.path.key().unwrap_or_default();
+        // A query such as `?beta=true` is added to the document later, and is not in the name.
+        let without_query = written.split_once(['?', '#']).filter(|_| options.is_v3).map(|(path, _)| path);
+        let method = found.method.as_str().to_ascii_lowercase();
+        let suffix = |path: &str| format!("{}_{method}", path.replace(|c: char| !c.is_alphanumeric(), "_"));
+        let name = std::iter::once(written).chain(without_query).find_map(|path| wire.strip_suffix(&suffix(path)));
+        name.filter(|name| name.contains(char::is_alphabetic)).unwrap_or(wire).to_owned()
     };
     let names: Vec<String> = wires.iter().zip(operations).map(short).collect();
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();

@@ -4,8 +4,11 @@ use super::SchemaReader;
 use super::facts::All;
 use super::gather::makes_list_nullable;
 use super::keywords::{Keyword, extension};
+use super::literal::{key, literal};
 use super::type_set::TypeSet;
 use counterpart_document::load::{Kind, Node, Version};
+use counterpart_model::Literal;
+use std::collections::HashSet;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) struct Pointed<'a> {
@@ -53,11 +56,13 @@ impl<'a> SchemaReader<'a> {
         }
         let mut way = None;
         let mut types = None;
+        let mut values = None;
         let mut nullable = false;
         for member in node.members() {
             match Keyword::named(member.name) {
                 Some(Keyword::Nullable) => nullable = member.value.as_bool().unwrap_or_default(),
                 Some(Keyword::Type) => types = Some(member.value),
+                Some(Keyword::Enum) if self.is_v3 => values = Some(member.value),
                 Some(
                     keyword @ (Keyword::Ref | Keyword::DynamicRef | Keyword::AllOf | Keyword::OneOf | Keyword::AnyOf),
                 ) if way.is_none() => way = Some(keyword),
@@ -72,6 +77,9 @@ impl<'a> SchemaReader<'a> {
             self.is_implied(types, pointed.target).then_some(())?;
         }
         pointed.nullable |= nullable;
+        if let Some(values) = values {
+            self.repeats_values(values, pointed).then_some(())?;
+        }
         Some(pointed)
     }
 
@@ -112,6 +120,15 @@ impl<'a> SchemaReader<'a> {
             }),
             _ => true,
         }
+    }
+
+    /// Returns `true` if the `enum` next to a reference is redundant, because it has all values of the target.
+    fn repeats_values(&mut self, list: Node<'a>, pointed: Pointed<'a>) -> bool {
+        let listed: HashSet<String> = list.items().map(|value| key(&literal(value))).collect();
+        let is_listed = |value: &Literal| listed.contains(&key(value)) || pointed.nullable && *value == Literal::Null;
+        let facts = self.facts(pointed.target);
+        facts.values.as_ref().is_some_and(|values| values.iter().all(|value| is_listed(&value.literal)))
+            && (!facts.nullable || is_listed(&Literal::Null))
     }
 
     /// Returns `true` if the `type` next to a reference is redundant.

@@ -24,6 +24,23 @@ impl<'a> SchemaReader<'a> {
         facts.narrow(values);
     }
 
+    /// Some generators repeat the `enum` of the items next to `type: array`, where no array would satisfy it.
+    pub(super) fn ignore_values_of_items(&mut self, node: Node<'a>, facts: &mut Facts<'a>) {
+        if !self.is_v3 || facts.types.without(TypeSet::NULL) != TypeSet::ARRAY || node.get("const").is_some() {
+            return;
+        }
+        let Some(list) = node.get("enum") else { return };
+        if list.items().any(Node::is_array) || list.items().all(Node::is_null) {
+            return;
+        }
+        facts.values = None;
+        let message = "`enum` next to `type: array` lists no arrays";
+        self.report.push_grouped(list, message, codes::ENUM_IMPOSSIBLE, || {
+            let help = "move `enum` to the schema in `items`, or remove it";
+            (Diagnostic::warning(codes::ENUM_IMPOSSIBLE, message).help(help), "ignored")
+        });
+    }
+
     fn enum_values(&mut self, node: Node<'a>, list: Node<'a>) -> Vec<Value<'a>> {
         let names = self.texts_beside(node, list, extension::NAMES);
         let descriptions = self.texts_beside(node, list, extension::DESCRIPTIONS);

@@ -59,3 +59,33 @@ fn released_enums_keep_their_variants() {
     assert!(released.contains("CP1165 line 1: `\"cc\"` is valid"), "{released}");
     assert!(v3.starts_with("A: enum\n  A = \"a\"\n  Cc = \"cc\"\n  D = \"d\"\nwarning CP1132"), "{v3}");
 }
+
+#[test]
+fn an_enum_that_repeats_the_values_of_its_reference_is_that_type() {
+    let schemas = "
+        State: { type: string, enum: [idle, busy] }
+        Maybe: { enum: [idle, null] }
+        Task:
+          properties:
+            same: { enum: [busy, idle], allOf: [{ $ref: '#/components/schemas/State' }] }
+            open: { enum: [idle, busy], allOf: [{ $ref: '#/components/schemas/State' }], nullable: true }
+            fewer: { enum: [idle], allOf: [{ $ref: '#/components/schemas/State' }] }
+            sure: { enum: [idle], $ref: '#/components/schemas/Maybe' }
+    ";
+    let (released, v3) = (released(schemas), v3(schemas));
+    assert!(released.contains("  same?: TaskSame\n"), "{released}");
+    assert!(v3.contains("  same?: State\n  open?: State or null\n  fewer?: TaskFewer\n  sure?: TaskSure\n"), "{v3}");
+}
+
+#[test]
+fn the_values_of_items_next_to_an_array_are_ignored() {
+    let schemas = "
+        Why: { enum: [size, codec] }
+        Reasons: { type: array, enum: [size, codec], items: { $ref: '#/components/schemas/Why' } }
+        Pairs: { type: array, enum: [[1, 2]] }
+    ";
+    let (released, v3) = (released(schemas), v3(schemas));
+    assert!(released.contains("Reasons: newtype json\n"), "{released}");
+    assert!(v3.contains("Reasons: alias [Why]\nPairs: newtype json\n  ! in [1,2]\n"), "{v3}");
+    assert_eq!(v3.matches("CP1132").count(), 1, "{v3}");
+}

@@ -1,0 +1,99 @@
+//! Media types and names of operations with the interface `v3`.
+
+use super::{document, lowered_with};
+use counterpart_model::Operation;
+use counterpart_openapi::Options;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+fn v2() -> Options {
+    let mut options = Options::default();
+    options.knows_frameworks = true;
+    options
+}
+
+fn v3() -> Options {
+    let mut options = v2();
+    options.is_v3 = true;
+    options
+}
+
+fn operations(fragment: &str, options: &Options) -> Vec<Operation> {
+    let files = BTreeMap::from([(PathBuf::from("test.yaml"), document(fragment).into_bytes())]);
+    lowered_with(Path::new("test.yaml"), &files, options).contract.expect("a contract").operations
+}
+
+/// The media types that remain of this `content`. They are the same in the request and in the response.
+fn kept(content: &str, options: &Options) -> Vec<String> {
+    let fragment = format!(
+        "
+paths:
+  /x: {{ post: {{ requestBody: {{ content: {content} }}, responses: {{ '200': {{ description: x, content: {content} }} }} }} }}
+components: {{ schemas: {{ Pet: {{ properties: {{ name: {{ type: string }} }} }} }} }}"
+    );
+    let operation = operations(&fragment, options).remove(0);
+    let [request, response] = [&operation.body.as_ref().expect("a body").media, &operation.responses[0].media]
+        .map(|media| media.iter().map(|media| media.media_type.clone()).collect::<Vec<_>>());
+    assert_eq!(request, response);
+    response
+}
+
+fn with_one_schema(names: &[&str], schema: &str) -> String {
+    let entries: Vec<String> = names.iter().map(|name| format!("'{name}': {{ schema: {schema} }}")).collect();
+    format!("{{ {} }}", entries.join(", "))
+}
+
+const JSON: &str = "application/json";
+const PET: &str = "{ $ref: '#/components/schemas/Pet' }";
+
+#[test]
+fn other_notations_of_the_json_are_removed() {
+    for other in [
+        "text/html",
+        "text/plain; charset=utf-8",
+        "application/xml",
+        "application/yaml",
+        "application/vnd.kubernetes.protobuf",
+        "application/x-www-form-urlencoded",
+        "application/json; profile=\"CamelCase\"",
+        "application/hal+json",
+        "*/*",
+    ] {
+        let content = with_one_schema(&[other, JSON], PET);
+        assert_eq!(kept(&content, &v3()), [JSON]);
+        assert_eq!(kept(&content, &v2()), [other, JSON]);
+    }
+    let problems = with_one_schema(&["application/problem+xml", "application/problem+json"], PET);
+    assert_eq!(kept(&problems, &v3()), ["application/problem+json"]);
+}
+
+#[test]
+fn other_content_is_kept() {
+    for (names, schema) in [
+        ([JSON, "text/csv"], PET),
+        ([JSON, "text/x-diff"], PET),
+        ([JSON, "application/pdf"], PET),
+        ([JSON, "application/x-ndjson"], PET),
+        ([JSON, "multipart/form-data"], PET),
+        ([JSON, "application/merge-patch+json"], PET),
+        (["application/json; v=1", "application/json; v=2"], PET),
+        (["application/xml", "text/html"], PET),
+        ([JSON, "text/plain"], "{ type: string }"),
+        ([JSON, "text/html"], "{}"),
+        ([JSON, "text/html"], "{ anyOf: [{ type: object }, { type: string }] }"),
+        ([JSON, "application/xml"], "{ type: string, format: binary }"),
+    ] {
+        assert_eq!(kept(&with_one_schema(&names, schema), &v3()), names, "{schema}");
+    }
+    let page = format!("{{ {JSON}: {{ schema: {PET} }}, text/html: {{ schema: {{ type: object }} }} }}");
+    assert_eq!(kept(&page, &v3()), [JSON, "text/html"]);
+}
+
+#[test]
+fn a_query_in_the_path_does_not_hide_the_suffix_of_fastapi() {
+    let fragment = "
+paths:
+  /v1/files?beta=true: { get: { operationId: list_files_v1_files_get, responses: { '204': { description: x } } } }";
+    assert_eq!(operations(fragment, &v3())[0].names.method, "list_files");
+    assert_eq!(operations(fragment, &v2())[0].names.method, "list_files_v1_files_get");
+}

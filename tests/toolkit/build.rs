@@ -4,6 +4,7 @@ use counterpart_build::{Build, Interface, Sides};
 
 fn main() {
     Build::new("constructs/calls.yaml").sides(Sides::Client).idempotent("*_search").compile();
+    Build::new("constructs/plain.yaml").name("plain").interface(Interface::V3).compile();
     let gateway = |name, interface| Build::new("constructs/gateway.yaml").name(name).interface(interface);
     gateway("gateway", Interface::V2).compile();
     // With a single tag, the code has another layout too.

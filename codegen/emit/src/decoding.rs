@@ -1,6 +1,6 @@
 //! Decoding of values: which method of the runtime's `Value` decodes a type, and with which limits.
 
-use counterpart_model::{Array, Bound, Format, Integer, IntegerRepr, Map, Number, Presence, Text, Type};
+use counterpart_model::{Array, Bound, Format, Integer, IntegerRepr, Map, Member, Number, Presence, Text, Type};
 
 use crate::own::{Form, Own};
 use crate::print::literal::{float, integer, string};
@@ -73,15 +73,24 @@ impl Decoding {
         if METHODS_OF_MEMBERS.contains(&self.method.as_str()) {
             return Self::new(format!("{}{suffix}", self.method), self.arguments.clone()).declared();
         }
+        self.with(suffix)
+    }
+
+    /// The call of `Members` that decodes a property with a closure.
+    fn with(&self, suffix: &str) -> String {
         let function = if self.method == "with" { self.arguments.join(", ") } else { self.closure() };
         Self::new(format!("with{suffix}"), vec![function]).declared()
     }
 }
 
 /// Decodes a property of an object.
-pub(crate) fn decode_member(ty: &Type, presence: &Presence, scope: &mut Scope<'_>) -> String {
-    let (inner, nullable) = nullable(ty, scope);
-    decode_value(&inner, scope).of_member(match (presence, nullable) {
+pub(crate) fn decode_member(member: &Member, scope: &mut Scope<'_>) -> String {
+    let (inner, nullable) = nullable(&member.ty, scope);
+    let decoding = decode_value(&inner, scope);
+    if member.null_is_absent {
+        return if is_plain(&inner, scope) { "value_unless_null".to_owned() } else { decoding.with("_unless_null") };
+    }
+    decoding.of_member(match (&member.presence, nullable) {
         (Presence::Required, false) => "",
         (Presence::Required, true) => "_or_null",
         (_, false) => "_if",

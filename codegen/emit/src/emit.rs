@@ -2,7 +2,7 @@
 
 use counterpart_model::Contract;
 
-use crate::arrange::{arrange, arrange_legacy, arrange_v2};
+use crate::arrange::{arrange, arrange_legacy, arrange_v2, arrange_v3};
 use crate::layout::{self, Modules};
 use crate::options::{Enums, Evolution, File, Interface, Layout, Options, Settings, Sides};
 use crate::print::docs::Paragraphs;
@@ -24,7 +24,8 @@ pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Set
     let contract = &match interface {
         Interface::Legacy => arrange_legacy(contract),
         Interface::V1 => arrange(contract),
-        Interface::V2 | Interface::V3 => arrange_v2(contract),
+        Interface::V2 => arrange_v2(contract),
+        Interface::V3 => arrange_v3(contract),
     };
     let served = &*served(contract);
     // Operations that only clients have are not there without a client.

@@ -162,6 +162,8 @@ pub struct Member {
     pub deprecated: bool,
     /// The value is never logged, and hidden in `Debug` output.
     pub secret: bool,
+    /// True if `null` is valid and is read like a missing property, so that `ty` lacks it. Only the emitter sets it.
+    pub null_is_absent: bool,
 }
 
 /// The only direction in which a property is sent, or in which it is required.

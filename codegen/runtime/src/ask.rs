@@ -88,6 +88,14 @@ impl<'t> Members<'t> {
     pub fn with_if_or_null<T>(&mut self, name: &'static str, read: fn(Value<'t>) -> Option<T>) -> Option<Option<T>> {
         self.find(name).map(|value| if value.is_null() { None } else { read(value) })
     }
+    /// An optional property of a named type, for which `null` means the same as no value.
+    pub fn value_unless_null<T: Decode>(&mut self, name: &'static str) -> Option<T> {
+        self.with_unless_null(name, T::decode)
+    }
+    /// An optional property, decoded by `read`, for which `null` means the same as no value.
+    pub fn with_unless_null<T>(&mut self, name: &'static str, read: fn(Value<'t>) -> Option<T>) -> Option<T> {
+        self.find(name).filter(|value| !value.is_null()).and_then(read)
+    }
     /// All undeclared properties, with values of a named type.
     pub fn rest<T: Decode>(&mut self) -> BTreeMap<String, T> {
         self.rest_with(T::decode)

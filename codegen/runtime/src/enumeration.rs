@@ -38,6 +38,11 @@ impl Value<'_> {
         }
         Some(other(text.into()))
     }
+    /// A listed string, or any other one.
+    pub fn any_string<T: Clone>(self, names: &[&str], values: &[T], other: fn(Box<str>) -> T) -> Option<T> {
+        let text = self.str()?;
+        Some(listed(names, values, &text).unwrap_or_else(|| other(text.into())))
+    }
     /// A value of an enumeration of integers.
     pub fn integer_enum<T: Copy>(self, numbers: &[i64], values: &[T]) -> Option<T> {
         let number = self.i64(i64::MIN, i64::MAX)?;

@@ -107,7 +107,17 @@ impl Lowering {
 
     fn member(&self, name: &str, ty: Type, presence: Presence) -> Member {
         let (name, docs, origin) = (Name::new(name, name), Docs::default(), self.origin.clone());
-        Member { name, docs, origin, ty, presence, one_way: None, deprecated: false, secret: false }
+        Member {
+            name,
+            docs,
+            origin,
+            ty,
+            presence,
+            one_way: None,
+            deprecated: false,
+            secret: false,
+            null_is_absent: false,
+        }
     }
 
     fn define(&mut self, shape: Shape, assertions: Vec<Assertion>) -> Type {

@@ -10,11 +10,14 @@
 
 mod directions;
 mod discriminators;
+mod listed_strings;
 mod nulls;
+mod response_nulls;
 #[cfg(test)]
 mod tests;
 
 pub(crate) use discriminators::{Discriminator, discriminator_of};
+pub(crate) use listed_strings::lists_strings;
 
 use counterpart_model::Contract;
 
@@ -32,6 +35,14 @@ pub(crate) fn arrange(contract: &Contract) -> Contract {
 pub(crate) fn arrange_v2(contract: &Contract) -> Contract {
     let mut contract = arrange(contract);
     nulls::remove(&mut contract);
+    contract
+}
+
+/// The interface `v3` also has no enums in an enum of strings, and in responses one `Option` where it is enough.
+pub(crate) fn arrange_v3(contract: &Contract) -> Contract {
+    let mut contract = arrange_v2(contract);
+    listed_strings::flatten(&mut contract);
+    response_nulls::read_as_absent(&mut contract);
     contract
 }
 

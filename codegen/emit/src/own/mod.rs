@@ -11,7 +11,7 @@ mod refusals;
 mod schemas;
 
 pub use refusals::refused_choices;
-pub(crate) use schemas::with_choices;
+pub(crate) use schemas::{has_name, with_choices};
 
 use std::fmt;
 

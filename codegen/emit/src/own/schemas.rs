@@ -43,7 +43,7 @@ pub(super) fn named(types: &Types, name: &str) -> Vec<TypeId> {
 }
 
 /// Inline schemas have the last part of their pointer as a name, which is not theirs alone.
-pub(super) fn has_name(definition: &Definition) -> bool {
+pub(crate) fn has_name(definition: &Definition) -> bool {
     let parent = definition.origin.pointer.rsplit_once('/').map_or("", |(parent, _)| parent);
     parent.is_empty() || ["/components/schemas", "/$defs", "/definitions"].iter().any(|list| parent.ends_with(list))
 }

@@ -1,6 +1,6 @@
 //! Enumerations of values.
 
-use counterpart_model::{Definition, Enum, Literal};
+use counterpart_model::{Definition, Enum, Literal, Type, UntaggedUnion};
 
 use super::{assertion, definition_docs, value_docs};
 use crate::options::Enums;
@@ -36,6 +36,28 @@ pub(crate) fn declare_enum(definition: &Definition, set: &Enum, enums: Enums, sc
         keyword: declared,
         docs: definition_docs(definition),
         head: format!("pub enum {}{head}", definition.name.rust),
+        rules: assertion::rules(&definition.assertions, scope),
+        entries: Some(entries.collect()),
+        ..Declaration::default()
+    }
+}
+
+/// Declares a union of any string with listed ones, which the arrangement has flattened.
+pub(crate) fn declare_listed_strings(
+    definition: &Definition,
+    union: &UntaggedUnion,
+    scope: &mut Scope<'_>,
+) -> Declaration {
+    let entries = union.variants.iter().filter_map(|variant| {
+        let Type::Literal(value) = &variant.ty else { return None };
+        let docs = value_docs(&variant.docs, value, &variant.rust);
+        Some(Entry::new(docs, variant.rust.clone(), string(value.as_str()?)))
+    });
+    let other = union.variants.last().map_or("", |variant| variant.rust.as_str());
+    Declaration {
+        keyword: "open_string_enum",
+        docs: definition_docs(definition),
+        head: format!("pub enum {} or {other} = any_string", definition.name.rust),
         rules: assertion::rules(&definition.assertions, scope),
         entries: Some(entries.collect()),
         ..Declaration::default()

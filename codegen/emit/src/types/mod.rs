@@ -17,6 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_model::{Contract, Definition, Docs, Literal, Name, Shape, Type};
 
+use crate::arrange::lists_strings;
 use crate::options::{Enums, File, Interface, Sides};
 use crate::print::Sheet;
 use crate::print::declaration::Declaration;
@@ -142,6 +143,7 @@ fn first_letter(name: &str) -> String {
 fn declare(definition: &Definition, enums: Enums, scope: &mut Scope<'_>) -> Option<Declaration> {
     Some(match &definition.shape {
         Shape::Object(object) => object::declare_object(definition, object, scope),
+        Shape::Untagged(union) if lists_strings(union) => enumeration::declare_listed_strings(definition, union, scope),
         Shape::Enum(set) => enumeration::declare_enum(definition, set, enums, scope),
         Shape::Untagged(union) if union.is_of_events() => events::declare_events(definition, union, enums, scope),
         Shape::Tagged(union) => union::declare_tagged_union(definition, union, enums, scope),
@@ -152,6 +154,10 @@ fn declare(definition: &Definition, enums: Enums, scope: &mut Scope<'_>) -> Opti
 }
 
 fn definition_docs(definition: &Definition) -> Paragraphs {
+    // A variant of a union has no name in the document.
+    if definition.name.wire.is_empty() {
+        return Paragraphs::of(&definition.docs);
+    }
     named_docs(&definition.docs, &definition.name)
 }
 

@@ -76,7 +76,7 @@ fn assertions(definition: &Definition, object: &Object) -> Vec<Assertion> {
 /// Declares a field: `pub limit: Option<i32> = optional "limit" i32_if(1, 200) default i32 = 50`.
 pub(crate) fn property(member: &Member, scope: &mut Scope<'_>) -> Entry {
     let ty = Declared::of_field(&member.ty, &member.presence, scope);
-    let decoding = decode_member(&member.ty, &member.presence, scope);
+    let decoding = decode_member(member, scope);
     let mut right = format!("{} {} {decoding}", presence(member, scope), string(&member.name.wire));
     if let Presence::Defaulted(value) = &member.presence {
         let (ty, value) = typed_value(value, &member.ty, scope);

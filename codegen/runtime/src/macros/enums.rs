@@ -109,9 +109,27 @@ macro_rules! integer_enum {
 /// }
 /// assert_eq!(State::Unrecognized("lost".into()).as_str(), "lost");
 /// ```
+///
+/// With `= any_string`, the contract itself allows other values, so requests can contain them too.
+///
+/// ```
+/// counterpart::open_string_enum! {
+///     /// A usual size, or any other.
+///     pub enum Size or Other = any_string {
+///         /// `small`
+///         Small = "small",
+///     }
+/// }
+/// assert_eq!("tall".parse(), Ok(Size::Other("tall".into())));
+/// ```
 #[macro_export]
 macro_rules! open_string_enum {
-    ($(#[$meta:meta])* pub enum $name:ident or $other:ident $(where [$($rule:tt)*])? {
+    ($(#[$meta:meta])* pub enum $name:ident or $other:ident $(where [$($rule:tt)*])? { $($variants:tt)* }) => {
+        $crate::open_string_enum! {
+            $(#[$meta])* pub enum $name or $other = open_string_enum $(where [$($rule)*])? { $($variants)* }
+        }
+    };
+    ($(#[$meta:meta])* pub enum $name:ident or $other:ident = $read:ident $(where [$($rule:tt)*])? {
         $($(#[$doc:meta])* $variant:ident = $wire:literal,)*
     }) => {
         $(#[$meta])*
@@ -143,7 +161,7 @@ macro_rules! open_string_enum {
         }
         impl $crate::Decode for $name {
             fn decode(value: $crate::Value<'_>) -> Option<Self> {
-                value.open_string_enum(Self::NAMES, Self::VALUES, Self::$other)
+                value.$read(Self::NAMES, Self::VALUES, Self::$other)
                     $(.filter(|_| value.assert($crate::__rules!($($rule)*))))?
             }
         }

@@ -22,6 +22,7 @@ mod languages;
 mod long_chains;
 mod mock;
 mod pass_through;
+mod plain;
 #[cfg(feature = "compile-tests")]
 mod readme;
 mod rustfmt;

@@ -133,7 +133,7 @@ impl<'c> Builder<'c, '_> {
     }
 
     pub(super) fn member(&mut self, member: &'c Member) -> NodeId {
-        let Member { ty, presence, one_way, secret, name, origin, deprecated, docs: _ } = member;
+        let Member { ty, presence, one_way, secret, name, origin, deprecated, docs: _, null_is_absent: _ } = member;
         let mut node = Node::default();
         self.locate(&mut node, origin.span);
         self.remark(&mut node, Topic::RustName, &name.rust);

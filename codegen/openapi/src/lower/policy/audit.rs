@@ -40,6 +40,7 @@ fn context<'a>(lowering: &mut Lowering<'a>, hint: &Hint, node: Node<'a>) -> Vec<
             one_way: None,
             deprecated: false,
             secret: false,
+            null_is_absent: false,
         });
     }
     let names = fields(node.members().map(|member| member.name));

@@ -142,6 +142,7 @@ fn extend<'a>(lowering: &mut Lowering<'a>, entry: &CodeEntry<'a>, hint: &Hint, m
             one_way: None,
             deprecated: false,
             secret: false,
+            null_is_absent: false,
         };
         members.push(ProblemMember { wire: member.name.to_owned(), source: MemberSource::Field(Box::new(field)) });
     }

@@ -66,6 +66,7 @@ impl<'a> Schemas<'a> {
             one_way,
             deprecated: facts.notes.deprecated,
             secret,
+            null_is_absent: false,
         };
         LoweredProperty::Member(Box::new(member))
     }

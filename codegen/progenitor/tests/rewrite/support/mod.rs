@@ -174,6 +174,7 @@ pub(crate) fn member(wire: &str, ty: Type, presence: Presence) -> Member {
         one_way: None,
         deprecated: false,
         secret: false,
+        null_is_absent: false,
     }
 }
 

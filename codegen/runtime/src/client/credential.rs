@@ -1,7 +1,8 @@
 //! Credentials that a client sends.
 
 use super::incoming::Failure;
-use super::token_source::{Renewable, Source, TokenSource};
+use super::renewal::Renewable;
+use super::token_source::{Source, TokenSource};
 use crate::message::Draft;
 use crate::message::draft::add;
 use crate::message::percent::{Keep, is_cookie_octet, push};

@@ -16,6 +16,7 @@ mod options;
 mod outgoing;
 mod pages;
 mod repetition;
+mod renewal;
 #[cfg(feature = "reqwest-no-tls")]
 mod reqwest;
 mod retry;

@@ -1,13 +1,10 @@
 //! Tokens that are renewed while a client uses them.
 
-use super::error::TransportError;
-use crate::clock::Instant;
+use super::renewal::{Renewable, Renewal};
 use std::error::Error;
 use std::fmt;
-use std::pin::Pin;
 use std::sync::Arc;
 use std::time::Duration;
-use tokio::sync::Mutex;
 
 /// A token with a lifetime, as authorization servers issue them.
 ///
@@ -19,8 +16,8 @@ use tokio::sync::Mutex;
 /// ```
 #[derive(Clone)]
 pub struct AccessToken {
-    text: String,
-    lifetime: Option<Duration>,
+    pub(super) text: String,
+    pub(super) lifetime: Option<Duration>,
 }
 
 impl AccessToken {
@@ -67,23 +64,11 @@ pub(super) enum Source {
     Renewable(Arc<Renewable>),
 }
 
-type Renewal = Pin<Box<dyn Future<Output = Result<AccessToken, Box<dyn Error + Send + Sync>>> + Send>>;
-
-/// A function that requests tokens, and the last one that it returned.
-pub(super) struct Renewable {
-    renew: Box<dyn Fn() -> Renewal + Send + Sync>,
-    /// Calls that need a new token wait for the same one.
-    last: Mutex<Option<Kept>>,
-}
-
-struct Kept {
-    text: String,
-    until: Option<Instant>,
-}
-
 impl TokenSource {
     /// Calls `renew` for the first token, whenever a token is about to expire, and once more if a server responds with
-    /// 401. Concurrent calls share the result.
+    /// 401. If it fails while the previous token is still valid, calls use that one.
+    ///
+    /// Concurrent calls share the result. Only one of them can get the original error, so the others get its messages.
     pub fn renewable<F, E>(renew: impl Fn() -> F + Send + Sync + 'static) -> Self
     where
         F: Future<Output = Result<AccessToken, E>> + Send + 'static,
@@ -93,7 +78,7 @@ impl TokenSource {
             let renewal = renew();
             Box::pin(async { renewal.await.map_err(Into::into) })
         };
-        Self(Source::Renewable(Arc::new(Renewable { renew: Box::new(renew), last: Mutex::default() })))
+        Self(Source::Renewable(Arc::new(Renewable::new(renew))))
     }
 }
 
@@ -106,22 +91,5 @@ impl<T: Into<String>> From<T> for TokenSource {
 impl fmt::Debug for TokenSource {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("TokenSource([redacted])")
-    }
-}
-
-impl Renewable {
-    /// The last token while it is valid, otherwise a new one. A token equal to `rejected` is not valid.
-    pub(super) async fn token(&self, rejected: Option<&str>) -> Result<String, TransportError> {
-        let mut last = self.last.lock().await;
-        let valid =
-            |kept: &&Kept| kept.until.is_none_or(|until| Instant::now() < until) && rejected != Some(&*kept.text);
-        if let Some(kept) = last.as_ref().filter(valid) {
-            return Ok(kept.text.clone());
-        }
-        let AccessToken { text, lifetime } = (self.renew)().await.map_err(TransportError::Token)?;
-        // a request takes a while to arrive
-        let until = lifetime.and_then(|lifetime| Instant::now().checked_add(lifetime / 10 * 9));
-        *last = Some(Kept { text: text.clone(), until });
-        Ok(text)
     }
 }

@@ -1,0 +1,245 @@
+//! The token that the calls of a client share, and the time at which it is replaced.
+//!
+//! A token is renewed after nine tenths of its lifetime. One call waits for that while the others use the old token, and
+//! if the renewal fails, it uses the old token too. Without a valid token, all calls wait for the same renewal and share
+//! its outcome.
+
+use super::error::TransportError;
+use super::token_source::AccessToken;
+use crate::clock::Instant;
+use std::error::Error;
+use std::fmt;
+use std::pin::Pin;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+pub(super) type BoxError = Box<dyn Error + Send + Sync>;
+pub(super) type Renewal = Pin<Box<dyn Future<Output = Result<AccessToken, BoxError>> + Send>>;
+
+/// Requests new tokens.
+pub(super) trait Renew: Send + Sync {
+    fn renew(&self) -> Renewal;
+}
+
+impl<F: Fn() -> Renewal + Send + Sync> Renew for F {
+    fn renew(&self) -> Renewal {
+        self()
+    }
+}
+
+/// A source of tokens, and the last one that it returned.
+pub(super) struct Renewable {
+    source: Box<dyn Renew>,
+    /// It is locked during a renewal.
+    turn: tokio::sync::Mutex<()>,
+    state: Mutex<State>,
+}
+
+#[derive(Default)]
+struct State {
+    token: Option<Kept>,
+    /// The number of finished renewals, which tells a call whether one has finished while it was waiting.
+    renewals: u64,
+    /// The error of the last renewal, if it failed.
+    failure: Option<BoxError>,
+}
+
+struct Kept {
+    text: String,
+    /// `None` if the token is valid until a server rejects it.
+    lifetime: Option<Lifetime>,
+}
+
+struct Lifetime {
+    next_renewal: Instant,
+    end: Instant,
+}
+
+impl Renewable {
+    pub(super) fn new(source: impl Renew + 'static) -> Self {
+        Self { source: Box::new(source), turn: tokio::sync::Mutex::default(), state: Mutex::default() }
+    }
+
+    /// Returns a valid token. A token equal to `rejected` is not valid.
+    pub(super) async fn token(&self, rejected: Option<&str>) -> Result<String, TransportError> {
+        let earlier_renewals = {
+            let mut state = self.state();
+            state.token.take_if(|kept| rejected == Some(&*kept.text));
+            if let Some(text) = state.token.as_mut().and_then(Kept::use_or_claim_renewal) {
+                return Ok(text);
+            }
+            state.renewals
+        };
+        let _turn = self.turn.lock().await;
+        let shared = self.state().outcome_since(earlier_renewals);
+        if let Some(outcome) = shared {
+            return outcome;
+        }
+        let outcome = self.source.renew().await;
+        self.state().finish_renewal(outcome)
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl State {
+    /// The outcome of a renewal that has finished in the meantime.
+    fn outcome_since(&self, earlier_renewals: u64) -> Option<Result<String, TransportError>> {
+        if self.renewals == earlier_renewals {
+            return None;
+        }
+        match &self.failure {
+            Some(failure) => Some(self.valid_token().ok_or_else(|| TransportError::Token(copy(&**failure)))),
+            None => self.token.as_ref().map(|kept| Ok(kept.text.clone())),
+        }
+    }
+
+    fn finish_renewal(&mut self, outcome: Result<AccessToken, BoxError>) -> Result<String, TransportError> {
+        self.renewals += 1;
+        match outcome {
+            Ok(token) => {
+                self.failure = None;
+                Ok(self.token.insert(Kept::new(token)).text.clone())
+            }
+            Err(failure) => {
+                self.failure = Some(copy(&*failure));
+                let Some(text) = self.valid_token() else { return Err(TransportError::Token(failure)) };
+                tracing::warn!(error = %failure, "a token could not be renewed, and is used until it expires");
+                Ok(text)
+            }
+        }
+    }
+
+    fn valid_token(&self) -> Option<String> {
+        let kept = self.token.as_ref()?;
+        kept.lifetime.as_ref().is_none_or(|lifetime| Instant::now() < lifetime.end).then(|| kept.text.clone())
+    }
+}
+
+impl Kept {
+    fn new(token: AccessToken) -> Self {
+        let now = Instant::now();
+        let lifetime = token.lifetime.and_then(|lifetime| {
+            Some(Lifetime { next_renewal: now.checked_add(lifetime / 10 * 9)?, end: now.checked_add(lifetime)? })
+        });
+        Self { text: token.text, lifetime }
+    }
+
+    /// Returns the token, or `None` if the caller has to renew it. The next renewal is then due after half of the
+    /// remaining time, so that other calls neither wait for this one nor repeat its failure at once.
+    fn use_or_claim_renewal(&mut self) -> Option<String> {
+        let now = Instant::now();
+        match &mut self.lifetime {
+            Some(lifetime) if lifetime.next_renewal <= now => {
+                lifetime.next_renewal = now + lifetime.end.saturating_duration_since(now) / 2;
+                None
+            }
+            _ => Some(self.text.clone()),
+        }
+    }
+}
+
+/// An error for another call. Errors cannot be cloned in general, so it has only the messages of the original.
+fn copy(error: &(dyn Error + 'static)) -> BoxError {
+    Box::new(CopiedError { message: error.to_string(), source: error.source().map(copy) })
+}
+
+#[derive(Debug)]
+struct CopiedError {
+    message: String,
+    source: Option<BoxError>,
+}
+
+impl fmt::Display for CopiedError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.message)
+    }
+}
+
+impl Error for CopiedError {
+    fn source(&self) -> Option<&(dyn Error + 'static)> {
+        Some(&**self.source.as_ref()?)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::sync::Arc;
+    use std::sync::atomic::{AtomicUsize, Ordering};
+    use std::time::Duration;
+    use tokio::time::{advance, sleep, timeout};
+
+    /// Each renewal takes a second. The tokens `t1`, `t2` and so on are valid for 1,000 seconds.
+    fn failing_at(failing: &'static [usize]) -> (Renewable, Arc<AtomicUsize>) {
+        let renewals = Arc::new(AtomicUsize::new(0));
+        let counter = Arc::clone(&renewals);
+        let renew = move || -> Renewal {
+            let number = counter.fetch_add(1, Ordering::Relaxed) + 1;
+            Box::pin(async move {
+                sleep(Duration::from_secs(1)).await;
+                if failing.contains(&number) {
+                    return Err(BoxError::from(TransportError::new(format!("failure {number}"))));
+                }
+                Ok(AccessToken::new(format!("t{number}")).valid_for(Duration::from_secs(1000)))
+            })
+        };
+        (Renewable::new(renew), renewals)
+    }
+
+    /// The token, or the innermost cause of the error.
+    async fn get(tokens: &Renewable, rejected: Option<&str>) -> String {
+        let cause = |error: TransportError| error.source().unwrap().source().unwrap().to_string();
+        tokens.token(rejected).await.unwrap_or_else(cause)
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_valid_token_outlasts_failed_renewals() {
+        let (tokens, renewals) = failing_at(&[2, 3, 4]);
+        // The first token arrives after a second, so it is due at 901 and expires at 1001.
+        let start = Instant::now();
+        for (second, expected, count) in
+            [(0, "t1", 1), (911, "t1", 2), (950, "t1", 2), (960, "t1", 3), (1001, "failure 4", 4), (1003, "t5", 5)]
+        {
+            tokio::time::sleep_until(start + Duration::from_secs(second)).await;
+            assert_eq!(get(&tokens, None).await, expected, "at {second}");
+            assert_eq!(renewals.load(Ordering::Relaxed), count, "at {second}");
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn waiting_calls_share_a_failure_and_a_success() {
+        let (tokens, renewals) = failing_at(&[1]);
+        for expected in ["failure 1", "t2"] {
+            let outcomes = tokio::join!(get(&tokens, None), get(&tokens, None), get(&tokens, None));
+            assert_eq!(<[String; 3]>::from(outcomes), [expected; 3]);
+        }
+        assert_eq!(renewals.load(Ordering::Relaxed), 2);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn only_one_call_waits_for_an_early_renewal() {
+        let (tokens, _) = failing_at(&[]);
+        get(&tokens, None).await;
+        advance(Duration::from_secs(950)).await;
+        let outcomes = tokio::join!(get(&tokens, None), get(&tokens, None));
+        assert_eq!(<[String; 2]>::from(outcomes), ["t2", "t1"]);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_rejected_token_is_never_used_again() {
+        let (tokens, _) = failing_at(&[2]);
+        get(&tokens, None).await;
+        assert_eq!(get(&tokens, Some("t1")).await, "failure 2");
+        assert_eq!(get(&tokens, None).await, "t3");
+        assert_eq!(get(&tokens, Some("t1")).await, "t3");
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_waiting_call_takes_over_from_a_cancelled_one() {
+        let (tokens, _) = failing_at(&[]);
+        let impatient = async { timeout(Duration::from_millis(500), get(&tokens, None)).await.is_ok() };
+        assert_eq!(tokio::join!(impatient, get(&tokens, None)), (false, "t2".to_owned()));
+    }
+}

@@ -109,7 +109,6 @@ mod bridge;
 mod budget;
 #[cfg(feature = "client")]
 pub mod client;
-#[cfg(any(feature = "client", feature = "server"))]
 mod clock;
 mod comparison;
 mod compatibility;

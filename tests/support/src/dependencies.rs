@@ -122,8 +122,10 @@ fn compatible_part(requirement: &str) -> String {
     numbers.split('.').take(significant).collect::<Vec<_>>().join("-")
 }
 
+/// Those for browsers are skipped, because the workspace does not compile them.
 fn dependencies_of(member: &Value) -> impl Iterator<Item = &Value> {
-    member["dependencies"].as_array().unwrap().iter()
+    let is_for_browsers = |dependency: &Value| dependency["target"].as_str().is_some_and(|cfg| cfg.contains("wasm32"));
+    member["dependencies"].as_array().unwrap().iter().filter(move |dependency| !is_for_browsers(dependency))
 }
 
 fn texts(list: &Value) -> impl Iterator<Item = &str> {

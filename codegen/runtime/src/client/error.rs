@@ -115,7 +115,7 @@ impl Error for NotSent {
 /// Errors of reqwest are not marked, so that programs can downcast them.
 #[cfg(feature = "reqwest-no-tls")]
 fn is_connect(error: &(dyn Error + 'static)) -> bool {
-    error.downcast_ref::<reqwest::Error>().is_some_and(reqwest::Error::is_connect)
+    error.downcast_ref::<reqwest::Error>().is_some_and(super::reqwest::is_not_sent)
 }
 #[cfg(not(feature = "reqwest-no-tls"))]
 fn is_connect(_: &(dyn Error + 'static)) -> bool {

@@ -6,8 +6,6 @@ mod credential;
 mod detailed;
 mod error;
 mod exchange;
-#[cfg(feature = "reqwest-no-tls")]
-mod gzip;
 mod idempotency_key;
 #[cfg(feature = "server")]
 mod in_process;

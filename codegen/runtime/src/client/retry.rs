@@ -94,7 +94,8 @@ pub(super) fn random() -> u64 {
 
 /// The longer one of our own delay and that of the server, unless it is too long.
 fn allowed(own: Duration, headers: Option<&HeaderMap>, options: &ClientOptions) -> Option<Duration> {
-    let delay = headers.and_then(|headers| retry_after(headers, SystemTime::now())).unwrap_or_default().max(own);
+    let delay =
+        headers.and_then(|headers| retry_after(headers, crate::clock::system_time())).unwrap_or_default().max(own);
     (delay <= options.longest_delay).then_some(delay)
 }
 

@@ -37,7 +37,7 @@ impl DateTime {
     }
     /// The current time of the system clock.
     pub fn now() -> Self {
-        Self::try_from(SystemTime::now()).unwrap_or_else(|_| Self::of(0, 0))
+        Self::try_from(crate::clock::system_time()).unwrap_or_else(|_| Self::of(0, 0))
     }
     /// The string as it was received or written.
     pub fn as_str(&self) -> &str {

@@ -1,28 +1,39 @@
 //! The transport over reqwest.
 
+#[cfg(all(target_arch = "wasm32", target_os = "unknown"))]
+mod browser;
+#[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
+mod gzip;
+#[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
+mod native;
+
+#[cfg(all(target_arch = "wasm32", target_os = "unknown"))]
+use browser as platform;
+#[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
+use native as platform;
+pub(crate) use platform::{build_client, is_not_sent};
+
 use super::error::TransportError;
-use super::gzip;
 use super::transport::{Transport, TransportFuture};
-use crate::body::{Body, LARGE};
-use crate::message::draft::has_any;
+use crate::body::Body;
 use crate::message::percent::{Plus, decode};
 use ::reqwest::Url;
 use base64::Engine;
 use http::HeaderValue;
-use http::header::{ACCEPT_ENCODING, AUTHORIZATION, RANGE};
+use http::header::AUTHORIZATION;
+use http::request::Parts;
 use std::error::Error;
 use std::fmt;
-use std::time::Duration;
 
 /// Sends requests to a server with [reqwest](::reqwest).
+///
+/// In a browser (`wasm32-unknown-unknown`), the base URL can be relative to the page, and a streamed upload is collected
+/// in memory first. **The browser follows redirects**, and an error never tells whether the request was sent.
 #[derive(Debug, Clone)]
 pub struct ReqwestTransport {
     /// An invalid base URL is reported when a request is sent.
     server: Result<Server, String>,
 }
-
-/// After this time it is certain that nothing was sent, which the timeout of a call cannot tell.
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 
 #[derive(Clone)]
 struct Server {
@@ -90,7 +101,8 @@ fn base_url(base: &str) -> Result<Url, String> {
     let after_scheme = base.split_once("://").map_or(base, |(_, rest)| rest);
     let has_more = base.contains(['@', '?', '#']) || after_scheme.trim_end_matches('/').contains('/');
     let shown = if has_more { "the text".to_owned() } else { format!("`{base}`") };
-    let url = Url::parse(base).map_err(|error| format!("{shown} is not a valid base URL: {error}"))?;
+    let url = Url::options().base_url(platform::page_url().as_ref()).parse(base);
+    let url = url.map_err(|error| format!("{shown} is not a valid base URL: {error}"))?;
     match url.scheme() {
         "http" | "https" => Ok(url),
         _ => Err(format!("{shown} is not a valid base URL: it must begin with `http://` or `https://`")),
@@ -109,21 +121,8 @@ fn login(base: &Url) -> Option<HeaderValue> {
     Some(value)
 }
 
-/// Builds a client that sends each request once, and only to the server that it names.
-pub(crate) fn build_client(builder: ::reqwest::ClientBuilder) -> ::reqwest::Result<::reqwest::Client> {
-    let once = ::reqwest::retry::never().max_retries_per_request(0);
-    builder.redirect(::reqwest::redirect::Policy::none()).retry(once).build()
-}
-
 fn client_for(base: &Url) -> Result<::reqwest::Client, String> {
-    let agent = concat!("counterpart/", env!("CARGO_PKG_VERSION"));
-    let builder = ::reqwest::Client::builder().user_agent(agent).connect_timeout(CONNECT_TIMEOUT);
-    // Only `https` needs certificates. Reading those of the operating system takes time, and many containers have none.
-    #[cfg(feature = "reqwest")]
-    let builder = if base.scheme() == "https" { builder } else { builder.tls_certs_only([]) };
-    #[cfg(not(feature = "reqwest"))]
-    let _ = base;
-    build_client(builder).map_err(|error| {
+    build_client(platform::default_builder(base)).map_err(|error| {
         let cause = error.source().map(|cause| format!(": {cause}")).unwrap_or_default();
         format!("the HTTP client cannot be created{cause}")
     })
@@ -156,28 +155,30 @@ impl Server {
         url.set_query(Some(query.as_str()).filter(|query| !query.is_empty()));
         url
     }
-    fn request(&self, request: http::Request<Body>) -> ::reqwest::Request {
-        let (parts, body) = request.into_parts();
+    fn request(&self, parts: Parts, body: Option<::reqwest::Body>) -> ::reqwest::Request {
         let mut request = ::reqwest::Request::new(parts.method, self.url(&parts.uri));
         *request.headers_mut() = parts.headers;
         if let Some(login) = &self.login {
             request.headers_mut().entry(AUTHORIZATION).or_insert_with(|| login.clone());
         }
-        *request.body_mut() = match body.whole() {
-            Some(bytes) if bytes.is_empty() => None,
-            Some(bytes) if bytes.len() <= LARGE => Some(bytes.into()),
-            Some(_) => Some(::reqwest::Body::wrap(body)),
-            None => Some(::reqwest::Body::wrap_stream(body)),
-        };
+        *request.body_mut() = body;
         request
     }
 }
 
-fn answer(mut response: ::reqwest::Response) -> http::Response<Body> {
+/// The status and the header fields of a response, with the body that `read` returns.
+fn with_body(
+    mut response: ::reqwest::Response,
+    read: impl FnOnce(::reqwest::Response) -> Body,
+) -> http::Response<Body> {
     let (status, headers) = (response.status(), std::mem::take(response.headers_mut()));
-    let mut answer = http::Response::new(Body::from_stream(response.bytes_stream()));
-    (*answer.status_mut(), *answer.headers_mut()) = (status, headers);
-    answer
+    let mut converted = http::Response::new(read(response));
+    (*converted.status_mut(), *converted.headers_mut()) = (status, headers);
+    converted
+}
+
+fn invalid_base(sentence: &str) -> TransportFuture<'static> {
+    Box::pin(std::future::ready(Err(TransportError::not_sent(sentence))))
 }
 
 /// The URL is left out, because its query can contain an API key.
@@ -190,21 +191,13 @@ fn failure(error: ::reqwest::Error) -> TransportError {
 }
 
 impl Transport for ReqwestTransport {
-    fn send(&self, mut request: http::Request<Body>) -> TransportFuture<'_> {
-        let server = match &self.server {
-            Ok(server) => server,
-            Err(sentence) => return Box::pin(std::future::ready(Err(TransportError::not_sent(sentence.clone())))),
-        };
-        // A range would refer to the compressed bytes.
-        let asks_for_gzip = !has_any(request.headers(), [&ACCEPT_ENCODING, &RANGE]);
-        if asks_for_gzip {
-            request.headers_mut().insert(ACCEPT_ENCODING, const { HeaderValue::from_static("gzip") });
+    fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
+        match &self.server {
+            Ok(server) => {
+                platform::exchange(request, |parts, body| server.client.execute(server.request(parts, body)), failure)
+            }
+            Err(sentence) => invalid_base(sentence),
         }
-        let sending = server.client.execute(server.request(request));
-        Box::pin(async move {
-            let response = sending.await.map(answer).map_err(failure)?;
-            Ok(if asks_for_gzip { gzip::decompressed(response) } else { response })
-        })
     }
 }
 

@@ -82,6 +82,8 @@
 //! | `cursors` | encrypted cursors for paged lists | chacha20poly1305 |
 //! | `client` | [`client`], with any transport | http, tokio |
 //! | `reqwest` | [`ReqwestTransport`](client::ReqwestTransport) | reqwest, and with it hyper |
+//! | `reqwest-middleware` | `MiddlewareTransport` | reqwest, reqwest-middleware |
+//! | `oauth2` | `OAuth2`: client credentials and refresh tokens | oauth2, serde |
 //! | `pattern` | the keyword `pattern` | regex, the largest dependency of contracts without HTTP |
 //! | `xml` | XML bodies | quick-xml |
 //! | `serde` | `Serialize` and `Deserialize` for all generated types | serde |

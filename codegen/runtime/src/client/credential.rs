@@ -1,6 +1,8 @@
 //! Credentials that a client sends.
 
+use super::Inner;
 use super::incoming::Failure;
+use super::options::ClientOptions;
 use super::renewal::Renewable;
 use super::token_source::{Source, TokenSource};
 use crate::message::Draft;
@@ -10,12 +12,16 @@ use base64::Engine;
 use http::header::AUTHORIZATION;
 use http::{HeaderMap, HeaderName, HeaderValue};
 use std::fmt;
+use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::sync::Arc;
+
+/// The credential of the options is kept under this name, which OpenAPI does not allow for a security scheme.
+pub(super) const WITHOUT_SCHEME: &str = "(options)";
 
 #[derive(Clone)]
 enum Kind {
     Header(HeaderName, String),
-    RenewableHeader(RenewableHeader),
+    RenewableHeader(RenewableHeader, OAuth2Flows),
     Query(String, String),
     Cookie(String, String),
     /// The transport presents a client certificate.
@@ -26,10 +32,34 @@ enum Kind {
 #[derive(Clone)]
 pub struct Credential(Kind);
 
+// `ClientOptions` has these traits. A renewal that panics leaves the previous token in place.
+impl UnwindSafe for Credential {}
+impl RefUnwindSafe for Credential {}
+
+/// The URLs and scopes in the OAuth flows of a security scheme. Only generated code uses it.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, Default)]
+pub struct OAuth2Flows {
+    /// The URL for client credentials.
+    pub token_url: Option<&'static str>,
+    /// The scopes to request with client credentials.
+    pub scopes: &'static [&'static str],
+    /// The URL for refresh tokens.
+    pub refresh_url: Option<&'static str>,
+}
+
 impl Credential {
     /// `Authorization: Bearer ...`
     pub fn bearer(token: impl Into<TokenSource>) -> Self {
         Self::http("Bearer", token)
+    }
+    /// Like [`bearer`](Self::bearer), with the defaults for tokens from an authorization server.
+    #[doc(hidden)]
+    pub fn oauth2(token: impl Into<TokenSource>, flows: OAuth2Flows) -> Self {
+        match Self::bearer(token).0 {
+            Kind::RenewableHeader(header, _) => Self(Kind::RenewableHeader(header, flows)),
+            fixed => Self(fixed),
+        }
     }
     /// `Authorization: Basic ...`
     pub fn basic(user: &str, password: &str) -> Self {
@@ -67,9 +97,10 @@ impl Credential {
     fn in_header(name: HeaderName, prefix: String, token: TokenSource) -> Self {
         Self(match token.0 {
             Source::Fixed(text) => Kind::Header(name, prefix + &text),
-            Source::Renewable(source) => {
-                Kind::RenewableHeader(RenewableHeader { name, prefix, source, sent: String::new() })
-            }
+            Source::Renewable(tokens) => Kind::RenewableHeader(
+                RenewableHeader { name, prefix, tokens, sent: String::new() },
+                OAuth2Flows::default(),
+            ),
         })
     }
 
@@ -80,12 +111,45 @@ impl Credential {
                 Ok(value) => drop(draft.headers.insert(name.clone(), value)),
                 Err(fault) => draft.faults.push(fault),
             },
-            Kind::RenewableHeader(header) => return Some(header.clone()),
+            Kind::RenewableHeader(header, _) => return Some(header.clone()),
             Kind::Query(name, value) => add(&mut draft.query, "&", name, value),
             Kind::Cookie(name, value) => add(&mut draft.cookies, "; ", name, value),
             Kind::Transport => {}
         }
         None
+    }
+}
+
+impl ClientOptions {
+    /// Sets a credential that the document does not describe.
+    ///
+    /// If the document has no security scheme, it is sent with every request. Otherwise it is not sent with operations
+    /// that have `security: []`, or whose `security` the client's other credentials satisfy.
+    ///
+    /// ```
+    /// use counterpart::client::{ClientOptions, Credential};
+    ///
+    /// let options = ClientOptions::default().with_credential(Credential::basic("portal", "secret"));
+    /// ```
+    #[must_use]
+    pub fn with_credential(self, credential: Credential) -> Self {
+        Self { credential: Some(credential), ..self }
+    }
+}
+
+impl Inner {
+    pub(super) fn set_credential(&mut self, scheme: &'static str, credential: Credential) {
+        if let Kind::RenewableHeader(header, flows) = &credential.0 {
+            header.tokens.source.attach(&*self.transport, *flows);
+        }
+        self.credentials.insert(scheme, credential);
+    }
+    pub(super) fn set_options(&mut self, options: ClientOptions) {
+        self.credentials.remove(WITHOUT_SCHEME);
+        if let Some(credential) = &options.credential {
+            self.set_credential(WITHOUT_SCHEME, credential.clone());
+        }
+        self.options = options;
     }
 }
 
@@ -107,7 +171,7 @@ fn sensitive(name: &HeaderName, value: &str) -> Result<HeaderValue, String> {
 pub(super) struct RenewableHeader {
     pub(super) name: HeaderName,
     prefix: String,
-    source: Arc<Renewable>,
+    tokens: Arc<Renewable>,
     /// The token of the previous attempt.
     sent: String,
 }
@@ -116,7 +180,7 @@ impl RenewableHeader {
     /// Sets the header field of a request, with a new token if the server rejected the previous one.
     pub(super) async fn set(&mut self, headers: &mut HeaderMap, previous: PreviousToken) -> Result<(), Failure> {
         let rejected = (previous == PreviousToken::Rejected).then_some(&*self.sent);
-        self.sent = self.source.token(rejected).await.map_err(Failure::Transport)?;
+        self.sent = self.tokens.token(rejected).await.map_err(Failure::Transport)?;
         let value = sensitive(&self.name, &format!("{}{}", self.prefix, self.sent));
         headers.insert(self.name.clone(), value.map_err(|fault| Failure::InvalidRequest(vec![fault]))?);
         Ok(())

@@ -10,6 +10,8 @@ mod idempotency_key;
 #[cfg(feature = "server")]
 mod in_process;
 mod incoming;
+#[cfg(feature = "oauth2")]
+mod oauth2;
 mod options;
 mod outgoing;
 mod pages;
@@ -28,6 +30,10 @@ mod validation;
 mod verdict;
 mod wait;
 
+#[cfg(feature = "oauth2")]
+pub use self::oauth2::{OAuth2, OAuth2Error};
+#[cfg(feature = "reqwest-middleware")]
+pub use self::reqwest::MiddlewareTransport;
 #[cfg(feature = "reqwest-no-tls")]
 pub use self::reqwest::ReqwestTransport;
 #[cfg(feature = "reqwest-no-tls")]
@@ -35,7 +41,7 @@ pub(crate) use self::reqwest::build_client;
 #[doc(inline)]
 pub use crate::message::ProblemStatus;
 pub use call_future::CallFuture;
-pub use credential::Credential;
+pub use credential::{Credential, OAuth2Flows};
 pub use detailed::{DetailedError, DetailedFuture, Reply};
 pub use error::{CallError, DecodeFailure, TransportError, UndocumentedResponse, WaitError};
 pub use options::{ClientOptions, RetryPolicy, Tolerance};
@@ -122,14 +128,12 @@ impl Client {
     /// Replaces the default options.
     #[must_use]
     pub fn with_options(self, options: ClientOptions) -> Self {
-        self.change(|inner| inner.options = options)
+        self.change(|inner| inner.set_options(options))
     }
     /// Sets the credential for a security scheme.
     #[must_use]
     pub fn with_credential(self, scheme: &'static str, credential: Credential) -> Self {
-        self.change(|inner| {
-            inner.credentials.insert(scheme, credential);
-        })
+        self.change(|inner| inner.set_credential(scheme, credential))
     }
     fn mode(&self) -> Mode {
         match self.0.options.tolerance {

@@ -34,6 +34,7 @@ pub struct ClientOptions {
     pub longest_delay: Duration,
     /// Header fields to add to every request. `Debug` output omits their values.
     pub headers: http::HeaderMap,
+    pub(super) credential: Option<super::Credential>,
 }
 
 impl Default for ClientOptions {
@@ -49,6 +50,7 @@ impl Default for ClientOptions {
             retry_policy: None,
             longest_delay: Duration::from_mins(1),
             headers: http::HeaderMap::new(),
+            credential: None,
         }
     }
 }
@@ -73,6 +75,7 @@ impl fmt::Debug for ClientOptions {
             .field("retry_policy", &self.retry_policy)
             .field("longest_delay", &self.longest_delay)
             .field("headers", &HeaderNames(&self.headers))
+            .field("credential", &self.credential)
             .finish()
     }
 }

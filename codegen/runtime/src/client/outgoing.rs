@@ -1,7 +1,7 @@
 //! Converting an encoded request to HTTP.
 
 use super::Client;
-use super::credential::{PreviousToken, RenewableHeader};
+use super::credential::{PreviousToken, RenewableHeader, WITHOUT_SCHEME};
 use super::incoming::{ExpectedResponses, Failure};
 use crate::body::Body;
 use crate::message::draft::{Draft, Payload, correct_length, header_value};
@@ -136,7 +136,8 @@ impl Client {
         }
         let known = |scheme: &&str| all.contains_key(scheme);
         let satisfied = |schemes: &&&[&'static str]| !schemes.is_empty() && schemes.iter().all(known);
-        let schemes = spec.security.iter().find(satisfied).copied().unwrap_or_default();
+        let otherwise: &[&str] = if matches!(spec.security, [[]]) { &[] } else { &[WITHOUT_SCHEME] };
+        let schemes = spec.security.iter().find(satisfied).copied().unwrap_or(otherwise);
         let credentials = schemes.iter().filter_map(|scheme| all.get(scheme));
         credentials.filter_map(|credential| credential.apply(draft)).collect()
     }

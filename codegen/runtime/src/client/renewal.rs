@@ -4,8 +4,10 @@
 //! if the renewal fails, it uses the old token too. Without a valid token, all calls wait for the same renewal and share
 //! its outcome.
 
+use super::credential::OAuth2Flows;
 use super::error::TransportError;
 use super::token_source::AccessToken;
+use super::transport::Transport;
 use crate::clock::Instant;
 use std::error::Error;
 use std::fmt;
@@ -18,6 +20,8 @@ pub(super) type Renewal = Pin<Box<dyn Future<Output = Result<AccessToken, BoxErr
 /// Requests new tokens.
 pub(super) trait Renew: Send + Sync {
     fn renew(&self) -> Renewal;
+    /// Is called for each client that gets these tokens, with its transport and the flows in its document.
+    fn attach(&self, _transport: &dyn Transport, _flows: OAuth2Flows) {}
 }
 
 impl<F: Fn() -> Renewal + Send + Sync> Renew for F {
@@ -28,7 +32,7 @@ impl<F: Fn() -> Renewal + Send + Sync> Renew for F {
 
 /// A source of tokens, and the last one that it returned.
 pub(super) struct Renewable {
-    source: Box<dyn Renew>,
+    pub(super) source: Box<dyn Renew>,
     /// It is locked during a renewal.
     turn: tokio::sync::Mutex<()>,
     state: Mutex<State>,
@@ -142,6 +146,10 @@ impl Kept {
 
 /// An error for another call. Errors cannot be cloned in general, so it has only the messages of the original.
 fn copy(error: &(dyn Error + 'static)) -> BoxError {
+    #[cfg(feature = "oauth2")]
+    if let Some(error) = error.downcast_ref::<super::OAuth2Error>() {
+        return Box::new(error.clone());
+    }
     Box::new(CopiedError { message: error.to_string(), source: error.source().map(copy) })
 }
 

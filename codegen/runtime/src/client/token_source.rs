@@ -38,9 +38,9 @@ impl fmt::Debug for AccessToken {
     }
 }
 
-/// The token of a credential: a fixed text, or a function that requests a new one.
+/// The token of a credential: a fixed text, a function that requests a new one, or `OAuth2` with the feature `oauth2`.
 ///
-/// The methods of generated clients that set credentials accept both:
+/// The methods of generated clients that set credentials accept all of them:
 ///
 /// ```no_run
 /// # use std::time::Duration;

@@ -14,15 +14,36 @@ pub type TransportFuture<'t> = Pin<Box<dyn Future<Output = Result<http::Response
 pub trait Transport: Send + Sync {
     /// Sends a request. The future completes as soon as the header fields of the response have arrived.
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_>;
+
+    /// The way to a URL, which can be relative to the base URL, for requests of OAuth tokens. It is `None` unless the
+    /// transport can reach other servers, and is known to follow no redirects.
+    #[doc(hidden)]
+    fn destination_of_url(&self, _url: &str) -> Option<Destination> {
+        None
+    }
+}
+
+/// A transport for the origin of a URL, and the path and query of that URL.
+#[doc(hidden)]
+#[derive(Clone)]
+pub struct Destination {
+    pub transport: Arc<dyn Transport>,
+    pub target: String,
 }
 
 impl<T: Transport + ?Sized> Transport for Arc<T> {
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
         (**self).send(request)
     }
+    fn destination_of_url(&self, url: &str) -> Option<Destination> {
+        (**self).destination_of_url(url)
+    }
 }
 impl<T: Transport + ?Sized> Transport for Box<T> {
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
         (**self).send(request)
+    }
+    fn destination_of_url(&self, url: &str) -> Option<Destination> {
+        (**self).destination_of_url(url)
     }
 }

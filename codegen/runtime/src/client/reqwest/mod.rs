@@ -4,17 +4,21 @@
 mod browser;
 #[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
 mod gzip;
+#[cfg(feature = "reqwest-middleware")]
+mod middleware;
 #[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
 mod native;
 
 #[cfg(all(target_arch = "wasm32", target_os = "unknown"))]
 use browser as platform;
+#[cfg(feature = "reqwest-middleware")]
+pub use middleware::MiddlewareTransport;
 #[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
 use native as platform;
 pub(crate) use platform::{build_client, is_not_sent};
 
 use super::error::TransportError;
-use super::transport::{Transport, TransportFuture};
+use super::transport::{Destination, Transport, TransportFuture};
 use crate::body::Body;
 use crate::message::percent::{Plus, decode};
 use ::reqwest::Url;
@@ -24,6 +28,7 @@ use http::header::AUTHORIZATION;
 use http::request::Parts;
 use std::error::Error;
 use std::fmt;
+use std::sync::Arc;
 
 /// Sends requests to a server with [reqwest](::reqwest).
 ///
@@ -38,6 +43,7 @@ pub struct ReqwestTransport {
 #[derive(Clone)]
 struct Server {
     client: ::reqwest::Client,
+    settings: Settings,
     /// The base URL without credentials and query. It is parsed once, because parsing a host is expensive. Its path is
     /// a long placeholder, so that a clone has room for the path and query of most requests.
     blank: Url,
@@ -47,6 +53,16 @@ struct Server {
     query: String,
     /// `Authorization` for the user and password of the base URL.
     login: Option<HeaderValue>,
+}
+
+/// The origin of the settings of a reqwest client.
+#[derive(Clone, Copy)]
+enum Settings {
+    /// The client has certificates only if the base URL needs them.
+    Default,
+    Builder,
+    /// The program has built the client, so it may follow redirects.
+    Unknown,
 }
 
 /// Some APIs have their key in the path, so only scheme, host and port are shown.
@@ -68,7 +84,10 @@ impl ReqwestTransport {
     /// Redirects are not followed, because the credentials are meant for this server only; they reach the caller like
     /// any other response. reqwest's own retries are disabled, because the contract decides which calls may be retried.
     pub fn new(base: impl Into<String>) -> Self {
-        Self { server: base_url(&base.into()).and_then(|base| Ok(Server::new(client_for(&base)?, base))) }
+        Self {
+            server: base_url(&base.into())
+                .and_then(|base| Ok(Server::new(client_for(&base)?, Settings::Default, base))),
+        }
     }
     /// Like [`new`](Self::new), with your settings of reqwest, such as a proxy or another certificate authority:
     ///
@@ -85,14 +104,17 @@ impl ReqwestTransport {
     /// Redirects and reqwest's own retries are disabled, whatever the builder specifies. All its other settings apply,
     /// so `User-Agent` and the timeout for connecting are those of the builder. The error is that of building the client.
     pub fn with_builder(builder: ::reqwest::ClientBuilder, base: impl Into<String>) -> ::reqwest::Result<Self> {
-        Ok(Self::with_client(build_client(builder)?, base))
+        Ok(Self::with_settings(build_client(builder)?, &base.into(), Settings::Builder))
     }
     /// Like [`new`](Self::new), with a reqwest client that is used as it is.
     ///
     /// **By default, such a client follows redirects**, and sends API keys and signatures on to the other server. Prefer
     /// [`with_builder`](Self::with_builder).
     pub fn with_client(client: ::reqwest::Client, base: impl Into<String>) -> Self {
-        Self { server: base_url(&base.into()).map(|base| Server::new(client, base)) }
+        Self::with_settings(client, &base.into(), Settings::Unknown)
+    }
+    fn with_settings(client: ::reqwest::Client, base: &str, settings: Settings) -> Self {
+        Self { server: base_url(base).map(|base| Server::new(client, settings, base)) }
     }
 }
 
@@ -129,14 +151,14 @@ fn client_for(base: &Url) -> Result<::reqwest::Client, String> {
 }
 
 impl Server {
-    fn new(client: ::reqwest::Client, mut base: Url) -> Self {
+    fn new(client: ::reqwest::Client, settings: Settings, mut base: Url) -> Self {
         let (login, query) = (login(&base), base.query().unwrap_or_default().to_owned());
         // These fail only for URLs without a host.
         let _ = (base.set_username(""), base.set_password(None));
         base.set_query(None);
         let prefix = base.path().trim_end_matches('/').to_owned();
         base.set_path(&"_".repeat(256));
-        Self { client, blank: base, prefix, query, login }
+        Self { client, settings, blank: base, prefix, query, login }
     }
     fn url(&self, target: &http::Uri) -> Url {
         let mut url = self.blank.clone();
@@ -198,6 +220,24 @@ impl Transport for ReqwestTransport {
             }
             Err(sentence) => invalid_base(sentence),
         }
+    }
+
+    fn destination_of_url(&self, url: &str) -> Option<Destination> {
+        let Ok(server) = &self.server else {
+            // Its requests report the invalid base URL.
+            return Some(Destination { transport: Arc::new(self.clone()), target: "/".to_owned() });
+        };
+        let mut base = server.blank.clone();
+        base.set_path(&format!("{}/", server.prefix));
+        let url = base.join(url).ok()?;
+        let origin = url.origin().ascii_serialization();
+        let transport = match server.settings {
+            Settings::Unknown => return None,
+            Settings::Default if url.scheme() != server.blank.scheme() => Self::new(origin),
+            settings => Self::with_settings(server.client.clone(), &origin, settings),
+        };
+        let target = url.query().map_or_else(|| url.path().to_owned(), |query| format!("{}?{query}", url.path()));
+        Some(Destination { transport: Arc::new(transport), target })
     }
 }
 

@@ -58,7 +58,7 @@ fn is_refusal(error: &(dyn Error + 'static)) -> bool {
 /// Sends a request with `execute`, and converts the response or the error.
 pub(super) fn exchange<'t, F, E>(
     request: http::Request<Body>,
-    execute: impl FnOnce(Parts, Option<::reqwest::Body>) -> F,
+    execute: impl FnOnce(Parts, Option<::reqwest::Body>) -> F + 't,
     failure: fn(E) -> TransportError,
 ) -> TransportFuture<'t>
 where
@@ -99,7 +99,7 @@ mod tests {
     const GOAWAY: u8 = 7;
 
     fn frame(kind: u8, stream: u8, payload: &[u8]) -> Vec<u8> {
-        [&[0, 0, u8::try_from(payload.len()).unwrap(), kind, 0, 0, 0, 0, stream], payload].concat()
+        [&[0, 0, u8::try_from(payload.len()).unwrap(), kind, 0, 0, 0, 0, stream][..], payload].concat()
     }
 
     /// Waits for the request on stream 1, sends a frame, and closes the connection.

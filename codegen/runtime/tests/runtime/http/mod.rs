@@ -21,6 +21,7 @@ mod harness;
 mod headers;
 mod hostile;
 mod https;
+mod oauth;
 mod operations;
 mod outgoing;
 mod ping;

@@ -2,9 +2,13 @@
 
 use super::operations::{UploadOk, UploadResponse};
 use super::ping::{PingError, PingRequest};
-use counterpart::client::{CallError, Client, ClientOptions, Credential, ReqwestTransport, RetryPolicy};
+use counterpart::client::{
+    CallError, Client, ClientOptions, Credential, MiddlewareTransport, ReqwestTransport, RetryPolicy,
+};
 use counterpart::webhooks::{Subscriber, SubscriberPool};
+use reqwest_middleware::{ClientBuilder, Next, RequestBuilder};
 use std::io::Write;
+use std::pin::Pin;
 use std::time::Duration;
 use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
 use tokio::net::TcpListener;
@@ -87,12 +91,14 @@ async fn the_base_url_gzip_and_charsets_are_honoured() {
 async fn only_a_client_that_the_program_has_built_follows_redirects() {
     type Connect<'a> = &'a dyn Fn(&str) -> Client;
     let builder = || reqwest::Client::builder().tls_certs_only([]).redirect(reqwest::redirect::Policy::limited(5));
-    let cases: [(Connect, u16); 5] = [
+    let cases: [(Connect, u16); 7] = [
         (&|url| Client::new(ReqwestTransport::new(url)), 307),
         (&|url| Client::new(ReqwestTransport::with_builder(builder(), url).unwrap()), 307),
         (&|url| Client::new(Subscriber::new(url)), 307),
         (&|url| Client::new(SubscriberPool::new(builder()).unwrap().subscriber(url)), 307),
         (&|url| Client::new(ReqwestTransport::with_client(builder().build().unwrap(), url)), 418),
+        (&|url| Client::new(MiddlewareTransport::with_builder(builder(), url, |client| client).unwrap()), 307),
+        (&|url| Client::new(MiddlewareTransport::with_client(builder().build().unwrap().into(), url)), 418),
     ];
     for (index, (connect, expected)) in cases.into_iter().enumerate() {
         let (other, _other_server) = once(b"HTTP/1.1 418 Other\r\ncontent-length: 0\r\n\r\n".to_vec()).await;
@@ -101,4 +107,35 @@ async fn only_a_client_that_the_program_has_built_follows_redirects() {
         let error = call(&connect(&format!("http://{address}"))).await.unwrap_err();
         assert_eq!(error.status().unwrap(), expected, "case {index}");
     }
+}
+
+/// Middleware that sends each request again after a failure.
+fn twice<'a>(
+    request: reqwest::Request,
+    extensions: &'a mut http::Extensions,
+    next: Next<'a>,
+) -> Pin<Box<dyn Future<Output = reqwest_middleware::Result<reqwest::Response>> + Send + 'a>> {
+    Box::pin(async move {
+        let first = next.clone().run(request.try_clone().unwrap(), extensions).await;
+        if first.is_ok() { first } else { next.run(request, extensions).await }
+    })
+}
+
+#[tokio::test]
+async fn a_request_that_middleware_has_repeated_does_not_count_as_not_sent() {
+    let (address, server) = once(Vec::new()).await;
+    let builder = reqwest::Client::builder().tls_certs_only([]);
+    let add = |client: ClientBuilder| {
+        client.with(twice).with_init(|request: RequestBuilder| request.header("x-tenant", "acme"))
+    };
+    let transport = MiddlewareTransport::with_builder(builder, format!("http://{address}/v1"), add).unwrap();
+    let client = Client::new(transport).with_credential("key", Credential::query("api_key", "SECRET"));
+    let error = call(&client).await.unwrap_err();
+    let request = server.await.unwrap();
+    for line in ["GET /v1/ping?api_key=SECRET HTTP/1.1\r\n", "x-tenant: acme\r\n", "accept-encoding: gzip\r\n"] {
+        assert!(request.contains(line), "{request}");
+    }
+    let cause = std::error::Error::source(&error).unwrap().downcast_ref::<reqwest_middleware::Error>().unwrap();
+    assert!(cause.is_connect() && error.is_outcome_unknown(), "{error:?}");
+    assert!(!format!("{error:?}").contains("SECRET"), "{error:?}");
 }

@@ -1,0 +1,86 @@
+//! Renewals of an access token, and the refresh token that passes from one to the next.
+
+use super::OAuth2;
+use super::error::{Cause, OAuth2Error};
+use super::token_endpoint::TokenEndpoint;
+use crate::client::renewal::{BoxError, Renew, Renewal};
+use crate::client::{AccessToken, OAuth2Flows, Transport, TransportError};
+use crate::clock::timeout;
+use std::sync::{Arc, OnceLock};
+use std::time::Duration;
+use tokio::sync::{Mutex, oneshot};
+
+/// It is shorter than the default timeout of a call, so that the call can still use its old token or name the cause.
+const TIMEOUT: Duration = Duration::from_secs(20);
+
+#[derive(Clone)]
+pub(super) struct Session(Arc<Shared>);
+
+struct Shared {
+    settings: OAuth2,
+    /// It is set when the first client gets the credential.
+    endpoint: OnceLock<Result<TokenEndpoint, OAuth2Error>>,
+    /// It is locked during a renewal, because a server may revoke the grant if a refresh token is used twice.
+    refresh_token: Mutex<Option<RefreshToken>>,
+}
+
+struct RefreshToken {
+    current: String,
+    /// The last one that the program has supplied or stored.
+    stored: String,
+}
+
+impl Session {
+    pub(super) fn new(settings: OAuth2) -> Self {
+        let first = settings.refresh_token.clone().map(|token| RefreshToken { current: token.clone(), stored: token });
+        Self(Arc::new(Shared { settings, endpoint: OnceLock::new(), refresh_token: Mutex::new(first) }))
+    }
+
+    async fn request_token(self) -> Result<AccessToken, OAuth2Error> {
+        let endpoint = self.0.endpoint.get().ok_or(Cause::Settings("the credential belongs to no client"))?;
+        let endpoint = endpoint.as_ref().map_err(OAuth2Error::clone)?;
+        let mut refresh_token = self.0.refresh_token.lock().await;
+        let current = refresh_token.as_ref().map(|token| token.current.as_str());
+        let issued = timeout(TIMEOUT, endpoint.request(&self.0.settings, current)).await;
+        let issued = issued.map_err(|_| Cause::NoResponse(Arc::new(TransportError::TimedOut)))??;
+        if let Some(refresh_token) = refresh_token.as_mut() {
+            if let Some(replacement) = issued.refresh_token {
+                refresh_token.current = replacement;
+            }
+            self.store(refresh_token).await.map_err(|error| Cause::NotStored(error.into()))?;
+        }
+        Ok(issued.access_token)
+    }
+
+    async fn store(&self, token: &mut RefreshToken) -> Result<(), BoxError> {
+        let Some(store) = self.0.settings.store.as_ref().filter(|_| token.current != token.stored) else {
+            return Ok(());
+        };
+        timeout(TIMEOUT, store(token.current.clone())).await.map_err(|_| "`on_rotation` did not finish in time")??;
+        token.stored.clone_from(&token.current);
+        Ok(())
+    }
+}
+
+impl Renew for Session {
+    fn attach(&self, transport: &dyn Transport, flows: OAuth2Flows) {
+        self.0.endpoint.get_or_init(|| TokenEndpoint::new(&self.0.settings, transport, flows));
+    }
+
+    /// The renewal is a task of its own. If it ended with a cancelled call, the only valid refresh token could be lost.
+    fn renew(&self) -> Renewal {
+        let (session, (sender, receiver)) = (self.clone(), oneshot::channel());
+        spawn(async move { drop(sender.send(session.request_token().await)) });
+        Box::pin(async {
+            let outcome = receiver.await.unwrap_or_else(|_| Err(Cause::Interrupted.into()));
+            outcome.map_err(BoxError::from)
+        })
+    }
+}
+
+fn spawn(task: impl Future<Output = ()> + Send + 'static) {
+    #[cfg(all(target_arch = "wasm32", target_os = "unknown"))]
+    wasm_bindgen_futures::spawn_local(task);
+    #[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
+    tokio::spawn(task);
+}

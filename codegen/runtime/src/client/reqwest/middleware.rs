@@ -1,0 +1,84 @@
+//! The transport over reqwest-middleware.
+
+use super::{ReqwestTransport, build_client, invalid_base, platform};
+use crate::body::Body;
+use crate::client::transport::Destination;
+use crate::client::{Transport, TransportError, TransportFuture};
+use reqwest_middleware::{ClientBuilder, ClientWithMiddleware, RequestBuilder};
+use std::fmt;
+
+/// Like [`ReqwestTransport`], but each request passes through the middleware of [`reqwest_middleware`].
+///
+/// Middleware can send a request several times, so a failure never counts as [not sent](TransportError::is_not_sent).
+/// Middleware also sees the credentials, and its own errors are passed on as they are, even if they contain a URL.
+#[derive(Clone)]
+pub struct MiddlewareTransport {
+    client: ClientWithMiddleware,
+    /// It has the base URL, and the same client without middleware.
+    plain: ReqwestTransport,
+}
+
+impl MiddlewareTransport {
+    /// Builds the client like [`ReqwestTransport::with_builder`], so it follows no redirects. `add_middleware` completes it:
+    ///
+    /// ```no_run
+    /// # use counterpart::client::MiddlewareTransport;
+    /// # fn transport(metrics: impl reqwest_middleware::Middleware) -> reqwest::Result<MiddlewareTransport> {
+    /// MiddlewareTransport::with_builder(reqwest::Client::builder(), "https://billing.internal", |client| {
+    ///     client.with(metrics)
+    /// })
+    /// # }
+    /// ```
+    pub fn with_builder(
+        builder: ::reqwest::ClientBuilder,
+        base: impl Into<String>,
+        add_middleware: impl FnOnce(ClientBuilder) -> ClientBuilder,
+    ) -> ::reqwest::Result<Self> {
+        let client = build_client(builder)?;
+        let plain = ReqwestTransport::with_settings(client.clone(), &base.into(), super::Settings::Builder);
+        Ok(Self { client: add_middleware(ClientBuilder::new(client)).build(), plain })
+    }
+    /// Uses a client as it is.
+    ///
+    /// **By default, the reqwest client inside follows redirects**, and sends API keys and signatures on to the other
+    /// server. Middleware does not see these requests. Prefer [`with_builder`](Self::with_builder).
+    pub fn with_client(client: ClientWithMiddleware, base: impl Into<String>) -> Self {
+        Self { plain: ReqwestTransport::with_client(client.as_ref().clone(), base), client }
+    }
+
+    /// `ClientWithMiddleware::execute` would skip the client's `RequestInitialiser`s.
+    fn initialised(&self, mut request: ::reqwest::Request) -> RequestBuilder {
+        let builder = self.client.request(request.method().clone(), request.url().clone());
+        let builder = builder.headers(std::mem::take(request.headers_mut()));
+        match request.body_mut().take() {
+            Some(body) => builder.body(body),
+            None => builder,
+        }
+    }
+}
+
+impl Transport for MiddlewareTransport {
+    fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
+        match &self.plain.server {
+            Ok(server) => {
+                platform::exchange(request, |parts, body| self.initialised(server.request(parts, body)).send(), failure)
+            }
+            Err(sentence) => invalid_base(sentence),
+        }
+    }
+    fn destination_of_url(&self, url: &str) -> Option<Destination> {
+        self.plain.destination_of_url(url)
+    }
+}
+
+/// The URL is removed, because its query can contain an API key.
+fn failure(error: reqwest_middleware::Error) -> TransportError {
+    TransportError::new(error.without_url())
+}
+
+/// The client would show its default header fields and its proxies.
+impl fmt::Debug for MiddlewareTransport {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("MiddlewareTransport").field("server", &self.plain.server).finish_non_exhaustive()
+    }
+}

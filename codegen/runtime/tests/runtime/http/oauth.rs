@@ -1,0 +1,268 @@
+//! Tokens from an authorization server, and credentials that the document does not describe.
+
+use super::credentials::{Health, Session};
+use super::ping::{PingError, PingRequest, PingResponse};
+use axum::response::{IntoResponse, Redirect};
+use counterpart::Body;
+use counterpart::client::{
+    CallError, Client, ClientOptions, Credential, MiddlewareTransport, OAuth2, OAuth2Error, ReqwestTransport,
+    TokenSource, Transport, TransportError, TransportFuture,
+};
+use http::{Request, Response, StatusCode};
+use std::collections::VecDeque;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+use tokio::time::{advance, sleep};
+
+const SECRET: &str = "top-secret";
+
+/// Keeps a line for each request, and sends the prepared responses after a second each. Afterwards it sends 204.
+#[derive(Clone, Default)]
+struct Script {
+    responses: Arc<Mutex<VecDeque<(u16, &'static str)>>>,
+    requests: Arc<Mutex<Vec<String>>>,
+}
+
+impl Script {
+    fn new(responses: &[(u16, &'static str)]) -> Self {
+        Self { responses: Arc::new(Mutex::new(responses.iter().copied().collect())), ..Self::default() }
+    }
+    fn take(&self) -> Vec<String> {
+        std::mem::take(&mut *self.requests.lock().unwrap())
+    }
+    fn note<B>(&self, request: &Request<B>, body: &[u8]) {
+        let login = request.headers().get("authorization").map_or("-", |value| value.to_str().unwrap());
+        let line = format!("{} {login} {}", request.uri(), String::from_utf8_lossy(body));
+        self.requests.lock().unwrap().push(line.trim_end().to_owned());
+    }
+    /// Makes this the token endpoint.
+    fn issuing(&self, login: OAuth2) -> OAuth2 {
+        login.with_token_url("https://login.example/token?tenant=1").with_transport(self.clone())
+    }
+    fn client(&self, token: impl Into<TokenSource>) -> Client {
+        Client::new(self.clone()).with_credential("login", Credential::bearer(token))
+    }
+}
+
+impl Transport for Script {
+    fn send(&self, mut request: Request<Body>) -> TransportFuture<'_> {
+        Box::pin(async move {
+            let body = std::mem::take(request.body_mut()).bytes(1000).await.unwrap();
+            self.note(&request, &body);
+            sleep(Duration::from_secs(1)).await;
+            let (status, body) = self.responses.lock().unwrap().pop_front().unwrap_or((204, ""));
+            Ok(Response::builder().status(status).body(Body::from(body)).unwrap())
+        })
+    }
+}
+
+async fn ping(client: &Client) -> Result<PingResponse, CallError<PingError>> {
+    client.call(&PingRequest {}).await
+}
+
+async fn failure(client: &Client) -> OAuth2Error {
+    let error = ping(client).await.unwrap_err();
+    assert!(error.is_not_sent() && !format!("{error:?} {client:?}").contains(SECRET), "{error:?}");
+    let CallError::Transport(TransportError::Token(cause)) = error else { panic!("{error:?}") };
+    *cause.downcast().unwrap()
+}
+
+#[tokio::test(start_paused = true)]
+async fn both_ways_to_authenticate_the_client() {
+    let login = || OAuth2::client_credentials("a b", "c:d");
+    for (login, expected) in [
+        (login(), "Basic YStiOmMlM0Fk grant_type=client_credentials"),
+        (login().with_secret_in_body(), "- grant_type=client_credentials&client_id=a+b&client_secret=c%3Ad"),
+        (
+            login().with_scopes(["x", "y"]).with_parameter("audience", "a&b"),
+            "Basic YStiOmMlM0Fk grant_type=client_credentials&scope=x+y&audience=a%26b",
+        ),
+        (OAuth2::refresh_token("app", "r1"), "- grant_type=refresh_token&refresh_token=r1&client_id=app"),
+        (
+            OAuth2::refresh_token("a b", "r1").with_client_secret("c:d"),
+            "Basic YStiOmMlM0Fk grant_type=refresh_token&refresh_token=r1",
+        ),
+    ] {
+        let (issuer, api) = (Script::new(&[(200, r#"{"access_token":"t1"}"#)]), Script::default());
+        ping(&api.client(issuer.issuing(login))).await.unwrap();
+        assert_eq!(issuer.take(), [format!("/token?tenant=1 {expected}")]);
+        assert_eq!(api.take(), ["/ping Bearer t1"]);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn tokens_are_kept_for_their_lifetime() {
+    for (response, last) in [
+        (r#"{"access_token":"t1","token_type":"bearer","expires_in":100}"#, "t2"),
+        (r#"{"access_token":"t1","expires_in":"100","scope":["a"]}"#, "t2"),
+        (r#"{"access_token":"t1","expires_in":99.5,"refresh_token":null}"#, "t2"),
+        (r#"{"access_token":"t1","expires_in":-1}"#, "t1"),
+        (r#"{"access_token":"t1","expires_in":1e300}"#, "t1"),
+        (r#"{"access_token":"t1"}"#, "t1"),
+    ] {
+        let (issuer, api) = (Script::new(&[(200, response), (200, r#"{"access_token":"t2"}"#)]), Script::default());
+        let client = api.client(issuer.issuing(OAuth2::client_credentials("app", SECRET)));
+        for _ in 0..3 {
+            ping(&client).await.unwrap();
+            advance(Duration::from_secs(50)).await;
+        }
+        assert_eq!(api.take(), ["t1", "t1", last].map(|token| format!("/ping Bearer {token}")), "{response}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn errors_name_the_code_and_no_secret() {
+    for (status, body, expected) in [
+        (401, r#"{"error":"invalid_client","error_description":"top-secret"}"#, "and the error `invalid_client`"),
+        (200, r#"{"error":"bad_refresh_token"}"#, "and the error `bad_refresh_token`"),
+        (400, r#"{"error":"top-secret"}"#, "and no token"),
+        (400, r#"{"error":"a\nb"}"#, "and no token"),
+        (200, r#"{"access_token":["top-secret"]}"#, "and no token"),
+        (200, r#"{"access_token":""}"#, "and no token"),
+        (502, "<p>top-secret</p>", "and no token"),
+        (503, "", "and no token"),
+    ] {
+        let issuer = Script::new(&[(status, body)]);
+        let client = Script::default().client(issuer.issuing(OAuth2::client_credentials("app", SECRET)));
+        let status = StatusCode::from_u16(status).unwrap();
+        let errors: [OAuth2Error; 2] = tokio::join!(failure(&client), failure(&client)).into();
+        for error in errors {
+            assert_eq!(error.to_string(), format!("the token endpoint responded with {status} {expected}"));
+            assert_eq!(error.status(), Some(status));
+            assert_eq!(error.code(), expected.split('`').nth(1));
+            assert_eq!(error.description(), (status == 401).then_some(SECRET));
+        }
+        assert_eq!(issuer.take().len(), 1);
+    }
+}
+
+#[tokio::test]
+async fn incomplete_settings_are_explained() {
+    let login = || OAuth2::client_credentials("app", SECRET);
+    for (login, expected) in [
+        (login(), "`OAuth2::with_token_url`"),
+        (login().with_token_url("/token"), "`OAuth2::with_transport`"),
+        (login().with_token_url("localhost:8080/token"), "the token URL is invalid"),
+    ] {
+        assert!(!format!("{login:?}").contains(SECRET));
+        let error = failure(&Script::default().client(login)).await;
+        assert!(error.to_string().contains(expected), "{error}");
+    }
+}
+
+/// A client with the refresh token `r1`, and the tokens that it has tried to store. Storing `unstorable` fails once.
+fn rotating(issuer: &Script, api: &Script) -> (Client, Arc<Mutex<Vec<String>>>) {
+    let stored = Arc::new(Mutex::new(Vec::new()));
+    let store = Arc::clone(&stored);
+    let login = OAuth2::refresh_token("app", "r1").on_rotation(move |token: String| {
+        let mut store = store.lock().unwrap();
+        let fails = token == "unstorable" && !store.contains(&token);
+        store.push(token);
+        std::future::ready(if fails { Err("the disk is full") } else { Ok(()) })
+    });
+    (api.client(issuer.issuing(login)), stored)
+}
+
+fn refresh_tokens(issuer: &Script) -> Vec<String> {
+    issuer.take().iter().map(|line| line.split(['=', '&']).nth(4).unwrap().to_owned()).collect()
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_new_refresh_token_is_stored_and_used() {
+    let issuer = Script::new(&[
+        (200, r#"{"access_token":"t1","refresh_token":"r2"}"#),
+        (200, r#"{"access_token":"t2","refresh_token":"r2"}"#),
+        (200, r#"{"access_token":"t3"}"#),
+    ]);
+    let api = Script::new(&[(401, ""), (204, ""), (401, "")]);
+    let (client, stored) = rotating(&issuer, &api);
+    ping(&client).await.unwrap();
+    ping(&client).await.unwrap();
+    assert_eq!(api.take(), ["t1", "t2", "t2", "t3"].map(|token| format!("/ping Bearer {token}")));
+    assert_eq!(refresh_tokens(&issuer), ["r1", "r2", "r2"]);
+    assert_eq!(*stored.lock().unwrap(), ["r2"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn neither_a_cancelled_call_nor_a_failure_to_store_loses_the_refresh_token() {
+    let issuer = Script::new(&[
+        (200, r#"{"access_token":"t1","refresh_token":"r2"}"#),
+        (200, r#"{"access_token":"t2","refresh_token":"unstorable"}"#),
+        (200, r#"{"access_token":"t3"}"#),
+    ]);
+    let (client, stored) = rotating(&issuer, &Script::default());
+    assert!(tokio::time::timeout(Duration::from_millis(500), ping(&client)).await.is_err());
+    assert_eq!(failure(&client).await.to_string(), "the new refresh token could not be stored");
+    ping(&client).await.unwrap();
+    assert_eq!(refresh_tokens(&issuer), ["r1", "r2", "unstorable"]);
+    assert_eq!(*stored.lock().unwrap(), ["r2", "unstorable", "unstorable"]);
+}
+
+/// Starts a server that issues tokens at every path that ends with `token`. Returns its address.
+async fn serve(log: Script) -> String {
+    let router = axum::Router::new().fallback(move |request: axum::extract::Request| {
+        log.note(&request, b"");
+        std::future::ready(match request.uri().path().rsplit('/').next() {
+            Some("token") => ([("content-type", "application/json")], r#"{"access_token":"t1"}"#).into_response(),
+            Some("moved") => Redirect::temporary("/token").into_response(),
+            _ => StatusCode::NO_CONTENT.into_response(),
+        })
+    });
+    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let address = listener.local_addr().unwrap().to_string();
+    tokio::spawn(async move { axum::serve(listener, router).await });
+    address
+}
+
+fn signed_in(transport: impl Transport + 'static, url: &str) -> Client {
+    let login = OAuth2::client_credentials("app", SECRET).with_secret_in_body().with_token_url(url);
+    Client::new(transport).with_credential("login", Credential::bearer(login))
+}
+
+#[tokio::test]
+async fn token_urls_are_resolved_against_the_base_url_without_its_credentials() {
+    let (api, issuer) = (Script::default(), Script::default());
+    let base = format!("http://ada:pw@{}/api/v1?key=1", serve(api.clone()).await);
+    let call = "/api/v1/ping?key=1 Bearer t1";
+    for (url, target) in [("token", "/api/v1/token"), ("../token?a=b", "/api/token?a=b"), ("/token", "/token")] {
+        ping(&signed_in(ReqwestTransport::new(&base), url)).await.unwrap();
+        assert_eq!(api.take(), [format!("{target} -"), call.to_owned()]);
+    }
+    let url = format!("http://{}/token", serve(issuer.clone()).await);
+    ping(&signed_in(Arc::new(ReqwestTransport::new(&base)), &url)).await.unwrap();
+    assert_eq!(issuer.take(), ["/token -"]);
+    assert_eq!(api.take(), [call]);
+}
+
+#[tokio::test]
+async fn the_secret_follows_no_redirect() {
+    let log = Script::default();
+    let base = format!("http://{}", serve(log.clone()).await);
+    let builder = || reqwest::Client::builder().tls_certs_only([]);
+    for client in [
+        signed_in(ReqwestTransport::new(&base), "moved"),
+        signed_in(ReqwestTransport::with_builder(builder(), &base).unwrap(), "moved"),
+        signed_in(MiddlewareTransport::with_builder(builder(), &base, |client| client).unwrap(), "moved"),
+    ] {
+        assert_eq!(failure(&client).await.status(), Some(StatusCode::TEMPORARY_REDIRECT));
+        assert_eq!(log.take(), ["/moved -"]);
+    }
+    let following = signed_in(ReqwestTransport::with_client(builder().build().unwrap(), &base), "moved");
+    assert!(failure(&following).await.to_string().contains("`OAuth2::with_transport`"));
+    assert!(log.take().is_empty());
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_credential_of_the_options_is_sent_where_no_other_one_applies() {
+    let api = Script::default();
+    let options = ClientOptions::default().with_credential(Credential::basic("ada", "pw"));
+    let client = Client::new(api.clone()).with_options(options);
+    let session = Session { note: None };
+    ping(&client).await.unwrap();
+    client.call::<_, PingResponse, PingError>(&Health {}).await.unwrap();
+    client.call::<_, PingResponse, PingError>(&session).await.unwrap();
+    let client = client.with_credential("session", Credential::cookie("sid", "1"));
+    client.call::<_, PingResponse, PingError>(&session).await.unwrap();
+    ping(&client.with_options(ClientOptions::default())).await.unwrap();
+    assert_eq!(api.take(), ["/ping Basic YWRhOnB3", "/health -", "/session Basic YWRhOnB3", "/session -", "/ping -"]);
+}

@@ -10,6 +10,7 @@ fn main() {
     // With a single tag, the code has another layout too.
     gateway("v1", Interface::V1).tag("files").compile();
     gateway("legacy", Interface::Legacy).tag("files").compile();
+    Build::new("constructs/oauth.yaml").name("invoices").interface(Interface::V2).compile();
     Build::new("constructs/requests.yaml").name("requests").interface(Interface::V2).compile();
     Build::new("constructs/swagger.yaml").name("swagger").interface(Interface::V2).sides(Sides::Client).compile();
     let studio = |name| Build::new("constructs/studio.yaml").name(name).interface(Interface::V3);

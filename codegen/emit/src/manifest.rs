@@ -127,7 +127,7 @@ fn features(needs: &Needs, options: &Options) -> Vec<String> {
     }
     if options.sides.client() || needs.has_webhooks {
         let side = if options.sides.client() { "client" } else { "server" };
-        lines.extend(["reqwest", "reqwest-no-tls"].map(|name| extra(name, side)));
+        lines.extend(["reqwest", "reqwest-no-tls", "reqwest-middleware", "oauth2"].map(|name| extra(name, side)));
     }
     lines.push("serde = [\"counterpart/serde\"]".to_owned());
     lines

@@ -78,7 +78,7 @@ pub use policy::{
 pub use problem::{Effect, MemberSource, Problem, ProblemId, ProblemMember, Retry, RetryWhen};
 pub use raised::{Raised, raised};
 pub use remainder::{Details, Fingerprint, Remainder, SkippedOperation, UnreadPart};
-pub use security::{Alternative, ApiKeyPlace, Scheme, SchemeId, SchemeKind, Security};
+pub use security::{Alternative, ApiKeyPlace, Flows, Scheme, SchemeId, SchemeKind, Security};
 pub use types::{
     Array, Bound, CursorType, Integer, IntegerRepr, Map, Number, Pattern, Text, Tuple, Type, has_own_type,
 };

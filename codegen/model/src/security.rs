@@ -36,6 +36,18 @@ pub struct Scheme {
     pub docs: Docs,
     pub origin: Origin,
     pub kind: SchemeKind,
+    pub flows: Flows,
+}
+
+/// The parts of the OAuth flows that a client can use without a browser. The URLs can be relative to that of the server.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct Flows {
+    /// The `tokenUrl` of the flow `clientCredentials`.
+    pub token_url: Option<String>,
+    /// The scopes that this flow offers.
+    pub scopes: Vec<String>,
+    /// The URL at which refresh tokens are exchanged.
+    pub refresh_url: Option<String>,
 }
 
 /// Schemes that are required together, with their scopes. Without any scheme, the caller may be anonymous.

@@ -1,19 +1,29 @@
 //! Methods that set the credentials of a security scheme.
 
-use counterpart_model::{ApiKeyPlace, Scheme, SchemeKind};
+use std::collections::BTreeSet;
+
+use counterpart_model::{ApiKeyPlace, Contract, Operation, Scheme, SchemeKind};
 
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
-use crate::print::literal::string;
+use crate::print::literal::{list, string};
 use crate::scope::Scope;
+
+const OAUTH2: &str =
+    "With the feature `oauth2`, `token` can be an `OAuth2`, which requests tokens as the document specifies.";
 
 pub(super) fn print_credential_method(scheme: &Scheme, scope: &mut Scope<'_>, sheet: &mut Sheet) {
     let name = scheme.name.rust.trim_start_matches("r#");
     let wire = string(&scheme.name.wire);
+    // Every flow with a URL gives one for refresh tokens.
+    let has_flows = scheme.kind == SchemeKind::Bearer && scheme.flows.refresh_url.is_some();
     let mut source = || scope.import("counterpart::client::TokenSource");
     let (arguments, credential) = match &scheme.kind {
         SchemeKind::MutualTls => (String::new(), "mutual_tls()".to_owned()),
-        SchemeKind::Bearer => (format!(", token: impl Into<{}>", source()), "bearer(token)".to_owned()),
+        SchemeKind::Bearer => {
+            let credential = if has_flows { "oauth2(token, flows)" } else { "bearer(token)" };
+            (format!(", token: impl Into<{}>", source()), credential.to_owned())
+        }
         SchemeKind::Basic => (", user: &str, password: &str".to_owned(), "basic(user, password)".to_owned()),
         SchemeKind::Http(kind) => {
             (format!(", value: impl Into<{}>", source()), format!("http({}, value)", string(kind)))
@@ -29,10 +39,38 @@ pub(super) fn print_credential_method(scheme: &Scheme, scope: &mut Scope<'_>, sh
     };
     let ty = scope.import("counterpart::client::Credential");
     let lead = format!("Sends credentials of the security scheme `{}` with every request.", scheme.name.wire);
+    let docs = Paragraphs::sentence(lead).and_docs(&scheme.docs);
     sheet.blank();
-    sheet.docs(&Paragraphs::sentence(lead).and_docs(&scheme.docs));
+    sheet.docs(&if has_flows { docs.and(OAUTH2) } else { docs });
     sheet.line("#[must_use]");
     sheet.open(format!("pub fn with_{name}(self{arguments}) -> Self {{"));
+    if has_flows {
+        sheet.code(format!("let flows = {};", flows_value(scheme, scope)));
+    }
     sheet.code(format!("Self(self.0.with_credential({wire}, {ty}::{credential}))"));
     sheet.close("}");
+}
+
+fn flows_value(scheme: &Scheme, scope: &mut Scope<'_>) -> String {
+    let optional = |url: Option<&str>| url.map_or_else(|| "None".to_owned(), |url| format!("Some({})", string(url)));
+    let token_url = optional(scheme.flows.token_url.as_deref());
+    let refresh_url = optional(scheme.flows.refresh_url.as_deref());
+    let required = required_scopes(scheme, scope.contract);
+    let scopes = scheme.flows.scopes.iter().map(String::as_str).filter(|name| required.contains(name));
+    let scopes = list(scopes.map(string));
+    let ty = scope.import("counterpart::client::OAuth2Flows");
+    format!("{ty} {{ token_url: {token_url}, scopes: {scopes}, refresh_url: {refresh_url} }}")
+}
+
+/// The scopes with which a client can call every operation. Servers refuse a request for more than the client may have, so
+/// only one alternative of each operation counts: the first one whose scopes the flow offers.
+fn required_scopes<'c>(scheme: &Scheme, contract: &'c Contract) -> BTreeSet<&'c str> {
+    let of_operation = |operation: &'c Operation| {
+        let mut requirements = operation.security.alternatives.iter().flat_map(|alternative| &alternative.schemes);
+        requirements.find(|(id, scopes)| {
+            let is_this_scheme = contract.schemes.get(id.0 as usize).is_some_and(|other| other.name == scheme.name);
+            is_this_scheme && scopes.iter().all(|scope| scheme.flows.scopes.contains(scope))
+        })
+    };
+    contract.operations.iter().filter_map(of_operation).flat_map(|(_, scopes)| scopes).map(String::as_str).collect()
 }

@@ -23,6 +23,7 @@ pub(crate) fn alike() -> Contract {
         docs: Docs::default(),
         origin: origin(),
         kind: SchemeKind::Bearer,
+        flows: counterpart_model::Flows::default(),
     }];
     let put = put("PutFile", "put_file", file, file);
     let mut share = put_of_link(link, file);

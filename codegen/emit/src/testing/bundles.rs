@@ -54,7 +54,13 @@ fn cursor(position: Type) -> Type {
 }
 
 fn schemes() -> Vec<Scheme> {
-    let scheme = |wire: &str, kind| Scheme { name: name(wire), docs: described(""), origin: origin(), kind };
+    let scheme = |wire: &str, kind| Scheme {
+        name: name(wire),
+        docs: described(""),
+        origin: origin(),
+        kind,
+        flows: counterpart_model::Flows::default(),
+    };
     let key = SchemeKind::ApiKey(ApiKeyPlace::Header, "X-Key".to_owned());
     vec![scheme("bearer", SchemeKind::Bearer), scheme("key", key), scheme("login", SchemeKind::Basic)]
 }

@@ -5,7 +5,7 @@ use super::names::fields;
 use super::operation::Site;
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_document::load::Node;
-use counterpart_model::{Alternative, ApiKeyPlace, Name, Scheme, SchemeId, SchemeKind, Security};
+use counterpart_model::{Alternative, ApiKeyPlace, Flows, Name, Scheme, SchemeId, SchemeKind, Security};
 
 #[derive(Debug, Default)]
 pub(super) struct Schemes {
@@ -23,10 +23,11 @@ pub(super) fn schemes(lowering: &mut Lowering<'_>) -> Schemes {
     for (name, reference) in lowering.map(components, "securitySchemes") {
         let Some(node) = lowering.object(reference) else { continue };
         lowering.known(node, "a security scheme", SCHEME);
-        flows(lowering, node);
+        let flows = flows(lowering, node);
         match kind(lowering, node) {
             Ok(kind) => {
-                schemes.all.push(Scheme { name: Name::new(name, ""), docs: docs(node), origin: origin(node), kind });
+                let name = Name::new(name, "");
+                schemes.all.push(Scheme { name, docs: docs(node), origin: origin(node), kind, flows });
             }
             Err(Reported) => schemes.unsupported.push(name.to_owned()),
         }
@@ -36,13 +37,23 @@ pub(super) fn schemes(lowering: &mut Lowering<'_>) -> Schemes {
     schemes
 }
 
-/// Checks the names in OAuth flows, which are otherwise not used: clients get their tokens from the authorization
-/// server.
-fn flows<'a>(lowering: &mut Lowering<'a>, scheme: Node<'a>) {
-    let Some(flows) = scheme.get("flows") else { return };
-    lowering.known(flows, "the flows", &["implicit", "password", "clientCredentials", "authorizationCode"]);
+/// The names of OAuth flows. Those that issue refresh tokens come first.
+const FLOWS: &[&str] = &["authorizationCode", "password", "clientCredentials", "implicit"];
+
+fn flows<'a>(lowering: &mut Lowering<'a>, scheme: Node<'a>) -> Flows {
+    let Some(flows) = scheme.get("flows") else { return Flows::default() };
+    lowering.known(flows, "the flows", FLOWS);
     for flow in flows.members().filter(|flow| !flow.name.starts_with("x-")) {
         lowering.known(flow.value, "a flow", &["authorizationUrl", "tokenUrl", "refreshUrl", "scopes"]);
+    }
+    let url = |flow: Node<'a>, name: &str| flow.get(name)?.as_str().filter(|url| !url.is_empty()).map(str::to_owned);
+    let client_credentials = flows.get("clientCredentials");
+    let scopes = client_credentials.and_then(|flow| flow.get("scopes")).into_iter().flat_map(Node::members);
+    let mut in_order = FLOWS.iter().filter_map(|name| flows.get(name));
+    Flows {
+        token_url: client_credentials.and_then(|flow| url(flow, "tokenUrl")),
+        scopes: scopes.map(|scope| scope.name.to_owned()).collect(),
+        refresh_url: in_order.find_map(|flow| url(flow, "refreshUrl").or_else(|| url(flow, "tokenUrl"))),
     }
 }
 

@@ -196,14 +196,14 @@ const MEMBERS: &[(&str, &str, Becomes)] = &[
     ("securityScheme", "openIdConnectUrl: 'https://a.example'", Aside),
     ("securityScheme", "flow: implicit", Reported),
     ("flows", "implicit: { authorizationUrl: 'https://a.example', scopes: {} }", Aside),
-    ("flows", "password: { tokenUrl: 'https://a.example', scopes: {} }", Aside),
+    ("flows", "password: { tokenUrl: 'https://b.example', scopes: {} }", Modelled),
     (
         "flows",
-        "authorizationCode: { authorizationUrl: 'https://a.example', tokenUrl: 'https://a.example', scopes: {} }",
-        Aside,
+        "authorizationCode: { authorizationUrl: 'https://a.example', tokenUrl: 'https://b.example', scopes: {} }",
+        Modelled,
     ),
     ("flows", "accessCode: {}", Reported),
-    ("flow", "refreshUrl: 'https://a.example'", Aside),
+    ("flow", "refreshUrl: 'https://b.example'", Modelled),
     ("flow", "url: 'https://a.example'", Reported),
 ];
 

@@ -200,6 +200,7 @@ fn others() -> Fixtures {
         docs: Docs::default(),
         origin: crate::support::origin(50),
         kind: SchemeKind::ApiKey(ApiKeyPlace::Header, "X-Key".to_owned()),
+        flows: counterpart_model::Flows::default(),
     });
     let mut version = one(Method::Get, |_, _| {});
     "1.0 \u{3b2}\n".clone_into(&mut version.version.text);

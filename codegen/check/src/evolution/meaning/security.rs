@@ -36,7 +36,8 @@ impl Schemes {
     }
 
     pub(super) fn words(&self, scheme: &Scheme) -> String {
-        let Scheme { name, kind, docs: _, origin: _ } = scheme;
+        // The URLs of flows are compared with the remainder of the document.
+        let Scheme { name, kind, docs: _, origin: _, flows: _ } = scheme;
         let (kind, name) = (kind_of(kind), self.old_names.get(&name.wire).unwrap_or(&name.wire));
         if self.shared.contains(&kind) { format!("{kind} (`{name}`)") } else { kind }
     }

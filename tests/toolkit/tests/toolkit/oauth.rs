@@ -1,0 +1,58 @@
+//! A generated client requests tokens as `constructs/oauth.yaml` specifies.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::sync::{Arc, Mutex};
+
+use axum::http::{Request, Response};
+use counterpart::Body;
+use counterpart::client::{OAuth2, TestDouble, Transport, TransportFuture};
+use invoices::client::Client;
+use invoices::operations::ClearRequest;
+
+#[allow(dead_code, unreachable_pub, unused_imports, clippy::enum_variant_names, reason = "a library in a test")]
+mod invoices {
+    include!(concat!(env!("OUT_DIR"), "/invoices/mod.rs"));
+}
+
+/// Keeps the target and the body of the last request.
+#[derive(Clone, Default)]
+struct Issuer(Arc<Mutex<String>>);
+
+impl Transport for Issuer {
+    fn send(&self, request: Request<Body>) -> TransportFuture<'_> {
+        Box::pin(async move {
+            let (parts, body) = request.into_parts();
+            let body = body.bytes(1000).await.unwrap();
+            *self.0.lock().unwrap() = format!("{} {}", parts.uri, String::from_utf8_lossy(&body));
+            Ok(Response::new(Body::from(r#"{"access_token":"issued"}"#)))
+        })
+    }
+}
+
+/// The request for the token of one call.
+async fn token_request(with_scheme: fn(Client, OAuth2) -> Client, login: OAuth2) -> String {
+    let (api, issuer) = (TestDouble::default(), Issuer::default());
+    api.respond::<ClearRequest>(204, &());
+    let client = with_scheme(Client::new(api.clone()), login.with_transport(issuer.clone()));
+    client.clear(&ClearRequest {}).await.unwrap();
+    assert_eq!(api.requests::<ClearRequest>()[0].headers()["authorization"], "Bearer issued");
+    issuer.0.lock().unwrap().clone()
+}
+
+#[tokio::test]
+async fn client_credentials_ask_for_the_scopes_that_the_operations_need() {
+    let login = || OAuth2::client_credentials("app", "secret");
+    let documented = token_request(Client::with_login, login()).await;
+    assert_eq!(documented, "/oauth/programs grant_type=client_credentials&scope=read+write+%22all%22");
+    let replaced = token_request(Client::with_login, login().with_token_url("/staging").with_scopes(["admin"])).await;
+    assert_eq!(replaced, "/staging grant_type=client_credentials&scope=admin");
+}
+
+#[tokio::test]
+async fn refresh_tokens_go_to_the_refresh_url_or_else_to_the_token_url() {
+    let login = || OAuth2::refresh_token("app", "r1").with_client_secret("secret");
+    let form = "grant_type=refresh_token&refresh_token=r1";
+    assert_eq!(token_request(Client::with_login, login()).await, format!("/refresh {form}"));
+    assert_eq!(token_request(Client::with_other, login()).await, format!("/passwords {form}"));
+}

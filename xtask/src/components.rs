@@ -206,7 +206,7 @@ pub(crate) const ALL: &[Component] = &[
     },
 ];
 
-/// Tools that our commands are compared with. Only `cargo xtask soak` and `cargo xtask bench` use them, so CI needs none.
+/// Tools that only `cargo xtask soak` and `cargo xtask bench` use, so CI needs none. Most are compared with our commands.
 pub(crate) const PEERS: &[Component] = &[
     Component {
         name: "oasdiff",
@@ -225,6 +225,12 @@ pub(crate) const PEERS: &[Component] = &[
         variable: "COUNTERPART_PRISM",
         program: Some("prism"),
         needs: "`npm install @stoplight/prism-cli@5.16.0`, and Node.js 24",
+    },
+    Component {
+        name: "Rust for browsers",
+        variable: "COUNTERPART_WASM_RUST",
+        program: None,
+        needs: "the folder of a toolchain with `bin/cargo` and the target `wasm32-unknown-unknown`, such as conda-forge's packages `rust` and `rust-std-wasm32-unknown-unknown`",
     },
 ];
 

@@ -1,6 +1,8 @@
 //! Tests of the generator as a whole.
 
 mod agreement;
+#[cfg(feature = "compile-tests")]
+mod browser;
 mod build_script;
 mod calls;
 mod codes;
@@ -21,6 +23,7 @@ mod guide;
 mod languages;
 mod long_chains;
 mod mock;
+mod oauth;
 mod pass_through;
 mod plain;
 #[cfg(feature = "compile-tests")]

@@ -6,7 +6,8 @@ use super::error::CallError;
 use crate::Cursor;
 use crate::message::{Read, Request, Response, Write};
 use futures_core::Stream;
-use std::collections::VecDeque;
+use std::collections::{HashSet, VecDeque};
+use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher, Hash};
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 
@@ -17,6 +18,9 @@ type Split<R, I, P> = fn(R) -> Option<(Vec<I>, Option<Cursor<P>>)>;
 
 /// A stream over the items of all pages, which makes a call for each page. It ends after the last page or the first
 /// error.
+///
+/// If the server sends a cursor for the second time, the list would never end. The next request is then not sent, and the
+/// error is [`CallError::InvalidRequest`].
 #[must_use = "a stream does nothing unless it is polled"]
 pub struct Pages<'c, Q, R, E, I, P> {
     client: &'c Client,
@@ -25,7 +29,33 @@ pub struct Pages<'c, Q, R, E, I, P> {
     split: Split<R, I, P>,
     call: Option<CallFuture<'c, R, E>>,
     items: VecDeque<I>,
-    ended: bool,
+    seen: Seen,
+    state: State,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum State {
+    Continuing,
+    /// The error follows the items that have arrived.
+    Repeating,
+    Ended,
+}
+
+pub(super) const REPEATED_CURSOR: &str = "the server sent the same cursor for the second time";
+
+/// The cursors of a list so far. Only hashes are kept, because a list can have millions of pages.
+#[derive(Default)]
+pub(super) struct Seen(HashSet<u64>);
+
+impl Seen {
+    /// Records a value, and returns false if it was recorded before.
+    pub(super) fn is_new(&mut self, value: &(impl Hash + ?Sized)) -> bool {
+        self.0.insert(fingerprint(value))
+    }
+}
+
+pub(super) fn fingerprint(value: &(impl Hash + ?Sized)) -> u64 {
+    BuildHasherDefault::<DefaultHasher>::default().hash_one(value)
 }
 
 impl Client {
@@ -36,7 +66,8 @@ impl Client {
         turn: Turn<Q, P>,
         split: Split<R, I, P>,
     ) -> Pages<'_, Q, R, E, I, P> {
-        Pages { client: self, request, turn, split, call: None, items: VecDeque::new(), ended: false }
+        let (items, seen) = (VecDeque::new(), Seen::default());
+        Pages { client: self, request, turn, split, call: None, items, seen, state: State::Continuing }
     }
 
     /// Some servers mark the last page with an empty cursor. Sending it back would start the list again.
@@ -72,8 +103,13 @@ where
             if let Some(item) = this.items.pop_front() {
                 return Poll::Ready(Some(Ok(item)));
             }
-            if this.ended {
-                return Poll::Ready(None);
+            match this.state {
+                State::Continuing => {}
+                State::Repeating => {
+                    this.state = State::Ended;
+                    return Poll::Ready(Some(Err(CallError::InvalidRequest(vec![REPEATED_CURSOR.to_owned()]))));
+                }
+                State::Ended => return Poll::Ready(None),
             }
             let client = this.client;
             let call = this.call.get_or_insert_with(|| client.call(&this.request));
@@ -83,15 +119,18 @@ where
                 // an empty page is not necessarily the last one
                 Ok(Some((items, Some(next)))) if !client.is_end(&next) => {
                     this.items = items.into();
+                    if next.as_str().is_some_and(|cursor| !this.seen.is_new(cursor)) {
+                        this.state = State::Repeating;
+                    }
                     (this.turn)(&mut this.request, next);
                 }
                 Ok(Some((items, _))) => {
                     this.items = items.into();
-                    this.ended = true;
+                    this.state = State::Ended;
                 }
-                Ok(None) => this.ended = true,
+                Ok(None) => this.state = State::Ended,
                 Err(error) => {
-                    this.ended = true;
+                    this.state = State::Ended;
                     return Poll::Ready(Some(Err(error)));
                 }
             }
@@ -101,6 +140,6 @@ where
 
 impl<Q, R, E, I, P> std::fmt::Debug for Pages<'_, Q, R, E, I, P> {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_struct("Pages").field("items", &self.items.len()).field("ended", &self.ended).finish_non_exhaustive()
+        f.debug_struct("Pages").field("items", &self.items.len()).field("state", &self.state).finish_non_exhaustive()
     }
 }

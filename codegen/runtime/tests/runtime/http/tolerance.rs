@@ -148,6 +148,19 @@ async fn a_null_or_empty_cursor_ends_the_pages() {
 }
 
 #[tokio::test]
+async fn a_repeated_cursor_is_an_error_after_the_items() {
+    let body = r#"{"items":[{"id":1,"name":"Rex"}],"next_cursor":"again"}"#;
+    let client = Client::new(Reply { status: 200, headers: &[], body }).with_bearer("a");
+    let mut pages = client.list_pets_pages(ListPetsRequest { cursor: None, limit: None });
+    for _ in 0..2 {
+        assert_eq!(pages.next().await.unwrap().unwrap().name, "Rex");
+    }
+    let error = pages.next().await.unwrap().unwrap_err();
+    assert_eq!(error.to_string(), "the request cannot be sent: the server sent the same cursor for the second time");
+    assert!(pages.next().await.is_none());
+}
+
+#[tokio::test]
 async fn a_server_in_the_same_process_stays_strict() {
     let client = tolerant(Shop::default().service());
     for (text, status) in [

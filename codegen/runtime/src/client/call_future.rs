@@ -116,6 +116,11 @@ impl<'c, R, E> CallFuture<'c, R, E> {
         self.change(|call| call.set_header(name.try_into().ok(), value.try_into().ok()))
     }
 
+    /// The call, unless it was sent.
+    pub(super) fn unsent(&mut self) -> Option<&mut UnsentCall<'c>> {
+        if let State::Unsent(call) = &mut self.state { call.as_deref_mut() } else { None }
+    }
+
     /// Resumes an event stream after the event with this id, which [`Events::last_event_id`](crate::Events::last_event_id)
     /// returns. With `None`, the stream starts as usual.
     pub fn with_last_event_id(self, id: Option<&str>) -> Self {

@@ -17,6 +17,7 @@ mod outgoing;
 mod pages;
 mod repetition;
 mod renewal;
+mod paging;
 #[cfg(feature = "reqwest-no-tls")]
 mod reqwest;
 mod retry;
@@ -48,6 +49,7 @@ pub use options::{ClientOptions, RetryPolicy, Tolerance};
 pub use pages::Pages;
 pub use servers::OperationServer;
 pub use repetition::{IdempotencyKeys, Repetition};
+pub use paging::{Page, PageError, PageErrorKind, PageInput, PageStream, Pager, Paging, PagingError};
 pub use test_double::TestDouble;
 pub use token_source::{AccessToken, TokenSource};
 pub use transport::{Transport, TransportFuture};
@@ -159,6 +161,16 @@ impl Client {
         let mut draft = Draft::request(Q::SPEC.fields);
         draft.keeps_percent_signs = self.mode().is_tolerant();
         request.write(&mut draft);
+        self.call_encoded::<Q, R, E>(draft)
+    }
+
+    #[inline]
+    fn call_encoded<Q, R, E>(&self, mut draft: Draft) -> CallFuture<'_, R, E>
+    where
+        Q: Request,
+        R: Response + Read,
+        E: Response + Read,
+    {
         if self.0.options.validates_requests && draft.faults.is_empty() {
             draft.faults = validation::violations(Q::SPEC, &draft, Q::check);
         }

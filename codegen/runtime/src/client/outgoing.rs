@@ -16,7 +16,7 @@ use std::borrow::Cow;
 /// A complete request that has not been sent.
 pub(super) struct Outgoing {
     method: Method,
-    uri: Uri,
+    pub(super) uri: Uri,
     headers: http::HeaderMap,
     payload: Payload,
     /// Credentials that are set before each attempt.

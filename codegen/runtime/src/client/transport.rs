@@ -29,6 +29,14 @@ pub trait Transport: Send + Sync {
 pub struct Destination {
     pub transport: Arc<dyn Transport>,
     pub target: String,
+
+    /// The scheme, host, port and path that precede every request target, without credentials and query.
+    ///
+    /// A [`Pager`](super::Pager) compares the URL of the next page with it. Without it, a pager only takes the query
+    /// from an absolute URL, and refuses one with another path. A transport that wraps another one should pass it on.
+    fn base_url(&self) -> Option<http::Uri> {
+        None
+    }
 }
 
 impl<T: Transport + ?Sized> Transport for Arc<T> {
@@ -38,6 +46,9 @@ impl<T: Transport + ?Sized> Transport for Arc<T> {
     fn destination_of_url(&self, url: &str) -> Option<Destination> {
         (**self).destination_of_url(url)
     }
+    fn base_url(&self) -> Option<http::Uri> {
+        (**self).base_url()
+    }
 }
 impl<T: Transport + ?Sized> Transport for Box<T> {
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
@@ -45,5 +56,8 @@ impl<T: Transport + ?Sized> Transport for Box<T> {
     }
     fn destination_of_url(&self, url: &str) -> Option<Destination> {
         (**self).destination_of_url(url)
+    }
+    fn base_url(&self) -> Option<http::Uri> {
+        (**self).base_url()
     }
 }

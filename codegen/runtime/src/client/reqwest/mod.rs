@@ -213,6 +213,11 @@ fn failure(error: ::reqwest::Error) -> TransportError {
 }
 
 impl Transport for ReqwestTransport {
+    fn base_url(&self) -> Option<http::Uri> {
+        let server = self.server.as_ref().ok()?;
+        format!("{}{}", server.blank.origin().ascii_serialization(), server.prefix).parse().ok()
+    }
+
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
         match &self.server {
             Ok(server) => {

@@ -292,8 +292,8 @@ crate::code::codes! {
     /// ```
     ///
     /// There is no cursor for the first page and none after the last, so neither the parameter nor the
-    /// property can be required. Both must be strings without `pattern`, `format` and `default`, since only
-    /// the server creates cursors.
+    /// property can be required, unless the property allows `null`. Both must be strings without `pattern`,
+    /// `format` and `default`, since only the server creates cursors.
     ///
     /// ```yaml
     /// BundleList: { required: [items] }

@@ -1,6 +1,6 @@
 //! Calls of handlers: a `match` over the names of operations.
 
-use counterpart_model::{Content, Object, Operation, Page, Response, Rows, Shape, Status, Type, TypeId};
+use counterpart_model::{Content, Object, Operation, Page, Presence, Response, Rows, Shape, Status, Type, TypeId};
 
 use super::writes_audit;
 use crate::legacy;
@@ -64,7 +64,7 @@ fn print_completion(operation: &Operation, targets: &Targets<'_>, scope: &mut Sc
             sheet.open(format!("if let {pattern} = &mut response {{"));
         }
         policy.rows.iter().for_each(|rows| print_rows(rows, id, scope, sheet));
-        policy.page.iter().for_each(|page| print_seal(page, sheet));
+        policy.page.iter().for_each(|page| print_seal(page, id, scope, sheet));
         if !is_only {
             sheet.close("}");
         }
@@ -86,8 +86,18 @@ fn print_rows(rows: &Rows, page: TypeId, scope: &Scope<'_>, sheet: &mut Sheet) {
     sheet.code(format!("completion.rows(&mut page.{}, |row| {id}).await?;", rows.items.rust));
 }
 
-fn print_seal(page: &Page, sheet: &mut Sheet) {
-    sheet.code(format!("completion.seal(&mut page.{})?;", page.next.rust));
+fn print_seal(page: &Page, id: TypeId, scope: &Scope<'_>, sheet: &mut Sheet) {
+    let field = format!("&mut page.{}", page.next.rust);
+    let next = object(&Type::Named(id), scope)
+        .and_then(|(_, object)| object.members.iter().find(|member| member.name == page.next));
+    // A cursor that can be missing or null is in two `Option`s.
+    if next.is_some_and(|next| next.presence != Presence::Required && matches!(next.ty, Type::Nullable(_))) {
+        sheet.open(format!("if let Some(next) = {field} {{"));
+        sheet.line("completion.seal(next)?;");
+        sheet.close("}");
+    } else {
+        sheet.code(format!("completion.seal({field})?;"));
+    }
 }
 
 /// The variant with the page as a pattern, and the type of the page.

@@ -11,6 +11,7 @@ pub(in super::super) struct CursorMember<'a> {
     pub(super) object: TypeId,
     pub(super) wire: String,
     pub(super) ty: CursorType,
+    pub(super) is_nullable: bool,
     pub(super) at: Node<'a>,
 }
 
@@ -23,6 +24,9 @@ pub(in super::super) fn apply(
 ) {
     for cursor in members {
         let (mut id, mut ty) = (cursor.object, Type::Cursor(Box::new(cursor.ty.clone())));
+        if cursor.is_nullable {
+            ty = Type::Nullable(Box::new(ty));
+        }
         main(&mut id);
         in_type(&mut ty, main);
         if types.get(id).direction.request {
@@ -30,7 +34,8 @@ pub(in super::super) fn apply(
         }
         let Shape::Object(object) = &mut types.get_mut(id).shape else { continue };
         let Some(member) = object.members.iter_mut().find(|member| member.name.wire == cursor.wire) else { continue };
-        if matches!(member.ty, Type::Cursor(_)) && member.ty != ty {
+        let without_null = if let Type::Nullable(inner) = &member.ty { &**inner } else { &member.ty };
+        if matches!(without_null, Type::Cursor(_)) && member.ty != ty {
             unfit(diagnostics, cursor, "two operations use different positions for the same cursor");
         }
         member.ty = ty;

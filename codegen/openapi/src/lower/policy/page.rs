@@ -31,7 +31,8 @@ pub(super) fn lower<'a>(
     let cursor = cursor(lowering, site, written, operation)?;
     let text = next_holds(lowering, &next, at)?;
     let ty = CursorType { position: cursor.position.clone(), text };
-    let member = CursorMember { object, wire: next.name.wire.clone(), ty, at };
+    let is_nullable = is_nullable(lowering, &next.ty);
+    let member = CursorMember { object, wire: next.name.wire.clone(), ty, is_nullable, at };
     Some((Page { items: items.name, next: next.name, item, limit, cursor }, member))
 }
 
@@ -89,8 +90,13 @@ fn bind<'a>(lowering: &mut Lowering<'a>, node: Node<'a>) -> Vec<Bind> {
     all
 }
 
-/// The restrictions of a string, if it can contain a cursor.
+fn is_nullable(lowering: &Lowering<'_>, ty: &Type) -> bool {
+    matches!(lowering.schemas.target(ty), Type::Nullable(_))
+}
+
+/// The restrictions of a string, if it can contain a cursor. It may allow `null`.
 fn text(lowering: &Lowering<'_>, ty: &Type) -> Option<Text> {
+    let ty = if let Type::Nullable(inner) = lowering.schemas.target(ty) { &**inner } else { ty };
     match lowering.schemas.target(ty) {
         Type::Text(text) if text.format.is_none() && text.patterns.is_empty() => Some(text.clone()),
         _ => None,
@@ -100,7 +106,8 @@ fn text(lowering: &Lowering<'_>, ty: &Type) -> Option<Text> {
 /// Checks the property for the next cursor.
 fn next_holds<'a>(lowering: &mut Lowering<'a>, next: &Member, at: Node<'a>) -> Option<Text> {
     let required = "there is no next cursor on the last page, so it cannot be required";
-    if let Some(why) = never_absent(&next.presence, required) {
+    let ends_with_null = next.presence == Presence::Required && is_nullable(lowering, &next.ty);
+    if let Some(why) = never_absent(&next.presence, required).filter(|_| !ends_with_null) {
         unfit(lowering, at, why);
         return None;
     }

@@ -39,6 +39,7 @@ mod name;
 mod operation;
 mod overlap;
 mod own;
+mod paging;
 mod parameter;
 mod phase;
 mod policy;
@@ -69,6 +70,7 @@ pub use operation::{
     PathSegment, PathTemplate, RequestBody, Response, Served, Status,
 };
 pub use own::{Choices, OwnType, Via};
+pub use paging::{PageBody, PageInput, Paging, PagingStyle, PropertyPath};
 pub use parameter::{Kind, Parameter, ParameterStyle, Place};
 pub use phase::Phase;
 pub use policy::{

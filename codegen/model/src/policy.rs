@@ -1,6 +1,6 @@
 //! Policies: what `x-counterpart` specifies for an operation in addition to its request and responses.
 
-use crate::{Docs, Literal, Member, Name, ProblemId, Type};
+use crate::{Docs, Literal, Member, Name, Paging, ProblemId, Type};
 
 /// All policies of an operation.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -17,6 +17,8 @@ pub struct Policy {
     pub event: Option<Event>,
     /// Pagination.
     pub page: Option<Page>,
+    /// The pager of the client. It comes from a rule of the user, and not from the document.
+    pub paging: Option<Paging>,
     /// Work that continues after the response.
     pub long_running: Option<LongRunning>,
     /// Properties that are rejected with a code of their own.

@@ -125,6 +125,7 @@ impl<'c> Walk<'c, '_> {
             audit,
             event,
             page,
+            paging: _,
             body_limit: _,
             gate: _,
             rows: _,

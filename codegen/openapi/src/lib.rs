@@ -34,6 +34,7 @@ mod remainder;
 
 pub use expand::expand;
 pub use lower::names::keep::keep_names;
+pub use lower::paging::{PageOptions, PageReport, PageRule, PageSuggestion, Suggestions};
 pub use lower::schema::literal;
 pub use lower::{Lowered, Options, Selection, Settings, lower, lower_with_options, lower_with_patterns};
 pub use remainder::remainder;

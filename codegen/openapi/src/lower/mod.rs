@@ -10,6 +10,7 @@ mod faults;
 mod media_type;
 pub(crate) mod names;
 mod operation;
+pub(crate) mod paging;
 mod parameter;
 pub(crate) mod path;
 pub(crate) mod pattern;
@@ -29,6 +30,7 @@ use counterpart_document::load::Identity;
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Contract, Method, Operation, Shape, Type, TypeId, Types, Webhooks, references};
 use operation::{Draft, Site};
+use paging::{PageOptions, PageReport};
 pub use pattern::Dialect;
 use pattern::Patterns;
 pub use selection::Selection;
@@ -62,6 +64,8 @@ pub struct Options {
     /// True if types also hold the valid values that those of earlier interfaces lack, as they do with `is_v3`. It is for
     /// tools that generate no code, and changes nothing else.
     pub holds_all_values: bool,
+    /// The rules that give operations a pager.
+    pub pages: PageOptions,
 }
 
 /// A contract, together with the parts of its documents that [`expand`](crate::expand()) needs.
@@ -75,6 +79,8 @@ pub struct Lowered<'w> {
     pub unselected: Vec<(&'w str, Method)>,
     /// The number of selected webhooks and callbacks, including those that are skipped.
     pub selected_webhooks: usize,
+    /// Errors in the rules for pages, and suggested ones.
+    pub pages: PageReport,
     pub(crate) omissions: Omissions,
     pub(crate) resolver: &'w Resolver<'w>,
     pub(crate) registry: Option<x_counterpart::Registry<'w>>,
@@ -128,7 +134,10 @@ fn lower_document<'w>(mut lowering: Lowering<'w>, settings: &Settings) -> (Optio
     lowering.problems.shared.extend(shared);
     webhooks.retain(|site| lowering.options.selection.has_webhook(site, &selected));
     drafts.extend(webhooks.iter().flat_map(|site| operation::lower(&mut lowering, site)));
-    let (lowered, diagnostics) = contract(lowering, drafts, settings);
+    let page_options = std::mem::take(&mut lowering.options.pages);
+    let (mut lowered, diagnostics) = contract(lowering, drafts, settings);
+    let sites: Vec<Site<'w>> = selected.into_iter().chain(others).collect();
+    lowered.pages = paging::apply(&page_options, &sites, &mut lowered.contract);
     (Some(Lowered { unknown_selections, unselected, selected_webhooks: webhooks.len(), ..lowered }), diagnostics)
 }
 
@@ -218,9 +227,9 @@ fn contract<'a>(mut lowering: Lowering<'a>, drafts: Vec<Draft<'a>>, settings: &S
     }
     let (unknown_selections, unselected) = (Vec::new(), Vec::new());
     let omissions = Omissions::new(unenforced, &diagnostics, is_whole);
-    let selected_webhooks = 0;
+    let (selected_webhooks, pages) = (0, PageReport::default());
     (
-        Lowered { contract, unknown_selections, unselected, selected_webhooks, omissions, resolver, registry },
+        Lowered { contract, unknown_selections, unselected, selected_webhooks, pages, omissions, resolver, registry },
         diagnostics,
     )
 }

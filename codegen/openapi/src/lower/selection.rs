@@ -56,7 +56,7 @@ impl Selection {
         messages
     }
 
-    fn contains(&self, site: &Site<'_>) -> bool {
+    pub(super) fn contains(&self, site: &Site<'_>) -> bool {
         self.is_empty()
             || tags(site).any(|tag| self.tags.iter().any(|given| given == tag))
             || names(site).any(|name| self.operations.iter().any(|given| given == name))

@@ -21,6 +21,7 @@ impl<'c> Builder<'c, '_> {
             audit,
             event,
             page,
+            paging: _,
             long_running,
             reject,
             defer_constraints,

@@ -1,0 +1,138 @@
+//! Recognizes pages by the names that APIs commonly use. The results are only ever suggested.
+//!
+//! Names are compared in lower case and without punctuation, so `nextcursor` stands for `next_cursor` and `NextCursor`.
+
+use super::extensions::property;
+use super::fit::{json_request, query};
+use super::rule::PageRule;
+use counterpart_model::{Format, Operation, Type, Types};
+
+/// Objects around the properties that describe a page.
+const ENVELOPES: &[&str] =
+    &["meta", "metadata", "responsemetadata", "pagination", "paging", "pageinfo", "links", "pages", "next"];
+/// The most envelopes around a property, as in `/links/pages/next`.
+const DEPTH: usize = 2;
+
+const URLS: &[&str] = &[
+    "nextlink",
+    "odatanextlink",
+    "nexturl",
+    "nextpageurl",
+    "nextpageuri",
+    "linksnexthref",
+    "linksnext",
+    "linkspagesnext",
+];
+const CURSOR_PARAMETERS: &[&str] = &[
+    "cursor",
+    "startcursor",
+    "pagetoken",
+    "nextpagetoken",
+    "nexttoken",
+    "continuationtoken",
+    "continue",
+    "marker",
+    "iterator",
+    "after",
+];
+const CURSORS: &[&str] = &[
+    "nextcursor",
+    "nextpagetoken",
+    "nexttoken",
+    "nextmarker",
+    "endcursor",
+    "nextpage",
+    "next",
+    "lastid",
+    "continuationtoken",
+    "continue",
+    "iterator",
+    "pagetoken",
+];
+const LAST_ITEM_PARAMETERS: &[&str] = &["startingafter", "afterid", "after"];
+const PAGE_PARAMETERS: &[&str] = &["page", "pagenumber", "pageno"];
+const OFFSET_PARAMETERS: &[&str] = &["offset", "skip", "startat"];
+const MORE: &[&str] = &["hasmore", "hasnextpage", "hasnext"];
+const DONE: &[&str] = &["done", "islast"];
+const TOTALS: &[&str] = &["totalcount", "totalitems", "itemstotal", "total"];
+const PAGE_COUNTS: &[&str] = &["totalpages", "pagestotal", "pagecount"];
+const ITEMS: &[&str] = &["data", "items", "entries", "results", "value"];
+
+/// A parameter or a property.
+struct Named<'t> {
+    /// The name or the pointer, as a rule has it.
+    written: String,
+    folded: String,
+    ty: &'t Type,
+}
+
+/// The rules that the names of an operation point to, the best one first. They need not fit.
+pub(super) fn candidates(operation: &Operation, types: &Types) -> Vec<PageRule> {
+    let Some(body) = operation.page_body() else { return Vec::new() };
+    let (inputs, outputs) = (inputs(operation, types), properties(types, body.ty, "", DEPTH));
+    let (input, output) = (|names: &[&str]| find(&inputs, names), |names: &[&str]| find(&outputs, names));
+    let is_url = |named: &&Named<'_>| matches!(types.behind(named.ty), Type::Text(text) if matches!(text.format, Some(Format::Uri | Format::UriReference)));
+    let url = output(URLS).or(output(&["next"]).filter(is_url));
+    // Some APIs call their cursor `page`.
+    let textual_page = input(&["page"]).filter(|page| matches!(types.behind(page.ty), Type::Text(_)));
+    let cursor = input(CURSOR_PARAMETERS).or(textual_page).zip(output(CURSORS));
+    let written = |names: &[&str]| output(names).map(|named| named.written.clone());
+    let (more, done, page_count) = (written(MORE), written(DONE), written(PAGE_COUNTS));
+
+    let mut rules = vec![PageRule::link()];
+    rules.extend(url.map(|url| PageRule::next_url(&url.written)));
+    rules.extend(cursor.map(|(parameter, next)| PageRule::cursor(&parameter.written, &next.written)));
+    // Without the flag, `after` is as likely a time or a cursor from elsewhere.
+    let last_item = input(LAST_ITEM_PARAMETERS).filter(|_| more.is_some());
+    rules.extend(last_item.map(|parameter| PageRule::last_item(&parameter.written, "/id")));
+    rules.extend(input(PAGE_PARAMETERS).map(|page| {
+        let total = written(TOTALS).filter(|_| page_count.is_none());
+        PageRule { total, page_count, ..PageRule::page_number(&page.written) }
+    }));
+    let offset = input(OFFSET_PARAMETERS);
+    rules.extend(offset.map(|offset| PageRule { total: written(TOTALS), ..PageRule::offset(&offset.written) }));
+
+    let with_items = |rule: PageRule| {
+        let rule = PageRule { more: more.clone(), done: done.clone(), ..rule };
+        [rule.clone(), PageRule { items: written(ITEMS), ..rule }]
+    };
+    rules.into_iter().flat_map(with_items).collect()
+}
+
+fn inputs<'t>(operation: &'t Operation, types: &'t Types) -> Vec<Named<'t>> {
+    let parameters = query(operation).map(|parameter| {
+        let name = &parameter.name.wire;
+        Named { written: name.clone(), folded: folded(name), ty: &parameter.ty }
+    });
+    parameters.chain(json_request(operation).into_iter().flat_map(|body| properties(types, body, "", 0))).collect()
+}
+
+/// The properties of an object at a pointer, and those of its envelopes.
+fn properties<'t>(types: &'t Types, object: &'t Type, pointer: &str, depth: usize) -> Vec<Named<'t>> {
+    let mut found: Vec<Named<'t>> = Vec::new();
+    let mut entered = Vec::new();
+    for member in types.properties_of(object) {
+        let (written, folded) = (format!("{pointer}{}", property(&member.name.wire)), folded(&member.name.wire));
+        // The variants of a large union can all have the same envelope.
+        let is_envelope = depth > 0 && ENVELOPES.contains(&folded.as_str()) && !entered.contains(&folded);
+        if is_envelope {
+            entered.push(folded.clone());
+            found.extend(properties(types, &member.ty, &written, depth - 1));
+        }
+        found.push(Named { written, folded, ty: &member.ty });
+    }
+    found
+}
+
+/// The first of the names that a property has, by itself or together with its envelopes.
+fn find<'n, 't>(all: &'n [Named<'t>], names: &[&str]) -> Option<&'n Named<'t>> {
+    let joined: Vec<String> = all.iter().map(|named| folded(&named.written)).collect();
+    names.iter().find_map(|name| {
+        let mut pairs = all.iter().zip(&joined);
+        pairs.find(|(named, joined)| named.folded == *name || joined.as_str() == *name).map(|(named, _)| named)
+    })
+}
+
+fn folded(name: &str) -> String {
+    name.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_lowercase()).collect()
+}

@@ -1,0 +1,283 @@
+//! Decides whether an operation fits a rule.
+
+use super::rule::{PageRule, Style};
+use counterpart_diagnostic::nearest_name;
+use counterpart_formats::json_pointer::unescape;
+use counterpart_model::{
+    Content, Literal, Media, Method, Operation, PageInput, Paging, PagingStyle, Parameter, Place, Presence,
+    PropertyPath, Type, Types,
+};
+use std::collections::BTreeSet;
+
+/// The reason why an operation does not fit a rule.
+#[derive(Debug)]
+pub(super) struct Misfit {
+    pub(super) stage: Stage,
+    /// A sentence in which "it" is the operation.
+    pub(super) reason: String,
+}
+
+/// The checks in their order. The operation that fails last is the nearest one.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Stage {
+    Parameter,
+    /// The parameter is missing, but another one has almost its name.
+    Spelling,
+    Request,
+    Response,
+    Position,
+    Items,
+    Details,
+}
+
+impl Stage {
+    fn misfit(self, reason: impl Into<String>) -> Misfit {
+        Misfit { stage: self, reason: reason.into() }
+    }
+}
+
+/// The values that a key of a rule can refer to.
+#[derive(Debug, Clone, Copy)]
+enum Expected {
+    Any,
+    Scalar,
+    /// A number, or a string with one.
+    Count,
+    Integer,
+    Boolean,
+    String,
+}
+
+impl Expected {
+    fn accepts(self, ty: &Type) -> bool {
+        match ty {
+            Type::Json => true,
+            Type::Text(_) | Type::Cursor(_) => matches!(self, Self::Any | Self::Scalar | Self::Count | Self::String),
+            Type::Integer(_) | Type::Number(_) => {
+                matches!(self, Self::Any | Self::Scalar | Self::Count | Self::Integer)
+            }
+            Type::Boolean => matches!(self, Self::Any | Self::Boolean),
+            _ => matches!(self, Self::Any),
+        }
+    }
+
+    fn noun(self) -> &'static str {
+        match self {
+            Self::Any => "value",
+            Self::Scalar => "string or number",
+            Self::Count | Self::Integer => "number",
+            Self::Boolean => "boolean",
+            Self::String => "string",
+        }
+    }
+}
+
+/// An operation, and the rule that it is compared with.
+pub(super) struct Trial<'a> {
+    pub(super) rule: &'a PageRule,
+    pub(super) operation: &'a Operation,
+    pub(super) types: &'a Types,
+    /// True if the rule names the operation. The user then vouches for what the document does not show.
+    pub(super) is_named: bool,
+}
+
+impl Trial<'_> {
+    pub(super) fn paging(&self) -> Result<Paging, Misfit> {
+        let rule = self.rule;
+        let expected =
+            if matches!(rule.style, Style::PageNumber | Style::Offset) { Expected::Integer } else { Expected::Any };
+        let input = rule.parameter.as_deref().map(|name| self.input(name, expected)).transpose()?;
+        self.check_request(input.as_ref())?;
+        let body =
+            self.operation.page_body().ok_or_else(|| Stage::Response.misfit("it has no successful JSON response"))?;
+        let position = position_type(input.as_ref());
+        let style = self.style(input, body.ty)?;
+        let items = self.items(body.ty)?;
+        let item = self.types.item_at(body.ty, &items).ok_or_else(|| {
+            let place = rule.items.as_deref().unwrap_or_default();
+            Stage::Items.misfit(format!("its response has no array with one type of items at `{place}`"))
+        })?;
+        let id = rule.id.as_deref().map(|pointer| {
+            let expected = if rule.style == Style::LastItem { position } else { Expected::Any };
+            self.find(item, pointer, expected).ok_or_else(|| lacks(Stage::Details, "its items have", pointer, expected))
+        });
+        let end = |pointer: Option<&str>, expected| {
+            pointer.map(|pointer| self.in_response(body.ty, pointer, expected, Stage::Details)).transpose()
+        };
+        let limit = rule.limit.as_deref().map(|name| self.input(name, Expected::Integer)).transpose();
+        Ok(Paging {
+            style,
+            items,
+            id: id.transpose()?.unwrap_or_default(),
+            more: end(rule.more.as_deref(), Expected::Boolean)?,
+            done: end(rule.done.as_deref(), Expected::Boolean)?,
+            total: end(rule.total.as_deref(), Expected::Count)?,
+            page_count: end(rule.page_count.as_deref(), Expected::Count)?,
+            limit: limit.map_err(|misfit| Stage::Details.misfit(misfit.reason))?,
+        })
+    }
+
+    /// Finds a parameter. Only a body has types on the wire, so `expected` does not apply to the query.
+    fn input(&self, name: &str, expected: Expected) -> Result<PageInput, Misfit> {
+        if name.starts_with('/') {
+            let path = json_request(self.operation).and_then(|body| self.find(body, name, expected));
+            let misfit = || lacks(Stage::Parameter, "its JSON request body has", name, expected);
+            return path.map(PageInput::Body).ok_or_else(misfit);
+        }
+        let missing = format!("it has no query parameter `{name}`");
+        let Some(parameter) = query(self.operation).find(|parameter| parameter.name.wire == name) else {
+            return Err(
+                match nearest_name(name, query(self.operation).map(|parameter| parameter.name.wire.as_str())) {
+                    Some(meant) => Stage::Spelling.misfit(format!("{missing}; did you mean `{meant}`?")),
+                    None => Stage::Parameter.misfit(missing),
+                },
+            );
+        };
+        match self.find(&parameter.ty, "", Expected::Scalar) {
+            Some(_) => Ok(PageInput::Query(name.to_owned())),
+            None => Err(Stage::Request.misfit(format!("its parameter `{name}` is neither a string nor a number"))),
+        }
+    }
+
+    /// A pager sends its request many times, so the request must not change anything, and its body cannot be a stream.
+    fn check_request(&self, input: Option<&PageInput>) -> Result<(), Misfit> {
+        let (operation, method) = (self.operation, self.operation.method);
+        let follows_urls = matches!(self.rule.style, Style::Link | Style::NextUrl);
+        let is_search = self.is_named || matches!(input, Some(PageInput::Body(_)));
+        let is_whole = |media: &Media| {
+            !matches!(
+                media.content,
+                Content::Bytes | Content::Multipart(_) | Content::EventStream(_) | Content::JsonLines(_)
+            )
+        };
+        let reason = match method {
+            _ if operation.policy.pass_through.is_some() => "it is a pass-through operation".to_owned(),
+            _ if !operation.body.iter().flat_map(|body| &body.media).all(is_whole) => {
+                "its request body can be a stream, which cannot be sent for each page".to_owned()
+            }
+            Method::Get => return Ok(()),
+            Method::Post if !follows_urls && is_search => return Ok(()),
+            Method::Post if !follows_urls => "it is a `POST`; if it only reads, name it in `operation`".to_owned(),
+            _ => format!("its method is `{}`", method.as_str()),
+        };
+        Err(Stage::Request.misfit(reason))
+    }
+
+    fn style(&self, input: Option<PageInput>, body: &Type) -> Result<PagingStyle, Misfit> {
+        let next = self.rule.next.as_deref().unwrap_or_default();
+        // Without this, a rule with URLs would fit every list and every response without a schema.
+        let is_vouched_for = self.is_named || input.is_some();
+        match (self.rule.style, input) {
+            (Style::Link, _) if is_vouched_for || documents_link(self.operation) => Ok(PagingStyle::Link),
+            (Style::Link, _) => {
+                let reason = "it documents no header `Link`; name a `parameter` of the operations that send one";
+                Err(Stage::Position.misfit(reason))
+            }
+            (Style::NextUrl, _) => {
+                let path = self.in_response(body, next, Expected::String, Stage::Position)?;
+                if !is_vouched_for && self.types.values_at(body, &path).iter().all(|ty| **ty == Type::Json) {
+                    return Err(Stage::Position.misfit(format!("its response has no schema for `{next}`")));
+                }
+                Ok(PagingStyle::NextUrl { next: path })
+            }
+            (_, None) => Err(Stage::Parameter.misfit("the rule names no parameter")),
+            (Style::Cursor, Some(input)) => {
+                let next = self.in_response(body, next, position_type(Some(&input)), Stage::Position)?;
+                Ok(PagingStyle::Cursor { input, next })
+            }
+            (Style::LastItem, Some(input)) => Ok(PagingStyle::LastItem { input }),
+            (Style::PageNumber, Some(input)) => {
+                let first = self.rule.first.or_else(|| self.first_page(&input)).unwrap_or(1);
+                Ok(PagingStyle::PageNumber { input, first })
+            }
+            (Style::Offset, Some(input)) => Ok(PagingStyle::Offset { input }),
+        }
+    }
+
+    /// The number of the first page, if the schema of the parameter shows it.
+    fn first_page(&self, input: &PageInput) -> Option<u64> {
+        let (ty, presence) = match input {
+            PageInput::Query(name) => {
+                let parameter = query(self.operation).find(|parameter| parameter.name.wire == *name)?;
+                (&parameter.ty, &parameter.presence)
+            }
+            PageInput::Body(path) => {
+                let (name, outer) = path.split_last()?;
+                let objects = self.types.values_at(json_request(self.operation)?, outer);
+                let mut members = objects.into_iter().flat_map(|object| self.types.properties_of(object));
+                let member = members.find(|member| member.name.wire == *name)?;
+                (&member.ty, &member.presence)
+            }
+        };
+        match (presence, self.types.behind(ty)) {
+            (Presence::Defaulted(Literal::Integer(default)), _) => u64::try_from(*default).ok(),
+            (Presence::Defaulted(Literal::String(default)), _) => default.parse().ok(),
+            (_, Type::Integer(integer)) if integer.minimum == 0 => Some(0),
+            _ => None,
+        }
+    }
+
+    fn items(&self, body: &Type) -> Result<PropertyPath, Misfit> {
+        if let Some(pointer) = &self.rule.items {
+            return Ok(path_of(pointer));
+        }
+        if is_array(self.types, body) {
+            return Ok(Vec::new());
+        }
+        let arrays = self.types.properties_of(body).filter(|member| is_array(self.types, &member.ty));
+        let arrays: BTreeSet<&String> = arrays.map(|member| &member.name.wire).collect();
+        match arrays.first() {
+            Some(only) if arrays.len() == 1 => Ok(vec![(*only).clone()]),
+            Some(_) => Err(Stage::Items.misfit("its response has several arrays; name one in `items`")),
+            None => Err(Stage::Items.misfit("its response has no array; name a nested one in `items`")),
+        }
+    }
+
+    fn in_response(
+        &self,
+        body: &Type,
+        pointer: &str,
+        expected: Expected,
+        stage: Stage,
+    ) -> Result<PropertyPath, Misfit> {
+        self.find(body, pointer, expected).ok_or_else(|| lacks(stage, "its response has", pointer, expected))
+    }
+
+    fn find(&self, ty: &Type, pointer: &str, expected: Expected) -> Option<PropertyPath> {
+        let path = path_of(pointer);
+        self.types.values_at(ty, &path).into_iter().any(|value| expected.accepts(value)).then_some(path)
+    }
+}
+
+fn lacks(stage: Stage, subject: &str, pointer: &str, expected: Expected) -> Misfit {
+    stage.misfit(format!("{subject} no {} at `{pointer}`", expected.noun()))
+}
+
+/// A cursor in a body can be an object, such as the key of the last row.
+fn position_type(input: Option<&PageInput>) -> Expected {
+    if matches!(input, Some(PageInput::Body(_))) { Expected::Any } else { Expected::Scalar }
+}
+
+fn path_of(pointer: &str) -> PropertyPath {
+    pointer.split('/').skip(1).map(unescape).collect()
+}
+
+fn is_array(types: &Types, ty: &Type) -> bool {
+    let values = types.values_at(ty, &[]);
+    !values.is_empty() && values.iter().all(|value| matches!(value, Type::Array(_)))
+}
+
+fn documents_link(operation: &Operation) -> bool {
+    let mut headers = operation.responses.iter().flat_map(|response| &response.headers);
+    headers.any(|header| header.name.wire.eq_ignore_ascii_case("link"))
+}
+
+pub(super) fn query(operation: &Operation) -> impl Iterator<Item = &Parameter> {
+    operation.parameters.iter().filter(|parameter| parameter.place == Place::Query)
+}
+
+/// The type of the request body, if all its media types are JSON.
+pub(super) fn json_request(operation: &Operation) -> Option<&Type> {
+    let media = &operation.body.as_ref()?.media;
+    media.first()?.json().filter(|_| media.iter().all(|other| other.json().is_some()))
+}

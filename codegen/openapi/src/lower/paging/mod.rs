@@ -1,0 +1,114 @@
+//! Applies the user's rules for pages to the operations of a contract, and suggests further ones.
+
+mod conventions;
+mod extensions;
+mod fit;
+mod rule;
+mod suggest;
+
+pub use rule::PageRule;
+pub use suggest::PageSuggestion;
+
+use super::operation::Site;
+use super::selection::Selection;
+use counterpart_model::Contract;
+use fit::{Misfit, Trial};
+use std::cmp::Reverse;
+use std::collections::HashMap;
+use suggest::Unpaged;
+
+/// The treatment of operations that look paged, but that no rule covers.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Suggestions {
+    /// Nothing looks for them.
+    #[default]
+    Skipped,
+    /// The result lists rules for them.
+    Listed,
+    /// These rules are also applied.
+    Applied,
+}
+
+/// The user's choices about pages.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PageOptions {
+    /// The first rule that fits an operation applies to it.
+    pub rules: Vec<PageRule>,
+    /// The treatment of the other operations.
+    pub suggestions: Suggestions,
+}
+
+/// The results of applying [`PageOptions`], apart from those in the model.
+#[derive(Debug, Default)]
+#[non_exhaustive]
+pub struct PageReport {
+    /// A message for each rule that is invalid or has no effect.
+    pub errors: Vec<String>,
+    /// Rules for operations that have no pager.
+    pub suggestions: Vec<PageSuggestion>,
+}
+
+/// All operations of the document, whether they were lowered or not.
+struct Sites<'s, 'w> {
+    all: &'s [Site<'w>],
+    by_name: HashMap<&'s str, &'s Site<'w>>,
+}
+
+pub(super) fn apply(options: &PageOptions, sites: &[Site<'_>], contract: &mut Contract) -> PageReport {
+    let sites = Sites { all: sites, by_name: sites.iter().map(|site| (site.names.wire.as_str(), site)).collect() };
+    let mut report = PageReport::default();
+    for (index, rule) in options.rules.iter().enumerate() {
+        let errors = apply_rule(rule, &sites, contract).into_iter();
+        report.errors.extend(errors.map(|error| format!("rule {} of `[[pages]]`: {error}", index + 1)));
+    }
+    if options.suggestions != Suggestions::Skipped {
+        let unpaged = contract.operations.iter().filter(|operation| operation.policy.paging.is_none());
+        let unpaged = unpaged.filter_map(|operation| {
+            Some(Unpaged { operation, node: sites.by_name.get(operation.names.wire.as_str())?.operation })
+        });
+        report.suggestions = suggest::suggestions(unpaged.collect(), &contract.types);
+    }
+    if options.suggestions == Suggestions::Applied {
+        for suggestion in &report.suggestions {
+            report.errors.extend(apply_rule(&suggestion.rule, &sites, contract));
+        }
+    }
+    report
+}
+
+/// Gives a pager to each operation that fits the rule and has none. Returns the reasons why the rule is wrong.
+fn apply_rule(rule: &PageRule, sites: &Sites<'_, '_>, contract: &mut Contract) -> Vec<String> {
+    let scope = Selection { tags: rule.tags.clone(), operations: rule.operations.clone() };
+    let named = Selection { tags: Vec::new(), operations: rule.operations.clone() };
+    let mut errors = [rule.faults(), scope.unknown(sites.all, &[])].concat();
+    if !errors.is_empty() {
+        return errors;
+    }
+    let (mut covered, mut shadowed) = (0, 0);
+    let mut misfits: Vec<(&str, Misfit)> = Vec::new();
+    for operation in &mut contract.operations {
+        let site = sites.by_name.get(operation.names.wire.as_str());
+        let Some(site) = site.filter(|site| scope.contains(site)) else { continue };
+        let (name, is_named) = (site.names.wire.as_str(), !named.is_empty() && named.contains(site));
+        let outcome = Trial { rule, operation, types: &contract.types, is_named }.paging();
+        match outcome {
+            Ok(_) if operation.policy.paging.is_some() => shadowed += 1,
+            Ok(paging) => {
+                operation.policy.paging = Some(paging);
+                covered += 1;
+            }
+            Err(misfit) if is_named => errors.push(format!("`{name}` does not fit: {}", misfit.reason)),
+            Err(misfit) => misfits.push((name, misfit)),
+        }
+    }
+    if covered == 0 && errors.is_empty() {
+        errors.push(match misfits.iter().min_by_key(|(_, misfit)| Reverse(misfit.stage)) {
+            _ if shadowed > 0 => "earlier rules cover every operation that fits; move it up or remove it".to_owned(),
+            Some((name, misfit)) => format!("no operation fits; the nearest is `{name}`, but {}", misfit.reason),
+            None => "none of its operations is generated".to_owned(),
+        });
+    }
+    errors
+}

@@ -1,0 +1,227 @@
+//! A rule for pages, as the user writes it.
+
+use counterpart_formats::json_pointer::is_json_pointer;
+use serde::{Deserialize, Deserializer, Serialize};
+
+/// A rule that gives a pager to every operation that fits it: a table `[[pages]]` of `counterpart.toml`.
+///
+/// An operation fits if it has every parameter and property that the rule names. A *parameter* is the name of a query
+/// parameter, or a JSON pointer into the request body. All other places are JSON pointers into the response.
+///
+/// ```
+/// # use counterpart_openapi::PageRule;
+/// let by_cursor = PageRule::cursor("after", "/meta/next").items("/data").more("/has_more");
+/// let by_number = PageRule::page_number("page").tag("repositories");
+/// ```
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+#[must_use]
+pub struct PageRule {
+    pub(super) style: Style,
+    pub(super) parameter: Option<String>,
+    pub(super) next: Option<String>,
+    pub(super) first: Option<u64>,
+    pub(super) items: Option<String>,
+    pub(super) id: Option<String>,
+    pub(super) more: Option<String>,
+    pub(super) done: Option<String>,
+    pub(super) total: Option<String>,
+    pub(super) page_count: Option<String>,
+    pub(super) limit: Option<String>,
+    #[serde(rename = "tag", default, deserialize_with = "names", skip_serializing_if = "Vec::is_empty")]
+    pub(super) tags: Vec<String>,
+    #[serde(rename = "operation", default, deserialize_with = "names", skip_serializing_if = "Vec::is_empty")]
+    pub(super) operations: Vec<String>,
+}
+
+/// The styles in the order of preference: a position from the server is safer than one that the client computes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub(super) enum Style {
+    Link,
+    NextUrl,
+    Cursor,
+    LastItem,
+    PageNumber,
+    Offset,
+}
+
+fn names<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
+    #[derive(Deserialize)]
+    #[serde(untagged, expecting = "expected a string, or a list of strings")]
+    enum Names {
+        One(String),
+        Several(Vec<String>),
+    }
+    Ok(match Names::deserialize(deserializer)? {
+        Names::One(name) => vec![name],
+        Names::Several(names) => names,
+    })
+}
+
+impl PageRule {
+    fn new(style: Style) -> Self {
+        Self {
+            style,
+            parameter: None,
+            next: None,
+            first: None,
+            items: None,
+            id: None,
+            more: None,
+            done: None,
+            total: None,
+            page_count: None,
+            limit: None,
+            tags: Vec::new(),
+            operations: Vec::new(),
+        }
+    }
+
+    /// The response has a cursor at `next`, which the next request sends as `parameter`.
+    pub fn cursor(parameter: impl Into<String>, next: impl Into<String>) -> Self {
+        Self { next: Some(next.into()), ..Self::new(Style::Cursor).parameter(parameter) }
+    }
+
+    /// The next request sends the id of the last item as `parameter`. `id` points into an item.
+    pub fn last_item(parameter: impl Into<String>, id: impl Into<String>) -> Self {
+        Self::new(Style::LastItem).parameter(parameter).id(id)
+    }
+
+    /// `parameter` is the number of the page.
+    pub fn page_number(parameter: impl Into<String>) -> Self {
+        Self::new(Style::PageNumber).parameter(parameter)
+    }
+
+    /// `parameter` is the number of items to skip.
+    pub fn offset(parameter: impl Into<String>) -> Self {
+        Self::new(Style::Offset).parameter(parameter)
+    }
+
+    /// The header field `Link` has the URL of the next page. The operation has to document it, unless the rule has a
+    /// [`parameter`](Self::parameter) or names the [`operation`](Self::operation).
+    pub fn link() -> Self {
+        Self::new(Style::Link)
+    }
+
+    /// The response has the URL of the next page at `next`.
+    pub fn next_url(next: impl Into<String>) -> Self {
+        Self { next: Some(next.into()), ..Self::new(Style::NextUrl) }
+    }
+
+    /// Limits a rule with URLs to the operations that have this parameter.
+    pub fn parameter(self, parameter: impl Into<String>) -> Self {
+        Self { parameter: Some(parameter.into()), ..self }
+    }
+
+    /// Sets the number of the first page. The default is that of the parameter, else 0 if that is its minimum, else 1.
+    pub fn first(self, number: u64) -> Self {
+        Self { first: Some(number), ..self }
+    }
+
+    /// Sets the place of the items. The default is the response if it is an array, and else its only array.
+    pub fn items(self, pointer: impl Into<String>) -> Self {
+        Self { items: Some(pointer.into()), ..self }
+    }
+
+    /// Recognizes a repeated page by this part of its items, so that the other parts can change between requests.
+    pub fn id(self, pointer: impl Into<String>) -> Self {
+        Self { id: Some(pointer.into()), ..self }
+    }
+
+    /// Ends the list when this flag is `false`.
+    pub fn more(self, pointer: impl Into<String>) -> Self {
+        Self { more: Some(pointer.into()), ..self }
+    }
+
+    /// Ends the list when this flag is `true`.
+    pub fn done(self, pointer: impl Into<String>) -> Self {
+        Self { done: Some(pointer.into()), ..self }
+    }
+
+    /// Ends the list after this number of items.
+    pub fn total(self, pointer: impl Into<String>) -> Self {
+        Self { total: Some(pointer.into()), ..self }
+    }
+
+    /// Ends the list after this number of pages.
+    pub fn page_count(self, pointer: impl Into<String>) -> Self {
+        Self { page_count: Some(pointer.into()), ..self }
+    }
+
+    /// Ends the list at a page with fewer items than this parameter asks for. Items are lost if the server caps the size.
+    pub fn limit(self, parameter: impl Into<String>) -> Self {
+        Self { limit: Some(parameter.into()), ..self }
+    }
+
+    /// Limits the rule to the operations with this tag, and to those that further calls select.
+    pub fn tag(mut self, tag: impl Into<String>) -> Self {
+        self.tags.push(tag.into());
+        self
+    }
+
+    /// Like [`tag`](Self::tag), for one operation: its `operationId`, or the name of its method.
+    pub fn operation(mut self, name: impl Into<String>) -> Self {
+        self.operations.push(name.into());
+        self
+    }
+
+    /// The names of the keys that the rule has, apart from `style`, `tag` and `operation`.
+    pub(super) fn keys(&self) -> impl Iterator<Item = &'static str> {
+        let texts = self.texts().into_iter().filter_map(|(key, text)| text.map(|_| key));
+        texts.chain(self.first.map(|_| "first"))
+    }
+
+    fn texts(&self) -> [(&'static str, Option<&str>); 9] {
+        [
+            ("parameter", self.parameter.as_deref()),
+            ("next", self.next.as_deref()),
+            ("items", self.items.as_deref()),
+            ("id", self.id.as_deref()),
+            ("more", self.more.as_deref()),
+            ("done", self.done.as_deref()),
+            ("total", self.total.as_deref()),
+            ("page-count", self.page_count.as_deref()),
+            ("limit", self.limit.as_deref()),
+        ]
+    }
+
+    /// A sentence for each key that is missing, has no effect, or has no valid pointer.
+    pub(super) fn faults(&self) -> Vec<String> {
+        let Keys { required, optional } = self.style.keys();
+        let missing = required.iter().filter(|key| self.keys().all(|given| given != **key));
+        let mut faults: Vec<String> = missing.map(|key| format!("its style needs the key `{key}`")).collect();
+        let has_effect =
+            |key: &&str| [required, optional, &["items", "more", "done"]].iter().any(|keys| keys.contains(key));
+        let useless = self.keys().filter(|key| !has_effect(key));
+        faults.extend(useless.map(|key| format!("`{key}` has no effect on its style; remove it")));
+        for (key, text) in self.texts() {
+            let is_name = |text: &str| ["parameter", "limit"].contains(&key) && !text.starts_with('/');
+            if let Some(text) = text.filter(|text| !is_name(text) && !is_json_pointer(text)) {
+                faults.push(format!("`{text}` in `{key}` is not a JSON pointer, such as `/meta/next`"));
+            }
+        }
+        faults
+    }
+}
+
+/// The keys that a style has in addition to those of all styles.
+struct Keys {
+    required: &'static [&'static str],
+    optional: &'static [&'static str],
+}
+
+impl Style {
+    fn keys(self) -> Keys {
+        match self {
+            Self::Link => Keys { required: &[], optional: &["parameter"] },
+            Self::NextUrl => Keys { required: &["next"], optional: &["parameter"] },
+            Self::Cursor => Keys { required: &["parameter", "next"], optional: &[] },
+            Self::LastItem => Keys { required: &["parameter", "id"], optional: &["limit"] },
+            Self::PageNumber => {
+                Keys { required: &["parameter"], optional: &["first", "id", "total", "page-count", "limit"] }
+            }
+            Self::Offset => Keys { required: &["parameter"], optional: &["id", "total", "limit"] },
+        }
+    }
+}

@@ -1,0 +1,78 @@
+//! Finds a few rules that cover most of the paged operations that have none.
+
+use super::conventions::candidates;
+use super::extensions::extension;
+use super::fit::Trial;
+use super::rule::PageRule;
+use counterpart_document::load::Node;
+use counterpart_model::{Operation, Paging, Types};
+use std::cmp::Reverse;
+
+/// After the user has added these, the next run suggests rules for the rest.
+const MOST_RULES: usize = 5;
+
+/// A rule for pages that the user may want to add.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PageSuggestion {
+    /// The rule, which belongs after the present ones and the earlier suggestions.
+    pub rule: PageRule,
+    /// The names of the operations that would get a pager from it. Never empty.
+    pub operations: Vec<String>,
+    /// The extension that the rule was read from; `None` if it follows from names.
+    pub extension: Option<&'static str>,
+}
+
+/// An operation without a pager.
+pub(super) struct Unpaged<'o, 'w> {
+    pub(super) operation: &'o Operation,
+    pub(super) node: Node<'w>,
+}
+
+/// A rule, and the number of operations for which it is the best one.
+struct Proposal {
+    rule: PageRule,
+    extension: Option<&'static str>,
+    votes: usize,
+}
+
+pub(super) fn suggestions(mut unpaged: Vec<Unpaged<'_, '_>>, types: &Types) -> Vec<PageSuggestion> {
+    let mut proposals: Vec<Proposal> = Vec::new();
+    for proposal in unpaged.iter().filter_map(|one| proposal(one, types)) {
+        match proposals.iter_mut().find(|known| known.rule == proposal.rule) {
+            Some(known) => known.votes += 1,
+            None => proposals.push(proposal),
+        }
+    }
+    proposals.sort_by_key(|proposal| Reverse(proposal.votes));
+    proposals.truncate(MOST_RULES);
+    // The first rule that fits an operation applies, so a rule has to precede those that are more general.
+    proposals.sort_by_key(|proposal| (proposal.rule.style, Reverse(proposal.rule.keys().count())));
+    let mut suggestions = Vec::new();
+    for Proposal { rule, extension, .. } in proposals {
+        let covered = unpaged.extract_if(.., |one| paging(&rule, one.operation, types).is_some());
+        let operations: Vec<String> = covered.map(|one| one.operation.names.wire.clone()).collect();
+        if !operations.is_empty() {
+            suggestions.push(PageSuggestion { rule, operations, extension });
+        }
+    }
+    suggestions
+}
+
+fn proposal(unpaged: &Unpaged<'_, '_>, types: &Types) -> Option<Proposal> {
+    let operation = unpaged.operation;
+    // Such an operation has a stream of items already.
+    if operation.policy.page.is_some() {
+        return None;
+    }
+    let (rules, extension) = match extension(unpaged.node) {
+        Some(found) => (found.rule.into_iter().collect(), Some(found.name)),
+        None => (candidates(operation, types), None),
+    };
+    let rule = rules.into_iter().find(|rule| paging(rule, operation, types).is_some())?;
+    Some(Proposal { rule, extension, votes: 1 })
+}
+
+fn paging(rule: &PageRule, operation: &Operation, types: &Types) -> Option<Paging> {
+    Trial { rule, operation, types, is_named: false }.paging().ok()
+}

@@ -2,6 +2,7 @@
 
 mod credential;
 mod idempotent;
+mod pager;
 mod pages;
 mod servers;
 mod secrets;
@@ -123,6 +124,7 @@ fn print_methods(part: &Part<'_, '_>, root: &str, scope: &mut Scope<'_>, sheet: 
     for operation in part.operations {
         print_method(operation, scope, sheet);
         pages::print_pages_method(operation, scope, sheet);
+        pager::print_pager_method(operation, scope, sheet);
         wait::print_wait_method(operation, scope, sheet);
     }
     if scope.names().next().is_some() {

@@ -1,8 +1,9 @@
 //! Methods that request one page after another, and stream the items.
 
-use counterpart_model::{Member, Name, Operation, Page, Presence, Shape, Type, TypeId};
+use counterpart_model::{Contract, Member, Name, Operation, Page, Presence, Shape, Type, TypeId};
 
 use crate::print::Sheet;
+use crate::print::constant::first_free;
 use crate::print::docs::Paragraphs;
 use crate::scope::Scope;
 use crate::server::page_pattern;
@@ -15,7 +16,7 @@ pub(super) fn print_pages_method(operation: &Operation, scope: &mut Scope<'_>, s
     let pages = scope.import("counterpart::client::Pages");
     let (request, response, error) = (&names.request, &names.response, &names.error);
     let (item, position) = (scope.ty(&page.item), scope.ty(&page.cursor.position));
-    let method = format!("{}_pages", names.method.trim_start_matches("r#"));
+    let method = derived_method(operation, "pages", scope.contract);
     let returned = format!("{pages}<'_, {request}, {response}, {error}, {item}, {position}>");
     sheet.blank();
     sheet.docs(&Paragraphs::sentence(format!("Streams the items of all pages of `{}`.", names.wire)));
@@ -32,6 +33,16 @@ pub(super) fn print_pages_method(operation: &Operation, scope: &mut Scope<'_>, s
     sheet.close("},");
     sheet.close(")");
     sheet.close("}");
+}
+
+/// The name of a further method of an operation: `list_pets_pages`, or `list_pets_pages_2` if the document takes that name.
+pub(super) fn derived_method(operation: &Operation, suffix: &str, contract: &Contract) -> String {
+    let is_taken = |name: &str| {
+        let mut schemes = contract.schemes.iter().map(|scheme| scheme.name.rust.trim_start_matches("r#"));
+        contract.operations.iter().any(|other| other.names.method == name)
+            || schemes.any(|scheme| name.strip_prefix("with_") == Some(scheme))
+    };
+    first_free(&format!("{}_{suffix}", operation.names.method.trim_start_matches("r#")), is_taken)
 }
 
 /// Expressions for the items of a page and for the next cursor. Both may be optional in the contract.

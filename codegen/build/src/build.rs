@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use counterpart_emit::{Enums, Evolution, Interface, Layout, Options, Settings, Sides};
-use counterpart_openapi::Selection;
+use counterpart_openapi::{PageOptions, Selection};
 
 use crate::language::Language;
 use crate::own_types::{self, OwnTypes};
@@ -32,6 +32,7 @@ pub struct Build {
     /// Values of `Cargo.toml` by crate.
     pub(crate) dependencies: BTreeMap<String, String>,
     pub(crate) own: OwnTypes,
+    pub(crate) pages: PageOptions,
     pub(crate) selection: Selection,
     pub(crate) overlays: Vec<PathBuf>,
     pub(crate) name: Option<String>,
@@ -77,6 +78,7 @@ impl Build {
             extern_packages: BTreeMap::new(),
             dependencies: BTreeMap::new(),
             own: OwnTypes::default(),
+            pages: PageOptions::default(),
             selection: Selection::default(),
             overlays: Vec::new(),
             name: None,
@@ -278,10 +280,12 @@ impl Build {
         crate::sdk::check_options(self, language)?;
         crate::package::check_keys(self)?;
         usage::check_options(self, language)?;
+        crate::pages::check_options(self, language)?;
         let mut generation = language.run(&Self { inputs: self.inputs(), ..self.clone() }, progress);
         if !generation.unknown_selections.is_empty() {
             return Err(UsageError(generation.unknown_selections.join("\n")));
         }
+        crate::pages::check_rules(&generation)?;
         usage::check_extern_packages(self, &generation)?;
         if let Some(contract) = generation.product.contract.as_ref().filter(|_| !generation.product.has_errors()) {
             own_types::check_contract(self, contract)?;

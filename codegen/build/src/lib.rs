@@ -62,6 +62,7 @@ mod manifest_text;
 mod own_types;
 mod ownership;
 mod package;
+mod pages;
 mod pipeline;
 mod product;
 #[cfg(feature = "progenitor")]
@@ -82,6 +83,7 @@ pub use build::Build;
 pub use counterpart_check::verdict;
 pub use counterpart_diagnostic::{self as diagnostic, Diagnostics, Severity, Sources};
 pub use counterpart_emit::{Enums, Interface, Layout, Membership, Package, Runtime, Sides};
+pub use counterpart_openapi::{PageRule, PageSuggestion};
 #[cfg(feature = "progenitor")]
 pub use counterpart_progenitor::InterfaceStyle;
 pub use counterpart_proto::Role;

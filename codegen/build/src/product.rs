@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Sources, Span, codes};
 use counterpart_emit::File;
 use counterpart_model::{Contract, Version};
+use counterpart_openapi::PageReport;
 
 use crate::diff::Verdict;
 use crate::language::Language;
@@ -32,6 +33,7 @@ pub struct Generation {
     pub(crate) packages: BTreeSet<String>,
     /// A message for each `--tag` and `--operation` that selects nothing.
     pub(crate) unknown_selections: Vec<String>,
+    pub(crate) pages: PageReport,
     pub(crate) grpc: Option<counterpart_model::rpc::Contract>,
     pub(crate) publishing_notes: Vec<String>,
 }
@@ -63,6 +65,7 @@ impl Generation {
             folders: Vec::new(),
             packages: BTreeSet::new(),
             unknown_selections: Vec::new(),
+            pages: PageReport::default(),
             grpc: None,
             publishing_notes: Vec::new(),
         }

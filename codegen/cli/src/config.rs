@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use counterpart_build::{Interface, Sides};
+use counterpart_build::PageRule;
 use serde::{Deserialize, Serialize};
 
 use crate::arguments::{ClientInterface, EnumKind, InterfaceName, Side};
@@ -48,6 +49,8 @@ pub(crate) struct Config {
     pub(crate) formats: BTreeMap<String, Choice>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) schemas: BTreeMap<String, Choice>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) pages: Vec<PageRule>,
     /// Rust paths by package.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) extern_package: BTreeMap<String, String>,

@@ -45,6 +45,9 @@ pub(crate) fn for_inspection(arguments: &Input) -> Result<Build, String> {
         .ok_or_else(|| format!("name a document, or run this in a folder with a `{}`", config::FILE))?;
     let build = crate::own_types::apply(contract.build(), &saved)?;
     let interface = if is_saved { saved.interface() } else { InterfaceName::for_new_crate(build.language()?).into() };
+    let build = saved.pages.iter().cloned().fold(build, Build::pages);
+    let has_pagers = matches!(saved.client, None | Some(ClientInterface::Counterpart));
+    let build = if has_pagers { build.suggest_pages() } else { build };
     Ok(build.sides(saved.sides()).interface(interface))
 }
 
@@ -58,6 +61,7 @@ pub(crate) fn with_options(build: Build, options: &Config) -> Result<Build, Stri
     let build = options.idempotent.0.iter().fold(build, Build::idempotent);
     let build = options.tag.0.iter().fold(build, Build::tag);
     let build = options.operation.0.iter().fold(build, Build::operation);
+    let build = options.pages.iter().cloned().fold(build, Build::pages);
     let packages = options.extern_package.iter();
     let build = packages.fold(build, |build, (package, module)| build.extern_package(package, module));
     let build =

@@ -25,6 +25,7 @@ mod input;
 mod mock;
 mod new;
 mod own_types;
+mod pages;
 mod path;
 mod publish;
 mod report;

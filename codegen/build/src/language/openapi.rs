@@ -11,6 +11,7 @@ use counterpart_document::load::{Disk, Node, Version, Workspace};
 use counterpart_document::resolve::Resolver;
 use counterpart_emit::{File, Interface, Layout, Options, Sides};
 use counterpart_model::{Contract, Method, Remainder};
+use counterpart_openapi::PageReport;
 
 use crate::build::Build;
 use crate::pipeline::Stages;
@@ -26,6 +27,7 @@ pub(super) struct OpenApi {
     unselected: usize,
     selected_webhooks: usize,
     unknown_selections: Vec<String>,
+    pages: PageReport,
 }
 
 pub(super) struct Model {
@@ -128,6 +130,7 @@ impl Stages for OpenApi {
 
     fn finish(self, generation: &mut Generation) {
         generation.product.contract = Some(self.model.contract);
+        generation.pages = self.pages;
     }
 }
 
@@ -172,6 +175,10 @@ fn lower(
     // Webhooks matter to callers even if the interface has no code for them.
     options.has_webhooks |= subject == Subject::Compared;
     options.holds_all_values = subject == Subject::Compared;
+    // Servers have no pagers, so nothing is suggested for them.
+    if subject == Subject::Present && build.sides != Sides::Server {
+        options.pages.clone_from(&build.pages);
+    }
     let (lowered, diagnostics) = counterpart_openapi::lower_with_options(&resolver, &settings, &options);
     product.diagnostics.extend(diagnostics);
     let lowered = lowered?;
@@ -184,7 +191,7 @@ fn lower(
     let (unselected, unknown_selections) = (lowered.unselected.len(), lowered.unknown_selections);
     let selected_webhooks = lowered.selected_webhooks;
     let model = Model { contract: lowered.contract, remainder };
-    Some(OpenApi { model, expanded, unselected, selected_webhooks, unknown_selections })
+    Some(OpenApi { model, expanded, unselected, selected_webhooks, unknown_selections, pages: lowered.pages })
 }
 
 /// The number of operations in a document, before any is skipped.

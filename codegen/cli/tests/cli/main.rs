@@ -8,6 +8,7 @@ mod foreign;
 mod hostile;
 mod mock;
 mod own_types;
+mod pages;
 mod protos;
 mod sdk;
 mod swagger;

@@ -1,0 +1,30 @@
+//! The rules for pages that `counterpart check` suggests, as TOML to paste.
+
+use counterpart_build::PageSuggestion;
+use counterpart_diagnostic::render::escape;
+
+use crate::config;
+
+pub(crate) fn print_suggestions(suggestions: &[PageSuggestion]) {
+    let count: usize = suggestions.iter().map(|suggestion| suggestion.operations.len()).sum();
+    let subject = match count {
+        0 => return,
+        1 => "1 operation looks".to_owned(),
+        _ => format!("{count} operations look"),
+    };
+    let advice = format!("compare these rules with the API's documentation, and append them to `{}`", config::FILE);
+    anstream::eprintln!("note: {subject} paged; for pagers in the client, {advice}:");
+    suggestions.iter().for_each(|suggestion| anstream::eprint!("\n{}", table(suggestion)));
+}
+
+fn table(suggestion: &PageSuggestion) -> String {
+    let covered = match suggestion.operations.as_slice() {
+        [] => String::new(),
+        [only] => format!("1 operation, `{only}`"),
+        all @ [first, ..] => format!("{} operations, such as `{first}`", all.len()),
+    };
+    let source = suggestion.extension.map(|name| format!("; from `{name}`")).unwrap_or_default();
+    let keys = toml::to_string(&suggestion.rule).expect("a rule is a table of strings and small numbers");
+    let keys: Vec<_> = keys.lines().map(escape).collect();
+    format!("# {}{source}\n[[pages]]\n{}\n", escape(&covered), keys.join("\n"))
+}

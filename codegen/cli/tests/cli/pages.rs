@@ -1,0 +1,174 @@
+//! The tables `[[pages]]` of `counterpart.toml`, and the rules that `check` suggests for them.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use crate::command::{counterpart, folder, text};
+
+const DOCUMENT: &str = r"openapi: 3.1.0
+info: { title: Lists, version: 1.0.0 }
+paths:
+  /cats:
+    get:
+      operationId: listCats
+      tags: [pets, cats]
+      parameters: &numbered [{ name: page, in: query, schema: { type: integer } }]
+      responses: &array
+        '200': { description: A page., content: { application/json: { schema: { type: array, items: { type: string } } } } }
+    post: { operationId: feedCats, parameters: *numbered, responses: *array }
+  /dogs: { get: { operationId: listDogs, parameters: *numbered, responses: *array } }
+  /names: { get: { operationId: listNames, responses: *array } }
+  /azure:
+    get:
+      operationId: azure
+      x-ms-pageable: { nextLinkName: onward, itemName: items }
+      responses: &object
+        '200': { description: A page., content: { application/json: { schema: { $ref: '#/components/schemas/Page' } } } }
+  /single: { get: { operationId: single, x-ms-pageable: { nextLinkName: null }, parameters: [{ name: skip, in: query, schema: { type: integer } }], responses: *array } }
+  /dropshot:
+    get:
+      operationId: dropshot
+      x-dropshot-pagination: { required: [] }
+      parameters: [{ name: page_token, in: query, schema: { type: string } }]
+      responses:
+        '200': { description: A page., content: { application/json: { schema: { $ref: '#/components/schemas/Tokens' } } } }
+  /speakeasy:
+    post:
+      operationId: speakeasy
+      x-speakeasy-pagination:
+        type: cursor
+        inputs: [{ name: since, in: requestBody, type: cursor }]
+        outputs: { nextCursor: '$.items[-1].key' }
+      requestBody: { content: { application/json: { schema: { type: object, properties: { since: { type: string } } } } } }
+      responses: *object
+components:
+  schemas:
+    Page:
+      type: object
+      properties:
+        items: { type: array, items: { type: object, properties: { key: { type: string } } } }
+        warnings: { type: array, items: { type: string } }
+        onward: { type: string }
+    Tokens:
+      type: object
+      properties: { items: { type: array, items: { type: string } }, next_page: { type: string } }
+";
+
+const SUGGESTED: &str = r#"# 1 operation, `azure`; from `x-ms-pageable`
+[[pages]]
+style = "next-url"
+next = "/onward"
+items = "/items"
+
+# 1 operation, `dropshot`; from `x-dropshot-pagination`
+[[pages]]
+style = "cursor"
+parameter = "page_token"
+next = "/next_page"
+items = "/items"
+
+# 1 operation, `speakeasy`; from `x-speakeasy-pagination`
+[[pages]]
+style = "last-item"
+parameter = "/since"
+items = "/items"
+id = "/key"
+
+# 2 operations, such as `listCats`
+[[pages]]
+style = "page-number"
+parameter = "page"
+"#;
+
+/// The folder of a crate whose `counterpart.toml` ends with these options.
+fn project(name: &str, options: &str) -> PathBuf {
+    let folder = folder(name);
+    fs::write(folder.join("openapi.yaml"), DOCUMENT).unwrap();
+    fs::write(folder.join("counterpart.toml"), format!("document = 'openapi.yaml'\n{options}")).unwrap();
+    folder
+}
+
+fn run(folder: &Path, arguments: &[&str], code: i32) -> String {
+    let output = counterpart(folder, arguments);
+    assert_eq!(output.status.code(), Some(code), "{}", text(&output));
+    text(&output)
+}
+
+/// Generates the crate, and returns the methods of the operations that have a pager.
+fn pagers(folder: &Path) -> Vec<String> {
+    run(folder, &["generate"], 0);
+    let files = fs::read_dir(folder.join("src/client")).unwrap().map(|entry| entry.unwrap().path());
+    let code: String = files.map(|path| fs::read_to_string(path).unwrap()).collect();
+    let methods = code.split("pub fn ").filter_map(|rest| rest.split_once('(')?.0.strip_suffix("_pager"));
+    let mut methods: Vec<String> = methods.map(str::to_owned).collect();
+    methods.sort();
+    methods
+}
+
+#[test]
+fn suggestions_have_no_effect_until_they_are_pasted() {
+    let folder = project("pages-suggested", "");
+    let printed = run(&folder, &["check"], 0);
+    assert!(printed.contains("note: 5 operations look paged") && printed.contains(SUGGESTED), "{printed}");
+    assert!(!run(&folder, &["check", "--format", "json"], 0).contains("pages"));
+    assert_eq!(pagers(&folder), [""; 0]);
+
+    let folder = project("pages-pasted", SUGGESTED);
+    assert!(!run(&folder, &["check"], 0).contains("[[pages]]"));
+    assert_eq!(pagers(&folder), ["azure", "dropshot", "list_cats", "list_dogs", "speakeasy"]);
+}
+
+#[test]
+fn nothing_is_suggested_without_a_client_that_has_pagers() {
+    for options in ["only = 'server'", "client = 'progenitor'"] {
+        assert!(!run(&project("pages-unwanted", options), &["check"], 0).contains("[[pages]]"), "{options}");
+    }
+}
+
+#[test]
+fn tags_and_names_limit_a_rule_and_names_vouch_for_an_operation() {
+    let cases: [(&str, &[&str]); 4] = [
+        ("style = 'page-number', parameter = 'page', tag = 'cats'", &["list_cats"]),
+        (
+            "style = 'page-number', parameter = 'page', operation = ['feedCats', 'list_dogs']",
+            &["feed_cats", "list_dogs"],
+        ),
+        ("style = 'link', parameter = 'page'", &["list_cats", "list_dogs"]),
+        ("style = 'link', operation = 'listNames'", &["list_names"]),
+    ];
+    for (rule, expected) in cases {
+        assert_eq!(pagers(&project("pages-limited", &format!("pages = [{{ {rule} }}]"))), expected, "{rule}");
+    }
+}
+
+#[test]
+fn a_rule_without_effect_is_an_error_that_gives_the_reason() {
+    for (rule, expected) in [
+        (
+            "style = 'offset', parameter = 'pagetoken'",
+            "rule 1 of `[[pages]]`: no operation fits; the nearest is `dropshot`, but it has no query parameter \
+             `pagetoken`; did you mean `page_token`?",
+        ),
+        ("style = 'cursor', parameter = 'page_token', next = '/items'", "has no string or number at `/items`"),
+        ("style = 'next-url', next = '/onward'", "`azure`, but its response has several arrays; name one in `items`"),
+        ("style = 'page-number', parameter = 'page', more = '/more'", "`listCats`, but its response has no boolean at"),
+        ("style = 'link'", "it documents no header `Link`"),
+        ("style = 'link', operation = ['listCats', 'feedCats']", "`feedCats` does not fit: its method is `POST`"),
+        ("style = 'link', tag = 'cat'", "no operation has the tag `cat`; did you mean `cats`?"),
+        ("style = 'cursor', parameter = 'page'", "its style needs the key `next`"),
+        ("style = 'link', first = 0", "`first` has no effect on its style"),
+        ("style = 'link', items = 'data'", "`data` in `items` is not a JSON pointer"),
+        ("style = 'link', size = 9", "unknown field `size`"),
+        (
+            "style = 'link', parameter = 'page' }, { style = 'offset', parameter = 'page'",
+            "rule 2 of `[[pages]]`: earlier rules cover every operation that fits",
+        ),
+    ] {
+        let printed = run(&project("pages-wrong", &format!("pages = [{{ {rule} }}]")), &["generate"], 2);
+        assert!(printed.contains(expected), "{rule}: {printed}");
+    }
+    let printed = run(&project("pages-wrong", "only = 'server'\npages = [{ style = 'link' }]"), &["check"], 2);
+    assert!(printed.contains("`[[pages]]` has no effect on servers"), "{printed}");
+}

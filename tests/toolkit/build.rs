@@ -1,6 +1,6 @@
 //! Generates the servers and clients that the tests of this package run.
 
-use counterpart_build::{Build, Interface, Sides};
+use counterpart_build::{Build, Interface, PageRule, Sides};
 
 fn main() {
     Build::new("constructs/calls.yaml").sides(Sides::Client).idempotent("*_search").compile();
@@ -11,10 +11,28 @@ fn main() {
     gateway("v1", Interface::V1).tag("files").compile();
     gateway("legacy", Interface::Legacy).tag("files").compile();
     Build::new("constructs/oauth.yaml").name("invoices").interface(Interface::V2).compile();
+    paging("paging", Interface::V1).compile();
+    paging("paging-v3", Interface::V3).tolerant().format_type("decimal", "rust_decimal::Decimal").compile();
+    Build::new("constructs/cursors.yaml").name("numbers").interface(Interface::V2).compile();
     Build::new("constructs/requests.yaml").name("requests").interface(Interface::V2).compile();
     Build::new("constructs/swagger.yaml").name("swagger").interface(Interface::V2).sides(Sides::Client).compile();
     let studio = |name| Build::new("constructs/studio.yaml").name(name).interface(Interface::V3);
     studio("studio").compile();
     studio("listener").sides(Sides::Client).tolerant().compile();
     Build::new("constructs/foundry.yaml").name("foundry").interface(Interface::V3).tolerant().compile();
+}
+
+fn paging(name: &str, interface: Interface) -> Build {
+    let rules = [
+        PageRule::cursor("after", "/meta/next").done("/done"),
+        PageRule::cursor("/page/after", "/last").items("/hits"),
+        PageRule::last_item("starting_after", "/id").more("/has_more"),
+        PageRule::page_number("page").id("/id"),
+        PageRule::page_number("index").items("/result/rows").page_count("/pages"),
+        PageRule::offset("$skip").total("/total").limit("top"),
+        PageRule::link(),
+        PageRule::next_url("/nextLink"),
+    ];
+    let build = Build::new("constructs/paging.yaml").name(name).interface(interface).sides(Sides::Client);
+    rules.into_iter().fold(build, Build::pages)
 }

@@ -47,6 +47,8 @@ pub(crate) struct Row {
     pub(crate) unsupported: BTreeMap<String, usize>,
     /// Number of (operation, status, problem code) triples.
     pub(crate) triples: usize,
+    /// Operations that get a pager from the rules that `counterpart check` suggests.
+    pub(crate) pagers: usize,
     pub(crate) lines: usize,
     pub(crate) generate: Cost,
     /// Cost of compiling client and server together.
@@ -66,7 +68,7 @@ impl Row {
 
 /// `cargo xtask corpus-document`: prints the row as JSON.
 pub(crate) fn run(arguments: &DocumentArguments) -> Outcome {
-    let build = build(&arguments.path, &arguments.shown);
+    let build = build(&arguments.path, &arguments.shown).apply_suggested_pages();
     let (generation, cost) = Cost::own(|| build.generate(&mut |_| ()))?;
     let product = generation?.into_product();
     let mut row = row(arguments, &product);
@@ -93,6 +95,7 @@ fn row(arguments: &DocumentArguments, product: &Product) -> Row {
     row.covered =
         if product.files.is_empty() { 0 } else { product.contract.as_ref().map_or(0, |c| c.operations.len()) };
     row.triples = product.contract.as_ref().map_or(0, counterpart_build::triples);
+    row.pagers = product.files.iter().map(|file| file.text.matches("self.0.pager(").count()).sum();
     row.lines = lines(&product.files);
     row
 }

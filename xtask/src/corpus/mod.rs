@@ -33,6 +33,9 @@ pub(crate) struct Arguments {
     /// Fail if the table differs from this file.
     #[arg(long, value_name = "FILE", conflicts_with = "write")]
     expect: Option<PathBuf>,
+    /// Fail if fewer operations get a pager from the suggested rules.
+    #[arg(long, value_name = "NUMBER", default_value_t = 0)]
+    least_pagers: usize,
     /// How many documents are generated at the same time; by default one for each processor.
     #[arg(long, value_name = "NUMBER")]
     jobs: Option<usize>,
@@ -51,10 +54,11 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
         std::fs::write(path, &text).map_err(|error| format!("{}: {error}", path.display()))?;
         println!("wrote {}", path.display());
     }
-    match &arguments.expect {
-        Some(path) => table::expect(path, &text),
-        None => Ok(()),
+    if let Some(path) = &arguments.expect {
+        table::expect(path, &text)?;
     }
+    let (pagers, least) = (table::pagers(&rows), arguments.least_pagers);
+    if pagers < least { Err(format!("only {pagers} operations have a pager; expected {least}")) } else { Ok(()) }
 }
 
 /// Processes several documents at the same time. Rows are printed as soon as they are known and returned in document order.

@@ -40,6 +40,12 @@ pub(super) fn summary(rows: &[Row]) {
     let not_tried = rows.iter().filter(|row| row.compiles == NOT_TRIED).count();
     println!("{} documents, {compiled} compile, {not_tried} were not compiled, {crashed} crashed", rows.len());
     println!("{covered} of {declared} operations covered ({}.{} %)", tenths / 10, tenths % 10);
+    println!("{} operations have a pager, with the rules that are suggested for their document", pagers(rows));
+}
+
+/// The number of pagers, without those in crates that failed to compile.
+pub(super) fn pagers(rows: &[Row]) -> usize {
+    rows.iter().filter(|row| row.fault.is_none()).map(|row| row.pagers).sum()
 }
 
 /// The columns that are equal in every run, as tab-separated values.

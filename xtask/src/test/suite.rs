@@ -105,6 +105,7 @@ impl Suite {
                 command = Command::new(target().join("debug/xtask"));
                 command.args(["corpus", "--jobs", "1", "--from"]).arg(variables.get(variable).ok_or(*variable)?);
                 command.arg("--expect").arg(expected);
+                command.args((*variable == "COUNTERPART_CORPUS").then_some("--least-pagers=900"));
                 command.args((!variables.contains_key("COUNTERPART_SOAK")).then_some("--quick"));
             }
         }

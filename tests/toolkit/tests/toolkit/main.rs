@@ -24,6 +24,7 @@ mod languages;
 mod long_chains;
 mod mock;
 mod oauth;
+mod paging;
 mod pass_through;
 mod plain;
 #[cfg(feature = "compile-tests")]

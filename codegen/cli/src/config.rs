@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use counterpart_build::{Interface, Sides};
 use counterpart_build::PageRule;
+use counterpart_build::{Interface, Sides};
 use serde::{Deserialize, Serialize};
 
 use crate::arguments::{ClientInterface, EnumKind, InterfaceName, Side};

@@ -9,7 +9,9 @@ use crate::print::docs::Paragraphs;
 use crate::print::{Sheet, literal};
 use crate::served::served;
 use crate::version::Versioned;
-use crate::{client, deprecation, gate, manifest, operations, sdk, server, surface, taxonomy, types, version, webhooks};
+use crate::{
+    client, deprecation, gate, manifest, operations, sdk, server, surface, taxonomy, types, version, webhooks,
+};
 
 /// All generated files of a contract, sorted by path.
 pub fn emit(contract: &Contract, options: &Options) -> Vec<File> {

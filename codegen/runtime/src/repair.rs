@@ -6,7 +6,6 @@
 use crate::decode::Mode;
 use crate::error_text::json::SURROGATE;
 use crate::scan::escape;
-use crate::tape::Tape;
 use crate::value::{Kind, Value};
 use crate::writer::Writer;
 use std::collections::HashMap;

@@ -4,8 +4,8 @@ mod credential;
 mod idempotent;
 mod pager;
 mod pages;
-mod servers;
 mod secrets;
+mod servers;
 mod wait;
 
 pub use idempotent::unknown_idempotent_operations;

@@ -118,7 +118,7 @@ impl<'c, R, E> CallFuture<'c, R, E> {
 
     /// The call, unless it was sent.
     pub(super) fn unsent(&mut self) -> Option<&mut UnsentCall<'c>> {
-        if let State::Unsent(call) = &mut self.state { call.as_deref_mut() } else { None }
+        if let State::Unsent(call) = &mut self.call.state { call.as_deref_mut() } else { None }
     }
 
     /// Resumes an event stream after the event with this id, which [`Events::last_event_id`](crate::Events::last_event_id)

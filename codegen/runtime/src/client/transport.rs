@@ -15,6 +15,14 @@ pub trait Transport: Send + Sync {
     /// Sends a request. The future completes as soon as the header fields of the response have arrived.
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_>;
 
+    /// The scheme, host, port and path that precede every request target, without credentials and query.
+    ///
+    /// A [`Pager`](super::Pager) compares the URL of the next page with it. Without it, a pager only takes the query
+    /// from an absolute URL, and refuses one with another path. A transport that wraps another one should pass it on.
+    fn base_url(&self) -> Option<http::Uri> {
+        None
+    }
+
     /// The way to a URL, which can be relative to the base URL, for requests of OAuth tokens. It is `None` unless the
     /// transport can reach other servers, and is known to follow no redirects.
     #[doc(hidden)]
@@ -29,14 +37,6 @@ pub trait Transport: Send + Sync {
 pub struct Destination {
     pub transport: Arc<dyn Transport>,
     pub target: String,
-
-    /// The scheme, host, port and path that precede every request target, without credentials and query.
-    ///
-    /// A [`Pager`](super::Pager) compares the URL of the next page with it. Without it, a pager only takes the query
-    /// from an absolute URL, and refuses one with another path. A transport that wraps another one should pass it on.
-    fn base_url(&self) -> Option<http::Uri> {
-        None
-    }
 }
 
 impl<T: Transport + ?Sized> Transport for Arc<T> {

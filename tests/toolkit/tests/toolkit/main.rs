@@ -34,8 +34,8 @@ mod rustfmt;
 mod sdk;
 #[cfg(feature = "compile-tests")]
 mod seeded;
-mod swagger;
 mod studio;
+mod swagger;
 mod taxonomy;
 mod tolerance;
 mod validators;

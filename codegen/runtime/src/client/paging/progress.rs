@@ -127,6 +127,8 @@ impl Progress {
         let media_type = page.headers.get(CONTENT_TYPE).and_then(|value| value.to_str().ok()).unwrap_or_default();
         let received = Received::whole(page.body.clone(), &Media::new("application/json", Format::Json), media_type);
         let json = received.as_ref().ok().and_then(Received::json).unwrap_or_default();
+        let repaired = mode.repaired(json);
+        let json = repaired.as_deref().unwrap_or(json);
         let tape = mode.tape(json).map_err(|_| no_page("is not JSON"))?;
         let root = Value::root(&tape);
         let items: Vec<Value<'_>> = match at(root, self.paging.items) {

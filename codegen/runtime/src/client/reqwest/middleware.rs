@@ -58,6 +58,10 @@ impl MiddlewareTransport {
 }
 
 impl Transport for MiddlewareTransport {
+    fn base_url(&self) -> Option<http::Uri> {
+        self.plain.base_url()
+    }
+
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
         match &self.plain.server {
             Ok(server) => {

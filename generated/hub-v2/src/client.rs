@@ -22,7 +22,8 @@ pub struct Client(counterpart::client::Client);
 impl Client {
     /// Creates a client that sends its requests over `transport`.
     pub fn new(transport: impl Transport + 'static) -> Self {
-        Self(counterpart::client::Client::new(transport))
+        let client = counterpart::client::Client::new(transport);
+        Self(client.named("hub-v2"))
     }
 
     /// Replaces the options.

@@ -22,7 +22,8 @@ impl Client {
     /// `version` is the one that the calling code was written for: `version::V1_0_0`.
     pub fn new(transport: impl Transport + 'static, version: impl version::Current) -> Self {
         drop(version);
-        Self(counterpart::client::Client::new(transport))
+        let client = counterpart::client::Client::new(transport);
+        Self(client.named("provider-bundles"))
     }
 
     /// Replaces the options.

@@ -21,7 +21,8 @@ impl Client {
     /// `version` is the one that the calling code was written for: `version::V0_2_0`.
     pub fn new(transport: impl Transport + 'static, version: impl version::Current) -> Self {
         drop(version);
-        Self(counterpart::client::Client::new(transport))
+        let client = counterpart::client::Client::new(transport);
+        Self(client.named("provisioner"))
     }
 
     /// Replaces the options.

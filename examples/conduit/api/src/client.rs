@@ -21,7 +21,9 @@ pub struct Client(counterpart::client::Client);
 impl Client {
     /// Creates a client that sends its requests over `transport`.
     pub fn new(transport: impl Transport + 'static) -> Self {
-        Self(counterpart::client::Client::new(transport))
+        let client = counterpart::client::Client::new(transport);
+        let client = client.with_secret_properties(&["password"]);
+        Self(client.named("conduit-api"))
     }
 
     /// Replaces the options.

@@ -177,21 +177,17 @@ pub(super) struct RenewableHeader {
 }
 
 impl RenewableHeader {
-    /// Sets the header field of a request, with a new token if the server rejected the previous one.
-    pub(super) async fn set(&mut self, headers: &mut HeaderMap, previous: PreviousToken) -> Result<(), Failure> {
-        let rejected = (previous == PreviousToken::Rejected).then_some(&*self.sent);
-        self.sent = self.tokens.token(rejected).await.map_err(Failure::Transport)?;
+    /// Makes sure that the token of the previous attempt is not sent again.
+    pub(super) fn discard(&self) {
+        self.tokens.discard(&self.sent);
+    }
+    /// Sets the header field of a request.
+    pub(super) async fn set(&mut self, headers: &mut HeaderMap) -> Result<(), Failure> {
+        self.sent = self.tokens.token().await.map_err(Failure::Transport)?;
         let value = sensitive(&self.name, &format!("{}{}", self.prefix, self.sent));
         headers.insert(self.name.clone(), value.map_err(|fault| Failure::InvalidRequest(vec![fault]))?);
         Ok(())
     }
-}
-
-/// What is known about the token of the previous attempt.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum PreviousToken {
-    Accepted,
-    Rejected,
 }
 
 impl fmt::Debug for Credential {

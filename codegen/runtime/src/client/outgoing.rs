@@ -1,7 +1,7 @@
 //! Converting an encoded request to HTTP.
 
 use super::Client;
-use super::credential::{PreviousToken, RenewableHeader, WITHOUT_SCHEME};
+use super::credential::{RenewableHeader, WITHOUT_SCHEME};
 use super::incoming::{ExpectedResponses, Failure};
 use crate::body::Body;
 use crate::message::draft::{Draft, Payload, correct_length, header_value};
@@ -106,11 +106,15 @@ impl Outgoing {
         !self.tokens.is_empty()
     }
     /// Sets the header fields with renewable tokens.
-    pub(super) async fn set_tokens(&mut self, previous: PreviousToken) -> Result<(), Failure> {
+    pub(super) async fn set_tokens(&mut self) -> Result<(), Failure> {
         for token in &mut self.tokens {
-            token.set(&mut self.headers, previous).await?;
+            token.set(&mut self.headers).await?;
         }
         Ok(())
+    }
+    /// Discards the renewable tokens of the previous attempt, for all calls that share them.
+    pub(super) fn discard_tokens(&self) {
+        self.tokens.iter().for_each(RenewableHeader::discard);
     }
     /// Whether the request can be sent again, which streams cannot.
     pub(super) fn is_repeatable(&self) -> bool {

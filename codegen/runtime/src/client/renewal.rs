@@ -63,11 +63,15 @@ impl Renewable {
         Self { source: Box::new(source), turn: tokio::sync::Mutex::default(), state: Mutex::default() }
     }
 
-    /// Returns a valid token. A token equal to `rejected` is not valid.
-    pub(super) async fn token(&self, rejected: Option<&str>) -> Result<String, TransportError> {
+    /// Forgets a token that a server has rejected, unless it has been replaced already.
+    pub(super) fn discard(&self, rejected: &str) {
+        self.state().token.take_if(|kept| kept.text == rejected);
+    }
+
+    /// Returns a valid token.
+    pub(super) async fn token(&self) -> Result<String, TransportError> {
         let earlier_renewals = {
             let mut state = self.state();
-            state.token.take_if(|kept| rejected == Some(&*kept.text));
             if let Some(text) = state.token.as_mut().and_then(Kept::use_or_claim_renewal) {
                 return Ok(text);
             }
@@ -197,9 +201,9 @@ mod tests {
     }
 
     /// The token, or the innermost cause of the error.
-    async fn get(tokens: &Renewable, rejected: Option<&str>) -> String {
+    async fn get(tokens: &Renewable) -> String {
         let cause = |error: TransportError| error.source().unwrap().source().unwrap().to_string();
-        tokens.token(rejected).await.unwrap_or_else(cause)
+        tokens.token().await.unwrap_or_else(cause)
     }
 
     #[tokio::test(start_paused = true)]
@@ -211,7 +215,7 @@ mod tests {
             [(0, "t1", 1), (911, "t1", 2), (950, "t1", 2), (960, "t1", 3), (1001, "failure 4", 4), (1003, "t5", 5)]
         {
             tokio::time::sleep_until(start + Duration::from_secs(second)).await;
-            assert_eq!(get(&tokens, None).await, expected, "at {second}");
+            assert_eq!(get(&tokens).await, expected, "at {second}");
             assert_eq!(renewals.load(Ordering::Relaxed), count, "at {second}");
         }
     }
@@ -220,7 +224,7 @@ mod tests {
     async fn waiting_calls_share_a_failure_and_a_success() {
         let (tokens, renewals) = failing_at(&[1]);
         for expected in ["failure 1", "t2"] {
-            let outcomes = tokio::join!(get(&tokens, None), get(&tokens, None), get(&tokens, None));
+            let outcomes = tokio::join!(get(&tokens), get(&tokens), get(&tokens));
             assert_eq!(<[String; 3]>::from(outcomes), [expected; 3]);
         }
         assert_eq!(renewals.load(Ordering::Relaxed), 2);
@@ -229,25 +233,27 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn only_one_call_waits_for_an_early_renewal() {
         let (tokens, _) = failing_at(&[]);
-        get(&tokens, None).await;
+        get(&tokens).await;
         advance(Duration::from_secs(950)).await;
-        let outcomes = tokio::join!(get(&tokens, None), get(&tokens, None));
+        let outcomes = tokio::join!(get(&tokens), get(&tokens));
         assert_eq!(<[String; 2]>::from(outcomes), ["t2", "t1"]);
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_rejected_token_is_never_used_again() {
         let (tokens, _) = failing_at(&[2]);
-        get(&tokens, None).await;
-        assert_eq!(get(&tokens, Some("t1")).await, "failure 2");
-        assert_eq!(get(&tokens, None).await, "t3");
-        assert_eq!(get(&tokens, Some("t1")).await, "t3");
+        get(&tokens).await;
+        tokens.discard("t1");
+        assert_eq!(get(&tokens).await, "failure 2");
+        assert_eq!(get(&tokens).await, "t3");
+        tokens.discard("t1");
+        assert_eq!(get(&tokens).await, "t3");
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_waiting_call_takes_over_from_a_cancelled_one() {
         let (tokens, _) = failing_at(&[]);
-        let impatient = async { timeout(Duration::from_millis(500), get(&tokens, None)).await.is_ok() };
-        assert_eq!(tokio::join!(impatient, get(&tokens, None)), (false, "t2".to_owned()));
+        let impatient = async { timeout(Duration::from_millis(500), get(&tokens)).await.is_ok() };
+        assert_eq!(tokio::join!(impatient, get(&tokens)), (false, "t2".to_owned()));
     }
 }

@@ -1,7 +1,6 @@
 //! The part of a call that does not depend on the operation: from the encoded request to a documented response.
 
 use super::call_future::CallName;
-use super::credential::PreviousToken;
 use super::error::TransportError;
 use super::exchange::{Exchange, Timed, Timeouts};
 use super::incoming::{ExpectedResponses, Failure, Incoming, Side};
@@ -101,10 +100,9 @@ impl<'c> UnsentCall<'c> {
             outgoing.set_header(name, key);
         }
         let mut history = History::EMPTY;
-        let mut previous = PreviousToken::Accepted;
         let mut has_replaced_token = false;
         let outcome = loop {
-            let tokens = within(deadline.cut(self.timeout), outgoing.set_tokens(previous)).await;
+            let tokens = within(deadline.cut(self.timeout), outgoing.set_tokens()).await;
             let outcome = if let Err(failure) = tokens {
                 history = history.after(Attempt::without_token(&failure));
                 if repetition.is_none() {
@@ -114,9 +112,6 @@ impl<'c> UnsentCall<'c> {
             } else {
                 let outcome = within(deadline.remaining(), self.once(outgoing.request())).await;
                 history = history.after(Attempt::new(&outcome, self.expected.problems, statuses));
-                if outgoing.has_renewable_tokens() {
-                    previous = token_after(&outcome);
-                }
                 outcome
             };
             if outcome.as_ref().is_ok_and(|incoming| incoming.side == Side::Response) {
@@ -125,18 +120,16 @@ impl<'c> UnsentCall<'c> {
                 }
                 break outcome;
             }
-            if previous == PreviousToken::Rejected && !has_replaced_token && outgoing.is_repeatable() {
-                has_replaced_token = true;
-                continue;
+            if outgoing.has_renewable_tokens() && is_unauthorized(&outcome) {
+                outgoing.discard_tokens();
+                if !has_replaced_token && outgoing.is_repeatable() {
+                    has_replaced_token = true;
+                    continue;
+                }
             }
             let Some(delay) = self.delay(&outgoing, &outcome, history, deadline) else { break outcome };
             crate::clock::sleep(delay).await;
         };
-        if previous == PreviousToken::Rejected && !outgoing.is_repeatable() {
-            // Without a new token, a client that only uploads streams would send the rejected one for ever. The caller
-            // gets the 401 even if the renewal fails.
-            drop(within(deadline.cut(self.timeout), outgoing.set_tokens(previous)).await);
-        }
         (if history.effect == Effect::None { outcome } else { outcome.map_err(after_sending) }, history)
     }
 
@@ -203,9 +196,8 @@ async fn within<T>(limit: Option<Duration>, work: impl Future<Output = Result<T,
     }
 }
 
-fn token_after(outcome: &Outcome) -> PreviousToken {
-    let is_rejected = head(outcome).is_some_and(|(status, _)| status == StatusCode::UNAUTHORIZED);
-    if is_rejected { PreviousToken::Rejected } else { PreviousToken::Accepted }
+fn is_unauthorized(outcome: &Outcome) -> bool {
+    head(outcome).is_some_and(|(status, _)| status == StatusCode::UNAUTHORIZED)
 }
 
 /// The failure of a call in which an attempt may have had an effect. It must not claim that nothing was sent.

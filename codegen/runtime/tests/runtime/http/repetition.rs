@@ -168,6 +168,15 @@ async fn only_a_rejected_token_is_replaced() {
 }
 
 #[tokio::test]
+async fn the_next_call_does_not_send_a_token_that_was_rejected_last() {
+    let script = Script::new(&["401", "401", "204"]);
+    let client = with_tokens(script.client(ClientOptions::default()), None);
+    call(&client, &CancelRequest {}).await.unwrap_err();
+    call(&client, &CancelRequest {}).await.unwrap();
+    assert_eq!(script.sent("x-token"), ["t1", "t2", "t3"]);
+}
+
+#[tokio::test]
 async fn a_token_that_an_upload_finds_rejected_is_replaced() {
     let script = Script::new(&["401", "204"]);
     let client = with_tokens(script.client(ClientOptions::default()), None);

@@ -5,7 +5,7 @@ use super::error::{Cause, OAuth2Error};
 use super::token_endpoint::TokenEndpoint;
 use crate::client::renewal::{BoxError, Renew, Renewal};
 use crate::client::{AccessToken, OAuth2Flows, Transport, TransportError};
-use crate::clock::timeout;
+use crate::clock::{Instant, timeout};
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::sync::{Mutex, oneshot};
@@ -22,6 +22,13 @@ struct Shared {
     endpoint: OnceLock<Result<TokenEndpoint, OAuth2Error>>,
     /// It is locked during a renewal, because a server may revoke the grant if a refresh token is used twice.
     refresh_token: Mutex<Option<RefreshToken>>,
+    /// The renewal whose outcome no call has received yet.
+    unclaimed: Mutex<Option<oneshot::Receiver<Finished>>>,
+}
+
+struct Finished {
+    outcome: Result<AccessToken, OAuth2Error>,
+    at: Instant,
 }
 
 struct RefreshToken {
@@ -33,7 +40,40 @@ struct RefreshToken {
 impl Session {
     pub(super) fn new(settings: OAuth2) -> Self {
         let first = settings.refresh_token.clone().map(|token| RefreshToken { current: token.clone(), stored: token });
-        Self(Arc::new(Shared { settings, endpoint: OnceLock::new(), refresh_token: Mutex::new(first) }))
+        let (refresh_token, unclaimed) = (Mutex::new(first), Mutex::new(None));
+        Self(Arc::new(Shared { settings, endpoint: OnceLock::new(), refresh_token, unclaimed }))
+    }
+
+    /// Takes over the renewal of a cancelled call, or starts one. Otherwise, calls that give up sooner than the server
+    /// responds would queue up requests and never get a token.
+    async fn next_token(self) -> Result<AccessToken, OAuth2Error> {
+        let mut unclaimed = self.0.unclaimed.lock().await;
+        let start = Instant::now();
+        loop {
+            let finished = unclaimed.get_or_insert_with(|| self.start_renewal()).await;
+            *unclaimed = None;
+            let Finished { outcome, at } = finished.map_err(|_| Cause::Interrupted)?;
+            let age = start.saturating_duration_since(at);
+            if age.is_zero() {
+                return outcome;
+            }
+            if let Ok(mut token) = outcome
+                && token.lifetime.is_none_or(|lifetime| age < lifetime / 2)
+            {
+                token.lifetime = token.lifetime.map(|lifetime| lifetime.saturating_sub(age));
+                return Ok(token);
+            }
+        }
+    }
+
+    /// The renewal is a task of its own. If it ended with a cancelled call, the only valid refresh token could be lost.
+    fn start_renewal(&self) -> oneshot::Receiver<Finished> {
+        let (session, (sender, receiver)) = (self.clone(), oneshot::channel());
+        spawn(async move {
+            let outcome = session.request_token().await;
+            drop(sender.send(Finished { outcome, at: Instant::now() }));
+        });
+        receiver
     }
 
     async fn request_token(self) -> Result<AccessToken, OAuth2Error> {
@@ -67,14 +107,9 @@ impl Renew for Session {
         self.0.endpoint.get_or_init(|| TokenEndpoint::new(&self.0.settings, transport, flows));
     }
 
-    /// The renewal is a task of its own. If it ended with a cancelled call, the only valid refresh token could be lost.
     fn renew(&self) -> Renewal {
-        let (session, (sender, receiver)) = (self.clone(), oneshot::channel());
-        spawn(async move { drop(sender.send(session.request_token().await)) });
-        Box::pin(async {
-            let outcome = receiver.await.unwrap_or_else(|_| Err(Cause::Interrupted.into()));
-            outcome.map_err(BoxError::from)
-        })
+        let session = self.clone();
+        Box::pin(async move { session.next_token().await.map_err(BoxError::from) })
     }
 }
 

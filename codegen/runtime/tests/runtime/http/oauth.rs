@@ -190,12 +190,28 @@ async fn neither_a_cancelled_call_nor_a_failure_to_store_loses_the_refresh_token
         (200, r#"{"access_token":"t2","refresh_token":"unstorable"}"#),
         (200, r#"{"access_token":"t3"}"#),
     ]);
-    let (client, stored) = rotating(&issuer, &Script::default());
+    let (client, stored) = rotating(&issuer, &Script::new(&[(401, "")]));
     assert!(tokio::time::timeout(Duration::from_millis(500), ping(&client)).await.is_err());
     assert_eq!(failure(&client).await.to_string(), "the new refresh token could not be stored");
     ping(&client).await.unwrap();
     assert_eq!(refresh_tokens(&issuer), ["r1", "r2", "unstorable"]);
     assert_eq!(*stored.lock().unwrap(), ["r2", "unstorable", "unstorable"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_token_of_a_cancelled_call_is_used_while_it_is_fresh() {
+    for (pause, expected) in [(0, "t1"), (10, "t1"), (200, "t2")] {
+        let issuer =
+            Script::new(&[(200, r#"{"access_token":"t1","expires_in":100}"#), (200, r#"{"access_token":"t2"}"#)]);
+        let api = Script::default();
+        let client = api.client(issuer.issuing(OAuth2::client_credentials("app", SECRET)));
+        for _ in 0..3 {
+            assert!(tokio::time::timeout(Duration::from_millis(100), ping(&client)).await.is_err());
+        }
+        sleep(Duration::from_secs(pause)).await;
+        ping(&client).await.unwrap();
+        assert_eq!(api.take(), [format!("/ping Bearer {expected}")], "{pause}");
+    }
 }
 
 /// Starts a server that issues tokens at every path that ends with `token`. Returns its address.

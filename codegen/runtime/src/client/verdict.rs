@@ -80,7 +80,16 @@ impl Attempt {
 
     /// Judges an attempt that ended before it was sent, because it got no token.
     pub(super) fn without_token(failure: &Failure) -> Self {
-        let prospect = if matches!(failure, Failure::Transport(_)) { Prospect::Temporary } else { Prospect::Lasting };
+        let prospect = match failure {
+            #[cfg(feature = "oauth2")]
+            Failure::Transport(TransportError::Token(cause))
+                if cause.downcast_ref::<super::OAuth2Error>().is_some_and(super::OAuth2Error::is_lasting) =>
+            {
+                Prospect::Lasting
+            }
+            Failure::Transport(_) => Prospect::Temporary,
+            _ => Prospect::Lasting,
+        };
         Self { effect: Effect::None, prospect }
     }
 }

@@ -51,6 +51,15 @@ impl OAuth2Error {
         if let Cause::Refused { description, .. } = &self.0 { description.as_deref() } else { None }
     }
 
+    /// Returns true if the settings or the credentials are wrong, so that another request would fail too.
+    pub(in crate::client) fn is_lasting(&self) -> bool {
+        match &self.0 {
+            Cause::Settings(_) => true,
+            Cause::Refused { status, .. } => !status.is_server_error() && !matches!(status.as_u16(), 408 | 429),
+            Cause::NoResponse(_) | Cause::NotStored(_) | Cause::Interrupted => false,
+        }
+    }
+
     pub(super) fn refused<'s>(
         status: StatusCode,
         response: Option<&BasicErrorResponse>,

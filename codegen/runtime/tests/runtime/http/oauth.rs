@@ -5,8 +5,8 @@ use super::ping::{PingError, PingRequest, PingResponse};
 use axum::response::{IntoResponse, Redirect};
 use counterpart::Body;
 use counterpart::client::{
-    CallError, Client, ClientOptions, Credential, MiddlewareTransport, OAuth2, OAuth2Error, ReqwestTransport,
-    TokenSource, Transport, TransportError, TransportFuture,
+    CallError, Client, ClientOptions, Credential, MiddlewareTransport, OAuth2, OAuth2Error, Repetition,
+    ReqwestTransport, TokenSource, Transport, TransportError, TransportFuture, Verdict,
 };
 use http::{Request, Response, StatusCode};
 use std::collections::VecDeque;
@@ -133,6 +133,18 @@ async fn errors_name_the_code_and_no_secret() {
             assert_eq!(error.description(), (status == 401).then_some(SECRET));
         }
         assert_eq!(issuer.take().len(), 1);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn refused_credentials_are_not_sent_again() {
+    for (status, requests, verdict) in [(401, 1, Verdict::Final), (429, 3, Verdict::Repeat), (500, 3, Verdict::Repeat)]
+    {
+        let issuer = Script::new(&[(status, ""); 3]);
+        let client = Script::default().client(issuer.issuing(OAuth2::client_credentials("app", SECRET)));
+        let client = client.with_options(Repetition::default().into());
+        let error = client.call::<_, PingResponse, PingError>(&PingRequest {}).detailed().await.unwrap_err();
+        assert_eq!((issuer.take().len(), error.verdict()), (requests, verdict), "{status}");
     }
 }
 

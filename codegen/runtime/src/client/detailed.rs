@@ -88,8 +88,11 @@ impl<R: Read, E: Response + Read> Future for DetailedFuture<'_, R, E> {
         let idempotence = self.idempotence;
         let call = &mut self.future.call;
         let outcome = ready!(call.poll(context));
-        let only_attempt = || History::EMPTY.after(Attempt::new(&outcome, E::SPECS, TEMPORARY_STATUSES));
-        let history = call.history.unwrap_or_else(only_attempt);
+        let only_attempt = || match &outcome {
+            Err(failure @ Failure::InvalidRequest(_)) => Attempt::unsent(failure),
+            _ => Attempt::new(&outcome, E::SPECS, TEMPORARY_STATUSES).over(&*call.client.0.transport),
+        };
+        let history = call.history.unwrap_or_else(|| History::EMPTY.after(only_attempt()));
         let response = RawResponse::of(&outcome);
         Poll::Ready(match decode(outcome, call.client.mode()) {
             Ok(value) => Ok(Reply { value, response: response.expect("a value is decoded from a response") }),

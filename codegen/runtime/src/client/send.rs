@@ -101,17 +101,21 @@ impl<'c> UnsentCall<'c> {
         }
         let mut history = History::EMPTY;
         let mut has_replaced_token = false;
+        // Unlike the history, this trusts the transport, so that a failure to get a token after a 401 keeps its variant.
+        let mut was_sent = false;
         let outcome = loop {
             let tokens = within(deadline.cut(self.timeout), outgoing.set_tokens()).await;
             let outcome = if let Err(failure) = tokens {
-                history = history.after(Attempt::without_token(&failure));
+                history = history.after(Attempt::unsent(&failure));
                 if repetition.is_none() {
                     break Err(failure);
                 }
                 Err(failure)
             } else {
                 let outcome = within(deadline.remaining(), self.once(outgoing.request())).await;
-                history = history.after(Attempt::new(&outcome, self.expected.problems, statuses));
+                let attempt = Attempt::new(&outcome, self.expected.problems, statuses);
+                was_sent |= attempt.effect != Effect::None;
+                history = history.after(attempt.over(&*self.client.0.transport));
                 outcome
             };
             if outcome.as_ref().is_ok_and(|incoming| incoming.side == Side::Response) {
@@ -130,7 +134,7 @@ impl<'c> UnsentCall<'c> {
             let Some(delay) = self.delay(&outgoing, &outcome, history, deadline) else { break outcome };
             crate::clock::sleep(delay).await;
         };
-        (if history.effect == Effect::None { outcome } else { outcome.map_err(after_sending) }, history)
+        (if was_sent { outcome.map_err(after_sending) } else { outcome }, history)
     }
 
     /// The delay before the next attempt, which is charged to the budget; `None` if the call ends.

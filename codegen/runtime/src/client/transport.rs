@@ -23,6 +23,14 @@ pub trait Transport: Send + Sync {
         None
     }
 
+    /// Returns true if [`send`](Self::send) can make several requests, because it repeats them or follows redirects.
+    ///
+    /// The last response then proves nothing about the first request, so no [`Verdict`](super::Verdict) rules out an
+    /// effect. A transport that wraps another one should pass it on.
+    fn may_send_again(&self) -> bool {
+        false
+    }
+
     /// The way to a URL, which can be relative to the base URL, for requests of OAuth tokens. It is `None` unless the
     /// transport can reach other servers, and is known to follow no redirects.
     #[doc(hidden)]
@@ -49,6 +57,9 @@ impl<T: Transport + ?Sized> Transport for Arc<T> {
     fn base_url(&self) -> Option<http::Uri> {
         (**self).base_url()
     }
+    fn may_send_again(&self) -> bool {
+        (**self).may_send_again()
+    }
 }
 impl<T: Transport + ?Sized> Transport for Box<T> {
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {
@@ -59,5 +70,8 @@ impl<T: Transport + ?Sized> Transport for Box<T> {
     }
     fn base_url(&self) -> Option<http::Uri> {
         (**self).base_url()
+    }
+    fn may_send_again(&self) -> bool {
+        (**self).may_send_again()
     }
 }

@@ -7,6 +7,7 @@
 use super::error::TransportError;
 use super::incoming::{Failure, Incoming};
 use super::send::{Outcome, head};
+use super::transport::Transport;
 use crate::body::BodyError;
 use crate::message::{Effect, ResponseSpec, RetryWhen};
 use http::StatusCode;
@@ -78,8 +79,13 @@ impl Attempt {
         Self { effect: effect(outcome, problems), prospect: prospect(outcome, temporary_statuses) }
     }
 
-    /// Judges an attempt that ended before it was sent, because it got no token.
-    pub(super) fn without_token(failure: &Failure) -> Self {
+    /// Allows for earlier requests that the transport has made, such as a `POST` that was redirected to a missing page.
+    pub(super) fn over(self, transport: &dyn Transport) -> Self {
+        if transport.may_send_again() { Self { effect: Effect::Unknown, ..self } } else { self }
+    }
+
+    /// Judges an attempt that ended before it was sent, because it is invalid or got no token.
+    pub(super) fn unsent(failure: &Failure) -> Self {
         let prospect = match failure {
             #[cfg(feature = "oauth2")]
             Failure::Transport(TransportError::Token(cause))

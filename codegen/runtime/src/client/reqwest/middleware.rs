@@ -9,7 +9,8 @@ use std::fmt;
 
 /// Like [`ReqwestTransport`], but each request passes through the middleware of [`reqwest_middleware`].
 ///
-/// Middleware can send a request several times, so a failure never counts as [not sent](TransportError::is_not_sent).
+/// Middleware can send a request several times, so a failure never counts as [not sent](TransportError::is_not_sent),
+/// and a [`Verdict`](crate::client::Verdict) never rules out an effect.
 /// Middleware also sees the credentials, and its own errors are passed on as they are, even if they contain a URL.
 #[derive(Clone)]
 pub struct MiddlewareTransport {
@@ -60,6 +61,10 @@ impl MiddlewareTransport {
 impl Transport for MiddlewareTransport {
     fn base_url(&self) -> Option<http::Uri> {
         self.plain.base_url()
+    }
+
+    fn may_send_again(&self) -> bool {
+        true
     }
 
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {

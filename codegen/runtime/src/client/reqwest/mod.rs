@@ -108,8 +108,8 @@ impl ReqwestTransport {
     }
     /// Like [`new`](Self::new), with a reqwest client that is used as it is.
     ///
-    /// **By default, such a client follows redirects**, and sends API keys and signatures on to the other server. Prefer
-    /// [`with_builder`](Self::with_builder).
+    /// **By default, such a client follows redirects**, and sends API keys and signatures on to the other server. A
+    /// [`Verdict`](super::Verdict) then never rules out an effect. Prefer [`with_builder`](Self::with_builder).
     pub fn with_client(client: ::reqwest::Client, base: impl Into<String>) -> Self {
         Self::with_settings(client, &base.into(), Settings::Unknown)
     }
@@ -216,6 +216,10 @@ impl Transport for ReqwestTransport {
     fn base_url(&self) -> Option<http::Uri> {
         let server = self.server.as_ref().ok()?;
         format!("{}{}", server.blank.origin().ascii_serialization(), server.prefix).parse().ok()
+    }
+
+    fn may_send_again(&self) -> bool {
+        self.server.as_ref().is_ok_and(|server| matches!(server.settings, Settings::Unknown))
     }
 
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {

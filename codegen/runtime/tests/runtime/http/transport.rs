@@ -1,9 +1,11 @@
 //! Requests and errors of the transport over reqwest.
 
+use super::bank;
 use super::operations::{UploadOk, UploadResponse};
 use super::ping::{PingError, PingRequest};
 use counterpart::client::{
-    CallError, Client, ClientOptions, Credential, MiddlewareTransport, ReqwestTransport, RetryPolicy,
+    CallError, Client, ClientOptions, Credential, MiddlewareTransport, Repetition, ReqwestTransport, RetryPolicy,
+    Verdict,
 };
 use counterpart::webhooks::{Subscriber, SubscriberPool};
 use reqwest_middleware::{ClientBuilder, Next, RequestBuilder};
@@ -106,6 +108,25 @@ async fn only_a_client_that_the_program_has_built_follows_redirects() {
         let (address, _server) = once(redirect.into_bytes()).await;
         let error = call(&connect(&format!("http://{address}"))).await.unwrap_err();
         assert_eq!(error.status().unwrap(), expected, "case {index}");
+    }
+}
+
+#[tokio::test]
+async fn a_refusal_after_a_redirect_does_not_deny_the_work() {
+    type Connect<'a> = &'a dyn Fn(&str) -> Client;
+    let following = || reqwest::Client::builder().tls_certs_only([]).build().unwrap();
+    let cases: [Connect; 2] = [&|url| Client::new(ReqwestTransport::with_client(following(), url)), &|url| {
+        Client::new(MiddlewareTransport::with_client(following().into(), url))
+    }];
+    for connect in cases {
+        for options in [ClientOptions::default(), Repetition::default().into()] {
+            let (other, _other_server) = once(b"HTTP/1.1 429 Later\r\ncontent-length: 0\r\n\r\n".to_vec()).await;
+            let created = format!("HTTP/1.1 303 Done\r\nlocation: http://{other}/\r\ncontent-length: 0\r\n\r\n");
+            let (address, _server) = once(created.into_bytes()).await;
+            let client = connect(&format!("http://{address}")).with_options(options);
+            let error = bank::call(&client, &bank::ChargeRequest {}).detailed().await.unwrap_err();
+            assert_eq!((error.status().map(u16::from), error.verdict()), (Some(429), Verdict::OutcomeUnknown));
+        }
     }
 }
 

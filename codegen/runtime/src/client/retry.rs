@@ -87,8 +87,9 @@ pub(super) fn random() -> u64 {
     // In a browser, its keys are the same for every visitor.
     #[cfg(all(target_arch = "wasm32", target_os = "unknown"))]
     let seed = js_sys::Math::random().to_bits();
+    // Processes that are forked or restored from one snapshot have the same keys too, but not the same time.
     #[cfg(not(all(target_arch = "wasm32", target_os = "unknown")))]
-    let seed = 0_u64;
+    let seed = crate::clock::system_time();
     RandomState::new().hash_one(seed)
 }
 

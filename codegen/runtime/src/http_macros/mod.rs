@@ -28,6 +28,21 @@ macro_rules! __on_server {
     ($($item:tt)*) => {};
 }
 
+/// Marks a function that a client needs only for a `TestDouble`, so that it gets no machine code unless it is used. With a
+/// server, `inline` would move that work into every build of the crate with the handlers.
+#[cfg(not(feature = "server"))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __inline_without_server {
+    ($($function:tt)*) => { #[inline] $($function)* };
+}
+#[cfg(feature = "server")]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! __inline_without_server {
+    ($($function:tt)*) => { $($function)* };
+}
+
 /// Lets handlers use `?` for types that are the body of a problem.
 #[cfg(feature = "server")]
 #[macro_export]

@@ -58,9 +58,8 @@ macro_rules! problems {
             }
         }
         $crate::__error_conversions! { $name $($legacy)? }
-        // Clients need this only for a `TestDouble`. With `inline`, no machine code is generated unless it is used.
         impl $crate::message::Write for $name {
-            #[inline]
+            $crate::__inline_without_server! {
             fn write(&self, _w: &mut $crate::message::Draft) {
                 match *self {
                     $(
@@ -72,6 +71,7 @@ macro_rules! problems {
                         })?
                     )*
                 }
+            }
             }
         }
         impl $crate::message::Read for $name {

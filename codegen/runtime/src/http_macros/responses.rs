@@ -42,9 +42,8 @@ macro_rules! responses {
             const FIELD_TYPES: &'static [&'static [&'static str]] =
                 &[$(&[$($(stringify!($field_type),)*)? $(stringify!($type),)?]),*];
         }
-        // Clients need this only for a `TestDouble`. With `inline`, no machine code is generated unless it is used.
         impl $crate::message::Write for $name {
-            #[inline]
+            $crate::__inline_without_server! {
             fn write(&self, _w: &mut $crate::message::Draft) {
                 match *self {
                     $(Self::$variant $({ $(ref $field),* })? $((ref $place))? => {
@@ -53,6 +52,7 @@ macro_rules! responses {
                         $($crate::__write!(_w required; $place $(($($at)*))? $(.$how($($arg)*))*; $(&<$view as $crate::own::View<_>>::view)?($place));)?
                     })*
                 }
+            }
             }
         }
         impl $crate::message::Read for $name {

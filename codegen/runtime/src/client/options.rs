@@ -89,9 +89,15 @@ pub enum Tolerance {
     AsGenerated,
     /// They are errors.
     Strict,
-    /// They are accepted as far as the generated types can hold them: values beyond limits, other spellings of formats,
-    /// `null` for optional properties, and undeclared properties. Values that an enumeration does not list need open
-    /// enumerations, which `--tolerant` generates.
+    /// They are accepted as far as the generated types can hold them:
+    ///
+    /// - Values may exceed limits, spell formats in other ways, and have undeclared properties.
+    /// - `null` stands for an absent optional property, and otherwise for an empty array, map or `byte` string.
+    /// - JSON may repeat a property with an equal value, or have another media type. Broken characters become U+FFFD.
+    /// - An unlisted 2xx status other than 206 and 207 is read as a documented success that can hold its body.
+    ///
+    /// Values that an enumeration does not list need open enumerations, which `--tolerant` generates. New variants of
+    /// unions also need the interface `v3`.
     Tolerant,
 }
 

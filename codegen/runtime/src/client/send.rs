@@ -102,7 +102,7 @@ impl<'c> UnsentCall<'c> {
         let mut history = History::EMPTY;
         let mut has_replaced_token = false;
         // Unlike the history, this trusts the transport, so that a failure to get a token after a 401 keeps its variant.
-        let mut was_sent = false;
+        let mut may_have_effect = false;
         let outcome = loop {
             let tokens = within(deadline.cut(self.timeout), outgoing.set_tokens()).await;
             let outcome = if let Err(failure) = tokens {
@@ -114,7 +114,7 @@ impl<'c> UnsentCall<'c> {
             } else {
                 let outcome = within(deadline.remaining(), self.once(outgoing.request())).await;
                 let attempt = Attempt::new(&outcome, self.expected.problems, statuses);
-                was_sent |= attempt.effect != Effect::None;
+                may_have_effect |= attempt.effect != Effect::None;
                 history = history.after(attempt.over(&*self.client.0.transport));
                 outcome
             };
@@ -134,7 +134,7 @@ impl<'c> UnsentCall<'c> {
             let Some(delay) = self.delay(&outgoing, &outcome, history, deadline) else { break outcome };
             crate::clock::sleep(delay).await;
         };
-        (if was_sent { outcome.map_err(after_sending) } else { outcome }, history)
+        (if may_have_effect { outcome.map_err(after_sending) } else { outcome }, history)
     }
 
     /// The delay before the next attempt, which is charged to the budget; `None` if the call ends.

@@ -164,6 +164,9 @@ impl Transport for Subscriber {
             transport.send(request).await
         })
     }
+    fn may_send_again(&self) -> bool {
+        self.destination.as_ref().is_some_and(|destination| destination.transport.may_send_again())
+    }
 }
 
 impl fmt::Debug for Subscriber {

@@ -29,7 +29,7 @@ fn paging(name: &str, interface: Interface) -> Build {
         PageRule::last_item("starting_after", "/id").more("/has_more"),
         PageRule::page_number("page").id("/id"),
         PageRule::page_number("index").items("/result/rows").page_count("/pages"),
-        PageRule::offset("$skip").total("/total").limit("top"),
+        PageRule::offset("$skip").more("/more").total("/total").limit("top"),
         PageRule::link(),
         PageRule::next_url("/nextLink"),
     ];

@@ -101,6 +101,7 @@ paths:
               schema:
                 type: object
                 properties:
+                  more: { type: boolean }
                   total: { type: integer }
                   prices: { type: array, items: { type: number, format: decimal } }
   /link:

@@ -165,12 +165,17 @@ impl Progress {
         Err(self.error(PageErrorKind::Repeated, reason))
     }
 
+    /// The most direct statement decides. A needless request is better than lost items.
     fn is_last(&self, root: Value<'_>, length: u64) -> bool {
-        self.flag(root) == Some(Flag::Last)
-            || count(root, self.paging.page_count).is_some_and(|all| self.pages >= all)
-            // A total below the number of received items is wrong, so only an empty page ends such a list.
-            || count(root, self.paging.total) == Some(self.items)
-            || self.limit.is_some_and(|limit| length < limit)
+        if let Some(flag) = self.flag(root) {
+            return flag == Flag::Last;
+        }
+        // A count below what was received is wrong, so only an empty page ends such a list.
+        match (count(root, self.paging.page_count), count(root, self.paging.total)) {
+            (Some(all), _) => self.pages == all || self.pages > all && length == 0,
+            (None, Some(total)) => self.items == total,
+            (None, None) => self.limit.is_some_and(|limit| length < limit),
+        }
     }
 
     fn flag(&self, root: Value<'_>) -> Option<Flag> {

@@ -190,6 +190,24 @@ async fn an_offset_grows_by_the_items_that_arrive() {
 }
 
 #[tokio::test]
+async fn a_list_continues_while_the_most_direct_statement_says_so() {
+    let capped = [r#"{"prices":[1],"total":2}"#, r#"{"prices":[2],"total":2}"#];
+    let flagged = [r#"{"prices":[1],"total":1,"more":true}"#, r#"{"prices":[2],"more":false}"#];
+    for bodies in [capped, flagged] {
+        let (client, _) = serve(&bodies.map(ok)).await;
+        let prices = client.by_offset_pager(&ByOffsetRequest { skip: None, top: Some(9) }).collect_all().await.unwrap();
+        assert_eq!(format!("{prices:?}"), "[1.0, 2.0]");
+    }
+}
+
+#[tokio::test]
+async fn a_count_of_pages_that_is_too_low_does_not_end_the_list() {
+    let bodies = [r#"{"pages":0,"result":{"rows":["a"]}}"#, r#"{"pages":0,"result":{"rows":["b"]}}"#, r#"{"pages":0}"#];
+    let (client, _) = serve(&bodies.map(ok)).await;
+    assert_eq!(client.by_page_count_pager(&ByPageCountRequest::new()).collect_all().await.unwrap(), ["a", "b"]);
+}
+
+#[tokio::test]
 async fn links_are_followed_with_the_credentials() {
     let (client, script) = serve(&[
         Prepared { link: r#"<ORIGIN/v1/lists/7?page=2&key=secret>; rel="next""#, ..ok(r#"[{"id":1}]"#) },

@@ -121,6 +121,22 @@ fn suggestions_have_no_effect_until_they_are_pasted() {
 }
 
 #[test]
+fn a_cursor_that_has_to_be_switched_on_needs_a_rule_that_names_the_operation() {
+    let others = "{ name: use_page_token, in: query, schema: { type: boolean } }, { name: page_token,";
+    let document = DOCUMENT.replace("{ name: page_token,", others);
+    let rule = "style = 'cursor', parameter = 'page_token', next = '/next_page'";
+
+    let folder = project("pages-switched", &format!("pages = [{{ {rule} }}]"));
+    fs::write(folder.join("openapi.yaml"), &document).unwrap();
+    let printed = run(&folder, &["generate"], 2);
+    assert!(printed.contains("`dropshot`, but its cursors depend on `use_page_token`"), "{printed}");
+
+    let folder = project("pages-switched", &format!("pages = [{{ {rule}, operation = 'dropshot' }}]"));
+    fs::write(folder.join("openapi.yaml"), &document).unwrap();
+    assert_eq!(pagers(&folder), ["dropshot"]);
+}
+
+#[test]
 fn nothing_is_suggested_without_a_client_that_has_pagers() {
     for options in ["only = 'server'", "client = 'progenitor'"] {
         assert!(!run(&project("pages-unwanted", options), &["check"], 0).contains("[[pages]]"), "{options}");

@@ -133,6 +133,6 @@ fn find<'n, 't>(all: &'n [Named<'t>], names: &[&str]) -> Option<&'n Named<'t>> {
     })
 }
 
-fn folded(name: &str) -> String {
+pub(super) fn folded(name: &str) -> String {
     name.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_lowercase()).collect()
 }

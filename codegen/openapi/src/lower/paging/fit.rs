@@ -1,5 +1,6 @@
 //! Decides whether an operation fits a rule.
 
+use super::conventions::folded;
 use super::rule::{PageRule, Style};
 use counterpart_diagnostic::nearest_name;
 use counterpart_formats::json_pointer::unescape;
@@ -183,6 +184,7 @@ impl Trial<'_> {
             (_, None) => Err(Stage::Parameter.misfit("the rule names no parameter")),
             (Style::Cursor, Some(input)) => {
                 let next = self.in_response(body, next, position_type(Some(&input)), Stage::Position)?;
+                self.check_cursors_are_sent()?;
                 Ok(PagingStyle::Cursor { input, next })
             }
             (Style::LastItem, Some(input)) => Ok(PagingStyle::LastItem { input }),
@@ -191,6 +193,17 @@ impl Trial<'_> {
                 Ok(PagingStyle::PageNumber { input, first })
             }
             (Style::Offset, Some(input)) => Ok(PagingStyle::Offset { input }),
+        }
+    }
+
+    /// Box only sends `next_marker` with `usemarker=true`. Without it, the first page would look like the last one.
+    fn check_cursors_are_sent(&self) -> Result<(), Misfit> {
+        let switch = format!("use{}", folded(self.rule.parameter.as_deref().unwrap_or_default()));
+        let mut names = query(self.operation).map(|parameter| parameter.name.wire.as_str());
+        match names.find(|name| folded(name) == switch) {
+            Some(name) if !self.is_named => Err(Stage::Details
+                .misfit(format!("its cursors depend on `{name}`; if your requests set that, name it in `operation`"))),
+            _ => Ok(()),
         }
     }
 

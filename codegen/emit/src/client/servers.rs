@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use counterpart_model::{Contract, Operation};
 
+use super::pages::is_method_taken;
 use crate::layout::Modules;
 use crate::print::Sheet;
 use crate::print::docs::{Paragraphs, one_line};
@@ -94,14 +95,9 @@ fn constants(contract: &Contract) -> Vec<Constant> {
     constants
 }
 
-/// Operations and security schemes keep the names of their methods.
 fn free_method(name: &str, contract: &Contract) -> String {
-    let is_taken = |name: &str| {
-        contract.operations.iter().any(|operation| operation.names.method == name)
-            || contract.schemes.iter().any(|scheme| name.strip_prefix("with_") == Some(scheme.name.rust.as_str()))
-    };
     let mut name = name.to_owned();
-    while is_taken(&name) {
+    while is_method_taken(&name, contract) {
         name.push('_');
     }
     name

@@ -3,6 +3,7 @@
 use counterpart_model::{Definition, Text, Type, UntaggedUnion};
 
 use super::definition_docs;
+use super::union::free_name;
 use crate::decoding::decode_value;
 use crate::options::Enums;
 use crate::own::Declared;
@@ -27,7 +28,11 @@ pub(super) fn declare_events(
     });
     let entries = entries.collect();
     let keeps_others = enums == Enums::Open && definition.direction.response;
-    let others = if keeps_others { format!(" or {}", name_for_others(union)) } else { String::new() };
+    let others = if keeps_others {
+        format!(" or {}", free_name("Unrecognized", "Event", &union.variants))
+    } else {
+        String::new()
+    };
     Declaration {
         keyword: "named_events",
         docs: definition_docs(definition),
@@ -35,12 +40,4 @@ pub(super) fn declare_events(
         entries: Some(entries),
         ..Declaration::default()
     }
-}
-
-fn name_for_others(union: &UntaggedUnion) -> String {
-    let mut name = "Unrecognized".to_owned();
-    while union.variants.iter().any(|variant| variant.rust == name) {
-        name.push_str("Event");
-    }
-    name
 }

@@ -92,7 +92,7 @@ fn open_clause(definition: &Definition, variants: &[UnionVariant], enums: Enums,
 }
 
 /// The name of an added variant. It gets the suffix as long as a variant of the contract has it.
-fn free_name(name: &str, suffix: &str, variants: &[UnionVariant]) -> String {
+pub(super) fn free_name(name: &str, suffix: &str, variants: &[UnionVariant]) -> String {
     let mut name = name.to_owned();
     while variants.iter().any(|variant| variant.rust == name) {
         name.push_str(suffix);

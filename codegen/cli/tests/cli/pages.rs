@@ -137,6 +137,17 @@ fn a_cursor_that_has_to_be_switched_on_needs_a_rule_that_names_the_operation() {
 }
 
 #[test]
+fn a_count_of_pages_needs_more_than_a_minimum_of_zero() {
+    let rule = "style = 'page-number', parameter = 'page_token', page-count = '/next_page'";
+    let folder = project("pages-unsigned", &format!("pages = [{{ {rule} }}]"));
+    let unsigned = "page_token, in: query, schema: { type: integer, minimum: 0 }";
+    let document = DOCUMENT.replace("page_token, in: query, schema: { type: string }", unsigned);
+    fs::write(folder.join("openapi.yaml"), document).unwrap();
+    let printed = run(&folder, &["generate"], 2);
+    assert!(printed.contains("`dropshot`, but its pages may count from 0 or from 1; set `first`"), "{printed}");
+}
+
+#[test]
 fn nothing_is_suggested_without_a_client_that_has_pagers() {
     for options in ["only = 'server'", "client = 'progenitor'"] {
         assert!(!run(&project("pages-unwanted", options), &["check"], 0).contains("[[pages]]"), "{options}");

@@ -189,7 +189,7 @@ impl Trial<'_> {
             }
             (Style::LastItem, Some(input)) => Ok(PagingStyle::LastItem { input }),
             (Style::PageNumber, Some(input)) => {
-                let first = self.rule.first.or_else(|| self.first_page(&input)).unwrap_or(1);
+                let first = self.rule.first.map_or_else(|| self.first_page(&input), Ok)?;
                 Ok(PagingStyle::PageNumber { input, first })
             }
             (Style::Offset, Some(input)) => Ok(PagingStyle::Offset { input }),
@@ -207,26 +207,34 @@ impl Trial<'_> {
         }
     }
 
-    /// The number of the first page, if the schema of the parameter shows it.
-    fn first_page(&self, input: &PageInput) -> Option<u64> {
-        let (ty, presence) = match input {
+    /// The number of the first page, as far as the schema of the parameter shows it.
+    fn first_page(&self, input: &PageInput) -> Result<u64, Misfit> {
+        let Some((ty, presence)) = self.declaration(input) else { return Ok(1) };
+        match (presence, self.types.behind(ty)) {
+            (Presence::Defaulted(Literal::Integer(default)), _) => Ok(u64::try_from(*default).unwrap_or(1)),
+            (Presence::Defaulted(Literal::String(default)), _) => Ok(default.parse().unwrap_or(1)),
+            // The minimum may only mean an unsigned type. If pages then count from 1, their count is reached a page early.
+            (_, Type::Integer(integer)) if integer.minimum == 0 && self.rule.page_count.is_some() => {
+                Err(Stage::Details.misfit("its pages may count from 0 or from 1; set `first`"))
+            }
+            (_, Type::Integer(integer)) if integer.minimum == 0 => Ok(0),
+            _ => Ok(1),
+        }
+    }
+
+    fn declaration(&self, input: &PageInput) -> Option<(&Type, &Presence)> {
+        match input {
             PageInput::Query(name) => {
                 let parameter = query(self.operation).find(|parameter| parameter.name.wire == *name)?;
-                (&parameter.ty, &parameter.presence)
+                Some((&parameter.ty, &parameter.presence))
             }
             PageInput::Body(path) => {
                 let (name, outer) = path.split_last()?;
                 let objects = self.types.values_at(json_request(self.operation)?, outer);
                 let mut members = objects.into_iter().flat_map(|object| self.types.properties_of(object));
                 let member = members.find(|member| member.name.wire == *name)?;
-                (&member.ty, &member.presence)
+                Some((&member.ty, &member.presence))
             }
-        };
-        match (presence, self.types.behind(ty)) {
-            (Presence::Defaulted(Literal::Integer(default)), _) => u64::try_from(*default).ok(),
-            (Presence::Defaulted(Literal::String(default)), _) => default.parse().ok(),
-            (_, Type::Integer(integer)) if integer.minimum == 0 => Some(0),
-            _ => None,
         }
     }
 

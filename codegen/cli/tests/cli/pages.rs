@@ -148,6 +148,15 @@ fn a_count_of_pages_needs_more_than_a_minimum_of_zero() {
 }
 
 #[test]
+fn a_total_is_not_suggested_because_it_may_count_one_page() {
+    let folder = project("pages-total", "");
+    let numbered = DOCUMENT.replace("x-dropshot-pagination", "x-other").replace("page_token", "page_number");
+    fs::write(folder.join("openapi.yaml"), numbered.replace("next_page", "total_count")).unwrap();
+    let printed = run(&folder, &["check"], 0);
+    assert!(printed.contains(r#"parameter = "page_number""#) && !printed.contains("/total_count"), "{printed}");
+}
+
+#[test]
 fn nothing_is_suggested_without_a_client_that_has_pagers() {
     for options in ["only = 'server'", "client = 'progenitor'"] {
         assert!(!run(&project("pages-unwanted", options), &["check"], 0).contains("[[pages]]"), "{options}");

@@ -54,7 +54,6 @@ const PAGE_PARAMETERS: &[&str] = &["page", "pagenumber", "pageno"];
 const OFFSET_PARAMETERS: &[&str] = &["offset", "skip", "startat"];
 const MORE: &[&str] = &["hasmore", "hasnextpage", "hasnext"];
 const DONE: &[&str] = &["done", "islast"];
-const TOTALS: &[&str] = &["totalcount", "totalitems", "itemstotal", "total"];
 const PAGE_COUNTS: &[&str] = &["totalpages", "pagestotal", "pagecount"];
 const ITEMS: &[&str] = &["data", "items", "entries", "results", "value"];
 
@@ -85,12 +84,9 @@ pub(super) fn candidates(operation: &Operation, types: &Types) -> Vec<PageRule> 
     // Without the flag, `after` is as likely a time or a cursor from elsewhere.
     let last_item = input(LAST_ITEM_PARAMETERS).filter(|_| more.is_some());
     rules.extend(last_item.map(|parameter| PageRule::last_item(&parameter.written, "/id")));
-    rules.extend(input(PAGE_PARAMETERS).map(|page| {
-        let total = written(TOTALS).filter(|_| page_count.is_none());
-        PageRule { total, page_count, ..PageRule::page_number(&page.written) }
-    }));
-    let offset = input(OFFSET_PARAMETERS);
-    rules.extend(offset.map(|offset| PageRule { total: written(TOTALS), ..PageRule::offset(&offset.written) }));
+    // No rule gets a `total`. It only saves a request, and some count one page, such as that of Gitea's combined status.
+    rules.extend(input(PAGE_PARAMETERS).map(|page| PageRule { page_count, ..PageRule::page_number(&page.written) }));
+    rules.extend(input(OFFSET_PARAMETERS).map(|offset| PageRule::offset(&offset.written)));
 
     let with_items = |rule: PageRule| {
         let rule = PageRule { more: more.clone(), done: done.clone(), ..rule };

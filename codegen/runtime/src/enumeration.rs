@@ -1,5 +1,6 @@
 //! Decoding enumerations.
 
+use crate::Rules;
 use crate::decode::Mode;
 use crate::error_text;
 use crate::scan::same_bytes;
@@ -67,6 +68,12 @@ impl Value<'_> {
         }
         self.constraint(&error_text::enumeration(texts.iter().copied()))
     }
+    /// Evaluates the assertions of an enumeration, except in a response. Its type holds the excluded values, and programs
+    /// rely on receiving them, as well as the unlisted values of an open enumeration.
+    #[doc(hidden)]
+    pub fn assert_in_request(self, rules: Rules) -> bool {
+        self.tape.mode.get() != Mode::Strict || self.assert(rules)
+    }
 
     /// A value that a closed enumeration does not list.
     #[cold]
@@ -129,6 +136,21 @@ mod tests {
         assert_eq!(Mode::Lenient.read(b"7", Level::decode).unwrap(), Level::Unrecognized(7));
         assert_eq!(Mode::Lenient.read(b"1", Level::decode).unwrap(), Level::Low);
         assert!(crate::decode::<Level>(b"7").is_err());
+    }
+
+    crate::open_string_enum! {
+        pub enum Size or Unrecognized where [crate::Assertion::MaxLength(1)] {
+            S = "s",
+            Xl = "xl",
+        }
+    }
+
+    #[test]
+    fn assertions_only_apply_to_requests() {
+        assert_eq!(crate::decode::<Size>(br#""s""#).unwrap(), Size::S);
+        assert!(crate::decode::<Size>(br#""xl""#).is_err());
+        assert_eq!(Mode::Lenient.read(br#""xl""#, Size::decode).unwrap(), Size::Xl);
+        assert_eq!(Mode::Lenient.read(br#""xxl""#, Size::decode).unwrap(), Size::Unrecognized("xxl".into()));
     }
 
     /// Reads the first matching type: `Level`, a list of either, or `State`.

@@ -284,7 +284,7 @@ crate::code::codes! {
     /// unevaluatedProperties: false
     /// ```
     CLOSED_PART = "CP1131" "`additionalProperties: false` forbids a property of another schema";
-    /// Another keyword of the schema excludes this value of `enum`. Generated code rejects it.
+    /// Another keyword of the schema excludes this value of `enum`. Generated servers reject it.
     ///
     /// ```yaml
     /// type: string

@@ -10,7 +10,8 @@ use counterpart_model::{Contract, Docs, Enum, Shape, Type, TypeId, UnionRule, Un
 /// Gives such unions a variant for each listed string. The variant for all other strings is the last one.
 pub(super) fn flatten(contract: &mut Contract) {
     let flattened = contract.types.iter().filter_map(|(id, definition)| match &definition.shape {
-        Shape::Untagged(union) => Some((id, flattened(contract, union)?)),
+        // An enum would not check the assertions in responses.
+        Shape::Untagged(union) if definition.assertions.is_empty() => Some((id, flattened(contract, union)?)),
         _ => None,
     });
     let flattened: Vec<(TypeId, UntaggedUnion)> = flattened.collect();

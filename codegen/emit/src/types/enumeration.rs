@@ -43,11 +43,7 @@ pub(crate) fn declare_enum(definition: &Definition, set: &Enum, enums: Enums, sc
 }
 
 /// Declares a union of any string with listed ones, which the arrangement has flattened.
-pub(crate) fn declare_listed_strings(
-    definition: &Definition,
-    union: &UntaggedUnion,
-    scope: &mut Scope<'_>,
-) -> Declaration {
+pub(crate) fn declare_listed_strings(definition: &Definition, union: &UntaggedUnion) -> Declaration {
     let entries = union.variants.iter().filter_map(|variant| {
         let Type::Literal(value) = &variant.ty else { return None };
         let docs = value_docs(&variant.docs, value, &variant.rust);
@@ -58,7 +54,6 @@ pub(crate) fn declare_listed_strings(
         keyword: "open_string_enum",
         docs: definition_docs(definition),
         head: format!("pub enum {} or {other} = any_string", definition.name.rust),
-        rules: assertion::rules(&definition.assertions, scope),
         entries: Some(entries.collect()),
         ..Declaration::default()
     }

@@ -143,7 +143,7 @@ fn first_letter(name: &str) -> String {
 fn declare(definition: &Definition, enums: Enums, scope: &mut Scope<'_>) -> Option<Declaration> {
     Some(match &definition.shape {
         Shape::Object(object) => object::declare_object(definition, object, scope),
-        Shape::Untagged(union) if lists_strings(union) => enumeration::declare_listed_strings(definition, union, scope),
+        Shape::Untagged(union) if lists_strings(union) => enumeration::declare_listed_strings(definition, union),
         Shape::Enum(set) => enumeration::declare_enum(definition, set, enums, scope),
         Shape::Untagged(union) if union.is_of_events() => events::declare_events(definition, union, enums, scope),
         Shape::Tagged(union) => union::declare_tagged_union(definition, union, enums, scope),

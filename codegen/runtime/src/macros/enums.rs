@@ -1,6 +1,6 @@
 //! Macros for enumerations.
 //!
-//! As for other types, `where [...]` can follow the name. Its assertions reject some of the listed values.
+//! As for other types, `where [...]` can follow the name. Its assertions reject some of the listed values in requests.
 
 /// Declares an enumeration of strings.
 ///
@@ -42,7 +42,7 @@ macro_rules! string_enum {
         impl $crate::Decode for $name {
             fn decode(value: $crate::Value<'_>) -> Option<Self> {
                 value.string_enum(Self::NAMES, Self::VALUES)
-                    $(.filter(|_| value.assert($crate::__rules!($($rule)*))))?
+                    $(.filter(|_| value.assert_in_request($crate::__rules!($($rule)*))))?
             }
         }
         impl $crate::Encode for $name {
@@ -88,7 +88,7 @@ macro_rules! integer_enum {
         impl $crate::Decode for $name {
             fn decode(value: $crate::Value<'_>) -> Option<Self> {
                 value.integer_enum(Self::NUMBERS, Self::VALUES)
-                    $(.filter(|_| value.assert($crate::__rules!($($rule)*))))?
+                    $(.filter(|_| value.assert_in_request($crate::__rules!($($rule)*))))?
             }
         }
         impl $crate::Encode for $name {
@@ -162,7 +162,7 @@ macro_rules! open_string_enum {
         impl $crate::Decode for $name {
             fn decode(value: $crate::Value<'_>) -> Option<Self> {
                 value.$read(Self::NAMES, Self::VALUES, Self::$other)
-                    $(.filter(|_| value.assert($crate::__rules!($($rule)*))))?
+                    $(.filter(|_| value.assert_in_request($crate::__rules!($($rule)*))))?
             }
         }
         impl $crate::Encode for $name {
@@ -216,7 +216,7 @@ macro_rules! open_integer_enum {
         impl $crate::Decode for $name {
             fn decode(value: $crate::Value<'_>) -> Option<Self> {
                 value.open_integer_enum(Self::NUMBERS, Self::VALUES, Self::$other)
-                    $(.filter(|_| value.assert($crate::__rules!($($rule)*))))?
+                    $(.filter(|_| value.assert_in_request($crate::__rules!($($rule)*))))?
             }
         }
         impl $crate::Encode for $name {
@@ -259,7 +259,7 @@ macro_rules! literal_enum {
         impl $crate::Decode for $name {
             fn decode(value: $crate::Value<'_>) -> Option<Self> {
                 value.literal_enum(Self::TEXTS, Self::VALUES)
-                    $(.filter(|_| value.assert($crate::__rules!($($rule)*))))?
+                    $(.filter(|_| value.assert_in_request($crate::__rules!($($rule)*))))?
             }
         }
         impl $crate::Encode for $name {

@@ -93,16 +93,16 @@ impl Unlisted<'_> {
                 (false, false) => self.with_media_type(success),
                 (false, true) => None,
             };
-            found.filter(|found| self.can_decode(*found, Mode::Tolerant))
+            found.filter(|found| self.can_decode(*found))
         };
         let success = self.types.unambiguous(substitutes().filter_map(holding))?;
-        // A valid response has the same value with and without tolerance.
-        (!self.is_valid_default()).then_some(success)
+        // An error that the client can read must not become a success.
+        (!self.is_readable_default()).then_some(success)
     }
 
-    fn is_valid_default(&self) -> bool {
+    fn is_readable_default(&self) -> bool {
         self.default.is_some_and(|default @ (candidate, _)| {
-            (self.body.is_empty() || !candidate.spec.media().is_empty()) && self.can_decode(default, Mode::Strict)
+            (self.body.is_empty() || !candidate.spec.media().is_empty()) && self.can_decode(default)
         })
     }
 
@@ -113,7 +113,7 @@ impl Unlisted<'_> {
         if self.default.is_some_and(|(default, _)| default.fit == candidate.fit) {
             return None;
         }
-        self.with_media_type(candidate).filter(|found| self.can_decode(*found, Mode::Tolerant))
+        self.with_media_type(candidate).filter(|found| self.can_decode(*found))
     }
 
     /// A JSON media type that the response does not accept names another version, so it is not replaced.
@@ -124,7 +124,7 @@ impl Unlisted<'_> {
         Some((candidate, index))
     }
 
-    fn can_decode(&self, (candidate, media): Match, mode: Mode) -> bool {
+    fn can_decode(&self, (candidate, media): Match) -> bool {
         let received = match candidate.spec.media().get(media) {
             Some(rule) => Received::whole(self.body.clone(), rule, self.head.media_type().unwrap_or(rule.media_type)),
             None => Ok(Received::Absent),
@@ -133,6 +133,7 @@ impl Unlisted<'_> {
             Side::Response => self.types.reads_success,
             Side::Problem => self.types.reads_problem,
         };
-        received.is_ok_and(|received| message(candidate, self.head, media, received).read(mode, reads).is_ok())
+        received
+            .is_ok_and(|received| message(candidate, self.head, media, received).read(Mode::Tolerant, reads).is_ok())
     }
 }

@@ -294,11 +294,12 @@ async fn of_several_successes_only_one_body_type_may_fit() {
 }
 
 #[tokio::test]
-async fn default_keeps_the_unlisted_successes_that_are_valid_for_it() {
+async fn default_keeps_the_unlisted_successes_that_it_can_hold() {
     assert_eq!(variants::<OneBody, AnyError>(201, JSON, RUN).await, "invalid, Ok");
     assert_eq!(variants::<NoBody, AnyError>(200, &[], "").await, "invalid, NoContent");
     assert_eq!(variants::<OneBody, AnyError>(201, JSON, r#"{"id":1,"error":"a"}"#).await, "Other, Other");
     assert_eq!(variants::<NoBody, AnyError>(200, JSON, TROUBLE).await, "Other, Other");
+    assert_eq!(variants::<NoBody, AnyError>(200, JSON, r#"{"error":"hot \ud83d"}"#).await, "invalid, Other");
 }
 
 #[tokio::test]

@@ -62,8 +62,10 @@ impl<'t> Value<'t> {
         let read = self.array(items.min, items.max, read)?;
         let unique = match items.unique {
             Unique::Nothing => true,
-            Unique::Items => self.is_null() || self.is_unique(),
-            Unique::By(members) => self.is_null() || self.is_unique_by(members),
+            // A tolerated `null` has no items to compare. The length spares other arrays the look at their text.
+            _ if read.is_empty() && self.is_null() => true,
+            Unique::Items => self.is_unique(),
+            Unique::By(members) => self.is_unique_by(members),
         };
         if unique { Some(read) } else { None }
     }

@@ -1,7 +1,7 @@
 //! Media types and names of operations with the interface `v3`.
 
 use super::{document, lowered_with};
-use counterpart_model::Operation;
+use counterpart_model::{Contract, Operation};
 use counterpart_openapi::Options;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -19,8 +19,12 @@ fn v3() -> Options {
 }
 
 fn operations(fragment: &str, options: &Options) -> Vec<Operation> {
+    contract(fragment, options).operations
+}
+
+fn contract(fragment: &str, options: &Options) -> Contract {
     let files = BTreeMap::from([(PathBuf::from("test.yaml"), document(fragment).into_bytes())]);
-    lowered_with(Path::new("test.yaml"), &files, options).contract.expect("a contract").operations
+    lowered_with(Path::new("test.yaml"), &files, options).contract.expect("a contract")
 }
 
 /// The media types that remain of this `content`. They are the same in the request and in the response.
@@ -87,6 +91,25 @@ fn other_content_is_kept() {
     }
     let page = format!("{{ {JSON}: {{ schema: {PET} }}, text/html: {{ schema: {{ type: object }} }} }}");
     assert_eq!(kept(&page, &v3()), [JSON, "text/html"]);
+}
+
+#[test]
+fn a_webhook_keeps_the_notations_that_its_sender_may_choose() {
+    let names = [JSON, "application/x-www-form-urlencoded"];
+    let content = with_one_schema(&names, "{ type: object, properties: { name: { type: string } } }");
+    let fragment = format!(
+        "
+paths: {{}}
+webhooks:
+  born: {{ post: {{ requestBody: {{ content: {content} }}, responses: {{ '204': {{ description: x }} }} }} }}"
+    );
+    let mut options = v3();
+    options.has_webhooks = true;
+    let webhook = contract(&fragment, &options).webhooks.operations.remove(0);
+    assert_eq!(
+        webhook.body.expect("a body").media.into_iter().map(|media| media.media_type).collect::<Vec<_>>(),
+        names
+    );
 }
 
 #[test]

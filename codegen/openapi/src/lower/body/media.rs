@@ -7,7 +7,7 @@ use super::super::parameter::kind::{is_scalar, kind};
 use super::super::schema::Hint;
 use super::{events, form, multipart, synonyms, xml};
 use counterpart_diagnostic::{Diagnostic, codes};
-use counterpart_document::load::Node;
+use counterpart_document::load::{Member, Node};
 use counterpart_model::{Content, Direction, Media, Text, Type};
 
 const MEDIA: &[&str] = &["schema", "example", "examples", "encoding", "description"];
@@ -28,16 +28,41 @@ pub(in super::super) fn lower<'a>(
     hint: &Hint,
     direction: Direction,
 ) -> Result<Vec<Media>, Reported> {
+    let mut members = listed(lowering, content, direction);
+    if lowering.options.is_v3 {
+        synonyms::remove_other_notations(lowering, &mut members);
+    }
+    lower_each(lowering, &members, hint, direction)
+}
+
+/// Like [`lower`], for the body of a webhook. Its receiver cannot ask for JSON, so it needs the other notations too.
+pub(super) fn lower_of_webhook<'a>(
+    lowering: &mut Lowering<'a>,
+    content: Node<'a>,
+    hint: &Hint,
+    direction: Direction,
+) -> Result<Vec<Media>, Reported> {
+    let members = listed(lowering, content, direction);
+    lower_each(lowering, &members, hint, direction)
+}
+
+fn listed<'a>(lowering: &mut Lowering<'a>, content: Node<'a>, direction: Direction) -> Vec<Member<'a>> {
     let mut members: Vec<_> = lowering.object(content).into_iter().flat_map(Node::members).collect();
     if lowering.options.knows_frameworks {
         synonyms::remove_those_of_asp_net(lowering, &mut members, direction);
     }
-    if lowering.options.is_v3 {
-        synonyms::remove_other_notations(lowering, &mut members);
-    }
+    members
+}
+
+fn lower_each<'a>(
+    lowering: &mut Lowering<'a>,
+    members: &[Member<'a>],
+    hint: &Hint,
+    direction: Direction,
+) -> Result<Vec<Media>, Reported> {
     let several = members.len() > 1;
     let mut media = Vec::new();
-    for member in &members {
+    for member in members {
         if member.name.starts_with("x-") && !member.name.contains('/') {
             continue;
         }

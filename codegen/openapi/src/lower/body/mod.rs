@@ -44,7 +44,8 @@ pub(super) fn lower<'a>(lowering: &mut Lowering<'a>, site: &Site<'a>) -> Result<
         lowering.missing(node, "content");
         return Err(Reported);
     };
-    let media = media::lower(lowering, content, &hint, direction)?;
+    let lower_media = if site.webhook.is_some() { media::lower_of_webhook } else { media::lower };
+    let media = lower_media(lowering, content, &hint, direction)?;
     if media.is_empty() {
         return Ok(None);
     }

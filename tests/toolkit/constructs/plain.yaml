@@ -28,6 +28,7 @@ components:
     State: { type: string, enum: [idle, busy] }
     Size:
       anyOf: [{ type: string }, { const: small, description: Fits into a day. }, { enum: [large, other, small] }]
+    Label: { anyOf: [{ type: string }, { enum: [new, hot] }], not: { const: old } }
     Draft:
       type: object
       required: [size]

@@ -80,3 +80,9 @@ fn listed_strings_are_variants_without_data() {
     assert_eq!(decode::<Size>(br#""tall""#).unwrap(), Size::OtherValue("tall".into()));
     assert!(decode::<Size>(b"7").is_err());
 }
+
+#[test]
+fn listed_strings_with_an_assertion_stay_a_union() {
+    assert!(matches!(decode(br#""rare""#), Ok(generated::types::Label::String(_))));
+    assert!(decode::<generated::types::Label>(br#""old""#).is_err());
+}

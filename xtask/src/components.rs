@@ -77,6 +77,12 @@ pub(crate) const ALL: &[Component] = &[
         needs: "a folder in which `npm install oidc-provider` has run, and Node.js",
     },
     Component {
+        name: "Gitea",
+        variable: "COUNTERPART_GITEA",
+        program: Some("gitea"),
+        needs: "conda-forge's package `gitea`, version 1.25.5, and git",
+    },
+    Component {
         name: "etcd",
         variable: "COUNTERPART_ETCD",
         program: Some("etcd"),

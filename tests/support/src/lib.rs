@@ -7,7 +7,9 @@
 //! - `collector`: receives traces over OTLP, with the feature `traces`.
 //! - [`components`]: programs and documents that are not part of this repository.
 //! - [`corpus`]: a sample of the public OpenAPI documents.
+//! - [`gitea`]: a Gitea server for a test.
 //! - `identity`: a private authority, with the feature `certificates`.
+//! - [`issuer`]: an authorization server for client credentials.
 //! - [`markdown`]: the code in Markdown files.
 //! - [`ports`]: reserves a port for a program.
 //! - [`postgres`]: a PostgreSQL server for a test.
@@ -32,8 +34,10 @@ pub mod corpus;
 pub mod dependencies;
 pub mod drift;
 pub mod examples;
+pub mod gitea;
 #[cfg(feature = "certificates")]
 pub mod identity;
+pub mod issuer;
 pub mod markdown;
 mod packaged;
 pub mod ports;

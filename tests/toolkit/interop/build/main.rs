@@ -5,10 +5,19 @@ mod progenitor;
 use counterpart_build::{Build, Interface, Sides};
 
 fn main() {
+    billing();
     fastapi();
     grpc();
     validation();
     progenitor::generate();
+}
+
+/// The second service of the example `portal`.
+fn billing() {
+    Build::new("../../../examples/portal/contracts/billing.yaml")
+        .interface(Interface::V2)
+        .sides(Sides::Server)
+        .compile();
 }
 
 /// A tolerant client from the document of `service.py`.

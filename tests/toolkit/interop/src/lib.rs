@@ -4,6 +4,8 @@
 
 // Generated code has no unit tests, and would take long to compile a second time for those of the other modules.
 #[cfg(not(test))]
+pub mod billing;
+#[cfg(not(test))]
 pub mod fastapi;
 #[cfg(not(test))]
 pub mod progenitor;

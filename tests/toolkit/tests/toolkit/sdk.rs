@@ -19,7 +19,7 @@ const USER_MANIFEST: &str = r#"[package]
 name = "pottery-user"
 edition = "2024"
 [dependencies]
-pottery = { path = "../pottery-0.3.0" }
+pottery = { path = "../pottery-0.3.0", features = ["oauth2"] }
 tokio = { version = "1", features = ["macros", "rt-multi-thread"] }
 "#;
 

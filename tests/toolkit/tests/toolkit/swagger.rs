@@ -78,7 +78,7 @@ async fn a_form_with_a_file_is_multipart() {
 async fn the_error_of_a_download_is_json() {
     let double = TestDouble::default();
     double.respond::<DownloadRequest>(404, &Message::new("No photo.".to_owned()));
-    let result = Client::new(double.clone()).download(&DownloadRequest::new()).await;
+    let result = Client::new(double.clone()).download(&DownloadRequest::default()).await;
     assert!(matches!(result, Err(CallError::Problem(DownloadError::NotFound(message))) if message.text == "No photo."));
     assert_eq!(header(&double.requests::<DownloadRequest>()[0], "accept"), "image/png, application/json");
 }
@@ -89,7 +89,7 @@ async fn media_types_of_an_operation_apply_to_shared_bodies_and_responses() {
     double.respond::<InheritsRequest>(200, &none);
     double.respond::<ReplacesRequest>(200, &none);
     double.respond::<ClearsRequest>(200, &none);
-    let (client, pet) = (Client::new(double.clone()), || Pet::Pet(PetBase::new()));
+    let (client, pet) = (Client::new(double.clone()), || Pet::Pet(PetBase::default()));
     client.inherits(&InheritsRequest::new(pet())).await.unwrap();
     client.replaces(&ReplacesRequest::new(pet())).await.unwrap();
     client.clears(&ClearsRequest::new(pet())).await.unwrap();
@@ -107,7 +107,7 @@ async fn a_discriminator_names_the_schema_and_nullable_properties_are_null() {
     let double = TestDouble::default();
     double.respond::<ReplacesRequest>(200, &Vec::<Pet>::new());
     let client = Client::new(double.clone());
-    for pet in [Pet::Dog(Dog::new(None, None)), Pet::Cat(Cat::new("Ada".to_owned())), Pet::Pet(PetBase::new())] {
+    for pet in [Pet::Dog(Dog::new(None, None)), Pet::Cat(Cat::new("Ada".to_owned())), Pet::Pet(PetBase::default())] {
         client.replaces(&ReplacesRequest::new(pet)).await.unwrap();
     }
     let sent = double.requests::<ReplacesRequest>();

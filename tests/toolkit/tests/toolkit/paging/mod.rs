@@ -73,14 +73,14 @@ async fn a_cursor_replaces_that_of_the_request_and_passes_empty_pages() {
 async fn a_cycle_of_cursors_is_an_error() {
     let [a, b] = [r#"{"data":[{"id":1}],"meta":{"next":"a"}}"#, r#"{"data":[{"id":2}],"meta":{"next":"b"}}"#].map(ok);
     let (client, script) = serve(&[a, b, a, b]).await;
-    assert_eq!(stop(client.by_cursor_pager(&ByCursorRequest::new())).await, (3, PageErrorKind::Repeated));
+    assert_eq!(stop(client.by_cursor_pager(&ByCursorRequest::default())).await, (3, PageErrorKind::Repeated));
     assert_eq!(script.requests().len(), 3);
 }
 
 #[tokio::test]
 async fn more_items_without_a_cursor_are_an_error() {
     let (client, _) = serve(&[ok(r#"{"data":[{"id":1}],"done":false}"#)]).await;
-    assert_eq!(stop(client.by_cursor_pager(&ByCursorRequest::new())).await, (1, PageErrorKind::NoPosition));
+    assert_eq!(stop(client.by_cursor_pager(&ByCursorRequest::default())).await, (1, PageErrorKind::NoPosition));
 }
 
 #[tokio::test]
@@ -88,7 +88,7 @@ async fn pages_have_their_responses_and_a_failed_call_has_its_problem() {
     let first =
         Prepared { link: "</about>; rel=help", ..ok(r#"{"data":[{"id":1}],"meta":{"next":"a"},"done":false}"#) };
     let (client, script) = serve(&[first, Prepared { status: 410, ..ok("") }]).await;
-    let pager = client.by_cursor_pager(&ByCursorRequest::new());
+    let pager = client.by_cursor_pager(&ByCursorRequest::default());
     let mut pages = pager.with_each_call(|call| call.with_header("x-tenant", "acme")).pages();
 
     let page = pages.next().await.unwrap().unwrap();
@@ -123,7 +123,7 @@ async fn a_cursor_in_the_body_keeps_its_json_and_the_other_properties() {
 async fn the_last_item_selects_the_next_page() {
     let first = ok(r#"{"data":[{"kind":"cat","id":1},{"kind":"dog","id":2}],"has_more":true}"#);
     let (client, script) = serve(&[first, ok(r#"{"data":[{"kind":"cat","id":3}],"has_more":false}"#)]).await;
-    assert_eq!(client.by_last_item_pager(&ByLastItemRequest::new()).collect_all().await.unwrap().len(), 3);
+    assert_eq!(client.by_last_item_pager(&ByLastItemRequest::default()).collect_all().await.unwrap().len(), 3);
     assert_eq!(script.requests(), ["/v1/last", "/v1/last?starting_after=2"]);
 
     for (second, expected) in [
@@ -132,7 +132,7 @@ async fn the_last_item_selects_the_next_page() {
         (ok(r#"{"data":[],"has_more":true}"#), (2, PageErrorKind::NoPosition)),
     ] {
         let (client, _) = serve(&[first, second]).await;
-        assert_eq!(stop(client.by_last_item_pager(&ByLastItemRequest::new())).await, expected);
+        assert_eq!(stop(client.by_last_item_pager(&ByLastItemRequest::default())).await, expected);
     }
 }
 
@@ -151,14 +151,14 @@ async fn numbered_pages_end_with_an_empty_one_and_not_with_a_short_one() {
 #[tokio::test]
 async fn a_server_that_ignores_the_number_is_noticed_before_an_item_is_repeated() {
     let (client, script) = serve(&[ok(r#"[{"id":1,"seen":1},{"id":2}]"#), ok(r#"[{"id":2},{"id":1,"seen":2}]"#)]).await;
-    assert_eq!(stop(client.by_number_pager(&ByNumberRequest::new())).await, (2, PageErrorKind::Repeated));
+    assert_eq!(stop(client.by_number_pager(&ByNumberRequest::default())).await, (2, PageErrorKind::Repeated));
     assert_eq!(script.requests(), ["/v1/number", "/v1/number?page=2"]);
 }
 
 #[tokio::test]
 async fn a_documented_redirect_is_not_the_end_of_the_list() {
     let (client, _) = serve(&[Prepared { status: 301, ..ok("{}") }]).await;
-    let error = client.by_number_pager(&ByNumberRequest::new()).collect_all().await.unwrap_err();
+    let error = client.by_number_pager(&ByNumberRequest::default()).collect_all().await.unwrap_err();
     assert_eq!(
         error.to_string(),
         "the pages of `GET /number` cannot be followed: the response 301 Moved Permanently has no array of items"
@@ -169,7 +169,7 @@ async fn a_documented_redirect_is_not_the_end_of_the_list() {
 async fn a_count_of_pages_leads_past_empty_ones() {
     let bodies = [r#"{"pages":3,"result":{"rows":["a"]}}"#, r#"{"pages":3}"#, r#"{"pages":3,"result":{"rows":["b"]}}"#];
     let (client, script) = serve(&bodies.map(ok)).await;
-    let pages = client.by_page_count_pager(&ByPageCountRequest::new()).pages().collect_all().await.unwrap();
+    let pages = client.by_page_count_pager(&ByPageCountRequest::default()).pages().collect_all().await.unwrap();
     assert_eq!(pages.iter().map(|page| page.items().concat()).collect::<Vec<_>>(), ["a", "", "b"]);
     assert_eq!(script.requests(), ["/v1/count", "/v1/count?index=1", "/v1/count?index=2"]);
 }
@@ -204,7 +204,7 @@ async fn a_list_continues_while_the_most_direct_statement_says_so() {
 async fn a_count_of_pages_that_is_too_low_does_not_end_the_list() {
     let bodies = [r#"{"pages":0,"result":{"rows":["a"]}}"#, r#"{"pages":0,"result":{"rows":["b"]}}"#, r#"{"pages":0}"#];
     let (client, _) = serve(&bodies.map(ok)).await;
-    assert_eq!(client.by_page_count_pager(&ByPageCountRequest::new()).collect_all().await.unwrap(), ["a", "b"]);
+    assert_eq!(client.by_page_count_pager(&ByPageCountRequest::default()).collect_all().await.unwrap(), ["a", "b"]);
 }
 
 #[tokio::test]
@@ -230,7 +230,7 @@ async fn a_link_to_another_server_is_not_requested() {
     let link = format!("<{}/v1/link?page=2>; rel=next", other.origin).leak();
     let (client, script) = serve(&[Prepared { link, ..ok(r#"[{"id":1}]"#) }]).await;
     let client = client.with_key("secret");
-    assert_eq!(stop(client.by_link_pager(&ByLinkRequest::new())).await, (1, PageErrorKind::ForeignUrl));
+    assert_eq!(stop(client.by_link_pager(&ByLinkRequest::default())).await, (1, PageErrorKind::ForeignUrl));
     assert_eq!((script.requests().len(), other.requests().len()), (1, 0));
 }
 
@@ -249,13 +249,14 @@ async fn urls_in_the_body_are_followed_until_one_repeats() {
 async fn items_have_the_tolerance_and_the_types_of_the_client() {
     let beyond = ok(r#"[{"id":101}]"#);
     let (client, script) = serve(&[beyond, beyond, ok(r#"{"prices":[0.10000000000000000001],"total":1}"#)]).await;
-    assert!(matches!(client.by_link_pager(&ByLinkRequest::new()).collect_all().await, Err(PagingError::Call(_))));
+    assert!(matches!(client.by_link_pager(&ByLinkRequest::default()).collect_all().await, Err(PagingError::Call(_))));
 
     let client = tolerant::client::Client::new(script.transport());
     // A task needs a pager that can move between threads.
     let task = tokio::spawn(async move {
-        let pets = client.by_link_pager(&tolerant::operations::ByLinkRequest::new()).collect_all().await.unwrap();
-        let prices = client.by_offset_pager(&tolerant::operations::ByOffsetRequest::new()).collect_all().await.unwrap();
+        let pets = client.by_link_pager(&tolerant::operations::ByLinkRequest::default()).collect_all().await.unwrap();
+        let prices =
+            client.by_offset_pager(&tolerant::operations::ByOffsetRequest::default()).collect_all().await.unwrap();
         (pets[0].id, prices[0].to_string())
     });
     assert_eq!(task.await.unwrap(), (101, "0.10000000000000000001".to_owned()));

@@ -43,8 +43,8 @@ impl Numbers for Counter {
 async fn null_ends_the_list() {
     let keys = CursorKeys::parse(&CursorKeys::generate("test").unwrap()).unwrap();
     let client = Client::new(Router { numbers: Counter, cursors: keys }.into_service());
-    let mut optional = client.list_optional_pages(ListOptionalRequest::new());
-    let mut required = client.list_required_pages(ListRequiredRequest::new());
+    let mut optional = client.list_optional_pages(ListOptionalRequest::default());
+    let mut required = client.list_required_pages(ListRequiredRequest::default());
     for expected in [Some(0), Some(1), Some(2), None] {
         assert_eq!(optional.next().await.transpose().unwrap(), expected);
         assert_eq!(required.next().await.transpose().unwrap(), expected);

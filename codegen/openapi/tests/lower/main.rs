@@ -18,6 +18,7 @@ mod print;
 mod problems;
 mod responses;
 mod security;
+mod subtypes;
 mod xml;
 
 use counterpart_diagnostic::{Diagnostics, Severity, Sources};

@@ -65,12 +65,6 @@ impl<'w> Plan<'w> {
             discriminator.push_object("mapping", origin, self.mapping(node, property));
             schema.set("discriminator", origin, Value::Object(discriminator));
         }
-        // Outside the root document, lowering takes a subtype that adds nothing for an alias of its base.
-        let is_subtype = || all_of(node).any(|part| self.references.follow(part).get("discriminator").is_some());
-        if node.source() != self.root.source() && self.inheritance.names.contains_key(&node.identity()) && is_subtype()
-        {
-            schema.push("properties", node, Value::Object(Object::default()));
-        }
         convert_nullable(node, &mut schema);
         schema
     }

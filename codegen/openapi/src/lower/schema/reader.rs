@@ -40,7 +40,7 @@ pub(super) struct SchemaReader<'a> {
     /// Unions that are being checked for `null`, to detect cycles.
     pub(super) checking_null: Vec<Identity>,
     pub(super) subtypes: Option<Rc<Subtypes<'a>>>,
-    /// The schemas that a union lists, by its array.
+    /// The schemas that a union or a `mapping` lists, by the array of the union or by the discriminator.
     pub(super) listed: HashMap<Identity, HashSet<Identity>>,
     /// Remaining number of schemas to check for samples.
     pub(super) checks_left: usize,

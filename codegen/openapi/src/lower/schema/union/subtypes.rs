@@ -125,7 +125,14 @@ impl<'a> SchemaReader<'a> {
 
     /// Returns `true` if `node` extends `base`, and `base` has a discriminator or lists `node` in a union.
     pub(in crate::lower::schema) fn is_subtype(&mut self, node: Node<'a>, base: Node<'a>) -> bool {
-        if node.get("allOf").is_some() && self.facts(base).unions.iter().any(|union| self.lists(union, node)) {
+        if node.get("allOf").is_none() {
+            return false;
+        }
+        let facts = self.facts(base);
+        let discriminator = facts.base.and_then(|holder| holder.get("discriminator"));
+        if facts.unions.iter().any(|union| self.lists(union, node))
+            || discriminator.is_some_and(|discriminator| self.maps(discriminator, node))
+        {
             return true;
         }
         base.get("discriminator").is_some()
@@ -134,11 +141,28 @@ impl<'a> SchemaReader<'a> {
             && self.subtypes().of.get(&base.identity()).is_some_and(|subtypes| subtypes.contains(&node))
     }
 
+    /// Returns `true` if the `mapping` of a discriminator names a schema, or one that only refers to it.
+    fn maps(&mut self, discriminator: Node<'a>, schema: Node<'a>) -> bool {
+        if !self.listed.contains_key(&discriminator.identity()) {
+            let mut mapped = HashSet::new();
+            for (_, _, target) in self.mapping(discriminator) {
+                let mut next = Some(target);
+                while let Some(node) = next.filter(|node| mapped.insert(node.identity())) {
+                    next = self.pointed(node).map(|pointed| pointed.target);
+                }
+            }
+            self.listed.insert(discriminator.identity(), mapped);
+        }
+        self.listed.get(&discriminator.identity()).is_some_and(|mapped| mapped.contains(&schema.identity()))
+    }
+
     /// The schemas that extend a base, with their discriminator values. Those in `mapping` come first. Others use their
     /// name as value.
     fn subtypes_with_tags(&mut self, node: Node<'a>, discriminator: Node<'a>) -> Vec<(Node<'a>, Vec<String>)> {
         let mut subtypes: Vec<(Node<'a>, Vec<String>)> = Vec::new();
         for (value, _, target) in self.mapping(discriminator) {
+            // A component that is only a reference to the base would be a variant that contains the whole enum.
+            let target = if self.facts(target).base == Some(node) { node } else { target };
             match subtypes.iter_mut().find(|(subtype, _)| *subtype == target) {
                 Some((_, values)) => values.push(value.to_owned()),
                 None => subtypes.push((target, vec![value.to_owned()])),

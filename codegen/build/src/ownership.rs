@@ -51,8 +51,11 @@ pub(crate) fn is_generated_module(root: &Path, path: &Path) -> bool {
     let module = if path.ends_with("mod.rs") { path.with_file_name("") } else { path.with_extension("") };
     let (Some(above), Some(name)) = (module.parent(), module.file_name()) else { return false };
     let declaration = format!("mod {};", name.display());
-    let declares =
-        |text: String| text.lines().any(|line| line.replace("r#", "").trim_start_matches("pub ") == declaration);
+    let declares = |text: String| {
+        // The root of an SDK, which includes the README, also declares the module of the crate's owner.
+        let is_handwritten = name == "extra" && text.contains("include_str!(\"../README.md\")");
+        !is_handwritten && text.lines().any(|line| line.replace("r#", "").trim_start_matches("pub ") == declaration)
+    };
     let parents = [above.with_added_extension("rs"), above.join("mod.rs"), above.join("lib.rs")];
     let mut parents = parents.iter().filter(|parent| *parent != path);
     parents.any(|parent| generated_text(parent).is_some_and(declares) && is_generated_module(root, parent))

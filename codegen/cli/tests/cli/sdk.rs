@@ -90,6 +90,16 @@ fn the_owner_keeps_the_handwritten_module_and_can_take_the_readme_over() {
 }
 
 #[test]
+fn a_handwritten_module_that_began_as_a_copy_of_a_generated_file_is_kept() {
+    let folder = project("sdk-copy", "document = '../openapi.yaml'");
+    run(&folder, "generate -o pets --sdk", 0);
+    let copy = read(&folder, "src/client.rs");
+    fs::write(folder.join("pets/src/extra.rs"), &copy).unwrap();
+    run(&folder, "generate -o pets", 0);
+    assert_eq!(read(&folder, "src/extra.rs"), copy);
+}
+
+#[test]
 fn metadata_alone_does_not_make_a_crate_publishable() {
     let package = "[package]\nversion.workspace = true\ndescription = \"a \\\"b\\\"\\n\\n[dependencies]\\n\"";
     let folder = project("sdk-metadata", &format!("document = '../openapi.yaml'\n{GIT}\n{package}"));

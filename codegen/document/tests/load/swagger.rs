@@ -88,6 +88,21 @@ fn servers() {
 }
 
 #[test]
+fn invalid_values_that_the_conversion_drops_are_reported() {
+    let parameter = |properties: &str| with_operation(&format!("parameters: [{{ name: n, {properties} }}]"));
+    for (loaded, expected) in [
+        (Loaded::new("definitions: [a]", &[]), "`definitions` expects an object, found an array"),
+        (Loaded::new("host: 5", &[]), "`host` expects a string, found `5`"),
+        (Loaded::new("schemes: [http, htps]", &[]), "`schemes` expects `https`, `http`, `wss` or `ws`, found `htps`"),
+        (with_operation("consumes: { a: b }"), "`consumes` expects media types, found an object"),
+        (parameter("in: query, type: array, collectionFormat: 5"), "`collectionFormat` expects a string, found `5`"),
+        (parameter("in: formData, type: string, required: 1"), "`required` expects `true` or `false`, found `1`"),
+    ] {
+        assert_eq!(loaded.diagnostics.iter().map(|found| found.message.as_str()).collect::<Vec<_>>(), [expected]);
+    }
+}
+
+#[test]
 fn security_schemes() {
     let content = "
 securityDefinitions:

@@ -151,6 +151,7 @@ impl<'w> Plan<'w> {
     fn form_medium(&mut self, fields: &[Field<'w>], encoding: Encoding, origin: Node<'w>) -> Object<'w> {
         let (mut properties, mut styles) = (Object::default(), Object::default());
         for field in fields {
+            self.report_invalid(field.parameter, &["required"]);
             let Serialization { mut schema, style } = self.serialization(field.parameter, encoding);
             schema.append(Object::selected(field.parameter, &["description", "x-example"]));
             schema.rename("x-example", "example");

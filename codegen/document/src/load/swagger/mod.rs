@@ -6,9 +6,10 @@
 //! 3. `write` copies each file with these replacements, and points the references at the new places of their targets.
 //!
 //! Values keep their positions, and a new value has the position of the one from which it was derived. Invalid values are
-//! copied unchanged, so that lowering reports them.
+//! copied unchanged, so that lowering reports them. `invalid` reports those that have no place in the copy.
 
 mod body;
+mod invalid;
 mod operation;
 mod parameter;
 mod plan;

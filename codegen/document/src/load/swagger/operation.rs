@@ -22,6 +22,7 @@ impl<'w> Plan<'w> {
     pub(super) fn operation(&mut self, node: Node<'w>, path_item: Node<'w>) -> Object<'w> {
         self.visit(values(node, "responses").filter(|response| !is_extension(*response)), Role::Response);
         self.report_own_schemes(node);
+        self.report_invalid(node, &["consumes", "produces", "schemes"]);
         let mut operation = self.without_body_parameters(node);
         operation.remove(&["consumes", "produces", "schemes"]);
         operation.append(self.request_body(node, path_item));

@@ -94,6 +94,7 @@ impl<'w> Plan<'w> {
         if !text(described, "type").map_or(items.is_some(), |name| name == "array") {
             return Serialization { schema, style: Object::default() };
         }
+        self.report_invalid(node, &["collectionFormat"]);
         let format = if self.has_files(node) { "multi" } else { text(node, "collectionFormat").unwrap_or("csv") };
         let origin = node.get("collectionFormat").or_else(|| node.get("type")).unwrap_or(node);
         let Some(style) = style(format, encoding, origin) else {

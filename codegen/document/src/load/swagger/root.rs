@@ -15,9 +15,14 @@ const SECTIONS: [(&str, &str); 5] = [
     ("securityDefinitions", "securitySchemes"),
 ];
 
+/// `https` comes first, since tools use the first server.
+pub(super) const SCHEMES: [&str; 4] = ["https", "http", "wss", "ws"];
+
 impl<'w> Plan<'w> {
     pub(super) fn root_document(&mut self) -> Object<'w> {
         let root = self.root;
+        self.report_invalid(root, &["schemes", "host", "basePath", "consumes", "produces"]);
+        self.report_invalid(root, &["definitions", "parameters", "responses", "securityDefinitions"]);
         self.visit(values(root, "definitions"), Role::Schema);
         self.visit(values(root, "parameters"), Role::Parameter);
         self.visit(values(root, "responses"), Role::Response);
@@ -95,11 +100,11 @@ impl<'w> Plan<'w> {
     }
 }
 
-/// The `schemes` of a document or an operation. `https` comes first, since tools use the first server.
+/// The `schemes` of a document or an operation.
 pub(super) fn schemes(holder: Node<'_>) -> Vec<&'static str> {
     let Some(list) = holder.get("schemes") else { return Vec::new() };
     let is_listed = |scheme: &&str| texts(list).any(|listed| listed.eq_ignore_ascii_case(scheme));
-    ["https", "http", "wss", "ws"].into_iter().filter(is_listed).collect()
+    SCHEMES.into_iter().filter(is_listed).collect()
 }
 
 pub(super) fn security_scheme(node: Node<'_>) -> Object<'_> {

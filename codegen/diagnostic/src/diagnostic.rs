@@ -196,8 +196,12 @@ impl Diagnostics {
     }
 
     /// Sorts by the primary position, then by code. Diagnostics without a position come first.
+    ///
+    /// Of equal neighbours, one is kept. Copies of a schema share their position, such as those for the media types of a
+    /// Swagger document.
     pub fn sort(&mut self) {
         self.all.sort_by_key(|diagnostic| (diagnostic.labels.first().map(|label| label.span), diagnostic.code.id));
+        self.all.dedup();
     }
 }
 

@@ -4,8 +4,25 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+
+use counterpart_test_support::programs::Program;
 
 use crate::command::{counterpart, folder, text};
+
+const PETS: &str = "swagger: '2.0'
+info: { title: Pets, version: 1.0.0 }
+basePath: /v1
+produces: [application/json]
+paths:
+  /pets:
+    get:
+      operationId: listPets
+      parameters: [{ name: ids, in: query, type: array, items: { type: integer } }]
+      responses:
+        200: { description: Names., schema: { type: array, items: { type: string } } }
+        400: { description: Invalid. }
+";
 
 fn with_document(name: &str, document: &str) -> PathBuf {
     let folder = folder(name);
@@ -32,6 +49,40 @@ fn a_document_equals_its_conversion_and_is_published_unchanged() {
     run(&folder, "publish swagger.yaml");
     assert_eq!(fs::read_to_string(folder.join("published/swagger/1.0.0.yaml")).unwrap(), document);
     run(&folder, "check swagger.yaml");
+}
+
+#[test]
+fn a_document_is_mocked_and_its_mock_conforms() {
+    let folder = with_document("swagger-mock", PETS);
+    let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+    command.args(["mock", "--listen=0"]).arg(folder.join("swagger.yaml"));
+    let mut mock = Program::start(command.stdout(Stdio::piped()).stderr(Stdio::null()));
+    let report = run(&folder, &format!("conform http://{}/v1 swagger.yaml", mock.read_address().unwrap()));
+    assert!(report.contains("reached 1 of 1 operations, 2 of 2 statuses"), "{report}");
+}
+
+#[test]
+fn a_new_service_keeps_the_original_document() {
+    let folder = with_document("swagger-new", PETS);
+    run(&folder, "new pets --from swagger.yaml");
+    let read = |path: &str| fs::read_to_string(folder.join("pets").join(path)).unwrap();
+    assert_eq!(read("contract/swagger.yaml"), PETS);
+    assert!(read("src/handlers.rs").contains("async fn list_pets("));
+}
+
+#[test]
+fn a_schema_for_several_media_types_is_reported_once() {
+    let document = "swagger: '2.0'
+info: { title: Notes, version: 1.0.0 }
+consumes: [application/json, text/json]
+paths:
+  /notes:
+    post:
+      parameters: [{ name: note, in: body, schema: { type: text } }]
+      responses: { 204: { description: Done. } }
+";
+    let printed = run(&with_document("swagger-copies", document), "check swagger.yaml");
+    assert_eq!(printed.matches("unknown type `text`").count(), 1, "{printed}");
 }
 
 #[test]

@@ -22,7 +22,9 @@ fn advice(kind: &ErrorKind) -> Option<&'static str> {
         ErrorKind::TabNotAllowed | ErrorKind::TabInBlockIndentation | ErrorKind::TabInIndentation => {
             "indent with spaces; YAML does not allow tabs here"
         }
-        ErrorKind::MappingValueNotAllowed | ErrorKind::InvalidColonPlacement => "quote values that contain `: `",
+        ErrorKind::MappingValueNotAllowed | ErrorKind::InvalidColonPlacement => {
+            "quote values that contain `: `, and write an ordinary space after the colon of each name"
+        }
         ErrorKind::UnclosedQuotedScalar => "close the quotes",
         ErrorKind::UnclosedFlowCollection { .. }
         | ErrorKind::UnexpectedEofFlowSequence

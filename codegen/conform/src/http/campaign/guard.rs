@@ -6,6 +6,7 @@ use counterpart_model::{Format, Method, Operation, Place, Type};
 use serde_json::Value;
 
 use super::exchange::{Edit, Probe};
+use super::life_cycle::READ_BY_ID;
 use super::{Calls, Campaign};
 use crate::http::draft::Draft;
 use crate::http::names::{is_destructive, is_id, is_removal, is_update, stem};
@@ -179,7 +180,9 @@ impl<'c> Campaign<'c> {
     fn is_vacant(&mut self, address: &Address) -> Option<bool> {
         let reader = self.find(Method::Get, &address.template)?;
         let is_reliable = self.subjects[reader].is_established();
-        let Some(exchange) = self.read(address) else { return Some(false) };
+        // An invalid id is looked up too, since a faulty server may accept it.
+        let probe = self.draft_for(reader, address).map(|draft| Probe::valid(draft, READ_BY_ID));
+        let Some(exchange) = probe.and_then(|probe| self.send(reader, &probe)) else { return Some(false) };
         Some(exchange.is_absent() || (is_reliable && exchange.is_refused))
     }
 

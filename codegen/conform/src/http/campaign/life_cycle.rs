@@ -16,10 +16,12 @@ use crate::http::wire::typed;
 /// The time that a server gets to show a change, since it may read from a replica.
 const SETTLING: Duration = Duration::from_millis(250);
 
+pub(super) const READ_BY_ID: &str = "a resource is read by its id";
+
 impl<'c> Campaign<'c> {
     /// Reads a resource, if the document has an operation for that.
     pub(super) fn read(&mut self, address: &Address) -> Option<Exchange> {
-        self.call(self.find(Method::Get, &address.template)?, address, "a resource is read by its id")
+        self.call(self.find(Method::Get, &address.template)?, address, READ_BY_ID)
     }
 
     fn call(&mut self, at: usize, address: &Address, description: &str) -> Option<Exchange> {

@@ -1,4 +1,4 @@
 swagger: '2.0'
 info: { title: Things, version: 1.0.0 }
 host: example.com
-paths: {}
+paths: { /a: { get: { responses: { '204': { description: Done. } } } } }

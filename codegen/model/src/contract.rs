@@ -61,14 +61,18 @@ impl Server {
     }
 
     /// The path of the [default URL](Self::default_url): `/v1` for `https://example.com/v1/`, and `None` for the root.
+    ///
+    /// Many documents leave out the scheme, as in `api.example/v1`, so a first segment that looks like a host is not a
+    /// part of the path.
     pub fn base_path(&self) -> Option<String> {
         let url = self.default_url();
-        let path = match url.split_once("//") {
-            Some((_, rest)) => rest.split_once('/')?.1,
-            None => url.trim_start_matches('.'),
-        };
-        let path = path.split(['?', '#']).next()?.trim_matches('/');
-        (!path.is_empty()).then(|| format!("/{path}"))
+        let url = url.trim().split(['?', '#']).next()?;
+        let after_scheme = url.split_once("://").map(|(_, rest)| rest).or(url.strip_prefix("//"));
+        let mut segments = after_scheme.unwrap_or(url).split('/').peekable();
+        segments.next_if(|first| after_scheme.is_some() || first.contains(['.', ':', '{']) || *first == "localhost");
+        let segments = segments.filter(|segment| !matches!(*segment, "" | "." | ".."));
+        let path: String = segments.flat_map(|segment| ["/", segment]).collect();
+        (!path.is_empty()).then_some(path)
     }
 }
 

@@ -1,23 +1,16 @@
 //! The path below which a new service has its operations.
 
-use counterpart_model::Contract;
+use counterpart_model::{Contract, Server};
 
 /// The path of the first URL in `servers`, such as `/api/v1`; `None` for the root.
 ///
 /// It can be written into a string literal, and axum takes no part of it for a parameter.
 pub(super) fn base_path(contract: &Contract) -> Option<String> {
-    path_of(&contract.servers.first()?.default_url())
+    path_of(contract.servers.first()?)
 }
 
-fn path_of(url: &str) -> Option<String> {
-    let url = url.trim().split(['?', '#']).next()?;
-    let after_scheme = url.split_once("://").map(|(_, rest)| rest).or(url.strip_prefix("//"));
-    let mut segments = after_scheme.unwrap_or(url).split('/').peekable();
-    // Many documents leave out the scheme: `api.example/v1`.
-    segments.next_if(|first| after_scheme.is_some() || first.contains(['.', ':', '{']) || *first == "localhost");
-    let segments = segments.filter(|segment| !matches!(*segment, "" | "." | ".."));
-    let path: String = segments.flat_map(|segment| ["/".to_owned(), encoded(segment)]).collect();
-    (!path.is_empty()).then_some(path)
+fn path_of(server: &Server) -> Option<String> {
+    Some(server.base_path()?.split('/').map(encoded).collect::<Vec<_>>().join("/"))
 }
 
 fn encoded(segment: &str) -> String {
@@ -31,6 +24,8 @@ fn encoded(segment: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use counterpart_model::{Docs, Server};
+
     use super::path_of;
 
     #[test]
@@ -49,7 +44,8 @@ mod tests {
             ("api.example/", ""),
             ("/", ""),
         ] {
-            assert_eq!(path_of(url).unwrap_or_default(), path, "{url}");
+            let server = Server { url: url.to_owned(), variables: Vec::new(), docs: Docs::default() };
+            assert_eq!(path_of(&server).unwrap_or_default(), path, "{url}");
         }
     }
 }

@@ -183,6 +183,8 @@ fn the_path_in_servers_is_used_if_the_server_has_it() {
     assert_eq!(record(&document, all(), below).complaints, "");
     let at_root = |request: &Received| if request.target == "/ping" { accept(request) } else { Reply::empty(404) };
     assert_eq!(record(&document, all(), at_root).complaints, "");
+    let without_scheme = format!("servers: [{{ url: api.example/v1 }}]\n{PING}");
+    assert_eq!(record(&without_scheme, all(), below).complaints, "");
 }
 
 #[test]

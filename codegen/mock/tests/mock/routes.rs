@@ -29,6 +29,13 @@ async fn paths_work_with_and_without_the_prefix_of_servers() {
 }
 
 #[tokio::test]
+async fn a_host_without_a_scheme_is_not_a_part_of_the_prefix() {
+    let mock = mock(&format!("servers: [{{ url: api.example/v1 }}]\npaths: {{ /pets: {{ get: {{ {DONE} }} }} }}"));
+    assert_eq!(send(&mock, "GET /v1/pets").await.status, 204);
+    assert_eq!(send(&mock, "GET /api.example/v1/pets").await.status, 404);
+}
+
+#[tokio::test]
 async fn the_viewer_sends_its_requests_to_the_mock() {
     let servers = "servers: [{ url: 'https://api.example.com' }]";
     let id = "parameters: [{ name: id, in: path, required: true, schema: { type: string } }]";

@@ -130,7 +130,11 @@ impl Limits {
             }
             Type::Number(number) => {
                 number.minimum.iter().chain(&number.maximum).for_each(|bound| self.number(bound.value));
-                number.multiple_of.iter().flat_map(|factor| factor.parse()).for_each(|factor| self.number(factor));
+                for factor in number.multiple_of.iter().flat_map(|factor| factor.parse::<f64>()) {
+                    self.number(factor);
+                    // The other candidates, such as 0.25, can all be multiples of a small factor.
+                    self.fractions.push(factor / 2.0);
+                }
             }
             Type::Text(text) => self.size([text.min_length, text.max_length]),
             Type::Array(array) => self.size([array.min_items, array.max_items]),

@@ -60,6 +60,7 @@ fn each_keyword_gets_the_smallest_example() {
         ("{ type: integer, minimum: 1, multipleOf: <2|4> }", "2"),
         ("{ type: number, minimum: 100000000.1, multipleOf: <0.1|0.2> }", "100000000.1"),
         ("{ type: number, minimum: 100000000.1, maximum: 100000000.1<|, multipleOf: 0.1> }", ""),
+        ("{ type: number<|, multipleOf: 0.01> }", "0.005"),
         ("{ type: number, <maximum|exclusiveMaximum>: 1.5 }", "1.5"),
         ("{ type: <number|integer>, minimum: 0, maximum: 9 }", "0.5"),
         ("{ type: <[string, 'null']|string> }", "null"),

@@ -1,6 +1,6 @@
 //! `counterpart conform`: compares a running server with an OpenAPI document.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use clap::Args;
@@ -103,6 +103,9 @@ fn is_declared(contract: &Contract, name: &str) -> bool {
 
 pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     let headers = pairs(&arguments.header, ':', "`--header` needs a name, a colon and a value: `X-Api-Key: 123`")?;
+    if Path::new(&arguments.url).is_file() && !arguments.document.exists() {
+        return Err("the URL of the server comes first: `counterpart conform URL DOCUMENT`".to_owned());
+    }
     let language = Build::new(&arguments.document).language()?;
     if language != Language::OpenApi {
         return Err(format!("`conform` needs an OpenAPI document, and does not support {language}"));

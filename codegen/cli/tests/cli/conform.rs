@@ -66,6 +66,20 @@ fn a_missing_server_has_exit_code_2() {
 }
 
 #[test]
+fn a_misplaced_or_incomplete_url_is_explained() {
+    let (url, _connection) = closed_port();
+    let document = "templates/service/openapi.yaml";
+    for (first, second, expected) in [
+        (document, url.as_str(), "the URL of the server comes first"),
+        (url.trim_start_matches("http://"), document, "must begin with http://"),
+    ] {
+        let output = conform(first, Path::new(second));
+        assert_eq!(output.status.code(), Some(2));
+        assert!(String::from_utf8_lossy(&output.stderr).contains(expected), "{output:?}");
+    }
+}
+
+#[test]
 fn an_unknown_operation_cannot_be_overwritten() {
     let (url, _connection) = closed_port();
     let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));

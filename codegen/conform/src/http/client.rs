@@ -104,6 +104,9 @@ impl Client {
     /// waits for each response up to the timeout.
     pub fn new(url: &str, headers: Vec<(String, String)>, timeout: Duration) -> Result<Self, String> {
         // The messages omit the URL, which may contain a key or a password.
+        if !url.contains(":/") {
+            return Err("the URL must begin with http:// or https://, as in http://localhost:8080".to_owned());
+        }
         let base = Url::parse(url).map_err(|error| {
             format!("the address of the server is not a URL such as http://localhost:8080: {error}")
         })?;

@@ -2,7 +2,7 @@
 
 use std::error::Error;
 
-use counterpart::client::{OAuth2, Repetition, ReqwestTransport};
+use counterpart::client::{ClientOptions, OAuth2, Repetition, ReqwestTransport};
 use counterpart::server::serve;
 use team_portal::api::server::Router;
 use team_portal::{App, billing, gitea};
@@ -12,13 +12,13 @@ async fn main() -> Result<(), Box<dyn Error>> {
     tracing_subscriber::fmt().with_writer(std::io::stderr).init();
 
     let gitea = gitea::client::Client::new(ReqwestTransport::new(variable("GITEA_URL")? + "/api/v1"))
-        .with_options(Repetition::default().into())
+        .with_options(ClientOptions::default().with_repetition(Repetition::default()))
         .with_authorization_header_token(format!("token {}", variable("GITEA_TOKEN")?));
 
     let login = OAuth2::client_credentials(variable("CLIENT_ID")?, variable("CLIENT_SECRET")?)
         .with_token_url(variable("TOKEN_URL")?);
     let billing = billing::client::Client::new(ReqwestTransport::new(variable("BILLING_URL")?))
-        .with_options(Repetition::default().into())
+        .with_options(ClientOptions::default().with_repetition(Repetition::default()))
         .with_login(login);
 
     let address = std::env::args().nth(1).unwrap_or_else(|| "127.0.0.1:8080".to_owned());

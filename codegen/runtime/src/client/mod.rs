@@ -127,7 +127,7 @@ impl Client {
     pub fn tolerant(self) -> Self {
         self.change(|inner| inner.generated_mode = Mode::Tolerant)
     }
-    /// Replaces the default options.
+    /// Replaces all options, also those of an earlier call of this method.
     #[must_use]
     pub fn with_options(self, options: ClientOptions) -> Self {
         self.change(|inner| inner.set_options(options))

@@ -55,10 +55,11 @@ impl Default for ClientOptions {
     }
 }
 
-/// Creates the default options with this repetition.
-impl From<Repetition> for ClientOptions {
-    fn from(repetition: Repetition) -> Self {
-        Self { repetition: Some(repetition), ..Self::default() }
+impl ClientOptions {
+    /// Repeats calls after temporary failures.
+    #[must_use]
+    pub fn with_repetition(self, repetition: Repetition) -> Self {
+        Self { repetition: Some(repetition), ..self }
     }
 }
 

@@ -23,10 +23,8 @@ pub(super) const TEMPORARY_STATUSES: &[u16] = &[408, 429, 502, 503, 504];
 /// use counterpart::client::{Client, ClientOptions, Repetition, TestDouble};
 ///
 /// # let transport = TestDouble::default();
-/// let client = Client::new(transport).with_options(Repetition::default().into());
-///
-/// let mut options = ClientOptions::default();
-/// options.repetition = Some(Repetition::default().attempts(5).deadline(Duration::from_secs(20)));
+/// let repetition = Repetition::default().attempts(5).deadline(Duration::from_secs(20));
+/// let client = Client::new(transport).with_options(ClientOptions::default().with_repetition(repetition));
 /// ```
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Repetition {

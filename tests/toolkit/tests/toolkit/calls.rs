@@ -1,7 +1,7 @@
 //! Repetition and detailed errors in the generated client of `constructs/calls.yaml`.
 
 use axum::http::Response;
-use counterpart::client::{Repetition, TestDouble};
+use counterpart::client::{ClientOptions, Repetition, TestDouble};
 use generated::client::Client;
 use generated::operations::{OrdersCreateRequest, OrdersSearchRequest};
 
@@ -15,7 +15,7 @@ async fn only_a_post_that_is_declared_idempotent_is_repeated() {
     let double = TestDouble::default();
     double.fail::<OrdersSearchRequest>();
     double.fail::<OrdersCreateRequest>();
-    let client = Client::new(double.clone()).with_options(Repetition::default().into());
+    let client = Client::new(double.clone()).with_options(ClientOptions::default().with_repetition(Repetition::default()));
     client.orders_search(&OrdersSearchRequest {}).await.unwrap_err();
     client.orders_create(&OrdersCreateRequest {}).await.unwrap_err();
     assert_eq!(double.requests::<OrdersSearchRequest>().len(), 3);

@@ -1,7 +1,7 @@
 //! A contract whose problems have every kind of `retry` and `effect`, and a server that follows a script.
 
 use super::ping::PingResponse;
-use counterpart::client::{CallFuture, Client, ClientOptions, Transport, TransportError, TransportFuture};
+use counterpart::client::{CallFuture, Client, ClientOptions, Repetition, Transport, TransportError, TransportFuture};
 use counterpart::message::{Request, Write};
 use counterpart::{Body, problem, problems, request};
 use http::{HeaderMap, Response};
@@ -80,8 +80,8 @@ impl Script {
     pub fn new(steps: &[&'static str]) -> Self {
         Self { steps: steps.to_vec(), requests: Arc::default() }
     }
-    pub fn client(&self, options: impl Into<ClientOptions>) -> Client {
-        Client::new(self.clone()).named("bank").with_options(options.into())
+    pub fn client(&self, options: ClientOptions) -> Client {
+        Client::new(self.clone()).named("bank").with_options(options)
     }
     /// The values of a header field in the requests so far.
     pub fn sent(&self, name: &str) -> Vec<String> {
@@ -99,4 +99,8 @@ impl Transport for Script {
         self.requests.lock().unwrap().push(request.headers().clone());
         Box::pin(perform(step))
     }
+}
+
+pub fn repeating(repetition: Repetition) -> ClientOptions {
+    ClientOptions::default().with_repetition(repetition)
 }

@@ -1,6 +1,6 @@
 //! Detailed calls: whole responses, the text of errors, and verdicts.
 
-use super::bank::{BalanceRequest, BankError, CancelRequest, ChargeRequest, Script, TransferRequest, call};
+use super::bank::{repeating, BalanceRequest, BankError, CancelRequest, ChargeRequest, Script, TransferRequest, call};
 use super::client::Client;
 use super::operations::*;
 use super::{problem, types};
@@ -77,7 +77,7 @@ async fn the_text_names_the_call_and_quotes_the_server() {
 
 #[tokio::test(start_paused = true)]
 async fn the_question_mark_keeps_the_text_and_the_cause() {
-    let client = Script::new(&["broken"]).client(Repetition::default());
+    let client = Script::new(&["broken"]).client(repeating(Repetition::default()));
     let expected = "bank: Cancel (DELETE /charges) failed after 3 attempts: no response arrived, but the server may have \
                     received the request";
     let function = async || -> Result<(), Box<dyn Error + Send + Sync>> {
@@ -151,7 +151,7 @@ async fn verdicts_count_earlier_attempts() {
 
 #[tokio::test(start_paused = true)]
 async fn a_generated_key_does_not_protect_the_next_call() {
-    let options = ClientOptions::from(Repetition::default());
+    let options = repeating(Repetition::default());
     for (key, verdict) in [(None, OutcomeUnknown), (Some("mine".to_owned()), Repeat)] {
         let cases: &[(&[&str], Verdict, bool)] = &[
             (&["broken", "429"], verdict, MAYBE_DONE),
@@ -164,7 +164,7 @@ async fn a_generated_key_does_not_protect_the_next_call() {
 
 #[tokio::test(start_paused = true)]
 async fn a_call_that_has_started_can_still_become_detailed() {
-    let client = Script::new(&["silent", "404"]).client(Repetition::default());
+    let client = Script::new(&["silent", "404"]).client(repeating(Repetition::default()));
     let mut started = call(&client, &CancelRequest {});
     assert!(std::pin::Pin::new(&mut started).poll(&mut Context::from_waker(Waker::noop())).is_pending());
     assert_eq!(started.detailed().await.unwrap_err().verdict(), OutcomeUnknown);

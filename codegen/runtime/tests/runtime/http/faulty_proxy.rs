@@ -1,6 +1,6 @@
 //! Seeded calls through a faulty proxy, to a server that counts its work. No error may deny work that was done.
 
-use super::bank::{CancelRequest, ChargeRequest, HalfDone, TransferRequest, call, perform};
+use super::bank::{repeating, CancelRequest, ChargeRequest, HalfDone, TransferRequest, call, perform};
 use super::ping::PingResponse;
 use super::shop::Iter;
 use axum::body::Bytes;
@@ -120,7 +120,7 @@ fn all_options() -> [ClientOptions; 5] {
     with_policy.retry_policy = Some(RetryPolicy::default());
     let eager = Repetition::default().attempts(6).statuses([404, 408, 429, 500, 502, 503, 504]);
     let with_keys = Repetition::default().idempotency_keys(IdempotencyKeys::Always).deadline(Duration::from_secs(45));
-    [disabled, ClientOptions::default(), with_policy, eager.into(), with_keys.into()]
+    [disabled, ClientOptions::default(), with_policy, repeating(eager), repeating(with_keys)]
 }
 
 #[tokio::test(start_paused = true)]

@@ -142,7 +142,7 @@ async fn refused_credentials_are_not_sent_again() {
     {
         let issuer = Script::new(&[(status, ""); 3]);
         let client = Script::default().client(issuer.issuing(OAuth2::client_credentials("app", SECRET)));
-        let client = client.with_options(Repetition::default().into());
+        let client = client.with_options(ClientOptions::default().with_repetition(Repetition::default()));
         let error = client.call::<_, PingResponse, PingError>(&PingRequest {}).detailed().await.unwrap_err();
         assert_eq!((issuer.take().len(), error.verdict()), (requests, verdict), "{status}");
     }

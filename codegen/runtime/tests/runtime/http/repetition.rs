@@ -1,6 +1,6 @@
 //! Repeating calls: the conditions, keys, the budget, the deadline and rejected tokens.
 
-use super::bank::{CancelRequest, ChargeRequest, Script, TransferRequest, call};
+use super::bank::{repeating, CancelRequest, ChargeRequest, Script, TransferRequest, call};
 use super::operations::{GetJobRequest, GetJobResponse, StartJobRequest};
 use super::shop::Iter;
 use super::types::Job;
@@ -28,7 +28,7 @@ fn upload() -> StoreRequest {
 
 async fn attempts(
     request: &(impl Request + Write),
-    options: impl Into<ClientOptions>,
+    options: ClientOptions,
     steps: &[&'static str],
 ) -> usize {
     let script = Script::new(steps);
@@ -42,17 +42,17 @@ async fn a_post_is_only_repeated_if_it_had_no_effect() {
     released.retry_policy = Some(RetryPolicy::default());
     for (step, expected) in [("refused", 3), ("429", 3), ("broken", 1), ("408", 1), ("503", 1), ("404", 1), ("204", 1)]
     {
-        assert_eq!(attempts(&ChargeRequest {}, Repetition::default(), &[step]).await, expected, "{step}");
+        assert_eq!(attempts(&ChargeRequest {}, repeating(Repetition::default()), &[step]).await, expected, "{step}");
         assert_eq!(attempts(&TransferRequest { key: None }, released.clone(), &[step]).await, 1, "{step}");
     }
-    assert_eq!(attempts(&ChargeRequest {}, Repetition::default(), &["429", "504", "204"]).await, 2);
+    assert_eq!(attempts(&ChargeRequest {}, repeating(Repetition::default()), &["429", "504", "204"]).await, 2);
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_settings_select_attempts_and_statuses() {
     let repetition = Repetition::default().attempts(5).statuses([500, 204]);
     for (step, expected) in [("500", 5), ("broken", 5), ("503", 1), ("204", 1), ("503 busy", 3), ("500 3600", 1)] {
-        assert_eq!(attempts(&CancelRequest {}, repetition.clone(), &[step]).await, expected, "{step}");
+        assert_eq!(attempts(&CancelRequest {}, repeating(repetition.clone()), &[step]).await, expected, "{step}");
     }
     assert_eq!(attempts(&upload(), repetition.clone(), &["500"]).await, 1);
     let mut disabled = ClientOptions::from(repetition);
@@ -63,7 +63,7 @@ async fn the_settings_select_attempts_and_statuses() {
 #[tokio::test(start_paused = true)]
 async fn a_post_can_be_declared_idempotent() {
     let script = Script::new(&["504"]);
-    let client = script.client(Repetition::default());
+    let client = script.client(repeating(Repetition::default()));
     let error = call(&client, &ChargeRequest {}).idempotent().detailed().await.unwrap_err();
     assert_eq!((script.attempts(), error.verdict()), (3, Verdict::Repeat));
     call(&client.with_idempotent_requests(&["ChargeRequest"]), &ChargeRequest {}).await.unwrap_err();
@@ -73,7 +73,7 @@ async fn a_post_can_be_declared_idempotent() {
 /// The keys that two calls send to a server whose connections break.
 async fn keys(request: &(impl Request + Write), keys: IdempotencyKeys) -> Vec<String> {
     let script = Script::new(&["broken"]);
-    let client = script.client(Repetition::default().attempts(2).idempotency_keys(keys));
+    let client = script.client(repeating(Repetition::default().attempts(2).idempotency_keys(keys)));
     for _ in 0..2 {
         call(&client, request).await.unwrap_err();
     }
@@ -101,15 +101,15 @@ async fn each_call_has_one_key_for_all_attempts() {
 #[tokio::test(start_paused = true)]
 async fn a_conflict_with_an_earlier_attempt_passes() {
     let (transfer, steps) = (TransferRequest { key: None }, ["silent", "409", "204"]);
-    assert_eq!(attempts(&transfer, Repetition::default(), &steps).await, 3);
-    assert_eq!(attempts(&transfer, Repetition::default(), &steps[1..]).await, 1);
-    assert_eq!(attempts(&CancelRequest {}, Repetition::default(), &steps).await, 2);
+    assert_eq!(attempts(&transfer, repeating(Repetition::default()), &steps).await, 3);
+    assert_eq!(attempts(&transfer, repeating(Repetition::default()), &steps[1..]).await, 1);
+    assert_eq!(attempts(&CancelRequest {}, repeating(Repetition::default()), &steps).await, 2);
 }
 
 #[tokio::test(start_paused = true)]
 async fn clones_share_a_budget_that_successes_refill() {
     let script = Script::new(&[["503"; 6].as_slice(), &["204"; 5], &["503", "204", "503"]].concat());
-    let client = script.client(Repetition::default().budget(3));
+    let client = script.client(repeating(Repetition::default().budget(3)));
     let mut counts = Vec::new();
     for _ in 0..11 {
         let before = script.attempts();
@@ -123,11 +123,11 @@ async fn clones_share_a_budget_that_successes_refill() {
 async fn the_deadline_limits_the_whole_call() {
     let repetition = Repetition::default().attempts(9).deadline(Duration::from_secs(10));
     for (step, seconds, status) in [("silent", 10, None), ("429 4", 8, Some(429))] {
-        let (client, start) = (Script::new(&[step]).client(repetition.clone()), Instant::now());
+        let (client, start) = (Script::new(&[step]).client(repeating(repetition.clone())), Instant::now());
         let error = call(&client, &CancelRequest {}).with_timeout(Duration::from_secs(7)).await.unwrap_err();
         assert_eq!((start.elapsed().as_secs(), error.status().map(u16::from)), (seconds, status), "{step}");
     }
-    for options in [ClientOptions::default(), repetition.into()] {
+    for options in [ClientOptions::default(), repeating(repetition)] {
         let (client, start) = (Script::new(&["silent"]).client(options), Instant::now());
         let error = call(&client, &CancelRequest {}).with_deadline(Duration::from_secs(2)).await.unwrap_err();
         assert!(matches!(error, CallError::Transport(TransportError::TimedOut)), "{error:?}");
@@ -161,7 +161,7 @@ fn with_tokens(client: Client, failing: Option<u32>) -> Client {
 async fn only_a_rejected_token_is_replaced() {
     for (failing, expected) in [(None, ["t1", "t2", "t2"]), (Some(2), ["t1", "t3", "t3"])] {
         let script = Script::new(&["401", "503", "204"]);
-        let client = with_tokens(script.client(Repetition::default().attempts(4)), failing);
+        let client = with_tokens(script.client(repeating(Repetition::default().attempts(4))), failing);
         call(&client, &CancelRequest {}).await.unwrap();
         assert_eq!(script.sent("x-token"), expected);
     }

@@ -119,7 +119,7 @@ async fn a_refusal_after_a_redirect_does_not_deny_the_work() {
         Client::new(MiddlewareTransport::with_client(following().into(), url))
     }];
     for connect in cases {
-        for options in [ClientOptions::default(), Repetition::default().into()] {
+        for options in [ClientOptions::default(), ClientOptions::default().with_repetition(Repetition::default())] {
             let (other, _other_server) = once(b"HTTP/1.1 429 Later\r\ncontent-length: 0\r\n\r\n".to_vec()).await;
             let created = format!("HTTP/1.1 303 Done\r\nlocation: http://{other}/\r\ncontent-length: 0\r\n\r\n");
             let (address, _server) = once(created.into_bytes()).await;

@@ -9,6 +9,8 @@ use crate::print::docs::Paragraphs;
 use crate::print::literal::{list, string};
 use crate::scope::Scope;
 
+const SELECTION: &str = "If an operation has `security`, only the first alternative whose credentials are all set is sent, \
+                         unless the client has `ClientOptions::with_all_credentials`.";
 const OAUTH2: &str =
     "With the feature `oauth2`, `token` can be an `OAuth2`, which requests tokens as the document specifies.";
 
@@ -38,8 +40,8 @@ pub(super) fn print_credential_method(scheme: &Scheme, scope: &mut Scope<'_>, sh
         }
     };
     let ty = scope.import("counterpart::client::Credential");
-    let lead = format!("Sends credentials of the security scheme `{}` with every request.", scheme.name.wire);
-    let docs = Paragraphs::sentence(lead).and_docs(&scheme.docs);
+    let lead = format!("Sets the credentials of the security scheme `{}`.", scheme.name.wire);
+    let docs = Paragraphs::sentence(lead).and(SELECTION).and_docs(&scheme.docs);
     sheet.blank();
     sheet.docs(&if has_flows { docs.and(OAUTH2) } else { docs });
     sheet.line("#[must_use]");

@@ -104,6 +104,20 @@ impl Credential {
         })
     }
 
+    /// Returns true if both need the same header field, query parameter or cookie.
+    pub(super) fn competes_with(&self, other: &Self) -> bool {
+        match (&self.0, &other.0) {
+            (
+                Kind::Header(ours, _) | Kind::RenewableHeader(RenewableHeader { name: ours, .. }, _),
+                Kind::Header(theirs, _) | Kind::RenewableHeader(RenewableHeader { name: theirs, .. }, _),
+            ) => ours == theirs,
+            (Kind::Query(ours, _), Kind::Query(theirs, _)) | (Kind::Cookie(ours, _), Kind::Cookie(theirs, _)) => {
+                ours == theirs
+            }
+            _ => false,
+        }
+    }
+
     /// Adds the credential to a request. A renewable one is returned instead, because its value may not be known yet.
     pub(super) fn apply(&self, draft: &mut Draft) -> Option<RenewableHeader> {
         match &self.0 {
@@ -134,6 +148,16 @@ impl ClientOptions {
     #[must_use]
     pub fn with_credential(self, credential: Credential) -> Self {
         Self { credential: Some(credential), ..self }
+    }
+
+    /// Sends every credential that the `security` of an operation names, and not only the first alternative that the
+    /// client satisfies. Some documents list additions, such as a one-time password, as alternatives.
+    ///
+    /// If two credentials need the same header field, query parameter or cookie, that alternative wins, and then the
+    /// order of `security`. The [credential of the options](Self::with_credential) comes last.
+    #[must_use]
+    pub fn with_all_credentials(self) -> Self {
+        Self { sends_all_credentials: true, ..self }
     }
 }
 

@@ -35,6 +35,7 @@ pub struct ClientOptions {
     /// Header fields to add to every request. `Debug` output omits their values.
     pub headers: http::HeaderMap,
     pub(super) credential: Option<super::Credential>,
+    pub(super) sends_all_credentials: bool,
 }
 
 impl Default for ClientOptions {
@@ -51,6 +52,7 @@ impl Default for ClientOptions {
             longest_delay: Duration::from_mins(1),
             headers: http::HeaderMap::new(),
             credential: None,
+            sends_all_credentials: false,
         }
     }
 }
@@ -77,6 +79,7 @@ impl fmt::Debug for ClientOptions {
             .field("longest_delay", &self.longest_delay)
             .field("headers", &HeaderNames(&self.headers))
             .field("credential", &self.credential)
+            .field("sends_all_credentials", &self.sends_all_credentials)
             .finish()
     }
 }

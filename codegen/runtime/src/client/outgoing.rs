@@ -1,7 +1,7 @@
 //! Converting an encoded request to HTTP.
 
 use super::Client;
-use super::credential::{RenewableHeader, WITHOUT_SCHEME};
+use super::credential::{Credential, RenewableHeader, WITHOUT_SCHEME};
 use super::incoming::{ExpectedResponses, Failure};
 use crate::body::Body;
 use crate::message::draft::{Draft, Payload, correct_length, header_value};
@@ -141,10 +141,30 @@ impl Client {
         let known = |scheme: &&str| all.contains_key(scheme);
         let satisfied = |schemes: &&&[&'static str]| !schemes.is_empty() && schemes.iter().all(known);
         let otherwise: &[&str] = if matches!(spec.security, [[]]) { &[] } else { &[WITHOUT_SCHEME] };
-        let schemes = spec.security.iter().find(satisfied).copied().unwrap_or(otherwise);
-        let credentials = schemes.iter().filter_map(|scheme| all.get(scheme));
+        let chosen = spec.security.iter().find(satisfied).copied();
+        if self.0.options.sends_all_credentials {
+            let named = spec.security.iter().copied().flatten();
+            let schemes = chosen.into_iter().flatten().chain(named).chain(otherwise);
+            return apply_first_for_each_place(schemes.filter_map(|scheme| all.get(scheme)), draft);
+        }
+        let credentials = chosen.unwrap_or(otherwise).iter().filter_map(|scheme| all.get(scheme));
         credentials.filter_map(|credential| credential.apply(draft)).collect()
     }
+}
+
+/// Adds each credential that competes with no earlier one. Returns those with renewable tokens.
+#[cold]
+fn apply_first_for_each_place<'c>(
+    credentials: impl Iterator<Item = &'c Credential>,
+    draft: &mut Draft,
+) -> Vec<RenewableHeader> {
+    let mut winners: Vec<&Credential> = Vec::new();
+    for credential in credentials {
+        if !winners.iter().any(|winner| winner.competes_with(credential)) {
+            winners.push(credential);
+        }
+    }
+    winners.into_iter().filter_map(|credential| credential.apply(draft)).collect()
 }
 
 /// The path with its parameters, and the query.
@@ -220,5 +240,25 @@ fn accept(expected: ExpectedResponses) -> Option<HeaderValue> {
             Some(const { HeaderValue::from_static("application/json, application/problem+json") })
         }
         _ => HeaderValue::try_from(format!("{first}, {}", others.join(", "))).ok(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_first_credential_for_a_place_wins() {
+        let credentials = [
+            Credential::bearer("first"),
+            Credential::query("key", "1"),
+            Credential::header("Authorization", "second"),
+            Credential::query("key", "2"),
+            Credential::query("sudo", "bob"),
+        ];
+        let mut draft = Draft::request(&[]);
+        assert!(apply_first_for_each_place(credentials.iter(), &mut draft).is_empty());
+        assert_eq!(draft.headers["authorization"], "Bearer first");
+        assert_eq!(draft.query, "key=1&sudo=bob");
     }
 }

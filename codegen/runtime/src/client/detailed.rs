@@ -1,11 +1,12 @@
 //! Calls that keep the whole response, and whose errors tell what is known about their effect.
 
 use super::call_future::{CallFuture, CallName, decode};
-use super::error::{CallError, UNSENDABLE};
+use super::error::{CallError, TransportError, UNSENDABLE};
 use super::incoming::Failure;
 use super::repetition::TEMPORARY_STATUSES;
 use super::send::Outcome;
 use super::server_message::{one_line, server_message};
+use super::transport::Transport;
 use super::verdict::{Attempt, History, Idempotence, Verdict};
 use crate::message::show::{HeaderNames, Length};
 use crate::message::{Effect, Read, Response};
@@ -42,6 +43,8 @@ pub struct Reply<R> {
 /// gitea: CreateRepo (POST /user/repos) failed: the server responded with 422 Unprocessable Entity: [Name]: AlphaDashDot
 /// ```
 ///
+/// If the connection fails, it also names the scheme, host and port of the server.
+///
 /// `Debug` output has this text too, but neither the values of header fields nor the body.
 pub struct DetailedError<E>(Box<Details<E>>);
 
@@ -50,6 +53,8 @@ struct Details<E> {
     /// The response to the last attempt.
     response: Option<RawResponse>,
     name: CallName,
+    /// The scheme, host and port of a server whose response did not arrive.
+    origin: Option<String>,
     secret_properties: &'static [&'static str],
     history: History,
     verdict: Verdict,
@@ -99,10 +104,22 @@ impl<R: Read, E: Response + Read> Future for DetailedFuture<'_, R, E> {
             Err(error) => {
                 let (name, secret_properties) = (call.name, call.client.0.secret_properties);
                 let verdict = history.verdict(idempotence);
-                Err(DetailedError(Box::new(Details { error, response, name, secret_properties, history, verdict })))
+                let origin = match &error {
+                    // Tokens can come from another server.
+                    CallError::Transport(cause) if !matches!(cause, TransportError::Token(_)) => origin(&*call.client.0.transport),
+                    _ => None,
+                };
+                Err(DetailedError(Box::new(Details { error, response, name, origin, secret_properties, history, verdict })))
             }
         })
     }
+}
+
+/// Every other part of the base URL can contain a password or a key.
+fn origin(transport: &dyn Transport) -> Option<String> {
+    let url = transport.base_url()?;
+    let port = url.port_u16().map(|port| format!(":{port}")).unwrap_or_default();
+    Some(format!("{}://{}{port}", url.scheme_str()?, url.host()?))
 }
 
 impl<R> Reply<R> {
@@ -180,8 +197,14 @@ impl<E> DetailedError<E> {
                 write!(f, "the server responded with {}", response.status)?;
                 response.code.map_or(Ok(()), |code| write!(f, " and the code `{code}`"))
             }),
+            CallError::Undocumented(response) if response.status.as_u16() >= 400 => {
+                write!(f, "the server responded with {}", response.status)
+            }
             CallError::Undocumented(response) => write!(f, "{response}"),
-            CallError::Transport(error) => write!(f, "{error}"),
+            CallError::Transport(error) => match error.misconfiguration() {
+                Some(cause) => write!(f, "{UNSENDABLE}: {cause}"),
+                None => write!(f, "{error}"),
+            },
             CallError::Decode(failure) => f.write_str(&one_line(&failure.to_string(), LONGEST_VIOLATIONS)),
             CallError::InvalidRequest(sentences) => write!(f, "{UNSENDABLE}: {}", sentences.join("; ")),
         }
@@ -190,7 +213,11 @@ impl<E> DetailedError<E> {
 
 impl<E> fmt::Display for DetailedError<E> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} failed", self.0.name)?;
+        write!(f, "{}", self.0.name)?;
+        if let Some(origin) = &self.0.origin {
+            write!(f, " at {origin}")?;
+        }
+        f.write_str(" failed")?;
         if self.0.history.attempts > 1 {
             write!(f, " after {} attempts", self.0.history.attempts)?;
         }
@@ -199,13 +226,23 @@ impl<E> fmt::Display for DetailedError<E> {
         }
         f.write_str(": ")?;
         self.write_reason(f)?;
-        self.server_message().map_or(Ok(()), |message| write!(f, ": {message}"))
+        if let Some(message) = self.server_message() {
+            write!(f, ": {message}")?;
+        }
+        match &self.0.error {
+            CallError::Undocumented(response) if response.status.as_u16() >= 400 => write!(f, " ({response})"),
+            _ => Ok(()),
+        }
     }
 }
 
 impl<E> Error for DetailedError<E> {
     fn source(&self) -> Option<&(dyn Error + 'static)> {
-        if let CallError::Transport(error) = &self.0.error { error.source() } else { None }
+        match &self.0.error {
+            // The text already has the cause of a misconfiguration.
+            CallError::Transport(error) if error.misconfiguration().is_none() => error.source(),
+            _ => None,
+        }
     }
 }
 

@@ -1,5 +1,7 @@
 //! Errors of client calls.
 
+#[cfg(feature = "reqwest-no-tls")]
+use super::reqwest::misconfiguration;
 use crate::body::BodyError;
 use crate::message::media::essence;
 use crate::message::show::{HeaderNames, Length};
@@ -95,6 +97,13 @@ impl TransportError {
             Self::TimedOut | Self::Body(_) => false,
         }
     }
+    /// Explains a fault in the settings of the transport, which every further attempt would have too.
+    pub(super) fn misconfiguration(&self) -> Option<&str> {
+        std::iter::successors(self.source(), |&cause| cause.source()).find_map(|cause| match cause.downcast_ref::<NotSent>() {
+            Some(NotSent(inner)) => misconfiguration(&**inner),
+            None => misconfiguration(cause),
+        })
+    }
 }
 
 /// Marks the error of a request that was not sent.
@@ -120,6 +129,11 @@ fn is_connect(error: &(dyn Error + 'static)) -> bool {
 #[cfg(not(feature = "reqwest-no-tls"))]
 fn is_connect(_: &(dyn Error + 'static)) -> bool {
     false
+}
+
+#[cfg(not(feature = "reqwest-no-tls"))]
+fn misconfiguration<'e>(_: &'e (dyn Error + 'static)) -> Option<&'e str> {
+    None
 }
 
 impl<E> CallError<E> {

@@ -93,7 +93,7 @@ impl Attempt {
             {
                 Prospect::Lasting
             }
-            Failure::Transport(_) => Prospect::Temporary,
+            Failure::Transport(error) if error.misconfiguration().is_none() => Prospect::Temporary,
             _ => Prospect::Lasting,
         };
         Self { effect: Effect::None, prospect }
@@ -177,7 +177,8 @@ fn prospect(outcome: &Outcome, temporary_statuses: &[u16]) -> Prospect {
 
 fn is_temporary(error: &TransportError) -> bool {
     match error {
-        TransportError::TimedOut | TransportError::Failed(_) => true,
+        TransportError::TimedOut => true,
+        TransportError::Failed(_) => error.misconfiguration().is_none(),
         TransportError::Body(error) => matches!(error, BodyError::TimedOut | BodyError::Failed(_)),
         TransportError::Token(_) => false,
     }

@@ -64,7 +64,7 @@ impl Transport for MiddlewareTransport {
     }
 
     fn may_send_again(&self) -> bool {
-        true
+        self.plain.server.is_ok()
     }
 
     fn send(&self, request: http::Request<Body>) -> TransportFuture<'_> {

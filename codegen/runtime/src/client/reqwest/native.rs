@@ -118,6 +118,16 @@ mod tests {
         let _ = socket.read_to_end(&mut Vec::new()).await;
     }
 
+    /// Without a TLS feature, reqwest has the connector of this client.
+    #[tokio::test]
+    async fn https_without_tls_names_the_feature() {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let url = format!("https://{}/", listener.local_addr().unwrap());
+        let client = Client::builder(TokioExecutor::new()).build_http::<Body>();
+        let error = TransportError::new(client.get(url.parse().unwrap()).await.unwrap_err());
+        assert!(error.misconfiguration().unwrap().starts_with("`https` needs the feature `reqwest`"));
+    }
+
     /// reqwest wraps the error of this client. Its own feature `http2` would change every other test of the workspace.
     #[tokio::test]
     async fn only_refused_streams_had_no_effect() {

@@ -62,6 +62,12 @@ async fn the_text_names_the_call_and_quotes_the_server() {
             ": the server responded with 409 Conflict and the code `pet_busy`: It eats.",
         ),
         (
+            402,
+            r#"{"message": "Pay."}"#,
+            ": the server responded with 402 Payment Required: Pay. (the contract does not document the response 402 \
+             Payment Required with the media type `application/json`)",
+        ),
+        (
             201,
             r#"{"message": "s3cret"}"#,
             " with an unknown outcome: the contract does not document the response 201 Created with the media type \

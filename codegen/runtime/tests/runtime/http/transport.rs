@@ -60,6 +60,20 @@ async fn errors_tell_whether_the_request_was_sent_and_hide_its_key() {
 }
 
 #[tokio::test]
+async fn a_detailed_error_names_the_origin_or_the_fault_of_the_base_url() {
+    let (address, _server) = once(Vec::new()).await;
+    let broken = client(&format!("http://ada:SECRET@{address}/SECRET?key=SECRET"));
+    let text = bank::call(&broken, &bank::CancelRequest {}).detailed().await.unwrap_err().to_string();
+    assert!(text.starts_with(&format!("Cancel (DELETE /charges) at http://{address} failed: no response")), "{text}");
+
+    let invalid = client("/api/v1").with_options(bank::repeating(Repetition::default()));
+    let error = bank::call(&invalid, &bank::CancelRequest {}).detailed().await.unwrap_err();
+    let expected = "Cancel (DELETE /charges) failed: the request cannot be sent: the text is not a valid base URL: \
+                    relative URL without a base";
+    assert_eq!((error.to_string().as_str(), error.verdict()), (expected, Verdict::Final));
+}
+
+#[tokio::test]
 async fn the_outcome_stays_unknown_if_only_the_retry_is_not_sent() {
     let mut options = ClientOptions::default();
     options.retry_policy = Some(RetryPolicy { max_attempts: 2, first_delay: Duration::ZERO });

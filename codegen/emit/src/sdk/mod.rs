@@ -25,7 +25,8 @@ pub(crate) fn handwritten_file() -> File {
 pub(crate) fn print_crate_docs(header: &str, sheet: &mut Sheet) {
     sheet.line(format!("// {header}"));
     sheet.blank();
-    // The example needs the transport, so it is no test without that feature.
-    sheet.line(r#"#![cfg_attr(any(feature = "reqwest", not(doctest)), doc = include_str!("../README.md"))]"#);
+    // The example needs the transport, so it is no test without one of its features.
+    let condition = r#"any(feature = "reqwest", feature = "reqwest-no-tls", not(doctest))"#;
+    sheet.line(format!(r#"#![cfg_attr({condition}, doc = include_str!("../README.md"))]"#));
     sheet.file_docs(&Paragraphs::default());
 }

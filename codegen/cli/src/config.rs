@@ -99,6 +99,10 @@ impl From<Paths> for toml::Value {
 
 impl Config {
     fn parse(text: &str) -> Result<Self, String> {
+        let has_single_brackets = |table: toml::Table| table.get("pages").is_some_and(toml::Value::is_table);
+        if toml::from_str(text).is_ok_and(has_single_brackets) {
+            return Err("`pages` is a list of rules; begin each rule with `[[pages]]` instead of `[pages]`".to_owned());
+        }
         let config: Self = toml::from_str(text).map_err(|error| error.to_string())?;
         // An option that is added at the end of the file becomes a key of its last table.
         let is_dependency = |value: &toml::Value| {
@@ -138,5 +142,16 @@ impl Config {
         format!(
             "# Options of `counterpart generate`. Run it in this folder after each change of the document.\n{choices}"
         )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Config;
+
+    #[test]
+    fn single_brackets_around_pages_are_explained() {
+        let error = Config::parse("[pages]\nparameter = 'page'").err().unwrap();
+        assert!(error.contains("`[[pages]]` instead of `[pages]`"), "{error}");
     }
 }

@@ -85,9 +85,7 @@ impl<'c> Builder<'c, '_> {
         let Some(remainder) = self.remainder else { return };
         document.origin = remainder.servers_span.or(document.origin);
         document.values(Topic::Server, quoted(&remainder.servers));
-        let has_no_path =
-            |url: &String| url == "/" || url.split_once("://").is_some_and(|(_, rest)| !rest.contains('/'));
-        document.data.has_server_at_root = remainder.servers.iter().any(has_no_path);
+        document.data.has_server_at_root = self.contract.servers.iter().any(|server| server.base_path().is_none());
         let alternatives = self.contract.all_operations().flat_map(|operation| &operation.security.alternatives);
         let used: BTreeSet<_> = alternatives.flat_map(|one| &one.schemes).map(|(id, _)| id.0 as usize).collect();
         for scheme in used.into_iter().filter_map(|at| self.contract.schemes.get(at)) {

@@ -106,10 +106,20 @@ impl<R: Read, E: Response + Read> Future for DetailedFuture<'_, R, E> {
                 let verdict = history.verdict(idempotence);
                 let origin = match &error {
                     // Tokens can come from another server.
-                    CallError::Transport(cause) if !matches!(cause, TransportError::Token(_)) => origin(&*call.client.0.transport),
+                    CallError::Transport(cause) if !matches!(cause, TransportError::Token(_)) => {
+                        origin(&*call.client.0.transport)
+                    }
                     _ => None,
                 };
-                Err(DetailedError(Box::new(Details { error, response, name, origin, secret_properties, history, verdict })))
+                Err(DetailedError(Box::new(Details {
+                    error,
+                    response,
+                    name,
+                    origin,
+                    secret_properties,
+                    history,
+                    verdict,
+                })))
             }
         })
     }

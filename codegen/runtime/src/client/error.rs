@@ -99,9 +99,11 @@ impl TransportError {
     }
     /// Explains a fault in the settings of the transport, which every further attempt would have too.
     pub(super) fn misconfiguration(&self) -> Option<&str> {
-        std::iter::successors(self.source(), |&cause| cause.source()).find_map(|cause| match cause.downcast_ref::<NotSent>() {
-            Some(NotSent(inner)) => misconfiguration(&**inner),
-            None => misconfiguration(cause),
+        std::iter::successors(self.source(), |&cause| cause.source()).find_map(|cause| {
+            match cause.downcast_ref::<NotSent>() {
+                Some(NotSent(inner)) => misconfiguration(&**inner),
+                None => misconfiguration(cause),
+            }
         })
     }
 }

@@ -15,7 +15,8 @@ async fn only_a_post_that_is_declared_idempotent_is_repeated() {
     let double = TestDouble::default();
     double.fail::<OrdersSearchRequest>();
     double.fail::<OrdersCreateRequest>();
-    let client = Client::new(double.clone()).with_options(ClientOptions::default().with_repetition(Repetition::default()));
+    let client =
+        Client::new(double.clone()).with_options(ClientOptions::default().with_repetition(Repetition::default()));
     client.orders_search(&OrdersSearchRequest {}).await.unwrap_err();
     client.orders_create(&OrdersCreateRequest {}).await.unwrap_err();
     assert_eq!(double.requests::<OrdersSearchRequest>().len(), 3);

@@ -1,6 +1,6 @@
 //! Detailed calls: whole responses, the text of errors, and verdicts.
 
-use super::bank::{repeating, BalanceRequest, BankError, CancelRequest, ChargeRequest, Script, TransferRequest, call};
+use super::bank::{BalanceRequest, BankError, CancelRequest, ChargeRequest, Script, TransferRequest, call, repeating};
 use super::client::Client;
 use super::operations::*;
 use super::{problem, types};

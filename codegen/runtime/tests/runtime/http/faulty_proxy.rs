@@ -1,6 +1,6 @@
 //! Seeded calls through a faulty proxy, to a server that counts its work. No error may deny work that was done.
 
-use super::bank::{repeating, CancelRequest, ChargeRequest, HalfDone, TransferRequest, call, perform};
+use super::bank::{CancelRequest, ChargeRequest, HalfDone, TransferRequest, call, perform, repeating};
 use super::ping::PingResponse;
 use super::shop::Iter;
 use axum::body::Bytes;

@@ -1,6 +1,6 @@
 //! Repeating calls: the conditions, keys, the budget, the deadline and rejected tokens.
 
-use super::bank::{repeating, CancelRequest, ChargeRequest, Script, TransferRequest, call};
+use super::bank::{CancelRequest, ChargeRequest, Script, TransferRequest, call, repeating};
 use super::operations::{GetJobRequest, GetJobResponse, StartJobRequest};
 use super::shop::Iter;
 use super::types::Job;
@@ -26,11 +26,7 @@ fn upload() -> StoreRequest {
     StoreRequest { body: Body::from_stream(Iter([Ok::<_, Error>(Bytes::from_static(b"text"))].into_iter())) }
 }
 
-async fn attempts(
-    request: &(impl Request + Write),
-    options: ClientOptions,
-    steps: &[&'static str],
-) -> usize {
+async fn attempts(request: &(impl Request + Write), options: ClientOptions, steps: &[&'static str]) -> usize {
     let script = Script::new(steps);
     drop(call(&script.client(options), request).await);
     script.attempts()

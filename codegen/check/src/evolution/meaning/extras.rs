@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_diagnostic::Span;
-use counterpart_model::{Details, Fingerprint, SkippedOperation, UnreadPart};
+use counterpart_model::{Details, Docs, Fingerprint, Server, SkippedOperation, UnreadPart};
 
 use super::super::graph::{Fact, Node, NodeId, Part, Role};
 use super::super::topic::Topic;
@@ -85,7 +85,9 @@ impl<'c> Builder<'c, '_> {
         let Some(remainder) = self.remainder else { return };
         document.origin = remainder.servers_span.or(document.origin);
         document.values(Topic::Server, quoted(&remainder.servers));
-        document.data.has_server_at_root = self.contract.servers.iter().any(|server| server.base_path().is_none());
+        // Unlike the servers of the contract, these URLs cover every value of a variable.
+        let server = |url: &String| Server { url: url.clone(), variables: Vec::new(), docs: Docs::default() };
+        document.data.has_server_at_root = remainder.servers.iter().any(|url| server(url).base_path().is_none());
         let alternatives = self.contract.all_operations().flat_map(|operation| &operation.security.alternatives);
         let used: BTreeSet<_> = alternatives.flat_map(|one| &one.schemes).map(|(id, _)| id.0 as usize).collect();
         for scheme in used.into_iter().filter_map(|at| self.contract.schemes.get(at)) {

@@ -50,8 +50,8 @@ async fn the_settings_select_attempts_and_statuses() {
     for (step, expected) in [("500", 5), ("broken", 5), ("503", 1), ("204", 1), ("503 busy", 3), ("500 3600", 1)] {
         assert_eq!(attempts(&CancelRequest {}, repeating(repetition.clone()), &[step]).await, expected, "{step}");
     }
-    assert_eq!(attempts(&upload(), repetition.clone(), &["500"]).await, 1);
-    let mut disabled = ClientOptions::from(repetition);
+    assert_eq!(attempts(&upload(), repeating(repetition.clone()), &["500"]).await, 1);
+    let mut disabled = repeating(repetition);
     disabled.retries = false;
     assert_eq!(attempts(&CancelRequest {}, disabled, &["500"]).await, 1);
 }
@@ -203,4 +203,21 @@ async fn waiting_resumes_after_a_failed_poll_and_after_a_timeout() {
     let outcome = waiting.resume().unwrap().await.unwrap();
     assert!(matches!(outcome, WaitOutcome::Finished(GetJobResponse::Ok(job)) if !job.running));
     assert_eq!(double.requests::<StartJobRequest>().len(), 1);
+}
+
+request! { pub struct SudoRequest: GET "/user" [["token"], ["login"], ["sudo"]] {} }
+
+#[tokio::test]
+async fn only_an_option_sends_more_than_the_first_alternative() {
+    for (options, sudo) in [(ClientOptions::default(), ""), (ClientOptions::default().with_all_credentials(), "bob")] {
+        let script = Script::new(&["204"]);
+        let client = script
+            .client(options)
+            .with_credential("login", Credential::basic("ada", "secret"))
+            .with_credential("token", Credential::bearer("t"))
+            .with_credential("sudo", Credential::header("sudo", "bob"));
+        call(&client, &SudoRequest {}).await.unwrap();
+        assert_eq!(script.sent("authorization"), ["Bearer t"]);
+        assert_eq!(script.sent("sudo"), [sudo]);
+    }
 }

@@ -60,6 +60,11 @@ impl Decoding {
         format!("|v| v.{}", self.call())
     }
 
+    /// A closure for code outside of macros, where clippy would suggest a path that does not compile.
+    pub(crate) fn typed_closure(&self) -> String {
+        format!("|v: counterpart::Value<'_>| v.{}", self.call())
+    }
+
     /// A closure for a place in which the compiler cannot infer the type of the value.
     pub(crate) fn closure_of(&self, ty: &str) -> String {
         match self.method.as_str() {

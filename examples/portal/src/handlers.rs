@@ -48,6 +48,7 @@ impl Portal for App {
     }
 }
 
+#[allow(clippy::unneeded_struct_pattern, reason = "with the document that Gitea serves, a variant has fields")]
 fn is_about_the_name(problem: &CreateCurrentUserRepoError) -> bool {
     use CreateCurrentUserRepoError::{Conflict, UnprocessableContent};
     matches!(problem, Conflict { .. } | UnprocessableContent { .. })

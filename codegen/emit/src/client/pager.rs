@@ -29,7 +29,7 @@ pub(super) fn print_pager_method(operation: &Operation, scope: &mut Scope<'_>, s
     crate::deprecation::print_for_method(operation, scope, sheet);
     sheet.open(format!("pub fn {method}(&self, request: &{request}) -> {returned} {{"));
     sheet.code(format!("let paging = {};", description(paging, body.accept, scope)));
-    sheet.code(format!("self.0.pager(request, paging, {})", decode_value(item, scope).closure()));
+    sheet.code(format!("self.0.pager(request, paging, {})", decode_value(item, scope).typed_closure()));
     sheet.close("}");
 }
 

@@ -38,7 +38,7 @@ impl<T> From<T> for Event<T> {
 /// the stream, and so does the data `[DONE]` if JSON is expected.
 #[derive(Debug)]
 pub struct Events<T> {
-    events: Once<Event<T>>,
+    items: Once<Event<T>>,
     position: SharedPosition,
     ending: Ending,
 }
@@ -109,7 +109,7 @@ impl<T: Send + 'static> Events<T> {
     }
     /// Sends the events of a stream. An error is logged, and closes the connection.
     pub fn try_new(events: impl Stream<Item = Result<Event<T>, BodyError>> + Send + 'static) -> Self {
-        Self { events: Once::new(events), position: SharedPosition::default(), ending: Ending::AsListed }
+        Self { items: Once::new(events), position: SharedPosition::default(), ending: Ending::AsListed }
     }
 }
 
@@ -117,7 +117,7 @@ impl<T: 'static> Events<T> {
     pub(crate) fn read(body: Body, framing: Framing<T>, read: ReadItem<T>) -> Self {
         let (lines, block, position) = (LineReader::new(body, true), Block::default(), SharedPosition::default());
         let reading = Reading { lines, framing, read, first: true, ended: false, block, position: position.clone() };
-        Self { events: Once::new(reading), position, ending: Ending::AsReceived }
+        Self { items: Once::new(reading), position, ending: Ending::AsReceived }
     }
 }
 
@@ -129,10 +129,10 @@ impl<T: Encode + 'static> Events<T> {
             Ok(write(&Event { id, name, retry, data: () }, &data))
         };
         if !is_listed && !matches!(ending, Ending::Done) {
-            return body(self.events.take(), write_event);
+            return body(self.items.take(), write_event);
         }
         let with_end = |events: Inner<Event<T>>| -> Inner<Option<Event<T>>> { Box::pin(WithEnd(Some(events))) };
-        body(self.events.take().map(with_end), move |event: Option<Event<T>>| match (event, ending) {
+        body(self.items.take().map(with_end), move |event: Option<Event<T>>| match (event, ending) {
             (Some(event), _) => write_event(event),
             (None, Ending::AsReceived) if !position.lock().is_done => Ok(String::new()),
             (None, _) => Ok(write(&Event::from(()), DONE)),
@@ -143,7 +143,7 @@ impl<T: Encode + 'static> Events<T> {
 impl<T> Stream for Events<T> {
     type Item = Result<Event<T>, BodyError>;
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
-        Pin::new(&mut self.events).poll_next(context)
+        Pin::new(&mut self.items).poll_next(context)
     }
 }
 

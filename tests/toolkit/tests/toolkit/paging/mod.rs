@@ -88,8 +88,8 @@ async fn pages_have_their_responses_and_a_failed_call_has_its_problem() {
     let first =
         Prepared { link: "</about>; rel=help", ..ok(r#"{"data":[{"id":1}],"meta":{"next":"a"},"done":false}"#) };
     let (client, script) = serve(&[first, Prepared { status: 410, ..ok("") }]).await;
-    let pager = client.by_cursor_pager(&ByCursorRequest::default());
-    let mut pages = pager.with_each_call(|call| call.with_header("x-tenant", "acme")).pages();
+    let items = client.by_cursor_pager(&ByCursorRequest::default());
+    let mut pages = items.with_each_call(|call| call.with_header("x-tenant", "acme")).pages();
 
     let page = pages.next().await.unwrap().unwrap();
     assert_eq!((page.status().as_u16(), ids(page.items())), (200, vec![1]));

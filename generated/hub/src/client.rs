@@ -30,7 +30,10 @@ impl Client {
         Self(self.0.with_options(options))
     }
 
-    /// Sends credentials of the security scheme `bearer` with every request.
+    /// Sets the credentials of the security scheme `bearer`.
+    ///
+    /// If an operation has `security`, only the first alternative whose credentials are all set is
+    /// sent, unless the client has `ClientOptions::with_all_credentials`.
     ///
     /// A token of the platform's identity provider.
     #[must_use]
@@ -38,7 +41,10 @@ impl Client {
         Self(self.0.with_credential("bearer", Credential::bearer(token)))
     }
 
-    /// Sends credentials of the security scheme `provider` with every request.
+    /// Sets the credentials of the security scheme `provider`.
+    ///
+    /// If an operation has `security`, only the first alternative whose credentials are all set is
+    /// sent, unless the client has `ClientOptions::with_all_credentials`.
     ///
     /// The token in the kubeconfig of a provider.
     #[must_use]
@@ -46,7 +52,10 @@ impl Client {
         Self(self.0.with_credential("provider", Credential::bearer(token)))
     }
 
-    /// Sends credentials of the security scheme `page` with every request.
+    /// Sets the credentials of the security scheme `page`.
+    ///
+    /// If an operation has `security`, only the first alternative whose credentials are all set is
+    /// sent, unless the client has `ClientOptions::with_all_credentials`.
     ///
     /// A token of `CreatePageToken`.
     #[must_use]

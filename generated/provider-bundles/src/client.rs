@@ -32,7 +32,10 @@ impl Client {
         Self(self.0.with_options(options))
     }
 
-    /// Sends credentials of the security scheme `bearer` with every request.
+    /// Sets the credentials of the security scheme `bearer`.
+    ///
+    /// If an operation has `security`, only the first alternative whose credentials are all set is
+    /// sent, unless the client has `ClientOptions::with_all_credentials`.
     #[must_use]
     pub fn with_bearer(self, token: impl Into<TokenSource>) -> Self {
         Self(self.0.with_credential("bearer", Credential::bearer(token)))

@@ -32,7 +32,10 @@ impl Client {
         Self(self.0.with_options(options))
     }
 
-    /// Sends credentials of the security scheme `Token` with every request.
+    /// Sets the credentials of the security scheme `Token`.
+    ///
+    /// If an operation has `security`, only the first alternative whose credentials are all set is
+    /// sent, unless the client has `ClientOptions::with_all_credentials`.
     ///
     /// `Token `, followed by the token that `Register` and `Login` return.
     #[must_use]

@@ -102,7 +102,9 @@ impl Image {
         let (source, folder) = paths.rsplit_once(' ').unwrap();
         assert!(folder.ends_with('/'), "{paths}");
         if let Some(name) = source.strip_prefix("--from=build /usr/local/bin/") {
-            assert!(build_stage.contains(&format!("cp target/release/{name} /usr/local/bin/")), "{name} is not built");
+            let profile = if build_stage.contains("--profile image") { "image" } else { "release" };
+            let copy = format!("cp target/{profile}/{name} /usr/local/bin/");
+            assert!(build_stage.contains(&copy), "{name} is not built");
             self.program = program(name);
             self.place = format!("{folder}{name}");
         } else {

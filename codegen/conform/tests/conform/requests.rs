@@ -340,6 +340,24 @@ fn a_value_with_the_separator_of_its_segment_is_no_fault() {
 }
 
 #[test]
+fn the_separator_of_another_segment_excuses_no_value() {
+    let document = "paths: { '/{book}/{page}.{format}': { get: {
+        parameters: [
+            { name: book, in: path, required: true, schema: { type: integer } },
+            { name: page, in: path, required: true, schema: { type: integer } },
+            { name: format, in: path, required: true, schema: { type: string } } ],
+        responses: { '204': { description: Found. }, '404': { description: None. } } } } }";
+    let recording = record(document, all(), |request| {
+        let (book, rest) = request.target[1..].split_once('/').unwrap_or_default();
+        let has_book = book == "1.5" || book.parse::<i64>().is_ok();
+        let has_page = rest.split_once('.').is_some_and(|(page, _)| page.parse::<i64>().is_ok());
+        Reply::empty(if has_book && has_page && request.method == "GET" { 204 } else { 404 })
+    });
+    let complaints = recording.complaints;
+    assert!(complaints.contains("the parameter `book` must be an integer, not 1.5"), "{complaints}");
+}
+
+#[test]
 fn a_listed_id_is_only_sent_where_it_is_valid() {
     const UUID: &str = "123e4567-e89b-42d3-a456-426614174000";
     let document = "paths: {

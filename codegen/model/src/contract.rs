@@ -69,11 +69,17 @@ impl Server {
         let url = url.trim().split(['?', '#']).next()?;
         let after_scheme = url.split_once("://").map(|(_, rest)| rest).or(url.strip_prefix("//"));
         let mut segments = after_scheme.unwrap_or(url).split('/').peekable();
-        segments.next_if(|first| after_scheme.is_some() || first.contains(['.', ':', '{']) || *first == "localhost");
+        segments.next_if(|first| after_scheme.is_some() || looks_like_host(first));
         let segments = segments.filter(|segment| !matches!(*segment, "" | "." | ".."));
         let path: String = segments.flat_map(|segment| ["/", segment]).collect();
         (!path.is_empty()).then_some(path)
     }
+}
+
+/// Returns true for `api.example`, `localhost:8080` and `{root}`, but not for a version such as `v1.0`.
+fn looks_like_host(segment: &str) -> bool {
+    let is_version = segment.strip_prefix('v').is_some_and(|rest| rest.chars().all(|c| c.is_ascii_digit() || c == '.'));
+    segment == "localhost" || segment.contains(['.', ':', '{']) && !is_version
 }
 
 /// Reasons to respond to a request before its operation is known.

@@ -35,6 +35,7 @@ mod tests {
             ("http://gateway/v1.2:beta?key=a/b", "/v1.2:beta"),
             ("//gateway/v1", "/v1"),
             ("/v1.0", "/v1.0"),
+            ("v1.0/api", "/v1.0/api"),
             ("./api//v1", "/api/v1"),
             ("api/v1", "/api/v1"),
             ("localhost:8080/v1", "/v1"),

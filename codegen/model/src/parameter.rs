@@ -1,6 +1,6 @@
 //! Parameters: their place in a request and their serialization.
 
-use crate::{Docs, Media, Name, Origin, Presence, Type};
+use crate::{Docs, Literal, Media, Name, Origin, Presence, Shape, Type, Types};
 
 /// The place of a parameter, `in` in the document.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -61,6 +61,29 @@ pub enum Kind {
 }
 
 impl Kind {
+    /// The kind of a body or a part with the media type `text/plain`: [`Whole`](Self::Whole), [`Bare`](Self::Bare) or
+    /// [`Text`](Self::Text).
+    pub fn of_plain_text(types: &Types, ty: &Type) -> Self {
+        let ty = types.behind(ty);
+        let values: Vec<&Literal> = match (ty, types.definition_of(ty).map(|definition| &definition.shape)) {
+            (Type::Integer(_), _) => return Self::Whole,
+            (Type::Number(_) | Type::Boolean, _) => return Self::Bare,
+            (Type::Literal(value), _) => vec![value],
+            (_, Some(Shape::Enum(set))) => set.variants.iter().map(|variant| &variant.value).collect(),
+            _ => return Self::Text,
+        };
+        if values.iter().all(|value| matches!(value, Literal::Integer(_))) {
+            Self::Whole
+        } else if values
+            .iter()
+            .all(|value| matches!(value, Literal::Integer(_) | Literal::Number(_) | Literal::Boolean(_)))
+        {
+            Self::Bare
+        } else {
+            Self::Text
+        }
+    }
+
     /// The kind of a named property.
     pub fn member(&self, name: &str) -> Option<&Self> {
         let Self::Object(named, _) = self else { return None };

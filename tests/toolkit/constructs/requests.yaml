@@ -79,7 +79,14 @@ paths:
                 sizes: { type: array, items: { type: integer } }
                 point: { $ref: '#/components/schemas/Point' }
           multipart/form-data:
-            schema: { allOf: [*form, { required: [file], properties: { file: { type: string, format: binary } } }] }
+            schema:
+              allOf:
+                - *form
+                - required: [file, stream, level]
+                  properties:
+                    file: { type: string, format: binary }
+                    stream: { type: boolean, const: false }
+                    level: { type: integer, enum: [1, 3] }
       responses: { '204': { description: Valid. } }
       x-counterpart: { problems: [bad_media, too_large, bad_shape, bad_value] }
 components:

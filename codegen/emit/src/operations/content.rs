@@ -103,9 +103,9 @@ fn framing(media: &Media, ty: &Type, scope: &Scope<'_>) -> String {
 
 /// Numbers and booleans are written without quotes.
 pub(super) fn text_kind(ty: &Type, scope: &Scope<'_>) -> &'static str {
-    match parameter::underlying(ty, scope) {
-        Type::Integer(_) => ".whole()",
-        Type::Number(_) | Type::Boolean => ".bare()",
+    match Kind::of_plain_text(&scope.contract.types, ty) {
+        Kind::Whole => ".whole()",
+        Kind::Bare => ".bare()",
         _ => "",
     }
 }

@@ -48,9 +48,9 @@ pub(crate) fn format(types: &Types, content: &Content) -> Format {
 }
 
 fn text_format(types: &Types, ty: &Type) -> Format {
-    match types.behind(ty) {
-        Type::Integer(_) => Format::text().whole(),
-        Type::Number(_) | Type::Boolean => Format::text().bare(),
+    match model::Kind::of_plain_text(types, ty) {
+        model::Kind::Whole => Format::text().whole(),
+        model::Kind::Bare => Format::text().bare(),
         _ => Format::text(),
     }
 }

@@ -149,6 +149,7 @@ async fn other_media_types() {
     let part =
         |name: &str, text: &str| format!("--b\r\nContent-Disposition: form-data; name=\"{name}\"\r\n\r\n{text}\r\n");
     let parts = [part("name", "ab"), part("sizes", "1"), part("point", r#"{"x":1}"#), part("file", "a")].concat();
+    let parts = [parts, part("stream", "false"), part("level", "3")].concat();
     for content in [
         "text/plain\n\n9",
         "application/xml\n\n<Point><x>1</x><y>1.5</y></Point>",

@@ -67,6 +67,8 @@ pub(super) struct Resources {
     collections: HashSet<String>,
     /// In the order in which they became known.
     addresses: Vec<Address>,
+    /// The same by their template. Building one request can look at each kind of resource.
+    by_template: HashMap<String, Vec<Address>>,
     states: HashMap<Address, State>,
     /// The templates at which a resource of this run was read or deleted.
     reached: HashSet<String>,
@@ -113,7 +115,8 @@ impl Resources {
     }
 
     pub(super) fn at<'r>(&'r self, path: &'r ItemPath, state: State) -> impl Iterator<Item = &'r Address> {
-        self.in_state(state).filter(move |address| address.template == path.template)
+        let addresses = self.by_template.get(&path.template).into_iter().flatten();
+        addresses.filter(move |address| self.state(address) == Some(state))
     }
 
     pub(super) fn has_reached(&self, template: &str) -> bool {
@@ -173,6 +176,7 @@ impl Resources {
 
     pub(super) fn set(&mut self, address: Address, state: State) {
         if self.states.insert(address.clone(), state).is_none() {
+            self.by_template.entry(address.template.clone()).or_default().push(address.clone());
             self.addresses.push(address);
         }
     }

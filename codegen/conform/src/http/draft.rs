@@ -11,7 +11,7 @@ pub(super) use counterpart_values::vary::Encoding;
 use serde_json::Value;
 
 use super::paths::item_paths;
-use super::wire::{is_valid_text, scalar, typed};
+use super::wire::{fits_in_path, is_valid_text, scalar, typed};
 use crate::Validator;
 
 /// The inputs of an operation for one media type of its request body. Parameters come first.
@@ -52,6 +52,13 @@ impl<'c> Layout<'c> {
             layouts.push(Self::without_body(operation));
         }
         layouts.into_iter().map(Rc::new).collect()
+    }
+
+    /// Returns true if a multipart body is required, although none of its parts is.
+    pub(super) fn needs_any_part(&self) -> bool {
+        let is_required = self.operation.body.as_ref().is_some_and(|body| body.required);
+        let is_multipart = self.media.is_some_and(|media| matches!(media.content, Content::Multipart(_)));
+        is_required && is_multipart && self.inputs.iter().all(|input| input.is_parameter() || !input.is_required)
     }
 
     fn without_body(operation: &'c Operation) -> Self {
@@ -232,7 +239,7 @@ impl<'c> Draft<'c> {
     /// parameter, and operations with the same path can have different schemas.
     pub(super) fn allows_ids(&self, validator: &Validator<'_>, ids: &[String]) -> bool {
         let inputs = self.layout.path.iter().filter_map(|at| self.layout.inputs.get(*at));
-        inputs.zip(ids).all(|(input, id)| is_valid_text(validator, &input.ty, id))
+        inputs.zip(ids).all(|(input, id)| fits_in_path(id) && is_valid_text(validator, &input.ty, id))
     }
 
     /// Sets the first path parameters, even to ids that they do not [allow](Self::allows_ids).

@@ -15,7 +15,7 @@ use super::hints::Hints;
 use super::names::{has_word, is_id, is_opaque, stem};
 use super::paths::{ItemPath, is_reading, item_paths};
 use super::resources::{Address, Resources, State, key_names};
-use super::wire::typed;
+use super::wire::{fits_in_path, typed};
 use crate::{Sampler, Validator};
 
 /// Optional properties are only built down to this depth.
@@ -66,8 +66,10 @@ impl<'c> Builder<'_, 'c> {
         is_supplied: &dyn Fn(&Input<'_>) -> bool,
     ) -> Option<Draft<'c>> {
         let mut values = Vec::new();
-        for input in &layout.inputs {
+        let first_part = layout.inputs.iter().position(|input| !input.is_parameter());
+        for (at, input) in layout.inputs.iter().enumerate() {
             let is_wanted = input.is_required
+                || (Some(at) == first_part && layout.needs_any_part())
                 || input.name.is_empty()
                 || self.named(input.name, &input.ty).is_some()
                 || (self.recipe.fill == Fill::Most && !self.is_unknown(input.name, &input.ty));
@@ -155,11 +157,12 @@ impl<'c> Builder<'_, 'c> {
 
     /// The user's value, or one from an earlier response, for a parameter or property that refers to the server's data.
     pub(super) fn reference(&self, name: &str, ty: &Type) -> Option<Value> {
-        let valid = |text: &str| typed(self.sampler.validator(), ty, text);
         let (resources, operation) = (self.resources, self.operation);
         let collection = resources.collected_by(operation);
         let is_key = collection.is_some_and(|path| key_names(path).contains(&stem(name))) || stem(name) == "id";
         let is_in_path = operation.parameters.iter().any(|one| one.place == Place::Path && one.name.wire == name);
+        let valid =
+            |text: &str| typed(self.sampler.validator(), ty, text).filter(|_| !is_in_path || fits_in_path(text));
         if name.is_empty() || (is_key && !is_in_path && resources.is_creator(operation)) {
             return None;
         }

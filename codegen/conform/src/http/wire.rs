@@ -34,6 +34,10 @@ pub(super) fn request(draft: &Draft<'_>) -> Option<Request> {
     if !cookies.is_empty() {
         request.headers.push(("Cookie".to_owned(), cookies.join("; ")));
     }
+    // A multipart body cannot be empty, and a request without its required body would be invalid.
+    if parts.is_empty() && draft.layout.needs_any_part() {
+        return None;
+    }
     if let Some(Media { media_type, .. }) = draft.layout.media.filter(|_| !parts.is_empty()) {
         let essence = media_type.split(';').next().unwrap_or_default().replace('*', "form-data");
         request.headers.push(("Content-Type".to_owned(), format!("{essence}; boundary={BOUNDARY}")));
@@ -86,12 +90,13 @@ fn path_value(parameter: &Parameter, value: &Value) -> Option<String> {
         style => (String::new(), ",".to_owned(), matches!(style, ParameterStyle::Simple { explode: true })),
     };
     let texts = flattened(value, &separator)?;
-    // Clients, proxies and routers treat these as a part of the path's structure.
-    let is_structure = |text: &String| {
-        matches!(text.as_str(), "" | "." | "..") || text.contains(|c: char| c == '/' || c == '\\' || c.is_control())
-    };
     let encoded: Vec<String> = texts.iter().map(|text| percent_encoded(text)).collect();
-    (!texts.iter().any(is_structure)).then(|| prefix + &join(&encoded, &separator, explode && is_object))
+    texts.iter().all(|text| fits_in_path(text)).then(|| prefix + &join(&encoded, &separator, explode && is_object))
+}
+
+/// Returns false for a text that clients, proxies and routers treat as a part of the path's structure.
+pub(super) fn fits_in_path(text: &str) -> bool {
+    !matches!(text, "" | "." | "..") && !text.contains(|c: char| c == '/' || c == '\\' || c.is_control())
 }
 
 /// The names and values of a parameter in a query, or of a field in a form.

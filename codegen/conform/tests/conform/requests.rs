@@ -135,6 +135,36 @@ fn each_media_type_is_sent_with_faults() {
 }
 
 #[test]
+fn a_required_multipart_body_has_a_part_although_all_are_optional() {
+    let content = "{ multipart/form-data: { schema: { type: object, properties: { note: { type: string } } } } }";
+    let Recording { requests, .. } = record(&with_body(content), all(), accept);
+    let first = requests.iter().find(|request| request.method == "POST" && request.target == "/a").unwrap();
+    assert!(String::from_utf8_lossy(&first.body).contains("name=\"note\""));
+}
+
+#[test]
+fn an_id_with_a_slash_does_not_keep_an_operation_from_being_called() {
+    let paths = "paths:
+  /refs:
+    get:
+      responses:
+        '200':
+          description: All.
+          content: { application/json: { schema: { type: array, items: { type: object, properties: { ref: { type: string } } } } } }
+  /refs/{ref}:
+    get:
+      parameters: [{ name: ref, in: path, required: true, schema: { type: string } }]
+      responses: { '204': { description: Found. }, '404': { description: Unknown. } }";
+    let respond = |request: &Received| match request.target.as_str() {
+        "/refs" => Reply::json(200, &json!([{ "ref": "heads/main" }])),
+        _ => Reply::empty(404),
+    };
+    let Recording { requests, complaints, .. } = record(paths, all(), respond);
+    assert!(requests.iter().any(|request| request.method == "GET" && request.target.starts_with("/refs/")));
+    assert!(!complaints.contains("no valid request"), "{complaints}");
+}
+
+#[test]
 fn links_and_examples_supply_values() {
     let paths = "paths:
   /report:

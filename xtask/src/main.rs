@@ -1,6 +1,7 @@
 //! The repository's own commands: `cargo xtask --help`.
 
 mod bench;
+mod book;
 mod components;
 mod corpus;
 mod cost;
@@ -46,8 +47,12 @@ enum Command {
     Corpus(corpus::Arguments),
     /// Run in full what `test` only samples, and repeat the tests that stop or overload a running service.
     Soak(soak::Arguments),
-    /// Check advisories, the public API, the features of each package, and installations from packaged crates and from git.
+    /// Check the version number, advisories, the public API, the features of each package, and installations from packaged crates and from git.
     ReleaseCheck(release::Arguments),
+    /// Build the optimised command, and pack it into an archive with a checksum.
+    Dist(release::dist::Arguments),
+    /// Build the manual as a book with search, and check its links.
+    Book(book::Arguments),
     #[command(hide = true)]
     CorpusDocument(corpus::DocumentArguments),
     #[command(hide = true)]
@@ -66,6 +71,8 @@ fn main() -> ExitCode {
         Command::Corpus(arguments) => corpus::run(&arguments),
         Command::Soak(arguments) => soak::run(&arguments),
         Command::ReleaseCheck(arguments) => release::run(&arguments),
+        Command::Dist(arguments) => release::dist::run(&arguments),
+        Command::Book(arguments) => book::run(&arguments),
         Command::CorpusDocument(arguments) => corpus::run_document(&arguments),
         Command::BenchStep(arguments) => bench::run_step(&arguments),
     };

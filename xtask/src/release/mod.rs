@@ -1,7 +1,9 @@
 //! `cargo xtask release-check`: the checks that a release needs and that are too slow for each change.
 
 mod api;
+pub(crate) mod dist;
 mod source;
+mod version;
 
 use clap::ValueEnum;
 
@@ -18,6 +20,8 @@ pub(crate) struct Arguments {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Check {
+    /// The version is higher than that of the last release, satisfies its requirements, and is in the changelog.
+    Version,
     /// No dependency has a security advisory. Needs cargo-deny, and downloads its database.
     Advisories,
     /// The published crates keep the public API of the last release. Needs cargo-semver-checks.
@@ -52,12 +56,13 @@ impl Check {
             Self::Git if !workspace::output(git().args(["status", "--porcelain"]))?.is_empty() => {
                 Err("commit your changes first: an installation from git would not contain them".to_owned())
             }
-            Self::Features | Self::Git | Self::Packaged | Self::Templates => Ok(()),
+            Self::Features | Self::Git | Self::Packaged | Self::Templates | Self::Version => Ok(()),
         }
     }
 
     fn run(self) -> Outcome {
         match self {
+            Self::Version => version::check(),
             Self::Advisories => workspace::run(cargo().args(["deny", "check", "advisories"])),
             Self::Api => api::compare_with_release(),
             Self::Features => selections::check_each_package(),

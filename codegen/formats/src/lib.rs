@@ -27,6 +27,7 @@ pub mod hostname;
 pub mod ip_address;
 pub mod json_pointer;
 pub mod kubernetes;
+pub mod path_template;
 pub mod protovalidate;
 pub mod re2;
 pub mod regex;

@@ -22,6 +22,7 @@ mod declarations;
 mod diff;
 mod documents;
 mod failure;
+pub mod http;
 mod input;
 mod library;
 mod lower;

@@ -189,7 +189,7 @@ crate::code::codes! {
     /// A standard option or a construct of proto2 has no effect on generated code. Everything else is generated.
     ///
     /// ```proto
-    /// rpc GetOrder(GetOrderRequest) returns (Order) { option (google.api.http) = { get: "/orders/{id}" }; }
+    /// rpc GetOrder(GetOrderRequest) returns (Order) { option idempotency_level = NO_SIDE_EFFECTS; }
     /// ```
     ///
     /// The note of the diagnostic names the consequence. The proto can stay as it is.
@@ -286,6 +286,26 @@ crate::code::codes! {
     /// optional int32 count = 1 [(google.api.field_behavior) = REQUIRED];
     /// ```
     REQUIRED_NOT_ENFORCED = "CP5064" "`REQUIRED` is not enforced";
+
+    /// A rule of `google.api.http` is invalid, so it is not served as REST. The method keeps its other rules, and
+    /// gRPC is not affected.
+    ///
+    /// ```proto
+    /// rpc GetOrder(GetOrderRequest) returns (Order) { option (google.api.http) = { get: "orders/{id}" }; }
+    /// ```
+    ///
+    /// A path begins with `/`. Its variables name fields of the request that are not repeated and have a form as
+    /// text. `body` and `response_body` name a field of the message itself, and a `GET` has no `body`.
+    HTTP_RULE = "CP5070" "invalid rule of `google.api.http`";
+    /// Two rules of `google.api.http` match the same requests. Only the first is served as REST.
+    ///
+    /// ```proto
+    /// rpc GetOrder(GetOrderRequest) returns (Order) { option (google.api.http) = { get: "/orders/{id}" }; }
+    /// rpc FindOrder(FindOrderRequest) returns (Order) { option (google.api.http) = { get: "/orders/{code}" }; }
+    /// ```
+    ///
+    /// Give one of them another path, or a verb: `/orders/{code}:find`.
+    HTTP_CONFLICT = "CP5071" "rules of `google.api.http` match the same requests";
 
     /// A name consists only of underscores, from which no Rust name can be made, or the code of prost would not
     /// compile with it: a map of enums that is named like a keyword of Rust, or an enum `Inner` next to a

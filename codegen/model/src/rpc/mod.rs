@@ -12,7 +12,7 @@ pub use method::{Effect, EventVariant, Events, Head, Input, Method, Output, Serv
 pub use rules::{
     ExclusiveFields, FieldRules, Literal, MessageRules, Nested, Requirement, Rule, RuleGroup, Rules, ValueRules,
 };
-pub use standard::{DeclaredError, StandardMethod, StandardService, StatusCode};
+pub use standard::{DeclaredError, HttpBinding, StandardMethod, StandardService, StatusCode};
 
 use counterpart_diagnostic::Span;
 

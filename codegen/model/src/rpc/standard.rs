@@ -32,10 +32,23 @@ pub struct StandardMethod {
     pub input: Input,
     /// Never [`Output::Events`].
     pub output: Output,
+    /// The ways to call it as REST.
+    pub bindings: Vec<HttpBinding>,
     /// The method or its service is deprecated.
     pub deprecated: bool,
     pub docs: Docs,
     pub origin: Origin,
+}
+
+/// A valid rule of `google.api.http`, or the default of a method without one. The runtime interprets the texts.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct HttpBinding {
+    pub http_method: String,
+    pub template: String,
+    /// A field of the request, `*` for all of it, or empty.
+    pub body: String,
+    /// A field of the response, or empty for all of it.
+    pub response_body: String,
 }
 
 /// An error that the declarations next to the proto define: a status, and what else identifies it on the wire.

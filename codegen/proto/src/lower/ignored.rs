@@ -6,10 +6,10 @@ use prost_reflect::{FileDescriptor, MethodDescriptor, ServiceDescriptor};
 
 use super::Lowering;
 use super::selection::Entries;
+use crate::http;
 
 /// Options of methods, with the consequence of ignoring them.
-const METHOD_OPTIONS: [(&str, &str); 3] = [
-    ("google.api.http", "no REST routes are generated; a gateway in front of the server can provide them"),
+const METHOD_OPTIONS: [(&str, &str); 2] = [
     ("google.api.routing", "clients do not set `x-goog-request-params`; add it as metadata"),
     ("idempotency_level", "clients never repeat a call by themselves"),
 ];
@@ -22,6 +22,12 @@ pub(super) fn report(lowering: &Lowering<'_>, entries: &Entries, messages: &[Mes
         let spans = uses.map(|method| lowering.places(&method.parent_file()).span_of(method.path(), option));
         report_uses(&format!("the option `{option}` has no effect"), consequence, spans, diagnostics);
     }
+
+    let strict = entries.strict.iter().flat_map(ServiceDescriptor::methods);
+    let uses = strict.filter(|method| has_option(method, http::OPTION));
+    let spans = uses.map(|method| lowering.places(&method.parent_file()).span_of(method.path(), http::OPTION));
+    let consequence = "strict services are not served as REST; a gateway in front of the server can do that";
+    report_uses("the option `google.api.http` has no effect", consequence, spans, diagnostics);
 
     let fields = messages.iter().flat_map(|message| &message.fields);
     let required = fields.filter(|field| field.cardinality == Cardinality::Required).map(|field| field.origin.span);

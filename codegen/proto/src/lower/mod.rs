@@ -1,5 +1,6 @@
 //! Converts descriptors to the model.
 
+mod bindings;
 mod clashes;
 mod detail;
 mod events;
@@ -41,6 +42,7 @@ struct Lowering<'a> {
     files: BTreeMap<String, FilePlaces<'a>>,
     paths: Paths<'a>,
     service_names: BTreeMap<String, ServiceName>,
+    rest: crate::http::Served,
 }
 
 /// Lowers a contract. Invalid parts are reported and skipped.
@@ -56,10 +58,12 @@ pub(crate) fn lower(request: &Request<'_>, compiled: &Compiled, diagnostics: &mu
         files: compiled.pool.files().map(|file| (file.name().to_owned(), compiled.places.of(&file))).collect(),
         paths: Paths::new(&selected, entries.is_compact(), &compiled.extern_packages),
         service_names: service_names(&entries),
+        rest: crate::http::served(&entries.standard),
     };
     spelling::check(&lowering, &entries, &selected, diagnostics);
     let (messages, enums) = types::lower(&lowering, &selected);
     clashes::check(&messages, &enums, &lowering.paths.packages, diagnostics);
+    bindings::report(&lowering, diagnostics);
     ignored::report(&lowering, &entries, &messages, diagnostics);
     let services = entries.strict.iter().filter_map(|one| service::lower(&lowering, one, diagnostics)).collect();
     let standard = entries.standard.iter().map(|one| standard::lower_service(&lowering, one, diagnostics)).collect();

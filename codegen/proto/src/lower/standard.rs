@@ -7,8 +7,8 @@ use counterpart_model::Name;
 use counterpart_model::rpc::{DeclaredError, Input, Output, StandardMethod, StandardService, TypeName};
 use prost_reflect::{MethodDescriptor, ServiceDescriptor};
 
-use super::Lowering;
 use super::scope::Scope;
+use super::{Lowering, bindings};
 use crate::declarations::Detail;
 use crate::name;
 use crate::options::flag;
@@ -66,6 +66,7 @@ fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> StandardM
         timeout: seconds.filter(|seconds| *seconds > 0).map(|seconds| Duration::from_secs(seconds.into())),
         input: if method.is_client_streaming() { Input::Stream(input) } else { Input::One(input) },
         output: if method.is_server_streaming() { Output::Stream(output) } else { Output::One(output) },
+        bindings: bindings::lower(lowering, method),
         deprecated: flag(&method.options(), "deprecated") || flag(&service.options(), "deprecated"),
         docs: places.docs(method.path()),
         origin: places.origin(method.path(), method.full_name()),

@@ -92,6 +92,8 @@ impl<'c> Builder<'c, '_> {
 
     fn standard_method(&mut self, method: &'c StandardMethod) -> NodeId {
         let StandardMethod {
+            // Handlers and gRPC clients do not depend on them. `diff` reads them from the descriptors.
+            bindings: _,
             errors,
             timeout,
             input,

@@ -59,9 +59,8 @@ fn imports_contribute_only_the_types_that_are_used() {
 }
 
 #[test]
-fn options_without_effect_are_reported_once() {
+fn the_rules_of_a_large_api_are_all_served() {
     let Some(protos) = component("COUNTERPART_PROTOS") else { return };
     let text = diagnostics(&generate(&api(&protos, "pubsub")));
-    assert_eq!(text.matches("the option `google.api.http` has no effect").count(), 1, "{text}");
-    assert!(text.contains("the first of 30 uses"), "{text}");
+    assert!(!text.contains("`google.api.http`") && !text.contains("CP507"), "{text}");
 }

@@ -1,0 +1,43 @@
+//! The rules of `google.api.http` in the model, and diagnostics for those that are not served.
+//!
+//! None is an error, because the same proto may be used only for gRPC.
+
+use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
+use counterpart_model::rpc::HttpBinding;
+use prost_reflect::{FieldDescriptor, MethodDescriptor};
+
+use super::Lowering;
+use crate::http::{self, Binding, Body, Conflict, Invalid};
+
+pub(super) fn lower(lowering: &Lowering<'_>, method: &MethodDescriptor) -> Vec<HttpBinding> {
+    let lower_binding = |binding: &Binding| HttpBinding {
+        http_method: binding.http_method.clone(),
+        template: binding.template.text.clone(),
+        body: match &binding.body {
+            Body::None => String::new(),
+            Body::Whole => "*".to_owned(),
+            Body::Field(field) => field.name().to_owned(),
+        },
+        response_body: binding.response_body.as_ref().map(FieldDescriptor::name).unwrap_or_default().to_owned(),
+    };
+    lowering.rest.bindings.iter().filter(|binding| binding.method == *method).map(lower_binding).collect()
+}
+
+pub(super) fn report(lowering: &Lowering<'_>, diagnostics: &mut Diagnostics) {
+    let span = |method: &MethodDescriptor| lowering.places(&method.parent_file()).span_of(method.path(), http::OPTION);
+    for Invalid { method, reason } in &lowering.rest.invalid {
+        let message = format!("a rule of `{}` is invalid: {reason}", method.name());
+        diagnostics
+            .push(Diagnostic::unsupported(codes::proto::HTTP_RULE, message).at(span(method), "not served as REST"));
+    }
+    for Conflict { binding, earlier } in &lowering.rest.conflicts {
+        let (request, name) = (format!("{} {}", binding.http_method, binding.template.text), binding.method.name());
+        let message = format!("`{request}` of `{name}` matches the same requests as a rule of `{}`", earlier.name());
+        diagnostics.push(
+            Diagnostic::unsupported(codes::proto::HTTP_CONFLICT, message)
+                .at(span(&binding.method), "not served as REST")
+                .at(span(earlier), "this method receives the requests")
+                .help("give one of them another path, or a verb such as `:find`"),
+        );
+    }
+}

@@ -38,6 +38,7 @@ fn grpc() {
         .include("../protos")
         .name("shop")
         .compile();
+    Build::new("../grpc/rest/library.proto").include("../grpc/rest").include("../protos").name("library").compile();
 }
 
 /// The messages whose checks the tests run.

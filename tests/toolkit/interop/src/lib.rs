@@ -8,6 +8,8 @@ pub mod billing;
 #[cfg(not(test))]
 pub mod fastapi;
 #[cfg(not(test))]
+pub mod library;
+#[cfg(not(test))]
 pub mod progenitor;
 #[cfg(not(test))]
 pub mod services;

@@ -11,6 +11,7 @@ mod errors;
 mod etcd;
 mod guide;
 mod interop;
+mod library;
 mod names;
 mod projects;
 mod public;

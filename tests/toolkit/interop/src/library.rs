@@ -1,0 +1,3 @@
+//! The service of `tests/toolkit/grpc/rest`, as a build script generates it.
+
+include!(concat!(env!("OUT_DIR"), "/library/mod.rs"));

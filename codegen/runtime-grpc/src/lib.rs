@@ -65,6 +65,10 @@
 
 mod compatibility;
 mod interruption;
+// Used by generated code; not covered by semantic versioning.
+#[cfg(feature = "serde")]
+#[doc(hidden)]
+pub mod json;
 mod redacted;
 pub mod standard;
 mod strict;

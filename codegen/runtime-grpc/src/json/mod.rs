@@ -1,0 +1,134 @@
+//! [ProtoJSON](https://protobuf.dev/programming-guides/json/), the canonical JSON of messages.
+//!
+//! Generated types implement serde's traits by way of their encoding and a dynamic message of prost-reflect. That crate
+//! reads and writes the well-known types with a syntax of their own. The rest is in `read` and `write`, because
+//! prost-reflect 0.16 departs from the specification there; `tests.rs` has the cases.
+
+mod macros;
+mod read;
+#[cfg(test)]
+mod tests;
+mod write;
+
+use std::sync::OnceLock;
+
+use prost::Message;
+use prost_reflect::{DescriptorError, DescriptorPool, DynamicMessage, MessageDescriptor};
+use prost_types::{FileDescriptorProto, FileDescriptorSet};
+use serde::{Deserialize as _, Deserializer, Serialize as _, Serializer, de, ser};
+
+pub use prost_reflect::{self, ReflectMessage};
+pub use serde;
+
+pub use self::read::{ReadError, Unknown, read_field, read_message};
+pub use self::write::{FieldJson, MessageJson, Unset};
+
+/// The descriptors of a generated crate, which are decoded on their first use.
+#[derive(Debug)]
+pub struct Descriptors {
+    encoded: &'static [u8],
+    pool: OnceLock<Result<DescriptorPool, DescriptorError>>,
+}
+
+impl Descriptors {
+    /// Takes an encoded `FileDescriptorSet`.
+    pub const fn new(encoded: &'static [u8]) -> Self {
+        Self { encoded, pool: OnceLock::new() }
+    }
+
+    /// Writes a message, given its full name.
+    pub fn serialize<S: Serializer>(&self, name: &str, value: &impl Message, serializer: S) -> Result<S::Ok, S::Error> {
+        let descriptor = self.message(name).map_err(ser::Error::custom)?;
+        let message = DynamicMessage::decode(descriptor, value.encode_to_vec().as_slice());
+        MessageJson::new(&message.map_err(ser::Error::custom)?, Unset::Omit).serialize(serializer)
+    }
+
+    /// Reads a message, given its full name.
+    pub fn deserialize<'de, M: Message + Default, D: Deserializer<'de>>(
+        &self,
+        name: &str,
+        deserializer: D,
+    ) -> Result<M, D::Error> {
+        let descriptor = self.message(name).map_err(de::Error::custom)?;
+        let json = serde_json::Value::deserialize(deserializer)?;
+        let message = read_message(&descriptor, &json, Unknown::Reject).map_err(de::Error::custom)?;
+        message.transcode_to().map_err(de::Error::custom)
+    }
+
+    /// Reads the name or number of a value, given the full name of its enum.
+    pub fn deserialize_enum<'de, E: TryFrom<i32>, D: Deserializer<'de>>(
+        &self,
+        name: &str,
+        deserializer: D,
+    ) -> Result<E, D::Error> {
+        let json = serde_json::Value::deserialize(deserializer)?;
+        let descriptor = self.decoded().map_err(de::Error::custom)?.get_enum_by_name(name);
+        let number = descriptor.and_then(|descriptor| read::enum_number(&descriptor, &json));
+        let value = number.and_then(|number| E::try_from(number).ok());
+        value.ok_or_else(|| de::Error::custom(format_args!("expected a value of `{name}`")))
+    }
+
+    fn decoded(&self) -> Result<&DescriptorPool, &DescriptorError> {
+        self.pool.get_or_init(|| pool(self.encoded)).as_ref()
+    }
+
+    fn message(&self, name: &str) -> Result<MessageDescriptor, String> {
+        let pool = self.decoded().map_err(ToString::to_string)?;
+        pool.get_message_by_name(name).ok_or_else(|| format!("the protos have no message `{name}`"))
+    }
+}
+
+/// Decodes a `FileDescriptorSet`, and adds the types that an `Any` can contain although no proto imports them: the
+/// well-known types, `google.rpc.Status` and the standard error details.
+pub fn pool(file_descriptor_set: &[u8]) -> Result<DescriptorPool, DescriptorError> {
+    let mut pool = DescriptorPool::decode(file_descriptor_set)?;
+    let global = DescriptorPool::global();
+    let well_known = global.file_descriptor_protos().filter(|file| file.package() == "google.protobuf").cloned();
+    let missing: Vec<_> = well_known.chain(rpc_files()).filter(|file| !overlaps(&pool, file)).collect();
+    pool.add_file_descriptor_protos(missing)?;
+    Ok(pool)
+}
+
+fn rpc_files() -> impl Iterator<Item = FileDescriptorProto> {
+    let set = FileDescriptorSet::decode(tonic_types::pb::FILE_DESCRIPTOR_SET).unwrap_or_default();
+    let files = set.file.into_iter().filter(|file| file.package() == "google.rpc");
+    // tonic-types names its files without their folder, so they could have the name of one of the user's.
+    files.map(|file| FileDescriptorProto { name: Some(format!("google/rpc/{}", file.name())), ..file })
+}
+
+/// Returns true if the pool has a copy of the file, under any name.
+fn overlaps(pool: &DescriptorPool, file: &FileDescriptorProto) -> bool {
+    let mut names = file.message_type.iter().map(|message| format!("{}.{}", file.package(), message.name()));
+    pool.get_file_by_name(file.name()).is_some() || names.any(|name| pool.get_message_by_name(&name).is_some())
+}
+
+/// How a message appears in JSON.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Form {
+    /// An object with a property for each field.
+    Fields,
+    Any,
+    /// The value of its only field.
+    Wrapper,
+    /// A syntax of its own, which prost-reflect implements.
+    Special,
+}
+
+impl Form {
+    fn of(message: &MessageDescriptor) -> Self {
+        match message.full_name().strip_prefix("google.protobuf.") {
+            Some("Any") => Self::Any,
+            Some("Duration" | "FieldMask" | "ListValue" | "Struct" | "Timestamp" | "Value") => Self::Special,
+            Some(
+                "BoolValue" | "BytesValue" | "DoubleValue" | "FloatValue" | "Int32Value" | "Int64Value" | "StringValue"
+                | "UInt32Value" | "UInt64Value",
+            ) => Self::Wrapper,
+            _ => Self::Fields,
+        }
+    }
+}
+
+/// Finds the message that the URL of an `Any` names.
+fn packed_type(any: &MessageDescriptor, type_url: &str) -> Option<MessageDescriptor> {
+    any.parent_pool().get_message_by_name(type_url.rsplit('/').next()?)
+}

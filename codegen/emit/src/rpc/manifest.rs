@@ -24,7 +24,7 @@ fn features(input: Input<'_>) -> Vec<String> {
     let sides: Vec<&str> = sides.into_iter().filter(|(_, is_generated)| *is_generated).map(|(side, _)| side).collect();
     let default = format!("default = [{}]", joined(sides.iter().map(|side| toml(side))));
     let forwarded =
-        sides.into_iter().chain(["gzip", "tls"]).map(|name| format!("{name} = [\"counterpart-grpc/{name}\"]"));
+        sides.into_iter().chain(["gzip", "serde", "tls"]).map(|name| format!("{name} = [\"counterpart-grpc/{name}\"]"));
     std::iter::once(default).chain(forwarded).collect()
 }
 

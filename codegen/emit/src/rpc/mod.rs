@@ -14,6 +14,7 @@ mod descriptors;
 mod error;
 mod event;
 mod folder;
+mod json;
 mod manifest;
 mod messages;
 mod method;
@@ -61,6 +62,7 @@ pub fn emit_with_interface(input: Input<'_>, interface: Interface, diagnostics: 
     };
     let mut files = Vec::new();
     files.extend((!folder::is_compact(input.contract)).then(|| descriptors::descriptors_file(input, set.clone())));
+    files.push(json::json_file(input, &set));
     files.extend(messages::message_files(input, set, diagnostics));
     files.extend(redacted::redacted_file(input));
     files.extend(validation::validation_file(input));

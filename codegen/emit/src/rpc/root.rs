@@ -31,6 +31,7 @@ pub(super) fn root_files(input: Input<'_>, interface: Interface) -> Vec<File> {
     let mut sheet = root_sheet(input);
     print_modules(input, &modules, &mut sheet);
     print_exports(input, interface, &mut sheet);
+    super::json::print_include(input, &mut sheet);
     sheet.blank();
     sheet.line(runtime_check("counterpart-grpc", input.options));
     let name = if is_crate(input) { "lib.rs" } else { "mod.rs" };

@@ -9,20 +9,22 @@ macro_rules! proto_json {
         messages: [$($message:ty = $message_name:literal,)*],
         enums: [$($enumeration:ty = $enum_name:literal,)*],
     ) => {
-        static DESCRIPTORS: $crate::json::Descriptors = $crate::json::Descriptors::new($descriptors);
-
         /// Gives ProtoJSON to a well-known type that is not inside a message, such as `Timestamp`, `Any` or `()`.
         ///
         /// These types belong to other crates, so they cannot implement serde's traits themselves.
         #[derive(Debug, Clone, Default, PartialEq)]
+        #[allow(dead_code, unreachable_pub, reason = "a program need not use all of a contract")]
         pub struct WellKnown<T>(pub T);
 
+        #[allow(deprecated, reason = "deprecated types have JSON too")]
         const _: () = {
             use ::core::default::Default;
             use ::core::result::Result;
 
             use $crate::json::ReflectMessage;
             use $crate::json::serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+            static DESCRIPTORS: $crate::json::Descriptors = $crate::json::Descriptors::new($descriptors);
 
             impl<T: ReflectMessage> Serialize for WellKnown<T> {
                 fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {

@@ -63,6 +63,7 @@
 
 #![warn(missing_docs)]
 
+mod bindings;
 mod compatibility;
 mod interruption;
 // Used by generated code; not covered by semantic versioning.
@@ -70,6 +71,8 @@ mod interruption;
 #[doc(hidden)]
 pub mod json;
 mod redacted;
+#[cfg(feature = "rest")]
+pub mod rest;
 pub mod standard;
 mod strict;
 mod timeout;
@@ -78,12 +81,14 @@ pub mod validation;
 /// Used by the macros and by generated code; not covered by semantic versioning.
 #[doc(hidden)]
 pub mod __private {
+    pub use crate::bindings::Binding;
     pub use crate::interruption::noticing_cancellation;
     pub use crate::redacted::{Redacted, last_segment};
     pub use crate::strict::codec::{ClientCodec, ServerCodec, ValidatingCodec};
     pub use crate::strict::problem::{ErrorFields, duration};
 }
 
+pub use bindings::RestBindings;
 pub use strict::call::Call;
 pub use strict::call_error::{CallError, TransportError};
 pub use strict::client::RequestStream;

@@ -1,4 +1,4 @@
-//! The module `descriptors`: the compiled protos, for server reflection.
+//! The module `descriptors`: the compiled protos, for server reflection, and the routes of REST.
 
 use prost::Message;
 use prost_types::FileDescriptorSet;
@@ -8,6 +8,7 @@ use super::folder::{file, sheet};
 use crate::options::File;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
+use crate::print::literal::string;
 
 /// Bytes in a line of the literal. Each takes up to four columns.
 const BYTES_PER_LINE: usize = 64;
@@ -18,6 +19,9 @@ pub(super) fn descriptors_file(input: Input<'_>, set: FileDescriptorSet) -> File
         "An encoded `google.protobuf.FileDescriptorSet` of the protos and their imports, as server reflection needs it.",
     ));
     print_descriptor_set("pub const", set, &mut sheet);
+    if serves_rest(input) {
+        print_bindings(input, &mut sheet);
+    }
     file(input, "descriptors.rs", sheet)
 }
 
@@ -31,4 +35,31 @@ pub(super) fn print_descriptor_set(keywords: &str, mut set: FileDescriptorSet, s
         sheet.line(format!("{}\\", bytes.escape_ascii().to_string().replace(' ', "\\x20")));
     }
     sheet.line("\";");
+}
+
+pub(super) fn serves_rest(input: Input<'_>) -> bool {
+    input.options.sides.server() && !input.contract.standard_services.is_empty()
+}
+
+/// The runtime cannot read the rules from the descriptors, since the types of `prost-types` drop custom options.
+fn print_bindings(input: Input<'_>, sheet: &mut Sheet) {
+    let part = |keyword: &str, field: &str| match field {
+        "" => String::new(),
+        _ => format!(" {keyword} {}", string(field)),
+    };
+    sheet.blank();
+    sheet.docs(&Paragraphs::sentence("The routes of the services, by their options `google.api.http`."));
+    sheet.open("pub const REST_BINDINGS: counterpart_grpc::RestBindings = counterpart_grpc::rest_bindings! {");
+    sheet.line("FILE_DESCRIPTOR_SET;");
+    for service in &input.contract.standard_services {
+        for method in &service.methods {
+            let path = string(&format!("/{}/{}", service.name.wire, method.name.wire));
+            for binding in &method.bindings {
+                let request = format!("{} {}", string(&binding.http_method), string(&binding.template));
+                let (body, response) = (part("body", &binding.body), part("response", &binding.response_body));
+                sheet.line(format!("{request} => {path}{body}{response},"));
+            }
+        }
+    }
+    sheet.close("};");
 }

@@ -1,6 +1,7 @@
 //! `Cargo.toml` of a generated crate.
 
 use super::Input;
+use super::descriptors::serves_rest;
 use crate::manifest::{Manifest, source};
 use crate::options::{File, Layout, Package, Runtime};
 use crate::print::literal::{joined, toml};
@@ -25,7 +26,8 @@ fn features(input: Input<'_>) -> Vec<String> {
     let default = format!("default = [{}]", joined(sides.iter().map(|side| toml(side))));
     let forwarded =
         sides.into_iter().chain(["gzip", "serde", "tls"]).map(|name| format!("{name} = [\"counterpart-grpc/{name}\"]"));
-    std::iter::once(default).chain(forwarded).collect()
+    let rest = serves_rest(input).then(|| "rest = [\"serde\", \"server\", \"counterpart-grpc/rest\"]".to_owned());
+    std::iter::once(default).chain(forwarded).chain(rest).collect()
 }
 
 fn dependencies(package: &Package) -> Vec<String> {

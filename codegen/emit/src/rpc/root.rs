@@ -3,7 +3,7 @@
 use counterpart_model::rpc::Service;
 
 use super::folder::{ServiceFolder, feature_gate, is_compact, path, sheet};
-use super::{Input, redacted};
+use super::{Input, descriptors, redacted};
 use crate::options::{File, Interface, Layout};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
@@ -70,6 +70,9 @@ fn print_exports(input: Input<'_>, interface: Interface, sheet: &mut Sheet) {
     };
     if !is_compact(input.contract) {
         export("The compiled protos, for server reflection.", "self::descriptors::FILE_DESCRIPTOR_SET");
+        if descriptors::serves_rest(input) {
+            export("The routes of the services, for `grpc::rest::server`.", "self::descriptors::REST_BINDINGS");
+        }
         export("The types that handlers and callers need.", "counterpart_grpc::standard as grpc");
     }
     export("The runtime, whose types handlers and callers need too.", "counterpart_grpc");

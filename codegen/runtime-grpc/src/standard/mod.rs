@@ -18,6 +18,7 @@
 //! | `server` | `server` |
 //! | `tls` | TLS in tonic's builders, and `https://` with the system's certificates in `connect` |
 //! | `gzip` | `CompressionEncoding::Gzip` |
+//! | `rest` | `rest`, which serves the same handlers as REST |
 
 mod client;
 #[cfg(any(feature = "client", feature = "server"))]
@@ -39,6 +40,8 @@ pub use self::connection::server;
 pub use self::connection::{ConnectError, connect, endpoint};
 pub use self::error::{MethodError, Problem, StatusError, details};
 pub use self::server::{Call, Failure, Internal, Interrupted, Receiver, Sender, Server};
+#[cfg(feature = "rest")]
+pub use crate::rest;
 
 /// Used by the macros and by generated code; not covered by semantic versioning.
 #[doc(hidden)]

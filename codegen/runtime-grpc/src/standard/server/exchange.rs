@@ -128,6 +128,11 @@ impl Exchange {
     }
 
     fn noticing_cancellation(self) -> Self {
+        // A request from REST reports that itself, and its other errors have to reach the caller.
+        #[cfg(feature = "rest")]
+        if self.request.extensions().get::<crate::rest::BodyLimit>().is_some() {
+            return self;
+        }
         Self { request: noticing_cancellation(self.request).map(Body::new), ..self }
     }
 

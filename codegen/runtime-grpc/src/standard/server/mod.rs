@@ -143,6 +143,12 @@ where
     }
 
     fn call(&mut self, request: http::Request<B>) -> ResponseFuture {
+        #[cfg(feature = "rest")]
+        if let Some(limit) = self.settings.max_request_size
+            && let Some(body_limit) = request.extensions().get::<crate::rest::BodyLimit>()
+        {
+            body_limit.set(limit);
+        }
         let is_ours = call::split_path(request.uri().path()).0 == R::SERVICE;
         let exchange = Exchange { request: request.map(Body::new), settings: Arc::clone(&self.settings) };
         if is_ours { Arc::clone(&self.routes).route(exchange) } else { exchange.unknown() }

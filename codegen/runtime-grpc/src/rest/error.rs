@@ -1,0 +1,84 @@
+//! A gRPC status as an HTTP response with a `google.rpc.Status`.
+
+use std::fmt::Display;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use bytes::Bytes;
+use http_body_util::Full;
+use prost::Message as _;
+use prost_reflect::{DescriptorPool, DynamicMessage};
+use prost_types::Any;
+use serde_json::{Value as Json, json};
+use tonic::body::Body;
+use tonic::codegen::http::{HeaderValue, Response, StatusCode, header};
+use tonic::{Code, Status};
+
+use crate::json::{MessageJson, Unset};
+
+pub(super) fn json_media_type() -> HeaderValue {
+    HeaderValue::from_static("application/json")
+}
+
+/// The response to a request that reaches no service.
+pub(super) fn refusal(status: &Status) -> Response<Body> {
+    let body = status_json(status, Vec::new()).to_string();
+    head(status).map(|()| Body::new(Full::new(Bytes::from(body))))
+}
+
+pub(super) fn head(status: &Status) -> Response<()> {
+    let mut response = Response::new(());
+    *response.status_mut() = http_status(status.code());
+    response.headers_mut().insert(header::CONTENT_TYPE, json_media_type());
+    if status.code() == Code::Unauthenticated
+        && let Ok(challenge) = HeaderValue::from_str(status.message())
+    {
+        response.headers_mut().insert(header::WWW_AUTHENTICATE, challenge);
+    }
+    response
+}
+
+pub(super) fn to_json(status: &Status, pool: &DescriptorPool) -> Json {
+    // Details that are no `google.rpc.Status` have no form in JSON.
+    let details = tonic_types::pb::Status::decode(status.details()).unwrap_or_default().details;
+    status_json(status, details.iter().map(|detail| detail_json(detail, pool)).collect())
+}
+
+/// Logs the reason, and hides it from the caller.
+pub(super) fn internal(reason: impl Display) -> Status {
+    tracing::error!(%reason, "a call cannot be served as REST");
+    Status::internal("internal error")
+}
+
+fn status_json(status: &Status, details: Vec<Json>) -> Json {
+    let mut json = json!({ "code": i32::from(status.code()), "message": status.message() });
+    json["details"] = Json::Array(details);
+    json
+}
+
+/// A detail of a type that the protos do not have stays encoded, so that the error itself still arrives.
+fn detail_json(detail: &Any, pool: &DescriptorPool) -> Json {
+    let readable = pool.get_message_by_name("google.protobuf.Any").and_then(|any| {
+        let any = DynamicMessage::decode(any, detail.encode_to_vec().as_slice()).ok()?;
+        serde_json::to_value(MessageJson::new(&any, Unset::Write)).ok()
+    });
+    readable.unwrap_or_else(|| json!({ "@type": detail.type_url, "value": STANDARD.encode(&detail.value) }))
+}
+
+/// The mapping in `google/rpc/code.proto`.
+fn http_status(code: Code) -> StatusCode {
+    match code {
+        Code::Ok => StatusCode::OK,
+        Code::InvalidArgument | Code::FailedPrecondition | Code::OutOfRange => StatusCode::BAD_REQUEST,
+        Code::Unauthenticated => StatusCode::UNAUTHORIZED,
+        Code::PermissionDenied => StatusCode::FORBIDDEN,
+        Code::NotFound => StatusCode::NOT_FOUND,
+        Code::AlreadyExists | Code::Aborted => StatusCode::CONFLICT,
+        Code::ResourceExhausted => StatusCode::TOO_MANY_REQUESTS,
+        Code::Cancelled => StatusCode::from_u16(499).expect("it has three digits"),
+        Code::Unknown | Code::Internal | Code::DataLoss => StatusCode::INTERNAL_SERVER_ERROR,
+        Code::Unimplemented => StatusCode::NOT_IMPLEMENTED,
+        Code::Unavailable => StatusCode::SERVICE_UNAVAILABLE,
+        Code::DeadlineExceeded => StatusCode::GATEWAY_TIMEOUT,
+    }
+}

@@ -1,0 +1,159 @@
+//! Sets the fields that the path and the query of a request name.
+
+use std::borrow::Cow;
+use std::collections::HashSet;
+
+use prost_reflect::{DynamicMessage, FieldDescriptor, Kind, MessageDescriptor, Value};
+use serde_json::Value as Json;
+use tonic::Status;
+
+use super::message::{MAX_DEPTH, invalid, nested_too_deeply};
+use super::routes::{Matched, Part, Route, fields_along, single_message};
+use crate::json::{Unknown, read_field};
+
+/// The place of a text in a URL.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Place {
+    Segment,
+    /// `%2F` stays, so that the handler can tell it from the slash between two segments.
+    Segments,
+    /// `+` is a space.
+    Query,
+}
+
+pub(super) fn apply_path(matched: &Matched, message: &mut DynamicMessage) -> Result<(), Status> {
+    let Route { template, path_fields, .. } = &*matched.route;
+    for ((variable, fields), text) in template.variables.iter().zip(path_fields).zip(&matched.variables) {
+        let place = if template.has_several_segments(variable) { Place::Segments } else { Place::Segment };
+        let result = decode(text, place).and_then(|text| set(message, fields, None, &text));
+        result.map_err(|reason| invalid(format!("invalid path parameter `{}`: {reason}", variable.field)))?;
+    }
+    Ok(())
+}
+
+/// Parameters that name no field, or one of the path or the body, are ignored.
+pub(super) fn apply_query(route: &Route, query: &str, message: &mut DynamicMessage) -> Result<(), Status> {
+    if query.is_empty() || matches!(route.body, Some(Part::Whole)) {
+        return Ok(());
+    }
+    let request = route.method.input();
+    let mut seen = HashSet::new();
+    for pair in query.split('&') {
+        let (encoded_name, text) = pair.split_once('=').unwrap_or((pair, ""));
+        let refusal = |reason: String| invalid(format!("invalid query parameter `{encoded_name}`: {reason}"));
+        let name = decode(encoded_name, Place::Query).map_err(refusal)?;
+        let (path, key) = match name.strip_suffix(']').and_then(|name| name.split_once('[')) {
+            Some((path, key)) => (path, Some(key)),
+            None => (&*name, None),
+        };
+        let Some(fields) = fields_along(&request, path).filter(|fields| !is_bound(route, fields)) else { continue };
+        if fields.len() > MAX_DEPTH {
+            return Err(nested_too_deeply());
+        }
+        let numbers: Vec<u32> = fields.iter().map(FieldDescriptor::number).collect();
+        if !fields.last().is_some_and(FieldDescriptor::is_list) && !seen.insert((numbers, key.map(str::to_owned))) {
+            return Err(refusal("it is given more than once".to_owned()));
+        }
+        decode(text, Place::Query).and_then(|text| set(message, &fields, key, &text)).map_err(refusal)?;
+    }
+    Ok(())
+}
+
+fn is_bound(route: &Route, fields: &[FieldDescriptor]) -> bool {
+    let is_in_body = matches!(&route.body, Some(Part::Field(body)) if fields.first() == Some(body));
+    is_in_body || route.path_fields.iter().any(|bound| fields.starts_with(bound) || bound.starts_with(fields))
+}
+
+/// Sets the last of the fields. A list or a map gets one more value.
+fn set(message: &mut DynamicMessage, fields: &[FieldDescriptor], key: Option<&str>, text: &str) -> Result<(), String> {
+    let Some((field, inner)) = fields.split_first() else { return Ok(()) };
+    if let Some(oneof) = field.containing_oneof()
+        && oneof.fields().any(|other| other != *field && message.has_field(&other))
+    {
+        return Err(format!("another field of `{}` is set", oneof.name()));
+    }
+    if !inner.is_empty() {
+        return message.get_field_mut(field).as_message_mut().map_or(Ok(()), |nested| set(nested, inner, key, text));
+    }
+    let Some(value) = parse(field, key, text)? else { return Ok(()) };
+    match (message.get_field_mut(field), value) {
+        (Value::List(items), Value::List(more)) => items.extend(more),
+        (Value::Map(entries), Value::Map(more)) => entries.extend(more),
+        (place, value) => *place = value,
+    }
+    Ok(())
+}
+
+fn parse(field: &FieldDescriptor, key: Option<&str>, text: &str) -> Result<Option<Value>, String> {
+    let mask = single_message(field).filter(|message| message.full_name() == "google.protobuf.FieldMask");
+    let json = match (field.kind(), key, mask) {
+        (Kind::Message(entry), Some(key), _) if field.is_map() => {
+            let value = to_json(&entry.map_entry_value_field().kind(), text)?;
+            Json::Object(std::iter::once((key.to_owned(), value)).collect())
+        }
+        (_, Some(_), _) => return Err("only a map has keys".to_owned()),
+        _ if field.is_map() => return Err("a map needs a key in brackets".to_owned()),
+        (_, _, Some(mask)) => return Ok(Some(field_mask(mask, text))),
+        (kind, ..) if field.is_list() => Json::Array(vec![to_json(&kind, text)?]),
+        (kind, ..) => to_json(&kind, text)?,
+    };
+    read_field(field, &json, Unknown::Reject).map_err(|error| error.to_string())
+}
+
+/// Most values have the text that they have as a string in ProtoJSON.
+fn to_json(kind: &Kind, text: &str) -> Result<Json, String> {
+    let well_known = kind.as_message().and_then(|message| message.full_name().strip_prefix("google.protobuf."));
+    match (kind, well_known) {
+        (Kind::Bool, _) | (_, Some("BoolValue")) => match text {
+            "true" | "True" | "TRUE" | "t" | "T" | "1" => Ok(Json::Bool(true)),
+            "false" | "False" | "FALSE" | "f" | "F" | "0" => Ok(Json::Bool(false)),
+            _ => Err("expected `true` or `false`".to_owned()),
+        },
+        (Kind::Enum(enumeration), _) => {
+            let numbered = text.parse().ok().and_then(|number| enumeration.get_value(number));
+            let value = enumeration.get_value_by_name(text).or(numbered);
+            let value = value.ok_or_else(|| format!("expected a value of `{}`", enumeration.name()))?;
+            Ok(value.number().into())
+        }
+        (_, Some("Struct" | "Value")) => serde_json::from_str(text).map_err(|error| error.to_string()),
+        _ => Ok(text.into()),
+    }
+}
+
+/// Accepts the names of JSON, which ProtoJSON requires, and those of the proto, which grpc-gateway requires.
+fn field_mask(descriptor: MessageDescriptor, text: &str) -> Value {
+    let snake_case = |path: &str| {
+        let mut name = String::new();
+        for letter in path.chars() {
+            name.extend(letter.is_ascii_uppercase().then_some('_'));
+            name.push(letter.to_ascii_lowercase());
+        }
+        Value::String(name)
+    };
+    let mut mask = DynamicMessage::new(descriptor);
+    mask.set_field_by_name("paths", Value::List(text.split_terminator(',').map(snake_case).collect()));
+    Value::Message(mask)
+}
+
+fn decode(text: &str, place: Place) -> Result<Cow<'_, str>, String> {
+    if !text.contains(['%', '+']) {
+        return Ok(Cow::Borrowed(text));
+    }
+    let digit = |byte: u8| char::from(byte).to_digit(16).and_then(|digit| u8::try_from(digit).ok());
+    let (mut bytes, mut decoded) = (text.bytes(), Vec::with_capacity(text.len()));
+    while let Some(byte) = bytes.next() {
+        match byte {
+            b'+' if place == Place::Query => decoded.push(b' '),
+            b'%' => {
+                let digits = bytes.next().and_then(digit).zip(bytes.next().and_then(digit));
+                let (high, low) = digits.ok_or("`%` must be followed by two hexadecimal digits")?;
+                match high * 16 + low {
+                    b'/' if place == Place::Segments => decoded.extend_from_slice(b"%2F"),
+                    escaped => decoded.push(escaped),
+                }
+            }
+            _ => decoded.push(byte),
+        }
+    }
+    String::from_utf8(decoded).map(Cow::Owned).map_err(|_| "it is not UTF-8".to_owned())
+}

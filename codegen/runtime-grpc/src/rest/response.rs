@@ -1,0 +1,212 @@
+//! Turns a gRPC response into an HTTP response.
+//!
+//! A stream has a line of JSON for each message, `{"result": …}`, and ends with `{"error": …}` if it fails.
+
+use std::pin::Pin;
+use std::sync::Arc;
+use std::task::{Context, Poll, ready};
+
+use bytes::Bytes;
+use futures_core::Stream;
+use http_body::Frame;
+use http_body_util::{Full, StreamBody};
+use prost_reflect::DynamicMessage;
+use serde_json::json;
+use tonic::body::Body;
+use tonic::codegen::http::{HeaderMap, HeaderName, HeaderValue, Response, header};
+use tonic::codegen::{StdError, tokio_stream};
+use tonic::{Code, Status};
+
+use super::error::{self, internal, json_media_type};
+use super::frames::{Messages, Received};
+use super::routes::{Part, Route};
+use crate::json::{FieldJson, MessageJson, Unset};
+
+/// The properties of a request that decide the form of its response.
+pub(super) struct Reply {
+    route: Arc<Route>,
+    accepts_trailers: bool,
+}
+
+/// One message as a part of a body.
+struct Content {
+    media_type: HeaderValue,
+    bytes: Bytes,
+}
+
+impl Reply {
+    pub(super) fn new(route: Arc<Route>, headers: &HeaderMap) -> Self {
+        let mut codings = headers.get_all(header::TE).iter().filter_map(|value| value.to_str().ok());
+        Self { route, accepts_trailers: codings.any(|coding| coding.to_ascii_lowercase().contains("trailers")) }
+    }
+
+    pub(super) async fn convert(&self, response: Result<Response<Body>, StdError>) -> Response<Body> {
+        let (parts, body) = match response {
+            Ok(response) if super::is_grpc(response.headers()) => response.into_parts(),
+            // A layer in front of the service has responded in its own way.
+            Ok(response) => return response,
+            Err(error) => return self.failure(&Status::try_from_error(error).unwrap_or_else(internal)),
+        };
+        let mut messages = Messages::new(body);
+        let (first, headers) = match Status::from_header_map(&parts.headers) {
+            Some(status) => (Received::End(status), HeaderMap::new()),
+            None => (messages.receive().await, parts.headers),
+        };
+        let result = if self.route.method.is_server_streaming() {
+            self.stream(first, messages)
+        } else {
+            self.single(first, messages).await
+        };
+        let mut response = result.unwrap_or_else(|status| self.failure(&status));
+        append_metadata(response.headers_mut(), "grpc-metadata-", &headers);
+        *response.extensions_mut() = parts.extensions;
+        response
+    }
+
+    pub(super) fn failure(&self, status: &Status) -> Response<Body> {
+        self.finish(error::head(status), error_bytes(&self.route, status), status)
+    }
+
+    async fn single(&self, first: Received, mut messages: Messages) -> Result<Response<Body>, Status> {
+        let message = match first {
+            Received::Message(message) => message,
+            Received::End(status) if status.code() == Code::Ok => return Err(internal("the response has no message")),
+            Received::End(status) => return Err(status),
+        };
+        let status = match messages.receive().await {
+            Received::End(status) if status.code() == Code::Ok => status,
+            Received::End(status) => return Err(status),
+            Received::Message(_) => return Err(internal("the response has more than one message")),
+        };
+        let Content { media_type, bytes } = content(&self.route, message)?;
+        Ok(self.finish(success(media_type), bytes, &status))
+    }
+
+    /// The head waits for the first message, so that an error before it decides the HTTP status.
+    fn stream(&self, first: Received, messages: Messages) -> Result<Response<Body>, Status> {
+        let Content { media_type, bytes } = match first {
+            Received::Message(message) => content(&self.route, message)?,
+            Received::End(status) if status.code() == Code::Ok => {
+                let media_type = if is_raw(&self.route) { bytes_media_type() } else { json_media_type() };
+                return Ok(success(media_type).map(|()| Body::empty()));
+            }
+            Received::End(status) => return Err(status),
+        };
+        let chunks = Chunks { route: Arc::clone(&self.route), first: Some(bytes), messages: Some(messages) };
+        Ok(success(media_type).map(|()| Body::new(StreamBody::new(chunks))))
+    }
+
+    /// Adds the body, and the metadata of the status as trailers if the caller accepts any.
+    fn finish(&self, mut head: Response<()>, bytes: Bytes, status: &Status) -> Response<Body> {
+        let mut trailers = HeaderMap::new();
+        if self.accepts_trailers {
+            append_metadata(&mut trailers, "grpc-trailer-", &status.metadata().clone().into_headers());
+        }
+        if trailers.is_empty() {
+            return head.map(|()| Body::new(Full::new(bytes)));
+        }
+        for name in trailers.keys() {
+            head.headers_mut().append(header::TRAILER, name.clone().into());
+        }
+        // HTTP/1.1 has trailers only after a body of unknown length.
+        let frames = [Frame::data(bytes), Frame::trailers(trailers)].map(Ok::<_, Status>);
+        head.map(|()| Body::new(StreamBody::new(tokio_stream::iter(frames))))
+    }
+}
+
+struct Chunks {
+    route: Arc<Route>,
+    first: Option<Bytes>,
+    /// It is dropped when the stream ends.
+    messages: Option<Messages>,
+}
+
+impl Stream for Chunks {
+    type Item = Result<Frame<Bytes>, Status>;
+
+    fn poll_next(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+        let this = self.get_mut();
+        if let Some(first) = this.first.take() {
+            return Poll::Ready(Some(Ok(Frame::data(first))));
+        }
+        let Some(messages) = &mut this.messages else { return Poll::Ready(None) };
+        let status = match ready!(messages.poll_receive(context)) {
+            Received::Message(message) => match content(&this.route, message) {
+                Ok(content) => return Poll::Ready(Some(Ok(Frame::data(content.bytes)))),
+                Err(status) => status,
+            },
+            Received::End(status) => status,
+        };
+        this.messages = None;
+        Poll::Ready(match status.code() {
+            Code::Ok => None,
+            // JSON at the end of a download would pass for a part of the file, so the response is cut off.
+            _ if is_raw(&this.route) => Some(Err(status)),
+            _ => Some(Ok(Frame::data(error_bytes(&this.route, &status)))),
+        })
+    }
+}
+
+fn content(route: &Route, encoded: Bytes) -> Result<Content, Status> {
+    let message = DynamicMessage::decode(route.method.output(), encoded).map_err(internal)?;
+    if is_raw(route) {
+        let raw = match &route.response_body {
+            Part::Whole => raw_content(&message),
+            Part::Field(field) => message.get_field(field).as_message().and_then(raw_content),
+        };
+        return raw.ok_or_else(|| internal("the `content_type` of an `HttpBody` is no valid header"));
+    }
+    let (before, after) = if route.method.is_server_streaming() { ("{\"result\":", "}\n") } else { ("", "") };
+    let mut bytes = Vec::with_capacity(512);
+    bytes.extend_from_slice(before.as_bytes());
+    let written = match &route.response_body {
+        Part::Whole => serde_json::to_writer(&mut bytes, &MessageJson::new(&message, Unset::Write)),
+        Part::Field(field) => serde_json::to_writer(&mut bytes, &FieldJson::new(&message, field, Unset::Write)),
+    };
+    written.map_err(internal)?;
+    bytes.extend_from_slice(after.as_bytes());
+    Ok(Content { media_type: json_media_type(), bytes: bytes.into() })
+}
+
+fn raw_content(body: &DynamicMessage) -> Option<Content> {
+    let (content_type, data) = (body.get_field_by_name("content_type")?, body.get_field_by_name("data")?);
+    let media_type = match content_type.as_str()? {
+        "" => bytes_media_type(),
+        text => HeaderValue::from_str(text).ok()?,
+    };
+    Some(Content { media_type, bytes: data.as_bytes()?.clone() })
+}
+
+fn error_bytes(route: &Route, status: &Status) -> Bytes {
+    let json = error::to_json(status, route.method.parent_pool());
+    if route.method.is_server_streaming() {
+        format!("{}\n", json!({ "error": json })).into()
+    } else {
+        json.to_string().into()
+    }
+}
+
+fn is_raw(route: &Route) -> bool {
+    route.response_body.is_raw(&route.method.output())
+}
+
+fn bytes_media_type() -> HeaderValue {
+    HeaderValue::from_static("application/octet-stream")
+}
+
+fn success(media_type: HeaderValue) -> Response<()> {
+    let mut head = Response::new(());
+    head.headers_mut().insert(header::CONTENT_TYPE, media_type);
+    head
+}
+
+/// Copies the metadata of the handler, without the headers of the protocol.
+fn append_metadata(target: &mut HeaderMap, prefix: &str, source: &HeaderMap) {
+    for (name, value) in source {
+        let name = name.as_str();
+        let is_protocol = name.starts_with("grpc-") || matches!(name, "content-type" | "content-length");
+        if !is_protocol && let Ok(name) = HeaderName::try_from(format!("{prefix}{name}")) {
+            target.append(name, value.clone());
+        }
+    }
+}

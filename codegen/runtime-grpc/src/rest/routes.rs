@@ -1,0 +1,136 @@
+//! Finds the method that an HTTP request calls.
+
+use std::sync::Arc;
+
+use counterpart_formats::path_template::PathTemplate;
+use prost_reflect::{DescriptorPool, FieldDescriptor, MessageDescriptor, MethodDescriptor};
+use tonic::Status;
+use tonic::codegen::http::{Method, Uri};
+
+use crate::bindings::{Binding, RestBindings};
+
+/// The `kind` of a custom rule that accepts every HTTP method.
+const ANY_METHOD: &str = "*";
+
+/// All routes, the more specific ones first.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Routes(Vec<Arc<Route>>);
+
+/// A binding whose names are resolved.
+#[derive(Debug)]
+pub(super) struct Route {
+    http_method: &'static str,
+    pub(super) template: PathTemplate,
+    pub(super) grpc_uri: Uri,
+    pub(super) method: MethodDescriptor,
+    /// For each variable of the template, the fields that lead from the request to its value.
+    pub(super) path_fields: Vec<Vec<FieldDescriptor>>,
+    /// The part of the request that is in the body, if there is one.
+    pub(super) body: Option<Part>,
+    pub(super) response_body: Part,
+    /// The field of a `PATCH` request that lists the properties of the body.
+    pub(super) update_mask: Option<FieldDescriptor>,
+}
+
+#[derive(Debug)]
+pub(super) enum Part {
+    Whole,
+    Field(FieldDescriptor),
+}
+
+pub(super) struct Matched {
+    pub(super) route: Arc<Route>,
+    /// The text of each variable, still percent-encoded.
+    pub(super) variables: Vec<String>,
+}
+
+impl Routes {
+    pub(super) fn add(&mut self, contract: RestBindings) {
+        let pool = crate::json::pool(contract.file_descriptor_set).expect("the generator has compiled the protos");
+        let route = |binding| Arc::new(Route::new(binding, &pool).expect("the generator has checked the rule"));
+        self.0.extend(contract.bindings.iter().map(route));
+        self.0.sort_by_cached_key(|route| (route.template.precedence(), route.http_method == ANY_METHOD));
+    }
+
+    pub(super) fn find(&self, method: &Method, path: &str) -> Result<Matched, Status> {
+        for route in self.0.iter().filter(|route| [method.as_str(), ANY_METHOD].contains(&route.http_method)) {
+            if let Some(variables) = route.template.capture(path) {
+                let variables = variables.into_iter().map(str::to_owned).collect();
+                return Ok(Matched { route: Arc::clone(route), variables });
+            }
+        }
+        let is_known = self.0.iter().any(|route| route.template.capture(path).is_some());
+        Err(if is_known { Status::unimplemented("Method Not Allowed") } else { Status::not_found("Not Found") })
+    }
+}
+
+impl Route {
+    fn new(binding: &Binding, pool: &DescriptorPool) -> Option<Self> {
+        let (service, name) = binding.grpc_path.strip_prefix('/')?.split_once('/')?;
+        let service = pool.get_service_by_name(service)?;
+        let method = service.methods().find(|method| method.name() == name)?;
+        let (request, template) = (method.input(), PathTemplate::parse(binding.template).ok()?);
+        let path_fields = template.variables.iter().map(|variable| fields_along(&request, &variable.field));
+        let path_fields = path_fields.collect::<Option<_>>()?;
+        let body = if binding.body.is_empty() { None } else { Some(Part::new(&request, binding.body)?) };
+        let update_mask = match &body {
+            Some(Part::Field(field)) if binding.http_method == "PATCH" => update_mask(&request, field),
+            _ => None,
+        };
+        let response_body = Part::new(&method.output(), binding.response_body)?;
+        let (http_method, grpc_uri) = (binding.http_method, binding.grpc_path.parse().ok()?);
+        Some(Self { http_method, template, grpc_uri, method, path_fields, body, response_body, update_mask })
+    }
+}
+
+impl Part {
+    fn new(message: &MessageDescriptor, name: &str) -> Option<Self> {
+        match name {
+            "" | "*" => Some(Self::Whole),
+            _ => message.get_field_by_name(name).map(Self::Field),
+        }
+    }
+
+    /// Returns true if this part of a message is a `google.api.HttpBody`, whose bytes are sent in place of JSON.
+    pub(super) fn is_raw(&self, message: &MessageDescriptor) -> bool {
+        const HTTP_BODY: &str = "google.api.HttpBody";
+        match self {
+            Self::Whole => message.full_name() == HTTP_BODY,
+            Self::Field(field) => holds(field, HTTP_BODY),
+        }
+    }
+}
+
+/// The message of a field that is neither a list nor a map.
+pub(super) fn single_message(field: &FieldDescriptor) -> Option<MessageDescriptor> {
+    field.kind().as_message().filter(|_| !field.is_list() && !field.is_map()).cloned()
+}
+
+/// Returns true if the field is one message with this full name.
+pub(super) fn holds(field: &FieldDescriptor, name: &str) -> bool {
+    single_message(field).is_some_and(|message| message.full_name() == name)
+}
+
+/// Finds a field by its name in JSON or in the proto.
+pub(super) fn find_field(message: &MessageDescriptor, name: &str) -> Option<FieldDescriptor> {
+    message.get_field_by_name(name).or_else(|| message.get_field_by_json_name(name))
+}
+
+/// The fields that a name such as `book.author.born` passes, from the outermost one.
+pub(super) fn fields_along(request: &MessageDescriptor, path: &str) -> Option<Vec<FieldDescriptor>> {
+    let mut message = Some(request.clone());
+    let next = |name| {
+        let field = find_field(message.as_ref()?, name)?;
+        message = single_message(&field);
+        Some(field)
+    };
+    path.split('.').map(next).collect()
+}
+
+/// The only `FieldMask` of a request whose body is a message.
+fn update_mask(request: &MessageDescriptor, body: &FieldDescriptor) -> Option<FieldDescriptor> {
+    single_message(body)?;
+    let mut masks = request.fields().filter(|field| field != body && holds(field, "google.protobuf.FieldMask"));
+    let first = masks.next();
+    first.filter(|_| masks.next().is_none())
+}

@@ -51,6 +51,12 @@ pub(crate) const ALL: &[Component] = &[
         program: None,
         needs: "a folder with `client` and `server`, from `go install google.golang.org/grpc/interop/{client,server}@v1.86.0`",
     },
+    Component {
+        name: "grpc-gateway",
+        variable: "COUNTERPART_GRPC_GATEWAY",
+        program: None,
+        needs: "the program that `tests/toolkit/grpc/rest/gateway/build.sh` builds with Go and protoc",
+    },
     Component { name: "helm", variable: "COUNTERPART_HELM", program: Some("helm"), needs: "Helm 3 or later" },
     Component {
         name: "Cosign 3",

@@ -15,6 +15,7 @@ mod library;
 mod names;
 mod projects;
 mod public;
+mod rest;
 mod shop;
 mod streams;
 mod strict;

@@ -1,0 +1,162 @@
+//! Authenticators, limits, deadlines and cancellation hold for REST as they do for gRPC.
+
+use std::convert::Infallible;
+use std::sync::{Arc, Weak};
+
+use bytes::Bytes;
+use counterpart_formats::path_template::{PathTemplate, Segment};
+use counterpart_interop_tests::library::REST_BINDINGS;
+use counterpart_interop_tests::library::grpc::rest::RestLayer;
+use counterpart_interop_tests::library::grpc::{self, Call, Failure, Status, StatusError};
+use counterpart_interop_tests::library::library::{self, Client};
+use counterpart_interop_tests::library::types::library::v1::BookName;
+use futures::{FutureExt as _, StreamExt as _, stream};
+use http::{Request, Response};
+use http_body::Frame;
+use http_body_util::{BodyExt as _, Full, StreamBody};
+use serde_json::{Value, json};
+use tonic::body::Body;
+use tonic::codegen::Service as _;
+use tower_layer::Layer as _;
+
+use super::http_client;
+use crate::library::{Library, serve_service};
+
+type Server = grpc::Server<library::Routes<Library>>;
+
+const CREATE: &str = "/v1/shelves/1/books?bookId=emma";
+const IMPORT: &str = "/v1/books:import";
+
+async fn call(server: Server, request: Request<Body>) -> Response<Body> {
+    RestLayer::new(REST_BINDINGS).layer(server).call(request).await.unwrap()
+}
+
+/// Returns the status and the `message` of the error, if there is one.
+async fn outcome(server: Server, request: Request<Body>) -> (u16, String) {
+    let (head, body) = call(server, request).await.into_parts();
+    let json: Value = serde_json::from_slice(&body.collect().await.unwrap().to_bytes()).unwrap();
+    (head.status.as_u16(), json["message"].as_str().unwrap_or_default().to_owned())
+}
+
+fn request(method: &str, path: &str, body: Body) -> Request<Body> {
+    Request::builder().method(method).uri(path).body(body).unwrap()
+}
+
+fn text(text: &str) -> Body {
+    Body::new(Full::new(Bytes::from(text.to_owned())))
+}
+
+/// A body that sends some spaces, and then neither more nor its end.
+fn stalled(spaces: usize) -> Body {
+    let frames = stream::repeat_with(|| Ok::<_, Infallible>(Frame::data(Bytes::from_static(b" "))));
+    Body::new(StreamBody::new(frames.take(spaces).chain(stream::pending())))
+}
+
+async fn authenticate(call: Call) -> Result<String, Failure<StatusError>> {
+    let token = call.metadata().get("authorization").and_then(|token| token.to_str().ok());
+    Ok(token.ok_or_else(|| Status::unauthenticated("Bearer"))?.to_owned())
+}
+
+#[tokio::test]
+async fn one_port_serves_both_with_the_same_authenticator() {
+    let url = format!("http://{}", serve_service(library::service(Library).authenticate(authenticate)));
+    let get = || http_client().get(format!("{url}/v1/books/mine"));
+    let refused = get().send().await.unwrap();
+    assert_eq!(refused.status(), 401);
+    assert_eq!(refused.headers()["www-authenticate"], "Bearer");
+    let body = get().header("authorization", "Ann").send().await.unwrap().text().await.unwrap();
+    assert!(body.contains(r#""title":"Ann""#), "{body}");
+
+    let client = Client::new(grpc::connect(url.as_str()).await.unwrap()).with_metadata("authorization", "Bo").unwrap();
+    assert_eq!(client.get_book(BookName { name: "books/mine".to_owned() }).await.unwrap().into_inner().title, "Bo");
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_body_of_an_unknown_caller_is_read() {
+    for binding in REST_BINDINGS.bindings {
+        let template = PathTemplate::parse(binding.template).unwrap();
+        let segments = template.segments.iter().map(|segment| match segment {
+            Segment::Literal(text) => format!("/{text}"),
+            _ => "/1".to_owned(),
+        });
+        let path: String = segments.chain(template.verb.iter().map(|verb| format!(":{verb}"))).collect();
+        let server = library::service(Library).authenticate(authenticate);
+        assert_eq!(call(server, request(binding.http_method, &path, stalled(0))).await.status(), 401, "{path}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_limit_of_messages_holds_for_a_body_before_it_is_complete() {
+    let server = || library::service(Library).max_decoding_message_size(100);
+    let refusal = (400, "the request is larger than 100 bytes".to_owned());
+    for path in [CREATE, IMPORT] {
+        assert_eq!(outcome(server(), request("POST", path, text(&format!("{:100}", "{}")))).await.0, 200);
+        assert_eq!(outcome(server(), request("POST", path, text(&format!("{:101}", "{}")))).await, refusal);
+        assert_eq!(outcome(server(), request("POST", path, stalled(101))).await, refusal);
+    }
+    // Each is less than 100 bytes of JSON, and more as messages.
+    assert_eq!(outcome(server(), request("POST", IMPORT, text(&"{}".repeat(40)))).await, refusal);
+    let notes = json!({ "notes": { "n".repeat(40): { "a": 1, "b": 1, "c": 1 } } }).to_string();
+    assert_eq!(outcome(server(), request("PATCH", "/v1/shelves/1/books/2", text(&notes))).await, refusal);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_slow_body_ends_at_the_deadline_or_at_its_own_limit() {
+    let mut slow = request("POST", CREATE, stalled(1));
+    slow.headers_mut().insert("grpc-timeout", "1S".parse().unwrap());
+    assert_eq!(outcome(library::service(Library), slow).await, (504, "the deadline has passed".to_owned()));
+    let without_deadline = outcome(library::service(Library), request("POST", CREATE, stalled(1))).await;
+    assert_eq!(without_deadline, (504, "the request body did not arrive in time".to_owned()));
+}
+
+#[tokio::test]
+async fn deep_nesting_is_an_error_of_the_caller() {
+    // Each object of a `Struct` is three messages, and `Book` is the first.
+    for (depth, status) in [(33, 200), (34, 400), (10_000, 400)] {
+        let body = format!("{{\"notes\":{}1{}}}", "{\"a\":".repeat(depth), "}".repeat(depth));
+        assert_eq!(outcome(library::service(Library), request("POST", CREATE, text(&body))).await.0, status, "{depth}");
+    }
+}
+
+#[tokio::test]
+async fn metadata_of_a_handler_gets_a_prefix() {
+    let mut get = request("GET", "/v1/books/2", Body::empty());
+    get.headers_mut().insert("te", "trailers".parse().unwrap());
+    let (head, body) = call(library::service(Library), get).await.into_parts();
+    assert_eq!(head.headers["grpc-metadata-shelf"], "first");
+    assert_eq!(head.headers["trailer"], "grpc-trailer-copies");
+    assert_eq!(body.collect().await.unwrap().trailers().unwrap()["grpc-trailer-copies"], "2");
+}
+
+#[tokio::test]
+async fn a_download_that_fails_is_cut_off() {
+    let response = call(library::service(Library), request("GET", "/v1/files/a/damaged:download", Body::empty())).await;
+    assert_eq!(response.status(), 200);
+    assert_eq!(response.into_body().collect().await.unwrap_err().message(), "the file is damaged");
+}
+
+/// The second value can be upgraded for as long as the server keeps the call.
+fn watched(path: &str) -> (Request<Body>, Weak<()>) {
+    let (mut request, marker) = (request("GET", path, Body::empty()), Arc::new(()));
+    let watcher = Arc::downgrade(&marker);
+    request.extensions_mut().insert(marker);
+    (request, watcher)
+}
+
+#[tokio::test(start_paused = true)]
+async fn dropping_a_request_drops_its_handler() {
+    let (get, watcher) = watched("/v1/books/forever");
+    let mut waiting = Box::pin(call(library::service(Library), get));
+    assert!(waiting.as_mut().now_or_never().is_none());
+    assert_eq!(watcher.strong_count(), 1);
+    drop(waiting);
+    assert_eq!(watcher.strong_count(), 0);
+
+    let (watch, watcher) = watched("/v1/shelves/forever/books:watch?count=1");
+    let response = call(library::service(Library), watch).await;
+    assert_eq!(watcher.strong_count(), 1);
+    drop(response);
+    // The paused clock advances only when the aborted task has ended.
+    tokio::time::sleep(std::time::Duration::from_secs(1)).await;
+    assert_eq!(watcher.strong_count(), 0);
+}

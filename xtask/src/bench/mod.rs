@@ -43,6 +43,8 @@ impl Arguments {
 enum Part {
     /// Requests, calls, routing, encoding and decoding, and gRPC; with COUNTERPART_PROTOS, also generating gRPC code.
     RunTime,
+    /// A REST call of a gRPC service, compared with grpc-gateway. `run-time` includes it if the gateway is installed.
+    Rest,
     /// Generating and compiling.
     Generation,
     /// The provider-bundle service under load. `--only growth` selects its runs with up to 1,000,000 bundles.
@@ -62,6 +64,9 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     let wanted = |part| arguments.part.is_none_or(|only| only == part);
     if wanted(Part::RunTime) {
         run_time::run(arguments)?;
+    }
+    if arguments.part == Some(Part::Rest) {
+        run_time::run_rest(arguments)?;
     }
     if wanted(Part::Generation) {
         generation::run(arguments)?;

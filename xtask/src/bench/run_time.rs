@@ -36,6 +36,15 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
     run_command(program(&["--package", "counterpart-bench"], arguments).args(quick))
 }
 
+pub(super) fn run_rest(arguments: &Arguments) -> Outcome {
+    components::require("COUNTERPART_GRPC_GATEWAY")?;
+    let mut bench = program(&["--package", "counterpart-bench"], arguments);
+    if arguments.only.is_none() {
+        bench.args(["--only", "REST"]);
+    }
+    run_command(bench.args(arguments.quick.then_some("--quick")))
+}
+
 /// Runs the program that the arguments for cargo select, built with the default optimisations of a user's project.
 fn program(selection: &[&str], arguments: &Arguments) -> Command {
     let mut command = cargo();

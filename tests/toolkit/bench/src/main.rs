@@ -8,6 +8,7 @@ mod by_hand;
 mod codec;
 mod grpc;
 mod measure;
+mod rest;
 mod table;
 
 use std::process::ExitCode;
@@ -69,5 +70,6 @@ fn run(arguments: &Arguments) -> Outcome {
 fn cases() -> Vec<Case> {
     let mut cases = codec::cases();
     cases.extend(grpc::cases());
+    cases.extend(rest::case());
     cases
 }

@@ -35,7 +35,7 @@ fn the_code_of_the_page_works() {
     for block in blocks(&page) {
         match block.head.split_once(' ') {
             Some((_, file)) => write_if_changed(&project.join(file), &block.text),
-            None if block.head == "json" => expected = Some(block.text.trim().to_owned()),
+            None if block.head == "text" => expected = Some(block.text.trim().to_owned()),
             None => assert_eq!(block.head, "sh", "this block is not tested: {}", block.text),
         }
     }

@@ -10,6 +10,7 @@ use crate::language::Language;
 use crate::own_types::{self, OwnTypes};
 use crate::product::{Generation, Stage};
 use crate::project::Project;
+use crate::prost::Prost;
 use crate::usage::{self, UsageError};
 
 /// Generates code from a contract in any [`Language`]. Build scripts end with [`compile`](Self::compile), and tools with
@@ -29,6 +30,7 @@ pub struct Build {
     pub(crate) includes: Vec<PathBuf>,
     /// Rust paths by package.
     pub(crate) extern_packages: BTreeMap<String, String>,
+    pub(crate) prost: Prost,
     /// Values of `Cargo.toml` by crate.
     pub(crate) dependencies: BTreeMap<String, String>,
     pub(crate) own: OwnTypes,
@@ -76,6 +78,7 @@ impl Build {
             inputs: vec![document.as_ref().to_owned()],
             includes: Vec::new(),
             extern_packages: BTreeMap::new(),
+            prost: Prost::default(),
             dependencies: BTreeMap::new(),
             own: OwnTypes::default(),
             pages: PageOptions::default(),
@@ -116,7 +119,7 @@ impl Build {
     }
 
     /// Takes the types of a package of protos, and of the packages below it, from another crate instead of generating
-    /// them: `extern_package("google.type", "::google_types::r#type")`.
+    /// them: `extern_package("google.type", "::google_types::r#type")`. It also takes the full name of a single type.
     #[must_use]
     pub fn extern_package(mut self, package: impl Into<String>, module: impl Into<String>) -> Self {
         // `extern_path` of prost has a leading dot.
@@ -281,12 +284,14 @@ impl Build {
         crate::package::check_keys(self)?;
         usage::check_options(self, language)?;
         crate::pages::check_options(self, language)?;
+        crate::prost::check_options(self, language)?;
         let mut generation = language.run(&Self { inputs: self.inputs(), ..self.clone() }, progress);
         if !generation.unknown_selections.is_empty() {
             return Err(UsageError(generation.unknown_selections.join("\n")));
         }
         crate::pages::check_rules(&generation)?;
         usage::check_extern_packages(self, &generation)?;
+        crate::prost::check_contract(&generation)?;
         if let Some(contract) = generation.product.contract.as_ref().filter(|_| !generation.product.has_errors()) {
             own_types::check_contract(self, contract)?;
             crate::idempotent::check_contract(self, contract)?;

@@ -19,11 +19,11 @@ pub(crate) fn add(build: &Build, files: &mut [File]) -> Result<(), UsageError> {
     let table: toml::Table = manifest.text.parse().unwrap_or_default();
     let present = table.get("dependencies").and_then(toml::Value::as_table);
     let has_crate = |wanted: &str| present.is_some_and(|all| all.keys().any(|name| name.replace('-', "_") == wanted));
-    for (package, module) in &build.extern_packages {
+    for (package, module) in build.extern_paths() {
         let name = module.split("::").nth(1).unwrap_or_default();
         if !has_crate(name) {
             return Err(UsageError(format!(
-                "the package `{package}` is taken from the crate `{name}`, which is no dependency of the generated crate; \
+                "`{package}` is taken from the crate `{name}`, which is no dependency of the generated crate; \
                  add `--dependency {}=SOURCE`, with a version, a git repository or a folder",
                 name.replace('_', "-")
             )));

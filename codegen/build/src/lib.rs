@@ -68,6 +68,7 @@ mod product;
 #[cfg(feature = "progenitor")]
 mod progenitor;
 mod project;
+mod prost;
 mod publish;
 mod published;
 mod rust_path;
@@ -93,6 +94,7 @@ pub use language::Language;
 pub use own_types::RustType;
 pub use product::{Changes, ContractFile, Generation, Product, Stage, triples};
 pub use project::{Project, ProjectKind, projects};
+pub use prost::Prost;
 pub use publish::{Publication, publish};
 pub use published::published_versions;
 pub use script::compile;

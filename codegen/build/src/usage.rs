@@ -52,6 +52,12 @@ pub(crate) fn language(inputs: &[PathBuf]) -> Result<Language, UsageError> {
 
 pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), UsageError> {
     use Language::{Crd, OpenApi, Proto};
+    if let Some(path) = build.own.derives.first().filter(|_| language == Proto) {
+        return Err(UsageError(format!(
+            "`derive` has no effect on protos; write `\".\" = \"#[derive({path})]\"` in `[prost.message-attribute]`, or \
+             in `[prost.type-attribute]` to include enums"
+        )));
+    }
     let options: [(&str, bool, &[Language]); 13] = [
         ("-I", !build.includes.is_empty(), &[Proto]),
         ("--extern-package", !build.extern_packages.is_empty(), &[Proto]),
@@ -108,21 +114,16 @@ fn check_protos(build: &Build) -> Result<(), UsageError> {
     if let Some(folder) = build.includes.iter().find(is_missing) {
         return Err(UsageError(format!("the include folder `{}` does not exist or is not a folder", folder.display())));
     }
-    for (package, module) in &build.extern_packages {
+    for (package, module) in build.extern_paths() {
         if !package.split('.').all(is_identifier) {
-            return Err(UsageError(format!("`{package}` is not the name of a package, such as `google.type`")));
-        }
-        if is_within(WELL_KNOWN, package) {
-            return Err(UsageError(format!(
-                "`{package}` cannot be an extern package, because `{WELL_KNOWN}` always comes from `prost-types`"
-            )));
+            return Err(UsageError(format!("`{package}` is not the name of a package or type, such as `google.type`")));
         }
         // Only modules are a part of the user's crate.
         let own = module.strip_prefix("crate::").filter(|_| build.layout == Layout::Modules);
         let path = module.strip_prefix("::").or(own);
         if !path.is_some_and(|path| path.split("::").all(|name| is_identifier(name.trim_start_matches("r#")))) {
             return Err(UsageError(format!(
-                "`{module}` is not the absolute path of a module in another crate, such as `::google_types::r#type`"
+                "`{module}` is not the absolute path of a module or type in another crate, such as `::google_types::r#type`"
             )));
         }
     }
@@ -131,13 +132,18 @@ fn check_protos(build: &Build) -> Result<(), UsageError> {
 
 /// A misspelled package would be generated after all, and its types would differ from those of the other crate.
 pub(crate) fn check_extern_packages(build: &Build, generation: &Generation) -> Result<(), UsageError> {
-    let is_unknown = |outer: &&String| !generation.packages.iter().any(|package| is_within(package, outer));
-    match build.extern_packages.keys().find(is_unknown) {
-        Some(package) if !generation.product.has_errors() => {
-            Err(without_effect(&format!("--extern-package {package}"), &"protos that do not import this package"))
-        }
-        _ => Ok(()),
-    }
+    let Some(contract) = generation.grpc.as_ref().filter(|_| !generation.product.has_errors()) else { return Ok(()) };
+    // Many projects replace the well-known types before their protos import one.
+    let is_known = |outer: &str| {
+        let types = contract.extern_types.iter().map(|name| &name.wire);
+        outer == WELL_KNOWN || generation.packages.iter().chain(types).any(|name| is_within(name, outer))
+    };
+    let Some((name, _)) = build.extern_paths().find(|(name, _)| !is_known(name)) else { return Ok(()) };
+    let option = if build.prost.has_extern_path(name) { "prost.extern-path" } else { "--extern-package" };
+    Err(without_effect(
+        &format!("{option} {name}"),
+        &"protos that neither have nor import a package or type of this name",
+    ))
 }
 
 /// Whether a package is another one, or is below it.

@@ -5,7 +5,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use counterpart_model::rpc::ExternPackage;
+use counterpart_model::rpc::{ExternPackage, ProstSettings};
 use protox::file::File;
 
 use crate::library;
@@ -22,6 +22,7 @@ pub struct Documents {
     place: Place,
     pub(crate) declarations: Vec<DeclarationText>,
     pub(crate) extern_packages: Vec<ExternPackage>,
+    pub(crate) prost: ProstSettings,
 }
 
 /// A file with declarations, before it is added to the sources.
@@ -83,10 +84,17 @@ impl Documents {
     }
 
     /// Takes the types of a package, and of those below it, from a module of another crate: `::google_types::r#type`.
+    /// For the full name of a message or enum, `module` is the path of its type.
     #[must_use]
     pub fn with_extern_package(mut self, package: impl Into<String>, module: impl Into<String>) -> Self {
         self.extern_packages.push(ExternPackage { name: package.into(), module: module.into() });
         self
+    }
+
+    /// Configures the generator of messages.
+    #[must_use]
+    pub fn with_prost(self, prost: ProstSettings) -> Self {
+        Self { prost, ..self }
     }
 
     pub(crate) fn parsed(files: Files) -> Self {
@@ -94,7 +102,7 @@ impl Documents {
     }
 
     fn new(place: Place) -> Self {
-        Self { place, declarations: Vec::new(), extern_packages: Vec::new() }
+        Self { place, declarations: Vec::new(), extern_packages: Vec::new(), prost: ProstSettings::default() }
     }
 
     /// The roots and all that they import, without missing files and without those that are built in as descriptors.

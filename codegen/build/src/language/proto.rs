@@ -116,8 +116,9 @@ fn lower(build: &Build, input: Input, version: &str, purpose: Purpose, product: 
     if product.has_errors() {
         return None;
     }
-    let externs = build.extern_packages.iter();
-    let documents = externs.fold(input.documents, |all, (package, module)| all.with_extern_package(package, module));
+    let documents = input.documents.with_prost(build.prost.settings());
+    let documents =
+        build.extern_paths().fold(documents, |all, (package, module)| all.with_extern_package(package, module));
     let request = Request { name: &build.contract_name(), version, roots: &input.roots, documents };
     Model::load(&request, purpose, &mut product.sources, &mut product.diagnostics)
 }

@@ -108,7 +108,6 @@ fn wrong_inputs_and_options_without_effect_are_refused() {
         ("vendor -I nowhere", "the include folder `nowhere` does not exist"),
         ("vendor --extern-package money=my_money", "`my_money` is not the absolute path"),
         ("vendor --extern-package mone=::prost_types", "`--extern-package mone` has no effect"),
-        ("vendor --extern-package google=::prost_types", "`google.protobuf` always comes from `prost-types`"),
         ("vendor --dependency prost=0.13", "cannot be added to `Cargo.toml`: duplicate key"),
         ("vendor crds", "generate protos and CustomResourceDefinitions separately"),
         ("openapi.yaml openapi.yaml", "name only the root document"),

@@ -48,7 +48,7 @@ fn events(service: &Service) -> Vec<&Events> {
 
 fn print_shape(input: Input<'_>, events: &Events, sheet: &mut Sheet) {
     let head = &events.head;
-    let done = rust_type::boxed(input.contract, &events.message.wire, &events.done.kind);
+    let done = rust_type::event(input.contract, &events.message.wire, &events.done);
     sheet.blank();
     sheet.open("counterpart_grpc::event! {");
     sheet.open(format!("{} {{", rust_type::message(&events.message)));
@@ -69,7 +69,7 @@ fn print_sender(input: Input<'_>, events: &Events, sheet: &mut Sheet) {
     sheet.docs(&Paragraphs::sentence(docs));
     sheet.open(format!("{sender} of {message}, types::{} {{", events.kind));
     for variant in &events.variants {
-        let ty = rust_type::boxed(input.contract, &events.message.wire, &variant.kind);
+        let ty = rust_type::event(input.contract, &events.message.wire, variant);
         sheet.docs(&Paragraphs::of_or(&variant.docs, format!("Sends `{}`.", variant.name.wire)));
         sheet.line(format!("{} {}({ty}),", variant.name.rust, variant.variant));
     }

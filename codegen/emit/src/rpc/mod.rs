@@ -24,6 +24,7 @@ mod redacted;
 mod root;
 mod rust_type;
 mod server;
+mod settings;
 mod standard;
 mod transport;
 mod validation;
@@ -38,6 +39,7 @@ use crate::options::{Evolution, File, Interface, Options};
 use crate::version::{self, Versioned};
 
 pub use page::page;
+pub use settings::{malformed_settings, unfitting_settings};
 
 /// The input of [`emit`].
 #[derive(Debug, Clone, Copy)]

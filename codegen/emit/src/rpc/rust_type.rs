@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_model::rpc::{Cardinality, Contract, Field, FieldKind, Scalar, TypeName};
+use counterpart_model::rpc::{Cardinality, Contract, EventVariant, Field, FieldKind, Scalar, TypeName, path_matches};
+
+use super::settings::name_of_values;
 
 /// `types::StackRequest`
 pub(super) fn message(name: &TypeName) -> String {
@@ -21,34 +23,50 @@ pub(super) fn is_generated(name: &TypeName) -> bool {
 
 /// The type of a field. `holder` is the message that has it.
 pub(super) fn field(contract: &Contract, holder: &str, field: &Field) -> String {
-    let one = element(&field.kind);
+    let one = element(contract, &name_of_values(holder, field), &field.kind);
     match &field.cardinality {
         Cardinality::Repeated => format!("Vec<{one}>"),
-        Cardinality::Map(key) => format!("std::collections::HashMap<{}, {one}>", scalar(*key)),
-        Cardinality::Optional => format!("Option<{}>", boxed(contract, holder, &field.kind)),
-        Cardinality::Implicit if matches!(field.kind, FieldKind::Message(_)) => {
-            format!("Option<{}>", boxed(contract, holder, &field.kind))
+        Cardinality::Map(key) => {
+            let is_sorted = is_selected(&contract.prost.btree_map, &format!("{holder}.{}", field.name.wire));
+            format!("std::collections::{}<{}, {one}>", if is_sorted { "BTreeMap" } else { "HashMap" }, scalar(*key))
         }
-        Cardinality::Required => boxed(contract, holder, &field.kind),
+        Cardinality::Optional => format!("Option<{}>", boxed(contract, holder, &field.kind, one)),
+        Cardinality::Implicit if matches!(field.kind, FieldKind::Message(_)) => {
+            format!("Option<{}>", boxed(contract, holder, &field.kind, one))
+        }
+        Cardinality::Required => boxed(contract, holder, &field.kind, one),
         Cardinality::Implicit => one,
     }
 }
 
-/// A single value of a field. It is in a box if its message contains the holder.
-pub(super) fn boxed(contract: &Contract, holder: &str, kind: &FieldKind) -> String {
-    let one = element(kind);
+/// The type of one kind of event. `holder` is the message of the events.
+pub(super) fn event(contract: &Contract, holder: &str, variant: &EventVariant) -> String {
+    let one = element(contract, &format!("{holder}.{}", variant.name.wire), &variant.kind);
+    boxed(contract, holder, &variant.kind, one)
+}
+
+/// Puts the type of a single value into a box if its message contains the holder.
+fn boxed(contract: &Contract, holder: &str, kind: &FieldKind, one: String) -> String {
     match kind {
         FieldKind::Message(name) if leads_to(contract, &name.wire, holder) => format!("Box<{one}>"),
         _ => one,
     }
 }
 
-fn element(kind: &FieldKind) -> String {
+/// The type of one value of the field with this full name.
+fn element(contract: &Contract, field: &str, kind: &FieldKind) -> String {
     match kind {
+        FieldKind::Scalar(Scalar::Bytes) if is_selected(&contract.prost.bytes, field) => {
+            "::prost::bytes::Bytes".to_owned()
+        }
         FieldKind::Scalar(kind) => scalar(*kind).to_owned(),
         FieldKind::Message(name) => message(name),
         FieldKind::Enum(_) => "i32".to_owned(),
     }
+}
+
+fn is_selected(paths: &[String], full_name: &str) -> bool {
+    paths.iter().any(|path| path_matches(path, full_name))
 }
 
 fn scalar(scalar: Scalar) -> &'static str {

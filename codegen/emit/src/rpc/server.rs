@@ -73,7 +73,7 @@ fn handler(contract: &Contract, method: &Method) -> String {
         }
         Output::Events(events) => (
             format!(", events: events::{}", events.sender),
-            rust_type::boxed(contract, &events.message.wire, &events.done.kind),
+            rust_type::event(contract, &events.message.wire, &events.done),
         ),
     };
     let (name, error) = (&method.name.rust, format!("operations::{}Error", method.pascal));

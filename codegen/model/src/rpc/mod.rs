@@ -3,12 +3,14 @@
 mod error;
 mod message;
 mod method;
+mod prost;
 mod rules;
 mod standard;
 
 pub use error::{Code, Detail, OutcomeNumbers, Problems, RetryRule};
 pub use message::{Cardinality, Enum, EnumValue, Field, FieldKind, Message, Oneof, Scalar, TypeName};
 pub use method::{Effect, EventVariant, Events, Head, Input, Method, Output, Service};
+pub use prost::{PathSetting, ProstSettings, path_matches, primitive_type};
 pub use rules::{
     ExclusiveFields, FieldRules, Literal, MessageRules, Nested, Requirement, Rule, RuleGroup, Rules, ValueRules,
 };
@@ -29,6 +31,9 @@ pub struct Contract {
     pub documents: Vec<String>,
     pub packages: Vec<Package>,
     pub extern_packages: Vec<ExternPackage>,
+    /// All messages and enums of the files that come from other crates, including the well-known ones.
+    pub extern_types: Vec<TypeName>,
+    pub prost: ProstSettings,
     /// Services with the option `counterpart.v1.service`, whose errors have a message of the contract.
     pub services: Vec<Service>,
     /// All other services. Their errors are standard statuses.
@@ -50,12 +55,12 @@ pub struct Package {
     pub modules: Vec<String>,
 }
 
-/// A package whose types, and those of the packages below it, are in another crate.
+/// A package whose types, and those of the packages below it, are in another crate. It can also be a single type.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ExternPackage {
     /// `google.type`
     pub name: String,
-    /// An absolute path: `::google_types::r#type`.
+    /// The absolute path of the module or the type: `::google_types::r#type`.
     pub module: String,
 }
 

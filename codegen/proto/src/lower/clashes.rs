@@ -100,7 +100,9 @@ fn check_enum_field(message: &Message, field: &Field, diagnostics: &mut Diagnost
 fn check_well_known(field: &Field, diagnostics: &mut Diagnostics) {
     let (FieldKind::Enum(name) | FieldKind::Message(name)) = &field.kind else { return };
     let Some(inside) = name.wire.strip_prefix("google.protobuf.") else { return };
-    if NOT_IN_PROST.iter().any(|lacking| format!("{inside}.").starts_with(&format!("{lacking}."))) {
+    if name.rust.starts_with("::prost_types::")
+        && NOT_IN_PROST.iter().any(|lacking| format!("{inside}.").starts_with(&format!("{lacking}.")))
+    {
         let text = format!("the crate `prost-types` has no type for `{}`", name.wire);
         let help = "use `bytes` in place of a message and `int32` in place of an enum; the binary format is the same";
         diagnostics

@@ -77,6 +77,8 @@ pub(crate) fn lower(request: &Request<'_>, compiled: &Compiled, diagnostics: &mu
         version_span: declared_version.map(|declared| declared.span),
         documents: compiled.own().map(|file| file.name().to_owned()).collect(),
         extern_packages: compiled.extern_packages.clone(),
+        extern_types: types::extern_types(&lowering),
+        prost: request.documents.prost.clone(),
         services,
         standard_services: standard,
         errors: standard::lower_errors(&lowering),

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use counterpart_model::rpc::{ExternPackage, Package, TypeName};
+use counterpart_model::rpc::{ExternPackage, Package, TypeName, primitive_type};
 
 use super::selection::Selected;
 use crate::name;
@@ -27,25 +27,19 @@ impl<'a> Paths<'a> {
         Self { packages: names.into_iter().map(package).collect(), extern_packages }
     }
 
-    /// Whether the options assign a type to another crate.
+    /// Returns true if the options assign a type to another crate, unless it is a well-known one, which has no rules.
     pub(super) fn is_extern(&self, full_name: &str) -> bool {
         below(WELL_KNOWN, full_name).is_none() && in_other_crate(self.extern_packages, full_name).is_some()
     }
 
     /// The name of a message or enum.
     pub(super) fn type_name(&self, package: &str, full_name: &str) -> TypeName {
-        let rust = if let Some(primitive) = primitive(full_name) {
-            primitive.to_owned()
-        } else if let Some(inside) = below(WELL_KNOWN, full_name) {
-            format!("::prost_types::{}", nested_path(inside))
-        } else if let Some((module, inside)) = in_other_crate(self.extern_packages, full_name) {
-            format!("{module}::{}", nested_path(inside))
-        } else {
+        let rust = foreign_path(self.extern_packages, full_name).unwrap_or_else(|| {
             let known = self.packages.iter().find(|known| known.name == package);
             let mut parts = known.map(|known| known.modules.clone()).unwrap_or_default();
             parts.push(nested_path(below(package, full_name).unwrap_or(full_name)));
             parts.join("::")
-        };
+        });
         TypeName { wire: full_name.to_owned(), rust }
     }
 }
@@ -55,10 +49,34 @@ pub(super) fn is_foreign(extern_packages: &[ExternPackage], full_name: &str) -> 
     below(WELL_KNOWN, full_name).is_some() || in_other_crate(extern_packages, full_name).is_some()
 }
 
-/// The module of the longest package that contains a type, and the rest of the type's name.
-fn in_other_crate<'p, 'n>(packages: &'p [ExternPackage], full_name: &'n str) -> Option<(&'p str, &'n str)> {
-    let containing = packages.iter().filter_map(|package| Some((&*package.module, below(&package.name, full_name)?)));
-    containing.min_by_key(|(_, inside)| inside.len())
+/// The path of a type that comes from another crate.
+fn foreign_path(packages: &[ExternPackage], full_name: &str) -> Option<String> {
+    let chosen = in_other_crate(packages, full_name);
+    // As in prost, a choice for `google` does not replace the more specific default for `google.protobuf`.
+    if let Some(inside) = below(WELL_KNOWN, full_name)
+        && chosen.is_none_or(|chosen| chosen.name.len() < WELL_KNOWN.len())
+    {
+        let of_prost_types = || format!("::prost_types::{}", nested_path(inside));
+        return Some(primitive_type(full_name).map_or_else(of_prost_types, str::to_owned));
+    }
+    let chosen = chosen?;
+    Some(match below(&chosen.name, full_name) {
+        Some(inside) => format!("{}::{}", module_path(&chosen.module), nested_path(inside)),
+        None => chosen.module.clone(),
+    })
+}
+
+/// The most specific choice that names a type, or a package or message around it.
+fn in_other_crate<'p>(packages: &'p [ExternPackage], full_name: &str) -> Option<&'p ExternPackage> {
+    let covers = |package: &&ExternPackage| package.name == full_name || below(&package.name, full_name).is_some();
+    packages.iter().filter(covers).max_by_key(|package| package.name.len())
+}
+
+/// Like prost, escapes keywords, and turns the path of a message into that of the module with its nested types.
+fn module_path(path: &str) -> String {
+    let is_kept = |part: &str| part.is_empty() || part == "crate" || part.starts_with('_') || part.starts_with("r#");
+    let parts = path.split("::").map(|part| if is_kept(part) { part.to_owned() } else { name::snake(part) });
+    parts.collect::<Vec<_>>().join("::")
 }
 
 fn below<'n>(package: &str, full_name: &'n str) -> Option<&'n str> {
@@ -70,21 +88,4 @@ fn nested_path(name: &str) -> String {
     let mut parts: Vec<&str> = name.split('.').collect();
     let own = parts.pop().map(name::pascal);
     parts.into_iter().map(name::snake).chain(own).collect::<Vec<_>>().join("::")
-}
-
-/// The Rust type that prost uses for some well-known messages.
-fn primitive(full_name: &str) -> Option<&'static str> {
-    Some(match below(WELL_KNOWN, full_name)? {
-        "Empty" => "()",
-        "BoolValue" => "bool",
-        "BytesValue" => "::prost::alloc::vec::Vec<u8>",
-        "DoubleValue" => "f64",
-        "FloatValue" => "f32",
-        "Int32Value" => "i32",
-        "Int64Value" => "i64",
-        "StringValue" => "::prost::alloc::string::String",
-        "UInt32Value" => "u32",
-        "UInt64Value" => "u64",
-        _ => return None,
-    })
 }

@@ -7,6 +7,7 @@ use counterpart_model::rpc::{Cardinality, Enum, EnumValue, Field, FieldKind, Mes
 use prost_reflect::{EnumDescriptor, FieldDescriptor, Kind, MessageDescriptor, OneofDescriptor, Syntax};
 
 use super::Lowering;
+use super::paths::is_foreign;
 use super::selection::Selected;
 use crate::name;
 use crate::options::flag;
@@ -19,6 +20,14 @@ pub(super) fn lower(lowering: &Lowering<'_>, selected: &Selected) -> (Vec<Messag
     (all.messages, all.enums)
 }
 
+/// The names of all messages and enums that come from other crates.
+pub(super) fn extern_types(lowering: &Lowering<'_>) -> Vec<TypeName> {
+    let pool = &lowering.compiled.pool;
+    let messages = pool.all_messages().map(|message| lowering.message_name(&message));
+    let names = messages.chain(pool.all_enums().map(|enumeration| lowering.enum_name(&enumeration)));
+    names.filter(|name| is_foreign(&lowering.compiled.extern_packages, &name.wire)).collect()
+}
+
 struct Types<'a, 'b> {
     lowering: &'a Lowering<'b>,
     messages: Vec<Message>,
@@ -27,12 +36,15 @@ struct Types<'a, 'b> {
 
 impl Types<'_, '_> {
     fn add_message(&mut self, message: &MessageDescriptor) {
-        if message.is_map_entry() {
+        let lowering = self.lowering;
+        // A nested type can come from another crate although its message does not.
+        if message.is_map_entry() || lowering.paths.is_extern(message.full_name()) {
             return;
         }
-        self.messages.push(lower_message(self.lowering, message));
+        self.messages.push(lower_message(lowering, message));
         message.child_messages().for_each(|inner| self.add_message(&inner));
-        self.enums.extend(message.child_enums().map(|inner| lower_enum(self.lowering, &inner)));
+        let enums = message.child_enums().filter(|inner| !lowering.paths.is_extern(inner.full_name()));
+        self.enums.extend(enums.map(|inner| lower_enum(lowering, &inner)));
     }
 }
 

@@ -24,6 +24,8 @@ pub(in super::super) fn add<'c>(contract: &'c Contract, graph: &mut Graph) -> Me
         documents: _,
         packages: _,
         extern_packages: _,
+        extern_types: _,
+        prost: _,
         name: _,
         version: _,
         version_span: _,

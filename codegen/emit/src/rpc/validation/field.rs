@@ -1,7 +1,7 @@
 //! The checks of one field.
 
 use counterpart_model::rpc::{
-    Cardinality, Field, FieldKind, FieldRules, Message, Nested, RuleGroup, Scalar, ValueRules,
+    Cardinality, Field, FieldKind, FieldRules, Message, Nested, RuleGroup, Scalar, ValueRules, primitive_type,
 };
 
 use super::is_missing;
@@ -63,17 +63,22 @@ impl FieldPrinter<'_> {
     }
 
     fn value(&mut self, kind: &FieldKind, rules: &ValueRules) {
-        if let FieldKind::Message(wrapper) = kind
-            && !rust_type::is_generated(&self.message.name)
+        let primitive = self.primitive_to_unwrap(kind);
+        if let Some(primitive) = primitive
             && rules.rules.iter().any(|rule| matches!(rule.group, RuleGroup::Scalar(_)))
         {
-            self.sheet.line(format!("let value = &unwrapped::<{}>(value);", wrapper.rust));
+            self.sheet.line(format!("let value = &unwrapped::<{primitive}>(value);"));
         }
         if rules.skip_zero {
             self.sheet.line("if is_zero(value) { return; }");
         }
         for rule in &rules.rules {
-            self.sheet.code(rule::call(rule, self.patterns));
+            match primitive.filter(|_| rule.name == "unique") {
+                Some(primitive) => self.sheet.line(format!(
+                    "at.unique(&value.iter().map(|item| unwrapped::<{primitive}>(item)).collect::<Vec<_>>());"
+                )),
+                None => self.sheet.code(rule::call(rule, self.patterns)),
+            }
         }
         let message = match kind {
             // With the type, a `Box` around the value is dereferenced.
@@ -85,6 +90,13 @@ impl FieldPrinter<'_> {
             Some(Nested::Partial) => self.sheet.line(format!("at.partial_message({message});")),
             None => {}
         }
+    }
+
+    /// The type inside a wrapper such as `Int32Value`, if the field can have the wrapper as a struct.
+    fn primitive_to_unwrap(&self, kind: &FieldKind) -> Option<&'static str> {
+        let FieldKind::Message(wrapper) = kind else { return None };
+        let is_in_other_crate = !rust_type::is_generated(&self.message.name);
+        primitive_type(&wrapper.wire).filter(|primitive| is_in_other_crate || wrapper.rust != *primitive)
     }
 
     fn elements(&mut self, call: &str, kind: &FieldKind, rules: &ValueRules) {

@@ -1,0 +1,232 @@
+//! The settings of prost, which generates the messages of protos.
+
+use std::collections::BTreeMap;
+
+use counterpart_emit::rpc;
+use counterpart_model::rpc::{PathSetting, ProstSettings};
+use serde::{Deserialize, Serialize};
+
+use crate::build::Build;
+use crate::language::Language;
+use crate::product::Generation;
+use crate::usage::{UsageError, without_effect};
+
+/// Settings for the messages of protos, named like those of `prost_build::Config`. They are also the table `[prost]` of
+/// `counterpart.toml`.
+///
+/// Paths have prost's syntax. `.` matches everything, `.shop.v1` everything in that package, and a path without a leading
+/// dot, such as `Order.id`, the end of a name. A path that matches nothing is an error.
+///
+/// ```no_run
+/// use counterpart_build::{Build, Prost};
+///
+/// let prost = Prost::new()
+///     .bytes(".")
+///     .type_attribute(".shop.v1", "#[derive(serde::Serialize)]")
+///     .extern_path(".google.protobuf", "::pbjson_types");
+/// Build::new("shop.proto").prost(prost).compile();
+/// ```
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
+pub struct Prost {
+    #[serde(skip_serializing_if = "is_default")]
+    bytes: Texts,
+    #[serde(skip_serializing_if = "is_default")]
+    btree_map: Texts,
+    #[serde(skip_serializing_if = "is_default")]
+    enable_type_names: bool,
+    #[serde(skip_serializing_if = "is_default")]
+    type_name_domain: BTreeMap<String, String>,
+    #[serde(skip_serializing_if = "is_default")]
+    type_attribute: Attributes,
+    #[serde(skip_serializing_if = "is_default")]
+    message_attribute: Attributes,
+    #[serde(skip_serializing_if = "is_default")]
+    enum_attribute: Attributes,
+    #[serde(skip_serializing_if = "is_default")]
+    field_attribute: Attributes,
+    #[serde(skip_serializing_if = "is_default")]
+    extern_path: BTreeMap<String, String>,
+}
+
+impl Prost {
+    /// The defaults of prost.
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    /// Gives the matching `bytes` fields the type `Bytes` instead of `Vec<u8>`. Each call adds a path.
+    #[must_use]
+    pub fn bytes(mut self, path: impl Into<String>) -> Self {
+        self.bytes.0.push(path.into());
+        self
+    }
+
+    /// Gives the matching maps the type `BTreeMap` instead of `HashMap`. Each call adds a path.
+    #[must_use]
+    pub fn btree_map(mut self, path: impl Into<String>) -> Self {
+        self.btree_map.0.push(path.into());
+        self
+    }
+
+    /// Adds an attribute to the matching messages, enums and `oneof`s.
+    #[must_use]
+    pub fn type_attribute(mut self, path: impl Into<String>, attribute: impl Into<String>) -> Self {
+        self.type_attribute.add(path.into(), attribute.into());
+        self
+    }
+
+    /// Adds an attribute to the matching messages.
+    #[must_use]
+    pub fn message_attribute(mut self, path: impl Into<String>, attribute: impl Into<String>) -> Self {
+        self.message_attribute.add(path.into(), attribute.into());
+        self
+    }
+
+    /// Adds an attribute to the matching enums and `oneof`s.
+    #[must_use]
+    pub fn enum_attribute(mut self, path: impl Into<String>, attribute: impl Into<String>) -> Self {
+        self.enum_attribute.add(path.into(), attribute.into());
+        self
+    }
+
+    /// Adds an attribute to the matching fields and variants. A field of a `oneof` is named `Message.oneof.field`.
+    #[must_use]
+    pub fn field_attribute(mut self, path: impl Into<String>, attribute: impl Into<String>) -> Self {
+        self.field_attribute.add(path.into(), attribute.into());
+        self
+    }
+
+    /// Takes a package or a single type from another crate, like [`Build::extern_package`]. `.google.protobuf` replaces
+    /// `prost-types`, and needs no `compile_well_known_types`.
+    #[must_use]
+    pub fn extern_path(mut self, proto_path: impl Into<String>, rust_path: impl Into<String>) -> Self {
+        self.extern_path.insert(proto_path.into(), rust_path.into());
+        self
+    }
+
+    /// Implements `prost::Name` for all messages, so that they can be packed into an `Any`, and `grpc::details::Detail`,
+    /// so that they can be details of errors.
+    #[must_use]
+    pub fn enable_type_names(mut self) -> Self {
+        self.enable_type_names = true;
+        self
+    }
+
+    /// Begins the type URLs of the matching messages with a domain, such as `type.googleapis.com`. The most specific path
+    /// counts. Implies [`enable_type_names`](Self::enable_type_names).
+    #[must_use]
+    pub fn type_name_domain(mut self, path: impl Into<String>, domain: impl Into<String>) -> Self {
+        self.type_name_domain.insert(path.into(), domain.into());
+        self
+    }
+
+    /// Returns true if this has an extern path for a name without a leading dot.
+    pub(crate) fn has_extern_path(&self, name: &str) -> bool {
+        self.extern_path.keys().any(|path| path.trim_start_matches('.') == name)
+    }
+
+    pub(crate) fn settings(&self) -> ProstSettings {
+        let domains = self.type_name_domain.clone().into_iter();
+        ProstSettings {
+            bytes: self.bytes.0.clone(),
+            btree_map: self.btree_map.0.clone(),
+            type_attributes: self.type_attribute.0.clone(),
+            message_attributes: self.message_attribute.0.clone(),
+            enum_attributes: self.enum_attribute.0.clone(),
+            field_attributes: self.field_attribute.0.clone(),
+            has_type_names: self.enable_type_names || !self.type_name_domain.is_empty(),
+            type_name_domains: domains.map(|(path, value)| PathSetting { path, value }).collect(),
+        }
+    }
+}
+
+impl Build {
+    /// Configures the messages of protos. Replaces the settings of an earlier call.
+    #[must_use]
+    pub fn prost(mut self, settings: Prost) -> Self {
+        self.prost = settings;
+        self
+    }
+
+    /// The Rust paths of all extern packages and types, by their full names.
+    pub(crate) fn extern_paths(&self) -> impl Iterator<Item = (&str, &str)> {
+        let all = self.extern_packages.iter().chain(&self.prost.extern_path);
+        all.map(|(name, path)| (name.trim_start_matches('.'), path.as_str()))
+    }
+}
+
+pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), UsageError> {
+    if language != Language::Proto {
+        return if is_default(&build.prost) { Ok(()) } else { Err(without_effect("[prost]", &language)) };
+    }
+    let (mut messages, mut known) = (rpc::malformed_settings(&build.prost.settings()), BTreeMap::new());
+    for (name, path) in build.extern_paths() {
+        if let Some(other) = known.insert(name, path).filter(|other| *other != path) {
+            messages.push(format!("`{name}` has two extern paths, `{other}` and `{path}`; remove one"));
+        }
+    }
+    fail_with(&messages)
+}
+
+/// Errors in the protos come first, because they can be the reason why a path matches nothing.
+pub(crate) fn check_contract(generation: &Generation) -> Result<(), UsageError> {
+    let contract = generation.grpc.as_ref().filter(|_| !generation.product.has_errors());
+    fail_with(&contract.map(rpc::unfitting_settings).unwrap_or_default())
+}
+
+fn fail_with(messages: &[String]) -> Result<(), UsageError> {
+    if messages.is_empty() { Ok(()) } else { Err(UsageError(messages.join("\n"))) }
+}
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
+}
+
+/// A string, or a list of them.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "toml::Value")]
+struct Texts(Vec<String>);
+
+impl TryFrom<toml::Value> for Texts {
+    type Error = &'static str;
+
+    fn try_from(value: toml::Value) -> Result<Self, Self::Error> {
+        match value {
+            toml::Value::String(text) => Ok(Self(vec![text])),
+            list => list.try_into().map(Self).map_err(|_| "expected a string, or a list of strings"),
+        }
+    }
+}
+
+/// Attributes in the order of the calls, because a derive has to precede the attributes that it reads. Those of a table
+/// are sorted by path, which puts a package before its types.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "BTreeMap<String, Texts>", into = "BTreeMap<String, Texts>")]
+struct Attributes(Vec<PathSetting>);
+
+impl Attributes {
+    fn add(&mut self, path: String, value: String) {
+        self.0.push(PathSetting { path, value });
+    }
+}
+
+impl From<BTreeMap<String, Texts>> for Attributes {
+    fn from(table: BTreeMap<String, Texts>) -> Self {
+        let mut attributes = Self::default();
+        for (path, Texts(values)) in table {
+            values.into_iter().for_each(|value| attributes.add(path.clone(), value));
+        }
+        attributes
+    }
+}
+
+impl From<Attributes> for BTreeMap<String, Texts> {
+    fn from(attributes: Attributes) -> Self {
+        let mut table = Self::new();
+        for PathSetting { path, value } in attributes.0 {
+            table.entry(path).or_default().0.push(value);
+        }
+        table
+    }
+}

@@ -1,6 +1,6 @@
 //! Reads the options that `counterpart/v1/options.proto` defines.
 
-use counterpart_model::rpc::{Effect, RetryRule};
+use counterpart_model::rpc::{Effect, RetryRule, Validation};
 use prost_reflect::{DescriptorPool, DynamicMessage, ExtensionDescriptor, Value};
 
 /// The field number of all extensions in `options.proto`.
@@ -30,6 +30,7 @@ pub(crate) struct MethodOption {
     pub(crate) errors: Vec<String>,
     pub(crate) timeout_seconds: u32,
     pub(crate) event_stream: bool,
+    pub(crate) validation: Validation,
 }
 
 /// The option `(counterpart.v1.code)`.
@@ -79,6 +80,7 @@ impl Options {
             errors,
             timeout_seconds: number(&said, "timeout_seconds"),
             event_stream: flag(&said, "event_stream"),
+            validation: if choice(&said, "validation") == 1 { Validation::Handler } else { Validation::Server },
         })
     }
 

@@ -159,6 +159,7 @@ crate::code::codes! {
     ///
     /// [methods."shop.v1.Shop/Buy"]
     /// errors = ["SoldOut", "Declined", "NotFound"]
+    /// validation = "handler"
     ///
     /// [fields]
     /// "shop.v1.BuyRequest.card" = { secret = true, required = true }

@@ -48,7 +48,7 @@ pub(super) fn transport_file(input: Input<'_>) -> File {
 }
 
 fn generate(input: Input<'_>, service: &Service, side: Side) -> TokenStream {
-    let check = |method: &Method| RequestCheck::of(input.contract, method.input.message());
+    let check = |method: &Method| RequestCheck::of(input.contract, method.input.message(), method.validation);
     let methods = service.methods.iter().map(|method| DescribedMethod { method, side, check: check(method) }).collect();
     let described = Described { service, methods };
     let mut attributes = Attributes::default();

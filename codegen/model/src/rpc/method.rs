@@ -68,6 +68,7 @@ pub struct Method {
     pub errors: Vec<usize>,
     /// The deadline of a call, unless the caller sets another one.
     pub timeout: Duration,
+    pub validation: super::Validation,
     pub input: Input,
     pub output: Output,
     pub docs: Docs,

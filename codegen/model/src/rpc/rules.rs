@@ -47,6 +47,15 @@ pub struct FieldRules {
     pub elements: ValueRules,
 }
 
+/// The part of a server that checks the requests of a method.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Validation {
+    /// Generated code, before it calls the handler.
+    Server,
+    /// The handler, which also receives invalid requests.
+    Handler,
+}
+
 /// When a field must be set.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Requirement {

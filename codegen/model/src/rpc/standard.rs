@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::rpc::{Input, Output, TypeName};
+use crate::rpc::{Input, Output, TypeName, Validation};
 use crate::{Docs, Name, Origin};
 
 /// A service. It becomes a module with a trait, a client, and an error type for each method.
@@ -29,6 +29,7 @@ pub struct StandardMethod {
     pub errors: Option<Vec<usize>>,
     /// The deadline of a call, unless the caller sets another one.
     pub timeout: Option<Duration>,
+    pub validation: Validation,
     pub input: Input,
     /// Never [`Output::Events`].
     pub output: Output,

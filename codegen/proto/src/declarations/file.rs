@@ -20,7 +20,7 @@ pub(super) struct Content {
     #[serde(default)]
     pub(super) services: BTreeMap<Text, ErrorList>,
     #[serde(default)]
-    pub(super) methods: BTreeMap<Text, ErrorList>,
+    pub(super) methods: BTreeMap<Text, MethodEntry>,
     #[serde(default)]
     pub(super) fields: BTreeMap<Text, FieldEntry>,
 }
@@ -40,6 +40,20 @@ pub(super) struct ErrorEntry {
 #[serde(deny_unknown_fields, expecting = "a table such as `{ errors = [\"NotFound\"] }`")]
 pub(super) struct ErrorList {
     pub(super) errors: Vec<Text>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, expecting = "a table such as `{ errors = [\"NotFound\"] }`")]
+pub(super) struct MethodEntry {
+    /// Without a list, the method has the errors of its service, or else every status.
+    pub(super) errors: Option<Vec<Text>>,
+    pub(super) validation: Option<ValidationEntry>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum ValidationEntry {
+    Handler,
 }
 
 #[derive(Debug, Clone, Copy, Default, Deserialize)]

@@ -24,7 +24,7 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, Severity, Span, codes, nea
 use prost_reflect::{DescriptorPool, FieldDescriptor, MessageDescriptor, MethodDescriptor, ServiceDescriptor};
 
 pub(crate) use self::errors::{Detail, ErrorDefinition};
-use self::file::{ErrorList, FieldEntry, Parsed, Text};
+use self::file::{FieldEntry, MethodEntry, Parsed, Text, ValidationEntry};
 use crate::compile::Compiled;
 
 #[derive(Default)]
@@ -33,6 +33,8 @@ pub(crate) struct Declarations {
     pub(crate) errors: BTreeMap<String, ErrorDefinition>,
     /// Names of errors, by the full name of a service or by `service/method`.
     lists: BTreeMap<String, BTreeSet<String>>,
+    /// The methods whose handlers validate their requests, as `service/method`.
+    validating_handlers: BTreeSet<String>,
     /// By the full name of the field.
     fields: BTreeMap<String, FieldEntry>,
 }
@@ -62,10 +64,14 @@ impl Declarations {
         let methods: Vec<MethodDescriptor> = services.iter().flat_map(ServiceDescriptor::methods).collect();
         let method_names: Vec<String> = methods.iter().map(method_key).collect();
         for file in &files {
-            let services = Table { kind: "service", entries: &file.content.services, known: &service_names };
-            declarations.add_lists(file, &services, diagnostics);
-            let methods = Table { kind: "method", entries: &file.content.methods, known: &method_names };
-            declarations.add_lists(file, &methods, diagnostics);
+            for (key, list) in &file.content.services {
+                require_standard("service", file, key, &service_names, diagnostics);
+                declarations.add_list(file, key, &list.errors, diagnostics);
+            }
+            for (key, entry) in &file.content.methods {
+                require_standard("method", file, key, &method_names, diagnostics);
+                declarations.add_method(file, key, entry, diagnostics);
+            }
         }
         // Misspelled statuses and details would make errors look alike.
         if !diagnostics.has_errors() {
@@ -79,6 +85,10 @@ impl Declarations {
         let lists = [self.lists.get(method.parent_service().full_name()), self.lists.get(&method_key(method))];
         let names = || lists.into_iter().flatten().flatten().map(String::as_str).collect();
         lists.iter().any(Option::is_some).then(names)
+    }
+
+    pub(crate) fn is_validated_by_handler(&self, method: &MethodDescriptor) -> bool {
+        self.validating_handlers.contains(&method_key(method))
     }
 
     /// The messages of the protos that errors carry.
@@ -143,19 +153,25 @@ impl Declarations {
         }
     }
 
-    fn add_lists(&mut self, file: &Parsed, table: &Table<'_>, diagnostics: &mut Diagnostics) {
-        for (key, list) in table.entries {
-            if !table.known.contains(key.get_ref()) {
-                let diagnostic = undefined(table.kind, file, key, table.known.iter().map(String::as_str));
-                diagnostics.push(diagnostic.note(
-                    "errors can be declared for the services of the input files, unless they have the option \
-                     `counterpart.v1.service`",
-                ));
-            }
-            list.errors.iter().for_each(|name| self.require_error(file, name, diagnostics));
-            let names = list.errors.iter().map(|name| name.get_ref().clone());
-            self.lists.entry(key.get_ref().clone()).or_default().extend(names);
+    fn add_method(&mut self, file: &Parsed, key: &Text, entry: &MethodEntry, diagnostics: &mut Diagnostics) {
+        if let Some(errors) = &entry.errors {
+            self.add_list(file, key, errors, diagnostics);
+        } else if entry.validation.is_none() {
+            diagnostics.push(
+                Diagnostic::error(codes::proto::DECLARATIONS, "missing field `errors`")
+                    .at(file.span(key), "nothing is declared for this method")
+                    .help("add `errors` or `validation`"),
+            );
         }
+        if entry.validation == Some(ValidationEntry::Handler) {
+            self.validating_handlers.insert(key.get_ref().clone());
+        }
+    }
+
+    fn add_list(&mut self, file: &Parsed, key: &Text, errors: &[Text], diagnostics: &mut Diagnostics) {
+        errors.iter().for_each(|name| self.require_error(file, name, diagnostics));
+        let names = errors.iter().map(|name| name.get_ref().clone());
+        self.lists.entry(key.get_ref().clone()).or_default().extend(names);
     }
 
     fn require_error(&mut self, file: &Parsed, name: &Text, diagnostics: &mut Diagnostics) {
@@ -197,11 +213,14 @@ impl Declarations {
     }
 }
 
-/// The table `services` or `methods`.
-struct Table<'a> {
-    kind: &'static str,
-    entries: &'a BTreeMap<Text, ErrorList>,
-    known: &'a [String],
+/// Reports a key of the table `services` or `methods` that is not among the `known` ones.
+fn require_standard(kind: &str, file: &Parsed, key: &Text, known: &[String], diagnostics: &mut Diagnostics) {
+    if !known.contains(key.get_ref()) {
+        diagnostics.push(undefined(kind, file, key, known.iter().map(String::as_str)).note(
+            "errors can be declared for the services of the input files, unless they have the option \
+             `counterpart.v1.service`",
+        ));
+    }
 }
 
 fn method_key(method: &MethodDescriptor) -> String {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use counterpart_model::rpc::{self, Contract, Effect, Method, Output, Service, StandardMethod};
+use counterpart_model::rpc::{self, Contract, Effect, Method, Output, Service, StandardMethod, Validation};
 use prost_reflect::{MessageDescriptor, MethodDescriptor, ServiceDescriptor};
 
 use super::difference::{Difference, Subject};
@@ -55,9 +55,11 @@ pub(super) fn method_differences(
     let mut differences = Vec::new();
     let (timeouts, errors) = if let Some((from, to)) = strict_method(old, before).zip(strict_method(new, after)) {
         differences.extend(strict_options(subject, [from.1, to.1]));
+        differences.extend(validation(comparison, subject, [before, after], [from.1.validation, to.1.validation]));
         let errors = [strict_errors(from, &comparison.old), strict_errors(to, &comparison.new)];
         ([Some(from.1.timeout), Some(to.1.timeout)], errors.map(Some))
     } else if let Some((from, to)) = standard_method(old, before).zip(standard_method(new, after)) {
+        differences.extend(validation(comparison, subject, [before, after], [from.validation, to.validation]));
         ([from.timeout, to.timeout], [standard_errors(old, from, subject), standard_errors(new, to, subject)])
     } else {
         return differences;
@@ -74,6 +76,24 @@ pub(super) fn method_differences(
         [None, None] => {}
     }
     differences
+}
+
+/// The rules themselves are compared with their messages, since a handler may enforce all of them.
+fn validation(
+    Comparison { old, new, .. }: &Comparison<'_>,
+    subject: &Subject,
+    [before, after]: [&MethodDescriptor; 2],
+    validations: [Validation; 2],
+) -> Option<Difference> {
+    match validations {
+        [Validation::Server, Validation::Handler] if old.contract.has_rules(before.input().full_name()) => {
+            Some(subject.is(&rules::VALIDATION_WIDENED, "now leaves the validation of requests to its handler"))
+        }
+        [Validation::Handler, Validation::Server] if new.contract.has_rules(after.input().full_name()) => {
+            Some(subject.is(&rules::VALIDATION_NARROWED, "no longer leaves the validation of requests to its handler"))
+        }
+        _ => None,
+    }
 }
 
 pub(super) fn field_differences(

@@ -56,6 +56,7 @@ pub(super) fn lower(
         effect: effect?,
         errors,
         timeout: Duration::from_secs(u64::from(option.timeout_seconds)),
+        validation: option.validation,
         input: if method.is_client_streaming() { Input::Stream(input) } else { Input::One(input) },
         output: output?,
         docs: places.docs(method.path()),

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 use counterpart_model::Name;
-use counterpart_model::rpc::{DeclaredError, Input, Output, StandardMethod, StandardService, TypeName};
+use counterpart_model::rpc::{DeclaredError, Input, Output, StandardMethod, StandardService, TypeName, Validation};
 use prost_reflect::{MethodDescriptor, ServiceDescriptor};
 
 use super::scope::Scope;
@@ -56,7 +56,9 @@ fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> StandardM
     let places = lowering.places(&service.parent_file());
     let declarations = &lowering.declarations;
     let index = |name: &str| declarations.errors.keys().position(|known| known == name);
-    let seconds = lowering.options.method(&method.options()).map(|option| option.timeout_seconds);
+    let option = lowering.options.method(&method.options());
+    let seconds = option.as_ref().map(|option| option.timeout_seconds);
+    let validation = option.map_or(Validation::Server, |option| option.validation);
     let (input, output) = (lowering.message_name(&method.input()), lowering.message_name(&method.output()));
     StandardMethod {
         name: Name::new(method.name(), name::snake(method.name())),
@@ -64,6 +66,7 @@ fn lower_method(lowering: &Lowering<'_>, method: &MethodDescriptor) -> StandardM
         error_type: format!("{}Error", name::type_prefix(method.name())),
         errors: declarations.errors_of(method).map(|names| names.into_iter().filter_map(index).collect()),
         timeout: seconds.filter(|seconds| *seconds > 0).map(|seconds| Duration::from_secs(seconds.into())),
+        validation: if declarations.is_validated_by_handler(method) { Validation::Handler } else { validation },
         input: if method.is_client_streaming() { Input::Stream(input) } else { Input::One(input) },
         output: if method.is_server_streaming() { Output::Stream(output) } else { Output::One(output) },
         bindings: bindings::lower(lowering, method),

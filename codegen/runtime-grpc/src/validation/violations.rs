@@ -29,6 +29,18 @@ impl Violations {
         self.omitted
     }
 
+    /// Keeps the violations for which `keep` returns true, and succeeds if none is left.
+    ///
+    /// [Omitted](Self::omitted) violations cannot be examined, so a message that has any stays invalid.
+    pub fn filter(self, mut keep: impl FnMut(&Violation) -> bool) -> Result<(), Self> {
+        let (kept, dropped): (Vec<_>, Vec<_>) = self.found.into_iter().partition(|violation| keep(violation));
+        match (kept.is_empty(), self.omitted) {
+            (true, 0) => Ok(()),
+            (true, omitted) => Err(Self { found: dropped, omitted }),
+            (false, omitted) => Err(Self { found: kept, omitted }),
+        }
+    }
+
     /// Lists violations as long as they fit into `most` bytes, and counts the others.
     pub(super) fn summary(&self, most: usize) -> String {
         let mut texts = self.iter().map(ToString::to_string);
@@ -79,6 +91,11 @@ impl Violation {
     /// Keys of maps are cut at 64 bytes, and omitted within secret fields.
     pub fn field(&self) -> String {
         self.path.text(Keys::Shown)
+    }
+
+    /// Returns true if the violation is in the field with this path or inside it, as `user.emails[1]` is in `user.emails`.
+    pub fn is_within(&self, path: &str) -> bool {
+        self.field().strip_prefix(path).is_some_and(|rest| rest.is_empty() || rest.starts_with(['.', '[']))
     }
 
     /// Whether the key of a map entry violates the rule, and not its value.

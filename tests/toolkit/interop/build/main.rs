@@ -2,13 +2,14 @@
 
 mod progenitor;
 
-use counterpart_build::{Build, Interface, Sides};
+use counterpart_build::{Build, Interface, Prost, Sides};
 
 fn main() {
     billing();
     fastapi();
     grpc();
     validation();
+    tuned();
     progenitor::generate();
 }
 
@@ -54,4 +55,21 @@ fn validation() {
         .extern_package("rules", "::counterpart_interop_tests::validation::rules::types::rules")
         .extern_package("configured", "crate::extern_messages::configured")
         .compile();
+}
+
+/// Messages with each setting of prost.
+fn tuned() {
+    let prost = Prost::new()
+        .bytes(".tuned.Shipment")
+        .btree_map("Shipment.labels")
+        .type_attribute(".tuned.Address", "#[derive(serde::Serialize)]")
+        .message_attribute("Address", "#[serde(rename_all = \"camelCase\")]")
+        .enum_attribute("Address.Kind", "#[serde(rename_all = \"kebab-case\")]")
+        .field_attribute("Kind.KIND_HOME", "#[serde(rename = \"house\")]")
+        .extern_path(".rules.Tag", "::counterpart_interop_tests::validation::rules::types::rules::Tag")
+        .extern_path(".google.protobuf.Int32Value", "crate::extern_messages::configured::Int32Value")
+        .type_name_domain(".", "type.googleapis.com")
+        .type_name_domain("Address", "example.com");
+    let build = Build::new("../validation/protos/tuned.proto").include("../validation/protos").include("../protos");
+    build.prost(prost).compile();
 }

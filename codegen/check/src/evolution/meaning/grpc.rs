@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use counterpart_model::rpc::{
     Cardinality, Code, Contract, DeclaredError, Detail, Enum, EnumValue, Field, FieldKind, Input, Message, Method,
-    Output, Problems, Service, StandardMethod,
+    Output, Problems, Service, StandardMethod, Validation,
 };
 
 use super::super::graph::{Component, Graph, Node, NodeId, Part};
@@ -69,6 +69,7 @@ impl<'c> Builder<'c, '_> {
             version,
             effect,
             timeout,
+            validation,
             input,
             output,
             errors: _,
@@ -83,6 +84,7 @@ impl<'c> Builder<'c, '_> {
         node.value("version", Some(format!("{}.{}", version.0, version.1)));
         node.value("effect", Some(effect.word()));
         node.value("deadline", Some(format!("{} s", timeout.as_secs_f64())));
+        node.state("validated by the handler", *validation == Validation::Handler);
         self.messages(&mut node, input, output);
         self.service(&mut node, service);
         for code in service.codes(method) {
@@ -98,6 +100,7 @@ impl<'c> Builder<'c, '_> {
             bindings: _,
             errors,
             timeout,
+            validation,
             input,
             output,
             deprecated: _,
@@ -110,6 +113,7 @@ impl<'c> Builder<'c, '_> {
         let mut node = Node::default();
         node.value("deadline", timeout.map(|timeout| format!("{} s", timeout.as_secs_f64())));
         node.value("errors", Some(if errors.is_some() { "the declared ones" } else { "any status" }));
+        node.state("validated by the handler", *validation == Validation::Handler);
         self.messages(&mut node, input, output);
         for error in errors.iter().flatten().filter_map(|at| self.contract.errors.get(*at)) {
             let part = self.declared_error(error);

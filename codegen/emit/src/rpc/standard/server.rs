@@ -15,7 +15,10 @@ pub(super) fn server_sheet(input: Input<'_>, service: &StandardService) -> Sheet
         // The crate that includes the code of a build script can have an edition without it in the prelude.
         uses.add("std::future", "Future");
     }
-    let mut checks = service.methods.iter().map(|method| RequestCheck::of(input.contract, method.input.message()));
+    let mut checks = service
+        .methods
+        .iter()
+        .map(|method| RequestCheck::of(input.contract, method.input.message(), method.validation));
     if checks.any(|check| check == RequestCheck::Extern) {
         uses.add("super::super::validation", "Extern");
     }
@@ -124,7 +127,7 @@ fn print_routes(input: Input<'_>, service: &StandardService, sheet: &mut Sheet) 
     sheet.open("counterpart_grpc::routes! {");
     sheet.open(format!("{} {{", string(&service.name.wire)));
     for method in &service.methods {
-        let check = match RequestCheck::of(input.contract, method.input.message()) {
+        let check = match RequestCheck::of(input.contract, method.input.message(), method.validation) {
             RequestCheck::None => "unchecked",
             RequestCheck::Own => "validated",
             RequestCheck::Extern => "validated_extern",

@@ -16,7 +16,7 @@
 mod field;
 mod rule;
 
-use counterpart_model::rpc::{Contract, ExclusiveFields, Message, MessageRules, Requirement, TypeName};
+use counterpart_model::rpc::{Contract, ExclusiveFields, Message, MessageRules, Requirement, TypeName, Validation};
 
 use self::field::FieldPrinter;
 use self::rule::Patterns;
@@ -35,8 +35,9 @@ pub(super) enum RequestCheck {
 }
 
 impl RequestCheck {
-    pub(super) fn of(contract: &Contract, request: &TypeName) -> Self {
-        match (contract.has_rules(&request.wire), rust_type::is_generated(request)) {
+    pub(super) fn of(contract: &Contract, request: &TypeName, validation: Validation) -> Self {
+        match (validation == Validation::Server && contract.has_rules(&request.wire), rust_type::is_generated(request))
+        {
             (false, _) => Self::None,
             (true, true) => Self::Own,
             (true, false) => Self::Extern,

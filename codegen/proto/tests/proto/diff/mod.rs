@@ -161,3 +161,20 @@ fn long_and_cyclic_chains_of_replaced_messages_end() {
     let report = compare(&old, &old.replace("A0 start", "B0 start"));
     insta::assert_snapshot!(report.changes.iter().map(line).collect::<String>(), @"  field-type-replaced [callers, binary, json, source] major: field `Top.start`: type changed from `A0` to `B0`; for example, field `B100.last`: type changed from `bool` to `string`");
 }
+
+#[test]
+fn validation_in_the_handler_is_a_change_of_the_method_only() {
+    let by_server = "syntax = 'proto3'; import 'buf/validate/validate.proto';
+        service Shop { rpc Put(Item) returns (Item); rpc Ping(Pong) returns (Pong); }
+        message Item { string name = 1 [$.string.min_len = 1]; } message Pong {}";
+    let declarations = "[methods]\n'Shop/Put'.validation = 'handler'\n'Shop/Ping'.validation = 'handler'";
+    let by_handler = format!("{by_server}\n=== shop.counterpart.toml\n{declarations}");
+    let verdicts = |old: &str, new: &str| {
+        let changes = compare(old, new).changes;
+        changes.iter().map(|change| (change.rule.id, change.breaks.hurts_callers())).collect::<Vec<_>>()
+    };
+    assert_eq!(verdicts(by_server, &by_handler), [("validation-widened", false)]);
+    assert_eq!(verdicts(&by_handler, by_server), [("validation-narrowed", true)]);
+    let narrower = by_handler.replace("min_len = 1", "min_len = 2");
+    assert_eq!(verdicts(&by_handler, &narrower), [("validation-narrowed", true)]);
+}

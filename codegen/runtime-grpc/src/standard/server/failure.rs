@@ -10,6 +10,7 @@ use super::{Call, Interrupted};
 use crate::redacted::ShownStatus;
 use crate::standard::error::received::{has_received_metadata, may_be_received};
 use crate::standard::{MethodError, StatusError};
+use crate::validation::Violations;
 
 type Cause = Box<dyn Error + Send + Sync>;
 
@@ -40,6 +41,9 @@ pub enum Failure<E> {
     Unimplemented,
     /// Any other failure.
     Internal(Internal),
+    /// The request violates its rules. The caller receives the same `INVALID_ARGUMENT` as from the server's own check,
+    /// even if the method does not declare it.
+    Invalid(Violations),
 }
 
 impl<E, C: Into<Cause>> From<C> for Failure<E> {
@@ -60,6 +64,7 @@ impl<E: MethodError> Failure<E> {
         let mut status = match self {
             Self::Problem(error) => error.into_status(call.service()),
             Self::Unimplemented => not_implemented(),
+            Self::Invalid(violations) => violations.into_status(),
             Self::Internal(failure) if failure.cause.is::<Interrupted>() => Status::cancelled(failure.to_string()),
             Self::Internal(failure) => match failure.status_to_send(call).and_then(E::from_status) {
                 Some(error) => error.into_status(call.service()),

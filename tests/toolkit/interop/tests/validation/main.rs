@@ -4,10 +4,16 @@
 
 mod checks;
 mod extern_messages;
+mod in_handlers;
 mod lowering;
+mod prost_settings;
 mod public_apis;
 mod status;
 mod versions;
+
+mod tuned {
+    include!(concat!(env!("OUT_DIR"), "/tuned/mod.rs"));
+}
 
 use counterpart_diagnostic::{Diagnostics, Sources};
 use counterpart_model::rpc::Contract;

@@ -3,5 +3,6 @@
 mod for_clients;
 mod long_chains;
 mod new_errors;
+mod prost;
 mod publish;
 mod sdk;

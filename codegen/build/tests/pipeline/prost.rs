@@ -1,0 +1,87 @@
+//! Settings of prost: their table, their mistakes, and the paths of extern types.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::path::Path;
+
+use counterpart_build::{Build, Prost};
+
+const SHOP: &str = "syntax = 'proto3'; package shop.v1;
+    import 'google/protobuf/empty.proto'; import 'google/protobuf/timestamp.proto';
+    service Shop { rpc Buy(Order) returns (google.protobuf.Empty); }
+    message Order {
+      bytes photo = 1; Money price = 2; Line line = 3; google.protobuf.Timestamp at = 4; Money.Unit unit = 5;
+      oneof payment { string card = 6; }
+      message Line { string secret = 1 [debug_redact = true]; }
+    }
+    message Money { message Unit {} }";
+
+fn shop(case: &str) -> Build {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("prost").join(case);
+    std::fs::create_dir_all(&folder).unwrap();
+    std::fs::write(folder.join("shop.proto"), SHOP).unwrap();
+    Build::new(folder.join("shop.proto"))
+}
+
+/// The text of all generated files, or the error.
+fn generate(build: &Build) -> Result<String, String> {
+    let product = build.generate(&mut |_| ())?.into_product();
+    assert!(!product.has_errors(), "{:?}", product.diagnostics);
+    Ok(product.files.into_iter().map(|file| file.text).collect())
+}
+
+#[test]
+fn the_table_has_the_names_of_the_methods() {
+    let table = "bytes = '.'\nbtree-map = ['.a', 'b']\nenable-type-names = true\nextern-path = { '.a' = '::a' }\n\
+                 [type-attribute]\n'.a.B' = ['#[b]', '#[c]']\n'.' = '#[a]'";
+    let built = Prost::new().bytes(".").btree_map(".a").btree_map("b").enable_type_names().extern_path(".a", "::a");
+    let built = built.type_attribute(".", "#[a]").type_attribute(".a.B", "#[b]").type_attribute(".a.B", "#[c]");
+    assert_eq!(toml::from_str::<Prost>(table).unwrap(), built);
+    assert_eq!(toml::from_str::<Prost>(&toml::to_string(&built).unwrap()).unwrap(), built);
+    assert!(toml::from_str::<Prost>("btree_map = '.'").unwrap_err().message().contains("`btree-map`"));
+}
+
+#[test]
+fn each_mistake_is_explained() {
+    let cases = [
+        (Prost::new().bytes(".shop.v1.Money"), "`.shop.v1.Money` in `prost.bytes` matches no generated field"),
+        (Prost::new().bytes("shop.v1"), "did you mean `.shop.v1`?"),
+        (Prost::new().bytes(".Order"), "did you mean `.shop.v1.Order`?"),
+        (Prost::new().btree_map("Order.photo"), "matches no generated map"),
+        (Prost::new().enum_attribute("Order", "#[a]"), "matches no generated enum or `oneof`"),
+        (Prost::new().field_attribute(".shop.v1.Order.payment.cart", "#[a]"), "mean `.shop.v1.Order.payment.card`?"),
+        (Prost::new().type_attribute(".", "derive(Ord)"), "`derive(Ord)` for `.` is not a Rust attribute"),
+        (Prost::new().field_attribute(".", "#[a("), "is not a Rust attribute"),
+        (Prost::new().message_attribute(".", "#[a] struct B;"), "is not a Rust attribute"),
+        (Prost::new().type_name_domain(".", "a\"b"), "is not a domain"),
+        (Prost::new().extern_path(".shop.v1.Mony", "::a::B"), "`prost.extern-path shop.v1.Mony` has no effect"),
+        (Prost::new().extern_path(".shop.v1.Money", "Money"), "`Money` is not the absolute path"),
+        (Prost::new().extern_path(".shop", "::a").extern_path("shop", "::b"), "`shop` has two extern paths"),
+    ];
+    for (prost, expected) in cases {
+        let error = generate(&shop("mistakes").prost(prost)).unwrap_err();
+        assert!(error.contains(expected), "{expected}: {error}");
+    }
+    assert!(generate(&shop("mistakes").derive("PartialOrd")).unwrap_err().contains("`[prost.message-attribute]`"));
+}
+
+#[test]
+fn messages_and_services_agree_on_extern_types() {
+    let prost =
+        Prost::new().extern_path(".google.protobuf", "::pbjson_types").extern_path(".shop.v1.Order.Line", "::a::Row");
+    let code = generate(&shop("extern").extern_package("shop.v1.Money", "::a::r#type::Money").prost(prost)).unwrap();
+    let fields = ["<::a::r#type::Money>", "<::a::r#type::money::Unit>", "<::a::Row>", "<::pbjson_types::Timestamp>"];
+    for expected in fields.into_iter().chain(["Response<::pbjson_types::Empty>"]) {
+        assert!(code.contains(expected), "{expected}: {code}");
+    }
+    for unexpected in ["struct Money", "struct Line", "redacted!", "prost_types"] {
+        assert!(!code.contains(unexpected), "{unexpected}: {code}");
+    }
+}
+
+#[test]
+fn programs_can_implement_name_unless_they_ask_for_it() {
+    assert!(!generate(&shop("names")).unwrap().contains("::Name for"));
+    let code = generate(&shop("names").prost(Prost::new().enable_type_names())).unwrap();
+    assert!(code.contains("impl ::prost::Name for Order") && code.contains("\"/shop.v1.Order\""), "{code}");
+}

@@ -86,6 +86,11 @@ impl Build {
         let shown = [codes::proto::STRAY_DECLARATIONS, codes::lint::LOSSY_UNION];
         let shown = product.diagnostics.iter().filter(|diagnostic| shown.contains(&diagnostic.code));
         warnings.extend(shown.map(|diagnostic| diagnostic.message.clone()));
+        let omitted =
+            product.diagnostics.iter().filter(|diagnostic| diagnostic.code == codes::proto::IMPORTED_SERVICES);
+        for diagnostic in omitted.filter(|diagnostic| diagnostic.severity == Severity::Warning) {
+            warnings.push(format!("{}; add it with `.input(…)`", diagnostic.message));
+        }
 
         // A script that names no interface gets `v1`, and its author may not know that there is another one.
         if self.interface < Interface::V2 && !self.is_for_progenitor() {

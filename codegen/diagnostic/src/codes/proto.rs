@@ -226,6 +226,22 @@ crate::code::codes! {
     /// buf build --output api.binpb
     /// ```
     DESCRIPTOR_SET = "CP5043" "invalid descriptor set";
+    /// An imported file has services. Unlike tonic's generator, Counterpart generates only those of the files that
+    /// are named as inputs, and takes from imports the types that these use.
+    ///
+    /// ```proto
+    /// import "orders.proto";  // has `service Orders`
+    /// ```
+    ///
+    /// If you need the services, name that file too, or the folder of both:
+    ///
+    /// ```sh
+    /// counterpart generate all.proto orders.proto --output api
+    /// ```
+    ///
+    /// This is a warning if the file has the package of an input. Nothing is reported for extern packages, and for
+    /// well-known libraries such as `google/longrunning`.
+    IMPORTED_SERVICES = "CP5044" "imported services are not generated";
 
     /// The rules of `(buf.validate.field)` must be those for the type of the field. Lists and maps have rules
     /// of their own, and `unique` does not apply to messages.

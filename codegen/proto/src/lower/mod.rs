@@ -5,6 +5,7 @@ mod clashes;
 mod detail;
 mod events;
 mod ignored;
+mod imported_services;
 mod method;
 mod paths;
 mod rules;
@@ -60,6 +61,7 @@ pub(crate) fn lower(request: &Request<'_>, compiled: &Compiled, diagnostics: &mu
         service_names: service_names(&entries),
         rest: crate::http::served(&entries.standard),
     };
+    imported_services::report(&lowering, &entries, diagnostics);
     spelling::check(&lowering, &entries, &selected, diagnostics);
     let (messages, enums) = types::lower(&lowering, &selected);
     clashes::check(&messages, &enums, &lowering.paths.packages, diagnostics);

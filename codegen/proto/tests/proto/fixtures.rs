@@ -76,7 +76,7 @@ fn every_code_has_a_fixture() {
     let names = names();
     let fired: BTreeSet<&str> = names.iter().filter_map(|name| name.split('_').next()).collect();
     // The codes that depend on further files have their fixtures in `tests/toolkit/diagnostics`.
-    let of_content = codes::proto::ALL.iter().filter(|code| !("CP5032"..="CP5043").contains(&code.id));
+    let of_content = codes::proto::ALL.iter().filter(|code| !("CP5032"..="CP5044").contains(&code.id));
     let without = of_content.filter(|code| !fired.contains(code.id));
     // The version is part of the settings, so no file can lack it.
     assert_eq!(without.map(|code| code.id).collect::<Vec<_>>(), [codes::proto::NO_VERSION.id]);

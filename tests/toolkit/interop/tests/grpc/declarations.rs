@@ -76,10 +76,13 @@ fn imported_files_contribute_no_services_and_can_come_from_another_crate() {
         "{types}"
     );
     assert!(product.files.iter().all(|file| !file.path.starts_with("b/")));
+    let shown = diagnostics(&product);
+    assert!(shown.contains("`b.B` is not generated, because `b.proto` is only imported"), "{shown}");
     assert!(text_of(&product, "a/client.rs").contains("#[deprecated]\n    pub async fn old("));
 
     let product = generate(&build.extern_package("b", "::other::b"));
     assert!(product.files.iter().all(|file| file.path != "types/b.rs"));
+    assert_eq!(diagnostics(&product), "");
     assert!(text_of(&product, "a/client.rs").contains("IntoRequest<::other::b::used::Inner>"));
 }
 

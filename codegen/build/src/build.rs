@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use counterpart_emit::{Enums, Evolution, Interface, Layout, Options, Settings, Sides};
 use counterpart_openapi::{PageOptions, Selection};
+use counterpart_proto::Include;
 
 use crate::language::Language;
 use crate::own_types::{self, OwnTypes};
@@ -111,7 +112,8 @@ impl Build {
     }
 
     /// Adds a folder in which the imports of protos are looked up, like `-I` of `protoc`. A proto that is in no such
-    /// folder also finds its imports in its own folder and in those above it.
+    /// folder also finds its imports in its own folder and in those above it. With `PREFIX=FOLDER`, the files of the
+    /// folder are imported as `PREFIX/…`.
     #[must_use]
     pub fn include(mut self, folder: impl AsRef<Path>) -> Self {
         self.includes.push(folder.as_ref().to_owned());
@@ -257,7 +259,7 @@ impl Build {
     /// The files and folders of the contract. As with `protoc`, the path of a proto can be relative to an include folder.
     pub fn inputs(&self) -> Vec<PathBuf> {
         let locate = |input: &PathBuf| {
-            let included = self.includes.iter().map(|include| include.join(input));
+            let included = self.includes.iter().filter_map(|include| Include::new(include).locate(input));
             std::iter::once(input.clone()).chain(included).find(|path| path.exists()).unwrap_or_else(|| input.clone())
         };
         self.inputs.iter().map(locate).collect()

@@ -87,7 +87,7 @@ pub use counterpart_emit::{Enums, Interface, Layout, Membership, Package, Runtim
 pub use counterpart_openapi::{PageRule, PageSuggestion};
 #[cfg(feature = "progenitor")]
 pub use counterpart_progenitor::InterfaceStyle;
-pub use counterpart_proto::Role;
+pub use counterpart_proto::{Include, Role};
 pub use diff::{Compared, Diff, Verdict};
 pub use document::LoadedDocument;
 pub use language::Language;

@@ -4,6 +4,7 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 
 use counterpart_emit::{Enums, Interface, Layout, Sides};
+use counterpart_proto::Include;
 
 use crate::build::Build;
 use crate::language::Language;
@@ -110,8 +111,10 @@ fn check_progenitor(build: &Build) -> Result<(), UsageError> {
 }
 
 fn check_protos(build: &Build) -> Result<(), UsageError> {
-    let is_missing = |folder: &&PathBuf| *folder != Path::new("") && !folder.is_dir();
-    if let Some(folder) = build.includes.iter().find(is_missing) {
+    let is_missing = |folder: &PathBuf| folder != Path::new("") && !folder.is_dir();
+    if let Some(folder) =
+        build.includes.iter().map(|include| Include::new(include).folder().to_owned()).find(is_missing)
+    {
         return Err(UsageError(format!("the include folder `{}` does not exist or is not a folder", folder.display())));
     }
     for (package, module) in build.extern_paths() {

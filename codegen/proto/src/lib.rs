@@ -38,7 +38,7 @@ use counterpart_model::rpc::Contract;
 
 pub use diff::{RULES, judge};
 pub use documents::Documents;
-pub use input::{Input, InputFile, Role, Search, has_protos, is_proto_file};
+pub use input::{Include, Input, InputFile, Role, Search, has_protos, is_proto_file};
 pub use model::{Model, Purpose};
 
 /// The contract to load.

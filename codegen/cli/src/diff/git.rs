@@ -7,7 +7,7 @@ use std::hash::{BuildHasher, RandomState};
 use std::io;
 use std::path::{Component, Path, PathBuf};
 
-use counterpart_build::{Build, Diagnostics, Language, Sources};
+use counterpart_build::{Build, Diagnostics, Include, Language, Sources};
 use counterpart_document::load::{Disk, Files, MAX_BYTES, Workspace};
 
 use super::tree::{Folder, Object, Tree, git};
@@ -88,7 +88,7 @@ impl Export {
     /// The path in the repository. Like every other argument, it is relative to the current folder or to an include
     /// folder. If it is in neither, it is relative to the top, as for git.
     fn locate(&self, typed: &Path, includes: &[PathBuf]) -> io::Result<Option<PathBuf>> {
-        let in_folders = includes.iter().map(|folder| folder.join(typed));
+        let in_folders = includes.iter().filter_map(|include| Include::new(include).locate(typed));
         let from_top = (!typed.starts_with(".") && !typed.starts_with("..")).then(|| self.top.join(typed));
         for candidate in std::iter::once(typed.to_owned()).chain(in_folders).chain(from_top) {
             if let Some(path) = self.in_repository(&candidate)

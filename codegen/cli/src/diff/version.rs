@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use counterpart_build::Build;
+use counterpart_build::{Build, Include};
 
 use super::git::{self, Export};
 
@@ -27,7 +27,8 @@ impl Version {
         let typed = if path.is_empty() { other_path } else { Path::new(path) };
         let export = Export::new(revision)?;
         let input = export.contract(typed, includes)?;
-        let includes = includes.iter().map(|folder| export.include(folder)).collect::<Result<_, _>>()?;
+        let copy = |include: Include| export.include(include.folder()).map(|folder| include.argument_for(&folder));
+        let includes = includes.iter().map(|include| copy(Include::new(include))).collect::<Result<_, _>>()?;
         Ok(Self { input, includes, export: Some(export) })
     }
 
@@ -35,7 +36,8 @@ impl Version {
     /// would take their imports from the first one.
     pub(super) fn build(&self, other: &Self) -> Build {
         let contains = |folder: &Path, version: &Self| {
-            let paths = folder.join(".").canonicalize().ok().zip(version.input.canonicalize().ok());
+            let paths =
+                Include::new(folder).folder().join(".").canonicalize().ok().zip(version.input.canonicalize().ok());
             paths.is_some_and(|(folder, input)| input.starts_with(folder))
         };
         let has_own_root = self.input.is_dir() || self.includes.iter().any(|folder| contains(folder, self));

@@ -12,12 +12,12 @@ use counterpart_diagnostic::{Diagnostic, Diagnostics, codes};
 
 use super::descriptor_set::DescriptorSet;
 use super::naming::{self, identity, name_below};
-use super::{Input, InputFile, Role};
+use super::{Include, Input, InputFile, Role};
 use crate::documents::{Document, Documents, Files, read};
 use crate::library;
 
 pub(super) struct Graph<'a> {
-    includes: &'a [PathBuf],
+    includes: &'a [Include],
     /// The roots of the entry files that are in no include folder.
     implied_roots: Vec<PathBuf>,
     nodes: Vec<Node>,
@@ -48,7 +48,7 @@ enum Origin {
 }
 
 impl<'a> Graph<'a> {
-    pub(super) fn new(includes: &'a [PathBuf]) -> Self {
+    pub(super) fn new(includes: &'a [Include]) -> Self {
         let (by_name, by_identity) = (BTreeMap::new(), BTreeMap::new());
         Self { includes, implied_roots: Vec::new(), nodes: Vec::new(), by_name, by_identity, sets: Vec::new() }
     }
@@ -65,9 +65,10 @@ impl<'a> Graph<'a> {
     /// Adds the files of a folder, without libraries: well-known ones, and those in an include folder inside it.
     pub(super) fn add_folder(&mut self, folder: &Path, protos: &[PathBuf]) {
         let root = identity(folder);
-        let is_inside = |include: &&PathBuf| identity(include).starts_with(&root) && identity(include) != root;
-        let inner: Vec<&PathBuf> = self.includes.iter().filter(is_inside).collect();
-        let is_included = |path: &&PathBuf| inner.iter().any(|include| name_below(include, path).is_some());
+        let is_inside =
+            |include: &&Include| identity(include.folder()).starts_with(&root) && identity(include.folder()) != root;
+        let inner: Vec<&Include> = self.includes.iter().filter(is_inside).collect();
+        let is_included = |path: &&PathBuf| inner.iter().any(|include| include.name_of(path).is_some());
         let (included, own): (Vec<&PathBuf>, Vec<&PathBuf>) = protos.iter().partition(is_included);
         let first = self.nodes.len();
         for path in if own.is_empty() { included } else { own } {
@@ -85,7 +86,7 @@ impl<'a> Graph<'a> {
         if let Some(index) = self.by_identity.get(&identity(path)) {
             return *index;
         }
-        let included = self.includes.iter().find_map(|include| name_below(include, path));
+        let included = self.includes.iter().find_map(|include| include.name_of(path));
         let has_implied_root = included.is_none();
         let name = included.or_else(|| name_below(fallback, path)).unwrap_or_default();
         let mut node = Node::read(path, &name, Origin::Entry, has_implied_root);
@@ -164,7 +165,7 @@ impl<'a> Graph<'a> {
 
     /// The file of this name in the first include folder that has one.
     fn included(&self, name: &str) -> Option<PathBuf> {
-        self.includes.iter().map(|include| include.join(name)).find(|path| path.is_file())
+        self.includes.iter().filter_map(|include| include.locate(Path::new(name))).find(|path| path.is_file())
     }
 
     /// Reports an import whose name another file has taken, since its importer would silently get the wrong types.

@@ -7,6 +7,7 @@ mod declarations;
 mod descriptor_set;
 mod folder;
 mod graph;
+mod include;
 mod naming;
 
 use std::collections::BTreeSet;
@@ -16,6 +17,7 @@ use counterpart_diagnostic::{Diagnostics, Sources};
 
 use self::folder::Folder;
 use self::graph::Graph;
+pub use self::include::Include;
 use crate::documents::{Documents, read};
 use crate::readable::unreadable;
 
@@ -101,7 +103,8 @@ impl Search {
 
     /// Reads all files. Problems of their content are reported later, by [`load`](crate::load).
     pub fn run(&self, sources: &mut Sources, diagnostics: &mut Diagnostics) -> Input {
-        let mut graph = Graph::new(&self.includes);
+        let includes: Vec<Include> = self.includes.iter().map(|argument| Include::new(argument)).collect();
+        let mut graph = Graph::new(&includes);
         let (mut folders, mut declared) = (Vec::new(), Vec::new());
         for path in &self.paths {
             let shown = path.display().to_string();

@@ -61,7 +61,7 @@ pub trait Validate {
     /// Checks all rules, and returns the violations.
     ///
     /// A valid message causes no allocation, except for the first uses of a pattern, for `unique` on more than 32 items,
-    /// and for wrappers such as `Int32Value` in messages of other crates.
+    /// and for wrappers such as `Int32Value` that can be structs.
     fn validate(&self) -> Result<(), Violations> {
         let mut checker = checker::Checker::default();
         self.check(&mut checker);

@@ -9,8 +9,12 @@ use counterpart_document::resolve::Resolver;
 use counterpart_emit::Interface;
 use counterpart_model::Contract;
 use counterpart_openapi::{Lowered, Options, Settings};
+use counterpart_proto::openapi::Forms;
 
 use crate::build::Build;
+
+/// The name that diagnostics give to the document of protos, which is in no file.
+const REST_DOCUMENT: &str = "openapi-of-protos.json";
 
 /// An OpenAPI document with the model that a new crate has, for tools that serve or call its operations.
 #[derive(Debug)]
@@ -32,6 +36,43 @@ impl LoadedDocument {
     ///
     /// The errors as text, if they leave no model.
     pub fn read(path: &Path, overlays: &[PathBuf], files: &dyn Files) -> Result<Self, String> {
+        Self::read_with_includes(path, &[], overlays, files)
+    }
+
+    /// Like [`read`](Self::read), with the include folders of protos.
+    ///
+    /// Protos are read from the disk. Their document is that of their REST interface, with all forms of JSON that a server
+    /// accepts.
+    ///
+    /// # Errors
+    ///
+    /// The errors as text, if they leave no model.
+    pub fn read_with_includes(
+        path: &Path,
+        includes: &[PathBuf],
+        overlays: &[PathBuf],
+        files: &dyn Files,
+    ) -> Result<Self, String> {
+        let is_proto = counterpart_proto::is_proto_file(path) || (path.is_dir() && counterpart_proto::has_protos(path));
+        if !is_proto {
+            if !includes.is_empty() {
+                return Err("`-I` has no effect on OpenAPI documents; remove it".to_owned());
+            }
+            return Self::read_openapi(path, overlays, files);
+        }
+        let mut protos = Vec::new();
+        let text =
+            includes.iter().fold(Build::new(path), Build::include).rest_document_with(Forms::Accepted, &mut protos);
+        // A caller that watches the files learns of them by their being read.
+        protos.iter().for_each(|proto| drop(files.read(proto, 0)));
+        let text = text?;
+        let with_document = |path: &Path| {
+            if path.ends_with(REST_DOCUMENT) { Ok(text.clone().into_bytes()) } else { files.read(path, u64::MAX) }
+        };
+        Self::read_openapi(REST_DOCUMENT.as_ref(), overlays, &with_document)
+    }
+
+    fn read_openapi(path: &Path, overlays: &[PathBuf], files: &dyn Files) -> Result<Self, String> {
         let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
         let workspace = Workspace::load_with_overlays(path, overlays, files, &mut sources, &mut diagnostics);
         let version = workspace.as_ref().and_then(|workspace| Version::of(workspace.root(), &mut diagnostics));
@@ -90,7 +131,7 @@ fn lower_for_tools<'w>(resolver: &'w Resolver<'w>) -> (Option<Lowered<'w>>, Diag
     )
 }
 
-fn errors(diagnostics: &Diagnostics, sources: &Sources) -> String {
+pub(crate) fn errors(diagnostics: &Diagnostics, sources: &Sources) -> String {
     let errors = diagnostics.iter().filter(|found| found.severity == Severity::Error);
     let errors: Vec<String> = errors.map(|error| render::text_of(error, sources, Style::Plain)).collect();
     errors.join("\n").trim_end().to_owned()

@@ -71,6 +71,7 @@ mod project;
 mod prost;
 mod publish;
 mod published;
+mod rest_document;
 mod rust_path;
 mod script;
 mod sdk;

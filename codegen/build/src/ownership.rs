@@ -16,6 +16,9 @@ pub(crate) fn is_replaceable(folder: &Path, file: &File) -> bool {
     let mentions = |name: &str, part: &str| generated_text(&folder.join(name)).is_some_and(|text| text.contains(part));
     if path.is_symlink() {
         false
+    } else if is_rest_document(file) {
+        // Releases wrote no such file, so the crate around it is no evidence, unless it is from an OpenAPI document.
+        fs::read_to_string(&path).is_ok_and(|text| has_rest_marker(&text)) || mentions("Cargo.toml", "\"counterpart/")
     } else if file.path == "openapi.json" {
         // Crates for CustomResourceDefinitions and for progenitor have no such copy, and forward no features.
         mentions("Cargo.toml", "\"counterpart/") || mentions("src/lib.rs", "pub mod types;")
@@ -27,14 +30,29 @@ pub(crate) fn is_replaceable(folder: &Path, file: &File) -> bool {
     }
 }
 
-/// Returns true for the files of an SDK that its owner has taken over. They are neither compared nor replaced.
+/// Returns true if the user's own `openapi.json` is where that of protos would be written.
+pub(crate) fn is_displaced(folder: &Path, file: &File) -> bool {
+    is_rest_document(file) && fs::symlink_metadata(folder.join(&file.path)).is_ok() && !is_replaceable(folder, file)
+}
+
+fn is_rest_document(file: &File) -> bool {
+    file.path == "openapi.json" && has_rest_marker(&file.text)
+}
+
+fn has_rest_marker(text: &str) -> bool {
+    text.contains(&format!("\"{}\": ", counterpart_proto::openapi::MARKER))
+}
+
+/// Returns true for the files of an SDK that its owner has taken over, and for [displaced](is_displaced) ones. They are
+/// neither compared nor replaced.
 pub(crate) fn is_taken_over(folder: &Path, file: &File) -> bool {
     let path = folder.join(&file.path);
     let exists = || fs::symlink_metadata(&path).is_ok();
     if file.text == HANDWRITTEN_MODULE {
         exists() || path.with_extension("").join("mod.rs").exists()
     } else {
-        file.path == "README.md" && has_header(&file.text) && exists() && generated_text(&path).is_none()
+        is_displaced(folder, file)
+            || (file.path == "README.md" && has_header(&file.text) && exists() && generated_text(&path).is_none())
     }
 }
 

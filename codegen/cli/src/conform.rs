@@ -39,8 +39,11 @@ Exit codes:
 pub(crate) struct Conform {
     /// Address of the server, to which the paths of the document are added. Without a path, that of `servers` is tried.
     pub(crate) url: String,
-    /// OpenAPI 3 or Swagger 2.0 document, YAML or JSON.
+    /// OpenAPI 3 or Swagger 2.0 document, YAML or JSON; or a proto or a folder of protos, for their REST interface.
     pub(crate) document: PathBuf,
+    /// Folder in which the imports of protos are searched. Can be repeated.
+    #[arg(short = 'I', long, value_name = "FOLDER")]
+    pub(crate) include: Vec<PathBuf>,
     /// Apply a file in the format OpenAPI Overlay to the document. Can be repeated.
     #[arg(long, value_name = "FILE")]
     pub(crate) overlay: Vec<PathBuf>,
@@ -107,10 +110,10 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
         return Err("the URL of the server comes first: `counterpart conform URL DOCUMENT`".to_owned());
     }
     let language = Build::new(&arguments.document).language()?;
-    if language != Language::OpenApi {
-        return Err(format!("`conform` needs an OpenAPI document, and does not support {language}"));
+    if language == Language::Crd {
+        return Err(format!("`conform` needs an OpenAPI document or protos, and does not support {language}"));
     }
-    let (document, hints) = Document::read_with_overlays(&arguments.document, &arguments.overlay)
+    let (document, hints) = Document::read_with_includes(&arguments.document, &arguments.include, &arguments.overlay)
         .map_err(|errors| format!("the document is invalid\n{errors}"))?;
     #[expect(deprecated, reason = "ring has no post-quantum key exchange, which test requests can do without")]
     let provider = rustls::crypto::ring::default_provider();

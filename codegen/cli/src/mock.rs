@@ -24,6 +24,7 @@ A request selects another response with a header field:
 
 Examples:
   counterpart mock openapi.yaml
+  counterpart mock protos/shop.proto -I protos
   counterpart mock openapi.yaml --listen 0.0.0.0:8080 --allow-origin https://app.example.com
 
 Exit codes:
@@ -33,8 +34,11 @@ Exit codes:
 #[derive(Debug, Args)]
 #[command(after_help = MOCK_HELP)]
 pub(crate) struct Mock {
-    /// OpenAPI 3 or Swagger 2.0 document, YAML or JSON.
+    /// OpenAPI 3 or Swagger 2.0 document, YAML or JSON; or a proto or a folder of protos, for their REST interface.
     document: PathBuf,
+    /// Folder in which the imports of protos are searched. Can be repeated.
+    #[arg(short = 'I', long, value_name = "FOLDER")]
+    include: Vec<PathBuf>,
     /// Apply a file in the format OpenAPI Overlay to the document. Can be repeated.
     #[arg(long, value_name = "FILE")]
     overlay: Vec<PathBuf>,
@@ -54,7 +58,7 @@ fn address(text: &str) -> Result<SocketAddr, &'static str> {
 }
 
 pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
-    let mock = counterpart_mock::Mock::read_with_overlays(&arguments.document, &arguments.overlay)
+    let mock = counterpart_mock::Mock::read_with_includes(&arguments.document, &arguments.include, &arguments.overlay)
         .map_err(|errors| refusal(arguments, &errors))?;
     let listener = TcpListener::bind(arguments.listen).map_err(|error| match error.kind() {
         ErrorKind::AddrInUse => {
@@ -76,8 +80,8 @@ pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
 /// Detecting the language reads the whole file again, so it only happens after a failure.
 fn refusal(arguments: &Mock, errors: &str) -> String {
     match Build::new(&arguments.document).language() {
-        Ok(Language::OpenApi) => format!("the document is invalid\n{errors}"),
-        Ok(language) => format!("`mock` needs an OpenAPI document, and does not support {language}"),
+        Ok(Language::OpenApi | Language::Proto) => format!("the document is invalid\n{errors}"),
+        Ok(language) => format!("`mock` needs an OpenAPI document or protos, and does not support {language}"),
         Err(error) => error.into(),
     }
 }

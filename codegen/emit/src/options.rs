@@ -149,7 +149,8 @@ impl Options {
         Self { evolution: self.evolution.clone().or(unpublished), ..self.clone() }
     }
 
-    pub(crate) fn header(&self) -> String {
+    /// The sentence about the origin of each generated file.
+    pub fn header(&self) -> String {
         header(&self.command, &self.source)
     }
 }

@@ -21,6 +21,7 @@ use crate::statics::Derived;
 #[derive(Debug, Clone)]
 pub(crate) struct Input {
     pub(crate) path: PathBuf,
+    pub(crate) includes: Vec<PathBuf>,
     pub(crate) overlays: Vec<PathBuf>,
 }
 
@@ -46,7 +47,7 @@ pub(crate) struct BrokenReference {
 impl Document {
     /// The error lists the diagnostics that would also prevent the generation of code.
     pub(crate) fn load(input: &Input, files: &dyn Files) -> Result<Self, String> {
-        let loaded = LoadedDocument::read(&input.path, &input.overlays, files)?;
+        let loaded = LoadedDocument::read_with_includes(&input.path, &input.includes, &input.overlays, files)?;
         if let Some(errors) = loaded.errors() {
             return Err(errors);
         }

@@ -62,12 +62,17 @@ impl Mock {
 
     /// Like [`read`](Self::read), and applies files in the format OpenAPI Overlay, in their order.
     pub fn read_with_overlays(path: &Path, overlays: &[PathBuf]) -> Result<Self, String> {
-        Self::read_watched(&Input { path: path.to_owned(), overlays: overlays.to_vec() }).0
+        Self::read_with_includes(path, &[], overlays)
+    }
+
+    /// Like [`read_with_overlays`](Self::read_with_overlays), with the include folders of protos, whose REST interface is served.
+    pub fn read_with_includes(path: &Path, includes: &[PathBuf], overlays: &[PathBuf]) -> Result<Self, String> {
+        Self::read_watched(&Input { path: path.to_owned(), includes: includes.to_vec(), overlays: overlays.to_vec() }).0
     }
 
     /// Parses the text of a document that refers to no other file.
     pub fn parse(text: &str) -> Result<Self, String> {
-        let input = Input { path: "openapi.yaml".into(), overlays: Vec::new() };
+        let input = Input { path: "openapi.yaml".into(), includes: Vec::new(), overlays: Vec::new() };
         Document::load(&input, &|_: &Path| Ok(text.as_bytes().to_vec())).map(Self::new)
     }
 

@@ -28,6 +28,7 @@ mod library;
 mod lower;
 mod model;
 mod name;
+pub mod openapi;
 mod options;
 mod place;
 mod readable;

@@ -15,6 +15,8 @@ use crate::pipeline::{self, Stages as _};
 use crate::product::{Generation, Stage};
 use crate::usage::UsageError;
 
+pub(crate) use self::proto::load_protos;
+
 /// The version of protos and definitions that declare none.
 const UNVERSIONED: &str = "0.0.0";
 

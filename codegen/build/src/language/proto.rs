@@ -6,6 +6,7 @@ use counterpart_check::verdict::{Report, Rule};
 use counterpart_diagnostic::{Diagnostic, codes};
 use counterpart_emit::{Layout, Options, Runtime, rpc};
 use counterpart_model::rpc::Contract;
+use counterpart_proto::openapi::{self, Forms};
 use counterpart_proto::{Input, Model, Purpose, Request, Role, Search};
 
 use super::{UNVERSIONED, count};
@@ -16,6 +17,7 @@ use crate::project::{Project, ProjectKind};
 use crate::publish::Publisher;
 use crate::published::{snapshot_folder, snapshots, version_of};
 use crate::snapshot::Manifest;
+use crate::write::File;
 
 pub(super) struct Protos(Model);
 
@@ -98,12 +100,21 @@ impl Stages for Protos {
         let (contract, descriptors) = (self.0.contract(), self.0.descriptors());
         let input = rpc::Input { contract, descriptors, options: &with_grpc_runtime(options) };
         product.files = rpc::emit_with_interface(input, build.interface, &mut product.diagnostics);
+        if let Layout::Crate(_) = options.layout {
+            let document = openapi::document(&self.0, Forms::Canonical, &options.header());
+            product.files.extend(document.map(|text| File { path: "openapi.json".to_owned(), text }));
+        }
         product.page = Some(rpc::page(contract));
     }
 
     fn finish(self, generation: &mut Generation) {
         generation.grpc = Some(self.0.into_loaded().contract);
     }
+}
+
+/// Compiles the protos of a build, without generating code.
+pub(crate) fn load_protos(build: &Build, generation: &mut Generation) -> Option<Model> {
+    Protos::load(build, generation, &mut |_| ()).map(|protos| protos.0)
 }
 
 fn search(search: &Search, product: &mut Product) -> Input {

@@ -115,7 +115,7 @@ fn it_names_the_reason_why_it_cannot_start() {
         (&valid, taken.as_str(), "is already in use; choose another port with `--listen`"),
         (&valid, "somewhere", "expected an IP address and a port"),
         (&file("mock-broken.yaml", "openapi: 3.1.0\npaths: ["), "0", "mock-broken.yaml:2"),
-        (&file("mock.proto", "syntax = \"proto3\";"), "0", "`mock` needs an OpenAPI document"),
+        (&file("mock.proto", "syntax = \"proto3\";"), "0", "CP5004"),
         (&PathBuf::from("missing.yaml"), "0", "`missing.yaml` does not exist"),
     ] {
         let output = mock(document, listen).output().unwrap();

@@ -117,7 +117,7 @@ fn wrong_inputs_and_options_without_effect_are_refused() {
         project.run(&format!("generate {arguments} -o api"), 2, message);
     }
     project.run("publish vendor --version 1.0.0", 2, "`--version` has no effect on protos");
-    project.run("conform http://127.0.0.1:1 vendor", 2, "does not support protos");
+    project.run("conform http://127.0.0.1:1 vendor", 2, "no method that is served as REST");
     project.run("new service --from crds", 2, "describe no service");
     project.run("new service --from vendor", 2, "no service to implement");
     assert!(!project.0.join("api").exists() && !project.0.join("service").exists());

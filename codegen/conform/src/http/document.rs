@@ -21,7 +21,7 @@ pub struct Document {
 impl Document {
     /// Reads a document, YAML or JSON, with the files that it refers to. The error explains what is wrong with them.
     pub fn read(path: &Path) -> Result<Self, String> {
-        Self::load(path, &[], &Disk, |_| ()).map(|(document, ())| document)
+        Self::load(path, &Disk, |_| ()).map(|(document, ())| document)
     }
 
     /// Like [`read`](Self::read), and also returns the examples and links for [`Plan::hints`](super::Plan::hints).
@@ -31,26 +31,38 @@ impl Document {
 
     /// Like [`read_with_hints`](Self::read_with_hints), and applies files in the format OpenAPI Overlay, in their order.
     pub fn read_with_overlays(path: &Path, overlays: &[PathBuf]) -> Result<(Self, Hints), String> {
-        Self::load(path, overlays, &Disk, hints)
+        Self::read_with_includes(path, &[], overlays)
+    }
+
+    /// Like [`read_with_overlays`](Self::read_with_overlays), with the include folders of protos, whose REST interface is read.
+    pub fn read_with_includes(
+        path: &Path,
+        includes: &[PathBuf],
+        overlays: &[PathBuf],
+    ) -> Result<(Self, Hints), String> {
+        Ok(Self::new(LoadedDocument::read_with_includes(path, includes, overlays, &Disk)?, hints))
     }
 
     /// Parses the text of a document that refers to no other file.
     pub fn parse(text: &str) -> Result<Self, String> {
         let files = |_: &Path| Ok(text.as_bytes().to_vec());
-        Self::load("openapi.yaml".as_ref(), &[], &files, |_| ()).map(|(document, ())| document)
+        Self::load("openapi.yaml".as_ref(), &files, |_| ()).map(|(document, ())| document)
     }
 
     /// Like [`parse`](Self::parse), and also returns the examples and links for [`Plan::hints`](super::Plan::hints).
     pub fn parse_with_hints(text: &str) -> Result<(Self, Hints), String> {
-        Self::load("openapi.yaml".as_ref(), &[], &|_: &Path| Ok(text.as_bytes().to_vec()), hints)
+        Self::load("openapi.yaml".as_ref(), &|_: &Path| Ok(text.as_bytes().to_vec()), hints)
     }
 
-    fn load<T>(path: &Path, overlays: &[PathBuf], files: &dyn Files, extract: Extract<T>) -> Result<(Self, T), String> {
-        let loaded = LoadedDocument::read(path, overlays, files)?;
+    fn load<T>(path: &Path, files: &dyn Files, extract: Extract<T>) -> Result<(Self, T), String> {
+        Ok(Self::new(LoadedDocument::read(path, &[], files)?, extract))
+    }
+
+    fn new<T>(loaded: LoadedDocument, extract: Extract<T>) -> (Self, T) {
         let extracted = extract(&loaded);
         let skipped = loaded.diagnostics.iter().filter(|found| found.severity == Severity::Skipped);
         let skipped = skipped.map(|found| render::escape(&found.message).into_owned()).collect();
-        Ok((Self { contract: loaded.contract, skipped }, extracted))
+        (Self { contract: loaded.contract, skipped }, extracted)
     }
 }
 

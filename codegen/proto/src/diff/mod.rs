@@ -32,6 +32,7 @@ use self::difference::{Difference, Effect};
 use self::matching::Matching;
 pub use self::rules::RULES;
 use self::usage::Usage;
+pub(crate) use self::validation::accepts_zero;
 use self::version::{Type, Version};
 use crate::Model;
 

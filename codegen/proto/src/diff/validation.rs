@@ -277,7 +277,7 @@ fn strength<'n>(name: &'n str, argument: Option<&Literal>) -> (&'n str, Strength
 }
 
 /// Returns true if a rule is known to accept zero, the empty string or the empty list.
-fn accepts_zero(Rule { name, arguments, group: _ }: &Rule) -> bool {
+pub(crate) fn accepts_zero(Rule { name, arguments, group: _ }: &Rule) -> bool {
     let sign = |literal: &Literal| match literal {
         Literal::Integer(value) => Some(value.cmp(&0)),
         Literal::Float(value) => value.partial_cmp(&0.0),

@@ -1,0 +1,100 @@
+//! The OpenAPI 3.1 document of the REST interface of a contract.
+
+mod errors;
+mod integers;
+mod keywords;
+mod operation;
+mod paths;
+mod query;
+mod schemas;
+
+use counterpart_model::rpc::Contract;
+use prost_reflect::ServiceDescriptor;
+use serde_json::{Map, Value, json};
+
+use self::errors::Errors;
+use self::operation::Operation;
+use self::paths::Paths;
+use self::schemas::Schemas;
+use crate::Model;
+use crate::http::{self, Binding};
+
+/// The property at the root of each document by which later runs recognize it.
+pub const MARKER: &str = "x-generated-from-protos";
+
+/// The JSON that the schemas of requests allow.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Forms {
+    /// One form for each value, which gives clients plain types.
+    Canonical,
+    /// Also the other forms that servers accept: `null` for an unset field, and numbers for enums and 64-bit integers.
+    Accepted,
+}
+
+/// Returns the document as JSON, or `None` if no method is served as REST. `origin` becomes the value of [`MARKER`].
+pub fn document(model: &Model, forms: Forms, origin: &str) -> Option<String> {
+    let contract = model.contract();
+    let find = |name: &str| model.compiled.pool.get_service_by_name(name);
+    let services: Vec<_> = contract.standard_services.iter().filter_map(|service| find(&service.name.wire)).collect();
+    let bindings = http::served(&services).bindings;
+    if bindings.is_empty() {
+        return None;
+    }
+    let mut schemas = Schemas::new(model, &services, forms);
+    let (mut errors, mut paths) = (Errors::new(model), Paths::default());
+    for (index, binding) in bindings.iter().enumerate() {
+        let Some(route) = paths.claim(binding) else { continue };
+        let earlier = bindings.iter().take(index).filter(|other| other.method == binding.method).count();
+        let id = operation_id(binding, earlier, &services);
+        let operation = Operation { binding, route: &route, schemas: &mut schemas }.describe(&id, &mut errors);
+        paths.insert(&route, operation);
+    }
+    let document = json!({
+        "openapi": "3.1.0",
+        MARKER: origin,
+        "info": { "title": contract.name.wire, "version": contract.version.text, "description": paths.description() },
+        "tags": tags(contract),
+        "paths": paths.into_items(),
+        "components": { "responses": errors.into_shared(), "schemas": schemas.finish() },
+    });
+    Some(format!("{document:#}\n"))
+}
+
+/// `GetBook`, and `GetBook-2` for its second binding. A name that several services have is qualified.
+fn operation_id(binding: &Binding, earlier_bindings: usize, services: &[ServiceDescriptor]) -> String {
+    let method = &binding.method;
+    let namesakes = services.iter().flat_map(ServiceDescriptor::methods).filter(|other| other.name() == method.name());
+    let name = if namesakes.count() == 1 { method.name() } else { method.full_name() };
+    if earlier_bindings == 0 { name.to_owned() } else { format!("{name}-{}", earlier_bindings + 1) }
+}
+
+fn tags(contract: &Contract) -> Vec<Value> {
+    let services = contract.standard_services.iter();
+    let tags = services.map(|one| described(json!({ "name": one.name.wire }), one.docs.description.as_deref()));
+    tags.collect()
+}
+
+/// Puts a text in front of the description of an object.
+fn described(mut object: Value, text: Option<&str>) -> Value {
+    if let Some(text) = text {
+        object["description"] = match object["description"].as_str() {
+            Some(later) => format!("{text}\n\n{later}").into(),
+            None => text.into(),
+        };
+    }
+    object
+}
+
+fn reference(schema: &str) -> Value {
+    json!({ "$ref": format!("#/components/schemas/{schema}") })
+}
+
+fn content(media_type: &str, schema: Value) -> Value {
+    let media = Map::from_iter([("schema".to_owned(), schema)]);
+    json!({ media_type: media })
+}
+
+/// Avoids a union of one schema.
+fn any_of(mut schemas: Vec<Value>) -> Value {
+    if schemas.len() == 1 { schemas.remove(0) } else { json!({ "anyOf": schemas }) }
+}

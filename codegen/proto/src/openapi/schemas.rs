@@ -1,0 +1,413 @@
+//! The schemas of messages and their fields.
+//!
+//! A message has one schema for responses and others for requests. Servers write every field, and check rules only in
+//! requests, so a client must not find these in the schema of a response.
+
+use std::collections::BTreeMap;
+
+use counterpart_model::rpc::{
+    Contract, FieldRules, Literal, Message, MessageRules, Nested, Requirement, Rule, RuleGroup, Scalar, ValueRules,
+};
+use prost_reflect::{DescriptorPool, EnumDescriptor, FieldDescriptor, Kind, MessageDescriptor, ServiceDescriptor};
+use serde_json::{Map, Value, json};
+
+use super::integers::Integers;
+use super::keywords::{accepts_zero, add, restricted};
+use super::{Forms, any_of, described, reference};
+use crate::Model;
+use crate::options::flag;
+use crate::place::FilePlaces;
+
+/// Ten thousand years, the limit of a `Duration`.
+const MAX_SECONDS: i64 = 315_576_000_000;
+
+/// The place of a message, which decides the rules that apply to it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Use {
+    Response,
+    Request,
+    /// In a request that need not have the `REQUIRED` fields.
+    Partial,
+    /// In a part of a request whose rules are ignored.
+    Unchecked,
+}
+
+/// The way in which a value is sent.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Syntax {
+    Json,
+    /// In the path or the query.
+    Text,
+}
+
+pub(super) struct Schemas<'a> {
+    pub(super) contract: &'a Contract,
+    pub(super) forms: Forms,
+    pool: &'a DescriptorPool,
+    files: BTreeMap<String, FilePlaces<'a>>,
+    /// `shop.v1.` if all services are in this package, whose types then have short names.
+    prefix: String,
+    components: Map<String, Value>,
+    /// The messages that have a name in `components`, but no schema yet.
+    waiting: Vec<(MessageDescriptor, Use)>,
+}
+
+impl<'a> Schemas<'a> {
+    pub(super) fn new(model: &'a Model, services: &[ServiceDescriptor], forms: Forms) -> Self {
+        let (pool, places) = (&model.compiled.pool, &model.compiled.places);
+        let package = services.first().map(ServiceDescriptor::package_name);
+        let package = package.filter(|first| services.iter().all(|service| service.package_name() == *first));
+        Self {
+            contract: model.contract(),
+            forms,
+            pool,
+            files: pool.files().map(|file| (file.name().to_owned(), places.of(&file))).collect(),
+            prefix: package.map(|package| format!("{package}.")).unwrap_or_default(),
+            components: Map::new(),
+            waiting: Vec::new(),
+        }
+    }
+
+    /// Returns `components.schemas`.
+    pub(super) fn finish(mut self) -> Map<String, Value> {
+        while let Some((message, usage)) = self.waiting.pop() {
+            let object = self.object(&message, usage, &[]);
+            let docs = self.docs(message.parent_file().name(), message.path());
+            self.components.insert(self.message_name(&message, usage), described(object, docs.as_deref()));
+        }
+        self.components
+    }
+
+    /// Adds the schema of an error, and returns a reference to it.
+    pub(super) fn error(&mut self, name: &str, schema: Value) -> Value {
+        let is_type =
+            |name: &str| self.pool.get_message_by_name(name).is_some() || self.pool.get_enum_by_name(name).is_some();
+        let is_taken = is_type(name) || is_type(&format!("{}{name}", self.prefix));
+        self.component(if is_taken { format!("{name}-Error") } else { name.to_owned() }, schema)
+    }
+
+    pub(super) fn any(&mut self) -> Value {
+        let schema = json!({
+            "type": "object",
+            "description": "A message of any type: its fields, and the URL of the type in `@type`.",
+            "properties": { "@type": { "type": "string" } },
+            "additionalProperties": true,
+        });
+        self.component("google.protobuf.Any".to_owned(), schema)
+    }
+
+    pub(super) fn message(&mut self, message: &MessageDescriptor, usage: Use) -> Value {
+        match message.full_name().strip_prefix("google.protobuf.").unwrap_or_default() {
+            "Any" => self.any(),
+            "Duration" => {
+                let seconds = Integers::between(0, MAX_SECONDS).pattern();
+                json!({ "type": "string", "pattern": format!(r"^-?{seconds}(\.[0-9]{{1,9}})?s$"), "examples": ["1.5s"] })
+            }
+            "Empty" => json!({ "type": "object" }),
+            "FieldMask" => json!({ "type": "string", "description": "Paths of fields, separated by commas." }),
+            "ListValue" => json!({ "type": "array", "items": {} }),
+            "Struct" => json!({ "type": "object", "additionalProperties": true }),
+            "Timestamp" => json!({ "type": "string", "format": "date-time" }),
+            "Value" => json!({}),
+            _ => {
+                if let Some(kind) = wrapped(message) {
+                    return self.single(&kind, &ValueRules::default(), usage, Syntax::Json);
+                }
+                let has_variants = usage == Use::Response || self.contract.has_rules(message.full_name());
+                let usage = if has_variants { usage } else { Use::Request };
+                let name = self.message_name(message, usage);
+                if !self.components.contains_key(&name) {
+                    self.waiting.push((message.clone(), usage));
+                }
+                self.component(name, Value::Null)
+            }
+        }
+    }
+
+    /// The schema of a message without some fields, which are given as paths.
+    pub(super) fn object(&mut self, message: &MessageDescriptor, usage: Use, omitted: &[&[FieldDescriptor]]) -> Value {
+        let (mut properties, mut required) = (Map::new(), Vec::new());
+        for field in message.fields() {
+            let below = paths_below(omitted, &field);
+            let schema = match field.kind() {
+                _ if below.iter().any(|path| path.is_empty()) => continue,
+                Kind::Message(inner) if !below.is_empty() => self.object(&inner, self.inner_use(&field, usage), &below),
+                _ => self.field(&field, usage, Syntax::Json),
+            };
+            let is_required = below.is_empty() && self.is_required(&field, usage);
+            let is_nullable = match usage {
+                Use::Response => is_required && field.supports_presence(),
+                _ => !is_required && self.forms == Forms::Accepted,
+            };
+            let schema = if is_nullable { nullable(schema) } else { schema };
+            properties.insert(field.json_name().to_owned(), self.annotated(schema, &field));
+            required.extend(is_required.then(|| field.json_name().to_owned()));
+        }
+        let mut object = json!({ "type": "object", "properties": properties });
+        if !required.is_empty() {
+            object["required"] = required.into();
+        }
+        if usage != Use::Response {
+            self.add_choices(&mut object, message, usage);
+        }
+        object
+    }
+
+    /// The schema of the value of a field. `usage` is that of the message that has the field.
+    pub(super) fn field(&mut self, field: &FieldDescriptor, usage: Use, syntax: Syntax) -> Value {
+        let FieldRules { mut value, keys, elements, .. } = self.rules(field, usage);
+        if self.must_be_set(field, usage) && !field.supports_presence() {
+            value.skip_zero = false;
+            let rule = value.rules.iter().all(accepts_zero).then(|| not_zero(field));
+            value.rules.extend(rule);
+        }
+        let inner = self.inner_use(field, usage);
+        match field.kind() {
+            Kind::Message(entry) if field.is_map() => {
+                let values = self.single(&entry.map_entry_value_field().kind(), &elements, inner, syntax);
+                let mut map = json!({ "type": "object", "additionalProperties": values });
+                let names = key_schema(&entry.map_entry_key_field().kind(), &keys);
+                if usage != Use::Response && names != json!({ "type": "string" }) {
+                    map["propertyNames"] = names;
+                }
+                restricted(map, &value)
+            }
+            kind if field.is_list() => {
+                let items = self.single(&kind, &elements, inner, syntax);
+                restricted(json!({ "type": "array", "items": items }), &value)
+            }
+            kind => self.single(&kind, &value, inner, syntax),
+        }
+    }
+
+    /// Adds the comment and the deprecation of a field to its schema or parameter.
+    pub(super) fn annotated(&self, mut object: Value, field: &FieldDescriptor) -> Value {
+        if flag(&field.options(), "deprecated") {
+            object["deprecated"] = true.into();
+        }
+        described(object, self.docs(field.parent_file().name(), field.path()).as_deref())
+    }
+
+    pub(super) fn is_required(&self, field: &FieldDescriptor, usage: Use) -> bool {
+        if usage == Use::Response {
+            return field.containing_oneof().is_none();
+        }
+        // The rules of an unset field without presence apply to its zero.
+        let value = self.rules(field, usage).value;
+        let refuses_zero = !value.skip_zero && !value.rules.iter().all(accepts_zero);
+        self.must_be_set(field, usage) || (refuses_zero && !field.supports_presence())
+    }
+
+    /// The use of the message in a field.
+    pub(super) fn inner_use(&self, field: &FieldDescriptor, usage: Use) -> Use {
+        let rules = self.rules(field, usage);
+        match rules.value.nested.or(rules.elements.nested) {
+            _ if usage == Use::Response => usage,
+            Some(Nested::Whole) => usage,
+            Some(Nested::Partial) => Use::Partial,
+            None => Use::Unchecked,
+        }
+    }
+
+    fn must_be_set(&self, field: &FieldDescriptor, usage: Use) -> bool {
+        self.rules(field, usage).required.is_some_and(|requirement| applies(requirement, usage))
+    }
+
+    fn single(&mut self, kind: &Kind, rules: &ValueRules, usage: Use, syntax: Syntax) -> Value {
+        let is_lenient = self.forms == Forms::Accepted && usage != Use::Response && syntax == Syntax::Json;
+        let schema = match (kind, range(kind)) {
+            (Kind::Int32 | Kind::Sint32 | Kind::Sfixed32 | Kind::Uint32 | Kind::Fixed32, Some(range)) => {
+                let mut schema = range.allowed_by(rules).number_schema();
+                schema["format"] = if range.contains(-1) { "int32" } else { "int64" }.into();
+                return schema;
+            }
+            (_, Some(range)) => {
+                let allowed = range.allowed_by(rules);
+                let is_brief = self.forms == Forms::Canonical && allowed == range;
+                let brief = if range.contains(-1) { "-?[0-9]+" } else { "[0-9]+" };
+                let pattern = if is_brief { brief.to_owned() } else { allowed.pattern() };
+                let text = json!({ "type": "string", "pattern": format!("^{pattern}$") });
+                return if is_lenient { any_of(vec![text, allowed.number_schema()]) } else { text };
+            }
+            (Kind::Enum(enumeration), _) if is_lenient => return self.lenient_enumeration(enumeration, rules),
+            (Kind::Enum(enumeration), _) => return self.enumeration(enumeration, rules),
+            (Kind::Message(message), _) => match wrapped(message) {
+                Some(kind) => return self.single(&kind, rules, usage, syntax),
+                None => self.message(message, usage),
+            },
+            (Kind::Double, _) => json!({ "type": "number", "format": "double" }),
+            (Kind::Float, _) => json!({ "type": "number", "format": "float" }),
+            (Kind::Bool, _) => json!({ "type": "boolean" }),
+            (Kind::Bytes, _) => json!({ "type": "string", "contentEncoding": "base64" }),
+            _ => json!({ "type": "string" }),
+        };
+        restricted(schema, rules)
+    }
+
+    fn enumeration(&mut self, enumeration: &EnumDescriptor, rules: &ValueRules) -> Value {
+        if enumeration.full_name() == "google.protobuf.NullValue" {
+            return json!({ "type": "null" });
+        }
+        let allowed = Integers::between(i32::MIN, i32::MAX).allowed_by(rules);
+        let values: Vec<_> = enumeration.values().filter(|value| allowed.contains(value.number())).collect();
+        let names: Vec<&str> = values.iter().map(prost_reflect::EnumValueDescriptor::name).collect();
+        let file = enumeration.parent_file();
+        let texts: Vec<_> = values.iter().map(|one| self.docs(file.name(), one.path()).unwrap_or_default()).collect();
+        let mut schema = json!({ "type": "string", "enum": names });
+        if texts.iter().any(|text| !text.is_empty()) {
+            schema["x-enum-descriptions"] = texts.into();
+        }
+        if values.len() < enumeration.values().len() {
+            return schema;
+        }
+        let schema = described(schema, self.docs(file.name(), enumeration.path()).as_deref());
+        self.component(self.short_name(enumeration.full_name()).to_owned(), schema)
+    }
+
+    fn lenient_enumeration(&mut self, enumeration: &EnumDescriptor, rules: &ValueRules) -> Value {
+        let allowed = Integers::between(i32::MIN, i32::MAX).allowed_by(rules);
+        let mut forms = vec![self.enumeration(enumeration, rules), allowed.number_schema()];
+        if allowed.contains(0) {
+            // A name that the enum lacks leaves the field unset.
+            let names: Vec<String> = enumeration.values().map(|value| value.name().to_owned()).collect();
+            forms.push(json!({ "type": "string", "not": { "enum": names } }));
+        }
+        any_of(forms)
+    }
+
+    /// Allows at most one field of each `oneof`, and demands one where the rules do.
+    fn add_choices(&self, object: &mut Value, message: &MessageDescriptor, usage: Use) {
+        let own = self.message_rules(message, usage);
+        let mut choices: Vec<(Vec<FieldDescriptor>, bool)> = Vec::new();
+        for oneof in message.oneofs() {
+            let requirement = own.and_then(|(model, rules)| {
+                rules.required_oneofs.get(&model.oneofs.iter().position(|one| one.name.wire == oneof.name())?)
+            });
+            choices.push((oneof.fields().collect(), requirement.is_some_and(|one| applies(*one, usage))));
+        }
+        if let Some((model, rules)) = own {
+            let field = |at: &usize| message.get_field(model.fields.get(*at)?.number);
+            let exclusive = rules.exclusive.iter();
+            choices.extend(exclusive.map(|rule| (rule.fields.iter().filter_map(field).collect(), rule.required)));
+        }
+        for (fields, is_required) in choices {
+            // A field that the path sets has no property.
+            let is_complete = fields.iter().all(|field| object["properties"].get(field.json_name()).is_some());
+            if is_complete && (is_required || fields.len() > 1) {
+                let mut alternatives: Vec<Value> = fields.iter().map(|field| self.presence(field)).collect();
+                let none = json!({ "not": { "anyOf": alternatives } });
+                alternatives.extend((!is_required).then_some(none));
+                // Next to `properties`, generators would take a `oneOf` for the variants of a union.
+                add(object, "not", json!({ "not": { "oneOf": alternatives } }));
+            }
+        }
+    }
+
+    /// The schema of a message in which a field is set.
+    fn presence(&self, field: &FieldDescriptor) -> Value {
+        let name = field.json_name();
+        let unset = match field.kind() {
+            _ if field.supports_presence() && self.forms == Forms::Canonical => return json!({ "required": [name] }),
+            _ if field.supports_presence() => json!([null]),
+            _ if field.is_list() || field.is_map() => json!([null, [], {}]),
+            Kind::Enum(enumeration) => json!([null, 0, enumeration.default_value().name()]),
+            Kind::String | Kind::Bytes => json!([null, ""]),
+            _ => json!([null, 0, "0", false]),
+        };
+        json!({ "required": [name], "properties": { name: { "not": { "enum": unset } } } })
+    }
+
+    fn message_rules(&self, message: &MessageDescriptor, usage: Use) -> Option<(&'a Message, &'a MessageRules)> {
+        let (contract, name) = (self.contract, message.full_name());
+        let rules = contract.rules.messages.get(name).filter(|_| matches!(usage, Use::Request | Use::Partial))?;
+        let mut models = contract.messages.iter().chain(&contract.rules.extern_messages);
+        Some((models.find(|model| model.name.wire == name)?, rules))
+    }
+
+    fn rules(&self, field: &FieldDescriptor, usage: Use) -> FieldRules {
+        let own = self.message_rules(field.parent_message(), usage).and_then(|(model, rules)| {
+            rules.fields.get(&model.fields.iter().position(|one| one.number == field.number())?)
+        });
+        own.cloned().unwrap_or_default()
+    }
+
+    fn component(&mut self, name: String, schema: Value) -> Value {
+        let reference = reference(&name);
+        self.components.entry(name).or_insert(schema);
+        reference
+    }
+
+    /// No name in a proto has a hyphen, so these never clash.
+    fn message_name(&self, message: &MessageDescriptor, usage: Use) -> String {
+        let suffix = match (usage, message.name().ends_with("Request")) {
+            (Use::Response, false) | (Use::Request, true) => "",
+            (Use::Response, true) => "-Output",
+            (Use::Request, false) => "-Input",
+            (Use::Partial, _) => "-Partial",
+            (Use::Unchecked, _) => "-Unchecked",
+        };
+        format!("{}{suffix}", self.short_name(message.full_name()))
+    }
+
+    fn short_name<'n>(&self, full_name: &'n str) -> &'n str {
+        let is_free =
+            |name: &&str| self.pool.get_message_by_name(name).is_none() && self.pool.get_enum_by_name(name).is_none();
+        full_name.strip_prefix(&self.prefix).filter(is_free).unwrap_or(full_name)
+    }
+
+    fn docs(&self, file: &str, path: &[i32]) -> Option<String> {
+        self.files.get(file)?.docs(path).description
+    }
+}
+
+/// The remainders of the paths that begin with a field.
+pub(super) fn paths_below<'p>(paths: &[&'p [FieldDescriptor]], field: &FieldDescriptor) -> Vec<&'p [FieldDescriptor]> {
+    paths.iter().copied().filter_map(|path| path.strip_prefix(std::slice::from_ref(field))).collect()
+}
+
+pub(super) fn nullable(schema: Value) -> Value {
+    let allows_null = schema == json!({}) || schema["type"] == "null";
+    if allows_null { schema } else { any_of(vec![schema, json!({ "type": "null" })]) }
+}
+
+fn applies(requirement: Requirement, usage: Use) -> bool {
+    requirement == Requirement::Always || usage != Use::Partial
+}
+
+/// The scalar of a message such as `StringValue`.
+fn wrapped(message: &MessageDescriptor) -> Option<Kind> {
+    message
+        .get_field(1)
+        .filter(|_| message.parent_file().name() == "google/protobuf/wrappers.proto")
+        .map(|one| one.kind())
+}
+
+fn range(kind: &Kind) -> Option<Integers> {
+    match kind {
+        Kind::Int32 | Kind::Sint32 | Kind::Sfixed32 => Some(Integers::between(i32::MIN, i32::MAX)),
+        Kind::Int64 | Kind::Sint64 | Kind::Sfixed64 => Some(Integers::between(i64::MIN, i64::MAX)),
+        Kind::Uint32 | Kind::Fixed32 => Some(Integers::between(0, u32::MAX)),
+        Kind::Uint64 | Kind::Fixed64 => Some(Integers::between(0, u64::MAX)),
+        _ => None,
+    }
+}
+
+fn key_schema(kind: &Kind, rules: &ValueRules) -> Value {
+    match range(kind) {
+        Some(range) => json!({ "type": "string", "pattern": format!("^{}$", range.allowed_by(rules).pattern()) }),
+        None if *kind == Kind::Bool => json!({ "type": "string", "pattern": "^(true|false)$" }),
+        None => restricted(json!({ "type": "string" }), rules),
+    }
+}
+
+/// The rule that `required` amounts to for a field without presence.
+fn not_zero(field: &FieldDescriptor) -> Rule {
+    let (group, name, argument) = match field.kind() {
+        _ if field.is_map() => (RuleGroup::Map, "min_pairs", Literal::Integer(1)),
+        _ if field.is_list() => (RuleGroup::Repeated, "min_items", Literal::Integer(1)),
+        Kind::String | Kind::Bytes => (RuleGroup::Scalar(Scalar::String), "min_len", Literal::Integer(1)),
+        Kind::Bool => (RuleGroup::Scalar(Scalar::Bool), "const", Literal::Bool(true)),
+        _ => (RuleGroup::Scalar(Scalar::Double), "not_in", Literal::List(vec![Literal::Integer(0)])),
+    };
+    Rule { group, name, arguments: vec![argument] }
+}

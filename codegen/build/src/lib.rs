@@ -53,6 +53,8 @@
 #![warn(missing_docs)]
 
 mod build;
+#[doc(hidden)]
+pub mod config;
 mod dependencies;
 mod diff;
 mod document;

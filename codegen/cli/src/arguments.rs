@@ -3,15 +3,13 @@
 use std::path::PathBuf;
 
 use clap::{Args, Parser, Subcommand, ValueEnum};
-use counterpart_build::{Enums, Interface, Language, Sides};
-use serde::{Deserialize, Serialize};
+use counterpart_build::config::{ClientInterface, EnumKind, Inputs, InterfaceName, RuntimeSource, Side};
 
 use crate::conform::Conform;
 use crate::diff::Diff;
-use crate::input::{Dependency, ExternPackage};
+use crate::flag_values::{self, Dependency, ExternPackage};
 use crate::mock::Mock;
 use crate::new::template::{self, Template};
-use crate::runtime::RuntimeSource;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -135,13 +133,13 @@ pub(crate) struct Generate {
     #[arg(long)]
     pub(crate) sdk: bool,
     /// Generate only the client or only the server.
-    #[arg(long, value_enum, value_name = "SIDE")]
+    #[arg(long, value_parser = flag_values::sides(), value_name = "SIDE")]
     pub(crate) only: Option<Side>,
     /// Interface of the client [default: counterpart]
-    #[arg(long, value_enum, value_name = "INTERFACE", conflicts_with = "only")]
+    #[arg(long, value_parser = flag_values::clients(), value_name = "INTERFACE", conflicts_with = "only")]
     pub(crate) client: Option<ClientInterface>,
     /// Values that an enumeration of the document does not list [default: closed; open with `--tolerant`]
-    #[arg(long, value_enum, value_name = "KIND")]
+    #[arg(long, value_parser = flag_values::enum_kinds(), value_name = "KIND")]
     pub(crate) enums: Option<EnumKind>,
     /// Make the client accept responses that break formats and constraints of the document. The server stays strict.
     #[arg(long)]
@@ -159,7 +157,7 @@ pub(crate) struct Generate {
     #[arg(long, value_name = "CRATE=SOURCE")]
     pub(crate) dependency: Vec<Dependency>,
     /// Shapes and names of the generated code [default: v1; v2 for a new crate, except from protos; v3 with `--sdk`]
-    #[arg(long, value_enum, value_name = "NAME")]
+    #[arg(long, value_parser = flag_values::interfaces(), value_name = "NAME")]
     pub(crate) interface: Option<InterfaceName>,
     /// Source of the dependency `counterpart`, and of `counterpart-grpc` and `counterpart-kube`: a version (`0.1`), a git
     /// repository (`https://…`, or `https://…#REVISION`), or the folder of that crate [default: the source that this command was installed from]
@@ -190,6 +188,12 @@ pub(crate) struct Input {
     /// Change the OpenAPI document with a file in the format OpenAPI Overlay, without editing it. Can be repeated.
     #[arg(long, value_name = "FILE")]
     pub(crate) overlay: Vec<PathBuf>,
+}
+
+impl Input {
+    pub(crate) fn paths(&self) -> Inputs<'_> {
+        Inputs { documents: &self.documents, include: &self.include, overlay: &self.overlay }
+    }
 }
 
 #[derive(Debug, Args)]
@@ -225,83 +229,6 @@ pub(crate) struct Publish {
     /// Format of diagnostics.
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum Side {
-    Client,
-    Server,
-}
-
-impl From<Side> for Sides {
-    fn from(side: Side) -> Self {
-        match side {
-            Side::Client => Self::Client,
-            Side::Server => Self::Server,
-        }
-    }
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum EnumKind {
-    /// Clients reject responses with other values
-    Closed,
-    /// Clients keep other values, in a variant `Unrecognized`
-    Open,
-}
-
-impl From<EnumKind> for Enums {
-    fn from(kind: EnumKind) -> Self {
-        match kind {
-            EnumKind::Closed => Self::Closed,
-            EnumKind::Open => Self::Open,
-        }
-    }
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum InterfaceName {
-    /// For programs of the first release, whose handlers return their error enum without `Failure`
-    Legacy,
-    /// Handlers return `Failure`
-    V1,
-    /// For OpenAPI: webhooks, checked scopes, more traits and simpler types. Types of CustomResourceDefinitions lose nothing
-    V2,
-    /// For clients of other people's APIs: open unions, typed events and plainer types. Only its name and `--sdk` select it
-    V3,
-}
-
-impl InterfaceName {
-    /// The interface of new crates. It never changes, since scripts generate into new folders. A `counterpart.toml` that
-    /// names none keeps [`Interface::default`].
-    pub(crate) fn for_new_crate(language: Language) -> Self {
-        if language == Language::Proto { Self::V1 } else { Self::V2 }
-    }
-}
-
-impl From<InterfaceName> for Interface {
-    fn from(name: InterfaceName) -> Self {
-        match name {
-            InterfaceName::Legacy => Self::Legacy,
-            InterfaceName::V1 => Self::V1,
-            InterfaceName::V2 => Self::V2,
-            InterfaceName::V3 => Self::V3,
-        }
-    }
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum ClientInterface {
-    /// Counterpart's own, which lists the errors of each operation
-    Counterpart,
-    /// The client that progenitor would generate, for existing call sites; without a server
-    Progenitor,
-    /// The same with progenitor's `interface = Builder`
-    ProgenitorBuilder,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]

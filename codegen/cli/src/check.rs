@@ -1,10 +1,12 @@
 //! `counterpart check`: reports problems of a contract, and changes since its last published version.
 
+use counterpart_build::config;
+
 use crate::arguments::{Check, Format};
-use crate::{ExitStatus, input, pages, report};
+use crate::{ExitStatus, pages, report};
 
 pub(crate) fn run(check: &Check) -> Result<ExitStatus, String> {
-    let generation = report::with_progress(&input::for_inspection(&check.input)?.judged())?;
+    let generation = report::with_progress(&config::for_inspection(check.input.paths())?.judged())?;
     report::print(&generation, check.format);
     if matches!(check.format, Format::Text) {
         pages::print_suggestions(generation.page_suggestions());

@@ -6,13 +6,12 @@
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 
+use counterpart_build::config::{self, Config, Contract, InterfaceName, Paths, RuntimeSource, for_crate, package_name};
 use counterpart_build::write::{self, File};
-use counterpart_build::{Build, Language, Layout, Membership, Package};
+use counterpart_build::{Build, Membership, Package};
 
-use crate::arguments::{Generate, InterfaceName};
-use crate::config::{self, Config, Paths};
-use crate::input::{self, Contract};
-use crate::runtime::RuntimeSource;
+use crate::arguments::Generate;
+use crate::installation::Installation;
 use crate::{ExitStatus, report, shell};
 
 /// The crate to generate, decided by arguments and `counterpart.toml`.
@@ -58,11 +57,11 @@ impl Target {
         }
         let is_new = found.is_none();
         let saved = found.unwrap_or_default();
-        let contract = Contract::new(&arguments.input, &saved, &folder)
+        let contract = Contract::new(arguments.input.paths(), &saved, &folder)
             .ok_or("name a document: `counterpart generate openapi.yaml --output my-api`")?;
         let build = contract.build();
         let language = build.language()?;
-        let options = chosen_options(arguments, &saved, &folder)?;
+        let mut options = chosen_options(arguments, &saved, &folder)?;
         let name = options.name.clone().unwrap_or_else(|| package_name(&folder));
         let runtime = options.runtime.clone().map(|runtime| runtime.in_folder(&folder));
         let runtime = arguments.runtime.clone().or(runtime).unwrap_or_else(RuntimeSource::of_this_command);
@@ -70,18 +69,15 @@ impl Target {
         let runtime = runtime.dependency(&folder, language)?;
         let package = Package { name: name.clone(), runtime, membership: Membership::Plain };
         let new_interface = if options.sdk { InterfaceName::V3 } else { InterfaceName::for_new_crate(language) };
-        let options = Config {
-            document: Paths::relative_to(&folder, &build.inputs())?,
-            include: Paths::relative_to(&folder, &contract.includes)?,
-            overlay: Paths::relative_to(&folder, &contract.overlays)?,
-            name: Some(name),
-            interface: options.interface.or(is_new.then_some(new_interface)),
-            ..options
-        };
+        options.document = Paths::relative_to(&folder, &build.inputs())?;
+        options.include = Paths::relative_to(&folder, &contract.includes)?;
+        options.overlay = Paths::relative_to(&folder, &contract.overlays)?;
+        options.name = Some(name);
+        options.interface = options.interface.or(is_new.then_some(new_interface));
         if !is_new {
             note_unsaved_options(arguments, &options, &saved);
         }
-        let build = for_crate(input::with_options(build, &options)?, package)?;
+        let build = for_crate(config::with_options(build, &options)?, package)?;
         Ok(Self { folder, build, new_config: is_new.then_some(options) })
     }
 
@@ -145,23 +141,6 @@ fn chosen_options(arguments: &Generate, saved: &Config, folder: &Path) -> Result
     Ok(options)
 }
 
-/// Makes a build generate the crate of `counterpart generate`.
-pub(crate) fn for_crate(build: Build, package: Package) -> Result<Build, String> {
-    // Generated files name the input, and are the same wherever the command runs.
-    let name = |input: &PathBuf| {
-        // `.` and `..` have no name.
-        let named = if input.file_name().is_some() { input.clone() } else { input.canonicalize().unwrap_or_default() };
-        named.file_name().unwrap_or_default().to_string_lossy().into_owned()
-    };
-    let shown = match (build.language()?, build.inputs().as_slice()) {
-        (Language::Proto, [input]) if input.is_file() => name(input),
-        (Language::Proto, _) => "*.proto".to_owned(),
-        (_, [input]) => name(input),
-        _ => "*.yaml".to_owned(),
-    };
-    Ok(build.name(&package.name).layout(Layout::Crate(package)).command("counterpart generate").shown(shown))
-}
-
 /// The next run without these flags would undo their effect.
 fn note_unsaved_options(arguments: &Generate, chosen: &Config, saved: &Config) {
     let differences = [
@@ -187,39 +166,5 @@ fn note_unsaved_options(arguments: &Generate, chosen: &Config, saved: &Config) {
             "note: these inputs apply to this run only; to keep them, set `document` in `{}`",
             config::FILE
         );
-    }
-}
-
-/// Names that cargo or the compiler would confuse with another crate.
-const RESERVED: &[&str] = &["alloc", "core", "counterpart", "proc_macro", "std", "test"];
-
-/// A valid name for a package, made from the name of its folder.
-pub(crate) fn package_name(folder: &Path) -> String {
-    let absolute = std::path::absolute(folder).unwrap_or_default();
-    let name = absolute.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
-    let name = name.replace(|c: char| !c.is_ascii_alphanumeric() && c != '_', "-");
-    let name = name.trim_matches('-');
-    if name.is_empty() || RESERVED.contains(&name) || name.starts_with(|c: char| c.is_ascii_digit()) {
-        return format!("api-{name}").trim_end_matches('-').to_owned();
-    }
-    name.to_owned()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_package_is_named_after_its_folder() {
-        let cases = [
-            ("my-api", "my-api"),
-            ("generated/My.API", "my-api"),
-            ("2024", "api-2024"),
-            ("counterpart", "api-counterpart"),
-            ("/", "api"),
-        ];
-        for (folder, expected) in cases {
-            assert_eq!(package_name(Path::new(folder)), expected, "{folder}");
-        }
     }
 }

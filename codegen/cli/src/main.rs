@@ -16,20 +16,17 @@
 
 mod arguments;
 mod check;
-mod config;
 mod conform;
 mod diff;
 mod explain;
+mod flag_values;
 mod generate;
-mod input;
+mod installation;
 mod mock;
 mod new;
-mod own_types;
 mod pages;
-mod path;
 mod publish;
 mod report;
-mod runtime;
 mod shell;
 
 use std::process::ExitCode;

@@ -1,9 +1,7 @@
 //! The rules for pages that `counterpart check` suggests, as TOML to paste.
 
-use counterpart_build::PageSuggestion;
+use counterpart_build::{PageSuggestion, config};
 use counterpart_diagnostic::render::escape;
-
-use crate::config;
 
 pub(crate) fn print_suggestions(suggestions: &[PageSuggestion]) {
     let count: usize = suggestions.iter().map(|suggestion| suggestion.operations.len()).sum();

@@ -1,12 +1,12 @@
 //! `counterpart publish`: freezes the present version of a contract next to it.
 
-use counterpart_build::{Build, Generation, Language, Publication};
+use counterpart_build::{Build, Generation, Language, Publication, config};
 
 use crate::arguments::Publish;
-use crate::{ExitStatus, input, report};
+use crate::{ExitStatus, report};
 
 pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
-    let build = arguments.version.iter().fold(input::for_inspection(&arguments.input)?, Build::version);
+    let build = arguments.version.iter().fold(config::for_inspection(arguments.input.paths())?, Build::version);
     let mut generation = report::with_progress(&build.judged())?;
     let publication = generation.publish().map_err(|error| format!("the contract cannot be published: {error}"))?;
     report::print(&generation, arguments.format);

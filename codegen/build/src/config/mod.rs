@@ -1,45 +1,55 @@
 //! `counterpart.toml`: the choices of the first `counterpart generate`, kept in the crate's folder for later runs.
+//!
+//! The command `counterpart` uses this module. It is no part of the library's API, and can change in any release.
+
+mod choices;
+mod input;
+mod own_types;
+mod package;
+mod path;
+mod runtime;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use counterpart_build::PageRule;
-use counterpart_build::{Interface, Sides};
 use serde::{Deserialize, Serialize};
 
-use crate::arguments::{ClientInterface, EnumKind, InterfaceName, Side};
-use crate::own_types::Choice;
-use crate::path::relative;
-use crate::runtime::RuntimeSource;
+pub use self::choices::{ClientInterface, EnumKind, InterfaceName, Side};
+pub use self::input::{Contract, Inputs, for_inspection, with_options};
+use self::own_types::Choice;
+pub use self::package::{for_crate, package_name};
+pub use self::path::relative;
+pub use self::runtime::{RuntimeSource, git_repository, is_runtime};
+use crate::{Interface, PageRule, Sides};
 
-pub(crate) const FILE: &str = "counterpart.toml";
+pub const FILE: &str = "counterpart.toml";
 
-/// Content of the file. Paths are relative to it.
+/// Content of the file. Paths are relative to it. A field is public if the command has a flag for it.
 #[derive(Debug, Default, Clone, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
-pub(crate) struct Config {
+pub struct Config {
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
-    pub(crate) document: Paths,
+    pub document: Paths,
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
-    pub(crate) include: Paths,
+    pub include: Paths,
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
-    pub(crate) overlay: Paths,
+    pub overlay: Paths,
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
-    pub(crate) tag: Paths,
+    pub tag: Paths,
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
-    pub(crate) operation: Paths,
-    pub(crate) name: Option<String>,
+    pub operation: Paths,
+    pub name: Option<String>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) sdk: bool,
-    pub(crate) only: Option<Side>,
-    pub(crate) client: Option<ClientInterface>,
-    pub(crate) enums: Option<EnumKind>,
+    pub sdk: bool,
+    pub only: Option<Side>,
+    pub client: Option<ClientInterface>,
+    pub enums: Option<EnumKind>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub(crate) tolerant: bool,
+    pub tolerant: bool,
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) idempotent: Paths,
-    pub(crate) interface: Option<InterfaceName>,
-    pub(crate) runtime: Option<RuntimeSource>,
+    pub interface: Option<InterfaceName>,
+    pub runtime: Option<RuntimeSource>,
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) derive: Paths,
     /// As in `Cargo.toml`. `Build` checks the keys.
@@ -53,25 +63,25 @@ pub(crate) struct Config {
     pub(crate) pages: Vec<PageRule>,
     /// Rust paths by package.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub(crate) extern_package: BTreeMap<String, String>,
+    pub extern_package: BTreeMap<String, String>,
     /// As in `Cargo.toml`.
     #[serde(default, skip_serializing_if = "toml::Table::is_empty")]
-    pub(crate) dependencies: toml::Table,
+    pub dependencies: toml::Table,
 }
 
 /// A path or a name, or a list of them.
 #[derive(Debug, Default, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "toml::Value", into = "toml::Value")]
-pub(crate) struct Paths(pub(crate) Vec<String>);
+pub struct Paths(pub Vec<String>);
 
 impl Paths {
     /// The paths of this process, for a file in `folder`.
-    pub(crate) fn relative_to(folder: &Path, paths: &[PathBuf]) -> Result<Self, String> {
+    pub fn relative_to(folder: &Path, paths: &[PathBuf]) -> Result<Self, String> {
         paths.iter().map(|path| relative(path, folder)).collect::<Result<_, _>>().map(Self)
     }
 
     /// The paths for this process, if a file in `folder` names them.
-    pub(crate) fn in_folder(&self, folder: &Path) -> Vec<PathBuf> {
+    fn in_folder(&self, folder: &Path) -> Vec<PathBuf> {
         self.0.iter().map(|path| folder.join(path)).collect()
     }
 
@@ -118,7 +128,7 @@ impl Config {
     }
 
     /// Reads the file in a folder; `None` if there is none.
-    pub(crate) fn read(folder: &Path) -> Result<Option<Self>, String> {
+    pub fn read(folder: &Path) -> Result<Option<Self>, String> {
         let path = folder.join(FILE);
         match std::fs::read_to_string(&path) {
             Ok(text) => Self::parse(&text).map(Some).map_err(|error| format!("{}: {error}", path.display())),
@@ -127,17 +137,17 @@ impl Config {
         }
     }
 
-    pub(crate) fn sides(&self) -> Sides {
+    fn sides(&self) -> Sides {
         let default = if self.sdk { Sides::Client } else { Sides::Both };
         self.only.map_or(default, Sides::from)
     }
 
-    pub(crate) fn interface(&self) -> Interface {
+    fn interface(&self) -> Interface {
         let default = if self.sdk { Interface::V3 } else { Interface::default() };
         self.interface.map_or(default, Interface::from)
     }
 
-    pub(crate) fn to_text(&self) -> String {
+    pub fn to_text(&self) -> String {
         let choices = toml::to_string_pretty(self).expect("the fields are a valid table");
         format!(
             "# Options of `counterpart generate`. Run it in this folder after each change of the document.\n{choices}"

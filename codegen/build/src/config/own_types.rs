@@ -2,12 +2,12 @@
 
 use std::fmt;
 
-use counterpart_build::{Build, RustType};
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
 
 use crate::config::{self, Config, Paths};
+use crate::{Build, RustType};
 
 /// The value for a format or a schema: a table, or only its `type`.
 #[derive(Debug, Clone, Serialize)]

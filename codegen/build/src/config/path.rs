@@ -6,7 +6,7 @@ use std::path::{Component, Path, PathBuf};
 /// The path of a file or folder relative to `folder`, with `/` between names. Neither has to exist.
 ///
 /// Generated files contain only relative paths, so that they mean the same on every machine.
-pub(crate) fn relative(path: &Path, folder: &Path) -> Result<String, String> {
+pub fn relative(path: &Path, folder: &Path) -> Result<String, String> {
     let fault = |error: io::Error| format!("{}: {error}", path.display());
     // The last name is kept even if it is a symbolic link: a document's references start at the link.
     let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));

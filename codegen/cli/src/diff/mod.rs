@@ -14,12 +14,12 @@ mod version;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
+use counterpart_build::config::InterfaceName;
 use counterpart_build::verdict::Breaks;
 use counterpart_build::{Build, Compared, Sources};
 use counterpart_diagnostic::render::{self, Style};
 
 use crate::ExitStatus;
-use crate::arguments::InterfaceName;
 use accepted::Accepted;
 pub(crate) use findings::{Finding, Findings};
 use version::Version;

@@ -4,10 +4,9 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
+use counterpart_build::config::{Config, Paths};
 use counterpart_build::write::with_relative_paths;
 use counterpart_build::{ContractFile, Generation, Language, Role};
-
-use crate::config::{Config, Paths};
 
 pub(super) struct ContractCopy {
     /// Paths in the project, and contents.
@@ -39,7 +38,7 @@ impl ContractCopy {
         let documents = with_relative_paths(documents)?;
         let root = documents.first().map_or("", |document| &document.path);
         Ok(Self {
-            config: Config { document: Paths(vec![format!("../contract/{root}")]), ..Config::default() },
+            config: config(Paths(vec![format!("../contract/{root}")]), Paths::default()),
             files: documents.into_iter().map(|file| (format!("contract/{}", file.path), file.text.into())).collect(),
         })
     }
@@ -49,7 +48,7 @@ impl ContractCopy {
         let include = Paths(folders.iter().map(|folder| format!("../{folder}")).collect());
         Self {
             files: protos.iter().map(|file| (format!("{}/{}", folder(file), file.path), file.bytes.clone())).collect(),
-            config: Config { document: Paths(inputs), include, ..Config::default() },
+            config: config(Paths(inputs), include),
         }
     }
 
@@ -64,6 +63,12 @@ impl ContractCopy {
             fs::write(path, bytes)
         })
     }
+}
+
+fn config(document: Paths, include: Paths) -> Config {
+    let mut config = Config::default();
+    (config.document, config.include) = (document, include);
+    config
 }
 
 /// Returns true for an imported proto and for its `.counterpart.toml`.

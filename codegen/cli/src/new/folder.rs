@@ -3,9 +3,8 @@
 use std::io;
 use std::path::{Component, Path, PathBuf};
 
+use counterpart_build::config::package_name;
 use counterpart_build::write::{self, File};
-
-use crate::generate::package_name;
 
 /// Cargo would take these for parts of the new package.
 const PARTS_OF_A_PACKAGE: &[&str] = &["Cargo.toml", "build.rs", "src", "tests", "examples", "benches", "api"];

@@ -11,16 +11,14 @@ pub(crate) mod template;
 
 use std::path::Path;
 
+use counterpart_build::config::{self, Config, Contract, Inputs, InterfaceName, RuntimeSource, for_crate};
 use counterpart_build::write::{File, write};
 use counterpart_build::{Build, Language, Membership, Package};
 
 use self::contract::ContractCopy;
 use self::folder::{check_free, new_package, write_project};
-use crate::arguments::{Input, InterfaceName, New};
-use crate::config::{self, Config};
-use crate::generate::for_crate;
-use crate::input::Contract;
-use crate::runtime::RuntimeSource;
+use crate::arguments::New;
+use crate::installation::Installation;
 use crate::{ExitStatus, report, shell};
 
 /// The document of a service that is created without one.
@@ -57,8 +55,8 @@ fn create_service(arguments: &New) -> Result<ExitStatus, String> {
     let folder = &arguments.folder;
     let fault = |error: std::io::Error| format!("`{}`: {error}", folder.display());
     let name = new_package(folder)?;
-    let input = Input { documents: arguments.from.clone(), include: arguments.include.clone(), ..Input::default() };
-    let given = Contract::new(&input, &Config::default(), folder).map(|contract| contract.build());
+    let input = Inputs { documents: &arguments.from, include: &arguments.include, overlay: &[] };
+    let given = Contract::new(input, &Config::default(), folder).map(|contract| contract.build());
     let language = given.as_ref().map_or(Ok(Language::OpenApi), Build::language)?;
     if language == Language::Crd {
         return Err(
@@ -149,12 +147,10 @@ impl Service {
     }
 
     fn config_file(&self, contract: &Config, language: Language) -> File {
-        let config = Config {
-            name: Some(self.api.name.clone()),
-            runtime: self.runtime.clone(),
-            interface: Some(InterfaceName::for_new_crate(language)),
-            ..contract.clone()
-        };
+        let mut config = contract.clone();
+        config.name = Some(self.api.name.clone());
+        config.runtime.clone_from(&self.runtime);
+        config.interface = Some(InterfaceName::for_new_crate(language));
         File { path: format!("api/{}", config::FILE), text: config.to_text() }
     }
 }

@@ -9,12 +9,13 @@ use std::io;
 use std::path::Path;
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use counterpart_build::config::{InterfaceName, RuntimeSource};
 use counterpart_build::write::File;
 
 use super::folder::{check_absent, link};
 use super::{format, new_package, write_project};
-use crate::arguments::{Generate, Input, InterfaceName, New};
-use crate::runtime::RuntimeSource;
+use crate::arguments::{Generate, Input, New};
+use crate::installation::Installation;
 use crate::{ExitStatus, generate, shell};
 
 #[derive(Debug)]

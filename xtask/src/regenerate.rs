@@ -1,22 +1,14 @@
 //! `cargo xtask regenerate`: generates the crates and pages of this repository's contracts, and the crates of its examples.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use counterpart_build::diagnostic::render::{self, Style};
 use counterpart_build::write::{self, File};
-use counterpart_build::{
-    Build, Interface, Language, Layout, Membership, Package, Product, Project, Publication, Runtime, Severity,
-};
+use counterpart_build::{Build, Interface, Language, Layout, Package, Product, Project, Publication, Severity};
 
 use crate::workspace::{Outcome, root};
 
 const COMMAND: &str = "cargo xtask regenerate";
-
-/// The document of an example, as `counterpart new` places it.
-const EXAMPLE_DOCUMENT: &str = "contract/openapi.yaml";
-
-/// The options of `counterpart generate`, which a generated folder can contain.
-const OPTIONS: &str = "counterpart.toml";
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Arguments {
@@ -28,8 +20,8 @@ pub(crate) struct Arguments {
     publish: Option<String>,
 }
 
-/// Generates `generated/<name>` and `docs/contracts/<name>.md` for each folder of `contracts/`, and `examples/<name>/api`
-/// for each example.
+/// Generates `generated/<name>` and `docs/contracts/<name>.md` for each folder of `contracts/`, and the crate of each
+/// `counterpart.toml`.
 pub(crate) fn run(arguments: &Arguments) -> Outcome {
     if let Some(name) = &arguments.publish {
         publish(name)?;
@@ -46,21 +38,32 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
         }
     }
     update(&root().join("docs/contracts"), &pages, arguments.check, &mut differences)?;
-    for example in examples()? {
-        let files = api_files(&example, EXAMPLE_DOCUMENT, "../../../codegen/runtime", Interface::V2)?;
-        update(&example.join("api"), &files, arguments.check, &mut differences)?;
-    }
-    let quickstart = root().join("server/hub/quickstart");
-    if quickstart.join("crds").is_dir() {
-        // Its sources are those of the template `provider`, which are written for these types.
-        let files = api_files(&quickstart, "crds", "../../../../codegen/runtime", Interface::V1)?;
-        update(&quickstart.join("api"), &files, arguments.check, &mut differences)?;
+    // A test copies only the crates of one system.
+    if root().join("examples").is_dir() {
+        update_examples(arguments.check, &mut differences)?;
     }
     if differences.is_empty() {
         println!("generated code is up to date");
         return Ok(());
     }
     Err(format!("{}\nrun `{COMMAND}`, and remove unexpected files", differences.join("\n")))
+}
+
+/// Generates the crates that have a `counterpart.toml`, as the `xtask` of a user does. The workspace's manifest excludes
+/// the frozen ones in `tests/`.
+fn update_examples(check: bool, differences: &mut Vec<String>) -> Outcome {
+    let workspace = counterpart_build::generate_workspace(root()).map_err(|error| error.to_string())?;
+    eprint!("{}", workspace.diagnostics());
+    if check {
+        differences.extend(workspace.check().err().map(|error| error.to_string()));
+    } else {
+        let changed = workspace.write().map_err(|error| error.to_string())?;
+        changed.iter().for_each(|path| println!("updated {}", path.display()));
+    }
+    if workspace.products().any(|product| product.count(Severity::Skipped) > 0) {
+        return Err("the contract of an example cannot be generated completely".to_owned());
+    }
+    Ok(())
 }
 
 /// The name and the files of the crate for the CustomResourceDefinitions in the folder `crds` of a contract.
@@ -105,7 +108,7 @@ fn shown(path: &Path) -> String {
 
 /// Files that belong into a generated crate although they are not generated. Published crates link to the licences.
 fn is_kept(path: &Path) -> bool {
-    [OPTIONS, "LICENSE-APACHE", "LICENSE-MIT"].iter().any(|name| path.ends_with(name))
+    ["LICENSE-APACHE", "LICENSE-MIT"].iter().any(|name| path.ends_with(name))
 }
 
 /// The files of a contract's crate, and its page of documentation.
@@ -123,29 +126,6 @@ fn complete(build: &Build, name: &str) -> Outcome<Product> {
     }
     eprint!("{text}");
     Ok(product)
-}
-
-/// The folders of the examples that generate code.
-fn examples() -> Outcome<Vec<PathBuf>> {
-    let folder = root().join("examples");
-    // a test copies only a part of the repository
-    if !folder.is_dir() {
-        return Ok(Vec::new());
-    }
-    let entries = std::fs::read_dir(&folder).map_err(|error| format!("{}: {error}", folder.display()))?;
-    let mut examples: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
-    examples.retain(|example| example.join(EXAMPLE_DOCUMENT).is_file());
-    examples.sort();
-    Ok(examples)
-}
-
-/// The files that `counterpart generate INPUT --output api` writes in the folder of an example.
-fn api_files(example: &Path, input: &str, runtime: &str, interface: Interface) -> Outcome<Vec<File>> {
-    let name = format!("{}-api", example.file_name().unwrap_or_default().to_string_lossy());
-    let package = Package { name: name.clone(), runtime: Runtime::Path(runtime.into()), membership: Membership::Plain };
-    let build = Build::new(example.join(input)).name(&name).layout(Layout::Crate(package)).interface(interface);
-    let build = build.shown(input.rsplit('/').next().unwrap_or(input)).command("counterpart generate");
-    Ok(complete(&build, &name)?.files)
 }
 
 /// The build of a contract of this repository.

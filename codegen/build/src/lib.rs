@@ -37,6 +37,7 @@
 //!
 //! # Tools
 //!
+//! [`generate_workspace`] generates every crate of a workspace that has a `counterpart.toml`, for an `xtask` or a test.
 //! [`Build::generate`] returns files and diagnostics, and writes nothing:
 //!
 //! ```
@@ -81,6 +82,7 @@ mod settings;
 mod snapshot;
 mod usage;
 mod version_step;
+mod workspace;
 pub mod write;
 
 pub use build::Build;
@@ -106,3 +108,4 @@ pub use settings::generate_progenitor_client;
 pub use settings::{Settings, generate, generate_proto, generate_proto_with_interface, generate_with_interface};
 pub use usage::UsageError;
 pub use version_step::{Fit, VersionStep};
+pub use workspace::{GeneratedWorkspace, WorkspaceError, generate_workspace};

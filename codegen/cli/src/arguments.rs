@@ -113,8 +113,29 @@ Examples:
   counterpart generate crds --output my-kinds                       types for kube-rs
   counterpart generate                                              again, in the folder `my-api`
   counterpart generate --check                                      in CI: fail if the crate is outdated
+  counterpart generate --workspace                                  again, for all crates of the workspace
 
 The first run writes the choices to `counterpart.toml` in the crate's folder. Edit that file to change them.";
+
+/// The arguments of `generate` that describe a single crate.
+const FOR_ONE_CRATE: [&str; 16] = [
+    "documents",
+    "include",
+    "overlay",
+    "output",
+    "name",
+    "sdk",
+    "only",
+    "client",
+    "enums",
+    "tolerant",
+    "tag",
+    "operation",
+    "extern_package",
+    "dependency",
+    "interface",
+    "runtime",
+];
 
 #[derive(Debug, Args)]
 #[command(after_help = GENERATE_EXAMPLES)]
@@ -163,6 +184,9 @@ pub(crate) struct Generate {
     /// repository (`https://…`, or `https://…#REVISION`), or the folder of that crate [default: the source that this command was installed from]
     #[arg(long, value_name = "SOURCE")]
     pub(crate) runtime: Option<RuntimeSource>,
+    /// Generate every crate that has a `counterpart.toml` in the cargo workspace, with the options of that file.
+    #[arg(long, conflicts_with_all = FOR_ONE_CRATE)]
+    pub(crate) workspace: bool,
     /// Write nothing; list outdated files, and fail if there are any.
     #[arg(long, conflicts_with = "dry_run")]
     pub(crate) check: bool,

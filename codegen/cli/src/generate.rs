@@ -23,7 +23,43 @@ struct Target {
 }
 
 pub(crate) fn run(arguments: &Generate) -> Result<ExitStatus, String> {
-    let target = Target::new(arguments)?;
+    if arguments.workspace {
+        generate_workspace(arguments)
+    } else {
+        generate_crate(&Target::new(arguments)?, arguments)
+    }
+}
+
+/// Goes on after a broken crate, so that one run reports the problems of all.
+fn generate_workspace(arguments: &Generate) -> Result<ExitStatus, String> {
+    let crates = config::saved_crates(Path::new("."))?;
+    let (mut failed, mut has_wrong_usage) = (Vec::new(), false);
+    for saved in &crates {
+        let shown = format!("`{}`", saved.folder.display());
+        anstream::eprintln!("generating {shown}");
+        let target = saved.build().map(|build| Target { folder: saved.folder.clone(), build, new_config: None });
+        match target.and_then(|target| generate_crate(&target, arguments)) {
+            Ok(ExitStatus::Success) => {}
+            Ok(ExitStatus::Failure) => failed.push(shown),
+            Err(message) => {
+                anstream::eprintln!("error: {message}");
+                failed.push(shown);
+                has_wrong_usage = true;
+            }
+        }
+    }
+    if failed.is_empty() {
+        return Ok(ExitStatus::Success);
+    }
+    let summary = format!("{} of {} crates failed: {}", failed.len(), crates.len(), failed.join(", "));
+    if has_wrong_usage {
+        return Err(summary);
+    }
+    anstream::eprintln!("error: {summary}");
+    Ok(ExitStatus::Failure)
+}
+
+fn generate_crate(target: &Target, arguments: &Generate) -> Result<ExitStatus, String> {
     let generation = report::with_progress(&target.build)?;
     report::print(&generation, arguments.format);
     let notes = generation.publishing_notes().to_vec();

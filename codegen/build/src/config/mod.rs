@@ -8,6 +8,8 @@ mod own_types;
 mod package;
 mod path;
 mod runtime;
+mod saved_crate;
+mod search;
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -20,6 +22,8 @@ use self::own_types::Choice;
 pub use self::package::{for_crate, package_name};
 pub use self::path::relative;
 pub use self::runtime::{RuntimeSource, git_repository, is_runtime};
+pub use self::saved_crate::SavedCrate;
+pub use self::search::saved_crates;
 use crate::{Interface, PageRule, Sides};
 
 pub const FILE: &str = "counterpart.toml";

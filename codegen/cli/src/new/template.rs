@@ -166,6 +166,7 @@ fn kinds(arguments: &New, name: &str) -> Generate {
         dependency: Vec::new(),
         // The code of the template is written for it.
         interface: Some(InterfaceName::V1),
+        workspace: false,
         check: false,
         dry_run: false,
     }

@@ -14,3 +14,4 @@ mod sdk;
 mod swagger;
 mod terminal;
 mod user_files;
+mod workspace;

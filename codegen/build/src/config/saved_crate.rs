@@ -1,0 +1,93 @@
+//! A crate of a workspace, which is generated only from its `counterpart.toml`.
+
+use std::path::{Path, PathBuf};
+
+use super::{ClientInterface, Config, Contract, FILE, Inputs, for_crate, package_name, relative, with_options};
+use crate::{Build, Membership, Package, Runtime};
+
+/// A folder with a `counterpart.toml`.
+#[derive(Debug, Clone)]
+pub struct SavedCrate {
+    /// The folder relative to the current one, so that messages are short.
+    pub folder: PathBuf,
+    /// The folder below the root of the workspace, with `/` between names. It is empty for the root itself.
+    pub(crate) place: String,
+    /// The name of the package, unless the file has one.
+    default_name: String,
+}
+
+impl SavedCrate {
+    pub(super) fn new(absolute: &Path, place: String) -> Self {
+        let folder = relative(absolute, Path::new(".")).map_or_else(|_| absolute.to_owned(), PathBuf::from);
+        Self { folder, place, default_name: package_name(absolute) }
+    }
+
+    /// Reads the options. The result does not depend on the program that calls this.
+    pub fn build(&self) -> Result<Build, String> {
+        let folder = &self.folder;
+        let saved = Config::read(folder)?.unwrap_or_default();
+        let contract = Contract::new(Inputs::default(), &saved, folder);
+        let build = contract.ok_or_else(|| format!("`{FILE}` names no `document`"))?.build();
+        let language = build.language()?;
+        let runtime = match saved.runtime.clone() {
+            Some(source) => source.in_folder(folder).dependency(folder, language)?,
+            None => present_runtime(folder, &saved)?,
+        };
+        let name = saved.name.as_ref().unwrap_or(&self.default_name).clone();
+        for_crate(with_options(build, &saved)?, Package { name, runtime, membership: Membership::Plain })
+    }
+}
+
+/// The source of the runtime in the crate's manifest.
+///
+/// The default of `counterpart generate` is the source that the command was installed from. The library has no such
+/// source, and it differs between the members of a team, so every run would change the manifest.
+fn present_runtime(folder: &Path, saved: &Config) -> Result<Runtime, String> {
+    let manifest = std::fs::read_to_string(folder.join("Cargo.toml")).unwrap_or_default();
+    match runtime_in(&manifest) {
+        Some(runtime) => Ok(runtime),
+        // A client of progenitor does not depend on the runtime.
+        None if saved.client.is_some_and(|client| client != ClientInterface::Counterpart) => {
+            Ok(Runtime::Version(env!("CARGO_PKG_VERSION").to_owned()))
+        }
+        None => Err(format!(
+            "neither `{FILE}` nor `Cargo.toml` names the source of the runtime; set `runtime`, or run \
+             `counterpart generate` in that folder once"
+        )),
+    }
+}
+
+fn runtime_in(manifest: &str) -> Option<Runtime> {
+    let manifest: toml::Table = manifest.parse().ok()?;
+    let dependencies = manifest.get("dependencies")?;
+    // The user can add `counterpart` to a crate for protos, so the other runtimes come first.
+    let (suffix, entry) = ["-grpc", "-kube", ""]
+        .into_iter()
+        .find_map(|suffix| Some((suffix, dependencies.get(format!("counterpart{suffix}").as_str())?)))?;
+    let text = |key: &str| entry.get(key).and_then(toml::Value::as_str).map(str::to_owned);
+    // A crate that can be published has a version next to its folder or repository.
+    let folder = text("path").and_then(|path| path.strip_suffix(suffix).map(str::to_owned)).map(Runtime::Path);
+    let repository = text("git").map(|url| Runtime::Git { url, revision: text("rev") });
+    folder.or(repository).or_else(|| text("version").map(Runtime::Version))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_source_of_the_runtime_is_read_from_a_generated_manifest() {
+        let folder = Some(Runtime::Path("../runtime".to_owned()));
+        let git = Some(Runtime::Git { url: "https://git.example/a".to_owned(), revision: Some("3f2a".to_owned()) });
+        let cases = [
+            ("counterpart = { version = '0.1' }", Some(Runtime::Version("0.1".to_owned()))),
+            ("counterpart = { version = '0.1', path = '../runtime' }", folder.clone()),
+            ("counterpart-grpc = { path = '../runtime-grpc' }", folder),
+            ("counterpart-kube = { git = 'https://git.example/a', rev = '3f2a' }", git),
+            ("serde = '1'", None),
+        ];
+        for (line, expected) in cases {
+            assert_eq!(runtime_in(&format!("[dependencies]\n{line}\n")), expected, "{line}");
+        }
+    }
+}

@@ -1,0 +1,108 @@
+//! Finds the root of a cargo workspace, and the folders below it that have a `counterpart.toml`.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::{fs, io};
+
+use serde::Deserialize;
+
+use super::{FILE, SavedCrate};
+use crate::write::path_below;
+
+/// A folder with one of these is build output, another repository or a vendored crate.
+const BOUNDARIES: [&str; 3] = ["CACHEDIR.TAG", ".git", ".cargo-checksum.json"];
+
+/// The table `[workspace.metadata.counterpart]`.
+#[derive(Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Metadata {
+    /// Folders that are not searched, relative to the root.
+    #[serde(default)]
+    exclude: Vec<PathBuf>,
+}
+
+/// The generated crates of the workspace around a folder, in the order of their paths. It is an error if there is none.
+pub fn saved_crates(start: &Path) -> Result<Vec<SavedCrate>, String> {
+    let start = start.canonicalize().map_err(|error| format!("`{}`: {error}", start.display()))?;
+    let (root, metadata) = workspace_root(&start)?;
+    let mut skipped = ignored_by_git(root);
+    skipped.extend(metadata.exclude.iter().map(|folder| root.join(folder)));
+
+    let mut found = BTreeSet::new();
+    let mut waiting = vec![root.to_owned()];
+    while let Some(folder) = waiting.pop() {
+        let below = subfolders(&folder).map_err(|error| format!("`{}`: {error}", folder.display()))?;
+        waiting.extend(below.into_iter().filter(|folder| !skipped.contains(folder) && is_searched(folder)));
+        if folder.join(FILE).is_file() {
+            found.insert(folder);
+        }
+    }
+    if found.is_empty() {
+        return Err(format!(
+            "the workspace `{}` has no `{FILE}`; create a crate with `counterpart generate DOCUMENT --output FOLDER`",
+            root.display()
+        ));
+    }
+    Ok(found.iter().map(|folder| SavedCrate::new(folder, path_below(folder, root))).collect())
+}
+
+/// The nearest folder whose manifest has `[workspace]`, and else that of the outermost package.
+///
+/// Cargo cannot be asked, because it fails as long as a member is not generated.
+fn workspace_root(start: &Path) -> Result<(&Path, Metadata), String> {
+    let mut package = None;
+    for folder in start.ancestors() {
+        let path = folder.join("Cargo.toml");
+        let fault = |error: &dyn std::fmt::Display| format!("{}: {error}", path.display());
+        if path.is_file() {
+            let text = fs::read_to_string(&path).map_err(|error| fault(&error))?;
+            let manifest = text.parse::<toml::Table>().map_err(|error| fault(&error))?;
+            if let Some(workspace) = manifest.get("workspace") {
+                let table = workspace.get("metadata").and_then(|metadata| metadata.get("counterpart"));
+                let metadata = table.map(|table| table.clone().try_into::<Metadata>()).transpose();
+                return Ok((folder, metadata.map_err(|error| fault(&error))?.unwrap_or_default()));
+            }
+            package = Some((folder, Metadata::default()));
+        }
+        if is_boundary(folder) {
+            break;
+        }
+    }
+    package.ok_or_else(|| format!("there is no `Cargo.toml` in `{}` or above it", start.display()))
+}
+
+/// Symbolic links are not followed, since they can form a loop or lead out of the workspace.
+fn subfolders(folder: &Path) -> io::Result<Vec<PathBuf>> {
+    let mut found = Vec::new();
+    for entry in fs::read_dir(folder)? {
+        let entry = entry?;
+        if entry.file_type()?.is_dir() {
+            found.push(entry.path());
+        }
+    }
+    Ok(found)
+}
+
+fn is_searched(folder: &Path) -> bool {
+    let name = folder.file_name().unwrap_or_default();
+    let is_target = name == "target" && folder.with_file_name("Cargo.toml").is_file();
+    !(name.as_encoded_bytes().starts_with(b".") || is_target || is_boundary(folder))
+}
+
+fn is_boundary(folder: &Path) -> bool {
+    BOUNDARIES.iter().any(|name| folder.join(name).exists())
+}
+
+/// Nothing is ignored without git, outside of a repository, or if the repository ignores the whole workspace.
+fn ignored_by_git(root: &Path) -> BTreeSet<PathBuf> {
+    let git = |arguments: &[&str]| {
+        let output = Command::new("git").args(arguments).current_dir(root).output().ok()?;
+        output.status.success().then_some(output.stdout)
+    };
+    if git(&["check-ignore", "--quiet", "."]).is_some() {
+        return BTreeSet::new();
+    }
+    let listed = git(&["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory"]);
+    String::from_utf8_lossy(&listed.unwrap_or_default()).split_terminator('\0').map(|path| root.join(path)).collect()
+}

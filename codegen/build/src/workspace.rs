@@ -1,0 +1,159 @@
+//! All generated crates of a cargo workspace, for an `xtask` and for tests.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::path::{Path, PathBuf};
+
+use counterpart_diagnostic::render::{self, Style};
+
+use crate::config::{SavedCrate, saved_crates};
+use crate::product::Product;
+use crate::write::{self, File};
+
+/// Generates a crate for each `counterpart.toml` in the cargo workspace around `folder`, without writing it. The files are
+/// those of `counterpart generate --workspace`.
+///
+/// The search skips hidden folders, build output, symbolic links, other git repositories, what git ignores, and the folders
+/// in `exclude` of `[workspace.metadata.counterpart]`. A crate whose options name no `runtime` keeps the one in its
+/// `Cargo.toml`.
+///
+/// ```no_run
+/// let workspace = counterpart_build::generate_workspace(".")?;
+/// eprint!("{}", workspace.diagnostics());
+/// workspace.write()?;
+/// # Ok::<(), counterpart_build::WorkspaceError>(())
+/// ```
+///
+/// # Errors
+///
+/// There is no workspace, it has no `counterpart.toml`, or one of its folders cannot be read. A broken contract does not
+/// keep the others from being generated; the methods of the result report it.
+pub fn generate_workspace(folder: impl AsRef<Path>) -> Result<GeneratedWorkspace, WorkspaceError> {
+    let found = saved_crates(folder.as_ref()).map_err(WorkspaceError)?;
+    let crates = found.into_iter().map(|saved| GeneratedCrate { product: generate(&saved), saved }).collect();
+    Ok(GeneratedWorkspace { crates })
+}
+
+/// Result of [`generate_workspace`].
+#[derive(Debug)]
+pub struct GeneratedWorkspace {
+    crates: Vec<GeneratedCrate>,
+}
+
+#[derive(Debug)]
+struct GeneratedCrate {
+    saved: SavedCrate,
+    /// The error is about the options. Errors in the contract are diagnostics.
+    product: Result<Product, String>,
+}
+
+impl GeneratedWorkspace {
+    /// Writes the files that are missing or stale, and removes those that are no longer generated. Returns the paths of both.
+    ///
+    /// # Errors
+    ///
+    /// The crates that have errors or cannot be written. All others are written nevertheless.
+    pub fn write(&self) -> Result<Vec<PathBuf>, WorkspaceError> {
+        let mut changed = Vec::new();
+        self.for_each_crate(|saved, files| {
+            let done = write::write(&saved.folder, files).map_err(|error| error.to_string())?;
+            changed.extend(done.written.into_iter().chain(done.removed));
+            Ok(())
+        })?;
+        Ok(changed)
+    }
+
+    /// Checks that [`write`](Self::write) would change nothing, like `--check`.
+    ///
+    /// # Errors
+    ///
+    /// The crates that have errors, and the files that are stale, missing or no longer generated.
+    pub fn check(&self) -> Result<(), WorkspaceError> {
+        self.for_each_crate(|saved, files| {
+            let mut difference = write::compare(&saved.folder, files).map_err(|error| error.to_string())?;
+            difference.foreign.clear();
+            let lines: Vec<String> =
+                difference.lines().map(|(kind, path)| format!("{kind} {}", path.display())).collect();
+            if lines.is_empty() { Ok(()) } else { Err(format!("the crate is outdated\n  {}", lines.join("\n  "))) }
+        })
+    }
+
+    /// The text of each generated file, by its path below the root of the workspace: `orders/src/types.rs`.
+    ///
+    /// # Errors
+    ///
+    /// The crates that have errors.
+    pub fn files(&self) -> Result<BTreeMap<String, String>, WorkspaceError> {
+        let mut all = BTreeMap::new();
+        self.for_each_crate(|saved, files| {
+            let folder = if saved.place.is_empty() { String::new() } else { format!("{}/", saved.place) };
+            all.extend(files.iter().map(|file| (format!("{folder}{}", file.path), file.text.clone())));
+            Ok(())
+        })?;
+        Ok(all)
+    }
+
+    /// The warnings and the skipped or unsupported parts of the contracts, as text. Those of a broken contract are in the
+    /// error of the other methods instead.
+    pub fn diagnostics(&self) -> String {
+        self.products().filter(|product| !product.is_faulty()).map(diagnostics_text).collect()
+    }
+
+    /// The model and the diagnostics of each crate that has valid options.
+    pub fn products(&self) -> impl Iterator<Item = &Product> {
+        self.crates.iter().filter_map(|one| one.product.as_ref().ok())
+    }
+
+    /// Calls `action` for each crate that has files, and collects the errors of all crates.
+    fn for_each_crate(
+        &self,
+        mut action: impl FnMut(&SavedCrate, &[File]) -> Result<(), String>,
+    ) -> Result<(), WorkspaceError> {
+        let mut messages = Vec::new();
+        for GeneratedCrate { saved, product } in &self.crates {
+            let mut report = |message: String| messages.push(format!("`{}`: {message}", saved.folder.display()));
+            match product {
+                Err(message) => report(message.clone()),
+                Ok(product) => {
+                    if product.is_faulty() {
+                        report(format!("the contract has errors\n{}", diagnostics_text(product).trim_end()));
+                    }
+                    // A broken reference only skips a part, and the command writes the rest too.
+                    if !product.has_errors() {
+                        action(saved, &product.files).unwrap_or_else(report);
+                    }
+                }
+            }
+        }
+        if messages.is_empty() { Ok(()) } else { Err(WorkspaceError(messages.join("\n"))) }
+    }
+}
+
+/// The problems of a workspace and its crates. `Debug` prints the same text as `Display`, so that it is readable when
+/// `main` or a test returns it.
+#[derive(Clone, PartialEq, Eq)]
+pub struct WorkspaceError(String);
+
+impl fmt::Display for WorkspaceError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+impl fmt::Debug for WorkspaceError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0)
+    }
+}
+
+impl std::error::Error for WorkspaceError {}
+
+fn generate(saved: &SavedCrate) -> Result<Product, String> {
+    let mut product = saved.build()?.generate(&mut |_| ())?.into_product();
+    write::spare_inputs(&saved.folder, &mut product.files, &product.documents);
+    Ok(product)
+}
+
+fn diagnostics_text(product: &Product) -> String {
+    render::text(&product.diagnostics, &product.sources, Style::Plain)
+}

@@ -19,6 +19,8 @@
 
 pub mod base64;
 mod byte_set;
+#[doc(hidden)]
+pub mod coverage;
 pub mod date_time;
 pub mod decimal;
 pub mod duration;

@@ -65,6 +65,7 @@
 
 mod bindings;
 mod compatibility;
+mod coverage;
 mod interruption;
 // Used by generated code; not covered by semantic versioning.
 #[cfg(feature = "serde")]
@@ -82,6 +83,7 @@ pub mod validation;
 #[doc(hidden)]
 pub mod __private {
     pub use crate::bindings::Binding;
+    pub use crate::coverage::served_by;
     pub use crate::interruption::noticing_cancellation;
     pub use crate::redacted::{Redacted, last_segment};
     pub use crate::strict::codec::{ClientCodec, ServerCodec, ValidatingCodec};

@@ -149,6 +149,12 @@ macro_rules! method_error {
                     $(Self::$variant(error) => $crate::standard::StatusError::from(error).into_status(_service),)*
                 }
             }
+
+            fn variant_name(error: &Self) -> ::core::option::Option<&'static str> {
+                match *error {
+                    $(Self::$variant(_) => ::core::option::Option::Some(::core::stringify!($variant)),)*
+                }
+            }
         }
 
         impl ::core::fmt::Display for $name {

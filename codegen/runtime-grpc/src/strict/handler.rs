@@ -7,6 +7,7 @@ use tracing::Instrument;
 
 use super::call::Call;
 use super::problem::{MethodError, runtime_error};
+use crate::coverage::record_strict;
 
 /// Time that a handler has for cleaning up after its call was cancelled.
 const GRACE: Duration = Duration::from_secs(10);
@@ -21,14 +22,18 @@ where
     E: MethodError,
 {
     let mut guard = CancelOnDrop { call: call.clone(), task: tokio::spawn(handling.in_current_span()) };
-    match tokio::time::timeout_at(call.respond_by(), &mut guard.task).await {
+    let result = match tokio::time::timeout_at(call.respond_by(), &mut guard.task).await {
         Ok(ended) => ended.unwrap_or_else(|error| Err(aborted(call, &error))),
         Err(_) => Err(runtime_error(
             "TIMEOUT",
             "the operation did not finish in time",
             E::METHOD.effect.interrupted_outcome(),
         )),
+    };
+    if let Err(error) = &result {
+        record_strict(call.extensions(), error);
     }
+    result
 }
 
 /// The message of a panic is left to the panic hook. Plugins send their log to the host, and their hook omits the

@@ -15,6 +15,7 @@ use super::message_sender::{ResponseBody, Sender};
 use super::problem::{MethodError, invalid_request};
 use super::receiver::Receiver;
 use super::status::to_status;
+use crate::coverage::record_strict;
 
 /// Number of messages that are buffered for a slow caller before `send` waits.
 const BUFFERED_MESSAGES: usize = 16;
@@ -107,7 +108,11 @@ where
 
 fn decode<Q, E: MethodError>(request: Request<Inbound<Q>>) -> Result<(Call, Q), Status> {
     let (metadata, extensions, Inbound(message)) = request.into_parts();
-    let message = message.map_err(|reason| to_status(invalid_request::<E>(&reason, Outcome::NothingChanged)))?;
+    let message = message.map_err(|reason| {
+        let error = invalid_request::<E>(&reason, Outcome::NothingChanged);
+        record_strict(&extensions, &error);
+        to_status(error)
+    })?;
     Ok((Call::new(E::METHOD, metadata, extensions), message))
 }
 

@@ -14,7 +14,7 @@ use super::receiver::SelectedPath;
 use super::refusal::{Refusal, RefusalHook};
 use super::rejection::Rejection;
 use super::request_id::{self, RequestId};
-use super::response::{EmptyMaps, HandlerResponse, header};
+use super::response::{EmptyMaps, HandlerResponse, ProblemCode, header};
 use super::response_stream::prepare_stream;
 use super::response_text;
 use super::route::{Found, Routes};
@@ -24,6 +24,7 @@ use crate::message::RequestSpec;
 use crate::message::draft::correct_length;
 use crate::propagation::{self, IncomingRequest};
 use axum::body::Body;
+use counterpart_formats::coverage;
 use http::header::CONTENT_LENGTH;
 use http::request::Parts;
 use http::{Method, Request, Response, StatusCode, Uri, Version};
@@ -43,6 +44,8 @@ pub(super) struct Inner {
     /// The phases of each operation.
     plans: Vec<Arc<Plan>>,
     pub(super) handler: Arc<dyn Handler>,
+    /// The type of the router, by which `counterpart coverage` recognizes test doubles.
+    router_type: &'static str,
     pub(super) options: Options,
     /// Only receivers of webhooks are not strict.
     pub(super) mode: Mode,
@@ -60,7 +63,7 @@ pub(super) struct Inner {
 /// merged with others.
 ///
 /// Responses of an operation contain its `&'static `[`Operation`](super::Operation) in their extensions, and coded
-/// problems their [`ProblemCode`](super::ProblemCode), so that layers can count both without parsing bodies.
+/// problems their [`ProblemCode`], so that layers can count both without parsing bodies.
 #[derive(Clone)]
 pub struct Service {
     pub(super) inner: Arc<Inner>,
@@ -71,6 +74,7 @@ impl Service {
     #[doc(hidden)]
     pub fn new(surface: &'static Surface, handler: impl Handler) -> Self {
         let plans = surface.operations.iter().map(|operation| Arc::new(Plan::new(surface, operation))).collect();
+        let router_type = coverage::server_type(&handler);
         let (routes, handler) = (Arc::new(Routes::new(surface.operations)), Arc::new(handler));
         let (options, layers, on_refusal) = (Options::default(), Vec::new(), None);
         let (requires_scopes, has_explained_scopes) = (false, Arc::default());
@@ -79,6 +83,7 @@ impl Service {
             routes,
             plans,
             handler,
+            router_type,
             options,
             mode: Mode::Strict,
             requires_scopes,
@@ -284,6 +289,14 @@ impl Inner {
         ErrorContext { surface: self.surface, on_refusal: self.on_refusal.as_deref(), operation, instance, request_id }
     }
 
+    /// Records an error for `counterpart coverage`.
+    fn record_error(&self, operation: &Operation, response: &Response<Body>) {
+        let status = response.status().as_u16();
+        let code = response.extensions().get::<ProblemCode>();
+        let error = code.map_or_else(|| status.to_string(), |ProblemCode(code)| format!("{status} {code}"));
+        coverage::record(self.surface.contract, operation.id, &error, self.router_type);
+    }
+
     /// Finds the operation of a request.
     fn find(&self, entrance: Entrance, parts: &Parts) -> Result<Target<'_>, Rejection> {
         let target = parts.uri.path_and_query().map_or("", |target| target.as_str());
@@ -377,6 +390,7 @@ impl Running {
         let outcome = ready!(Pin::new(&mut self.outcome).poll(context));
         let (outcome, has_unread_body) = outcome.unwrap_or_else(|_| (Err(Rejection::internal()), true));
         let operation = self.context.operation();
+        let is_recorded = coverage::is_recording() && !outcome.as_ref().is_ok_and(|response| response.is_success);
         let mut response = match outcome {
             Ok(HandlerResponse { passed: Some(response), .. }) => response.map(Body::from),
             Ok(mut response) => {
@@ -392,6 +406,9 @@ impl Running {
                 self.inner.error_context(Some(operation), instance, request_id).response(rejection)
             }
         };
+        if is_recorded {
+            self.inner.record_error(operation, &response);
+        }
         self.span.record("status", response.status().as_u16());
         response.extensions_mut().insert(operation);
         Poll::Ready(finish(response, &self.context.parts, &self.context.request_id, has_unread_body))

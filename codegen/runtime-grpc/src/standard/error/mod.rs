@@ -29,4 +29,10 @@ pub trait MethodError: Debug + Display + Sized + Send + 'static {
 
     /// The status that a server sends. `service` is the domain of a `reason` that is declared without one.
     fn into_status(self, service: &str) -> Status;
+
+    /// The name of a declared error. It takes no `self`, so that it cannot collide with a method of the user.
+    #[doc(hidden)]
+    fn variant_name(_error: &Self) -> Option<&'static str> {
+        None
+    }
 }

@@ -12,6 +12,7 @@ use tonic::metadata::{KeyAndValueRef, MetadataMap};
 use tonic::{Request, Status};
 
 use super::failure::BackendStatuses;
+use crate::coverage::record_standard;
 use crate::timeout::requested_timeout;
 
 /// tonic's server has a timer for the deadline too, and reports `CANCELLED` when it fires. Ours has to be earlier.
@@ -122,6 +123,9 @@ impl Call {
 
     /// The status that ends the response, with all metadata that has not been sent. `None` stands for a plain `OK`.
     pub(super) fn final_status(&self, error: Option<Status>) -> Option<Status> {
+        if let Some(status) = &error {
+            record_standard(self, status);
+        }
         let Reply { headers, trailers, .. } = std::mem::take(&mut *self.reply());
         if headers.is_empty() && trailers.is_empty() {
             return error;

@@ -21,6 +21,7 @@ use super::call::split_path;
 use super::failure::{internal_error, not_implemented};
 use super::response::{Single, Streamed, refusal};
 use super::{Call, Failure, Receiver, Sender, Settings};
+use crate::coverage::mark_standard;
 use crate::interruption::noticing_cancellation;
 use crate::standard::MethodError;
 
@@ -71,7 +72,7 @@ impl Exchange {
     where
         F: Future<Output = Result<R, Failure<E>>> + Send,
     {
-        self.respond(move |call, messages| async move {
+        self.marked::<E>().respond(move |call, messages| async move {
             let handling = async {
                 let request = Receiver::only_message(messages, check).await?;
                 conclude(&call, handler(call.clone(), request).await)
@@ -89,7 +90,7 @@ impl Exchange {
     where
         F: Future<Output = Result<R, Failure<E>>> + Send,
     {
-        self.noticing_cancellation().respond(move |call, messages| async move {
+        self.marked::<E>().noticing_cancellation().respond(move |call, messages| async move {
             let requests = Receiver::new(messages, check, call.clone());
             let handling = async { conclude(&call, handler(call.clone(), requests).await) };
             Single::respond(&call, guarded(&call, pin!(handling)).await)
@@ -105,7 +106,7 @@ impl Exchange {
     where
         F: Future<Output = Result<(), Failure<E>>> + Send,
     {
-        self.respond(move |call, messages| async move {
+        self.marked::<E>().respond(move |call, messages| async move {
             let request = guarded(&call, pin!(Receiver::only_message(messages, check))).await;
             let request = request.map_err(|status| refusal(&call, status))?;
             stream(call, |call, responses| handler(call, request, responses)).await
@@ -121,10 +122,15 @@ impl Exchange {
     where
         F: Future<Output = Result<(), Failure<E>>> + Send,
     {
-        self.noticing_cancellation().respond(move |call, messages| {
+        self.marked::<E>().noticing_cancellation().respond(move |call, messages| {
             let requests = Receiver::new(messages, check, call.clone());
             stream(call, |call, responses| handler(call, requests, responses))
         })
+    }
+
+    fn marked<E: MethodError>(mut self) -> Self {
+        mark_standard::<E>(self.request.extensions_mut(), self.settings.routes_type);
+        self
     }
 
     fn noticing_cancellation(self) -> Self {

@@ -14,6 +14,7 @@ use std::sync::Arc;
 use std::task::{Context, Poll};
 
 use bytes::Bytes;
+use counterpart_formats::coverage::server_type;
 use tonic::Status;
 use tonic::body::Body;
 use tonic::codec::{Codec, CompressionEncoding};
@@ -48,6 +49,8 @@ type Authentication = Pin<Box<dyn Future<Output = Result<Box<dyn Any + Send + Sy
 
 #[derive(Clone, Default)]
 struct Settings {
+    /// The type of the routes, by which `counterpart coverage` recognizes test doubles.
+    routes_type: &'static str,
     authenticator: Option<Arc<dyn Fn(Call) -> Authentication + Send + Sync>>,
     backend_statuses: BackendStatuses,
     accepted_encodings: Vec<CompressionEncoding>,
@@ -59,7 +62,8 @@ struct Settings {
 impl<R: Routes> Server<R> {
     #[doc(hidden)]
     pub fn new(routes: R) -> Self {
-        Self { routes: Arc::new(routes), settings: Arc::default() }
+        let settings = Settings { routes_type: server_type(&routes), ..Settings::default() };
+        Self { routes: Arc::new(routes), settings: Arc::new(settings) }
     }
 
     /// Runs a function before the request is decoded. Handlers get its value from [`Call::caller`], and its error ends the

@@ -7,10 +7,12 @@ macro_rules! serve {
     // Handlers are called by their path, because `Arc` has functions of its own, such as `clone`.
     ($kind:ident $adapter:ident, $handler:path, $request:ident) => {{
         let handlers = ::std::sync::Arc::clone(&$adapter.handlers);
+        let $request = $crate::__private::served_by(&handlers, $request);
         $crate::server::$kind($request, |call, request| async move { $handler(&*handlers, call, request).await }).await
     }};
     ($kind:ident $adapter:ident, $handler:path, $request:ident, sender) => {{
         let handlers = ::std::sync::Arc::clone(&$adapter.handlers);
+        let $request = $crate::__private::served_by(&handlers, $request);
         $crate::server::$kind($request, |call, request, sender| async move {
             $handler(&*handlers, call, request, sender.into()).await
         })
@@ -18,14 +20,17 @@ macro_rules! serve {
     // The remaining forms are those in the generated code of earlier releases.
     (unary $adapter:ident.$method:ident, $request:ident) => {{
         let handlers = ::std::sync::Arc::clone(&$adapter.handlers);
+        let $request = $crate::__private::served_by(&handlers, $request);
         $crate::server::unary($request, |call, request| async move { handlers.$method(call, request).await }).await
     }};
     (gather $adapter:ident.$method:ident, $request:ident) => {{
         let handlers = ::std::sync::Arc::clone(&$adapter.handlers);
+        let $request = $crate::__private::served_by(&handlers, $request);
         $crate::server::gather($request, |call, messages| async move { handlers.$method(call, messages).await }).await
     }};
     ($kind:ident $adapter:ident.$method:ident, $request:ident) => {{
         let handlers = ::std::sync::Arc::clone(&$adapter.handlers);
+        let $request = $crate::__private::served_by(&handlers, $request);
         $crate::server::$kind($request, |call, request, sender| async move {
             handlers.$method(call, request, sender.into()).await
         })

@@ -56,6 +56,7 @@
 mod build;
 #[doc(hidden)]
 pub mod config;
+pub mod coverage;
 mod dependencies;
 mod diff;
 mod document;

@@ -94,6 +94,13 @@ pub(crate) fn run<S: Stages>(build: &Build, generation: &mut Generation, progres
     present.finish(generation);
 }
 
+/// Reads the present version into the model, and generates nothing.
+pub(crate) fn load<S: Stages>(build: &Build, generation: &mut Generation) {
+    if let Some(present) = S::load(build, generation, &mut |_| ()) {
+        present.finish(generation);
+    }
+}
+
 /// Lowers every published version. Each keeps the names of the one before it. One with errors is itself an error, since
 /// the contract cannot be compared with it.
 fn load_published<S: Stages>(build: &Build, paths: &[PathBuf], product: &mut Product) -> Vec<S::Contract> {

@@ -76,6 +76,16 @@ impl Language {
         generation
     }
 
+    pub(crate) fn load(self, build: &Build) -> Generation {
+        let mut generation = Generation::new(self);
+        match self {
+            Self::OpenApi => pipeline::load::<openapi::OpenApi>(build, &mut generation),
+            Self::Proto => pipeline::load::<proto::Protos>(build, &mut generation),
+            Self::Crd => pipeline::load::<crd::Definitions>(build, &mut generation),
+        }
+        generation
+    }
+
     pub(crate) fn diff(self, old: &Build, new: &Build) -> Diff {
         match self {
             Self::OpenApi => diff::run::<openapi::OpenApi>(self, old, new),

@@ -1,0 +1,109 @@
+//! Distinguishes real handlers from test doubles, by the names of their types.
+
+/// The crate of the examples in documentation.
+const DOCTESTS: &str = "rust_out";
+
+const WORDS_OF_DOUBLES: [&str; 4] = ["test", "mock", "fake", "stub"];
+
+/// The paths of the handlers that count. Without any, all but test doubles do.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Handlers(Vec<String>);
+
+impl Handlers {
+    pub(super) fn add(&mut self, path: String) {
+        self.0.push(path);
+    }
+
+    pub(super) fn counts(&self, handler: &str, test_crate: &str) -> bool {
+        if self.0.is_empty() {
+            return !is_double(handler, test_crate);
+        }
+        // Users know a crate by the name of its package.
+        self.0.iter().any(|path| is_within(handler, &path.replace('-', "_")))
+    }
+}
+
+/// The path of the handlers of a service: `shop::Orders` for the first one of `Router<shop::Orders<Memory>, Tokens>`.
+///
+/// Its own type arguments are dropped, since real handlers often run on a double of their database.
+pub(super) fn handler_type(server: &str, service: usize) -> &str {
+    let arguments = type_arguments(server);
+    let mut handler = arguments.get(service).or(arguments.first()).copied().unwrap_or(server).trim_start_matches('&');
+    // `Arc` and `Box` only point to the handlers.
+    while handler.starts_with("alloc::")
+        && let Some(inner) = type_arguments(handler).first().copied()
+    {
+        handler = inner;
+    }
+    handler.split_once('<').map_or(handler, |(path, _)| path)
+}
+
+fn type_arguments(name: &str) -> Vec<&str> {
+    let Some(list) = name.split_once('<').and_then(|(_, list)| list.strip_suffix('>')) else { return Vec::new() };
+    let (mut depth, mut previous) = (0, ' ');
+    let is_separator = |character: char| {
+        match character {
+            '<' | '(' | '[' => depth += 1,
+            // The arrow of a function closes nothing.
+            '>' | ')' | ']' if previous != '-' => depth -= 1,
+            _ => {}
+        }
+        previous = character;
+        character == ',' && depth == 0
+    };
+    list.split(is_separator).map(str::trim).collect()
+}
+
+fn is_double(handler: &str, test_crate: &str) -> bool {
+    let is_of_test = !test_crate.is_empty() && is_within(handler, test_crate);
+    let has_word = words(handler).split(' ').any(|word| WORDS_OF_DOUBLES.contains(&word.trim_end_matches('s')));
+    is_of_test || has_word || is_within(handler, DOCTESTS)
+}
+
+fn is_within(handler: &str, path: &str) -> bool {
+    handler.strip_prefix(path).is_some_and(|rest| rest.is_empty() || rest.starts_with("::"))
+}
+
+/// Writes a path in lower case, with spaces between its words.
+fn words(path: &str) -> String {
+    let mut words = String::new();
+    for character in path.chars() {
+        if !character.is_lowercase() {
+            words.push(' ');
+        }
+        if character.is_alphabetic() {
+            words.push(character.to_ascii_lowercase());
+        }
+    }
+    words
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_service_has_its_own_handlers() {
+        let server = "api::Router<a::A<fn(u8, u8) -> u8, (b::B, c::C)>, alloc::sync::Arc<d::D<tests::Fake>>, &e::E>";
+        assert_eq!([0, 1, 2].map(|service| handler_type(server, service)), ["a::A", "d::D", "e::E"]);
+        assert_eq!(handler_type("counterpart_mock::MockHandler", 0), "counterpart_mock::MockHandler");
+    }
+
+    #[test]
+    fn doubles_are_known_by_their_crate_or_by_a_word() {
+        let counts = |handler| Handlers::default().counts(handler, "calls");
+        for double in ["calls::Shop", "shop::tests::Shop", "test_support::Shop", "shop::MockApi", "rust_out::Shop"] {
+            assert!(!counts(double), "{double}");
+        }
+        for real in ["shop::Shop", "calls_api::Shop", "shop::latest::Contest", "shop::Hammock", ""] {
+            assert!(counts(real), "{real}");
+        }
+    }
+
+    #[test]
+    fn given_paths_replace_the_rule() {
+        let handlers = Handlers(vec!["mock-server".to_owned(), "calls::Real".to_owned()]);
+        let counted = ["mock_server::App", "calls::Real", "calls::Really", "shop::Shop"];
+        assert_eq!(counted.map(|handler| handlers.counts(handler, "calls")), [true, true, false, false]);
+    }
+}

@@ -1,0 +1,215 @@
+//! Finds the declared errors that no test has provoked. `counterpart coverage` calls this.
+//!
+//! Servers with debug assertions record their errors in the folder that the environment variable [`VARIABLE`] names.
+//! [`Coverage`] compares these records with the contracts:
+//!
+//! ```no_run
+//! use counterpart_build::Build;
+//! use counterpart_build::coverage::{Coverage, VARIABLE};
+//!
+//! let records = std::path::absolute("target/records")?;
+//! std::process::Command::new("cargo").arg("test").env(VARIABLE, &records).status()?;
+//! let report = Coverage::default().contract(&Build::new("openapi.yaml"))?.exempt("* 500").report(&records)?;
+//! assert!(report.is_complete(), "{report}");
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+
+mod declared;
+mod handlers;
+mod report;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io;
+use std::path::Path;
+
+pub use counterpart_formats::coverage::VARIABLE;
+use counterpart_formats::coverage::{EXTENSION, Record};
+
+use self::declared::{Declared, Operation};
+use self::handlers::Handlers;
+pub use self::report::{ContractReport, Pair, Report, State};
+use crate::build::Build;
+use crate::usage::UsageError;
+
+/// The contracts whose errors tests have to provoke, and the exceptions.
+#[derive(Debug, Clone, Default)]
+pub struct Coverage {
+    contracts: Vec<Declared>,
+    handlers: Handlers,
+    exemptions: Vec<String>,
+}
+
+impl Coverage {
+    /// Reads a contract, with the name and the options from which its server was generated. A build without a server is
+    /// skipped.
+    ///
+    /// # Errors
+    ///
+    /// The contract cannot be read, or another OpenAPI contract has its name.
+    pub fn contract(mut self, build: &Build) -> Result<Self, UsageError> {
+        let Some(contract) = Declared::load(build)? else { return Ok(self) };
+        let name = &contract.recorded_name;
+        if !name.is_empty() && self.contracts.iter().any(|other| other.recorded_name == *name) {
+            return Err(UsageError(format!(
+                "two contracts have the name `{name}`, so their errors cannot be told apart; call `.name(\"NAME\")` in \
+                 the build script of one, and pass it as `NAME=DOCUMENT`"
+            )));
+        }
+        self.contracts.push(contract);
+        Ok(self)
+    }
+
+    /// Counts the handlers in this crate, module or type, such as `my_service::Calculator`. Once a path is given, handlers
+    /// outside the given paths do not count.
+    ///
+    /// By default all handlers count except test doubles: types of integration tests, and those with the word `test`,
+    /// `mock`, `fake` or `stub` in their path.
+    #[must_use]
+    pub fn handlers(mut self, path: impl Into<String>) -> Self {
+        self.handlers.add(path.into());
+        self
+    }
+
+    /// Excuses errors that cannot be provoked. The pattern has the form of the report, `shop Buy 409 sold_out`, and `*`
+    /// stands for any text.
+    #[must_use]
+    pub fn exempt(mut self, pattern: impl Into<String>) -> Self {
+        self.exemptions.push(pattern.into());
+        self
+    }
+
+    /// Returns true if no contract with a server has been added.
+    pub fn is_empty(&self) -> bool {
+        self.contracts.is_empty()
+    }
+
+    /// Compares the records in a folder with the contracts.
+    ///
+    /// # Errors
+    ///
+    /// The folder cannot be read, or no server has run.
+    pub fn report(&self, folder: &Path) -> Result<Report, UsageError> {
+        let records = read_records(folder)?;
+        let mut doubles = BTreeSet::new();
+        let contracts = self.contracts.iter().map(|contract| self.compare(contract, &records, &mut doubles)).collect();
+        let mut report = Report { contracts, notes: Vec::new() };
+        if !report.is_complete() {
+            report.notes.extend(doubles.iter().map(|double| {
+                format!("the errors of `{double}` do not count; if it is no test double, name it with `--handlers`")
+            }));
+            report.notes.extend(self.other_contracts(&records).iter().map(|name| {
+                format!("a server of the contract `{name}` has run; to check it, pass it as `{name}=DOCUMENT`")
+            }));
+        }
+        let unused = self.unused_exemptions(&report);
+        report.notes.extend(unused.iter().map(|pattern| format!("the exemption `{pattern}` excuses nothing")));
+        Ok(report)
+    }
+
+    /// Adds the handlers whose records are ignored to `doubles`.
+    fn compare(&self, contract: &Declared, records: &Records, doubles: &mut BTreeSet<String>) -> ContractReport {
+        let mut pairs = Vec::new();
+        for operation in &contract.operations {
+            let mut sent = BTreeSet::new();
+            let of_operation = records.get(&contract.recorded_name).and_then(|own| own.get(&operation.name));
+            for record in of_operation.into_iter().flatten() {
+                let handler = handlers::handler_type(&record.server, operation.service);
+                if self.handlers.counts(handler, &record.test_crate) {
+                    sent.insert(operation.declared_error(&record.error).unwrap_or(&record.error));
+                } else {
+                    doubles.insert(handler.to_owned());
+                }
+            }
+            pairs.extend(self.pairs(&contract.name, operation, sent));
+        }
+        ContractReport { name: contract.name.clone(), pairs }
+    }
+
+    fn pairs(&self, contract: &str, operation: &Operation, mut sent: BTreeSet<&str>) -> Vec<Pair> {
+        let new_pair = |error: &str, state| Pair { operation: operation.name.clone(), error: error.to_owned(), state };
+        let mut pairs = Vec::new();
+        for error in &operation.errors {
+            let mut pair = new_pair(error, State::Missing);
+            let line = pair.line(contract);
+            if sent.remove(error.as_str()) {
+                pair.state = State::Provoked;
+            } else if self.exemptions.iter().any(|pattern| is_match(pattern, &line)) {
+                pair.state = State::Exempt;
+            }
+            pairs.push(pair);
+        }
+        pairs.extend(sent.into_iter().map(|error| new_pair(error, State::Undeclared)));
+        pairs
+    }
+
+    /// The likely reason why a whole contract is missing is that its server has another name.
+    fn other_contracts<'r>(&self, records: &'r Records) -> Vec<&'r str> {
+        let is_checked = |name: &str| self.contracts.iter().any(|contract| contract.recorded_name == name);
+        let counts =
+            |record: &Record| self.handlers.counts(handlers::handler_type(&record.server, 0), &record.test_crate);
+        let others = records.iter().filter(|(name, _)| !name.is_empty() && !is_checked(name));
+        others.filter(|(_, own)| own.values().flatten().any(counts)).map(|(name, _)| name.as_str()).collect()
+    }
+
+    fn unused_exemptions(&self, report: &Report) -> Vec<&str> {
+        let exempt = report.lines(State::Exempt);
+        let patterns = self.exemptions.iter().map(String::as_str);
+        patterns.filter(|pattern| !exempt.iter().any(|line| is_match(pattern, line))).collect()
+    }
+}
+
+/// The records by contract and operation.
+type Records = BTreeMap<String, BTreeMap<String, BTreeSet<Record>>>;
+
+fn read_records(folder: &Path) -> Result<Records, UsageError> {
+    let unreadable = |error: io::Error| UsageError(format!("`{}`: {error}", folder.display()));
+    let mut files = Vec::new();
+    if folder.exists() {
+        for entry in std::fs::read_dir(folder).map_err(unreadable)? {
+            files.push(entry.map_err(unreadable)?.path());
+        }
+    }
+    files.retain(|file| file.extension().is_some_and(|extension| extension == EXTENSION));
+    if files.is_empty() {
+        return Err(UsageError(format!(
+            "there are no records, because no generated server has handled a request while `{VARIABLE}` named their \
+             folder; run `counterpart coverage -- cargo test`, without `--release`, and pass the variable on to \
+             servers that tests start with an empty environment"
+        )));
+    }
+    let mut records = Records::new();
+    for file in files {
+        let bytes = std::fs::read(file).map_err(unreadable)?;
+        let text = String::from_utf8_lossy(&bytes);
+        for record in Record::parse_all(&text) {
+            let of_contract = records.entry(record.contract.clone()).or_default();
+            of_contract.entry(record.operation.clone()).or_default().insert(record);
+        }
+    }
+    Ok(records)
+}
+
+/// Compares a whole text with a pattern in which `*` stands for any text.
+fn is_match(pattern: &str, text: &str) -> bool {
+    let Some((first, others)) = pattern.split_once('*') else { return pattern == text };
+    let (middle, last) = others.rsplit_once('*').unwrap_or(("", others));
+    let between = text.strip_prefix(first).and_then(|rest| rest.strip_suffix(last));
+    between.is_some_and(|between| {
+        middle.split('*').try_fold(between, |rest, part| rest.split_once(part).map(|(_, rest)| rest)).is_some()
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_match;
+
+    #[test]
+    fn patterns_match_whole_lines() {
+        for pattern in ["shop Buy 500", "shop * 500", "*", "shop *", "* Buy *", "s*B*y*0"] {
+            assert!(is_match(pattern, "shop Buy 500"), "{pattern}");
+        }
+        for pattern in ["", "shop Buy", "shop * 50", "Buy *", "shop Buy 500*0", "*y*B*"] {
+            assert!(!is_match(pattern, "shop Buy 500"), "{pattern}");
+        }
+    }
+}

@@ -1,0 +1,106 @@
+//! The result of comparing records with contracts.
+
+use std::fmt;
+
+use counterpart_diagnostic::render::escape;
+
+/// The state of every error. It displays as the missing errors, with a summary of each contract.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Report {
+    /// The contracts, in the order in which they were added.
+    pub contracts: Vec<ContractReport>,
+    /// Possible reasons for missing errors, and exemptions without effect.
+    pub notes: Vec<String>,
+}
+
+/// The errors of one contract.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ContractReport {
+    /// The name of the contract.
+    pub name: String,
+    /// The errors, in the order of the operations.
+    pub pairs: Vec<Pair>,
+}
+
+/// An error of an operation.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Pair {
+    /// The id of the operation, or a method with its service: `shop.v1.Orders/Place`.
+    pub operation: String,
+    /// For HTTP, this is `404`, `4XX`, `default`, or a status with its code. For gRPC, it is the name of the error.
+    pub error: String,
+    /// The result of the tests.
+    pub state: State,
+}
+
+/// The result of the tests for one error.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum State {
+    /// A server has sent it.
+    Provoked,
+    /// No server has sent it.
+    Missing,
+    /// No server has sent it, and an exemption excuses that.
+    Exempt,
+    /// An HTTP server has sent it, although the operation does not declare it.
+    Undeclared,
+}
+
+impl Report {
+    /// Returns true if every declared error was provoked or is exempt.
+    pub fn is_complete(&self) -> bool {
+        self.contracts.iter().all(|contract| contract.count(State::Missing) == 0)
+    }
+
+    /// The errors in a state, each with its contract and operation: `shop Buy 409 sold_out`.
+    pub fn lines(&self, state: State) -> Vec<String> {
+        self.contracts.iter().flat_map(|contract| contract.lines(state)).collect()
+    }
+}
+
+impl ContractReport {
+    fn count(&self, state: State) -> usize {
+        self.pairs.iter().filter(|pair| pair.state == state).count()
+    }
+
+    fn lines(&self, state: State) -> Vec<String> {
+        self.pairs.iter().filter(|pair| pair.state == state).map(|pair| pair.line(&self.name)).collect()
+    }
+}
+
+impl Pair {
+    pub(super) fn line(&self, contract: &str) -> String {
+        escape(&format!("{contract} {} {}", self.operation, self.error)).into_owned()
+    }
+}
+
+impl fmt::Display for Report {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for contract in &self.contracts {
+            for line in contract.lines(State::Missing) {
+                writeln!(f, "missing: {line}")?;
+            }
+            let [provoked, missing, exempt] =
+                [State::Provoked, State::Missing, State::Exempt].map(|state| contract.count(state));
+            let declared = provoked + missing + exempt;
+            let excused = if exempt > 0 { format!(", {exempt} exempt") } else { String::new() };
+            writeln!(f, "{}: {provoked} of {declared} declared errors provoked{excused}", escape(&contract.name))?;
+        }
+        Ok(())
+    }
+}
+
+impl fmt::Display for State {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Provoked => "provoked",
+            Self::Missing => "missing",
+            Self::Exempt => "exempt",
+            Self::Undeclared => "undeclared",
+        })
+    }
+}

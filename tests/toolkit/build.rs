@@ -13,6 +13,7 @@ fn main() {
     Build::new("constructs/oauth.yaml").name("invoices").interface(Interface::V2).compile();
     paging("paging", Interface::V1).compile();
     paging("paging-v3", Interface::V3).tolerant().format_type("decimal", "rust_decimal::Decimal").compile();
+    Build::new("constructs/coverage.yaml").name("market").interface(Interface::V2).compile();
     Build::new("constructs/cursors.yaml").name("numbers").interface(Interface::V2).compile();
     Build::new("constructs/requests.yaml").name("requests").interface(Interface::V2).compile();
     Build::new("constructs/swagger.yaml").name("swagger").interface(Interface::V2).sides(Sides::Client).compile();

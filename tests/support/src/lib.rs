@@ -18,6 +18,7 @@
 //! - [`sandbox`]: runs commands outside the workspace, with the packaged crates in place of crates.io.
 //! - [`dependencies`]: saves other workspaces from compiling third-party crates again.
 //! - [`random`]: seeded choices, and the sizes of samples.
+//! - [`records`]: records the errors that servers send during one test.
 //! - [`wait`]: waits for a condition.
 //! - [`connection`]: an HTTP/1.1 client that costs almost no CPU time, for benchmarks.
 //!
@@ -44,6 +45,7 @@ pub mod ports;
 pub mod postgres;
 pub mod programs;
 pub mod random;
+pub mod records;
 pub mod sandbox;
 pub mod spicedb;
 pub mod wait;

@@ -6,6 +6,7 @@ mod browser;
 mod build_script;
 mod calls;
 mod codes;
+mod coverage;
 #[cfg(feature = "compile-tests")]
 mod crds;
 #[cfg(feature = "compile-tests")]

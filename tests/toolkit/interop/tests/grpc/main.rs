@@ -5,6 +5,7 @@
 mod backends;
 mod calls;
 mod connections;
+mod coverage;
 mod declarations;
 mod drift;
 mod errors;

@@ -1,0 +1,93 @@
+//! The errors that the generated server of `constructs/coverage.yaml` records, and the report about them.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::path::Path;
+
+use axum::body::Body;
+use axum::http::Request;
+use counterpart::server::{Call, Failure};
+use counterpart_build::coverage::{Coverage, State, VARIABLE};
+use counterpart_build::{Build, Interface};
+use counterpart_test_support::records::Records;
+use counterpart_test_support::root;
+use generated::operations::{BuyError, BuyRequest, BuyResponse, LookError, LookRequest, LookResponse};
+use generated::server::{Orders, Router, Stock};
+
+#[allow(
+    dead_code,
+    unreachable_pub,
+    unused_imports,
+    clippy::enum_variant_names,
+    clippy::pedantic,
+    reason = "the test uses a part of the generated code"
+)]
+mod generated {
+    include!(concat!(env!("OUT_DIR"), "/market/mod.rs"));
+}
+
+const REAL: &str = "toolkit::coverage::Till";
+
+struct Till;
+
+impl Orders for Till {
+    async fn buy(&self, _: Call, request: BuyRequest) -> Result<BuyResponse, Failure<BuyError>> {
+        if request.count > 1 { Err(BuyError::Conflict.into()) } else { Ok(BuyResponse::NoContent) }
+    }
+}
+
+struct EmptyShelf;
+
+impl Stock for EmptyShelf {
+    async fn look(&self, _: Call, _: LookRequest) -> Result<LookResponse, Failure<LookError>> {
+        Err(LookError::NotFound.into())
+    }
+}
+
+fn coverage(name: &str) -> Coverage {
+    let build = Build::new(root().join("tests/toolkit/constructs/coverage.yaml")).name(name).interface(Interface::V2);
+    Coverage::default().contract(&build).unwrap()
+}
+
+async fn provoke() {
+    let service = Router { orders: Till, stock: EmptyShelf }.into_service();
+    for (method, target, status) in [
+        ("POST", "/orders?count=1", 204),
+        ("POST", "/orders?count=2", 409),
+        ("POST", "/orders?count=many", 400),
+        ("GET", "/stock?count=1", 404),
+        ("GET", "/stock?count=many", 400),
+    ] {
+        let request = Request::builder().method(method).uri(target).body(Body::empty()).unwrap();
+        assert_eq!(service.handle(request).await.unwrap().status().as_u16(), status, "{target}");
+    }
+    // Nothing waits for the end of the process, so a server that is killed loses no record.
+    let folder = std::env::var_os(VARIABLE).unwrap();
+    let report = coverage("market").handlers(REAL).report(Path::new(&folder)).unwrap();
+    assert_eq!(report.lines(State::Provoked), ["market Buy 400", "market Buy 409"]);
+}
+
+#[tokio::test]
+async fn errors_count_for_their_own_contract_and_for_real_handlers() {
+    let test = "coverage::errors_count_for_their_own_contract_and_for_real_handlers";
+    let Some(records) = Records::of(test, provoke).await else { return };
+    let report = |coverage: Coverage| coverage.report(records.folder()).unwrap();
+
+    assert_eq!(
+        report(coverage("market").handlers(REAL)).to_string(),
+        "missing: market Buy 500\nmissing: market Look 404\nmarket: 2 of 4 declared errors provoked\n"
+    );
+
+    let all = report(coverage("market").handlers("toolkit").exempt("market * 500"));
+    assert!(all.is_complete(), "{all}");
+    assert_eq!(all.lines(State::Undeclared), ["market Look 400"]);
+
+    // Both types belong to an integration test.
+    let doubles = report(coverage("market"));
+    assert_eq!(doubles.lines(State::Missing).len(), 4);
+    assert!(doubles.notes.iter().any(|note| note.contains(REAL)), "{:?}", doubles.notes);
+
+    let other = report(coverage("bazaar").handlers("toolkit"));
+    assert_eq!(other.lines(State::Missing).len(), 4);
+    assert_eq!(other.notes, ["a server of the contract `market` has run; to check it, pass it as `market=DOCUMENT`"]);
+}

@@ -38,10 +38,9 @@ impl Host {
     /// Waits for a control plane of the kind that the environment selects.
     pub(crate) async fn reserve(start: Start) -> Self {
         let host = match (external_kubeconfig(), counterpart_hub_tour::kcp::program()) {
-            (Some(path), _) => Self::External {
-                _turn: Some(EXTERNAL_TURN.acquire().await.unwrap()),
-                kubeconfig: std::fs::read_to_string(path).unwrap(),
-            },
+            (Some(path), _) => {
+                Self::External { _turn: external_turn().await, kubeconfig: std::fs::read_to_string(path).unwrap() }
+            }
             (None, Some(program)) => Self::Kcp(BorrowedKcp::take(&program).await),
             (None, None) => return Self::Embedded(Embedded::create().await),
         };
@@ -79,6 +78,13 @@ impl Host {
             Self::External { .. } => panic!("an external control plane cannot be started"),
         }
     }
+}
+
+/// Keeps the other tests of this process off an external control plane, if there is one. A test holds it while a child
+/// process has a world.
+pub async fn external_turn() -> Option<SemaphorePermit<'static>> {
+    external_kubeconfig()?;
+    Some(EXTERNAL_TURN.acquire().await.unwrap())
 }
 
 pub(crate) fn is_kcp_selected() -> bool {

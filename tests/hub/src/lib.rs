@@ -17,6 +17,7 @@ mod world;
 
 pub use self::backend::Backend;
 pub use self::control_plane::Account;
+pub use self::host::external_turn;
 pub use self::program::Program;
 pub use self::provider::{ENTRIES, PROVIDERS, ProviderAccess, SECRETS, WORKSPACES, catalogue_entry};
 pub use self::relay::{Relay, Trouble};

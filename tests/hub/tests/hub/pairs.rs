@@ -2,17 +2,20 @@
 
 use crate::enablement::{GREETINGS, export_greetings_of};
 use crate::resilience::report_health;
+use counterpart_build::Build;
+use counterpart_build::coverage::{Coverage, State};
 use counterpart_hub_tests::{
-    Backend, ENTRIES, PROVIDERS, ProviderAccess, Reply, Trouble, World, catalogue_entry, eventually, token,
+    Backend, ENTRIES, PROVIDERS, ProviderAccess, Reply, Trouble, World, catalogue_entry, eventually, external_turn,
+    token,
 };
+use counterpart_test_support::records::Records;
+use counterpart_test_support::root;
 use http::{Method, Request};
-use hub_v2::TAXONOMY;
 use hub_v2::counterpart::server::{
     Caller, Exchange, Failure, HandlerFuture, SecurityRequirement, Unauthenticated, Unimplemented,
 };
 use hub_v2::server::{Authenticator, Credentials, ProvidersHandlers, ProxiesHandlers, Router, ToolsHandlers};
 use serde_json::{Value, json};
-use std::collections::BTreeSet;
 
 const TENANT: (&str, &str) = ("acme", "shop");
 const IN_WORKSPACE: [&str; 4] = ["ListEnabledProviders", "EnableProvider", "DisableProvider", "CreatePageToken"];
@@ -20,27 +23,21 @@ const PROXIES: [&str; 2] = ["ProxyProviderUi", "ProxyProviderBackend"];
 const METADATA: [&str; 2] = ["DescribeHubResource", "DescribeMcpResource"];
 const WELL_KNOWN: &str = "/.well-known/oauth-protected-resource";
 
-/// The problems that have occurred.
-#[derive(Default)]
-struct Ledger(BTreeSet<(&'static str, u16, String)>);
-
-impl Ledger {
-    fn note(&mut self, operation: &'static str, code: &str, reply: &Reply) {
-        let body = reply.json();
-        assert_eq!(reply.code(), code, "{operation}: {reply:?}");
-        assert_eq!(body["status"], reply.status, "{operation}: {reply:?}");
-        assert_eq!(reply.headers["content-type"], "application/problem+json");
-        assert!(body["title"].is_string() && body["detail"].is_string() && body["instance"].is_string(), "{body}");
-        let is_retryable = [
-            "control_plane_unavailable",
-            "provider_not_provisioned",
-            "disable_in_progress",
-            "provider_not_ready",
-            "provider_overloaded",
-        ];
-        assert_eq!(reply.headers.contains_key("retry-after"), is_retryable.contains(&code), "{operation}: {reply:?}");
-        self.0.insert((operation, reply.status, code.to_owned()));
-    }
+/// Checks that a response is the problem with this code, in the documented form.
+fn check_problem(operation: &str, code: &str, reply: &Reply) {
+    let body = reply.json();
+    assert_eq!(reply.code(), code, "{operation}: {reply:?}");
+    assert_eq!(body["status"], reply.status, "{operation}: {reply:?}");
+    assert_eq!(reply.headers["content-type"], "application/problem+json");
+    assert!(body["title"].is_string() && body["detail"].is_string() && body["instance"].is_string(), "{body}");
+    let is_retryable = [
+        "control_plane_unavailable",
+        "provider_not_provisioned",
+        "disable_in_progress",
+        "provider_not_ready",
+        "provider_overloaded",
+    ];
+    assert_eq!(reply.headers.contains_key("retry-after"), is_retryable.contains(&code), "{operation}: {reply:?}");
 }
 
 /// A request that would succeed, before a part of it is changed.
@@ -96,50 +93,55 @@ impl Draft {
         let request = self.headers.iter().fold(request, |request, (name, value)| request.header(*name, value));
         world.send(request.body(self.body.clone()).unwrap()).await
     }
-    async fn fails(self, code: &str, world: &World, ledger: &mut Ledger) {
-        ledger.note(self.operation, code, &self.send(world).await);
+    async fn fails(self, code: &str, world: &World) {
+        check_problem(self.operation, code, &self.send(world).await);
     }
     /// Repeats the request until the hub or the control plane has noticed a change.
-    async fn comes_to_fail(self, code: &str, world: &World, ledger: &mut Ledger) {
+    async fn comes_to_fail(self, code: &str, world: &World) {
         let reply = eventually(code, async || Some(self.send(world).await).filter(|reply| reply.code() == code)).await;
-        ledger.note(self.operation, code, &reply);
+        check_problem(self.operation, code, &reply);
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn every_problem_of_every_operation() {
-    let mut ledger = Ledger::default();
+    let _turn = if Records::is_second_process() { None } else { external_turn().await };
+    let Some(records) = Records::of("pairs::every_problem_of_every_operation", provoke).await else { return };
+    let contract = Build::new(root().join("contracts/hub-v2/openapi.yaml")).name("hub-v2");
+    let coverage = Coverage::default().contract(&contract).unwrap();
+    let report = coverage.handlers("counterpart_hub").handlers("hub::pairs::Defect").report(records.folder()).unwrap();
+    assert!(report.is_complete(), "{report}");
+    assert_eq!(report.lines(State::Undeclared), [""; 0]);
+}
+
+async fn provoke() {
     for (operation, reply) in Box::pin(crate::sign_in::problems()).await {
-        ledger.note(operation, &reply.code(), &reply);
+        check_problem(operation, &reply.code(), &reply);
     }
     let mut world = World::without_hub().await;
-    unavailable(&mut world, &mut ledger).await;
+    unavailable(&mut world).await;
     let backend = Backend::start().await;
     let provider = world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
     world.add_tenant(TENANT, "ada").await;
-    callers(&world, &provider, &mut ledger).await;
-    tools(&world, &mut ledger).await;
-    bodies(&world, &provider, &mut ledger).await;
-    enabling(&world, &backend, &mut ledger).await;
-    disabling(&world, &mut ledger).await;
-    conflicts(&world, &backend, &mut ledger).await;
-    proxies(&world, &backend, &mut ledger).await;
-    slow_providers(&mut world, &mut ledger).await;
-    nonsense(&world, &provider, &mut ledger).await;
-    defects(&mut world, &mut ledger).await;
-    let documented: BTreeSet<_> =
-        TAXONOMY.iter().map(|(operation, status, code)| (*operation, *status, (*code).to_owned())).collect();
-    let differences: Vec<_> = ledger.0.symmetric_difference(&documented).collect();
-    assert!(differences.is_empty(), "these did not occur, or are not documented: {differences:?}");
+    callers(&world, &provider).await;
+    tools(&world).await;
+    bodies(&world, &provider).await;
+    enabling(&world, &backend).await;
+    disabling(&world).await;
+    conflicts(&world, &backend).await;
+    proxies(&world, &backend).await;
+    slow_providers(&mut world).await;
+    nonsense(&world, &provider).await;
+    defects(&mut world).await;
 }
 
 /// The control plane does not respond when the hub starts. Afterwards, the hub is ready.
-async fn unavailable(world: &mut World, ledger: &mut Ledger) {
+async fn unavailable(world: &mut World) {
     world.relay.cause(Trouble::Outage);
     world.restart().await;
     let others = ["ListWorkspaces", "ListProviders", "HeartbeatProvider", "CallMcp"];
     for operation in IN_WORKSPACE.into_iter().chain(PROXIES).chain(others) {
-        Draft::new(operation, "quickstart").fails("control_plane_unavailable", world, ledger).await;
+        Draft::new(operation, "quickstart").fails("control_plane_unavailable", world).await;
     }
     world.relay.cause(Trouble::None);
     world.restart().await;
@@ -147,17 +149,17 @@ async fn unavailable(world: &mut World, ledger: &mut Ledger) {
 }
 
 /// The responses of the control plane have no meaning, and then there are none.
-async fn nonsense(world: &World, provider: &ProviderAccess, ledger: &mut Ledger) {
+async fn nonsense(world: &World, provider: &ProviderAccess) {
     world.relay.cause(Trouble::Garbage);
     for operation in IN_WORKSPACE.into_iter().chain(["ListWorkspaces", "ProxyProviderBackend", "CallMcp"]) {
-        Draft::new(operation, "headless").fails("internal", world, ledger).await;
+        Draft::new(operation, "headless").fails("internal", world).await;
     }
     let heartbeat = Draft::new("HeartbeatProvider", "quickstart").body(r#"{"version":"next"}"#);
-    heartbeat.with("authorization", &format!("Bearer {}", provider.token)).fails("internal", world, ledger).await;
+    heartbeat.with("authorization", &format!("Bearer {}", provider.token)).fails("internal", world).await;
     // Since its restart, the hub has not read the key of page tokens.
     world.relay.cause(Trouble::Outage);
     let page = Request::get("/services/providers/headless/x").header("x-kedge-page-token", "unverifiable");
-    ledger.note(
+    check_problem(
         "ProxyProviderBackend",
         "control_plane_unavailable",
         &world.send(page.body(String::new()).unwrap()).await,
@@ -186,7 +188,7 @@ impl Authenticator for Defect {
 }
 
 /// These operations answer from memory, so only a defect of the hub makes them fail. This replaces the hub with its router.
-async fn defects(world: &mut World, ledger: &mut Ledger) {
+async fn defects(world: &mut World) {
     let router = Router {
         sign_in: Unimplemented,
         workspaces: Unimplemented,
@@ -198,11 +200,11 @@ async fn defects(world: &mut World, ledger: &mut Ledger) {
     };
     world.url = Backend::serve(axum::Router::new().fallback_service(router.into_service())).await.url;
     for operation in METADATA.into_iter().chain(["ListProviders", "ProxyProviderUi"]) {
-        Draft::new(operation, "quickstart").fails("internal", world, ledger).await;
+        Draft::new(operation, "quickstart").fails("internal", world).await;
     }
 }
 
-async fn callers(world: &World, provider: &ProviderAccess, ledger: &mut Ledger) {
+async fn callers(world: &World, provider: &ProviderAccess) {
     let draft = |operation| Draft::new(operation, "quickstart");
     for operation in [
         "ListWorkspaces",
@@ -215,77 +217,77 @@ async fn callers(world: &World, provider: &ProviderAccess, ledger: &mut Ledger) 
         "CreatePageToken",
         "CallMcp",
     ] {
-        draft(operation).with("authorization", "Bearer forged").fails("unauthenticated", world, ledger).await;
+        draft(operation).with("authorization", "Bearer forged").fails("unauthenticated", world).await;
     }
-    draft("ListProviders").with("authorization", "").fails("unauthenticated", world, ledger).await;
+    draft("ListProviders").with("authorization", "").fails("unauthenticated", world).await;
     let other = world.provision("other").await;
     let foreign = format!("Bearer {}", other.token);
-    draft("HeartbeatProvider").with("authorization", &foreign).fails("not_this_provider", world, ledger).await;
+    draft("HeartbeatProvider").with("authorization", &foreign).fails("not_this_provider", world).await;
     report_health(world, provider, "1").await;
     for operation in IN_WORKSPACE {
-        draft(operation).with("x-kedge-org", "else").fails("tenant_mismatch", world, ledger).await;
+        draft(operation).with("x-kedge-org", "else").fails("tenant_mismatch", world).await;
         let bob = format!("Bearer {}", token("bob"));
-        draft(operation).with("authorization", &bob).fails("not_a_member", world, ledger).await;
+        draft(operation).with("authorization", &bob).fails("not_a_member", world).await;
     }
     let invalid = draft("ListWorkspaces").at("workspaces", "workspaces?organization=root:kedge");
-    invalid.fails("not_a_member", world, ledger).await;
+    invalid.fails("not_a_member", world).await;
     for operation in ["CreatePageToken", "ProxyProviderBackend"] {
-        draft(operation).fails("provider_not_enabled", world, ledger).await;
+        draft(operation).fails("provider_not_enabled", world).await;
     }
     for org in ["else", "root:kedge", "Acme"] {
-        draft("ProxyProviderBackend").with("x-kedge-org", org).fails("not_a_member", world, ledger).await;
+        draft("ProxyProviderBackend").with("x-kedge-org", org).fails("not_a_member", world).await;
     }
     let anonymous = draft("ProxyProviderBackend").with("authorization", "");
-    anonymous.fails("not_a_member", world, ledger).await;
+    anonymous.fails("not_a_member", world).await;
 }
 
-async fn tools(world: &World, ledger: &mut Ledger) {
+async fn tools(world: &World) {
     let draft = |operation| Draft::new(operation, "");
     let bob = format!("Bearer {}", token("bob"));
-    draft("CallMcp").with("authorization", &bob).fails("not_a_member", world, ledger).await;
-    draft("CallMcp").with("origin", "https://other.example").fails("origin_not_allowed", world, ledger).await;
+    draft("CallMcp").with("authorization", &bob).fails("not_a_member", world).await;
+    draft("CallMcp").with("origin", "https://other.example").fails("origin_not_allowed", world).await;
     for operation in ["CallMcp", "DescribeMcpResource"] {
-        draft(operation).at("/default/", "/deleted/").fails("mcp_server_not_found", world, ledger).await;
-        draft(operation).at(":tenants:", ":providers:").fails("not_a_member", world, ledger).await;
+        draft(operation).at("/default/", "/deleted/").fails("mcp_server_not_found", world).await;
+        draft(operation).at(":tenants:", ":providers:").fails("not_a_member", world).await;
     }
     for operation in METADATA {
-        draft(operation).fails("sign_in_not_configured", world, ledger).await;
+        draft(operation).fails("sign_in_not_configured", world).await;
     }
 }
 
-async fn bodies(world: &World, provider: &ProviderAccess, ledger: &mut Ledger) {
+async fn bodies(world: &World, provider: &ProviderAccess) {
     for operation in ["HeartbeatProvider", "EnableProvider", "CallMcp"] {
         let token = if operation == "HeartbeatProvider" { provider.token.clone() } else { token("ada") };
         let draft = || Draft::new(operation, "quickstart").with("authorization", &format!("Bearer {token}"));
-        draft().body("{").fails("invalid_body", world, ledger).await;
-        draft().body("[]").fails("invalid_body", world, ledger).await;
-        draft().body(r#"{"more":1}"#).fails("invalid_body", world, ledger).await;
+        draft().body("{").fails("invalid_body", world).await;
+        draft().body("[]").fails("invalid_body", world).await;
+        draft().body(r#"{"more":1}"#).fails("invalid_body", world).await;
         // The body is only announced, because the hub would close the connection while it is being sent.
-        draft().with("content-length", "2000000").body("").fails("body_too_large", world, ledger).await;
-        draft().with("content-type", "text/plain").fails("unsupported_media_type", world, ledger).await;
+        draft().with("content-length", "2000000").body("").fails("body_too_large", world).await;
+        draft().with("content-type", "text/plain").fails("unsupported_media_type", world).await;
     }
     for operation in ["HeartbeatProvider", "EnableProvider", "CreatePageToken"] {
         for name in ["unknown", "Not-A-Name"] {
-            Draft::new(operation, name).fails("provider_not_found", world, ledger).await;
+            Draft::new(operation, name).fails("provider_not_found", world).await;
         }
     }
 }
 
-async fn enabling(world: &World, backend: &Backend, ledger: &mut Ledger) {
+async fn enabling(world: &World, backend: &Backend) {
     let draft = |provider: &str| Draft::new("EnableProvider", provider);
     let claim = json!({ "acceptedClaims": [{ "resource": "secrets" }] }).to_string();
-    draft("quickstart").body(claim).fails("claim_not_declared", world, ledger).await;
+    draft("quickstart").body(claim).fails("claim_not_declared", world).await;
     let bare = json!({ "displayName": "bare", "ui": { "url": backend.url, "indexPath": "/never" } });
     world.add_provider("bare", bare).await;
-    draft("bare").fails("provider_has_no_export", world, ledger).await;
+    draft("bare").fails("provider_has_no_export", world).await;
     let mut spec = catalogue_entry("dependent", &backend.url);
     spec["dependencies"] = json!([{ "name": "quickstart" }]);
     world.add_provider("dependent", spec).await;
-    draft("dependent").fails("dependencies_missing", world, ledger).await;
+    draft("dependent").fails("dependencies_missing", world).await;
     let late = world.provision("late").await;
     late.enter_catalogue("late", catalogue_entry("late", &backend.url)).await;
     world.listed("late").await;
-    draft("late").fails("provider_not_provisioned", world, ledger).await;
+    draft("late").fails("provider_not_provisioned", world).await;
 
     late.export_api().await;
     let cluster = world.add_tenant(TENANT, "ada").await;
@@ -298,15 +300,15 @@ async fn enabling(world: &World, backend: &Backend, ledger: &mut Ledger) {
         "spec": { "reference": { "export": export } },
     });
     world.admin.create(&bindings, &binding).await;
-    draft("late").fails("binding_name_taken", world, ledger).await;
-    Draft::new("DisableProvider", "late").fails("not_a_provider_binding", world, ledger).await;
+    draft("late").fails("binding_name_taken", world).await;
+    Draft::new("DisableProvider", "late").fails("not_a_provider_binding", world).await;
 }
 
-async fn disabling(world: &World, ledger: &mut Ledger) {
+async fn disabling(world: &World) {
     for provider in ["quickstart", "dependent"] {
         world.enable(TENANT, provider).await;
     }
-    Draft::new("DisableProvider", "quickstart").fails("required_by_others", world, ledger).await;
+    Draft::new("DisableProvider", "quickstart").fails("required_by_others", world).await;
     let cluster = world.add_tenant(TENANT, "ada").await;
     let greeting = json!({
         "apiVersion": "dependent.example.com/v1",
@@ -317,11 +319,11 @@ async fn disabling(world: &World, ledger: &mut Ledger) {
     eventually("the kind is served", async || world.admin.get(&greetings).await).await;
     world.admin.create(&greetings, &greeting).await;
     assert_eq!(world.tenant("ada", TENANT, "dependent/disable", None).await.status, 202);
-    Draft::new("EnableProvider", "dependent").fails("disable_in_progress", world, ledger).await;
+    Draft::new("EnableProvider", "dependent").fails("disable_in_progress", world).await;
     world.admin.patch(&format!("{greetings}/morning"), &json!({ "metadata": { "finalizers": null } })).await;
 }
 
-async fn conflicts(world: &World, backend: &Backend, ledger: &mut Ledger) {
+async fn conflicts(world: &World, backend: &Backend) {
     let twin = world.add_provider("twin", catalogue_entry("twin", &backend.url)).await;
     world.add_tenant(("acme", "bank"), "ada").await;
     world.enable(("acme", "bank"), "twin").await;
@@ -331,14 +333,14 @@ async fn conflicts(world: &World, backend: &Backend, ledger: &mut Ledger) {
         world.admin.get(greetings).await
     })
     .await;
-    Draft::new("EnableProvider", "twin").comes_to_fail("naming_conflict", world, ledger).await;
+    Draft::new("EnableProvider", "twin").comes_to_fail("naming_conflict", world).await;
 
     world.admin.delete(&format!("{PROVIDERS}/twin")).await;
     // This claim keeps the request from succeeding before the hub has seen the deletion.
     let claim = json!({ "acceptedClaims": [{ "resource": "secrets" }] }).to_string();
     eventually("the binding is gone", async || world.tenant("ada", TENANT, "twin/disable", None).await.status == 204)
         .await;
-    Draft::new("EnableProvider", "twin").body(claim).comes_to_fail("provider_being_deleted", world, ledger).await;
+    Draft::new("EnableProvider", "twin").body(claim).comes_to_fail("provider_being_deleted", world).await;
     let kept = world.tenant("ada", ("acme", "bank"), "twin/enable", Some(json!({}))).await;
     assert_eq!(kept.status, 200, "a workspace that has the provider keeps it: {kept:?}");
 }
@@ -351,20 +353,20 @@ async fn closing_server() -> String {
     url
 }
 
-async fn proxies(world: &World, backend: &Backend, ledger: &mut Ledger) {
+async fn proxies(world: &World, backend: &Backend) {
     for operation in PROXIES {
-        Draft::new(operation, "unknown").fails("provider_not_found", world, ledger).await;
+        Draft::new(operation, "unknown").fails("provider_not_found", world).await;
     }
-    Draft::new("ProxyProviderBackend", "bare").fails("provider_has_no_backend", world, ledger).await;
+    Draft::new("ProxyProviderBackend", "bare").fails("provider_has_no_backend", world).await;
     let headless = json!({ "displayName": "headless", "backend": { "url": backend.url } });
     world.add_provider("headless", headless).await;
-    Draft::new("ProxyProviderUi", "headless").fails("provider_has_no_ui", world, ledger).await;
+    Draft::new("ProxyProviderUi", "headless").fails("provider_has_no_ui", world).await;
     let url = closing_server().await;
     let gone = world
         .add_provider("gone", json!({ "displayName": "gone", "ui": { "url": url }, "backend": { "url": url } }))
         .await;
     for operation in PROXIES {
-        Draft::new(operation, "gone").fails("provider_unreachable", world, ledger).await;
+        Draft::new(operation, "gone").fails("provider_unreachable", world).await;
     }
     // The hub of the tests only allows the host `127.0.0.1`.
     let elsewhere = json!({ "spec": { "ui": { "url": url.replace("127.0.0.1", "localhost") } } });
@@ -374,7 +376,7 @@ async fn proxies(world: &World, backend: &Backend, ledger: &mut Ledger) {
     })
     .await;
     for operation in PROXIES {
-        Draft::new(operation, "gone").fails("provider_not_ready", world, ledger).await;
+        Draft::new(operation, "gone").fails("provider_not_ready", world).await;
     }
 }
 
@@ -388,7 +390,7 @@ async fn get_twice_at_once(world: &World, path: &str) -> [Reply; 2] {
 }
 
 /// Each provider has room for one request. Of two, one waits in vain and the other is refused.
-async fn slow_providers(world: &mut World, ledger: &mut Ledger) {
+async fn slow_providers(world: &mut World) {
     world.request_timeout = std::time::Duration::from_secs(10);
     world.options.provider_requests = 1;
     world.restart().await;
@@ -401,7 +403,7 @@ async fn slow_providers(world: &mut World, ledger: &mut Ledger) {
     );
     for (operation, mut replies) in PROXIES.into_iter().zip([pages, backends]) {
         replies.sort_by_key(|reply| reply.status);
-        ledger.note(operation, "provider_overloaded", &replies[0]);
-        ledger.note(operation, "provider_timed_out", &replies[1]);
+        check_problem(operation, "provider_overloaded", &replies[0]);
+        check_problem(operation, "provider_timed_out", &replies[1]);
     }
 }

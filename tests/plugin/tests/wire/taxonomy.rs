@@ -3,10 +3,14 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use counterpart_build::Build;
+use counterpart_build::coverage::{Coverage, State};
 use counterpart_grpc::{Effect, Outcome};
 use counterpart_plugin_tests::dispatch::{Failure, call};
 use counterpart_plugin_tests::rig::Rig;
 use counterpart_plugin_tests::script::Act;
+use counterpart_test_support::records::Records;
+use counterpart_test_support::root;
 use plugin::method::{METHODS, TAXONOMY, TIMEOUTS};
 
 #[tokio::test]
@@ -21,8 +25,17 @@ async fn every_method_succeeds() {
 
 #[tokio::test]
 async fn every_code_of_every_method_arrives() {
+    let Some(records) = Records::of("taxonomy::every_code_of_every_method_arrives", provoke).await else { return };
+    let protos = root().join("contracts/plugin");
+    let contract = Build::new(protos.join("provider/v1/provider.proto")).include(&protos);
+    let coverage = Coverage::default().contract(&contract).unwrap().handlers("counterpart_plugin_tests::handler");
+    let report = coverage.report(records.folder()).unwrap();
+    assert!(report.is_complete(), "{report}");
+    assert_eq!((report.lines(State::Provoked).len(), TAXONOMY.len()), (126, 126));
+}
+
+async fn provoke() {
     let rig = Rig::start().await;
-    assert_eq!(TAXONOMY.len(), 126);
     for (method, code) in TAXONOMY {
         rig.script.act(Act::Fail(code.name));
         let failure = call(&rig.client, method.name).await.expect_err("the script says so");

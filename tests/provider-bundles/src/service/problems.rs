@@ -1,10 +1,9 @@
-//! Checks problems against the contract, and records which ones have occurred.
+//! Checks problems against the contract.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use counterpart_test_http::HttpMessage;
-use provider_bundles::TAXONOMY;
 
 /// A problem code of the contract.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -78,38 +77,5 @@ fn check_fields(name: &str, answer: &HttpMessage, code: &str) {
         let known = FIELDS.iter().any(|own| own.eq_ignore_ascii_case(field));
         let is_challenge = challenge.is_some() && field.eq_ignore_ascii_case("www-authenticate");
         assert!(known || is_challenge, "{name}: {field}: {value} is too much");
-    }
-}
-
-/// Problems that have occurred: operation, status and code.
-#[derive(Debug, Clone, Default)]
-pub struct Ledger(BTreeSet<(String, u16, String)>);
-
-impl Ledger {
-    pub fn note(&mut self, operation: &str, answer: &HttpMessage) {
-        self.0.insert((operation.to_owned(), answer.status(), answer.code()));
-    }
-    /// The number of different pairs of operation and code.
-    #[must_use]
-    pub fn len(&self) -> usize {
-        self.0.len()
-    }
-    #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-    /// Compares the problems that have occurred with those of the contract.
-    ///
-    /// # Panics
-    ///
-    /// If a documented problem has not occurred, or if an undocumented one has.
-    pub fn settle(&self) {
-        let own =
-            |(operation, status, code): &(&str, u16, &str)| ((*operation).to_owned(), *status, (*code).to_owned());
-        let documented: BTreeSet<_> = TAXONOMY.iter().map(own).collect();
-        let missing: Vec<_> = documented.difference(&self.0).collect();
-        let strange: Vec<_> = self.0.difference(&documented).collect();
-        assert!(missing.is_empty(), "documented, and never answered: {missing:?}");
-        assert!(strange.is_empty(), "answered, and not documented: {strange:?}");
     }
 }

@@ -1,6 +1,10 @@
 //! Every documented problem of every operation occurs, and has the documented form.
 
-use counterpart_provider_bundles_tests::service::{Ledger, check_problem};
+use counterpart_build::Build;
+use counterpart_build::coverage::{Coverage, State};
+use counterpart_provider_bundles_tests::service::check_problem;
+use counterpart_test_support::records::Records;
+use counterpart_test_support::root;
 
 use crate::draft::{Draft, OPERATIONS};
 use crate::stage::Stage;
@@ -8,8 +12,17 @@ use crate::troubles::troubles;
 
 #[tokio::test]
 async fn every_problem_of_every_operation() {
+    let Some(records) = Records::of("pairs::every_problem_of_every_operation", provoke).await else { return };
+    let contract = Build::new(root().join("contracts/provider-bundles/openapi.yaml")).name("provider-bundles");
+    let report = Coverage::default().contract(&contract).unwrap().report(records.folder()).unwrap();
+    assert!(report.is_complete(), "{report}");
+    assert_eq!(report.lines(State::Undeclared), [""; 0]);
+    let of_clouds = OPERATIONS.iter().filter(|operation| operation.is_of_clouds()).count();
+    assert_eq!((report.lines(State::Provoked).len(), of_clouds), (67 + 51, 5));
+}
+
+async fn provoke() {
     let stage = Stage::new().await;
-    let mut ledger = Ledger::default();
     for operation in OPERATIONS {
         for trouble in troubles(operation) {
             let mut draft = Draft::new(operation, &stage);
@@ -19,16 +32,6 @@ async fn every_problem_of_every_operation() {
             check_problem(&name, &answer, &draft.path(), trouble.code);
             let detail = answer.json()["detail"].as_str().unwrap_or_default().to_owned();
             assert!(detail.contains(trouble.says), "{name}: {detail}");
-            ledger.note(operation.name, &answer);
         }
     }
-    ledger.settle();
-    let of_clouds = OPERATIONS.iter().filter(|operation| operation.is_of_clouds()).count();
-    assert_eq!((ledger.len(), of_clouds), (67 + 51, 5));
-}
-
-#[test]
-#[should_panic(expected = "documented, and never answered")]
-fn a_problem_that_never_occurs_is_reported() {
-    Ledger::default().settle();
 }

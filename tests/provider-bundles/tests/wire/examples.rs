@@ -1,12 +1,13 @@
 //! All examples of the contract through the generated server and client, and with them all its problem codes.
 
-use std::collections::BTreeSet;
-
+use counterpart_build::Build;
+use counterpart_build::coverage::{Coverage, State};
 use counterpart_test_http::{
     HttpMessage, Origin, Tolerance, check_request, check_response, example_request, example_response,
 };
 use counterpart_test_support::examples::Example;
-use provider_bundles::TAXONOMY;
+use counterpart_test_support::records::Records;
+use counterpart_test_support::root;
 use serde_json::{Value, json};
 
 use crate::people::Backend;
@@ -128,18 +129,19 @@ async fn every_example_in_both_directions() {
 
 #[tokio::test]
 async fn every_problem_code_of_every_operation_has_an_example() {
-    let mut produced = BTreeSet::new();
-    for example in EXAMPLES.0.iter().filter(|example| example.status >= 400) {
-        let response = check_server(example).await;
-        produced.insert((example.operation.clone(), response.status(), response.code()));
-    }
-    let documented: BTreeSet<_> = TAXONOMY
-        .iter()
-        .map(|(operation, status, code)| ((*operation).to_owned(), *status, (*code).to_owned()))
-        .collect();
-    assert_eq!(produced, documented, "problems of the examples, and problems of the contract");
-    let of_clouds =
-        documented.iter().filter(|(operation, ..)| operation.ends_with("Cloud") || operation == "ListClouds");
-    let of_clouds = of_clouds.count();
-    assert_eq!((documented.len() - of_clouds, of_clouds), (67, 51));
+    let provoke = async || {
+        for example in EXAMPLES.0.iter().filter(|example| example.status >= 400) {
+            check_server(example).await;
+        }
+    };
+    let test = "examples::every_problem_code_of_every_operation_has_an_example";
+    let Some(records) = Records::of(test, provoke).await else { return };
+    let contract = Build::new(root().join("contracts/provider-bundles/openapi.yaml")).name("provider-bundles");
+    let report =
+        Coverage::default().contract(&contract).unwrap().handlers("wire::proxy").report(records.folder()).unwrap();
+    assert!(report.is_complete(), "{report}");
+    assert_eq!(report.lines(State::Undeclared), [""; 0]);
+    let provoked = report.lines(State::Provoked);
+    let of_clouds = provoked.iter().filter(|line| line.contains("Cloud ") || line.contains(" ListClouds ")).count();
+    assert_eq!((provoked.len() - of_clouds, of_clouds), (67, 51));
 }

@@ -3,7 +3,11 @@
 use std::time::Duration;
 
 use counterpart::server::{Fault, PreparedResponse, Surface};
+use counterpart_build::Build;
+use counterpart_build::coverage::{Coverage, State};
 use counterpart_test_http::HttpMessage;
+use counterpart_test_support::records::Records;
+use counterpart_test_support::root;
 use serde_json::json;
 
 use crate::proxy::Behavior;
@@ -54,6 +58,16 @@ fn check(name: &str, answer: &HttpMessage, prepared: &PreparedResponse, path: &s
 
 #[tokio::test]
 async fn every_documented_failure_can_be_provoked() {
+    let test = "faults::every_documented_failure_can_be_provoked";
+    let Some(records) = Records::of(test, provoke_every_fault).await else { return };
+    let contract = Build::new(root().join("contracts/provisioner/openapi.yaml")).name("provisioner");
+    let report =
+        Coverage::default().contract(&contract).unwrap().handlers("wire::proxy").report(records.folder()).unwrap();
+    assert!(report.is_complete(), "{report}");
+    assert_eq!(report.lines(State::Undeclared), [""; 0]);
+}
+
+async fn provoke_every_fault() {
     let mut left = Vec::new();
     for operation in surface().operations {
         for (fault, index) in operation.faults {

@@ -1,9 +1,27 @@
-//! Notices that a call was cut off, which tonic reports like a response of the server or like the end of a request.
+//! Cuts calls off, and notices that they were: tonic reports that like a response of the server or the end of a request.
 
 use http_body_util::BodyExt;
 use http_body_util::combinators::MapErr;
-use tonic::Status;
 use tonic::codegen::{Body, http};
+use tonic::{CancellationHandle, Request, Status};
+
+/// Stops a request stream. The connection would otherwise keep sending it after the caller has lost interest.
+#[derive(Debug)]
+pub(crate) struct CancelOnDrop(Option<CancellationHandle>);
+
+impl CancelOnDrop {
+    pub(crate) fn new<Q>(request: &mut Request<Q>) -> Self {
+        Self(Some(request.cancellation_handle()))
+    }
+}
+
+impl Drop for CancelOnDrop {
+    fn drop(&mut self) {
+        if let Some(handle) = self.0.take() {
+            handle.cancel();
+        }
+    }
+}
 
 /// Whether tonic created the status on this side because the connection failed. tonic offers no better way to tell.
 pub(crate) fn is_local(status: &Status) -> bool {

@@ -13,8 +13,6 @@ use counterpart_plugin_launcher::{Connection, Reason as Crash};
 use plugin::types::{ConfigSchema, OperationError, ProviderState};
 use serde_json::Value as Json;
 use sha2::{Digest, Sha256};
-use tokio::sync::{mpsc, watch};
-use tokio_stream::wrappers::ReceiverStream;
 
 use self::cleanup::Cleanup;
 use crate::call_failure::CallFailure;
@@ -31,8 +29,6 @@ pub(crate) struct Session<'h> {
     pub(crate) schema: Json,
     /// How long a provider that cannot report the end of a cancelled change has to be idle.
     idle_time: Duration,
-    /// Changes whenever a call was cancelled.
-    cancellations: watch::Sender<()>,
 }
 
 impl Project {
@@ -72,7 +68,7 @@ impl<'h> Session<'h> {
             Failure::work(format!("provider `{}`: invalid configuration schema: {problem}", description.provider_id))
         })?;
         let idle_time = cleanup::idle_time()?;
-        Ok(Self { reporter, interrupt, provider, schema, idle_time, cancellations: watch::Sender::default() })
+        Ok(Self { reporter, interrupt, provider, schema, idle_time })
     }
 
     /// Calls an operation that changes nothing, again after errors for which the contract allows it.
@@ -132,26 +128,6 @@ impl<'h> Session<'h> {
             });
         }
         result
-    }
-
-    /// The request stream of the next call. It ends when that call is cancelled.
-    ///
-    /// Dropping a call does not reach the provider as long as its request stream is open.
-    pub(crate) fn input<T: Send + 'static>(&self, mut messages: mpsc::Receiver<T>) -> ReceiverStream<T> {
-        let (sender, forwarded) = mpsc::channel(1);
-        let mut cancellations = self.cancellations.subscribe();
-        let forward = async move {
-            while let Some(message) = messages.recv().await
-                && sender.send(message).await.is_ok()
-            {}
-        };
-        tokio::spawn(async move {
-            tokio::select! {
-                () = forward => {}
-                _ = cancellations.changed() => {}
-            }
-        });
-        ReceiverStream::new(forwarded)
     }
 
     /// Runs a call to its end. After a cancellation or a timeout, that is the end of the provider's handler.

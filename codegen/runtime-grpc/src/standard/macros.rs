@@ -226,13 +226,12 @@ macro_rules! standard_client {
         impl<T: $crate::standard::Transport> Client<T> {
             /// Creates a client that sends its requests over a channel, or over another transport.
             pub fn new(transport: T $(, _version: impl $current)?) -> Self {
-                Self($crate::standard::__private::Client::new($crate::standard::tonic::client::Grpc::new(transport)))
+                Self($crate::standard::__private::Client::new(transport, ::core::default::Default::default()))
             }
 
             /// Like `new`, for a transport that needs the scheme and authority in each request.
             pub fn with_origin(transport: T, origin: $crate::standard::__private::Uri $(, _version: impl $current)?) -> Self {
-                let grpc = $crate::standard::tonic::client::Grpc::with_origin(transport, origin);
-                Self($crate::standard::__private::Client::new(grpc))
+                Self($crate::standard::__private::Client::new(transport, origin))
             }
 
             /// Returns a client whose calls, streams included, end after this time. `Duration::MAX` means never.
@@ -286,6 +285,7 @@ macro_rules! standard_client {
             #[must_use]
             pub fn max_encoding_message_size(mut self, limit: usize) -> Self {
                 self.0.grpc = self.0.grpc.max_encoding_message_size(limit);
+                self.0.has_request_limit = true;
                 self
             }
         }

@@ -1,5 +1,6 @@
 //! Client side of a call, by the kind of response. Generated clients reach these functions through `call!`.
 
+use std::pin::pin;
 use std::time::Duration;
 
 use futures_core::Stream;
@@ -10,7 +11,8 @@ use super::call_error::{CallError, TransportError};
 use super::event_sender::EventMessage;
 use super::problem::MethodError;
 use super::response_stream::{EventStream, MessageStream};
-use super::status::from_status;
+use super::status::{from_status, poll_checking_details};
+use crate::interruption::CancelOnDrop;
 use crate::timeout::MAX_TIMEOUT;
 
 /// Messages that a client sends to a method with a request stream: any `Stream` of them.
@@ -28,7 +30,8 @@ where
     E: MethodError,
     F: Future<Output = Result<Response<R>, Status>>,
 {
-    let (request, deadline) = prepare::<Q, E>(timeout, request);
+    let (mut request, deadline) = prepare::<Q, E>(timeout, request);
+    let _requests = CancelOnDrop::new(&mut request);
     response(deadline, send(request)).await
 }
 
@@ -43,8 +46,7 @@ where
     E: MethodError,
     F: Future<Output = Result<Response<Streaming<V>>, Status>>,
 {
-    let (request, deadline) = prepare::<Q, E>(timeout, request);
-    Ok(EventStream::new(response(deadline, send(request)).await?, deadline))
+    stream(timeout, request, send).await.map(EventStream::new)
 }
 
 /// Response of a plain stream.
@@ -57,8 +59,9 @@ where
     E: MethodError,
     F: Future<Output = Result<Response<Streaming<R>>, Status>>,
 {
-    let (request, deadline) = prepare::<Q, E>(timeout, request);
-    Ok(MessageStream::new(response(deadline, send(request)).await?, deadline))
+    let (mut request, deadline) = prepare::<Q, E>(timeout, request);
+    let requests = CancelOnDrop::new(&mut request);
+    Ok(MessageStream::new(response(deadline, send(request)).await?, deadline, requests))
 }
 
 fn prepare<Q, E: MethodError>(timeout: Option<Duration>, request: Q) -> (Request<Q>, Instant) {
@@ -72,9 +75,12 @@ async fn response<R, E: MethodError>(
     deadline: Instant,
     sent: impl Future<Output = Result<Response<R>, Status>>,
 ) -> Result<R, CallError<E>> {
-    match tokio::time::timeout_at(deadline, sent).await {
-        Ok(Ok(response)) => Ok(response.into_inner()),
-        Ok(Err(status)) => Err(from_status(status)),
+    let mut sent = pin!(sent);
+    let checked = std::future::poll_fn(|context| poll_checking_details(|| sent.as_mut().poll(context)));
+    match tokio::time::timeout_at(deadline, checked).await {
+        Ok(Ok(Ok(response))) => Ok(response.into_inner()),
+        Ok(Ok(Err(status))) => Err(from_status(status)),
+        Ok(Err(violation)) => Err(CallError::Violation(violation)),
         Err(_) => Err(CallError::Transport(TransportError::timeout())),
     }
 }

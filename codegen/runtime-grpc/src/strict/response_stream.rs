@@ -13,20 +13,22 @@ use super::call_error::{CallError, TransportError};
 use super::contract_violation::ContractViolation;
 use super::event_sender::{EventHead, EventMessage};
 use super::problem::MethodError;
-use super::status::from_status;
+use super::status::{from_status, poll_checking_details};
+use crate::interruption::CancelOnDrop;
 
 /// A plain response stream. Dropping it cancels the call.
 pub struct MessageStream<R, E> {
     messages: Streaming<R>,
     deadline: Pin<Box<Sleep>>,
     ended: bool,
+    _requests: CancelOnDrop,
     error: PhantomData<fn() -> E>,
 }
 
 impl<R, E: MethodError> MessageStream<R, E> {
-    pub(crate) fn new(messages: Streaming<R>, deadline: Instant) -> Self {
+    pub(crate) fn new(messages: Streaming<R>, deadline: Instant, requests: CancelOnDrop) -> Self {
         let deadline = Box::pin(tokio::time::sleep_until(deadline));
-        Self { messages, deadline, ended: false, error: PhantomData }
+        Self { messages, deadline, ended: false, _requests: requests, error: PhantomData }
     }
 
     /// Waits for the next message. Returns `None` after the last one.
@@ -37,9 +39,11 @@ impl<R, E: MethodError> MessageStream<R, E> {
     fn poll_message(&mut self, context: &mut Context<'_>) -> Poll<Option<Result<R, CallError<E>>>> {
         // If the server sends faster than the caller receives, a message is always ready. The task must yield anyway, or
         // neither the deadline nor another branch of the caller's `select!` would ever be noticed.
-        let next = std::future::poll_fn(|context| Pin::new(&mut self.messages).poll_next(context));
+        let next =
+            std::future::poll_fn(|context| poll_checking_details(|| Pin::new(&mut self.messages).poll_next(context)));
         match pin!(cooperative(next)).poll(context) {
-            Poll::Ready(next) => Poll::Ready(next.map(|next| next.map_err(from_status))),
+            Poll::Ready(Ok(next)) => Poll::Ready(next.map(|next| next.map_err(from_status))),
+            Poll::Ready(Err(violation)) => Poll::Ready(Some(Err(CallError::Violation(violation)))),
             Poll::Pending => {
                 ready!(pin!(unconstrained(self.deadline.as_mut())).poll(context));
                 Poll::Ready(Some(Err(CallError::Transport(TransportError::timeout()))))
@@ -94,8 +98,8 @@ enum State {
 }
 
 impl<V: EventMessage, E: MethodError> EventStream<V, E> {
-    pub(crate) fn new(messages: Streaming<V>, deadline: Instant) -> Self {
-        Self { messages: MessageStream::new(messages, deadline), last_sequence: 0, state: State::Open }
+    pub(crate) fn new(messages: MessageStream<V, E>) -> Self {
+        Self { messages, last_sequence: 0, state: State::Open }
     }
 
     /// Waits for the next event. Returns `None` after `done`.

@@ -3,6 +3,8 @@
 //! The second one is for callers that do not know the contract.
 
 use std::collections::HashMap;
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
+use std::task::Poll;
 
 use prost::Message;
 use prost_types::Any;
@@ -80,6 +82,18 @@ pub(crate) fn from_status<E: MethodError>(status: Status) -> CallError<E> {
     match parse_error(&status) {
         Ok(error) => CallError::Problem(error),
         Err(violation) => CallError::Violation(violation),
+    }
+}
+
+/// Polls a response. tonic panics if the details of a status are not base64, and since a strict client is built around
+/// tonic's, nothing can look at the headers before that.
+pub(super) fn poll_checking_details<T>(poll: impl FnOnce() -> Poll<T>) -> Poll<Result<T, ContractViolation>> {
+    match catch_unwind(AssertUnwindSafe(poll)) {
+        Ok(polled) => polled.map(Ok),
+        Err(panic) if panic.downcast_ref::<String>().is_some_and(|text| text.starts_with("Invalid status header")) => {
+            Poll::Ready(Err(ContractViolation::InvalidDetails("they are not base64".to_owned())))
+        }
+        Err(panic) => resume_unwind(panic),
     }
 }
 

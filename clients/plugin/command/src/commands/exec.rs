@@ -10,6 +10,7 @@ use plugin::types::exec_input::Input;
 use plugin::types::{ExecDone, ExecInput, ExecStart, TerminalSize};
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::mpsc;
+use tokio_stream::wrappers::ReceiverStream;
 use uuid::Uuid;
 
 use super::Exit;
@@ -79,7 +80,7 @@ async fn run(
     }
     // Not a task: the program would wait for a read that never ends.
     std::thread::spawn(move || forward_input(&input));
-    Ok(session.follow(session.provider.with_timeout(timeout).exec(session.input(messages))).await)
+    Ok(session.follow(session.provider.with_timeout(timeout).exec(ReceiverStream::new(messages))).await)
 }
 
 fn problem(done: &ExecDone) -> Option<String> {

@@ -38,7 +38,6 @@ impl Session<'_> {
     /// Waits until the provider has cleaned up after a call that was just dropped, or kills it at the next Ctrl-C.
     pub(super) async fn wait_for_cleanup(&self, method: &Method) -> Cleanup {
         let ctrl_c = self.interrupt.next_ctrl_c();
-        self.cancellations.send_replace(());
         tokio::select! {
             () = self.cleanup(method) => return Cleanup::Over,
             () = ctrl_c => {}

@@ -6,6 +6,7 @@ use std::fmt;
 use tokio::time::Instant;
 use tonic::{Code, Status, TimeoutExpired};
 
+use super::observed::take_server_mark;
 use crate::interruption::is_local;
 use crate::redacted::ShownStatus;
 use crate::standard::error::received::mark_as_received;
@@ -15,7 +16,8 @@ use crate::standard::{MethodError, Problem};
 pub enum CallError<E> {
     /// The server reported one of the method's errors.
     Problem(E),
-    /// Any other status, unchanged: of a proxy, of the validation of the request, or of a newer server.
+    /// Any other status, unchanged: of a proxy, of the validation of the request, or of a newer server. The client's own
+    /// status for a message that is too large or does not decode is one too.
     Status(Status),
     /// The connection failed, or the deadline passed while the client was waiting.
     Transport(Status),
@@ -49,13 +51,15 @@ impl<E: MethodError> CallError<E> {
     pub(super) fn from_status(mut status: Status) -> Self {
         // The channel of tonic has a timer of its own, which it reports as `CANCELLED`.
         if std::iter::successors(status.source(), |error| (*error).source()).any(<dyn Error>::is::<TimeoutExpired>) {
-            Self::timeout()
-        } else if is_local(&status) {
-            Self::Transport(status)
-        } else {
-            mark_as_received(&mut status);
-            E::from_status(&status).map_or(Self::Status(status), Self::Problem)
+            return Self::timeout();
         }
+        let is_from_server = take_server_mark(&mut status);
+        if !is_from_server && is_local(&status) {
+            return Self::Transport(status);
+        }
+        mark_as_received(&mut status);
+        let problem = if is_from_server { E::from_status(&status) } else { None };
+        problem.map_or(Self::Status(status), Self::Problem)
     }
 
     /// At the deadline, grpc-go resets the stream, which reads as `CANCELLED` and can arrive before our timer fires.

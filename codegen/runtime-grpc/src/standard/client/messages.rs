@@ -5,11 +5,12 @@ use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 
 use futures_core::Stream;
-use tokio::time::{Instant, Sleep};
+use tokio::time::Sleep;
 use tonic::Streaming;
 use tonic::metadata::MetadataMap;
 
-use super::{CallError, CancelOnDrop};
+use super::{CallError, Limits};
+use crate::interruption::CancelOnDrop;
 use crate::standard::MethodError;
 
 /// The messages of a response stream. Dropping it cancels the call.
@@ -25,13 +26,14 @@ struct Open<R> {
     messages: Streaming<R>,
     /// Removed at the end of the stream, which is complete then however late it is polled again.
     timer: Option<Pin<Box<Sleep>>>,
+    limits: Limits,
     _requests: Option<CancelOnDrop>,
 }
 
 impl<R, E: MethodError> Messages<R, E> {
-    pub(super) fn new(messages: Streaming<R>, deadline: Option<Instant>, requests: Option<CancelOnDrop>) -> Self {
-        let timer = deadline.map(|deadline| Box::pin(tokio::time::sleep_until(deadline)));
-        Self { open: Some(Open { messages, timer, _requests: requests }), error: PhantomData }
+    pub(super) fn new(messages: Streaming<R>, limits: Limits, requests: Option<CancelOnDrop>) -> Self {
+        let timer = limits.deadline.map(|deadline| Box::pin(tokio::time::sleep_until(deadline)));
+        Self { open: Some(Open { messages, timer, limits, _requests: requests }), error: PhantomData }
     }
 
     /// Waits for the next message. Returns `None` after the last one, and after an error. It is safe to cancel.
@@ -58,9 +60,7 @@ impl<R, E: MethodError> Stream for Messages<R, E> {
         } else {
             match ready!(Pin::new(&mut open.messages).poll_next(context)) {
                 Some(Ok(message)) => return Poll::Ready(Some(Ok(message))),
-                Some(Err(status)) => {
-                    CallError::from_status_with_deadline(status, open.timer.as_deref().map(Sleep::deadline))
-                }
+                Some(Err(status)) => open.limits.explain(status),
                 None => {
                     open.timer = None;
                     return Poll::Ready(None);

@@ -2,6 +2,7 @@
 
 mod call_error;
 mod messages;
+mod observed;
 
 use std::fmt;
 use std::time::Duration;
@@ -12,16 +13,18 @@ use prost::Message;
 use tokio::time::Instant;
 use tonic::body::Body;
 use tonic::client::{Grpc, GrpcService};
-use tonic::codegen::http::uri::PathAndQuery;
+use tonic::codegen::http::uri::{PathAndQuery, Uri};
 use tonic::codegen::{Body as HttpBody, StdError};
 use tonic::metadata::errors::InvalidMetadataValue;
 use tonic::metadata::{AsciiMetadataKey, AsciiMetadataValue};
-use tonic::{CancellationHandle, GrpcMethod, Request, Response, Status};
+use tonic::{GrpcMethod, Request, Response, Status};
 use tonic_prost::ProstCodec;
 
 pub use self::call_error::CallError;
 pub use self::messages::Messages;
+use self::observed::{Observed, Oversize};
 use super::MethodError;
+use crate::interruption::CancelOnDrop;
 use crate::timeout::{MAX_TIMEOUT, requested_timeout};
 
 /// What a client sends its requests to: a `Channel`, a [`Server`](super::Server), or either behind layers and interceptors.
@@ -59,16 +62,19 @@ pub struct Method {
 #[derive(Clone)]
 pub struct Client<T> {
     /// The transport, with compression and limits.
-    pub grpc: Grpc<T>,
+    pub grpc: Grpc<Observed<T>>,
     /// Replaces the timeouts of the contract.
     pub timeout: Option<Duration>,
+    /// Set if `grpc` limits the size of requests.
+    pub has_request_limit: bool,
     metadata: Vec<(AsciiMetadataKey, AsciiMetadataValue)>,
 }
 
 impl<T: Transport> Client<T> {
     /// A client without a timeout and without metadata.
-    pub fn new(grpc: Grpc<T>) -> Self {
-        Self { grpc, timeout: None, metadata: Vec::new() }
+    pub fn new(transport: T, origin: Uri) -> Self {
+        let grpc = Grpc::with_origin(Observed(transport), origin);
+        Self { grpc, timeout: None, has_request_limit: false, metadata: Vec::new() }
     }
 
     /// Sends a value with every request that has none for this key.
@@ -93,8 +99,9 @@ impl<T: Transport> Client<T> {
         R: Message + Default + 'static,
         E: MethodError,
     {
-        let deadline = self.prepare(method, &mut request);
-        within(deadline, async { self.ready().await?.unary(request, method.path(), ProstCodec::default()).await }).await
+        let limits = self.prepare(method, &mut request);
+        let call = async { self.ready().await?.unary(request, method.path(), ProstCodec::default()).await };
+        limits.apply(call).await
     }
 
     /// A request stream, one response message.
@@ -108,10 +115,10 @@ impl<T: Transport> Client<T> {
         R: Message + Default + 'static,
         E: MethodError,
     {
-        let deadline = self.prepare(method, &mut request);
-        let _requests = CancelOnDrop(Some(request.cancellation_handle()));
+        let limits = self.prepare(method, &mut request);
+        let _requests = CancelOnDrop::new(&mut request);
         let call = async { self.ready().await?.client_streaming(request, method.path(), ProstCodec::default()).await };
-        within(deadline, call).await
+        limits.apply(call).await
     }
 
     /// One request message, a response stream.
@@ -125,9 +132,10 @@ impl<T: Transport> Client<T> {
         R: Message + Default + 'static,
         E: MethodError,
     {
-        let deadline = self.prepare(method, &mut request);
+        let limits = self.prepare(method, &mut request);
         let call = async { self.ready().await?.server_streaming(request, method.path(), ProstCodec::default()).await };
-        Ok(within(deadline, call).await?.map(|messages| Messages::new(messages, deadline, None)))
+        let response = limits.apply::<_, E>(call).await?;
+        Ok(response.map(|messages| Messages::new(messages, limits, None)))
     }
 
     /// A request stream, a response stream.
@@ -141,14 +149,15 @@ impl<T: Transport> Client<T> {
         R: Message + Default + 'static,
         E: MethodError,
     {
-        let deadline = self.prepare(method, &mut request);
-        let requests = CancelOnDrop(Some(request.cancellation_handle()));
+        let limits = self.prepare(method, &mut request);
+        let requests = CancelOnDrop::new(&mut request);
         let call = async { self.ready().await?.streaming(request, method.path(), ProstCodec::default()).await };
-        Ok(within(deadline, call).await?.map(|messages| Messages::new(messages, deadline, Some(requests))))
+        let response = limits.apply::<_, E>(call).await?;
+        Ok(response.map(|messages| Messages::new(messages, limits, Some(requests))))
     }
 
-    /// Adds the client's metadata and timeout to a request, and returns its deadline.
-    fn prepare<Q>(&self, method: Method, request: &mut Request<Q>) -> Option<Instant> {
+    /// Adds the client's metadata and timeout to a request, and returns what is needed to follow the call.
+    fn prepare<Q>(&self, method: Method, request: &mut Request<Q>) -> Limits {
         for (key, value) in &self.metadata {
             if !request.metadata().contains_key(key) {
                 request.metadata_mut().insert(key.clone(), value.clone());
@@ -162,10 +171,14 @@ impl<T: Transport> Client<T> {
             request.set_timeout(timeout);
             Some(timeout)
         });
-        timeout.map(|timeout| Instant::now() + timeout)
+        let oversize = self.has_request_limit.then(Oversize::default);
+        if let Some(oversize) = &oversize {
+            request.extensions_mut().insert(oversize.clone());
+        }
+        Limits { deadline: timeout.map(|timeout| Instant::now() + timeout), oversize }
     }
 
-    async fn ready(&self) -> Result<Grpc<T>, Status> {
+    async fn ready(&self) -> Result<Grpc<Observed<T>>, Status> {
         let mut grpc = self.grpc.clone();
         grpc.ready().await.map_err(|error| Status::from_error(error.into()))?;
         Ok(grpc)
@@ -184,25 +197,26 @@ impl Method {
     }
 }
 
-async fn within<T, E: MethodError>(
+/// The limits of one call, which can be the real cause of its failure.
+#[derive(Debug)]
+struct Limits {
     deadline: Option<Instant>,
-    call: impl Future<Output = Result<T, Status>>,
-) -> Result<T, CallError<E>> {
-    let result = match deadline {
-        Some(deadline) => tokio::time::timeout_at(deadline, call).await.map_err(|_| CallError::timeout())?,
-        None => call.await,
-    };
-    result.map_err(|status| CallError::from_status_with_deadline(status, deadline))
+    oversize: Option<Oversize>,
 }
 
-/// Stops a request stream. The connection would otherwise keep sending it after the caller has lost interest.
-#[derive(Debug)]
-struct CancelOnDrop(Option<CancellationHandle>);
+impl Limits {
+    async fn apply<T, E: MethodError>(&self, call: impl Future<Output = Result<T, Status>>) -> Result<T, CallError<E>> {
+        let result = match self.deadline {
+            Some(deadline) => tokio::time::timeout_at(deadline, call).await.map_err(|_| CallError::timeout())?,
+            None => call.await,
+        };
+        result.map_err(|status| self.explain(status))
+    }
 
-impl Drop for CancelOnDrop {
-    fn drop(&mut self) {
-        if let Some(handle) = self.0.take() {
-            handle.cancel();
+    fn explain<E: MethodError>(&self, status: Status) -> CallError<E> {
+        match self.oversize.as_ref().and_then(Oversize::error) {
+            Some(cause) => CallError::Status(cause.clone()),
+            None => CallError::from_status_with_deadline(status, self.deadline),
         }
     }
 }

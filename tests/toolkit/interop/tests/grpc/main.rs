@@ -4,6 +4,7 @@
 
 mod backends;
 mod calls;
+mod client_failures;
 mod connections;
 mod coverage;
 mod declarations;

@@ -7,12 +7,14 @@ use counterpart_interop_tests::services::grpc::{self, Request};
 use counterpart_interop_tests::services::ledger::client::Client;
 use counterpart_interop_tests::services::ledger::operations::BookError;
 use counterpart_interop_tests::services::ledger::server::{Ledger, ledger};
+use counterpart_interop_tests::services::shop;
 use counterpart_interop_tests::services::transport::ledger_client::LedgerClient;
 use counterpart_interop_tests::services::types::ledger::v1::Entry;
+use counterpart_test_support::wait::eventually;
 use tonic::service::Routes;
 use tonic::transport::server::TcpConnectInfo;
 
-use crate::shop::serve;
+use crate::shop::{Shop, serve};
 
 struct Books;
 
@@ -37,4 +39,20 @@ async fn a_strict_service_validates_requests_and_has_what_tonic_offers() {
         panic!("an empty text is booked")
     };
     assert!(invalid.to_string().contains("text"), "{invalid}");
+}
+
+#[tokio::test]
+async fn dropping_the_responses_cancels_a_call_whose_requests_are_open() {
+    let shop = Shop::default();
+    let channel = grpc::connect(format!("http://{}", serve(Routes::new(shop::service(shop.clone()))))).await.unwrap();
+    let mut transport = tonic::client::Grpc::new(channel);
+    transport.ready().await.unwrap();
+    // A generated client does the same for a method with two streams.
+    let send = |request: Request<tokio_stream::Pending<Entry>>| async move {
+        let codec = tonic_prost::ProstCodec::<Entry, Entry>::default();
+        transport.streaming(request, "/shop.v1.Shop/Trade".parse().unwrap(), codec).await
+    };
+    drop(counterpart_grpc::client::stream::<_, _, BookError, _>(None, tokio_stream::pending(), send).await.unwrap());
+    eventually("the handler is dropped", async || shop.ended() == 1).await;
+    assert_eq!(shop.complete(), 0);
 }

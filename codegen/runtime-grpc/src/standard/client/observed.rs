@@ -1,0 +1,117 @@
+//! Watches the requests and responses of a client, to learn what tonic does not report.
+//!
+//! tonic has one type for the status of the server and for its own failures, such as a response that is too large. It
+//! also panics on details that are not base64, and reports a request that it could not encode as a broken connection.
+
+use std::pin::Pin;
+use std::sync::{Arc, OnceLock};
+use std::task::{Context, Poll};
+
+use bytes::Bytes;
+use http_body::Frame;
+use http_body_util::BodyExt;
+use http_body_util::combinators::MapFrame;
+use tonic::body::Body;
+use tonic::client::GrpcService;
+use tonic::codegen::Service;
+use tonic::codegen::http::{self, HeaderMap, HeaderValue};
+use tonic::metadata::MetadataMap;
+use tonic::{Code, Status};
+
+/// Added next to each status of a response. tonic copies it to the metadata of the `Status`.
+const FROM_SERVER: &str = "counterpart-from-server";
+
+/// Returns true if the server has sent the status, and removes the mark for that.
+pub(super) fn take_server_mark(status: &mut Status) -> bool {
+    status.metadata_mut().remove(FROM_SERVER).is_some()
+}
+
+/// An extension of a request, which receives the error for a message that is too large to be sent.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Oversize(Arc<OnceLock<Status>>);
+
+impl Oversize {
+    pub(super) fn error(&self) -> Option<&Status> {
+        self.0.get()
+    }
+
+    fn watch(self, body: Body) -> Body {
+        Body::new(body.map_err(move |status| {
+            if status.code() == Code::OutOfRange {
+                self.0.get_or_init(|| status.clone());
+            }
+            status
+        }))
+    }
+}
+
+/// The transport of a client.
+#[derive(Debug, Clone)]
+pub struct Observed<T>(pub(super) T);
+
+type ObservedBody<B> = MapFrame<B, fn(Frame<Bytes>) -> Frame<Bytes>>;
+
+impl<T> Service<http::Request<Body>> for Observed<T>
+where
+    T: GrpcService<Body>,
+    T::ResponseBody: http_body::Body<Data = Bytes>,
+{
+    type Response = http::Response<ObservedBody<T::ResponseBody>>;
+    type Error = T::Error;
+    type Future = ObservedResponse<T::Future>;
+
+    fn poll_ready(&mut self, context: &mut Context<'_>) -> Poll<Result<(), T::Error>> {
+        GrpcService::poll_ready(&mut self.0, context)
+    }
+
+    fn call(&mut self, mut request: http::Request<Body>) -> Self::Future {
+        if let Some(oversize) = request.extensions_mut().remove::<Oversize>() {
+            request = request.map(|body| oversize.watch(body));
+        }
+        ObservedResponse(Box::pin(GrpcService::call(&mut self.0, request)))
+    }
+}
+
+#[derive(Debug)]
+pub struct ObservedResponse<F>(Pin<Box<F>>);
+
+impl<F, B, E> Future for ObservedResponse<F>
+where
+    F: Future<Output = Result<http::Response<B>, E>>,
+    B: http_body::Body<Data = Bytes>,
+{
+    type Output = Result<http::Response<ObservedBody<B>>, E>;
+
+    fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
+        self.0.as_mut().poll(context).map_ok(|mut response| {
+            inspect_status(response.headers_mut());
+            let inspect: fn(Frame<Bytes>) -> Frame<Bytes> = inspect_trailers;
+            response.map(|body| body.map_frame(inspect))
+        })
+    }
+}
+
+fn inspect_trailers(mut frame: Frame<Bytes>) -> Frame<Bytes> {
+    if let Some(trailers) = frame.trailers_mut() {
+        inspect_status(trailers);
+    }
+    frame
+}
+
+/// An error with unreadable details gets no mark, because the details could have identified another error.
+fn inspect_status(headers: &mut HeaderMap) {
+    let Some(code) = headers.get(Status::GRPC_STATUS) else { return };
+    let is_error = Code::from_bytes(code.as_bytes()) != Code::Ok;
+    if headers.get(Status::GRPC_STATUS_DETAILS).is_some_and(|details| !is_base64(details)) {
+        headers.remove(Status::GRPC_STATUS_DETAILS);
+    } else if is_error {
+        headers.insert(FROM_SERVER, HeaderValue::from_static("1"));
+    }
+}
+
+/// Uses the decoder of tonic, which decides about padding.
+fn is_base64(value: &HeaderValue) -> bool {
+    let mut headers = HeaderMap::new();
+    headers.insert("value-bin", value.clone());
+    MetadataMap::from_headers(headers).get_bin("value-bin").is_some_and(|value| value.to_bytes().is_ok())
+}

@@ -71,7 +71,7 @@ pub fn emit_with_interface(input: Input<'_>, interface: Interface, diagnostics: 
     files.extend((!input.contract.services.is_empty()).then(|| transport::transport_file(input)));
     files.extend(standard::problem_file(input));
     for service in &input.contract.standard_services {
-        files.extend(standard::service_files(input, service));
+        files.extend(standard::service_files(input, service, interface));
     }
     files.extend(input.options.evolution.as_ref().map(|evolution| versions(input, evolution)));
     for service in &input.contract.services {

@@ -40,6 +40,7 @@ fn grpc() {
         .name("shop")
         .compile();
     Build::new("../grpc/rest/library.proto").include("../grpc/rest").include("../protos").name("library").compile();
+    Build::new("../grpc/protos/desk.proto").include("../grpc/protos").interface(Interface::V3).compile();
 }
 
 /// The messages whose checks the tests run.

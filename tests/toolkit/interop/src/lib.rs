@@ -6,6 +6,8 @@
 #[cfg(not(test))]
 pub mod billing;
 #[cfg(not(test))]
+pub mod desk;
+#[cfg(not(test))]
 pub mod fastapi;
 #[cfg(not(test))]
 pub mod library;

@@ -12,17 +12,17 @@ use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardServ
 pub(super) use self::problem::problem_file;
 use super::folder::{feature_gate, file, file_stem, sheet};
 use super::{Input, rust_type};
-use crate::options::File;
+use crate::options::{File, Interface};
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::uses::Uses;
 
-pub(super) fn service_files(input: Input<'_>, service: &StandardService) -> Vec<File> {
+pub(super) fn service_files(input: Input<'_>, service: &StandardService, interface: Interface) -> Vec<File> {
     let sides = input.options.sides;
     let sheets = [
         ("mod.rs", Some(root_sheet(input, service))),
         ("client.rs", sides.client().then(|| client::client_sheet(input, service))),
-        ("server.rs", sides.server().then(|| server::server_sheet(input, service))),
+        ("server.rs", sides.server().then(|| server::server_sheet(input, service, interface))),
     ];
     let folder = file_stem(&service.name.rust);
     sheets.into_iter().filter_map(|(name, sheet)| Some(file(input, &format!("{folder}/{name}"), sheet?))).collect()

@@ -3,12 +3,13 @@
 use counterpart_model::rpc::{Input as Sent, Output, StandardMethod, StandardService};
 
 use super::{Input, call_kind, method_docs, rust_type, shared_uses, sheet};
+use crate::options::Interface;
 use crate::print::Sheet;
 use crate::print::docs::Paragraphs;
 use crate::print::literal::string;
 use crate::rpc::validation::RequestCheck;
 
-pub(super) fn server_sheet(input: Input<'_>, service: &StandardService) -> Sheet {
+pub(super) fn server_sheet(input: Input<'_>, service: &StandardService, interface: Interface) -> Sheet {
     let mut sheet = sheet(input, &format!("Server of the service `{}`.", service.name.wire));
     let mut uses = shared_uses(input, service);
     if !service.methods.is_empty() {
@@ -26,6 +27,11 @@ pub(super) fn server_sheet(input: Input<'_>, service: &StandardService) -> Sheet
     let handlers: Vec<Handler<'_>> = service.methods.iter().map(Handler::new).collect();
     print_handlers(input, service, &handlers, &mut sheet);
     print_partial_handlers(input, service, &handlers, &mut sheet);
+    print_forwarding(input, "grpc::SharedHandlers<H>", "&*self.0", &handlers, &mut sheet);
+    // A released program may have this implementation itself, or call its own method of the same name through an `Arc`.
+    if interface >= Interface::V3 {
+        print_forwarding(input, "::std::sync::Arc<H>", "&**self", &handlers, &mut sheet);
+    }
     print_routes(input, service, &mut sheet);
     sheet
 }
@@ -100,6 +106,23 @@ fn print_partial_handlers(input: Input<'_>, service: &StandardService, handlers:
         sheet.blank();
         sheet.open(format!("{} {{", handler.signature));
         sheet.line(format!("PartialHandlers::{}(self, {})", handler.method.name.rust, handler.arguments));
+        sheet.close("}");
+    }
+    sheet.close("}");
+}
+
+/// Implements `Handlers` for a type that contains handlers. `inner` is the expression for them.
+fn print_forwarding(input: Input<'_>, ty: &str, inner: &str, handlers: &[Handler<'_>], sheet: &mut Sheet) {
+    sheet.blank();
+    sheet.line("#[diagnostic::do_not_recommend]");
+    sheet.open(format!("impl<H: Handlers> Handlers for {ty} {{"));
+    if input.options.evolution.is_some() {
+        sheet.line("type Implements = <H as Handlers>::Implements;");
+    }
+    for handler in handlers {
+        sheet.blank();
+        sheet.open(format!("{} {{", handler.signature));
+        sheet.line(format!("Handlers::{}({inner}, {})", handler.method.name.rust, handler.arguments));
         sheet.close("}");
     }
     sheet.close("}");

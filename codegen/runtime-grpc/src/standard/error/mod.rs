@@ -2,6 +2,7 @@
 
 mod declared;
 pub mod details;
+pub(super) mod own_details;
 mod problem;
 pub(super) mod received;
 mod status_error;

@@ -13,7 +13,7 @@ use crate::redacted::MetadataKeys;
 // A status travels in headers, of which peers accept 16 KiB or less. The message is sent twice: percent-encoded, which
 // can triple its size, and with the details, which base64 enlarges by a third.
 const MAX_MESSAGE_SIZE: usize = 1024;
-const MAX_DETAILS_SIZE: usize = 6 << 10;
+pub(super) const MAX_DETAILS_SIZE: usize = 6 << 10;
 
 /// The message, details and metadata of an error.
 ///

@@ -8,6 +8,7 @@ use tonic::Status;
 
 use super::{Call, Interrupted};
 use crate::redacted::ShownStatus;
+use crate::standard::error::own_details::sendable;
 use crate::standard::error::received::{has_received_metadata, may_be_received};
 use crate::standard::{MethodError, StatusError};
 use crate::validation::Violations;
@@ -18,7 +19,7 @@ type Cause = Box<dyn Error + Send + Sync>;
 ///
 /// `?` and `.into()` create it from an error of the method, and from any other error, such as one of a database.
 /// The latter is logged with its location, and the caller receives `INTERNAL` without the cause.
-/// A `tonic::Status` is sent if it is one of the method's errors, and is an internal failure otherwise.
+/// A `tonic::Status` is sent, with details of any form, if it is one of the method's errors, and is an internal failure otherwise.
 /// An error that comes from another call is sent without its metadata, and
 /// [`Server::mask_backend_statuses`](super::Server::mask_backend_statuses) hides such a `tonic::Status` altogether.
 ///
@@ -66,10 +67,10 @@ impl<E: MethodError> Failure<E> {
             Self::Unimplemented => not_implemented(),
             Self::Invalid(violations) => violations.into_status(),
             Self::Internal(failure) if failure.cause.is::<Interrupted>() => Status::cancelled(failure.to_string()),
-            Self::Internal(failure) => match failure.status_to_send(call).and_then(E::from_status) {
-                Some(error) => error.into_status(call.service()),
-                None => failure.log(call),
-            },
+            Self::Internal(failure) => {
+                let sent = failure.status_to_send(call).and_then(|status| sendable::<E>(status, call.service()));
+                sent.unwrap_or_else(|| failure.log(call))
+            }
         };
         // The headers and trailers of a backend are meant for this service, and can contain its session.
         if has_received_metadata(&status) {

@@ -4,6 +4,7 @@ mod call;
 mod exchange;
 mod failure;
 mod response;
+mod shared;
 mod streams;
 
 use std::any::Any;
@@ -25,6 +26,7 @@ pub use self::call::Call;
 pub use self::exchange::{Exchange, ResponseFuture};
 use self::failure::BackendStatuses;
 pub use self::failure::{Failure, Internal, unimplemented};
+pub use self::shared::SharedHandlers;
 pub use self::streams::{Interrupted, Receiver, Sender};
 use super::StatusError;
 

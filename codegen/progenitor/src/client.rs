@@ -9,7 +9,7 @@ use progenitor::{GenerationSettings, Generator};
 
 use crate::dependencies::{self, Dependency};
 use crate::panics::catch_quietly;
-use crate::{Lowered, document, reach};
+use crate::{Lowered, defects, document, reach};
 
 /// A client made by progenitor.
 #[derive(Debug, Default)]
@@ -23,7 +23,8 @@ pub struct Client {
 }
 
 /// Makes the client that progenitor itself would make of this OpenAPI document (as JSON), so that call sites written for
-/// progenitor keep compiling. `None` if progenitor does not accept the document; use [`adapted_client`] then.
+/// progenitor keep compiling. `None` if progenitor does not accept the document, or makes code of it that is known not
+/// to compile; use [`adapted_client`] then.
 #[must_use]
 pub fn exact_client(json: &str, settings: &GenerationSettings) -> Option<Client> {
     let document: OpenAPI = serde_json::from_str(json).ok()?;
@@ -87,7 +88,10 @@ fn generate(document: &OpenAPI, settings: &GenerationSettings) -> Result<Client,
     let attempt = catch_quietly(|| {
         let mut generator = Generator::new(settings);
         let tokens = generator.generate_tokens(document).map_err(|error| error.to_string())?;
-        let file = syn::parse2(tokens).map_err(|error| error.to_string())?;
+        let file: syn::File = syn::parse2(tokens).map_err(|error| error.to_string())?;
+        if let Some(defect) = defects::find(&file) {
+            return Err(defect);
+        }
         let text = prettyplease::unparse(&file);
         Ok(Client { text, dependencies: dependencies::of(&generator), omitted: Diagnostics::default() })
     });

@@ -23,6 +23,7 @@
 //! ```
 
 mod client;
+mod defects;
 mod dependencies;
 mod document;
 mod legacy;

@@ -9,6 +9,7 @@ mod hostile;
 mod mock;
 mod own_types;
 mod pages;
+mod progenitor;
 mod protos;
 mod sdk;
 mod swagger;

@@ -5,6 +5,7 @@ use counterpart_build::{Build, Interface, PageRule, Sides};
 fn main() {
     Build::new("constructs/calls.yaml").sides(Sides::Client).idempotent("*_search").compile();
     Build::new("constructs/plain.yaml").name("plain").interface(Interface::V3).compile();
+    shared_types();
     let gateway = |name, interface| Build::new("constructs/gateway.yaml").name(name).interface(interface);
     gateway("gateway", Interface::V2).compile();
     // With a single tag, the code has another layout too.
@@ -21,6 +22,18 @@ fn main() {
     studio("studio").compile();
     studio("listener").sides(Sides::Client).tolerant().compile();
     Build::new("constructs/foundry.yaml").name("foundry").interface(Interface::V3).tolerant().compile();
+}
+
+/// A server and a client with different interfaces use one module of types.
+fn shared_types() {
+    let common = "constructs/shared/common.yaml";
+    Build::new(common).name("shared-common").interface(Interface::V2).only_types().compile();
+    let contract = |name: &str| {
+        let build = Build::new(format!("constructs/shared/{name}.yaml")).name(format!("shared-{name}"));
+        build.extern_schemas(common, "crate::shared_types::common")
+    };
+    contract("orders").interface(Interface::V2).sides(Sides::Server).compile();
+    contract("billing").interface(Interface::V3).sides(Sides::Client).compile();
 }
 
 fn paging(name: &str, interface: Interface) -> Build {

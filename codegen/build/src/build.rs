@@ -25,6 +25,7 @@ use crate::usage::{self, UsageError};
 /// Build::new("crds").compile();
 /// ```
 #[derive(Debug, Clone)]
+#[expect(clippy::struct_excessive_bools, reason = "each is an option with a method of its own")]
 pub struct Build {
     /// Never empty.
     pub(crate) inputs: Vec<PathBuf>,
@@ -32,6 +33,9 @@ pub struct Build {
     /// Rust paths by package.
     pub(crate) extern_packages: BTreeMap<String, String>,
     pub(crate) prost: Prost,
+    /// Rust paths by file of schemas.
+    pub(crate) extern_schemas: BTreeMap<PathBuf, String>,
+    pub(crate) only_types: bool,
     /// Values of `Cargo.toml` by crate.
     pub(crate) dependencies: BTreeMap<String, String>,
     pub(crate) own: OwnTypes,
@@ -80,6 +84,8 @@ impl Build {
             includes: Vec::new(),
             extern_packages: BTreeMap::new(),
             prost: Prost::default(),
+            extern_schemas: BTreeMap::new(),
+            only_types: false,
             dependencies: BTreeMap::new(),
             own: OwnTypes::default(),
             pages: PageOptions::default(),
@@ -284,12 +290,16 @@ impl Build {
         let language = self.language()?;
         crate::sdk::check_options(self, language)?;
         crate::package::check_keys(self)?;
+        crate::shared_types::check_options(self, language)?;
         usage::check_options(self, language)?;
         crate::pages::check_options(self, language)?;
         crate::prost::check_options(self, language)?;
         let mut generation = language.run(&Self { inputs: self.inputs(), ..self.clone() }, progress);
         if !generation.unknown_selections.is_empty() {
             return Err(UsageError(generation.unknown_selections.join("\n")));
+        }
+        if let Some(message) = generation.sharing_error.take() {
+            return Err(UsageError(message));
         }
         crate::pages::check_rules(&generation)?;
         usage::check_extern_packages(self, &generation)?;
@@ -319,6 +329,7 @@ impl Build {
     pub(crate) fn settings(&self) -> Settings {
         let mut settings = Settings::default();
         settings.interface = self.interface;
+        settings.is_schema_crate = self.only_types;
         settings.is_sdk = self.is_sdk;
         settings.is_tolerant = self.is_tolerant;
         settings.idempotent.clone_from(&self.idempotent);

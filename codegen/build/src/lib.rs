@@ -80,6 +80,7 @@ mod rust_path;
 mod script;
 mod sdk;
 mod settings;
+mod shared_types;
 mod snapshot;
 mod usage;
 mod version_step;

@@ -33,6 +33,8 @@ pub struct Generation {
     pub(crate) packages: BTreeSet<String>,
     /// A message for each `--tag` and `--operation` that selects nothing.
     pub(crate) unknown_selections: Vec<String>,
+    /// The reason why types cannot be taken from the crate of a file of schemas.
+    pub(crate) sharing_error: Option<String>,
     pub(crate) pages: PageReport,
     pub(crate) grpc: Option<counterpart_model::rpc::Contract>,
     pub(crate) publishing_notes: Vec<String>,
@@ -65,6 +67,7 @@ impl Generation {
             folders: Vec::new(),
             packages: BTreeSet::new(),
             unknown_selections: Vec::new(),
+            sharing_error: None,
             pages: PageReport::default(),
             grpc: None,
             publishing_notes: Vec::new(),

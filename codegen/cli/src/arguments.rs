@@ -153,7 +153,7 @@ pub(crate) struct Generate {
     /// can be published. Its metadata is `[package]` in `counterpart.toml`.
     #[arg(long)]
     pub(crate) sdk: bool,
-    /// Generate only the client or only the server.
+    /// Generate only the client, only the server, or only the types of a file of schemas that contracts share.
     #[arg(long, value_parser = flag_values::sides(), value_name = "SIDE")]
     pub(crate) only: Option<Side>,
     /// Interface of the client [default: counterpart]

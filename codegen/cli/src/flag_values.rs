@@ -8,7 +8,11 @@ use counterpart_build::config::{ClientInterface, EnumKind, InterfaceName, Side, 
 use semver::VersionReq;
 
 pub(crate) fn sides() -> impl TypedValueParser<Value = Side> {
-    one_of(vec![(PossibleValue::new("client"), Side::Client), (PossibleValue::new("server"), Side::Server)])
+    one_of(vec![
+        (PossibleValue::new("client"), Side::Client),
+        (PossibleValue::new("server"), Side::Server),
+        (PossibleValue::new("types"), Side::Types),
+    ])
 }
 
 pub(crate) fn enum_kinds() -> impl TypedValueParser<Value = EnumKind> {

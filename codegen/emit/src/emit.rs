@@ -2,9 +2,10 @@
 
 use counterpart_model::Contract;
 
-use crate::arrange::{arrange, arrange_legacy, arrange_v2, arrange_v3};
+use crate::arrange::{arrange, arrange_for};
 use crate::layout::{self, Modules};
 use crate::options::{Enums, Evolution, File, Interface, Layout, Options, Settings, Sides};
+use crate::own::shared;
 use crate::print::docs::Paragraphs;
 use crate::print::{Sheet, literal};
 use crate::served::served;
@@ -22,13 +23,9 @@ pub fn emit(contract: &Contract, options: &Options) -> Vec<File> {
 pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Settings) -> Vec<File> {
     let interface = settings.interface;
     let options = &options.for_interface(interface);
+    let contract = &*shared::with_shared(contract, settings);
     let contract = &*crate::own::with_choices(contract, settings);
-    let contract = &match interface {
-        Interface::Legacy => arrange_legacy(contract),
-        Interface::V1 => arrange(contract),
-        Interface::V2 => arrange_v2(contract),
-        Interface::V3 => arrange_v3(contract),
-    };
+    let contract = &shared::with_imports(arrange_for(contract, interface), &settings.shared);
     let served = &*served(contract);
     // Operations that only clients have are not there without a client.
     let known = if options.sides.client() { contract } else { served };
@@ -39,6 +36,7 @@ pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Set
     let has_serde = matches!(options.layout, Layout::Crate(_));
     let around = types::Around { header: &header, has_serde, enums: options.enums, interface, sides: options.sides };
     let mut files = types::type_files(contract, around);
+    files.extend(settings.is_schema_crate.then(|| shared::fingerprints_file(contract, around)));
     files.extend(operations::problem::problem_file(contract, &layout::root_path(options, 1), around));
     if !known.operations.is_empty() {
         files.extend(operation_files(served, &modules, options));

@@ -66,7 +66,7 @@ pub use options::{
     Acceptance, EarlierVersion, Enums, Evolution, File, Interface, Layout, Membership, Options, Package, Runtime,
     Settings, Sides, header,
 };
-pub use own::refused_choices;
+pub use own::{SchemaCrate, SharedTypes, refused_choices, shared_types};
 pub use page::page;
 pub use print::doc_comment;
 pub use sdk::HANDWRITTEN_MODULE;

@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use counterpart_check::evolution::{Versioned, evolution};
 use counterpart_model::{OwnType, Version};
 
+use crate::own::SharedTypes;
+
 /// A generated file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct File {
@@ -126,6 +128,10 @@ pub struct Settings {
     pub derives: Vec<String>,
     /// Paths of derive macros by the name of a schema or of its type.
     pub schema_derives: BTreeMap<String, Vec<String>>,
+    /// Other contracts take their types from this one, which is a file of schemas.
+    pub is_schema_crate: bool,
+    /// The types that come from such crates.
+    pub shared: SharedTypes,
 }
 
 /// Options of [`emit`](crate::emit).

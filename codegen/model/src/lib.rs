@@ -69,7 +69,7 @@ pub use operation::{
     Content, ErrorCase, ErrorKind, Field, HeaderField, Media, Method, Operation, OperationNames, Part, PathPart,
     PathSegment, PathTemplate, RequestBody, Response, Served, Status,
 };
-pub use own::{Choices, OwnType, Via};
+pub use own::{Choices, Import, OwnType, Via};
 pub use paging::{PageBody, PageInput, Paging, PagingStyle, PropertyPath};
 pub use parameter::{Kind, Parameter, ParameterStyle, Place};
 pub use phase::Phase;

@@ -25,4 +25,19 @@ pub struct Choices {
     pub own: Option<Box<OwnType>>,
     /// Paths of derive macros.
     pub derives: Vec<String>,
+    /// True if several contracts have this type, so that its shape must not depend on how one of them uses it.
+    pub is_shared: bool,
+    /// Set if another crate declares the type.
+    pub import: Option<Import>,
+}
+
+/// A type in a crate that was generated from a file of schemas.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Import {
+    /// The root of the generated modules: `::common`.
+    pub module: String,
+    /// The name of the type in that crate.
+    pub name: String,
+    /// Identifies the declaration that the type is expected to have.
+    pub fingerprint: u32,
 }

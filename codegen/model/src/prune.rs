@@ -11,13 +11,21 @@ impl Definition {
         let name = self.origin.pointer.strip_prefix("/components/schemas/");
         self.origin.span.source == root && name.is_some_and(|name| !name.contains('/'))
     }
+
+    /// Returns `false` for inline schemas. They have the last part of their pointer as a name, which is not theirs alone.
+    pub fn has_name(&self) -> bool {
+        let parent = self.origin.pointer.rsplit_once('/').map_or("", |(parent, _)| parent);
+        parent.is_empty() || ["/components/schemas", "/$defs", "/definitions"].iter().any(|list| parent.ends_with(list))
+    }
 }
 
 impl Contract {
-    /// Removes all types that are neither components nor used.
+    /// Removes all types that are neither components, shared under a name, nor used.
     pub fn prune(&mut self) {
         let root = self.origin.span.source;
-        prune(self, |definition| definition.is_component(root));
+        prune(self, |definition| {
+            definition.is_component(root) || definition.choices.is_shared && definition.has_name()
+        });
     }
 
     /// Removes all types that are not used, including components.

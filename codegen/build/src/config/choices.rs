@@ -9,6 +9,7 @@ use crate::{Enums, Interface, Language, Sides};
 pub enum Side {
     Client,
     Server,
+    Types,
 }
 
 impl From<Side> for Sides {
@@ -16,6 +17,8 @@ impl From<Side> for Sides {
         match side {
             Side::Client => Self::Client,
             Side::Server => Self::Server,
+            // Types belong to both sides.
+            Side::Types => Self::Both,
         }
     }
 }

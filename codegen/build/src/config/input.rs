@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::{ClientInterface, Config, InterfaceName, own_types};
+use super::{ClientInterface, Config, InterfaceName, Side, own_types};
 use crate::{Build, Enums, config};
 
 /// Paths from the command line. Each list that is not empty replaces the saved one.
@@ -19,6 +19,8 @@ pub struct Contract {
     others: Vec<PathBuf>,
     pub includes: Vec<PathBuf>,
     pub overlays: Vec<PathBuf>,
+    /// Files of schemas, with the Rust paths of their crates.
+    extern_schemas: Vec<(PathBuf, String)>,
 }
 
 impl Contract {
@@ -28,12 +30,15 @@ impl Contract {
         let mut documents = choose(arguments.documents, saved.document.in_folder(folder)).into_iter();
         let includes = choose(arguments.include, saved.include.in_folder(folder));
         let overlays = choose(arguments.overlay, saved.overlay.in_folder(folder));
-        Some(Self { first: documents.next()?, others: documents.collect(), includes, overlays })
+        let extern_schemas =
+            saved.extern_schemas.iter().map(|(file, module)| (folder.join(file), module.clone())).collect();
+        Some(Self { first: documents.next()?, others: documents.collect(), includes, overlays, extern_schemas })
     }
 
     pub fn build(&self) -> Build {
         let build = self.others.iter().fold(Build::new(&self.first), Build::input);
         let build = self.overlays.iter().fold(build, Build::overlay);
+        let build = self.extern_schemas.iter().fold(build, |build, (file, module)| build.extern_schemas(file, module));
         self.includes.iter().fold(build, Build::include)
     }
 }
@@ -51,12 +56,14 @@ pub fn for_inspection(arguments: Inputs<'_>) -> Result<Build, String> {
     let build = saved.pages.iter().cloned().fold(build, Build::pages);
     let has_pagers = matches!(saved.client, None | Some(ClientInterface::Counterpart));
     let build = if has_pagers { build.suggest_pages() } else { build };
+    let build = if saved.only == Some(Side::Types) { build.only_types() } else { build };
     Ok(build.sides(saved.sides()).interface(interface))
 }
 
 /// Applies the options that shape the generated code.
 pub fn with_options(build: Build, options: &Config) -> Result<Build, String> {
     let build = if options.sdk { build.sdk() } else { build };
+    let build = if options.only == Some(Side::Types) { build.only_types() } else { build };
     let build = options.package.iter().fold(build, |build, (key, value)| build.package_key(key, value.to_string()));
     let build = own_types::apply(build, options)?.sides(options.sides()).interface(options.interface());
     let build = options.enums.map(Enums::from).into_iter().fold(build, Build::enums);

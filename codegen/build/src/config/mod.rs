@@ -68,6 +68,9 @@ pub struct Config {
     /// Rust paths by package.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub extern_package: BTreeMap<String, String>,
+    /// Rust paths by file of schemas.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(crate) extern_schemas: BTreeMap<String, String>,
     /// As in `Cargo.toml`.
     #[serde(default, skip_serializing_if = "toml::Table::is_empty")]
     pub dependencies: toml::Table,

@@ -18,6 +18,7 @@ use crate::pipeline::Stages;
 use crate::product::{Generation, Product, Stage};
 use crate::publish::Publisher;
 use crate::published::published_versions;
+use crate::shared_types;
 
 pub(super) struct OpenApi {
     model: Model,
@@ -28,6 +29,7 @@ pub(super) struct OpenApi {
     selected_webhooks: usize,
     unknown_selections: Vec<String>,
     pages: PageReport,
+    sharing_error: Option<String>,
 }
 
 pub(super) struct Model {
@@ -123,7 +125,15 @@ impl Stages for OpenApi {
                 product,
             );
         }
-        product.files = counterpart_emit::emit_with_settings(&self.model.contract, options, &build.settings());
+        let mut settings = build.settings();
+        match shared_types::find(build, &self.model.contract, product, options.enums) {
+            Ok(shared) => settings.shared = shared,
+            Err(message) => self.sharing_error = Some(message),
+        }
+        product.files = counterpart_emit::emit_with_settings(&self.model.contract, options, &settings);
+        if build.only_types {
+            shared_types::remove_default_features(&mut product.files);
+        }
         product.files.extend(self.expanded.take().map(|text| File { path: "openapi.json".to_owned(), text }));
         product.page = Some(counterpart_emit::page(&self.model.contract));
     }
@@ -131,6 +141,7 @@ impl Stages for OpenApi {
     fn finish(self, generation: &mut Generation) {
         generation.product.contract = Some(self.model.contract);
         generation.pages = self.pages;
+        generation.sharing_error = self.sharing_error;
     }
 }
 
@@ -149,6 +160,10 @@ fn load(
         format!(" and {} of {} webhooks", loaded.model.contract.webhooks.operations.len(), loaded.selected_webhooks)
     });
     generation.summary = Some(format!("{operations} of {selected} {kind}operations{webhooks} are supported"));
+    if build.only_types {
+        let types = loaded.as_ref().map(|loaded| loaded.model.contract.types.len());
+        generation.summary = types.map(|types| super::count(types, "type"));
+    }
     generation.unknown_selections = loaded.iter().flat_map(|loaded| loaded.unknown_selections.clone()).collect();
     generation.version_place = loaded.as_ref().map(|loaded| loaded.model.contract.origin.span);
     generation.publisher = Some(Publisher::Document(build.first_input().to_owned()));
@@ -167,11 +182,14 @@ fn lower(
     product.documents.extend(workspace.files().map(Path::to_owned));
     product.declared = declared(workspace.root());
     progress(Stage::Lower);
-    let version = Version::of(workspace.root(), &mut product.diagnostics)?;
+    let is_bare = build.only_types && workspace.root().get("openapi").is_none();
+    let version = if is_bare { Version::V3_1 } else { Version::of(workspace.root(), &mut product.diagnostics)? };
     let resolver = Resolver::new(&workspace, version);
     let version = build.version.clone().filter(|_| subject != Subject::Published);
     let settings = counterpart_openapi::Settings { name: build.contract_name(), version };
     let mut options = crate::document::lowering_options(build);
+    options.only_schemas = build.only_types;
+    options.schema_files = shared_types::schema_files(build, &workspace);
     // Webhooks matter to callers even if the interface has no code for them.
     options.has_webhooks |= subject == Subject::Compared;
     options.holds_all_values = subject == Subject::Compared;
@@ -185,13 +203,21 @@ fn lower(
     // A crate contains its document, and progenitor reads one.
     let expands =
         subject == Subject::Present && (matches!(build.layout, Layout::Crate(_)) || build.is_for_progenitor());
-    let expanded = expands.then(|| counterpart_openapi::expand(&lowered));
+    let expanded = (expands && !build.only_types).then(|| counterpart_openapi::expand(&lowered));
     let is_judged = build.is_judged || subject == Subject::Compared;
     let remainder = if is_judged { counterpart_openapi::remainder(&lowered) } else { Remainder::default() };
     let (unselected, unknown_selections) = (lowered.unselected.len(), lowered.unknown_selections);
     let selected_webhooks = lowered.selected_webhooks;
     let model = Model { contract: lowered.contract, remainder };
-    Some(OpenApi { model, expanded, unselected, selected_webhooks, unknown_selections, pages: lowered.pages })
+    Some(OpenApi {
+        model,
+        expanded,
+        unselected,
+        selected_webhooks,
+        unknown_selections,
+        pages: lowered.pages,
+        sharing_error: None,
+    })
 }
 
 /// The number of operations in a document, before any is skipped.

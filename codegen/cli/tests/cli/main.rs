@@ -12,6 +12,7 @@ mod pages;
 mod progenitor;
 mod protos;
 mod sdk;
+mod shared_types;
 mod swagger;
 mod terminal;
 mod user_files;

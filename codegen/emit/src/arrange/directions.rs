@@ -23,8 +23,16 @@ pub(super) fn split(contract: &mut Contract) -> bool {
         in_media(operation.body.iter_mut().flat_map(|body| &mut body.media), &mut use_requests);
     }
     let ids: Vec<TypeId> = contract.types.iter().map(|(id, _)| id).collect();
+    let is_shared = |id: &TypeId| contract.types.get(*id).choices.is_shared;
+    let shared: BTreeMap<TypeId, TypeId> =
+        requests.iter().filter(|(id, _)| is_shared(id)).map(|(id, request)| (*id, *request)).collect();
     for id in ids {
-        fit(contract.types.get_mut(id));
+        let definition = contract.types.get_mut(id);
+        // A shared type serves both directions, even if this contract only has it in requests.
+        if definition.direction == REQUEST {
+            in_definition(definition, &mut |part| *part = shared.get(part).copied().unwrap_or(*part));
+        }
+        fit(definition);
     }
     !requests.is_empty()
 }

@@ -18,11 +18,11 @@ pub(crate) enum Discriminator {
 /// Returns whether there is such a type.
 ///
 /// Types that are also used elsewhere keep the field, because any value is valid there. So do types that several values
-/// select, which may differ in their meaning.
+/// select, which may differ in their meaning, and types that other contracts can use elsewhere.
 pub(super) fn remove(contract: &mut Contract) -> bool {
     let mut removable = removable(&contract.types);
     let others = used_elsewhere(contract);
-    removable.retain(|id, tag| tag.is_some() && !others.contains(id));
+    removable.retain(|id, tag| tag.is_some() && !others.contains(id) && !contract.types.get(*id).choices.is_shared);
     let ids: Vec<TypeId> = contract.types.iter().map(|(id, _)| id).collect();
     for id in ids {
         adopt(&mut contract.types, id, &removable);

@@ -62,6 +62,6 @@ fn flattened(contract: &Contract, union: &UntaggedUnion) -> Option<UntaggedUnion
 fn inline_enum<'c>(contract: &'c Contract, ty: &Type) -> Option<&'c Enum> {
     let Type::Named(id) = ty else { return None };
     let definition = contract.types.get(contract.types.original(*id));
-    let is_inline = !crate::own::has_name(contract.types.get(*id)) && definition.assertions.is_empty();
+    let is_inline = !contract.types.get(*id).has_name() && definition.assertions.is_empty();
     if let (Shape::Enum(set), true) = (&definition.shape, is_inline) { Some(set) } else { None }
 }

@@ -21,7 +21,19 @@ pub(crate) use listed_strings::lists_strings;
 
 use counterpart_model::Contract;
 
-/// Returns the contract with the types that generated code has.
+use crate::options::Interface;
+
+/// Returns the contract with the types that generated code of an interface has.
+pub(crate) fn arrange_for(contract: &Contract, interface: Interface) -> Contract {
+    match interface {
+        Interface::Legacy => arrange_legacy(contract),
+        Interface::V1 => arrange(contract),
+        Interface::V2 => arrange_v2(contract),
+        Interface::V3 => arrange_v3(contract),
+    }
+}
+
+/// Arranges the types for the interface `v1`.
 pub(crate) fn arrange(contract: &Contract) -> Contract {
     let mut contract = contract.clone();
     let is_split = directions::split(&mut contract);

@@ -18,6 +18,7 @@ pub(super) fn read_as_absent(contract: &mut Contract) {
     for id in ids {
         let definition = contract.types.get_mut(id);
         if definition.direction == (Direction { request: false, response: true })
+            && !definition.choices.is_shared
             && let Shape::Object(object) = &mut definition.shape
             && object.min_members.is_none()
         {

@@ -7,11 +7,15 @@
 //! pub price: Option<Decimal> as Option<AsNumber> = optional "price" with_if(|v| v.parsed_number(|v| v.exact(&Number::ANY))),
 //! ```
 
+mod imports;
 mod refusals;
 mod schemas;
+pub(crate) mod shared;
 
+pub use imports::{SchemaCrate, shared_types};
 pub use refusals::refused_choices;
-pub(crate) use schemas::{has_name, with_choices};
+pub(crate) use schemas::with_choices;
+pub use shared::SharedTypes;
 
 use std::fmt;
 

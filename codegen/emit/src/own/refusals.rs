@@ -5,7 +5,7 @@ use counterpart_model::{
     Aggregate, Content, Contract, GateId, Name, Node, Operation, Shape, Type, TypeId, Types, UnionVariant,
 };
 
-use super::schemas::{deriving, has_name, named};
+use super::schemas::{deriving, named};
 use super::{Own, needs_view, with_choices};
 use crate::options::Settings;
 
@@ -13,7 +13,7 @@ use crate::options::Settings;
 /// [`emit_with_settings`](crate::emit_with_settings) lack a choice or do not compile.
 pub fn refused_choices(contract: &Contract, settings: &Settings) -> Vec<String> {
     let types = &contract.types;
-    let schemas = types.iter().filter(|(_, definition)| has_name(definition));
+    let schemas = types.iter().filter(|(_, definition)| definition.has_name());
     let schemas: Vec<&str> = schemas.map(|(_, definition)| definition.name.wire.as_str()).collect();
     let unknown = |name: &str| {
         let nearest = nearest_name(name, schemas.iter().copied());

@@ -38,14 +38,8 @@ pub(crate) fn with_choices<'c>(contract: &'c Contract, settings: &Settings) -> C
 
 /// The definitions of the schemas with a name, in any file.
 pub(super) fn named(types: &Types, name: &str) -> Vec<TypeId> {
-    let found = types.iter().filter(|(_, definition)| definition.name.wire == name && has_name(definition));
+    let found = types.iter().filter(|(_, definition)| definition.name.wire == name && definition.has_name());
     found.map(|(id, _)| id).collect()
-}
-
-/// Inline schemas have the last part of their pointer as a name, which is not theirs alone.
-pub(crate) fn has_name(definition: &Definition) -> bool {
-    let parent = definition.origin.pointer.rsplit_once('/').map_or("", |(parent, _)| parent);
-    parent.is_empty() || ["/components/schemas", "/$defs", "/definitions"].iter().any(|list| parent.ends_with(list))
 }
 
 /// The definitions that get the derives for the name of a schema, or else for that of a Rust type.
@@ -78,7 +72,7 @@ fn replace(types: &mut Types, id: TypeId, own: &OwnType) {
     let definition = types.get_mut(id);
     definition.shape = Shape::Alias(Type::Named(checker));
     definition.assertions.clear();
-    definition.choices = Choices { own, derives: Vec::new() };
+    definition.choices = Choices { own, ..Choices::default() };
 }
 
 fn checker(types: &Types, id: TypeId) -> Definition {

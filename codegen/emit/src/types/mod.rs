@@ -79,6 +79,10 @@ fn file_text(contract: &Contract, around: Around<'_>, definitions: &[&Definition
     let mut sheet = Sheet::default();
     let mut implementations = Implementations::default();
     for definition in definitions {
+        if let Some(import) = &definition.choices.import {
+            crate::own::shared::print_import(import, &definition.name.rust, &mut sheet);
+            continue;
+        }
         scope.name_patterns_after(&definition.name.rust);
         let Some(mut declaration) = declare(definition, around.enums, &mut scope) else {
             newtype::print_alias(definition, &mut scope, &mut sheet);
@@ -140,7 +144,7 @@ fn first_letter(name: &str) -> String {
 }
 
 /// `None` for an alias.
-fn declare(definition: &Definition, enums: Enums, scope: &mut Scope<'_>) -> Option<Declaration> {
+pub(crate) fn declare(definition: &Definition, enums: Enums, scope: &mut Scope<'_>) -> Option<Declaration> {
     Some(match &definition.shape {
         Shape::Object(object) => object::declare_object(definition, object, scope),
         Shape::Untagged(union) if lists_strings(union) => enumeration::declare_listed_strings(definition, union),

@@ -17,6 +17,7 @@ pub(crate) mod pattern;
 mod policy;
 mod problem;
 pub(crate) mod schema;
+mod schema_file;
 mod security;
 mod selection;
 mod service;
@@ -66,6 +67,10 @@ pub struct Options {
     pub holds_all_values: bool,
     /// The rules that give operations a pager.
     pub pages: PageOptions,
+    /// True if only the schemas of the root document are lowered. It need not be an OpenAPI document then.
+    pub only_schemas: bool,
+    /// The files whose types come from other crates. The subtypes of a schema are also looked for in them.
+    pub schema_files: Vec<SourceId>,
 }
 
 /// A contract, together with the parts of its documents that [`expand`](crate::expand()) needs.
@@ -115,6 +120,10 @@ pub fn lower_with_patterns<'w>(
 fn lower_document<'w>(mut lowering: Lowering<'w>, settings: &Settings) -> (Option<Lowered<'w>>, Diagnostics) {
     if lowering.object(lowering.root).is_none() {
         return (None, lowering.diagnostics);
+    }
+    if lowering.options.only_schemas {
+        let (lowered, diagnostics) = schema_file::lower(lowering, settings);
+        return (Some(lowered), diagnostics);
     }
     document::root(&mut lowering);
     if lowering.options.selection.is_empty() && !lowering.options.has_webhooks {

@@ -35,6 +35,7 @@ mod rustfmt;
 mod sdk;
 #[cfg(feature = "compile-tests")]
 mod seeded;
+mod shared_types;
 mod studio;
 mod swagger;
 mod taxonomy;

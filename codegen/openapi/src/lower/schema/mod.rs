@@ -129,6 +129,9 @@ impl<'a> Schemas<'a> {
         if !options.selection.is_empty() {
             schemas.unused = schemas.waiting.drain(..).collect();
         }
+        if options.only_schemas && super::schema_file::is_schema(root) {
+            schemas.slot(root);
+        }
         schemas.settle();
         schemas
     }
@@ -146,7 +149,7 @@ impl<'a> Schemas<'a> {
     }
 
     fn with_reader(reader: SchemaReader<'a>, most: usize) -> Self {
-        let root = reader.root;
+        let components = reader.components.clone();
         let mut schemas = Self {
             reader,
             types: Types::default(),
@@ -163,10 +166,9 @@ impl<'a> Schemas<'a> {
             combining: Vec::new(),
             budget: Budget::new(most),
         };
-        let components: Vec<_> = root.at("/components/schemas").into_iter().flat_map(Node::members).collect();
-        let names: Vec<&str> = components.iter().map(|component| component.name).collect();
-        for (component, hint) in components.into_iter().zip(schemas.names.components(&names)) {
-            let id = schemas.reserve(component.value, component.name, &hint);
+        let names: Vec<&str> = components.iter().map(|(name, _)| *name).collect();
+        for ((name, component), hint) in components.into_iter().zip(schemas.names.components(&names)) {
+            let id = schemas.reserve(component, name, &hint);
             schemas.names.add_component(id, hint);
         }
         schemas

@@ -6,6 +6,7 @@ use super::sample::MOST_CHECKED;
 use super::union::Subtypes;
 use crate::lower::Options;
 use crate::lower::pattern::Patterns;
+use crate::lower::schema_file::listed_schemas;
 use counterpart_document::load::{Identity, Node, Version};
 use counterpart_document::resolve::Resolver;
 use counterpart_model::OwnType;
@@ -17,6 +18,10 @@ pub(super) struct SchemaReader<'a> {
     pub(super) resolver: &'a Resolver<'a>,
     pub(super) version: Version,
     pub(super) root: Node<'a>,
+    /// The named schemas of the root document.
+    pub(super) components: Vec<(&'a str, Node<'a>)>,
+    /// The named schemas of [`Options::schema_files`](crate::Options::schema_files).
+    pub(super) shared: Vec<(&'a str, Node<'a>)>,
     /// See [`Options::knows_frameworks`](crate::Options::knows_frameworks).
     pub(super) knows_frameworks: bool,
     /// See [`Options::is_v3`](crate::Options::is_v3).
@@ -48,10 +53,20 @@ pub(super) struct SchemaReader<'a> {
 
 impl<'a> SchemaReader<'a> {
     pub(super) fn new(resolver: &'a Resolver<'a>, root: Node<'a>, version: Version, options: &Options) -> Self {
+        let components = if options.only_schemas {
+            listed_schemas(root)
+        } else {
+            let members = root.at("/components/schemas").into_iter().flat_map(Node::members);
+            members.map(|member| (member.name, member.value)).collect()
+        };
+        let files = options.schema_files.iter().filter(|source| **source != root.source());
+        let files = files.filter_map(|source| resolver.workspace().document(*source));
         Self {
             resolver,
             version,
             root,
+            components,
+            shared: files.flat_map(|file| listed_schemas(file.root())).collect(),
             knows_frameworks: options.knows_frameworks,
             is_v3: options.is_v3,
             holds_all_values: options.holds_all_values || options.is_v3,

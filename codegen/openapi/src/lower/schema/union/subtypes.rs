@@ -90,10 +90,10 @@ impl<'a> SchemaReader<'a> {
             return Rc::clone(known);
         }
         let mut subtypes = Subtypes::default();
-        for component in self.root.at("/components/schemas").into_iter().flat_map(Node::members) {
-            for part in component.value.get("allOf").into_iter().flat_map(Node::items) {
+        for (_, component) in [self.components.as_slice(), self.shared.as_slice()].concat() {
+            for part in component.get("allOf").into_iter().flat_map(Node::items) {
                 if let Some(base) = self.target_of_reference(part) {
-                    subtypes.of.entry(base.identity()).or_default().push(component.value);
+                    subtypes.of.entry(base.identity()).or_default().push(component);
                 }
             }
         }

@@ -1,0 +1,106 @@
+//! `--only types`, and the table `extern-schemas` of `counterpart.toml`.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use counterpart_test_support::drift::write_if_changed;
+
+use crate::command::folder;
+use crate::workspace::run;
+
+const COMMON: &str = "
+Currency: { enum: [EUR, USD] }
+Money: { type: object, properties: { currency: { $ref: '#/Currency' } }, $defs: { Unused: { enum: [a, b] } } }
+Payment: { type: object, required: [kind], properties: { kind: { type: string } }, discriminator: { propertyName: kind } }
+";
+const PRICE: &str = "Price: { $ref: 'common.yaml#/Money' }";
+const SHARING: &str = "extern-schemas.'../common.yaml' = '::common'\ndependencies.common.path = '../common'\n";
+
+/// Returns the folder of the crate for a contract with these schemas. The crate `common` is next to it.
+fn project(name: &str, schemas: &str, options: &str) -> PathBuf {
+    let root = folder(name);
+    let head = "openapi: 3.1.0\ninfo: { title: Shop, version: 1.0.0 }\npaths: {}";
+    write_if_changed(&root.join("openapi.yaml"), &format!("{head}\ncomponents: {{ schemas: {{ {schemas} }} }}\n"));
+    write_if_changed(&root.join("common.yaml"), COMMON);
+    write_if_changed(&root.join("api/counterpart.toml"), &format!("document = '../openapi.yaml'\n{options}"));
+    root.join("api")
+}
+
+fn read(folder: &Path, file: &str) -> String {
+    fs::read_to_string(folder.join(file)).unwrap()
+}
+
+#[test]
+fn each_form_of_a_file_of_schemas_gives_a_crate_without_warnings() {
+    let money = "{ type: object, properties: { cents: { type: integer } } }";
+    let forms = [
+        format!(
+            "openapi: 3.0.3\ninfo: {{ title: A, version: 1.0.0 }}\ncomponents: {{ schemas: {{ Money: {money} }} }}"
+        ),
+        format!("components: {{ schemas: {{ Money: {money} }} }}"),
+        format!("$defs: {{ Money: {money} }}"),
+        format!("Money: {money}"),
+        money.to_owned(),
+    ];
+    for form in forms {
+        let root = folder("shared-forms");
+        write_if_changed(&root.join("money.yaml"), &form);
+        let printed = run(&root, "generate money.yaml --output common --only types", 0);
+        assert!(printed.starts_with("1 type\n"), "{form}\n{printed}");
+        assert!(read(&root, "common/src/types.rs").contains("pub struct Money,"), "{form}");
+        assert!(!read(&root, "common/Cargo.toml").contains("counterpart/server"));
+        run(&root.join("common"), "check", 0);
+    }
+}
+
+#[test]
+fn fingerprints_differ_for_the_types_that_an_option_changes() {
+    let cases = [
+        ("interface = 'v2'", [true, true]),
+        ("interface = 'v3'\nonly = 'client'", [true, true]),
+        ("interface = 'v2'\ntolerant = true", [true, false]),
+        ("interface = 'v1'", [false, false]),
+    ];
+    for (options, expected) in cases {
+        let api = project("shared-fingerprints", PRICE, &format!("{options}\n{SHARING}"));
+        run(api.parent().unwrap(), "generate common.yaml --output common --only types", 0);
+        run(&api, "generate", 0);
+        let (declared, types) = (read(&api, "../common/src/fingerprints.rs"), read(&api, "src/types.rs"));
+        let agrees = |name: &str| {
+            let (_, rest) = types.split_once(&format!("::common::fingerprints::{name} == ")).unwrap();
+            declared.contains(&format!("pub const {name}: u32 = {};", rest.split(',').next().unwrap()))
+        };
+        assert_eq!(["Money", "Currency"].map(agrees), expected, "{options}");
+    }
+}
+
+#[test]
+fn what_cannot_be_shared_is_refused() {
+    let subtype = "Card: { allOf: [{ $ref: 'common.yaml#/Payment' }, { properties: { holder: { type: string } } }] }, \
+                   Any: { $ref: 'common.yaml#/Payment' }";
+    let cases = [
+        (subtype, SHARING.to_owned(), "needs another type for `Payment` than `::common` has"),
+        (
+            "A: { $ref: 'common.yaml#/Money/$defs/Unused' }",
+            SHARING.to_owned(),
+            "has no type for `#/Money/$defs/Unused`",
+        ),
+        ("A: { type: string }", SHARING.to_owned(), "does not refer to"),
+        (PRICE, format!("schemas.Money.derive = 'Ord'\n{SHARING}"), "`[schemas]` cannot change it"),
+        (PRICE, format!("client = 'progenitor'\n{SHARING}"), "`extern-schemas` has no effect on clients"),
+        (PRICE, SHARING.replace("'::common'", "'common'"), "is not the absolute path of a crate"),
+        (PRICE, SHARING.replace("'::common'", "'::other'"), "`other` in `extern-schemas` is no dependency"),
+        (PRICE, SHARING.replace("common.yaml", "missing.yaml"), "does not exist"),
+        (
+            PRICE,
+            "only = 'types'\ntolerant = true".to_owned(),
+            "`--tolerant` has no effect on a crate that has only types",
+        ),
+    ];
+    for (schemas, options, expected) in cases {
+        let printed = run(&project("shared-refused", schemas, &options), "generate", 2);
+        assert!(printed.contains(expected), "{options}\n{printed}");
+    }
+}

@@ -1,0 +1,72 @@
+//! Files of schemas that several contracts refer to. They need not be OpenAPI documents.
+
+use counterpart_diagnostic::Diagnostics;
+use counterpart_document::load::Node;
+use counterpart_model::{Contract, Docs, Webhooks};
+
+use super::context::{Lowering, docs, origin};
+use super::paging::PageReport;
+use super::schema::FinishedSchemas;
+use super::{Lowered, Settings, document, x_counterpart};
+use crate::remainder::Omissions;
+
+const LISTS: [&str; 3] = ["/components/schemas", "/$defs", "/definitions"];
+
+/// A file with one of these at its top is a schema itself.
+const KEYWORDS: [&str; 7] = ["$ref", "allOf", "anyOf", "enum", "oneOf", "properties", "type"];
+
+/// The schemas that a file lists with their names: in `components`, `$defs` or `definitions`, or else at its top.
+pub(super) fn listed_schemas(root: Node<'_>) -> Vec<(&str, Node<'_>)> {
+    let mut lists: Vec<Node<'_>> = LISTS.iter().filter_map(|pointer| root.at(pointer)).collect();
+    if lists.is_empty() && root.get("openapi").is_none() && root.get("components").is_none() && !is_schema(root) {
+        lists.push(root);
+    }
+    let members = lists.into_iter().flat_map(Node::members);
+    // At the top of a file, there can also be `$schema` and extensions.
+    let schemas = members.filter(|member| {
+        member.value.parent() != Some(root) || member.value.is_object() && !member.name.starts_with("x-")
+    });
+    schemas.map(|member| (member.name, member.value)).collect()
+}
+
+pub(super) fn is_schema(root: Node<'_>) -> bool {
+    KEYWORDS.iter().any(|keyword| root.get(keyword).is_some())
+}
+
+/// Lowers the schemas of the root document, and nothing else of it.
+pub(super) fn lower<'a>(lowering: Lowering<'a>, settings: &Settings) -> (Lowered<'a>, Diagnostics) {
+    let Lowering { resolver, root, schemas, mut diagnostics, .. } = lowering;
+    let FinishedSchemas { types, unenforced } = schemas.finish(&mut diagnostics);
+    diagnostics.sort();
+    let info = root.get("openapi").and(root.get("info"));
+    let text = |key: &str| info.and_then(|info| info.get(key)).and_then(Node::scalar_text);
+    let contract = Contract {
+        name: document::name(&settings.name),
+        title: text("title").unwrap_or(&settings.name).to_owned(),
+        docs: Docs { summary: None, description: info.and_then(|info| docs(info).description) },
+        origin: origin(info.unwrap_or(root)),
+        version: document::version(text("version").unwrap_or("0.0.0")),
+        servers: Vec::new(),
+        types,
+        problems: Vec::new(),
+        answers: Vec::new(),
+        outside: Vec::new(),
+        phases: x_counterpart::default_order(),
+        services: Vec::new(),
+        operations: Vec::new(),
+        webhooks: Webhooks::default(),
+        schemes: Vec::new(),
+        compact: false,
+    };
+    let lowered = Lowered {
+        contract,
+        unknown_selections: Vec::new(),
+        unselected: Vec::new(),
+        selected_webhooks: 0,
+        pages: PageReport::default(),
+        omissions: Omissions::new(unenforced, &diagnostics, false),
+        resolver,
+        registry: None,
+    };
+    (lowered, diagnostics)
+}

@@ -42,3 +42,5 @@ mod taxonomy;
 mod tolerance;
 mod validators;
 mod webhooks;
+#[cfg(feature = "compile-tests")]
+mod workspaces;

@@ -6,6 +6,7 @@ use clap::{Args, Parser, Subcommand, ValueEnum};
 use counterpart_build::config::{ClientInterface, EnumKind, Inputs, InterfaceName, RuntimeSource, Side};
 
 use crate::conform::Conform;
+use crate::coverage::Coverage;
 use crate::diff::Diff;
 use crate::flag_values::{self, Dependency, ExternPackage};
 use crate::mock::Mock;
@@ -21,6 +22,7 @@ Examples:
   counterpart diff main:openapi.yaml openapi.yaml
   counterpart mock openapi.yaml
   counterpart conform http://localhost:8080 openapi.yaml
+  counterpart coverage -- cargo test
   counterpart explain CP1001
 
 Exit codes:
@@ -55,6 +57,8 @@ pub(crate) enum Command {
     Mock(Mock),
     /// Check whether a running server keeps to an OpenAPI document.
     Conform(Conform),
+    /// List the declared errors that no test provokes.
+    Coverage(Coverage),
     /// Explain a diagnostic code, or list all codes.
     Explain {
         /// For example `CP0001`.

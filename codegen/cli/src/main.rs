@@ -11,12 +11,14 @@
 //!
 //! `counterpart new` creates a whole service. `counterpart help` lists the other commands: `check` reports problems of a
 //! document, `diff` reports whom the changes between two versions break, `publish` freezes a version, `mock` serves a
-//! document without any code, `conform` compares a running server with it, and `explain` describes a diagnostic.
+//! document without any code, `conform` compares a running server with it, `coverage` lists the errors that no test
+//! provokes, and `explain` describes a diagnostic.
 //! Build scripts use the crate `counterpart-build` instead.
 
 mod arguments;
 mod check;
 mod conform;
+mod coverage;
 mod diff;
 mod explain;
 mod flag_values;
@@ -28,6 +30,7 @@ mod pages;
 mod publish;
 mod report;
 mod shell;
+mod temporary;
 
 use std::process::ExitCode;
 
@@ -61,6 +64,7 @@ fn main() -> ExitCode {
         Command::Diff(diff) => diff::run(diff),
         Command::Mock(mock) => mock::run(mock),
         Command::Conform(conform) => conform::run(conform),
+        Command::Coverage(coverage) => coverage::run(coverage),
         Command::Explain { code } => explain::run(code.as_deref()),
         Command::Completions { shell } => {
             clap_complete::generate(*shell, &mut Arguments::command(), "counterpart", &mut std::io::stdout());

@@ -3,7 +3,6 @@
 //! Only the plumbing commands `rev-parse`, `ls-tree` and `cat-file` are used, so no hook or filter runs, and neither the
 //! index nor the working tree changes. Only the name of the revision can begin an argument of git, and it is checked first.
 
-use std::hash::{BuildHasher, RandomState};
 use std::io;
 use std::path::{Component, Path, PathBuf};
 
@@ -11,6 +10,7 @@ use counterpart_build::{Build, Diagnostics, Include, Language, Sources};
 use counterpart_document::load::{Disk, Files, MAX_BYTES, Workspace};
 
 use super::tree::{Folder, Object, Tree, git};
+use crate::temporary::temporary_folder;
 
 /// Files by which the reader of protos recognises folders to pass over. They are copied with the protos.
 const MARKERS: [&str; 4] = ["CACHEDIR.TAG", "published.toml", "Cargo.toml", "contract.toml"];
@@ -224,15 +224,4 @@ fn unknown_revision(revision: &str) -> String {
         "check its name, or fetch it first".to_owned()
     };
     format!("the git repository has no revision `{revision}`; {advice}")
-}
-
-/// Creates a new folder that only the user can read.
-fn temporary_folder() -> io::Result<PathBuf> {
-    let name = format!("counterpart-{:016x}", RandomState::new().hash_one(std::process::id()));
-    let folder = std::env::temp_dir().canonicalize()?.join(name);
-    let mut builder = std::fs::DirBuilder::new();
-    #[cfg(unix)]
-    std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
-    builder.create(&folder)?;
-    Ok(folder)
 }

@@ -2,6 +2,7 @@
 
 mod command;
 mod conform;
+mod coverage;
 mod diff;
 mod documents;
 mod foreign;

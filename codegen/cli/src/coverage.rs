@@ -1,0 +1,150 @@
+//! `counterpart coverage`: lists the declared errors that no test has provoked.
+
+use std::ffi::{OsStr, OsString};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use clap::{Args, ValueEnum};
+use counterpart_build::config::saved_crates;
+use counterpart_build::coverage::{self, ContractReport, Report, VARIABLE};
+use counterpart_build::{Build, Interface, Language};
+use serde_json::{Value, json};
+
+use crate::ExitStatus;
+use crate::temporary::temporary_folder;
+
+const EXAMPLES: &str = "\
+Examples:
+  counterpart coverage -- cargo test                    each crate of the workspace with a server
+  counterpart coverage openapi.yaml -- cargo test       a document that a build script reads
+  counterpart coverage --exempt exempt.txt -- cargo nextest run
+
+Exit codes:
+  0  each declared error was provoked, or is exempt
+  1  an error is missing
+  2  wrong usage, the tests failed, or no server has run";
+
+/// Arguments of `counterpart coverage`.
+#[derive(Debug, Args)]
+#[command(after_help = EXAMPLES)]
+pub(crate) struct Coverage {
+    /// OpenAPI documents, protos or folders of protos, each of which is one contract. NAME is the name that a build script
+    /// gives it [default: the contracts of each `counterpart.toml` in the workspace]
+    #[arg(value_name = "[NAME=]DOCUMENT")]
+    documents: Vec<String>,
+    /// Folder in which the imports of protos are looked up. Can be repeated.
+    #[arg(short = 'I', long, value_name = "FOLDER", requires = "documents")]
+    include: Vec<PathBuf>,
+    /// Overlay that a build script applies to the OpenAPI documents. Can be repeated.
+    #[arg(long, value_name = "FILE", requires = "documents")]
+    overlay: Vec<PathBuf>,
+    /// File with the errors that cannot be provoked, one on each line, such as `api Divide 500` or `api * 500`.
+    #[arg(long, value_name = "FILE")]
+    exempt: Option<PathBuf>,
+    /// Count only the handlers in this crate, module or type. Can be repeated [default: all but test doubles]
+    #[arg(long, value_name = "PATH")]
+    handlers: Vec<String>,
+    /// Read the records of tests that have already run [default: the folder that `COUNTERPART_COVERAGE` names]
+    #[arg(long, value_name = "FOLDER", conflicts_with = "tests")]
+    records: Option<PathBuf>,
+    /// Format of the report.
+    #[arg(long, value_enum, default_value_t = Format::Text)]
+    format: Format,
+    /// The command that runs the tests. Its output goes to the error stream.
+    #[arg(last = true, value_name = "COMMAND")]
+    tests: Vec<OsString>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum Format {
+    /// The missing errors, and a summary of each contract
+    Text,
+    /// One object with the state of every error
+    Json,
+}
+
+pub(crate) fn run(arguments: &Coverage) -> Result<ExitStatus, String> {
+    // Mistakes in the arguments are reported before the tests take their time.
+    let coverage = arguments.coverage()?;
+    let report = match arguments.tests.split_first() {
+        Some((program, words)) => {
+            let folder = temporary_folder().map_err(|error| format!("no folder for the records: {error}"))?;
+            let report = run_tests(program, words, &folder).and_then(|()| Ok(coverage.report(&folder)?));
+            let _ = std::fs::remove_dir_all(&folder);
+            report?
+        }
+        None => coverage.report(&arguments.records()?)?,
+    };
+    match arguments.format {
+        Format::Text => anstream::print!("{report}"),
+        Format::Json => anstream::println!("{:#}", to_json(&report)),
+    }
+    for note in &report.notes {
+        anstream::eprintln!("note: {}", counterpart_diagnostic::render::escape(note));
+    }
+    Ok(if report.is_complete() { ExitStatus::Success } else { ExitStatus::Failure })
+}
+
+impl Coverage {
+    fn coverage(&self) -> Result<coverage::Coverage, String> {
+        let builds: Vec<Build> = if self.documents.is_empty() {
+            workspace_builds()?
+        } else {
+            self.documents.iter().map(|document| self.build(document)).collect::<Result<_, _>>()?
+        };
+        let coverage = builds.iter().try_fold(coverage::Coverage::default(), coverage::Coverage::contract)?;
+        if coverage.is_empty() {
+            return Err(
+                "there is no contract with a server; run this in a workspace with a `counterpart.toml`, or name \
+                        the document: `counterpart coverage openapi.yaml -- cargo test`"
+                    .to_owned(),
+            );
+        }
+        let coverage = self.handlers.iter().fold(coverage, coverage::Coverage::handlers);
+        let Some(file) = &self.exempt else { return Ok(coverage) };
+        let text = std::fs::read_to_string(file).map_err(|error| format!("`{}`: {error}", file.display()))?;
+        let patterns = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
+        Ok(patterns.fold(coverage, coverage::Coverage::exempt))
+    }
+
+    fn build(&self, document: &str) -> Result<Build, String> {
+        let build = match document.split_once('=') {
+            Some((name, path)) if !Path::new(document).exists() => Build::new(path).name(name),
+            _ => Build::new(document),
+        };
+        if build.language()? != Language::OpenApi {
+            return Ok(self.include.iter().fold(build, Build::include));
+        }
+        // This interface skips the fewest operations, so no error is overlooked.
+        Ok(self.overlay.iter().fold(build, Build::overlay).interface(Interface::V3))
+    }
+
+    fn records(&self) -> Result<PathBuf, String> {
+        let of_variable = || std::env::var_os(VARIABLE).filter(|folder| !folder.is_empty()).map(PathBuf::from);
+        let advice = "name the command that runs the tests: `counterpart coverage -- cargo test`";
+        self.records.clone().or_else(of_variable).ok_or_else(|| advice.to_owned())
+    }
+}
+
+fn workspace_builds() -> Result<Vec<Build>, String> {
+    let advice = |error| format!("{error}\nif a build script generates the server, name its document instead");
+    let crates = saved_crates(Path::new(".")).map_err(advice)?;
+    crates.iter().map(|saved| saved.build().map_err(|error| format!("`{}`: {error}", saved.folder.display()))).collect()
+}
+
+fn run_tests(program: &OsStr, words: &[OsString], records: &Path) -> Result<(), String> {
+    // The standard output is kept for the report.
+    let status = Command::new(program).args(words).env(VARIABLE, records).stdout(std::io::stderr()).status();
+    let status = status.map_err(|error| format!("`{}` cannot be started: {error}", program.display()))?;
+    if status.success() { Ok(()) } else { Err(format!("the tests failed ({status}), so their coverage is unknown")) }
+}
+
+fn to_json(report: &Report) -> Value {
+    let contract = |contract: &ContractReport| {
+        let errors = contract.pairs.iter();
+        let errors = errors
+            .map(|pair| json!({ "operation": pair.operation, "error": pair.error, "state": pair.state.to_string() }));
+        json!({ "name": contract.name, "errors": errors.collect::<Vec<_>>() })
+    };
+    json!({ "complete": report.is_complete(), "contracts": report.contracts.iter().map(contract).collect::<Vec<_>>() })
+}

@@ -18,6 +18,10 @@ pub(crate) fn add(build: &Build, files: &mut [File]) -> Result<(), UsageError> {
     }
     let table: toml::Table = manifest.text.parse().unwrap_or_default();
     let present = table.get("dependencies").and_then(toml::Value::as_table);
+    // An optional dependency needs a feature that enables it, and ours has taken the place of the implicit one.
+    if present.and_then(|all| all.get("serde")?.get("optional")?.as_bool()) == Some(true) {
+        manifest.text = manifest.text.replacen("\nserde = [", "\nserde = [\"dep:serde\", ", 1);
+    }
     let has_crate = |wanted: &str| present.is_some_and(|all| all.keys().any(|name| name.replace('-', "_") == wanted));
     for (package, module) in build.extern_paths() {
         let name = module.split("::").nth(1).unwrap_or_default();

@@ -9,7 +9,7 @@ use counterpart_document::resolve::Resolver;
 use counterpart_emit::Interface;
 use counterpart_model::Contract;
 use counterpart_openapi::{Lowered, Options, Settings};
-use counterpart_proto::openapi::Forms;
+use counterpart_proto::openapi::{Forms, MARKER};
 
 use crate::build::Build;
 
@@ -89,6 +89,11 @@ impl LoadedDocument {
     /// The errors among the diagnostics as text, if there are any.
     pub fn errors(&self) -> Option<String> {
         self.diagnostics.has_errors().then(|| errors(&self.diagnostics, &self.sources))
+    }
+
+    /// Returns true for the document of the REST interface of protos, whose errors are statuses of gRPC.
+    pub fn is_from_protos(&self) -> bool {
+        self.workspace.root().get(MARKER).is_some()
     }
 
     /// The parsed files, with the overlays applied. They have what the model lacks, such as examples.

@@ -228,7 +228,25 @@ fn note_refusal(refusal: &Refusal<'_>) -> Option<Response<Body>> {
     {
         visit.note(hint);
     }
-    None
+    visit.document.is_from_protos().then(|| grpc_refusal(refusal, &visit)).flatten()
+}
+
+/// The response of a gRPC server to an invalid REST request.
+fn grpc_refusal(refusal: &Refusal<'_>, visit: &Visit) -> Option<Response<Body>> {
+    let (status, code) = match refusal.status.as_u16() {
+        404 => (StatusCode::NOT_FOUND, 5),
+        405 => (StatusCode::NOT_IMPLEMENTED, 12),
+        413 => (StatusCode::BAD_REQUEST, 11),
+        400..500 => (StatusCode::BAD_REQUEST, 3),
+        _ => return None,
+    };
+    let mut body = serde_json::json!({ "code": code, "message": refusal.detail(), "details": [] });
+    let responses = visit.operation().into_iter().flat_map(|operation| &operation.responses);
+    if responses.flat_map(|response| &response.media).any(|media| media.media_type == "application/x-ndjson") {
+        body = serde_json::json!({ "error": body });
+    }
+    let response = Response::builder().status(status).header(http::header::CONTENT_TYPE, "application/json");
+    response.body(Body::from(body.to_string())).ok()
 }
 
 fn with_remarks(mut response: Response<Body>, visit: &Visit) -> Response<Body> {

@@ -123,3 +123,22 @@ fn it_names_the_reason_why_it_cannot_start() {
         assert!(output.status.code() == Some(2) && errors.contains(expected), "{errors}");
     }
 }
+
+#[test]
+fn a_proto_is_served_as_rest() {
+    let toolkit = counterpart_test_support::root().join("tests/toolkit");
+    let mut command = mock(&toolkit.join("grpc/rest/library.proto"), "0");
+    command.arg("-I").arg(toolkit.join("grpc/rest")).arg("-I").arg(toolkit.join("protos"));
+    let mut program = Program::start(&mut command);
+    let address = program.read_address().unwrap();
+    let get = |target: &str| {
+        let (mut connection, mut response) = (TcpStream::connect(&address).unwrap(), String::new());
+        write!(connection, "GET {target} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n").unwrap();
+        connection.read_to_string(&mut response).unwrap();
+        response
+    };
+    let book = get("/v1/shelves/1/books/2");
+    assert!(book.starts_with("HTTP/1.1 200") && book.contains("\"pageCount\":"), "{book}");
+    let refusal = get("/v1/shelves/1/books?pageSize=101");
+    assert!(refusal.starts_with("HTTP/1.1 400") && refusal.contains("\"code\":3"), "{refusal}");
+}

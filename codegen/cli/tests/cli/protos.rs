@@ -253,3 +253,18 @@ fn a_new_service_has_all_its_protos() {
         assert!(project.read(&format!("{service}/src/handlers/stock.rs")).contains("async fn get("));
     }
 }
+
+#[test]
+fn the_openapi_document_replaces_only_an_earlier_one() {
+    let project = Project::new("protos-document");
+    project.run(&format!("generate {BOTH} -o api"), 0, "files written");
+    assert!(project.read("api/openapi.json").contains("\"/shop.v1.Stock/Get\""));
+    project.write("protos/shop/v1/stock.proto", &STOCK.replace("Get", "Find"));
+    project.run("generate -o api", 0, "written");
+    assert!(project.read("api/openapi.json").contains("\"/shop.v1.Stock/Find\""));
+
+    // Releases wrote no such file, so the user may have one from a gateway's generator.
+    project.write("api/openapi.json", "{\"swagger\": \"2.0\"}");
+    project.run("generate -o api", 0, "");
+    assert_eq!(project.read("api/openapi.json"), "{\"swagger\": \"2.0\"}");
+}

@@ -7,7 +7,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use counterpart_model::Docs;
-use counterpart_model::rpc::{DeclaredError, Input, StandardMethod, StatusCode};
+use counterpart_model::rpc::{DeclaredError, Input, Output, StandardMethod, StatusCode};
 use serde_json::{Map, Value, json};
 
 use super::schemas::{Schemas, Use};
@@ -45,12 +45,18 @@ impl<'a> Errors<'a> {
             let status = HTTP_STATUSES.get(index(error.status)).copied().unwrap_or(500);
             by_status.entry(status).or_default().push(error);
         }
-        by_status.iter().map(|(status, errors)| (status.to_string(), self.response(errors, schemas))).collect()
+        let is_stream = matches!(method.output, Output::Stream(_));
+        let response = |(status, errors): (u16, Vec<DeclaredError>)| {
+            let response =
+                if is_stream { self.stream_response(&errors, schemas) } else { self.response(&errors, schemas) };
+            (status.to_string(), response)
+        };
+        by_status.into_iter().map(response).collect()
     }
 
     /// The schema of all errors of a method, for the end of a stream.
     pub(super) fn union(&self, method: &StandardMethod, schemas: &mut Schemas<'_>) -> Value {
-        any_of(self.of_method(method).iter().map(|error| self.schema(error, schemas)).collect())
+        self.any_of(&self.of_method(method), schemas)
     }
 
     pub(super) fn into_shared(self) -> Map<String, Value> {
@@ -81,14 +87,29 @@ impl<'a> Errors<'a> {
     }
 
     fn response(&mut self, errors: &[DeclaredError], schemas: &mut Schemas<'_>) -> Value {
+        let schema = self.any_of(errors, schemas);
+        self.share(errors, schema, "")
+    }
+
+    /// An error before the first message of a stream has the same form as a later one.
+    fn stream_response(&mut self, errors: &[DeclaredError], schemas: &mut Schemas<'_>) -> Value {
+        let properties = json!({ "error": self.any_of(errors, schemas) });
+        self.share(errors, json!({ "type": "object", "required": ["error"], "properties": properties }), "OfStream")
+    }
+
+    fn any_of(&self, errors: &[DeclaredError], schemas: &mut Schemas<'_>) -> Value {
+        any_of(errors.iter().map(|error| self.schema(error, schemas)).collect())
+    }
+
+    /// Returns the response with this schema, or a reference to it if other methods can have the same.
+    fn share(&mut self, errors: &[DeclaredError], schema: Value, suffix: &str) -> Value {
         let names: Vec<&str> = errors.iter().map(|error| error.name.as_str()).collect();
-        let schema = any_of(errors.iter().map(|error| self.schema(error, schemas)).collect());
         let description = format!("`{}`", names.join("`, `"));
         let response = json!({ "description": description, "content": content("application/json", schema) });
         if errors.iter().any(|error| error.name != error.status.rust) {
             return response;
         }
-        let name = names.join("Or");
+        let name = names.join("Or") + suffix;
         let reference = json!({ "$ref": format!("#/components/responses/{name}") });
         self.shared.insert(name, response);
         reference

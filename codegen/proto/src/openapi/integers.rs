@@ -28,8 +28,8 @@ impl Integers {
         allowed
     }
 
-    pub(super) fn contains(&self, number: i32) -> bool {
-        self.0.iter().any(|span| (span.low..=span.high).contains(&number.into()))
+    pub(super) fn contains(&self, value: i32) -> bool {
+        self.0.iter().any(|span| (span.low..=span.high).contains(&i128::from(value)))
     }
 
     pub(super) fn number_schema(&self) -> Value {

@@ -1,6 +1,6 @@
 //! The operation of one binding.
 
-use counterpart_model::rpc::StandardMethod;
+use counterpart_model::rpc::{StandardMethod, Validation};
 use prost_reflect::{FieldDescriptor, Kind};
 use serde_json::{Value, json};
 
@@ -26,7 +26,7 @@ impl Operation<'_, '_> {
         let services = contract.standard_services.iter().filter(|one| one.name.wire == service);
         let method = services.flat_map(|one| &one.methods).find(|one| one.name.wire == binding.method.name());
         let method = method.expect("the bindings are those of the contract's methods");
-        let usage = Use::Request;
+        let usage = if method.validation == Validation::Server { Use::Request } else { Use::Unchecked };
 
         let mut responses = errors.responses(method, self.schemas);
         responses.insert("200".to_owned(), self.success(method, errors));
@@ -76,7 +76,20 @@ impl Operation<'_, '_> {
             Body::Field(field) => omitted.push(std::slice::from_ref(field)),
             Body::None => {}
         }
-        query::parameters(&binding.method.input(), usage, omitted, self.schemas)
+        let request = binding.method.input();
+        let mut parameters = query::parameters(&request, usage, omitted, self.schemas);
+        // The server derives a missing update mask from the body.
+        if binding.http_method == "PATCH" && binding.body != Body::None {
+            let is_mask =
+                |kind: Kind| kind.as_message().is_some_and(|one| one.full_name() == "google.protobuf.FieldMask");
+            let masks: Vec<_> = request.fields().filter(|field| is_mask(field.kind())).collect();
+            if let [mask] = masks.as_slice()
+                && let Some(parameter) = parameters.iter_mut().find(|one| one["name"] == mask.json_name())
+            {
+                parameter["required"] = false.into();
+            }
+        }
+        parameters
     }
 
     fn request_body(&mut self, usage: Use) -> Option<Value> {

@@ -73,7 +73,7 @@ fn path(binding: &Binding, names: &BTreeMap<usize, String>) -> String {
 /// A segment that is a whole variable has the name of its field. Others are named after the text before them.
 fn parameter_names(binding: &Binding) -> BTreeMap<usize, String> {
     let template = &binding.template;
-    let mut names = BTreeMap::new();
+    let mut names: BTreeMap<usize, String> = BTreeMap::new();
     let mut collection = "segment";
     for (position, segment) in template.segments.iter().enumerate() {
         if let Segment::Literal(text) = segment {

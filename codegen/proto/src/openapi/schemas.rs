@@ -230,6 +230,10 @@ impl<'a> Schemas<'a> {
                 return if is_lenient { any_of(vec![text, allowed.number_schema()]) } else { text };
             }
             (Kind::Enum(enumeration), _) if is_lenient => return self.lenient_enumeration(enumeration, rules),
+            (Kind::Enum(enumeration), _) if self.forms == Forms::Accepted && usage == Use::Response => {
+                // A value that the enum lacks is written as its number.
+                return any_of(vec![self.enumeration(enumeration, rules), json!({ "type": "integer" })]);
+            }
             (Kind::Enum(enumeration), _) => return self.enumeration(enumeration, rules),
             (Kind::Message(message), _) => match wrapped(message) {
                 Some(kind) => return self.single(&kind, rules, usage, syntax),

@@ -8,6 +8,7 @@ fn main() {
     billing();
     fastapi();
     grpc();
+    library_client();
     validation();
     tuned();
     progenitor::generate();
@@ -41,6 +42,18 @@ fn grpc() {
         .compile();
     Build::new("../grpc/rest/library.proto").include("../grpc/rest").include("../protos").name("library").compile();
     Build::new("../grpc/protos/desk.proto").include("../grpc/protos").interface(Interface::V3).compile();
+}
+
+/// A client from the OpenAPI document of protos. `compile` would make cargo watch that file, which each run writes.
+fn library_client() {
+    let out = std::path::PathBuf::from(std::env::var_os("OUT_DIR").expect("cargo sets it"));
+    let protos = Build::new("../grpc/rest/library.proto").include("../grpc/rest").include("../protos");
+    let document = out.join("library.json");
+    std::fs::write(&document, protos.rest_document().expect("the protos are valid")).expect("the folder exists");
+    let build = Build::new(document).interface(Interface::V2).sides(Sides::Client);
+    let product = build.generate(&mut |_| ()).expect("the options are valid").into_product();
+    assert!(!product.has_errors(), "{:?}", product.diagnostics);
+    counterpart_build::write::write(&out.join("library-client"), &product.files).expect("the folder can be written");
 }
 
 /// The messages whose checks the tests run.

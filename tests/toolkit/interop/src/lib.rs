@@ -12,6 +12,8 @@ pub mod fastapi;
 #[cfg(not(test))]
 pub mod library;
 #[cfg(not(test))]
+pub mod library_client;
+#[cfg(not(test))]
 pub mod progenitor;
 #[cfg(not(test))]
 pub mod services;

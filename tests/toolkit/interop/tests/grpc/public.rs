@@ -2,7 +2,8 @@
 
 use std::path::Path;
 
-use counterpart_build::Build;
+use counterpart_build::{Build, Diagnostics, Sources};
+use counterpart_proto::{Request, Search};
 use counterpart_test_support::components::component;
 use counterpart_test_support::random::{folder_size, sample_within};
 
@@ -15,19 +16,28 @@ const COMPILED_BYTES: u64 = 400_000;
 pub(crate) struct Api {
     pub(crate) name: String,
     pub(crate) build: Build,
+    search: Search,
+}
+
+impl Api {
+    /// The encoded `FileDescriptorSet`.
+    pub(crate) fn descriptors(&self) -> Vec<u8> {
+        let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
+        let input = self.search.run(&mut sources, &mut diagnostics);
+        let request = Request { name: &self.name, version: "1.0.0", roots: &input.roots, documents: input.documents };
+        counterpart_proto::load(&request, &mut sources, &mut diagnostics).unwrap().descriptors
+    }
 }
 
 pub(crate) fn apis(protos: &Path) -> Vec<Api> {
     let index = std::fs::read_to_string(protos.join("INDEX.tsv")).unwrap();
     let api = |row: &str| {
         let [name, .., entries, includes] = row.split('\t').collect::<Vec<_>>()[..] else { panic!("{row}") };
-        let mut entries = entries.split(' ').map(|entry| protos.join(entry));
-        let build = Build::new(entries.next().unwrap()).name(name);
-        let build = includes
-            .split(' ')
-            .map(|folder| protos.join(folder))
-            .fold(entries.fold(build, Build::input), Build::include);
-        Api { name: name.to_owned(), build }
+        let [entries, includes] =
+            [entries, includes].map(|list| list.split(' ').map(|path| protos.join(path)).collect::<Vec<_>>());
+        let build = entries[1..].iter().fold(Build::new(&entries[0]).name(name), Build::input);
+        let build = includes.iter().fold(build, Build::include);
+        Api { name: name.to_owned(), build, search: Search::new(entries, includes) }
     };
     index.lines().skip(1).filter(|row| !row.starts_with("imports/")).map(api).collect()
 }
@@ -41,7 +51,7 @@ fn all_apis_without_editions_compile_without_warnings() {
     let Some(protos) = component("COUNTERPART_PROTOS") else { return };
     let workspace = folder("public");
     let mut members = Vec::new();
-    for Api { name, build } in apis(&protos).into_iter().filter(|api| api.name != "editions-tour") {
+    for Api { name, build, .. } in apis(&protos).into_iter().filter(|api| api.name != "editions-tour") {
         write_generated(&as_crate(build, &format!("public-{name}")), &workspace.join(&name));
         members.push(name);
     }

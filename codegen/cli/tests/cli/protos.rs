@@ -92,6 +92,37 @@ fn inputs_and_their_options_are_saved() {
 }
 
 #[test]
+fn include_folders_can_have_a_prefix() {
+    let project = Project::new("protos-prefix");
+    let line = "generate example.com/mall/v1/orders.proto -I example.com/mall=protos/shop -I money=vendor/money -o api";
+    project.run(line, 0, "1 service with 1 method, and 2 messages");
+    let saved = project.read("api/counterpart.toml");
+    assert!(saved.contains("\"money=../vendor/money\""), "{saved}");
+    project.run_in("api", "generate --check", 0, "is up to date");
+    project.run("check protos/shop/v1/orders.proto -I money=nowhere", 2, "the include folder `nowhere` does not exist");
+
+    project.write("a=b/money/money.proto", MONEY);
+    project.run("generate protos/shop/v1/orders.proto -I a=b -o other", 0, "2 messages");
+    project.run_in("other", "generate --check", 0, "is up to date");
+}
+
+#[test]
+fn the_table_prost_shapes_the_messages() {
+    let project = Project::new("protos-prost");
+    project.run(&format!("generate {BOTH} -o api"), 0, "files written");
+    let saved = project.read("api/counterpart.toml");
+    let write = |path: &str| {
+        let table = format!("[prost.message-attribute]\n'{path}' = '#[derive(PartialOrd)]'");
+        project.write("api/counterpart.toml", &format!("{saved}{table}"));
+    };
+    write("money");
+    project.run_in("api", "generate", 2, "did you mean `.money`?");
+    write(".money");
+    project.run_in("api", "generate", 0, "written");
+    assert!(project.read("api/src/types/money.rs").contains("#[derive(PartialOrd)]"));
+}
+
+#[test]
 fn wrong_inputs_and_options_without_effect_are_refused() {
     let project = Project::new("protos-refused");
     fs::create_dir(project.0.join("empty")).unwrap();

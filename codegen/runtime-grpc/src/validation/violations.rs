@@ -32,8 +32,8 @@ impl Violations {
     /// Keeps the violations for which `keep` returns true, and succeeds if none is left.
     ///
     /// [Omitted](Self::omitted) violations cannot be examined, so a message that has any stays invalid.
-    pub fn filter(self, mut keep: impl FnMut(&Violation) -> bool) -> Result<(), Self> {
-        let (kept, dropped): (Vec<_>, Vec<_>) = self.found.into_iter().partition(|violation| keep(violation));
+    pub fn filter(self, keep: impl FnMut(&Violation) -> bool) -> Result<(), Self> {
+        let (kept, dropped): (Vec<_>, Vec<_>) = self.found.into_iter().partition(keep);
         match (kept.is_empty(), self.omitted) {
             (true, 0) => Ok(()),
             (true, omitted) => Err(Self { found: dropped, omitted }),

@@ -30,13 +30,13 @@ fn fields_of_other_types_are_validated() {
     assert_eq!(valid_shipment().validate(), Ok(()));
     let invalid = Shipment {
         content: Bytes::from("coffee"),
-        seals: vec![Bytes::from("a"), Bytes::new(), Bytes::from("a")],
+        seals: vec![Bytes::from("a"), Bytes::from("bc"), Bytes::from("a")],
         labels: BTreeMap::from([(String::new(), Bytes::new())]),
         key: Bytes::new(),
         weight: Some(Int32Value { value: 10 }),
         sizes: vec![Int32Value { value: 1 }; 2],
         tag: Some(Tag::default()),
-        proof: Some(shipment::Proof::Signature(Bytes::new())),
+        proof: Some(shipment::Proof::Signature(Bytes::from("long"))),
     };
     let fields: Vec<String> = invalid.validate().unwrap_err().iter().map(Violation::field).collect();
     let expected = ["content", "seals", "seals[1]", "labels[\"\"]", "key", "weight", "sizes", "tag.name", "signature"];

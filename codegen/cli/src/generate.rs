@@ -106,7 +106,7 @@ impl Target {
         let package = Package { name: name.clone(), runtime, membership: Membership::Plain };
         let new_interface = if options.sdk { InterfaceName::V3 } else { InterfaceName::for_new_crate(language) };
         options.document = Paths::relative_to(&folder, &build.inputs())?;
-        options.include = Paths::relative_to(&folder, &contract.includes)?;
+        options.include = Paths::includes_relative_to(&folder, &contract.includes)?;
         options.overlay = Paths::relative_to(&folder, &contract.overlays)?;
         options.name = Some(name);
         options.interface = options.interface.or(is_new.then_some(new_interface));

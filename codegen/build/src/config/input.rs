@@ -28,7 +28,7 @@ impl Contract {
     pub fn new(arguments: Inputs<'_>, saved: &Config, folder: &Path) -> Option<Self> {
         let choose = |given: &[PathBuf], saved| if given.is_empty() { saved } else { given.to_vec() };
         let mut documents = choose(arguments.documents, saved.document.in_folder(folder)).into_iter();
-        let includes = choose(arguments.include, saved.include.in_folder(folder));
+        let includes = choose(arguments.include, saved.include.includes_in_folder(folder));
         let overlays = choose(arguments.overlay, saved.overlay.in_folder(folder));
         let extern_schemas =
             saved.extern_schemas.iter().map(|(file, module)| (folder.join(file), module.clone())).collect();
@@ -72,6 +72,7 @@ pub fn with_options(build: Build, options: &Config) -> Result<Build, String> {
     let build = options.tag.0.iter().fold(build, Build::tag);
     let build = options.operation.0.iter().fold(build, Build::operation);
     let build = options.pages.iter().cloned().fold(build, Build::pages);
+    let build = options.prost.iter().cloned().fold(build, Build::prost);
     let packages = options.extern_package.iter();
     let build = packages.fold(build, |build, (package, module)| build.extern_package(package, module));
     let build =

@@ -24,7 +24,7 @@ pub use self::path::relative;
 pub use self::runtime::{RuntimeSource, git_repository, is_runtime};
 pub use self::saved_crate::SavedCrate;
 pub use self::search::saved_crates;
-use crate::{Interface, PageRule, Sides};
+use crate::{Include, Interface, PageRule, Prost, Sides};
 
 pub const FILE: &str = "counterpart.toml";
 
@@ -65,6 +65,7 @@ pub struct Config {
     pub(crate) schemas: BTreeMap<String, Choice>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) pages: Vec<PageRule>,
+    pub(crate) prost: Option<Prost>,
     /// Rust paths by package.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub extern_package: BTreeMap<String, String>,
@@ -90,6 +91,20 @@ impl Paths {
     /// The paths for this process, if a file in `folder` names them.
     fn in_folder(&self, folder: &Path) -> Vec<PathBuf> {
         self.0.iter().map(|path| folder.join(path)).collect()
+    }
+
+    /// Like [`relative_to`](Self::relative_to), for include folders, which can have a prefix.
+    pub fn includes_relative_to(folder: &Path, includes: &[PathBuf]) -> Result<Self, String> {
+        let text = |include: Include| {
+            relative(include.folder(), folder).map(|path| include.argument_for(Path::new(&path)).display().to_string())
+        };
+        includes.iter().map(|include| text(Include::new(include))).collect::<Result<_, _>>().map(Self)
+    }
+
+    /// Like [`in_folder`](Self::in_folder), for include folders.
+    fn includes_in_folder(&self, folder: &Path) -> Vec<PathBuf> {
+        let includes = self.0.iter().map(|text| Include::in_folder(folder, Path::new(text)));
+        includes.map(|include| include.argument_for(include.folder())).collect()
     }
 
     fn is_empty(&self) -> bool {

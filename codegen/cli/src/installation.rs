@@ -21,7 +21,7 @@ pub(crate) trait Installation {
 impl Installation for RuntimeSource {
     fn of_this_command() -> Self {
         let program = std::env::current_exe().unwrap_or_default();
-        of_checkout(&program).or_else(|| of_installation(&program)).unwrap_or_else(|| {
+        of_archive().or_else(|| of_checkout(&program)).or_else(|| of_installation(&program)).unwrap_or_else(|| {
             Self::Version(VersionReq::parse(env!("CARGO_PKG_VERSION")).expect("cargo checks the version of a package"))
         })
     }
@@ -53,6 +53,11 @@ impl Installation for RuntimeSource {
         }
         Ok(filled)
     }
+}
+
+/// For a program that `cargo xtask dist` built. Users copy it anywhere, so the source is a part of it.
+fn of_archive() -> Option<RuntimeSource> {
+    option_env!("COUNTERPART_DEFAULT_RUNTIME")?.parse().ok()
 }
 
 /// For a program in the `target` folder of a checkout.

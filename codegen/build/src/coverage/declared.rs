@@ -27,7 +27,7 @@ pub(super) struct Operation {
 impl Declared {
     /// Returns `None` if the build generates no server.
     pub(super) fn load(build: &Build) -> Result<Option<Self>, UsageError> {
-        if build.sides == Sides::Client || build.is_for_progenitor() {
+        if build.sides == Sides::Client || build.only_types || build.is_for_progenitor() {
             return Ok(None);
         }
         let language = build.language()?;

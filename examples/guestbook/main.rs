@@ -3,7 +3,7 @@
 use std::sync::Mutex;
 
 use guestbook::client::Client;
-use guestbook::counterpart::client::{CallError, ReqwestTransport};
+use guestbook::counterpart::client::{CallError, PlainHttpTransport};
 use guestbook::counterpart::server::{Call, Failure, serve};
 use guestbook::operations::*;
 use guestbook::server::{self, Router};
@@ -34,7 +34,7 @@ async fn main() {
     let service = Router { guestbook: Book(Mutex::default()) }.into_service();
     tokio::spawn(serve(listener, service).into_future());
 
-    let client = Client::new(ReqwestTransport::new(address));
+    let client = Client::new(PlainHttpTransport::new(address));
     let body = types::Entry { name: "Ada".to_owned(), words: "Lovely.".to_owned() };
     for _ in 0..2 {
         match client.sign(&SignRequest { body: body.clone() }).await {

@@ -18,7 +18,7 @@ edition = "2024"
 [workspace]
 
 [dependencies]
-guestbook = { path = "guestbook", features = ["reqwest-no-tls", "serve"] }
+guestbook = { path = "guestbook", features = ["plain-http", "serve"] }
 tokio = { version = "1", features = ["macros", "net", "rt-multi-thread"] }
 "#;
 

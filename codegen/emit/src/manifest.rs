@@ -127,7 +127,8 @@ fn features(needs: &Needs, options: &Options) -> Vec<String> {
     }
     if options.sides.client() || needs.has_webhooks {
         let side = if options.sides.client() { "client" } else { "server" };
-        lines.extend(["reqwest", "reqwest-no-tls", "reqwest-middleware", "oauth2"].map(|name| extra(name, side)));
+        let extras = ["plain-http", "reqwest", "reqwest-no-tls", "reqwest-middleware", "oauth2"];
+        lines.extend(extras.map(|name| extra(name, side)));
     }
     lines.push("serde = [\"counterpart/serde\"]".to_owned());
     lines

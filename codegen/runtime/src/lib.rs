@@ -81,6 +81,7 @@
 //! | `serve` | [`serve`](server::serve()), an HTTP server for production | hyper, prometheus-client |
 //! | `cursors` | encrypted cursors for paged lists | chacha20poly1305 |
 //! | `client` | [`client`], with any transport | http, tokio |
+//! | `plain-http` | `PlainHttpTransport`, without TLS | hyper |
 //! | `reqwest` | [`ReqwestTransport`](client::ReqwestTransport) | reqwest, and with it hyper |
 //! | `reqwest-middleware` | `MiddlewareTransport` | reqwest, reqwest-middleware |
 //! | `oauth2` | `OAuth2`: client credentials and refresh tokens | oauth2, serde |

@@ -19,6 +19,7 @@ const FEATURES: &str = "\
 |---|---|---|
 | `reqwest` | yes | `ReqwestTransport`, with HTTPS by rustls |
 | `reqwest-no-tls` | no | the same transport, with the TLS library that your program enables in reqwest |
+| `plain-http` | no | `PlainHttpTransport`, for `http://` only, which compiles faster |
 | `reqwest-middleware` | no | `MiddlewareTransport`, over reqwest-middleware |
 | `oauth2` | no | `OAuth2`, for client credentials and refresh tokens |
 | `serde` | no | `Serialize` and `Deserialize` for the types of schemas |

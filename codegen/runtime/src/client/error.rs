@@ -1,7 +1,7 @@
 //! Errors of client calls.
 
-#[cfg(feature = "reqwest-no-tls")]
-use super::reqwest::misconfiguration;
+#[cfg(any(feature = "plain-http", feature = "reqwest-no-tls"))]
+use super::misconfiguration::misconfiguration;
 use crate::body::BodyError;
 use crate::message::media::essence;
 use crate::message::show::{HeaderNames, Length};
@@ -133,7 +133,7 @@ fn is_connect(_: &(dyn Error + 'static)) -> bool {
     false
 }
 
-#[cfg(not(feature = "reqwest-no-tls"))]
+#[cfg(not(any(feature = "plain-http", feature = "reqwest-no-tls")))]
 fn misconfiguration<'e>(_: &'e (dyn Error + 'static)) -> Option<&'e str> {
     None
 }

@@ -10,12 +10,16 @@ mod idempotency_key;
 #[cfg(feature = "server")]
 mod in_process;
 mod incoming;
+#[cfg(any(feature = "plain-http", feature = "reqwest-no-tls"))]
+mod misconfiguration;
 #[cfg(feature = "oauth2")]
 mod oauth2;
 mod options;
 mod outgoing;
 mod pages;
 mod paging;
+#[cfg(feature = "plain-http")]
+mod plain_http;
 mod renewal;
 mod repetition;
 #[cfg(feature = "reqwest-no-tls")]
@@ -48,6 +52,8 @@ pub use error::{CallError, DecodeFailure, TransportError, UndocumentedResponse, 
 pub use options::{ClientOptions, RetryPolicy, Tolerance};
 pub use pages::Pages;
 pub use paging::{Page, PageError, PageErrorKind, PageInput, PageStream, Pager, Paging, PagingError};
+#[cfg(feature = "plain-http")]
+pub use plain_http::PlainHttpTransport;
 pub use repetition::{IdempotencyKeys, Repetition};
 pub use servers::OperationServer;
 pub use test_double::TestDouble;

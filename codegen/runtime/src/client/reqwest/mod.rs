@@ -18,6 +18,7 @@ use native as platform;
 pub(crate) use platform::{build_client, is_not_sent};
 
 use super::error::TransportError;
+use super::misconfiguration::invalid_base;
 use super::transport::{Destination, Transport, TransportFuture};
 use crate::body::Body;
 use crate::message::percent::{Plus, decode};
@@ -197,31 +198,6 @@ fn with_body(
     let mut converted = http::Response::new(read(response));
     (*converted.status_mut(), *converted.headers_mut()) = (status, headers);
     converted
-}
-
-/// The reason why a transport has no server.
-#[derive(Debug)]
-struct InvalidBase(String);
-
-impl fmt::Display for InvalidBase {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
-impl Error for InvalidBase {}
-
-fn invalid_base(sentence: &str) -> TransportFuture<'static> {
-    Box::pin(std::future::ready(Err(TransportError::not_sent(InvalidBase(sentence.to_owned())))))
-}
-
-/// Explains an error that the base URL or the features of the program cause.
-pub(super) fn misconfiguration<'e>(error: &'e (dyn Error + 'static)) -> Option<&'e str> {
-    if let Some(InvalidBase(sentence)) = error.downcast_ref::<InvalidBase>() {
-        return Some(sentence.as_str());
-    }
-    // Another crate can enable TLS in reqwest, so only hyper's connector knows. The type of its error is private.
-    (error.to_string() == "invalid URL, scheme is not http")
-        .then_some("`https` needs the feature `reqwest`, or a TLS feature of the crate `reqwest`")
 }
 
 /// The URL is left out, because its query can contain an API key.

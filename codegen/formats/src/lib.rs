@@ -37,6 +37,10 @@ pub mod uri;
 pub mod uri_template;
 pub mod uuid;
 
+/// The size in bytes to which the crate `regex` may compile a pattern of an OpenAPI document. Each repetition of a class
+/// such as `\p{L}` takes about 50 KB, so its default of 10 MiB is too small for `\p{L}{1,255}`.
+pub const MAX_PATTERN_BYTES: usize = 64 << 20;
+
 macro_rules! formats {
     ($($(#[$docs:meta])* $format:ident = $name:literal, $is_valid:path, $message:literal;)*) => {
         /// A string format that is validated.

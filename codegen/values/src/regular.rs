@@ -1,12 +1,17 @@
 //! Generates strings that match a regular expression.
 
-use regex::Regex;
+use regex::{Regex, RegexBuilder};
 use regex_syntax::hir::{Class, Hir, HirKind, Repetition};
 
 use crate::Random;
 
 /// Unbounded repetitions are repeated at most this often.
 const MOST: u32 = 6;
+
+/// Compiles a pattern within the limit that generated code has.
+pub(crate) fn compile(pattern: &str) -> Option<Regex> {
+    RegexBuilder::new(pattern).size_limit(counterpart_formats::MAX_PATTERN_BYTES).build().ok()
+}
 
 /// A regular expression that also generates the strings it matches.
 #[derive(Debug)]
@@ -18,7 +23,7 @@ pub struct Regular {
 impl Regular {
     /// Compiles a pattern. Returns `None` if the crate `regex` does not support it.
     pub fn new(pattern: &str) -> Option<Self> {
-        let regex = Regex::new(pattern).ok()?;
+        let regex = compile(pattern)?;
         Some(Self { hir: regex_syntax::parse(pattern).ok()?, regex })
     }
 

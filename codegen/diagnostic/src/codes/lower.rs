@@ -193,6 +193,8 @@ crate::code::codes! {
     /// pattern: '^a+$'
     /// maxLength: 100000
     /// ```
+    ///
+    /// A class such as `\p{L}` can be repeated about 200 times, and with the interface `v3` about 1,000 times.
     PATTERN_TOO_LARGE = "CP1112" "regular expression is too large";
     /// `properties` cannot be a reference. Strictly read, this would be a property that is named `$ref`.
     /// Since some tools accept it, Counterpart uses the properties that the reference names.

@@ -105,7 +105,7 @@ pub fn lower_with_options<'w>(
     settings: &Settings,
     options: &Options,
 ) -> (Option<Lowered<'w>>, Diagnostics) {
-    lower_document(Lowering::new(resolver, Patterns::default(), options.clone()), settings)
+    lower_document(Lowering::new(resolver, Patterns::new(options), options.clone()), settings)
 }
 
 /// Like [`lower`], for a document whose patterns have another syntax than ECMA-262.

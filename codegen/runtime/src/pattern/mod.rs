@@ -104,7 +104,9 @@ impl Pattern {
     #[cfg(feature = "pattern")]
     #[inline(never)]
     fn is_regex_match(&self, text: &str) -> bool {
-        let compiled = self.compiled.get_or_init(|| regex::Regex::new(self.rewritten).ok());
+        let compile =
+            || regex::RegexBuilder::new(self.rewritten).size_limit(counterpart_formats::MAX_PATTERN_BYTES).build().ok();
+        let compiled = self.compiled.get_or_init(compile);
         // the generator has compiled the pattern already; if it fails here, nothing matches
         compiled.as_ref().is_some_and(|regex| regex.is_match(text))
     }
@@ -120,6 +122,14 @@ impl Pattern {
 
 #[cfg(test)]
 mod tests {
+    #[test]
+    #[cfg(feature = "pattern")]
+    fn many_repetitions_of_a_unicode_class_are_compiled() {
+        let pattern = super::Pattern::new("", r"^[\p{L}\p{N}]{1,255}$");
+        assert!(pattern.is_match(&"é".repeat(255)));
+        assert!(!pattern.is_match(&"é".repeat(256)) && !pattern.is_match("é!"));
+    }
+
     #[test]
     fn limits_count_characters() {
         for text in ["a", "é", "😀", "a😀"].into_iter().flat_map(|unit| (0..5).map(|count| unit.repeat(count))) {

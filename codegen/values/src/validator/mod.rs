@@ -170,7 +170,7 @@ impl<'c> Validator<'c> {
 
     fn matches(&self, pattern: &Pattern, text: &str) -> Checked {
         let mut patterns = self.patterns.borrow_mut();
-        let compiled = patterns.entry(pattern.rust.clone()).or_insert_with(|| Regex::new(&pattern.rust).ok());
+        let compiled = patterns.entry(pattern.rust.clone()).or_insert_with(|| crate::regular::compile(&pattern.rust));
         if compiled.as_ref().is_none_or(|regex| regex.is_match(text)) {
             return Ok(());
         }

@@ -161,7 +161,7 @@ fn property(object: &Object, name: &str) -> Option<Type> {
     let member = object.members.iter().find(|member| member.name.wire == name).map(|member| member.ty.clone());
     let pin = || object.pins.iter().find(|pin| pin.wire == name).map(|pin| Type::Literal(pin.value.clone()));
     let patterned = || {
-        let matches = |pattern: &str| regex::Regex::new(pattern).is_ok_and(|pattern| pattern.is_match(name));
+        let matches = |pattern: &str| crate::regular::compile(pattern).is_some_and(|pattern| pattern.is_match(name));
         object.patterns.iter().find(|members| matches(&members.pattern.rust)).map(|members| members.values.clone())
     };
     member.or_else(pin).or_else(patterned).or_else(|| undeclared_type(object).cloned())

@@ -18,6 +18,8 @@ pub(in crate::lower) enum Failure {
         what: &'static str,
     },
     TooLarge,
+    /// It is too large for the interfaces before `v3`.
+    NeedsV3,
 }
 
 impl Failure {
@@ -30,7 +32,7 @@ impl Failure {
         match self {
             Self::Syntax { at, what } => Self::Syntax { at: at.saturating_add_signed(shift), what },
             Self::NotLinear { at, what } => Self::NotLinear { at: at.saturating_add_signed(shift), what },
-            Self::TooLarge => Self::TooLarge,
+            Self::TooLarge | Self::NeedsV3 => self,
         }
     }
 
@@ -53,6 +55,11 @@ impl Failure {
             )
             .note(format!("at character {}", at + 1))
             .help("use several patterns in `allOf`, or exclude values with `not`"),
+            Self::NeedsV3 => Diagnostic::unsupported(
+                codes::PATTERN_TOO_LARGE,
+                format!("pattern `{shown}` is not enforced because it is too large for this interface"),
+            )
+            .help("select the interface `v3`, or use fewer repetitions and limit the length with `maxLength`"),
             Self::TooLarge => Diagnostic::unsupported(
                 codes::PATTERN_TOO_LARGE,
                 format!("pattern `{shown}` is not enforced because it is too large when compiled"),

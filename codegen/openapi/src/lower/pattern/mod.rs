@@ -16,9 +16,11 @@ mod translate;
 
 pub(super) use failure::Failure;
 
+use super::Options;
+use counterpart_formats::MAX_PATTERN_BYTES;
 use counterpart_model::{Assertion, Pattern};
 use guards::{Guard, Piece, Split};
-use regex::Regex;
+use regex::{Regex, RegexBuilder};
 use std::collections::HashMap;
 
 /// The patterns that together are equivalent to one of ECMA-262.
@@ -49,13 +51,29 @@ struct Compiled {
 pub(crate) struct Patterns {
     /// Replaces the translation from ECMA-262.
     dialect: Option<Dialect>,
+    large: LargePatterns,
     known: HashMap<String, Result<Compiled, Failure>>,
+}
+
+/// The treatment of patterns that repeat a Unicode class so often that they exceed the default limit of `regex`.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+enum LargePatterns {
+    /// The interfaces before `v3` report them. To enforce one could turn an alias into a newtype, and make generated code
+    /// need the feature `pattern`.
+    #[default]
+    Reported,
+    Enforced,
 }
 
 /// Translates a pattern of another syntax than ECMA-262 for the crate `regex`, or tells why it is invalid.
 pub type Dialect = fn(&str) -> Result<String, String>;
 
 impl Patterns {
+    pub(super) fn new(options: &Options) -> Self {
+        let large = if options.is_v3 { LargePatterns::Enforced } else { LargePatterns::Reported };
+        Self { large, ..Self::default() }
+    }
+
     pub(super) fn of_dialect(dialect: Dialect) -> Self {
         Self { dialect: Some(dialect), ..Self::default() }
     }
@@ -84,22 +102,22 @@ impl Patterns {
     fn get(&mut self, ecma: &str) -> &Result<Compiled, Failure> {
         self.known.entry(ecma.to_owned()).or_insert_with(|| match self.dialect {
             Some(dialect) => compile_dialect(ecma, dialect),
-            None => compile(ecma),
+            None => compile(ecma, self.large),
         })
     }
 }
 
-fn compile(ecma: &str) -> Result<Compiled, Failure> {
+fn compile(ecma: &str, large: LargePatterns) -> Result<Compiled, Failure> {
     let mut compiled = Compiled::default();
     let Some(Split { rest, guards }) = guards::split(ecma) else {
-        let (pattern, regex) = compile_one(ecma)?;
+        let (pattern, regex) = compile_one(ecma, large)?;
         compiled.translated.matching.push(pattern);
         compiled.matching.push(regex);
         return Ok(compiled);
     };
     let pieces = guards.into_iter().chain([(Guard::Match, rest)]);
     for (guard, Piece { ecma, shift }) in pieces {
-        let (pattern, regex) = compile_one(&ecma).map_err(|failure| failure.shifted(shift))?;
+        let (pattern, regex) = compile_one(&ecma, large).map_err(|failure| failure.shifted(shift))?;
         let (patterns, regexes) = match guard {
             Guard::Match => (&mut compiled.translated.matching, &mut compiled.matching),
             Guard::NoMatch => (&mut compiled.translated.excluded, &mut compiled.excluded),
@@ -116,8 +134,20 @@ fn compile_dialect(written: &str, dialect: Dialect) -> Result<Compiled, Failure>
     Ok(Compiled { translated, matching: vec![regex], excluded: Vec::new() })
 }
 
-fn compile_one(ecma: &str) -> Result<(Pattern, Regex), Failure> {
-    build(ecma, translate::translate(ecma)?)
+fn compile_one(ecma: &str, large: LargePatterns) -> Result<(Pattern, Regex), Failure> {
+    let rust = translate::translate(ecma)?;
+    match build(ecma, rust.clone()) {
+        // Only Unicode classes make ordinary patterns this large, so others are spared a second, longer attempt.
+        Err(Failure::TooLarge) if rust.contains(r"\p{") => {
+            let regex =
+                RegexBuilder::new(&rust).size_limit(MAX_PATTERN_BYTES).build().map_err(|_| Failure::TooLarge)?;
+            match large {
+                LargePatterns::Enforced => Ok((Pattern { ecma: ecma.to_owned(), rust }, regex)),
+                LargePatterns::Reported => Err(Failure::NeedsV3),
+            }
+        }
+        built => built,
+    }
 }
 
 fn build(ecma: &str, rust: String) -> Result<(Pattern, Regex), Failure> {

@@ -72,7 +72,7 @@ impl<'a> SchemaReader<'a> {
             holds_all_values: options.holds_all_values || options.is_v3,
             format_types: options.format_types.clone(),
             report: Report::default(),
-            patterns: Patterns::default(),
+            patterns: Patterns::new(options),
             xml: Vec::new(),
             known: HashMap::new(),
             gathering: Vec::new(),

@@ -89,3 +89,12 @@ fn the_values_of_items_next_to_an_array_are_ignored() {
     assert!(v3.contains("Reasons: alias [Why]\nPairs: newtype json\n  ! in [1,2]\n"), "{v3}");
     assert_eq!(v3.matches("CP1132").count(), 1, "{v3}");
 }
+
+#[test]
+fn only_v3_enforces_many_repetitions_of_a_unicode_class() {
+    let schemas = r"A: { type: string, pattern: '^[\p{L}\p{N} _.-]{1,255}$' }";
+    let (earlier, v3) = (released(schemas), v3(schemas));
+    let diagnostic = earlier.strip_prefix(&released("A: { type: string }")).expect("the type has no pattern");
+    assert!(diagnostic.contains("CP1112") && diagnostic.contains("too large for this interface"), "{earlier}");
+    assert!(v3.contains("{1,255}") && !v3.contains("CP1112"), "{v3}");
+}

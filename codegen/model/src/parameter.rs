@@ -22,6 +22,8 @@ pub enum ParameterStyle {
     Matrix { explode: bool },
     /// For query and cookie: `ids=a,b`, or `ids=a&ids=b` with `explode`.
     Form { explode: bool },
+    /// For cookies, without percent-encoding: `ids=a,b`, or `ids=a; ids=b` with `explode`.
+    Cookie { explode: bool },
     /// For the query: `ids=a%20b`. With `explode` it is the same as `Form`.
     SpaceDelimited,
     /// For the query: `ids=a|b`. With `explode` it is the same as `Form`.

@@ -178,3 +178,42 @@ fn a_url_is_not_taken_for_a_missing_file() {
     let output = counterpart(&folder("url"), &["check", "http://localhost:8000/openapi.json"]);
     assert!(text(&output).contains("is a URL; download the document"), "{}", text(&output));
 }
+
+/// Writes a document of OpenAPI 3.2 with these further lines.
+fn write_document(folder: &Path, lines: &str) {
+    let head = "openapi: 3.2.0\ninfo: { title: Pets, version: 1.0.0 }";
+    fs::write(folder.join("openapi.yaml"), format!("{head}\n{lines}\n")).unwrap();
+}
+
+#[test]
+fn the_descriptive_properties_of_openapi_3_2_are_known() {
+    let folder = folder("descriptive");
+    write_document(
+        &folder,
+        "tags: [{ name: a, summary: A, kind: nav }, { name: b, parent: a }]
+paths: { /x: { get: { responses: { '204': { summary: Done. } } } } }
+components:
+  securitySchemes:
+    login:
+      type: oauth2
+      deprecated: true
+      oauth2MetadataUrl: /metadata
+      flows: { deviceAuthorization: { deviceAuthorizationUrl: /device, tokenUrl: /token, scopes: {} } }",
+    );
+    assert_eq!(run(&folder, "check openapi.yaml"), "1 of 1 operations are supported\n");
+}
+
+#[test]
+fn the_style_cookie_is_generated_only_with_v3() {
+    let folder = folder("cookie");
+    let parameter = "{ name: q, in: cookie, style: cookie, schema: { type: string } }";
+    let responses = "{ '204': { description: Done. } }";
+    write_document(
+        &folder,
+        &format!("paths: {{ /x: {{ get: {{ parameters: [{parameter}], responses: {responses} }} }} }}"),
+    );
+    let printed = text(&counterpart(&folder, &["check", "openapi.yaml"]));
+    assert!(printed.contains("`style: cookie` needs the interface `v3`") && printed.contains("0 of 1"), "{printed}");
+    assert!(run(&folder, "generate openapi.yaml -o api --interface v3").contains("1 of 1"));
+    assert!(read(&folder, "api/src/operations.rs").contains(r#"cookie("q").verbatim()"#));
+}

@@ -120,7 +120,7 @@ fn pairs(name: &str, style: &ParameterStyle, value: &Value) -> Option<Vec<(Strin
 fn joined(style: &ParameterStyle, value: &Value) -> Option<String> {
     let separator = match style {
         ParameterStyle::Content(media) => return content_text(&media.media_type, &media.content, value),
-        ParameterStyle::Simple { .. } | ParameterStyle::Form { .. } => ",",
+        ParameterStyle::Simple { .. } | ParameterStyle::Form { .. } | ParameterStyle::Cookie { .. } => ",",
         ParameterStyle::SpaceDelimited => " ",
         ParameterStyle::PipeDelimited => "|",
         ParameterStyle::Label { .. } | ParameterStyle::Matrix { .. } | ParameterStyle::DeepObject => return None,

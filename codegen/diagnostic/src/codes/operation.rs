@@ -246,6 +246,8 @@ crate::code::codes! {
     /// - a list and a map with `deepObject`, since a number in brackets can be an index or a name
     /// - two objects with the same property, which is text in one and a number or boolean in the other
     /// - lists in lists and objects in objects, except with `deepObject` up to a depth of 16
+    ///
+    /// `style: cookie` of OpenAPI 3.2 needs the interface `v3`.
     PARAMETER_STYLE = "CP1531" "parameter cannot be serialized";
     /// OpenAPI ignores header parameters that are named `Accept`, `Content-Type` or `Authorization`.
     ///

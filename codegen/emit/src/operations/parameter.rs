@@ -178,6 +178,7 @@ fn style(style: &ParameterStyle, place: Place, kind: &Kind) -> String {
         ParameterStyle::Simple { explode: exploded } | ParameterStyle::Form { explode: exploded } => {
             explode(exploded).to_owned()
         }
+        ParameterStyle::Cookie { explode: exploded } => format!(".verbatim(){}", explode(exploded)),
         ParameterStyle::Label { explode: exploded } => format!(".label(){}", explode(exploded)),
         ParameterStyle::Matrix { explode: exploded } => format!(".matrix(){}", explode(exploded)),
         ParameterStyle::SpaceDelimited => ".spaces()".to_owned(),

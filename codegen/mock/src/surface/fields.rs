@@ -84,6 +84,7 @@ fn styled(field: Parameter, style: &ParameterStyle, of: &model::Kind) -> Paramet
     };
     match style {
         ParameterStyle::Simple { explode } | ParameterStyle::Form { explode } => exploded(field, explode),
+        ParameterStyle::Cookie { explode } => exploded(field.verbatim(), explode),
         ParameterStyle::Label { explode } => exploded(field.label(), explode),
         ParameterStyle::Matrix { explode } => exploded(field.matrix(), explode),
         ParameterStyle::SpaceDelimited => field.spaces(),

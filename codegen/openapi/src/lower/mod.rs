@@ -63,7 +63,7 @@ pub struct Options {
     /// True if the model has the shapes and names of the interface `v3`.
     pub is_v3: bool,
     /// True if types also hold the valid values that those of earlier interfaces lack, as they do with `is_v3`. It is for
-    /// tools that generate no code, and changes nothing else.
+    /// tools that generate no code, which also get the operations with `style: cookie`.
     pub holds_all_values: bool,
     /// The rules that give operations a pager.
     pub pages: PageOptions,

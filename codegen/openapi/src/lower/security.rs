@@ -14,8 +14,20 @@ pub(super) struct Schemes {
     unsupported: Vec<String>,
 }
 
-const SCHEME: &[&str] =
-    &["type", "description", "name", "in", "scheme", "bearerFormat", "flows", "openIdConnectUrl", "$ref", "summary"];
+const SCHEME: &[&str] = &[
+    "type",
+    "description",
+    "name",
+    "in",
+    "scheme",
+    "bearerFormat",
+    "flows",
+    "openIdConnectUrl",
+    "oauth2MetadataUrl",
+    "deprecated",
+    "$ref",
+    "summary",
+];
 
 pub(super) fn schemes(lowering: &mut Lowering<'_>) -> Schemes {
     let mut schemes = Schemes::default();
@@ -40,11 +52,14 @@ pub(super) fn schemes(lowering: &mut Lowering<'_>) -> Schemes {
 /// The names of OAuth flows. Those that issue refresh tokens come first.
 const FLOWS: &[&str] = &["authorizationCode", "password", "clientCredentials", "implicit"];
 
+const FLOW: &[&str] = &["authorizationUrl", "deviceAuthorizationUrl", "tokenUrl", "refreshUrl", "scopes"];
+
 fn flows<'a>(lowering: &mut Lowering<'a>, scheme: Node<'a>) -> Flows {
     let Some(flows) = scheme.get("flows") else { return Flows::default() };
-    lowering.known(flows, "the flows", FLOWS);
+    // The URLs of this flow are not used: clients that are already generated would change.
+    lowering.known(flows, "the flows", &[FLOWS, &["deviceAuthorization"]].concat());
     for flow in flows.members().filter(|flow| !flow.name.starts_with("x-")) {
-        lowering.known(flow.value, "a flow", &["authorizationUrl", "tokenUrl", "refreshUrl", "scopes"]);
+        lowering.known(flow.value, "a flow", FLOW);
     }
     let url = |flow: Node<'a>, name: &str| flow.get(name)?.as_str().filter(|url| !url.is_empty()).map(str::to_owned);
     let client_credentials = flows.get("clientCredentials");

@@ -71,7 +71,7 @@ pub(super) fn declared<'a>(lowering: &mut Lowering<'a>) -> Vec<(&'a str, Node<'a
     let mut declared: Vec<(&'a str, Node<'a>)> = Vec::new();
     let mut seen = BTreeSet::new();
     for node in lowering.list(root, "tags") {
-        lowering.known(node, "a tag", &["name", "description", "externalDocs"]);
+        lowering.known(node, "a tag", &["name", "summary", "description", "externalDocs", "parent", "kind"]);
         lowering.known_aside(node);
         let Some(name) = lowering.text(node, "name") else { continue };
         if seen.insert(name) {

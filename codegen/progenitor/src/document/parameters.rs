@@ -227,6 +227,7 @@ fn word(style: &ParameterStyle) -> &'static str {
         ParameterStyle::Label { .. } => "`label`",
         ParameterStyle::Matrix { .. } => "`matrix`",
         ParameterStyle::Form { .. } => "`form`",
+        ParameterStyle::Cookie { .. } => "`cookie`",
         ParameterStyle::SpaceDelimited => "`spaceDelimited`",
         ParameterStyle::PipeDelimited => "`pipeDelimited`",
         ParameterStyle::DeepObject => "`deepObject`",

@@ -84,6 +84,8 @@ pub struct Parameter {
     pub(crate) style: Style,
     pub(crate) explode: bool,
     pub(crate) reserved: bool,
+    /// Set for `style: cookie`.
+    pub(crate) is_verbatim: bool,
     pub(crate) empty: bool,
     pub(crate) secret: bool,
     #[cfg_attr(not(feature = "server"), expect(dead_code, reason = "only a server asks for it"))]
@@ -100,7 +102,21 @@ impl Parameter {
     const fn new(place: Place, name: &'static str, style: Style, explode: bool) -> Self {
         let (reserved, empty, secret, required) = (false, false, false, true);
         let (kind, media, is_passed, any_method) = (Kind::Text, &[], false, false);
-        Self { place, name, kind, style, explode, reserved, empty, secret, required, media, is_passed, any_method }
+        Self {
+            place,
+            name,
+            kind,
+            style,
+            explode,
+            reserved,
+            is_verbatim: false,
+            empty,
+            secret,
+            required,
+            media,
+            is_passed,
+            any_method,
+        }
     }
     /// A path parameter in the style `simple`.
     pub const fn path(name: &'static str) -> Self {
@@ -239,6 +255,11 @@ impl Parameter {
     #[must_use]
     pub const fn deep(self) -> Self {
         self.style(Style::Deep)
+    }
+    /// Sets `style: cookie`, which is `form` without percent-encoding. Values that a cookie cannot hold are not sent.
+    #[must_use]
+    pub const fn verbatim(self) -> Self {
+        Self { is_verbatim: true, ..self }
     }
     /// Sets `content`: one text of this media type. Anything except JSON is used as it is.
     #[must_use]

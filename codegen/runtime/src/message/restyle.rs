@@ -43,9 +43,14 @@ pub(crate) fn members(value: Value<'_>) -> Vec<(Cow<'_, str>, Value<'_>)> {
 fn encoded(out: &mut String, parameter: &Parameter, text: &str) {
     match parameter.place {
         Place::Header | Place::Part => out.push_str(text),
+        Place::Cookie if parameter.is_verbatim => out.push_str(text),
         Place::Cookie => push_cookie(out, text),
         _ => push(out, text, if parameter.reserved { Keep::Reserved } else { Keep::Unreserved }),
     }
+}
+
+fn push_name(out: &mut String, parameter: &Parameter, name: &str) {
+    if parameter.is_verbatim { out.push_str(name) } else { push(out, name, Keep::Unreserved) }
 }
 
 /// The text of a path parameter, a header field, or the value of a single pair. `None` for null.
@@ -128,7 +133,7 @@ pub(crate) fn pairs(parameter: &Parameter, value: Value<'_>) -> Vec<(String, Str
     };
     let name = || {
         let mut out = String::new();
-        push(&mut out, parameter.name, Keep::Unreserved);
+        push_name(&mut out, parameter, parameter.name);
         out
     };
     if parameter.style == Style::Deep {
@@ -151,7 +156,7 @@ pub(crate) fn pairs(parameter: &Parameter, value: Value<'_>) -> Vec<(String, Str
 pub(crate) fn exploded(parameter: &Parameter, member: &str, value: Value<'_>) -> Vec<(String, String)> {
     let pair = |text: &str| {
         let (mut name, mut out) = (String::new(), String::new());
-        push(&mut name, member, Keep::Unreserved);
+        push_name(&mut name, parameter, member);
         encoded(&mut out, parameter, text);
         (name, out)
     };

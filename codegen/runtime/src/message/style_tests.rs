@@ -142,3 +142,23 @@ fn a_hundred_thousand_properties_are_read() {
     assert!(read(object.deep(), &deep).len() > 1_000_000);
     assert!(read(object, &rest).len() > 1_000_000);
 }
+
+#[test]
+fn the_style_cookie_neither_encodes_nor_decodes() {
+    let cookie = Parameter::cookie("color").verbatim();
+    check(cookie, r#""a%20b=c""#, "color=a%20b=c");
+    check(cookie.flat(), ARRAY, "color=blue,black,brown");
+    check(cookie, OBJECT, "R=100&G=200&B=150");
+
+    let (list, map) = (cookie.flat().array(&Kind::Text), cookie.object(&[], Some(&Kind::Text)));
+    for (parameter, json, is_refused) in [
+        (cookie, r#""a%3B,b""#, false),
+        (cookie, r#""a; admin=1""#, true),
+        (cookie, r#""é""#, true),
+        (list, r#"["a,b"]"#, true),
+        (map, r#"{"a=b":"c"}"#, true),
+    ] {
+        let tape = Tape::new(json.as_bytes()).unwrap();
+        assert_eq!(super::unsaid::objection(&parameter, Value::root(&tape)).is_some(), is_refused, "{json}");
+    }
+}

@@ -2,13 +2,15 @@
 //! value.
 
 use super::deep::{MAX_DEPTH, member, shaped};
-use super::restyle::{members, scalar};
+use super::percent::is_cookie_octet;
+use super::restyle::{members, pairs, scalar};
 use super::{Kind, Parameter, Place, Style};
 use crate::error_text;
 use crate::value::{Kind as JsonKind, Value};
 
 const DIVIDES: &str = "contains the separator of its items";
 const EMPTY: &str = "is empty, which would be read as something else";
+const NO_COOKIE: &str = "contains characters that a cookie cannot hold";
 const NULL: &str = "contains null among its items";
 const BRACKETS: &str = "contains a name that is empty or has brackets";
 const NUMBERED: &str = "contains names that would be read as item numbers";
@@ -19,9 +21,18 @@ pub(crate) fn objection(parameter: &Parameter, value: Value<'_>) -> Option<&'sta
         Style::Json => None,
         Style::Deep => deep(parameter.kind, value, MAX_DEPTH),
         _ if divides(parameter, value) => Some(DIVIDES),
+        _ if parameter.is_verbatim && !fits_into_cookies(parameter, value) => Some(NO_COOKIE),
         _ if value.kind() == JsonKind::Array => list(parameter.kind, value),
         _ => None,
     }
+}
+
+/// Without percent-encoding, a `;` would begin another cookie. Commas separate the items of a list, so they pass.
+fn fits_into_cookies(parameter: &Parameter, value: Value<'_>) -> bool {
+    pairs(parameter, value).iter().all(|(name, text)| {
+        name.bytes().all(|byte| is_cookie_octet(byte) && byte != b'=')
+            && text.bytes().all(|byte| is_cookie_octet(byte) || byte == b',')
+    })
 }
 
 fn list(kind: Kind, value: Value<'_>) -> Option<&'static str> {
@@ -34,7 +45,7 @@ fn list(kind: Kind, value: Value<'_>) -> Option<&'static str> {
 
 /// Whether a string contains the separator of its style, which cannot be escaped.
 fn divides(parameter: &Parameter, value: Value<'_>) -> bool {
-    let bare = parameter.place == Place::Header || parameter.reserved && !parameter.explode;
+    let bare = parameter.place == Place::Header || (parameter.reserved || parameter.is_verbatim) && !parameter.explode;
     let separator = match parameter.style {
         Style::Spaces => ' ',
         Style::Pipes => '|',

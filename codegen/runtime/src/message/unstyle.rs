@@ -146,6 +146,7 @@ fn text_of<'r>(parameter: &Parameter, raw: &'r str) -> Result<Cow<'r, str>, &'st
         Place::Header | Place::Part | Place::Body | Place::Status => Ok(Cow::Borrowed(raw.trim_matches([' ', '\t']))),
         Place::Query | Place::Field => decode(raw, Plus::Space).ok_or(parameter_text::PERCENT_ENCODING),
         Place::Path => decode(raw, Plus::Itself).ok_or(parameter_text::PERCENT_ENCODING),
+        Place::Cookie if parameter.is_verbatim => Ok(Cow::Borrowed(raw)),
         // cookies may contain `%`, and need not be encoded
         Place::Cookie => Ok(decode(raw, Plus::Itself).unwrap_or(Cow::Borrowed(raw))),
     }

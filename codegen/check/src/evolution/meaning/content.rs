@@ -213,6 +213,7 @@ fn style_name(style: &ParameterStyle) -> String {
         ParameterStyle::Label { explode } => ("label", *explode),
         ParameterStyle::Matrix { explode } => ("matrix", *explode),
         ParameterStyle::Form { explode } => ("form", *explode),
+        ParameterStyle::Cookie { explode } => ("cookie", *explode),
         ParameterStyle::SpaceDelimited => ("spaceDelimited", false),
         ParameterStyle::PipeDelimited => ("pipeDelimited", false),
         ParameterStyle::DeepObject => ("deepObject", false),

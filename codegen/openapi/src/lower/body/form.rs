@@ -10,6 +10,7 @@ use counterpart_document::load::Node;
 use counterpart_model::{Content, Field, Kind, Media, ParameterStyle, Place, Shape, Type};
 
 const ENCODING: &[&str] = &["contentType", "headers", "style", "explode", "allowReserved"];
+const NESTED: &[&str] = &["encoding", "itemEncoding", "prefixEncoding"];
 
 pub(super) fn content<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) -> Result<Content, Reported> {
     let Some(schema) = medium.node.get("schema") else { return Err(fieldless(lowering, medium)) };
@@ -146,7 +147,8 @@ pub(super) fn encodings<'a>(
     let mut encodings = Vec::new();
     for (name, node) in lowering.map(medium.node, "encoding") {
         if properties.contains(&name) {
-            lowering.known(node, "an encoding", ENCODING);
+            lowering.known(node, "an encoding", &[ENCODING, NESTED].concat());
+            lowering.unused(node, NESTED, "the nested encodings of OpenAPI 3.2 are not supported");
             encodings.push((name, node));
         } else {
             unused(lowering, node, &format!("`encoding` names `{name}`, which is not a property of the schema"));

@@ -237,6 +237,14 @@ fn schema_form<'a>(lowering: &mut Lowering<'a>, written: &Written<'a>, hint: &Hi
     if let Some(objection) = style::objection(&style, &kind, written.name) {
         return Err(styleless(lowering, written, objection));
     }
+    // An operation that appears would break the handlers that were written for an earlier interface.
+    if matches!(style, ParameterStyle::Cookie { .. }) && !lowering.options.is_v3 && !lowering.options.holds_all_values {
+        return Err(lowering.report(
+            Diagnostic::skipped(codes::operation::PARAMETER_STYLE, "`style: cookie` needs the interface `v3`")
+                .at(written.origin.span, "the operation is skipped")
+                .help("select the interface `v3`, or remove `style` if the value may be percent-encoded"),
+        ));
+    }
     Ok((style, kind, ty, schema))
 }
 

@@ -24,12 +24,13 @@ pub(in super::super) fn style(place: Place, named: Option<&str>, explode: Option
         Place::Query | Place::Cookie => "form",
     };
     let named = named.unwrap_or(default);
-    let explode = explode.unwrap_or(named == "form");
+    let explode = explode.unwrap_or(matches!(named, "form" | "cookie"));
     Some(match (place, named) {
         (Place::Path | Place::Header, "simple") => ParameterStyle::Simple { explode },
         (Place::Path, "label") => ParameterStyle::Label { explode },
         (Place::Path, "matrix") => ParameterStyle::Matrix { explode },
         (Place::Query | Place::Cookie, "form") => ParameterStyle::Form { explode },
+        (Place::Cookie, "cookie") => ParameterStyle::Cookie { explode },
         // With `explode`, each item is a parameter of its own, so there is no delimiter.
         (Place::Query, "spaceDelimited" | "pipeDelimited") if explode => ParameterStyle::Form { explode: true },
         (Place::Query, "spaceDelimited") => ParameterStyle::SpaceDelimited,
@@ -83,7 +84,7 @@ pub(in super::super) fn objection(style: &ParameterStyle, kind: &Kind, name: &st
             _ => NESTED,
         }),
         ParameterStyle::SpaceDelimited | ParameterStyle::PipeDelimited => shapes.object.map(|_| DELIMITED),
-        ParameterStyle::Form { explode: true } => {
+        ParameterStyle::Form { explode: true } | ParameterStyle::Cookie { explode: true } => {
             let nested = shapes.members().any(|kind| !is_flat(kind)).then_some(NESTED);
             nested.or_else(|| if shapes.is_one() { None } else { beside_members(&shapes, name) })
         }

@@ -51,6 +51,10 @@ impl<'a> SchemaReader<'a> {
                 Version::V3_0 => "OpenAPI 3.0",
                 Version::V3_1 => "OpenAPI 3.1",
             };
+            if name == "defaultMapping" {
+                let message = "`defaultMapping` of OpenAPI 3.2 is not supported";
+                return (Diagnostic::unsupported(codes::UNKNOWN_KEYWORD, message), "ignored");
+            }
             let diagnostic =
                 Diagnostic::unsupported(codes::UNKNOWN_KEYWORD, format!("`{name}` is not a keyword of {of}"));
             let help = match nearest_name(name, Keyword::ALL.iter().map(|keyword| keyword.name())) {

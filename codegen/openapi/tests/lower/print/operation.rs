@@ -126,6 +126,7 @@ fn style(contract: &Contract, style: &ParameterStyle) -> String {
         ParameterStyle::Label { explode } => exploded("label", *explode),
         ParameterStyle::Matrix { explode } => exploded("matrix", *explode),
         ParameterStyle::Form { explode } => exploded("form", *explode),
+        ParameterStyle::Cookie { explode } => exploded("cookie", *explode),
         ParameterStyle::SpaceDelimited => "spaces".to_owned(),
         ParameterStyle::PipeDelimited => "pipes".to_owned(),
         ParameterStyle::DeepObject => "deep".to_owned(),

@@ -91,7 +91,8 @@ impl Draft {
             Place::Header => self.header(parameter, text(parameter, value).as_deref().map(str::as_bytes)),
             Place::Cookie => {
                 for (name, text) in pairs(parameter, value) {
-                    let given = self.keeps_percent_signs.then(|| decode(&text, Plus::Itself)).flatten();
+                    let is_decoded = self.keeps_percent_signs && !parameter.is_verbatim;
+                    let given = is_decoded.then(|| decode(&text, Plus::Itself)).flatten();
                     let allowed = given.filter(|given| given.bytes().all(is_cookie_octet));
                     add(&mut self.cookies, "; ", &name, allowed.as_deref().unwrap_or(&text));
                 }

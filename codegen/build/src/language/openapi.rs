@@ -8,7 +8,7 @@ use counterpart_check::lint;
 use counterpart_check::verdict::{Report, Rule};
 use counterpart_diagnostic::Diagnostics;
 use counterpart_document::load::{Disk, Node, Version, Workspace};
-use counterpart_document::resolve::Resolver;
+use counterpart_document::resolve::{Position, Resolver};
 use counterpart_emit::{File, Interface, Layout, Options, Sides};
 use counterpart_model::{Contract, Method, Remainder};
 use counterpart_openapi::PageReport;
@@ -180,7 +180,6 @@ fn lower(
     let workspace =
         Workspace::load_with_overlays(path, &build.overlays, &Disk, &mut product.sources, &mut product.diagnostics)?;
     product.documents.extend(workspace.files().map(Path::to_owned));
-    product.declared = declared(workspace.root());
     progress(Stage::Lower);
     let is_bare = build.only_types && workspace.root().get("openapi").is_none();
     let version = if is_bare { Version::V3_1 } else { Version::of(workspace.root(), &mut product.diagnostics)? };
@@ -199,6 +198,7 @@ fn lower(
     }
     let (lowered, diagnostics) = counterpart_openapi::lower_with_options(&resolver, &settings, &options);
     product.diagnostics.extend(diagnostics);
+    product.declared = declared(&resolver);
     let lowered = lowered?;
     // A crate contains its document, and progenitor reads one.
     let expands =
@@ -220,8 +220,16 @@ fn lower(
     })
 }
 
-/// The number of operations in a document, before any is skipped.
-fn declared(root: Node<'_>) -> usize {
-    let items = root.get("paths").into_iter().flat_map(Node::members);
-    items.map(|item| Method::KEYS.iter().filter(|method| item.value.get(method).is_some()).count()).sum()
+/// The number of operations in a document, before any is skipped. The resolver reports a broken reference only once, so
+/// this must be called after lowering.
+fn declared(resolver: &Resolver<'_>) -> usize {
+    let methods = |item: Node<'_>| Method::KEYS.iter().filter(|method| item.get(method).is_some()).count();
+    let paths = resolver.workspace().root().get("paths").into_iter().flat_map(Node::members);
+    let counts = paths.filter(|path| !path.name.starts_with("x-")).map(|path| {
+        match resolver.follow(path.value, Position::PathItem, &mut Diagnostics::default()) {
+            Some(item) => item.siblings().chain([item.node]).map(methods).sum::<usize>(),
+            None => methods(path.value),
+        }
+    });
+    counts.sum()
 }

@@ -217,3 +217,44 @@ fn the_style_cookie_is_generated_only_with_v3() {
     assert!(run(&folder, "generate openapi.yaml -o api --interface v3").contains("1 of 1"));
     assert!(read(&folder, "api/src/operations.rs").contains(r#"cookie("q").verbatim()"#));
 }
+
+#[test]
+fn messages_about_other_files_name_the_cause() {
+    let folder = folder("other-files");
+    write_document(&folder, "paths: { /x: { $ref: x.yaml }, /y: { $ref: '#/paths/~1x' } }");
+    fs::write(folder.join("x.yaml"), "get: { responses: { '204': { description: Done. } } }").unwrap();
+    assert_eq!(run(&folder, "check openapi.yaml"), "2 of 2 operations are supported\n");
+
+    for (target, help) in [
+        ("$.paths['/x'].get", "overlays do not reach other files; change `x.yaml`"),
+        ("$.paths['/y'].get", "overlays do not follow references; select the value at `#/paths/~1x`"),
+        ("$.paths['/z'].get", "correct the path"),
+    ] {
+        let overlay = format!("overlay: 1.0.0\nactions: [{{ target: {target:?}, remove: true }}]");
+        fs::write(folder.join("overlay.yaml"), overlay).unwrap();
+        let printed = run(&folder, "check openapi.yaml --overlay overlay.yaml");
+        assert!(printed.contains(help), "{printed}");
+    }
+
+    write_document(&folder, "paths: { /x: { $ref: x.yaml } }\ncomponents: { schemas: { $ref: index.yaml } }");
+    let printed = run(&folder, "generate openapi.yaml -o api");
+    assert!(printed.contains("`components.schemas` is a reference") && !printed.contains("`Json`"), "{printed}");
+    assert!(!fs::read_to_string(folder.join("api/src/types.rs")).unwrap_or_default().contains("type Ref"));
+}
+
+#[test]
+fn syntax_errors_name_the_cause() {
+    let folder = folder("syntax");
+    let space = "because of a no-break space (U+00A0)\n --> overlay.yaml";
+    for (overlay, expected) in [
+        ("overlay:\u{a0}1.0.0\nactions: []\n", format!("{space}:1:9")),
+        ("overlay:\u{a0}1.0.0\n# Corrections\n\nactions: []\n", format!("{space}:1:9")),
+        ("overlay: 1.0.0\ninfo:\u{a0}\n  title: A\n", format!("{space}:2:6")),
+        ("overlay: 'a:\u{a0}b'\ninfo: a: b\n", "help: quote values".to_owned()),
+        ("", "help: begin with `overlay: 1.0.0`".to_owned()),
+    ] {
+        fs::write(folder.join("overlay.yaml"), overlay).unwrap();
+        let printed = text(&counterpart(&folder, &["check", "openapi.yaml", "--overlay", "overlay.yaml"]));
+        assert!(printed.contains(&expected), "{printed}");
+    }
+}

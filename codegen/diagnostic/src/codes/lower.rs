@@ -211,6 +211,22 @@ crate::code::codes! {
     /// allOf: [{ $ref: common.yaml }]
     /// ```
     PROPERTIES = "CP1113" "reference in place of `properties`";
+    /// `components.schemas` cannot be a reference; only each schema in it can. The reference is ignored. Schemas that
+    /// operations refer to by their file still get types.
+    ///
+    /// ```yaml
+    /// components:
+    ///   schemas: { $ref: index.yaml }
+    /// ```
+    ///
+    /// Copy the entries of that file into the document:
+    ///
+    /// ```yaml
+    /// components:
+    ///   schemas:
+    ///     Pet: { $ref: pet.yaml }
+    /// ```
+    SCHEMAS_REFERENCE = "CP1114" "`components.schemas` is a reference";
     /// A minimum is greater than the maximum, so no value is valid.
     ///
     /// ```yaml

@@ -37,7 +37,7 @@ pub(crate) use workspace::Lookup;
 pub use workspace::{MAX_BYTES, MAX_FILES, Workspace, read_source};
 
 use builder::Builder;
-use counterpart_diagnostic::{Diagnostic, Diagnostics, Source, SourceId, Span, codes};
+use counterpart_diagnostic::{Diagnostic, Diagnostics, Source, SourceId, Span, codes, invisible_character};
 use findings::{Fault, Findings};
 use std::ops::Range;
 
@@ -96,14 +96,39 @@ fn markup(id: SourceId, text: &str) -> Option<Diagnostic> {
 }
 
 /// Names an invisible character in the line of a syntax error.
-fn with_invisible_cause(fault: Diagnostic, text: &str) -> Diagnostic {
+fn with_invisible_cause(mut fault: Diagnostic, text: &str) -> Diagnostic {
     let at = fault.labels.first().map_or(0, |label| label.span.start as usize);
+    if fault.code == codes::load::YAML_SYNTAX
+        && let Some(source) = fault.labels.first().map(|label| label.span.source)
+        && let Some(cause) = invisible_after_name(text, at)
+    {
+        fault.labels.clear();
+        let fault = fault.at(Span::at(source, cause), "YAML needs an ordinary space after the colon");
+        return fault.unless_invisible(text.get(cause..).unwrap_or_default());
+    }
     let start = text.get(..at).and_then(|before| before.rfind('\n')).map_or(0, |end| end + 1);
     let line = text.get(start..).unwrap_or_default().trim_start_matches('\u{feff}');
     // Such characters are ordinary content in strings, so only the indentation and the place of the error count.
     let indentation: String = line.chars().take_while(|c| *c == ' ' || !c.is_ascii() && !c.is_alphanumeric()).collect();
     let found: String = text.get(at..).unwrap_or_default().chars().take(1).collect();
     fault.unless_invisible(&(indentation + &found))
+}
+
+/// The offset of an invisible character after the colon of a name. It makes the name part of a value, which the parser
+/// may only notice in the next line with content, so both the line of the error and the one before it count.
+fn invisible_after_name(text: &str, error: usize) -> Option<usize> {
+    let line_end = text.get(error..)?.find('\n').map_or(text.len(), |length| error + length);
+    let mut start = line_end + 1;
+    let lines = text.get(..line_end)?.rsplit('\n').map(|line| {
+        start -= line.len() + 1;
+        (start, line)
+    });
+    let with_content = lines.filter(|(_, line)| !line.trim().is_empty() && !line.trim_start().starts_with('#'));
+    with_content.take(2).find_map(|(start, line)| {
+        let (name, rest) = line.split_once(':')?;
+        let next: String = rest.chars().take(1).collect();
+        invisible_character(&next).map(|_| start + name.len() + 1)
+    })
 }
 
 /// Reads a document. Returns `None` and adds an error if the syntax is invalid.

@@ -259,8 +259,13 @@ impl Loader<'_> {
     fn overlaid(&mut self, mut document: Document, path: &Path, diagnostics: &mut Diagnostics) -> Option<Document> {
         let id = read_source(path, self.files, self.sources, diagnostics)?;
         let source = self.sources.get(id);
-        let overlay = parse(id, source, Format::of(source.name(), source.text()), diagnostics)?;
-        super::overlay::apply(overlay.root(), &mut document, diagnostics).then_some(document)
+        let mut found = Diagnostics::default();
+        let overlay = parse(id, source, Format::of(source.name(), source.text()), &mut found);
+        for diagnostic in found.iter().cloned() {
+            let is_empty = diagnostic.code == codes::load::EMPTY;
+            diagnostics.push(if is_empty { diagnostic.help("begin with `overlay: 1.0.0`") } else { diagnostic });
+        }
+        super::overlay::apply(overlay?.root(), &mut document, diagnostics).then_some(document)
     }
 }
 

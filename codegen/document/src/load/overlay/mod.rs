@@ -58,9 +58,7 @@ fn apply_action(action: Node<'_>, document: &mut Document, diagnostics: &mut Dia
     let target = action.get("target").ok_or_else(|| invalid(action, "the action has no `target`"))?;
     let targets = select(target, document)?;
     if targets.is_empty() {
-        let diagnostic = Diagnostic::warning(codes::load::OVERLAY_TARGET, "`target` selects nothing");
-        let help = "correct the path; to add a property, `update` the object that gets it";
-        diagnostics.push(diagnostic.at(target.span(), "the action has no effect").help(help));
+        diagnostics.push(idle_target(target, document));
     }
     if action.get("remove").and_then(Node::as_bool) == Some(true) {
         return document.remove(&targets).map_err(|message| invalid(target, message));
@@ -75,6 +73,23 @@ fn apply_action(action: Node<'_>, document: &mut Document, diagnostics: &mut Dia
         _ => return Err(invalid(action, "an action needs one of `update`, `copy` and `remove: true`")),
     };
     targets.into_iter().try_for_each(|id| document.update(id, &value)).map_err(|message| invalid(target, message))
+}
+
+/// The warning about a target that selects nothing.
+fn idle_target(target: Node<'_>, document: &Document) -> Diagnostic {
+    let query = target.as_str().and_then(|text| parse::query(text).ok());
+    let help = match query.and_then(|query| query.reference_in_the_way(document.root())) {
+        Some(reference) if reference.starts_with('#') => {
+            format!("overlays do not follow references; select the value at `{reference}` itself")
+        }
+        Some(reference) => {
+            format!("overlays do not reach other files; change `{reference}`, or bundle the document into one file")
+        }
+        None => "correct the path; to add a property, `update` the object that gets it".to_owned(),
+    };
+    Diagnostic::warning(codes::load::OVERLAY_TARGET, "`target` selects nothing")
+        .at(target.span(), "the action has no effect")
+        .help(help)
 }
 
 /// The values that a JSONPath selects, each once.

@@ -48,15 +48,32 @@ pub(super) enum Operand {
 
 impl Query {
     pub(super) fn select<'a>(&self, current: Node<'a>) -> Vec<Node<'a>> {
-        let mut nodes = vec![if self.is_absolute { current.document().root() } else { current }];
+        let start = if self.is_absolute { current.document().root() } else { current };
+        self.segments.iter().fold(vec![start], |nodes, segment| segment.select(nodes))
+    }
+
+    /// The `$ref` of an object in which the next segment finds nothing, if the query ends in this way.
+    pub(super) fn reference_in_the_way<'a>(&self, root: Node<'a>) -> Option<&'a str> {
+        let mut nodes = vec![root];
         for segment in &self.segments {
-            let parents = if segment.is_deep { with_descendants(nodes) } else { nodes };
-            nodes = Vec::new();
-            for parent in parents {
-                segment.selectors.iter().for_each(|selector| selector.select(parent, &mut nodes));
+            let next = segment.select(nodes.clone());
+            if next.is_empty() {
+                return nodes.into_iter().find_map(|node| node.get("$ref")?.as_str());
             }
+            nodes = next;
         }
-        nodes
+        None
+    }
+}
+
+impl Segment {
+    fn select<'a>(&self, nodes: Vec<Node<'a>>) -> Vec<Node<'a>> {
+        let parents = if self.is_deep { with_descendants(nodes) } else { nodes };
+        let mut found = Vec::new();
+        for parent in parents {
+            self.selectors.iter().for_each(|selector| selector.select(parent, &mut found));
+        }
+        found
     }
 }
 

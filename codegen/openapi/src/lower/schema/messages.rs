@@ -30,6 +30,17 @@ impl<'a> SchemaReader<'a> {
         });
     }
 
+    pub(super) fn report_schemas_reference(&mut self, reference: Node<'a>) {
+        let message = "`components.schemas` is a reference, which OpenAPI only allows for each schema in it";
+        let target = reference.as_str().unwrap_or_default();
+        self.report.push_once(
+            reference,
+            Diagnostic::warning(codes::SCHEMAS_REFERENCE, message)
+                .at(reference.place(), "ignored")
+                .help(format!("copy the entries of `{target}` here, as in `Pet: {{ $ref: pet.yaml }}`")),
+        );
+    }
+
     pub(super) fn report_mistyped(&mut self, value: Node<'a>, keyword: Keyword, wanted: &str) {
         let name = keyword.name();
         let message = format!("`{name}` expects {wanted}, found {}", value.described());

@@ -149,7 +149,7 @@ impl<'a> Schemas<'a> {
     }
 
     fn with_reader(reader: SchemaReader<'a>, most: usize) -> Self {
-        let components = reader.components.clone();
+        let mut components = reader.components.clone();
         let mut schemas = Self {
             reader,
             types: Types::default(),
@@ -166,6 +166,10 @@ impl<'a> Schemas<'a> {
             combining: Vec::new(),
             budget: Budget::new(most),
         };
+        if let Some(at) = components.iter().position(|(name, value)| *name == "$ref" && value.as_str().is_some()) {
+            let (_, reference) = components.remove(at);
+            schemas.reader.report_schemas_reference(reference);
+        }
         let names: Vec<&str> = components.iter().map(|(name, _)| *name).collect();
         for ((name, component), hint) in components.into_iter().zip(schemas.names.components(&names)) {
             let id = schemas.reserve(component, name, &hint);

@@ -17,6 +17,7 @@ const DOCUMENTS: &[(&str, &str)] = &[
     ("CP1111", "A: { type: string, pattern: '^[a-z]+(?<!admin)$' }"),
     ("CP1112", "A: { type: string, pattern: '((a{1000}){1000}){1000}' }"),
     ("CP1113", "{ A: { properties: { $ref: '#/components/schemas/B' } }, B: { a: { type: string } } }"),
+    ("CP1114", "$ref: index.yaml"),
     ("CP1120", "A: { type: integer, minimum: 10, maximum: 1 }"),
     ("CP1121", "A: { type: integer, format: int32, maximum: 4294967295 }"),
     ("CP1122", "A: { type: integer, multipleOf: 1e30 }"),

@@ -1,9 +1,10 @@
 //! One diagnostic, and the list that every stage fills.
 
 use crate::{Code, Span, codes};
+use std::collections::HashSet;
 
 /// The consequence of a diagnostic, most severe first.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Severity {
     /// Nothing is generated.
     Error,
@@ -138,6 +139,10 @@ const DROPPED_CHECKS: &[&Code] = &[
     codes::operation::PROBLEM_SCHEMA,
 ];
 
+fn is_dropped_check(diagnostic: &Diagnostic) -> bool {
+    DROPPED_CHECKS.iter().any(|code| code.id == diagnostic.code.id)
+}
+
 impl Diagnostics {
     /// Adds a diagnostic.
     pub fn push(&mut self, diagnostic: Diagnostic) {
@@ -146,7 +151,7 @@ impl Diagnostics {
 
     /// Adds a diagnostic that reports the same problem at several places.
     pub fn push_for_places(&mut self, diagnostic: Diagnostic, places: usize) {
-        if DROPPED_CHECKS.iter().any(|code| code.id == diagnostic.code.id) {
+        if is_dropped_check(&diagnostic) {
             self.losses.checks += places;
         }
         self.all.push(diagnostic);
@@ -197,11 +202,19 @@ impl Diagnostics {
 
     /// Sorts by the primary position, then by code. Diagnostics without a position come first.
     ///
-    /// Of equal neighbours, one is kept. Copies of a schema share their position, such as those for the media types of a
-    /// Swagger document.
+    /// Of those with the same message and positions, one is kept and counted. A shared response is read for each of its
+    /// operations, and the copies of a schema for the media types of a Swagger document share their position.
     pub fn sort(&mut self) {
         self.all.sort_by_key(|diagnostic| (diagnostic.labels.first().map(|label| label.span), diagnostic.code.id));
-        self.all.dedup();
+        let mut seen = HashSet::new();
+        self.all.retain(|diagnostic| {
+            let places: Vec<Span> = diagnostic.labels.iter().map(|label| label.span).collect();
+            let is_new = seen.insert((diagnostic.code.id, diagnostic.severity, diagnostic.message.clone(), places));
+            if !is_new && is_dropped_check(diagnostic) {
+                self.losses.checks = self.losses.checks.saturating_sub(1);
+            }
+            is_new
+        });
     }
 }
 

@@ -1,5 +1,6 @@
 //! Output of diagnostics as text or JSON.
 
+mod causes;
 mod excerpt;
 mod json;
 mod line;

@@ -1,15 +1,16 @@
 //! Diagnostics as text, in the format of rustc.
 
+use super::causes::by_cause;
 use super::excerpt::Frame;
 use super::{Role, Style, escape};
 use crate::{Diagnostic, Diagnostics, Label, Severity, SourceId, Sources};
 
-/// All diagnostics, each followed by a blank line.
+/// All diagnostics, each followed by a blank line. Those with the same cause are printed as one, with the first few places.
 #[must_use]
 pub fn text(diagnostics: &Diagnostics, sources: &Sources, style: Style) -> String {
     let mut out = String::new();
-    for diagnostic in diagnostics {
-        out.push_str(&text_of(diagnostic, sources, style));
+    for diagnostic in by_cause(diagnostics) {
+        out.push_str(&text_of(&diagnostic, sources, style));
         out.push('\n');
     }
     out

@@ -1,6 +1,6 @@
 //! Tests for the text and JSON output.
 
-use counterpart_diagnostic::render::{Style, json_line, summary, text, text_of};
+use counterpart_diagnostic::render::{Style, json, json_line, summary, text, text_of};
 use counterpart_diagnostic::{Diagnostic, Diagnostics, Sources, Span, codes};
 use insta::assert_snapshot;
 
@@ -300,4 +300,45 @@ fn positions_in_a_long_line_are_found() {
         let shown = text_of(&Diagnostic::error(CODE, "here").at(span, "x"), &sources, Style::Plain);
         assert!(shown.contains(&format!("long.json:1:{}", at * 2_000 + 1)));
     }
+}
+
+/// A diagnostic for each of this number of lines, as text and as JSON.
+fn repeated(lines: u32, make: impl Fn(u32) -> Diagnostic) -> (String, String) {
+    let mut sources = Sources::default();
+    let source = sources.add("openapi.yaml", "a\n".repeat(100));
+    let mut diagnostics = Diagnostics::default();
+    (0..lines).for_each(|line| diagnostics.push(make(line).at(Span::new(source, 2 * line, 2 * line + 1), "ignored")));
+    (text(&diagnostics, &sources, Style::Plain), json(&diagnostics, &sources))
+}
+
+#[test]
+fn a_cause_is_printed_once_for_every_code_and_json_has_all_places() {
+    for code in codes::all() {
+        let (printed, lines) = repeated(60, |_| Diagnostic::skipped(code, "`a` is wrong"));
+        assert_eq!((printed.matches(code.id).count(), printed.matches("also here").count()), (1, 2), "{printed}");
+        assert!(printed.contains("note: and 57 more places"), "{printed}");
+        assert_eq!(lines.lines().count(), 60);
+    }
+}
+
+#[test]
+fn only_many_harmless_messages_are_merged_despite_their_names() {
+    let message = |line: u32| format!("`a{line}` is wrong");
+    assert_eq!(repeated(10, |line| Diagnostic::warning(CODE, message(line))).0.matches(CODE.id).count(), 10);
+    assert_eq!(repeated(11, |line| Diagnostic::skipped(CODE, message(line))).0.matches(CODE.id).count(), 11);
+    let (printed, _) = repeated(11, |line| Diagnostic::warning(CODE, message(line)));
+    assert_eq!(printed.matches(CODE.id).count(), 1, "{printed}");
+    assert!(printed.contains("- `a2` is wrong") && printed.contains("and 8 more with other names"), "{printed}");
+}
+
+#[test]
+fn a_place_that_is_read_again_counts_once() {
+    let source = Sources::default().add("openapi.yaml", "a");
+    let mut diagnostics = Diagnostics::default();
+    for message in ["one", "other", "one", "other"] {
+        let diagnostic = Diagnostic::unsupported(codes::operation::BINARY_SCHEMA, message);
+        diagnostics.push(diagnostic.at(Span::new(source, 0, 1), "ignored"));
+    }
+    diagnostics.sort();
+    assert_eq!((diagnostics.len(), diagnostics.losses().checks), (2, 2));
 }

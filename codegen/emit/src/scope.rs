@@ -1,6 +1,7 @@
 //! The names of one generated file: its imports, its patterns, and how it spells the types of the model.
 
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use counterpart_model::{Contract, Definition, Format, IntegerRepr, Map, Pattern, Shape, Text, Tuple, Type, TypeId};
 
@@ -28,7 +29,7 @@ pub(crate) struct Scope<'a> {
     /// The path of definitions: `types::`, or nothing inside that module.
     prefix: &'static str,
     /// Names that the file declares itself or imports with a glob.
-    declared: BTreeSet<&'a str>,
+    declared: Rc<BTreeSet<&'a str>>,
     uses: Uses,
     patterns: Patterns,
     /// Definitions that the file refers to.
@@ -39,15 +40,21 @@ impl<'a> Scope<'a> {
     /// The scope of a file in the module `types`.
     pub(crate) fn within_types(contract: &'a Contract) -> Self {
         let declared = contract.types.iter().map(|(_, definition)| definition.name.rust.as_str()).collect();
-        Self::new(contract, "", declared)
+        Self::new(contract, "", Rc::new(declared))
     }
 
     /// The scope of a file outside the module `types`.
     pub(crate) fn beside_types(contract: &'a Contract, declared: BTreeSet<&'a str>) -> Self {
-        Self::new(contract, "types::", declared)
+        Self::new(contract, "types::", Rc::new(declared))
     }
 
-    fn new(contract: &'a Contract, prefix: &'static str, declared: BTreeSet<&'a str>) -> Self {
+    /// The scope of another file that sees the same names. Collecting them again for each file would take quadratic time.
+    pub(crate) fn for_another_file(&self) -> Self {
+        let scope = Self::new(self.contract, self.prefix, Rc::clone(&self.declared));
+        Self { interface: self.interface, sides: self.sides, ..scope }
+    }
+
+    fn new(contract: &'a Contract, prefix: &'static str, declared: Rc<BTreeSet<&'a str>>) -> Self {
         Self {
             contract,
             interface: Interface::default(),

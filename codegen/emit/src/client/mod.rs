@@ -32,7 +32,7 @@ pub(crate) fn client_files(contract: &Contract, modules: &Modules<'_>) -> Vec<Fi
     if modules.is_split() {
         modules.print_modules(&mut sheet);
         files = modules.part_files("client", &docs, |part, root| {
-            let mut scope = client_scope(contract).with_interface(modules.interface);
+            let mut scope = scope.for_another_file();
             let mut sheet = Sheet::default();
             scope.module("super", "Client");
             sheet.open("impl Client {");

@@ -27,6 +27,7 @@ use crate::options::File;
 use crate::print::Sheet;
 use crate::print::declaration::Declaration;
 use crate::scope::Scope;
+use rivals::Rivals;
 
 /// With more operations, errors convert into fewer others: the number of conversions grows with the square.
 const MOST_CONVERTED: usize = 50;
@@ -34,6 +35,7 @@ const MOST_CONVERTED: usize = 50;
 /// `operations.rs`, and a file for each part if there are many operations.
 pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec<File> {
     let lead = "Requests, responses and errors of the operations of contract `{}`.";
+    let others = Others::new(contract);
     modules.files("operations", lead, |part, root| {
         let names = part.operations.iter().map(|operation| &operation.names);
         let names = names.flat_map(|names| [&names.request, &names.response, &names.error]);
@@ -42,7 +44,7 @@ pub(crate) fn operation_files(contract: &Contract, modules: &Modules<'_>) -> Vec
         scope.sides = modules.sides;
         let mut sheet = Sheet::default();
         for operation in part.operations {
-            for declaration in declarations(contract, operation, part.operations, &mut scope) {
+            for declaration in declarations(&others, operation, part.operations, &mut scope) {
                 scope.import_macro(declaration.keyword);
                 declaration.print(&mut sheet);
             }
@@ -66,15 +68,15 @@ fn has_coded_errors(operation: &Operation) -> bool {
 }
 
 /// All types of one operation. `here` are the operations in the same file.
-fn declarations(
-    contract: &Contract,
-    operation: &Operation,
+fn declarations<'c>(
+    others: &Others<'c>,
+    operation: &'c Operation,
     here: &[&Operation],
     scope: &mut Scope<'_>,
 ) -> Vec<Declaration> {
     let stem = &operation.names.stem;
     scope.name_patterns_after(stem);
-    let mut all = vec![request::declare_request(operation, scope)];
+    let mut all = vec![request::declare_request(operation, &others.rivals.of(operation), scope)];
     if let Some(body) = &operation.body {
         let stem = format!("{stem}Body");
         all.extend(bodies::declare_body_types(&body.media, body.choice.as_ref(), &stem, scope));
@@ -84,7 +86,7 @@ fn declarations(
         let stem = format!("{stem}{}", response.rust);
         all.extend(bodies::declare_body_types(&response.media, response.choice.as_ref(), &stem, scope));
     }
-    let smaller = problems::with_fewer_errors(operation, &conversion_candidates(contract, operation));
+    let smaller = problems::with_fewer_errors(operation, &others.conversion_candidates(operation));
     for other in &smaller {
         if !here.iter().any(|operation| operation.names == other.names) {
             scope.module("super", &other.names.error);
@@ -101,15 +103,28 @@ fn declarations(
     all
 }
 
-/// Operations whose errors can convert into those of `operation`. Errors without codes mostly have a type in common, which
-/// converts into all of them, so that fewer conversions are enough.
-fn conversion_candidates<'a>(contract: &'a Contract, operation: &Operation) -> Vec<&'a Operation> {
-    let all = contract.operations.iter().filter(|operation| !operation.errors.is_empty());
-    let is_small = all.clone().count() <= MOST_CONVERTED;
-    let is_candidate = |other: &&Operation| match (is_small, has_coded_errors(other)) {
-        (true, true) => true,
-        (false, true) | (true, false) => other.service == operation.service,
-        (false, false) => false,
-    };
-    all.filter(is_candidate).collect()
+/// The facts about all operations that the types of each one depend on. They are collected once for the contract.
+struct Others<'c> {
+    rivals: Rivals<'c>,
+    /// The operations whose errors may convert into others.
+    converted: Vec<&'c Operation>,
+    /// True if at most [`MOST_CONVERTED`] operations have errors.
+    is_small: bool,
+}
+
+impl<'c> Others<'c> {
+    fn new(contract: &'c Contract) -> Self {
+        let mut converted: Vec<_> = contract.operations.iter().filter(|one| !one.errors.is_empty()).collect();
+        let is_small = converted.len() <= MOST_CONVERTED;
+        converted.retain(|operation| is_small || has_coded_errors(operation));
+        Self { rivals: Rivals::new(contract), converted, is_small }
+    }
+
+    /// Operations whose errors can convert into those of `operation`. Errors without codes mostly have a type in common,
+    /// which converts into all of them, so that fewer conversions are enough.
+    fn conversion_candidates(&self, operation: &Operation) -> Vec<&'c Operation> {
+        let is_candidate =
+            |other: &&Operation| (self.is_small && has_coded_errors(other)) || other.service == operation.service;
+        self.converted.iter().copied().filter(is_candidate).collect()
+    }
 }

@@ -1,8 +1,7 @@
 //! Requests.
 
-use counterpart_model::{Operation, Place, Presence, RequestBody, Scheme};
+use counterpart_model::{Operation, PathTemplate, Place, Presence, RequestBody, Scheme};
 
-use super::rivals::rivals_of;
 use super::{content, parameter, traits};
 use crate::print::declaration::{Declaration, Entry, constructor};
 use crate::print::docs::Paragraphs;
@@ -10,10 +9,10 @@ use crate::print::literal::{joined, string};
 use crate::scope::Scope;
 
 /// Declares the struct with the parameters and the body of an operation.
-pub(super) fn declare_request(operation: &Operation, scope: &mut Scope<'_>) -> Declaration {
+pub(super) fn declare_request(operation: &Operation, rivals: &[&PathTemplate], scope: &mut Scope<'_>) -> Declaration {
     let names = &operation.names;
     let server = scope.contract.own_url(operation).map(|url| format!(" at {}", string(&url))).unwrap_or_default();
-    let path = string(&path_with_query(operation)) + &server + &rivals(operation, scope);
+    let path = string(&path_with_query(operation)) + &server + &exceptions(rivals);
     let security = security(operation, &scope.contract.schemes);
     let mut entries: Vec<Entry> =
         operation.parameters.iter().map(|one| parameter::parameter(operation, one, scope)).collect();
@@ -46,8 +45,8 @@ fn path_with_query(operation: &Operation) -> String {
 }
 
 /// ` except ["/pets/mine"]`
-fn rivals(operation: &Operation, scope: &Scope<'_>) -> String {
-    let rivals = joined(rivals_of(operation, scope.contract).map(|path| string(&path.text)));
+fn exceptions(rivals: &[&PathTemplate]) -> String {
+    let rivals = joined(rivals.iter().map(|path| string(&path.text)));
     if rivals.is_empty() { rivals } else { format!(" except [{rivals}]") }
 }
 

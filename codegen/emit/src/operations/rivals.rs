@@ -1,17 +1,68 @@
 //! Operations that take precedence for certain values of path parameters: `/pets/mine` over `/pets/{id}`.
 
+use std::collections::BTreeMap;
+
 use counterpart_model::{Contract, Kind, Operation, PathPart, PathSegment, PathTemplate};
 
-/// The paths that take precedence over the path of an operation if its parameters have certain values. Clients refuse
-/// these values, because the server would call the handler of another operation.
-pub(super) fn rivals_of<'c>(
-    operation: &'c Operation,
-    contract: &'c Contract,
-) -> impl Iterator<Item = &'c PathTemplate> {
-    let others = contract.operations.iter().filter(|other| other.is_served() && other.method == operation.method);
-    let others = others.filter(|other| other.policy.pass_through.is_none());
-    let others = others.map(|other| &other.path).filter(|path| path.query.is_empty());
-    others.filter(|path| takes_precedence(path, operation))
+/// A segment without the names of its parameters.
+type Shape<'c> = Vec<Option<&'c str>>;
+
+/// The operations that can take precedence over others, as a tree of their paths. Comparing each path with all others
+/// would take most of the time for thousands of paths.
+pub(super) struct Rivals<'c> {
+    operations: Vec<&'c Operation>,
+    /// For each beginning of a path, the positions in `operations` by the segment that follows.
+    branches: BTreeMap<Vec<Shape<'c>>, BTreeMap<Shape<'c>, Vec<usize>>>,
+}
+
+impl<'c> Rivals<'c> {
+    pub(super) fn new(contract: &'c Contract) -> Self {
+        let served = contract.operations.iter().filter(|one| one.is_served() && one.policy.pass_through.is_none());
+        let operations = served.filter(|one| one.path.query.is_empty()).collect();
+        let mut rivals = Self { operations, branches: BTreeMap::new() };
+        for (position, &operation) in rivals.operations.iter().enumerate() {
+            let mut beginning = Vec::new();
+            for segment in operation.path.segments.iter().map(shape) {
+                let branches = rivals.branches.entry(beginning.clone()).or_default();
+                branches.entry(segment.clone()).or_default().push(position);
+                beginning.push(segment);
+            }
+        }
+        rivals
+    }
+
+    /// The paths that take precedence over the path of an operation if its parameters have certain values. Clients
+    /// refuse these values, because the server would call the handler of another operation.
+    pub(super) fn of(&self, operation: &'c Operation) -> Vec<&'c PathTemplate> {
+        let others = self.candidates(operation).into_iter().filter(|other| other.method == operation.method);
+        others.map(|other| &other.path).filter(|path| takes_precedence(path, operation)).collect()
+    }
+
+    /// The operations whose paths branch off at a segment that is not plain text, in the order of the contract.
+    pub(super) fn candidates(&self, operation: &'c Operation) -> Vec<&'c Operation> {
+        if operation.policy.pass_through.is_some() {
+            return self.operations.clone();
+        }
+        let mut beginning: Vec<Shape<'c>> = Vec::new();
+        let mut positions: Vec<usize> = Vec::new();
+        for own in operation.path.segments.iter().map(shape) {
+            if !matches!(own.as_slice(), [Some(_)]) {
+                let others = self.branches.get(&beginning).into_iter().flatten().filter(|(next, _)| **next != own);
+                positions.extend(others.flat_map(|(_, positions)| positions));
+            }
+            beginning.push(own);
+        }
+        positions.sort_unstable();
+        positions.into_iter().filter_map(|position| self.operations.get(position).copied()).collect()
+    }
+}
+
+fn shape(segment: &PathSegment) -> Shape<'_> {
+    segment
+        .parts
+        .iter()
+        .map(|part| if let PathPart::Literal(text) = part { Some(text.as_str()) } else { None })
+        .collect()
 }
 
 fn takes_precedence(other: &PathTemplate, operation: &Operation) -> bool {

@@ -164,7 +164,7 @@ fn paths_that_take_precedence() {
     let mut contract = contract();
     contract.operations = paths.iter().map(|path| operation(Method::Get, path, "Get", "get")).collect();
     let rivals = |operation: &Operation| {
-        let rivals: Vec<_> = super::rivals::rivals_of(operation, &contract).map(|path| &*path.text).collect();
+        let rivals: Vec<_> = super::Rivals::new(&contract).of(operation).into_iter().map(|path| &*path.text).collect();
         format!("{}: {}", operation.path.text, rivals.join(", "))
     };
     let text: Vec<String> = contract.operations.iter().map(rivals).collect();
@@ -177,4 +177,14 @@ fn paths_that_take_precedence() {
     /pets/mine/{toy}: 
     /ranges/{base}...{head}: 
     ");
+}
+
+#[test]
+fn paths_without_a_common_beginning_are_not_compared() {
+    let mut contract = contract();
+    let paths = (0..100).flat_map(|at| [format!("/r{at}/{{id}}"), format!("/t/{{tenant}}/r{at}")]);
+    let paths = paths.chain(["/r7/mine".to_owned()]);
+    contract.operations = paths.map(|path| operation(Method::Get, &path, "Get", "get")).collect();
+    let rivals = super::Rivals::new(&contract);
+    assert_eq!(contract.operations.iter().map(|one| rivals.candidates(one).len()).sum::<usize>(), 1);
 }

@@ -18,11 +18,11 @@ use crate::usage::{self, UsageError};
 /// [`generate`](Self::generate).
 ///
 /// ```no_run
-/// use counterpart_build::{Build, Sides};
+/// use counterpart_build::{Build, Interface, Sides};
 ///
-/// Build::new("petstore.yaml").name("pets").sides(Sides::Client).compile();
-/// Build::new("protos/shop/v1/orders.proto").input("protos/shop/v1/stock.proto").include("protos").name("shop").compile();
-/// Build::new("crds").compile();
+/// Build::new("petstore.yaml").interface(Interface::V2).name("pets").sides(Sides::Client).compile();
+/// Build::new("protos/orders.proto").input("protos/stock.proto").interface(Interface::V2).name("shop").compile();
+/// Build::new("crds").interface(Interface::V2).compile();
 /// ```
 #[derive(Debug, Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "each is an option with a method of its own")]

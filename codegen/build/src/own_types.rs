@@ -15,9 +15,10 @@ use crate::usage::UsageError;
 /// `Display`, and other values with serde.
 ///
 /// ```no_run
-/// use counterpart_build::{Build, RustType};
+/// use counterpart_build::{Build, Interface, RustType};
 ///
 /// Build::new("openapi.yaml")
+///     .interface(Interface::V2)
 ///     .format_type("decimal", "rust_decimal::Decimal")
 ///     .schema_type("Sku", RustType::new("crate::Sku").via_serde())
 ///     .schema_derive("Order", "sqlx::FromRow")

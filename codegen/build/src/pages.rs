@@ -13,9 +13,10 @@ impl Build {
     /// rule that covers no operation is an error.
     ///
     /// ```no_run
-    /// use counterpart_build::{Build, PageRule};
+    /// use counterpart_build::{Build, Interface, PageRule};
     ///
     /// Build::new("openapi.yaml")
+    ///     .interface(Interface::V2)
     ///     .pages(PageRule::cursor("after", "/meta/next").items("/data"))
     ///     .pages(PageRule::page_number("page"))
     ///     .compile();

@@ -1,0 +1,6 @@
+openapi: 3.1.0
+info: { title: Things, version: 1.0.0 }
+paths:
+  /things: { get: { responses: { '204': { description: Done. } } } }
+components:
+  schemas: { $ref: index.yaml }

@@ -202,14 +202,15 @@ impl Diagnostics {
 
     /// Sorts by the primary position, then by code. Diagnostics without a position come first.
     ///
-    /// Of those with the same message and positions, one is kept and counted. A shared response is read for each of its
+    /// Of those with the same words and positions, one is kept and counted. A shared response is read for each of its
     /// operations, and the copies of a schema for the media types of a Swagger document share their position.
     pub fn sort(&mut self) {
         self.all.sort_by_key(|diagnostic| (diagnostic.labels.first().map(|label| label.span), diagnostic.code.id));
         let mut seen = HashSet::new();
         self.all.retain(|diagnostic| {
             let places: Vec<Span> = diagnostic.labels.iter().map(|label| label.span).collect();
-            let is_new = seen.insert((diagnostic.code.id, diagnostic.severity, diagnostic.message.clone(), places));
+            let words = (diagnostic.message.clone(), diagnostic.notes.clone(), diagnostic.help.clone());
+            let is_new = seen.insert((diagnostic.code.id, diagnostic.severity, words, places));
             if !is_new && is_dropped_check(diagnostic) {
                 self.losses.checks = self.losses.checks.saturating_sub(1);
             }

@@ -35,6 +35,7 @@ fn the_code_of_the_page_works() {
          [build-dependencies]\ncounterpart-build.path = '{0}/build'\n\
          [dependencies]\napi = {{ package = \"grpc-guide-api\", path = \"api\" }}\nprost = \"0.14\"\n\
          counterpart-grpc = {{ path = '{0}/runtime-grpc', features = [\"client\", \"server\"] }}\n\
+         reqwest = {{ version = \"0.13\", default-features = false }}\ntonic-web = \"0.14\"\n\
          tokio = {{ version = \"1\", features = [\"macros\", \"rt-multi-thread\"] }}\n",
         codegen.display()
     );
@@ -43,5 +44,5 @@ fn the_code_of_the_page_works() {
     let output = reusing_cargo(&project).args(["test", "--quiet", "--tests"]).output().unwrap();
     let text = String::from_utf8([output.stdout, output.stderr].concat()).unwrap();
     assert!(output.status.success() && !text.contains("warning: "), "{text}");
-    assert_eq!(text.matches("1 passed").count(), 2, "{text}");
+    assert_eq!(text.matches("1 passed").count(), page.matches("#[tokio::test]").count(), "{text}");
 }

@@ -41,7 +41,7 @@ fn grpc() {
         .name("shop")
         .compile();
     Build::new("../grpc/rest/library.proto").include("../grpc/rest").include("../protos").name("library").compile();
-    Build::new("../grpc/protos/desk.proto").include("../grpc/protos").interface(Interface::V3).compile();
+    Build::new("../grpc/desk/desk.proto").interface(Interface::V3).compile();
 }
 
 /// A client from the OpenAPI document of protos. `compile` would make cargo watch that file, which each run writes.

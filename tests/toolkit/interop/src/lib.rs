@@ -6,13 +6,13 @@
 #[cfg(not(test))]
 pub mod billing;
 #[cfg(not(test))]
-pub mod desk;
-#[cfg(not(test))]
 pub mod fastapi;
 #[cfg(not(test))]
 pub mod library;
 #[cfg(not(test))]
 pub mod library_client;
+#[cfg(not(test))]
+pub mod office;
 #[cfg(not(test))]
 pub mod progenitor;
 #[cfg(not(test))]

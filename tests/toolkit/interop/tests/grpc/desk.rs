@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use counterpart_interop_tests::desk::desk::{self, AskError, ReadError};
-use counterpart_interop_tests::desk::grpc::{Call, CallError, Code, Failure, SharedHandlers, Status};
-use counterpart_interop_tests::desk::types::desk::v1::Note;
+use counterpart_interop_tests::office::desk::{self, AskError, ReadError};
+use counterpart_interop_tests::office::grpc::{Call, CallError, Code, Failure, SharedHandlers, Status};
+use counterpart_interop_tests::office::types::desk::v1::Note;
 use counterpart_interop_tests::services::shop;
 
 use crate::shop::{Shop, item};

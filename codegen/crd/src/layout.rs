@@ -47,7 +47,9 @@ pub fn emit(model: &Model, options: &Options, interface: Interface, diagnostics:
     if let Some(package) = package {
         files.push(File { path: "lib.rs".to_owned(), text: crate_root(&header, &earlier, &tree) + &definitions });
         files.iter_mut().for_each(|file| file.path.insert_str(0, "src/"));
-        files.push(File { path: "Cargo.toml".to_owned(), text: manifest(model, package, &header, &earlier) });
+        let text =
+            manifest(model, package, &header, Shapes { has_v1: !earlier.is_empty(), has_v2: !resources.is_empty() });
+        files.push(File { path: "Cargo.toml".to_owned(), text });
     } else {
         // An included file can have neither documentation nor attributes of its own.
         let allow = "#[allow(dead_code, missing_docs, unused_imports, unreachable_pub, reason = \"a crate need not use every kind\")]\n";
@@ -108,7 +110,14 @@ fn definitions(copies: &[Copied<'_>]) -> String {
     format!("\n/// All CustomResourceDefinitions, as YAML.\npub const DEFINITIONS: &[&str] = &[\n{items}];\n")
 }
 
-fn manifest(model: &Model, package: &Package, header: &str, earlier: &[v1::Kind<'_>]) -> String {
+/// The interfaces whose shapes the kinds of a crate have.
+#[derive(Clone, Copy)]
+struct Shapes {
+    has_v1: bool,
+    has_v2: bool,
+}
+
+fn manifest(model: &Model, package: &Package, header: &str, shapes: Shapes) -> String {
     let kube_runtime = match &package.runtime {
         // In a checkout, `runtime-kube` is next to `runtime`.
         Runtime::Path(path) => Runtime::Path(format!("{}-kube", path.trim_end_matches('/'))),
@@ -116,10 +125,13 @@ fn manifest(model: &Model, package: &Package, header: &str, earlier: &[v1::Kind<
     };
     let dependencies = vec![kube_runtime.dependency("counterpart-kube", &[])];
     let mut manifest = Manifest { package, header, contract: &model.name, features: Vec::new(), dependencies };
-    if !earlier.is_empty() {
+    if shapes.has_v1 {
         // The condition in the modules of types, which is always met here.
         manifest.features = vec!["default = [\"serde\"]".to_owned(), "serde = []".to_owned()];
         manifest.dependencies.insert(0, package.runtime.dependency("counterpart", &["pattern", "serde"]));
+    }
+    if shapes.has_v2 {
+        manifest.features.extend(["cel", "schemars"].map(|name| format!("{name} = [\"counterpart-kube/{name}\"]")));
     }
     manifest.text()
 }

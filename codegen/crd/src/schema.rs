@@ -194,7 +194,8 @@ impl Reader<'_> {
                     |rule: &Node<'_>| rule.get("optionalOldSelf").and_then(Node::as_bool) == Some(true);
                 schema.rules = array(value)?.filter_map(expression).collect();
                 schema.rules_without_old = array(value)?.filter(is_without_old).filter_map(expression).collect();
-                self.findings.unsupported("`x-kubernetes-validations` is not checked by generated code", name_span);
+                self.findings
+                    .unsupported("`x-kubernetes-validations` is checked only with the feature `cel`", name_span);
             }
             _ => return self.listed_keyword(member, schema),
         }

@@ -5,14 +5,20 @@ use std::collections::HashSet;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value;
 
+use crate::cel::Rules;
 use crate::part::Part;
 use crate::schema::Schema;
+use crate::update::{new_rule_violations, rule_violations};
 use crate::{Resource, Unrecognized, Violation, Violations};
 
 /// The struct of a kind.
 pub trait Kind: Part + Resource<DynamicType = ()> {
     /// The schema of its version.
     fn schema() -> &'static Schema;
+    /// The CustomResourceDefinition, as YAML.
+    fn definition() -> &'static str;
+    /// The rules in CEL of its version.
+    fn rules() -> &'static Rules;
     /// Its field `unrecognized`.
     fn rest(&self) -> &Unrecognized;
     /// Its field `unrecognized`.
@@ -43,6 +49,9 @@ fn read<K: Kind>(mut value: Value) -> Result<K, String> {
     let rest = object.rest_mut();
     rest.retain(|name, _| name != "apiVersion" && name != "kind");
     add_kind::<K>(&mut value);
+    if K::rules().are_present::<K>() {
+        rest.remember_as_read(&value);
+    }
     rest.remember_violations(K::schema().violations(value));
     Ok(object)
 }
@@ -66,6 +75,7 @@ pub fn serialize_kind<K: Kind, S: Serializer>(object: &K, serializer: S) -> Resu
     let known: HashSet<u64> = object.rest().known_violations().iter().map(Violation::fingerprint).collect();
     let mut violations = K::schema().violations(value.clone());
     violations.retain(|violation| !known.contains(&violation.fingerprint()));
+    violations.extend(new_rule_violations(object, &value));
     Violations::of(violations)
         .map_err(|all| serde::ser::Error::custom(format_args!("invalid {}: {all}", K::kind(&()))))?;
     value.serialize(serializer)
@@ -73,7 +83,9 @@ pub fn serialize_kind<K: Kind, S: Serializer>(object: &K, serializer: S) -> Resu
 
 /// Checks an object against its schema.
 pub fn validate<K: Kind>(object: &K) -> Result<(), Violations> {
-    Violations::of(K::schema().violations(to_json(object)))
+    let value = to_json(object);
+    let broken_rules = rule_violations(object, &value);
+    Violations::of([K::schema().violations(value), broken_rules].concat())
 }
 
 /// Writes an object without a check.

@@ -32,10 +32,24 @@
 //! # Ok::<(), serde_json::Error>(())
 //! ```
 //!
+//! | feature | adds |
+//! |---|---|
+//! | `cel` | the rules in CEL of a definition, wherever objects are checked |
+//! | `schemars` | `JsonSchema` for generated types, with the schema of the definition |
+//!
 //! The macros are the language of generated code, and may change with every version of the generator.
 
 #![warn(missing_docs)]
 
+#[cfg(feature = "cel")]
+mod cel;
+#[cfg(not(feature = "cel"))]
+#[path = "without_cel.rs"]
+mod cel;
+#[cfg(any(feature = "cel", feature = "schemars"))]
+mod definition;
+#[cfg(feature = "schemars")]
+mod json_schema;
 pub mod k8s;
 mod kind;
 mod macros;
@@ -45,6 +59,7 @@ mod patch;
 mod salvage;
 mod schema;
 mod unrecognized;
+mod update;
 mod v1;
 mod violation;
 
@@ -54,6 +69,7 @@ pub use kube::{self, Resource};
 pub use patch::merge_patch;
 pub use serde_json::Value;
 pub use unrecognized::Unrecognized;
+pub use update::validate_update;
 #[doc(hidden)]
 pub use v1::{Incoming, Outgoing};
 pub use violation::{Violation, Violations};
@@ -61,9 +77,14 @@ pub use violation::{Violation, Violations};
 /// Used by the macros; not covered by semantic versioning.
 #[doc(hidden)]
 pub mod __private {
+    pub use crate::cel::Rules;
+    #[cfg(feature = "schemars")]
+    pub use crate::json_schema::json_schema;
     pub use crate::kind::{Kind, default_spec, deserialize_kind, serialize_kind, to_json, validate};
     pub use crate::part::{Part, Read, deserialize, or_default};
     pub use crate::schema::Schema;
     pub use crate::unrecognized::{Reader, Writer};
+    #[cfg(feature = "schemars")]
+    pub use schemars;
     pub use serde::{Deserialize, Deserializer, Serialize, Serializer};
 }

@@ -21,7 +21,7 @@ macro_rules! kind {
                 $(object.spec = ::std::convert::identity::<$spec>(spec);)?
                 object
             }
-            /// Checks the object against its schema, except for rules in CEL.
+            /// Checks the object against its schema. Rules in CEL need the feature `cel`.
             pub fn validate(&self) -> ::std::result::Result<(), $crate::Violations> {
                 $crate::__private::validate(self)
             }
@@ -42,6 +42,11 @@ macro_rules! kind {
             fn schema() -> &'static $crate::__private::Schema {
                 static PARSED: ::std::sync::OnceLock<$crate::__private::Schema> = ::std::sync::OnceLock::new();
                 PARSED.get_or_init(|| $crate::__private::Schema::parse($schema))
+            }
+            fn definition() -> &'static str { Self::DEFINITION }
+            fn rules() -> &'static $crate::__private::Rules {
+                static RULES: ::std::sync::OnceLock<$crate::__private::Rules> = ::std::sync::OnceLock::new();
+                RULES.get_or_init(::std::default::Default::default)
             }
             fn rest(&self) -> &$crate::Unrecognized { &self.unrecognized }
             fn rest_mut(&mut self) -> &mut $crate::Unrecognized { &mut self.unrecognized }
@@ -158,6 +163,33 @@ macro_rules! enumeration {
         }
         $crate::__serde!($name, "a string");
     };
+}
+
+/// Names the place of each type in the schema of its kind, as a JSON pointer.
+///
+/// The choice is made here, because in the code of a build script a `cfg` would refer to the features of the user's crate.
+#[cfg(feature = "schemars")]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! json_schemas {
+    ($kind:ident { $($name:ident = $pointer:literal,)* }) => { $(
+        impl $crate::__private::schemars::JsonSchema for $name {
+            fn schema_name() -> ::std::borrow::Cow<'static, str> { ::std::stringify!($name).into() }
+            fn schema_id() -> ::std::borrow::Cow<'static, str> {
+                ::std::concat!(::std::module_path!(), "::", ::std::stringify!($name)).into()
+            }
+            fn json_schema(_: &mut $crate::__private::schemars::SchemaGenerator) -> $crate::__private::schemars::Schema {
+                $crate::__private::json_schema::<$kind>($pointer)
+            }
+        }
+    )* };
+}
+
+#[cfg(not(feature = "schemars"))]
+#[doc(hidden)]
+#[macro_export]
+macro_rules! json_schemas {
+    ($($places:tt)*) => {};
 }
 
 #[doc(hidden)]

@@ -82,7 +82,7 @@ impl Schema {
     }
 
     /// Before its check, the API server removes each `null` that is not allowed, and fills in defaults.
-    fn apply_defaults(&self, value: &mut Value) {
+    pub(crate) fn apply_defaults(&self, value: &mut Value) {
         if let (Value::Null, false, Some(default)) = (&*value, self.nullable, &self.default) {
             *value = default.clone();
         }

@@ -28,6 +28,8 @@ struct Memory {
     originals: Vec<Original>,
     /// Those that the object had when it was read. Only the struct of a kind has any.
     violations: Vec<Violation>,
+    /// The object as it was read, if its kind has rules in CEL. As text, it takes a fraction of the memory.
+    as_read: Option<String>,
     /// Set if the struct stands for an optional `spec` that the program has not assigned.
     is_placeholder: bool,
 }
@@ -51,6 +53,14 @@ impl Unrecognized {
         if !violations.is_empty() {
             self.memory.get_or_insert_default().violations = violations;
         }
+    }
+
+    pub(crate) fn as_read(&self) -> Option<Value> {
+        self.memory.as_ref()?.as_read.as_ref()?.parse().ok()
+    }
+
+    pub(crate) fn remember_as_read(&mut self, object: &Value) {
+        self.memory.get_or_insert_default().as_read = Some(object.to_string());
     }
 
     #[doc(hidden)]

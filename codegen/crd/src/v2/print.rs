@@ -26,9 +26,15 @@ pub(super) fn module(resource: Resource<'_>, name: &str) -> String {
     let mut declared: Vec<(&Declared<'_>, &String)> = types.declared.iter().zip(&names).collect();
     declared.sort_by_key(|(one, _)| one.path.len());
     let mut main: HashMap<&Shape, &String> = HashMap::new();
+    let mut places = format!("    {name} = \"\",\n");
     for (one, name) in declared {
-        printer.declared(one, name, main.entry(&one.shape).or_insert(name));
+        let main = *main.entry(&one.shape).or_insert(name);
+        printer.declared(one, name, main);
+        if name == main {
+            places.push_str(&format!("    {name} = {:?},\n", one.pointer));
+        }
     }
+    printer.text.push_str(&format!("\ncounterpart_kube::json_schemas! {{ {name} {{\n{places}}} }}\n"));
     printer.text.push_str(&format!("\nconst SCHEMA: &str = {};\n", raw(&checks::text(&resource.version.schema))));
 
     let title = format!("The kind `{kind}` of `{group}/{}`, and its types.", resource.version.name);

@@ -52,6 +52,8 @@ pub(super) struct Declared<'s> {
     pub schema: &'s Schema,
     /// The words for the way to that place: `["GreetingSpec", "Recipient"]`.
     pub path: Vec<String>,
+    /// That place as a JSON pointer into the schema of the kind.
+    pub pointer: String,
 }
 
 /// The types of one version of a kind.
@@ -62,6 +64,7 @@ pub(super) struct Types<'s> {
     pub declared: Vec<Declared<'s>>,
     indices: HashMap<(Shape, String), usize>,
     path: Vec<String>,
+    pointer: String,
 }
 
 impl<'s> Types<'s> {
@@ -92,8 +95,18 @@ impl<'s> Types<'s> {
     fn within(&mut self, property: &str, schema: &'s Schema, prefix: &str) -> Type {
         let word = names::join(prefix, &identifiers::pascal(&names::of_innermost(property, schema)));
         self.path.push(word);
-        let ty = self.of(schema, property);
+        let step = format!("properties/{}", counterpart_formats::json_pointer::escape(property));
+        let ty = self.below(&step, schema, property);
         self.path.pop();
+        ty
+    }
+
+    /// The type of a schema that these tokens of a pointer lead to.
+    fn below(&mut self, step: &str, schema: &'s Schema, property: &str) -> Type {
+        let outer_length = self.pointer.len();
+        self.pointer.extend(["/", step]);
+        let ty = self.of(schema, property);
+        self.pointer.truncate(outer_length);
         ty
     }
 
@@ -105,18 +118,20 @@ impl<'s> Types<'s> {
             };
         }
         match (schema.ty, &schema.items, &schema.others) {
-            (Some("array"), Some(items), _) => Type::List(Box::new(self.element(items, property))),
+            (Some("array"), Some(items), _) => Type::List(Box::new(self.element("items", items, property))),
             (Some("array"), None, _) => Type::List(Box::new(JSON)),
             (Some("object") | None, ..) if !schema.properties.is_empty() => self.object(schema, property),
-            (Some("object"), _, Some(others)) => Type::Map(Box::new(self.element(others, property))),
+            (Some("object"), _, Some(others)) => {
+                Type::Map(Box::new(self.element("additionalProperties", others, property)))
+            }
             (Some("object"), ..) if schema.is_open() => Type::Map(Box::new(JSON)),
             (Some("object"), ..) => self.object(schema, property),
             _ => JSON,
         }
     }
 
-    fn element(&mut self, schema: &'s Schema, property: &str) -> Type {
-        let ty = self.of(schema, property);
+    fn element(&mut self, keyword: &str, schema: &'s Schema, property: &str) -> Type {
+        let ty = self.below(keyword, schema, property);
         if schema.is(Flag::Nullable) { nullable(ty) } else { ty }
     }
 
@@ -138,7 +153,7 @@ impl<'s> Types<'s> {
     fn declare(&mut self, shape: Shape, schema: &'s Schema) -> Type {
         let key = (shape.clone(), self.path.last().cloned().unwrap_or_default());
         let index = *self.indices.entry(key).or_insert(self.declared.len());
-        let declared = Declared { shape, schema, path: self.path.clone() };
+        let declared = Declared { shape, schema, path: self.path.clone(), pointer: self.pointer.clone() };
         match self.declared.get_mut(index) {
             Some(earlier) if declared.path.len() < earlier.path.len() => *earlier = declared,
             Some(_) => {}

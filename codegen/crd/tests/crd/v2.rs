@@ -74,3 +74,14 @@ fn there_is_one_diagnostic_for_each_kind_of_finding() {
     );
     insta::assert_snapshot!(of_file(&text, Interface::V2).diagnostics);
 }
+
+#[test]
+fn each_type_names_its_place_in_the_schema() {
+    let properties = "a/b: { type: object, additionalProperties: { type: array, items: { type: string, enum: [x] } } }";
+    let output = of_file(&with_properties(properties), Interface::V2);
+    let module = output.file("src/example_com/v1/greeting.rs");
+    for place in ["", "/properties/spec", "/properties/spec/properties/a~1b/additionalProperties/items"] {
+        assert!(module.contains(&format!(" = {place:?},\n")), "{place}: {module}");
+    }
+    assert!(output.file("Cargo.toml").contains("schemars = [\"counterpart-kube/schemars\"]"));
+}

@@ -24,7 +24,9 @@ crate::code::codes! {
     ///   - rule: self.min <= self.max
     /// ```
     ///
-    /// Rules in CEL and a few formats are left to the API server. Unknown keywords and invalid patterns are ignored.
+    /// Rules in CEL are left to the API server, unless the feature `cel` of the generated crate or of `counterpart-kube`
+    /// is enabled; it has no effect on types of the interface `v1`. A few formats are always left to the API server.
+    /// Unknown keywords and invalid patterns are ignored.
     /// There is one diagnostic for each of these reasons, at the first place.
     UNSUPPORTED = "CP6002" "unsupported part of a CustomResourceDefinition";
     /// The types of the interface `v1` cannot hold everything that a CustomResourceDefinition allows.

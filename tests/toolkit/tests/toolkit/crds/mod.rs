@@ -28,6 +28,7 @@ fn own_definitions_compile_and_lose_nothing() {
     let fixtures = root().join("tests/toolkit/crds/fixtures");
     project.add_modules(&fixtures.join("things.yaml"));
     project.add_checks(&std::fs::read_to_string(fixtures.join("behavior.rs")).unwrap());
+    project.add_checks(&std::fs::read_to_string(fixtures.join("own_resource.rs")).unwrap());
 
     let known = project.input("known", &known::definition());
     project.add_crate("known", &known, Interface::V2);

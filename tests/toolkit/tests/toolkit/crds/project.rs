@@ -77,7 +77,8 @@ impl Project {
         let Self { name, folder, crates, items, statements } = self;
         let mut manifest = format!(
             "[package]\nname = \"crds-{name}\"\nedition = \"2024\"\n[workspace]\n[dependencies]\n\
-             counterpart-kube.path = {:?}\nfastrand = \"*\"\nserde = \"*\"\nserde_json = \"*\"\n\
+             counterpart-kube = {{ path = {:?}, features = [\"cel\", \"schemars\"] }}\nschemars = \"1\"\n\
+             kube = {{ version = \"*\", default-features = false, features = [\"derive\"] }}\nfastrand = \"*\"\nserde = \"*\"\nserde_json = \"*\"\n\
              serde-saphyr = {{ version = \"*\", default-features = false, features = [\"deserialize\"] }}\n",
             root().join("codegen/runtime-kube").display().to_string()
         );

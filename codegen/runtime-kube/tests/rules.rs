@@ -1,0 +1,61 @@
+//! Rules in CEL stop the same writes as other violations do, and know the old object where that is certain.
+
+#![cfg(feature = "cel")]
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+#![allow(unreachable_pub, reason = "the macros declare public types")]
+
+use counterpart_kube::{k8s, kind, validate_update};
+use serde_json::{Value, json};
+
+kind! {
+    pub struct Disk {
+        pub metadata: k8s::ObjectMeta = required "metadata",
+        pub size: Option<i64> = optional "size",
+    }
+    names: "example.com" "v1" "Disk" "disks" ClusterResourceScope,
+    definition: "
+spec:
+  versions:
+    - name: v1
+      schema:
+        openAPIV3Schema:
+          properties:
+            size:
+              x-kubernetes-validations:
+                - { rule: self % 2 == 0, message: sizes are even }
+                - { rule: self >= oldSelf, message: disks only grow }
+",
+    schema: r#"{"properties":{"size":{"default":4}}}"#,
+}
+
+fn stored(size: i64) -> Disk {
+    serde_json::from_value(json!({ "metadata": { "name": "a", "resourceVersion": "7" }, "size": size })).unwrap()
+}
+
+fn write(disk: &Disk) -> Result<Value, String> {
+    serde_json::to_value(disk).map(|json| json["size"].clone()).map_err(|error| error.to_string())
+}
+
+#[test]
+fn only_a_new_violation_stops_writing() {
+    let odd = "`size` must satisfy the rule \"sizes are even\"";
+    assert_eq!(write(&Disk { size: Some(3), ..Disk::new("a") }), Err(format!("invalid Disk: {odd}")));
+    assert_eq!(stored(3).validate().unwrap_err().to_string(), odd);
+    assert_eq!(write(&stored(3)), Ok(json!(3)));
+    assert!(write(&Disk { size: Some(5), ..stored(3) }).is_err());
+}
+
+#[test]
+fn an_update_is_compared_with_the_object_that_was_read() {
+    assert_eq!(write(&Disk { size: Some(8), ..stored(6) }), Ok(json!(8)));
+    let mut smaller = Disk { size: None, ..stored(6) };
+    let shrinks = "`size` must satisfy the rule \"disks only grow\"";
+    assert_eq!(write(&smaller), Err(format!("invalid Disk: {shrinks}")));
+    assert_eq!(smaller.validate().unwrap_err().to_string(), shrinks);
+
+    // It is a template for a new object now.
+    smaller.metadata.resource_version = None;
+    assert_eq!(write(&smaller), Ok(Value::Null));
+    assert_eq!(validate_update(&stored(6), &smaller).unwrap_err().to_string(), shrinks);
+    assert_eq!(validate_update(&stored(2), &smaller), Ok(()));
+}

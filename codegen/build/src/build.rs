@@ -44,6 +44,7 @@ pub struct Build {
     pub(crate) overlays: Vec<PathBuf>,
     pub(crate) name: Option<String>,
     pub(crate) version: Option<String>,
+    pub(crate) kubernetes_version: Option<counterpart_crd::KubernetesVersion>,
     pub(crate) layout: Layout,
     /// Values of `[package]` in TOML, by key.
     pub(crate) package: BTreeMap<String, String>,
@@ -93,6 +94,7 @@ impl Build {
             overlays: Vec::new(),
             name: None,
             version: None,
+            kubernetes_version: None,
             layout: Layout::Modules,
             package: BTreeMap::new(),
             is_sdk: false,
@@ -289,6 +291,7 @@ impl Build {
     pub fn generate(&self, progress: &mut dyn FnMut(Stage)) -> Result<Generation, UsageError> {
         let language = self.language()?;
         crate::sdk::check_options(self, language)?;
+        crate::kubernetes::check_options(self, language)?;
         crate::package::check_keys(self)?;
         crate::shared_types::check_options(self, language)?;
         usage::check_options(self, language)?;

@@ -61,6 +61,7 @@ mod dependencies;
 mod diff;
 mod document;
 mod idempotent;
+mod kubernetes;
 mod language;
 mod manifest_text;
 mod own_types;
@@ -89,6 +90,7 @@ pub mod write;
 
 pub use build::Build;
 pub use counterpart_check::verdict;
+pub use counterpart_crd::KubernetesVersion;
 pub use counterpart_diagnostic::{self as diagnostic, Diagnostics, Severity, Sources};
 pub use counterpart_emit::{Enums, Interface, Layout, Membership, Package, Runtime, Sides};
 pub use counterpart_openapi::{PageRule, PageSuggestion};

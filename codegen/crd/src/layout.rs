@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use counterpart_diagnostic::Diagnostics;
-use counterpart_emit::{File, Interface, Layout, Manifest, Options, Package, Runtime, header};
+use counterpart_emit::{File, Interface, Layout, Manifest, Options, Package, header};
 
 use crate::definition::{Definition, KindVersion};
-use crate::{Model, v1, v2};
+use crate::{KubernetesVersion, Model, v1, v2};
 
 /// A definition, and the place of its copy.
 #[derive(Debug)]
@@ -31,6 +31,17 @@ pub(crate) struct Resource<'m> {
 /// what they lose. [`Layout::Modules`] never had these shapes, so **build scripts get those of `V2` with every
 /// interface**. The crate that includes the modules has to depend on `counterpart-kube`.
 pub fn emit(model: &Model, options: &Options, interface: Interface, diagnostics: &mut Diagnostics) -> Vec<File> {
+    emit_for_version(model, options, interface, KubernetesVersion::default(), diagnostics)
+}
+
+/// Like [`emit`], with a choice of the version of Kubernetes. It affects only the manifest.
+pub fn emit_for_version(
+    model: &Model,
+    options: &Options,
+    interface: Interface,
+    kubernetes: KubernetesVersion,
+    diagnostics: &mut Diagnostics,
+) -> Vec<File> {
     let package = if let Layout::Crate(package) = &options.layout { Some(package) } else { None };
     let header = header(&options.command, &options.source);
     let copies = copies(model, options);
@@ -47,8 +58,8 @@ pub fn emit(model: &Model, options: &Options, interface: Interface, diagnostics:
     if let Some(package) = package {
         files.push(File { path: "lib.rs".to_owned(), text: crate_root(&header, &earlier, &tree) + &definitions });
         files.iter_mut().for_each(|file| file.path.insert_str(0, "src/"));
-        let text =
-            manifest(model, package, &header, Shapes { has_v1: !earlier.is_empty(), has_v2: !resources.is_empty() });
+        let needs = Needs { has_v1: !earlier.is_empty(), has_v2: !resources.is_empty(), kubernetes };
+        let text = manifest(model, package, &header, needs);
         files.push(File { path: "Cargo.toml".to_owned(), text });
     } else {
         // An included file can have neither documentation nor attributes of its own.
@@ -110,28 +121,25 @@ fn definitions(copies: &[Copied<'_>]) -> String {
     format!("\n/// All CustomResourceDefinitions, as YAML.\npub const DEFINITIONS: &[&str] = &[\n{items}];\n")
 }
 
-/// The interfaces whose shapes the kinds of a crate have.
+/// The interfaces whose shapes the kinds of a crate have, and its version of Kubernetes.
 #[derive(Clone, Copy)]
-struct Shapes {
+struct Needs {
     has_v1: bool,
     has_v2: bool,
+    kubernetes: KubernetesVersion,
 }
 
-fn manifest(model: &Model, package: &Package, header: &str, shapes: Shapes) -> String {
-    let kube_runtime = match &package.runtime {
-        // In a checkout, `runtime-kube` is next to `runtime`.
-        Runtime::Path(path) => Runtime::Path(format!("{}-kube", path.trim_end_matches('/'))),
-        other => other.clone(),
-    };
-    let dependencies = vec![kube_runtime.dependency("counterpart-kube", &[])];
+fn manifest(model: &Model, package: &Package, header: &str, needs: Needs) -> String {
+    let runtime = needs.kubernetes.package();
+    let dependencies = vec![needs.kubernetes.source(&package.runtime).dependency(runtime, &[])];
     let mut manifest = Manifest { package, header, contract: &model.name, features: Vec::new(), dependencies };
-    if shapes.has_v1 {
+    if needs.has_v1 {
         // The condition in the modules of types, which is always met here.
         manifest.features = vec!["default = [\"serde\"]".to_owned(), "serde = []".to_owned()];
         manifest.dependencies.insert(0, package.runtime.dependency("counterpart", &["pattern", "serde"]));
     }
-    if shapes.has_v2 {
-        manifest.features.extend(["cel", "schemars"].map(|name| format!("{name} = [\"counterpart-kube/{name}\"]")));
+    if needs.has_v2 {
+        manifest.features.extend(["cel", "schemars"].map(|name| format!("{name} = [\"{runtime}/{name}\"]")));
     }
     manifest.text()
 }

@@ -34,6 +34,7 @@ mod diff;
 mod evolution;
 mod findings;
 mod input;
+mod kubernetes_version;
 mod layout;
 mod model;
 mod pattern;
@@ -48,7 +49,8 @@ use counterpart_emit::{Enums, File, Interface, Layout, Options, Package, Sides};
 
 pub use diff::{RULES, judge, object_contract};
 pub use input::{definitions_at, definitions_in, holds_definitions};
-pub use layout::emit;
+pub use kubernetes_version::KubernetesVersion;
+pub use layout::{emit, emit_for_version};
 pub use model::{Model, Settings, load};
 
 /// The definitions of a crate, and its surroundings.

@@ -81,7 +81,9 @@ impl Stages for Definitions {
     }
 
     fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) {
-        product.files = counterpart_crd::emit(&self.0, options, build.interface, &mut product.diagnostics);
+        let version = build.kubernetes_version.unwrap_or_default();
+        product.files =
+            counterpart_crd::emit_for_version(&self.0, options, build.interface, version, &mut product.diagnostics);
     }
 }
 

@@ -16,7 +16,7 @@ use crate::usage::UsageError;
 /// Files of the crate's owner that its users need. Cargo adds the README and the `license-file` by itself.
 const OWN_FILES: [&str; 3] = ["CHANGELOG.md", "LICENSE*", "examples"];
 
-const RUNTIMES: [&str; 3] = ["counterpart", "counterpart-grpc", "counterpart-kube"];
+const RUNTIMES: [&str; 4] = ["counterpart", "counterpart-grpc", "counterpart-kube", "counterpart-kube-any-version"];
 
 impl Build {
     /// Sets a key of `[package]` in a generated crate, such as `version` or `license`. `value` is TOML, as in

@@ -8,6 +8,7 @@
 mod known;
 mod names;
 mod project;
+mod versions;
 
 use std::path::PathBuf;
 

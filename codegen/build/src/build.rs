@@ -56,6 +56,8 @@ pub struct Build {
     pub(crate) idempotent: Vec<String>,
     pub(crate) interface: Interface,
     pub(crate) client: Client,
+    #[cfg(feature = "progenitor")]
+    pub(crate) progenitor: crate::progenitor::Choices,
     pub(crate) command: String,
     pub(crate) shown: Option<String>,
     pub(crate) published: Option<Vec<PathBuf>>,
@@ -104,6 +106,8 @@ impl Build {
             idempotent: Vec::new(),
             interface: Interface::default(),
             client: Client::Counterpart,
+            #[cfg(feature = "progenitor")]
+            progenitor: crate::progenitor::Choices::default(),
             command: "counterpart-build".to_owned(),
             shown: None,
             published: None,
@@ -297,12 +301,14 @@ impl Build {
         usage::check_options(self, language)?;
         crate::pages::check_options(self, language)?;
         crate::prost::check_options(self, language)?;
+        #[cfg(feature = "progenitor")]
+        crate::progenitor::check_options(self)?;
         let mut generation = language.run(&Self { inputs: self.inputs(), ..self.clone() }, progress);
         if !generation.unknown_selections.is_empty() {
             return Err(UsageError(generation.unknown_selections.join("\n")));
         }
-        if let Some(message) = generation.sharing_error.take() {
-            return Err(UsageError(message));
+        if let Some(refusal) = generation.refusal.take() {
+            return Err(refusal);
         }
         crate::pages::check_rules(&generation)?;
         usage::check_extern_packages(self, &generation)?;

@@ -33,7 +33,7 @@
 //! `cursors` for servers with paged operations.
 //!
 //! [`Build`] has the options, such as further protos and the folders of their imports. The feature `progenitor` adds
-//! `Build::progenitor`, which `counterpart generate --client progenitor` calls.
+//! `Build::progenitor`, which `counterpart generate --client progenitor` calls, and progenitor's `GenerationSettings`.
 //!
 //! # Tools
 //!
@@ -95,7 +95,10 @@ pub use counterpart_diagnostic::{self as diagnostic, Diagnostics, Severity, Sour
 pub use counterpart_emit::{Enums, Interface, Layout, Membership, Package, Runtime, Sides};
 pub use counterpart_openapi::{PageRule, PageSuggestion};
 #[cfg(feature = "progenitor")]
-pub use counterpart_progenitor::InterfaceStyle;
+pub use counterpart_progenitor::{
+    CrateVers, GenerationSettings, HooksMode, InterfaceStyle, ProgenitorOptions, TagStyle, TypeImpl, TypePatch,
+    UnknownPolicy,
+};
 pub use counterpart_proto::{Include, Role};
 pub use diff::{Compared, Diff, Verdict};
 pub use document::LoadedDocument;

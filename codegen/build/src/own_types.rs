@@ -133,21 +133,27 @@ pub(crate) fn check_paths(build: &Build) -> Result<(), UsageError> {
         let Some(name) = crates.into_iter().find(|name| build.layout != Layout::Modules && !is_known(name)) else {
             continue;
         };
-        return Err(UsageError(if name == "crate" {
-            format!("`{path}` would be in the generated crate; move it to a crate of its own, or use a build script")
+        return Err(if name == "crate" {
+            UsageError(format!(
+                "`{path}` would be in the generated crate; move it to a crate of its own, or use a build script"
+            ))
         } else {
-            format!(
-                "`{path}` is in the crate `{name}`, which is no dependency of the generated crate; add it to the table \
-                 `[dependencies]` of `counterpart.toml`, as in `Cargo.toml`"
-            )
-        }));
+            missing_dependency(path, name)
+        });
     }
     Ok(())
 }
 
+pub(crate) fn missing_dependency(path: &str, name: &str) -> UsageError {
+    UsageError(format!(
+        "`{path}` is in the crate `{name}`, which is no dependency of the generated crate; add it to the table \
+         `[dependencies]` of `counterpart.toml`, as in `Cargo.toml`"
+    ))
+}
+
 /// A misspelled format or schema would silently keep its type.
 pub(crate) fn check_contract(build: &Build, contract: &Contract) -> Result<(), UsageError> {
-    if build.own.first_key().is_none() {
+    if build.own.first_key().is_none() || build.is_for_progenitor() {
         return Ok(());
     }
     let mut used = BTreeSet::new();

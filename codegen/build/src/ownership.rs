@@ -6,8 +6,6 @@
 use std::fs;
 use std::path::Path;
 
-use counterpart_emit::HANDWRITTEN_MODULE;
-
 use crate::write::{File, HEADER};
 
 /// Whether `file` may replace what is at its path.
@@ -43,12 +41,12 @@ fn has_rest_marker(text: &str) -> bool {
     text.contains(&format!("\"{}\": ", counterpart_proto::openapi::MARKER))
 }
 
-/// Returns true for the files of an SDK that its owner has taken over, and for [displaced](is_displaced) ones. They are
+/// Returns true for the files of a crate that its owner has taken over, and for [displaced](is_displaced) ones. They are
 /// neither compared nor replaced.
 pub(crate) fn is_taken_over(folder: &Path, file: &File) -> bool {
     let path = folder.join(&file.path);
     let exists = || fs::symlink_metadata(&path).is_ok();
-    if file.text == HANDWRITTEN_MODULE {
+    if file.path == "src/extra.rs" && !has_header(&file.text) {
         exists() || path.with_extension("").join("mod.rs").exists()
     } else {
         is_displaced(folder, file)
@@ -70,8 +68,9 @@ pub(crate) fn is_generated_module(root: &Path, path: &Path) -> bool {
     let (Some(above), Some(name)) = (module.parent(), module.file_name()) else { return false };
     let declaration = format!("mod {};", name.display());
     let declares = |text: String| {
-        // The root of an SDK, which includes the README, also declares the module of the crate's owner.
-        let is_handwritten = name == "extra" && text.contains("include_str!(\"../README.md\")");
+        // The roots of an SDK and of progenitor's client also declare the module of the crate's owner.
+        let marks = ["include_str!(\"../README.md\")", "pub use progenitor_client::"];
+        let is_handwritten = name == "extra" && marks.into_iter().any(|mark| text.contains(mark));
         !is_handwritten && text.lines().any(|line| line.replace("r#", "").trim_start_matches("pub ") == declaration)
     };
     let parents = [above.with_added_extension("rs"), above.join("mod.rs"), above.join("lib.rs")];

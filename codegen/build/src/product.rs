@@ -12,6 +12,7 @@ use counterpart_openapi::PageReport;
 use crate::diff::Verdict;
 use crate::language::Language;
 use crate::publish::{Publication, Publisher};
+use crate::usage::UsageError;
 
 /// Result of [`Build::generate`](crate::Build::generate).
 #[derive(Debug)]
@@ -33,8 +34,8 @@ pub struct Generation {
     pub(crate) packages: BTreeSet<String>,
     /// A message for each `--tag` and `--operation` that selects nothing.
     pub(crate) unknown_selections: Vec<String>,
-    /// The reason why types cannot be taken from the crate of a file of schemas.
-    pub(crate) sharing_error: Option<String>,
+    /// An option that turned out to be wrong while code was generated.
+    pub(crate) refusal: Option<UsageError>,
     pub(crate) pages: PageReport,
     pub(crate) grpc: Option<counterpart_model::rpc::Contract>,
     pub(crate) publishing_notes: Vec<String>,
@@ -67,7 +68,7 @@ impl Generation {
             folders: Vec::new(),
             packages: BTreeSet::new(),
             unknown_selections: Vec::new(),
-            sharing_error: None,
+            refusal: None,
             pages: PageReport::default(),
             grpc: None,
             publishing_notes: Vec::new(),

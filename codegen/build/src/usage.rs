@@ -96,12 +96,16 @@ pub(crate) fn check_options(build: &Build, language: Language) -> Result<(), Usa
 }
 
 fn check_progenitor(build: &Build) -> Result<(), UsageError> {
+    if let Some(key) = build.own.first_key().filter(|key| *key != "derive") {
+        return Err(UsageError(format!(
+            "`{key}` has no effect on clients with the interface of progenitor; use `convert`, `replace` or `patch` in \
+             `[progenitor]`"
+        )));
+    }
     let options = [
         ("--enums", build.enums == Some(Enums::Open)),
         ("--tolerant", build.is_tolerant),
         ("idempotent", !build.idempotent.is_empty()),
-        ("--dependency", !build.dependencies.is_empty()),
-        (build.own.first_key().unwrap_or_default(), build.own.first_key().is_some()),
         ("--interface legacy", build.interface == Interface::Legacy),
     ];
     match options.iter().find(|(_, is_set)| *is_set) {

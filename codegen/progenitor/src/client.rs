@@ -28,41 +28,45 @@ pub struct Client {
 #[must_use]
 pub fn exact_client(json: &str, settings: &GenerationSettings) -> Option<Client> {
     let document: OpenAPI = serde_json::from_str(json).ok()?;
-    generate(&document, settings).ok()
+    generate(&document, settings).ok().map(|generated| generated.client)
 }
 
 /// Makes a client from the document that [`document`] derives from a contract.
 /// It covers documents that progenitor rejects: OpenAPI 3.1, several error schemas, several success statuses.
 #[must_use]
 pub fn adapted_client(contract: &Contract, settings: &GenerationSettings) -> Client {
-    let Lowered { document, omitted } = document(contract);
-    let operations = contract.operations.iter().map(|operation| (operation.names.wire.as_str(), operation.origin.span));
-    let places = Places { contract: contract.origin.span, operations: operations.collect() };
-    let mut client = generate_what_works(&document, settings, &places);
-    let rejected = std::mem::replace(&mut client.omitted, omitted);
-    client.omitted.extend(rejected);
-    client
+    let Lowered { mut document, mut omitted } = document(contract);
+    let generated = generate(&document, settings)
+        .unwrap_or_else(|reason| generate_what_works(contract, &mut document, settings, reason));
+    omitted.extend(generated.client.omitted);
+    Client { omitted, ..generated.client }
 }
 
-/// The positions that diagnostics refer to.
-struct Places<'a> {
-    contract: Span,
-    operations: BTreeMap<&'a str, Span>,
+/// The result of one run of progenitor.
+#[derive(Default)]
+pub(crate) struct Generated {
+    pub(crate) client: Client,
+    /// The names of the structs and enums in the module `types`.
+    pub(crate) types: Vec<String>,
 }
 
-/// Generates the whole document; if progenitor fails, tries each operation separately and skips those that it fails at.
-fn generate_what_works(document: &OpenAPI, settings: &GenerationSettings, places: &Places<'_>) -> Client {
-    let reason = match generate(document, settings) {
-        Ok(client) => return client,
-        Err(reason) => reason,
-    };
+/// Tries each operation separately, after progenitor has rejected the whole document for a `reason`. Removes those that
+/// it fails at from the document.
+pub(crate) fn generate_what_works(
+    contract: &Contract,
+    document: &mut OpenAPI,
+    settings: &GenerationSettings,
+    reason: String,
+) -> Generated {
+    let places: BTreeMap<&str, Span> =
+        contract.operations.iter().map(|operation| (operation.names.wire.as_str(), operation.origin.span)).collect();
     let mut omitted = Diagnostics::default();
     let mut accepted = Vec::new();
     for id in document.operations().filter_map(|(_, _, operation)| operation.operation_id.as_deref()) {
         match generate(&with_only(document, &[id]), settings) {
             Ok(_) => accepted.push(id),
             Err(reason) => {
-                let place = places.operations.get(id).copied().unwrap_or(places.contract);
+                let place = places.get(id).copied().unwrap_or(contract.origin.span);
                 let message = format!("progenitor cannot generate operation `{id}`");
                 omitted
                     .push(Diagnostic::skipped(codes::progenitor::REJECTED, message).at(place, "skipped").note(reason));
@@ -72,30 +76,41 @@ fn generate_what_works(document: &OpenAPI, settings: &GenerationSettings, places
     if omitted.is_empty() {
         let message = "progenitor cannot generate all operations together, although it accepts each of them";
         let diagnostic = Diagnostic::skipped(codes::progenitor::REJECTED, message);
-        omitted.push(diagnostic.at(places.contract, "this contract").note(reason));
+        omitted.push(diagnostic.at(contract.origin.span, "this contract").note(reason));
     }
-    let client = generate(&with_only(document, &accepted), settings).unwrap_or_else(|reason| {
+    *document = with_only(document, &accepted);
+    let mut generated = generate(document, settings).unwrap_or_else(|reason| {
         let message = "progenitor cannot generate a client for this contract";
         let diagnostic = Diagnostic::error(codes::progenitor::BROKEN, message);
-        omitted.push(diagnostic.at(places.contract, "this contract").note(reason));
-        Client::default()
+        omitted.push(diagnostic.at(contract.origin.span, "this contract").note(reason));
+        Generated::default()
     });
-    Client { omitted, ..client }
+    generated.client.omitted = omitted;
+    generated
 }
 
-/// Runs progenitor, which panics on documents that it does not expect. The error is the first line of its message.
-fn generate(document: &OpenAPI, settings: &GenerationSettings) -> Result<Client, String> {
-    let attempt = catch_quietly(|| {
-        let mut generator = Generator::new(settings);
+/// Generates the client. The error is progenitor's reason.
+pub(crate) fn generate(document: &OpenAPI, settings: &GenerationSettings) -> Result<Generated, String> {
+    run(settings, |generator| {
         let tokens = generator.generate_tokens(document).map_err(|error| error.to_string())?;
         let file: syn::File = syn::parse2(tokens).map_err(|error| error.to_string())?;
         if let Some(defect) = defects::find(&file) {
             return Err(defect);
         }
+        let types = defects::types(&file).iter().filter_map(defects::type_name).map(ToString::to_string).collect();
         let text = prettyplease::unparse(&file);
-        Ok(Client { text, dependencies: dependencies::of(&generator), omitted: Diagnostics::default() })
-    });
-    let result = attempt.unwrap_or_else(|panic| {
+        let client = Client { text, dependencies: dependencies::of(generator), omitted: Diagnostics::default() };
+        Ok(Generated { client, types })
+    })
+}
+
+/// Runs progenitor, which panics on documents and settings that it does not expect. The error is the first line of its
+/// message.
+pub(crate) fn run<T>(
+    settings: &GenerationSettings,
+    work: impl FnOnce(&mut Generator) -> Result<T, String>,
+) -> Result<T, String> {
+    let result = catch_quietly(|| work(&mut Generator::new(settings))).unwrap_or_else(|panic| {
         let message = panic.downcast_ref::<String>().map(String::as_str).or_else(|| panic.downcast_ref().copied());
         Err(message.unwrap_or("it panics").to_owned())
     });

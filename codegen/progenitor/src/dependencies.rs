@@ -24,6 +24,22 @@ const ALWAYS: &[Dependency] = &[
     Dependency { name: "serde_json", requirement: "\"1\"" },
 ];
 
+/// The crates that only the CLI needs. With `string`, clap takes the values of an enum as `String`s.
+pub(crate) const CLI: &[Dependency] = &[
+    Dependency { name: "anyhow", requirement: "{ version = \"1\", optional = true }" },
+    Dependency { name: "clap", requirement: "{ version = \"4\", features = [\"string\"], optional = true }" },
+];
+
+/// The CLI requires `JsonSchema` of all types, so the client derives it.
+pub(crate) const SCHEMARS: Dependency =
+    Dependency { name: "schemars", requirement: "{ version = \"1\", features = [\"chrono04\", \"uuid1\"] }" };
+
+/// The crates that only the code for httpmock needs.
+pub(crate) const HTTPMOCK: &[Dependency] = &[
+    Dependency { name: "httpmock", requirement: "{ version = \"0.8\", optional = true }" },
+    Dependency { name: "regex", requirement: "{ version = \"1\", optional = true }" },
+];
+
 /// The dependencies of the client that a generator has just made, sorted by name.
 pub(crate) fn of(generator: &Generator) -> Vec<Dependency> {
     let types = generator.get_type_space();

@@ -6,6 +6,7 @@
 //!   today.
 //! - [`adapted_client`] covers the documents that progenitor rejects, such as OpenAPI 3.1 documents and operations with
 //!   several error schemas. It derives a document that progenitor accepts from the contract; [`document`] shows it.
+//! - [`Request`] chooses between them, checks the user's settings, and adds progenitor's CLI and its code for httpmock.
 //!
 //! progenitor does not check `minimum`, `maxItems`, `multipleOf` and similar limits, and its clients have no paging, no
 //! waiting for long-running operations, and no retries.
@@ -27,13 +28,18 @@ mod defects;
 mod dependencies;
 mod document;
 mod legacy;
+mod options;
+mod output;
 mod panics;
 mod reach;
 
 pub use client::{Client, adapted_client, exact_client};
 pub use dependencies::Dependency;
 pub use document::{Lowered, document};
-pub use progenitor::{GenerationSettings, InterfaceStyle, TagStyle};
+pub use options::ProgenitorOptions;
+pub use output::{Addition, Output, Request};
+pub use progenitor::{CrateVers, GenerationSettings, HooksMode, InterfaceStyle, TagStyle, TypeImpl, TypePatch};
+pub use progenitor_impl::UnknownPolicy;
 
 #[doc(hidden)]
 pub use legacy::*;

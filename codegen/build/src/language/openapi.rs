@@ -19,6 +19,7 @@ use crate::product::{Generation, Product, Stage};
 use crate::publish::Publisher;
 use crate::published::published_versions;
 use crate::shared_types;
+use crate::usage::UsageError;
 
 pub(super) struct OpenApi {
     model: Model,
@@ -29,7 +30,7 @@ pub(super) struct OpenApi {
     selected_webhooks: usize,
     unknown_selections: Vec<String>,
     pages: PageReport,
-    sharing_error: Option<String>,
+    refusal: Option<UsageError>,
 }
 
 pub(super) struct Model {
@@ -117,18 +118,14 @@ impl Stages for OpenApi {
     fn emit(&mut self, build: &Build, options: &Options, product: &mut Product) {
         #[cfg(feature = "progenitor")]
         if build.is_for_progenitor() {
-            return crate::progenitor::emit(
-                &self.model.contract,
-                self.expanded.as_deref(),
-                build.client,
-                options,
-                product,
-            );
+            let expanded = self.expanded.as_deref();
+            self.refusal = crate::progenitor::emit(build, &self.model.contract, expanded, options, product).err();
+            return;
         }
         let mut settings = build.settings();
         match shared_types::find(build, &self.model.contract, product, options.enums) {
             Ok(shared) => settings.shared = shared,
-            Err(message) => self.sharing_error = Some(message),
+            Err(message) => self.refusal = Some(UsageError(message)),
         }
         product.files = counterpart_emit::emit_with_settings(&self.model.contract, options, &settings);
         if build.only_types {
@@ -141,7 +138,7 @@ impl Stages for OpenApi {
     fn finish(self, generation: &mut Generation) {
         generation.product.contract = Some(self.model.contract);
         generation.pages = self.pages;
-        generation.sharing_error = self.sharing_error;
+        generation.refusal = self.refusal;
     }
 }
 
@@ -216,7 +213,7 @@ fn lower(
         selected_webhooks,
         unknown_selections,
         pages: lowered.pages,
-        sharing_error: None,
+        refusal: None,
     })
 }
 

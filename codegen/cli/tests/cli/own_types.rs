@@ -96,7 +96,7 @@ fn wrong_choices_are_refused() {
         ("schemas.User = 'u8'", "different types in requests and responses"),
         ("schemas.Cat = 'u8'", "it is a variant of `Pet`"),
         ("formats.date-time = 'String'", "the items of a stream of `watch` cannot have a type of yours"),
-        ("client = 'progenitor'\nderive = 'Eq'", "`derive` has no effect on clients with the interface of progenitor"),
+        ("client = 'progenitor'\nschemas.Order = 'u8'", "`schemas` has no effect on clients with the interface of"),
     ];
     for (options, message) in cases {
         let folder = project("own-wrong", options);

@@ -68,3 +68,64 @@ fn a_selection_is_adapted_if_progenitor_would_write_an_impossible_default() {
     let code = read(&folder, "src/lib.rs");
     assert!(code.contains("pub created: ::std::option::Option<") && !code.contains("pub mod defaults"), "{code}");
 }
+
+#[test]
+fn a_crate_has_own_code_dependencies_and_metadata() {
+    let options = "client = 'progenitor-builder'\nderive = ['PartialEq', 'serde::Serialize']\npackage.license = 'MIT'
+        dependencies = { reqwest = '0.13.2', clap = '4', money = '2' }
+        [progenitor]\ncli = true\nhttpmock = true\nextra = true\npre-hook = 'crate::extra::sign'
+        [[progenitor.convert]]\nschema = { type = 'string', format = 'money' }\ntype = 'money::Money'";
+    let folder = project("progenitor-crate", DOCUMENT, options);
+    generate(&folder, 0);
+    let manifest: toml::Table = read(&folder, "Cargo.toml").parse().unwrap();
+    assert_eq!(manifest["package"]["license"].as_str(), Some("MIT"));
+    assert_eq!(manifest["dependencies"]["reqwest"].as_str(), Some("0.13.2"));
+    assert_eq!(manifest["features"]["cli"], toml::Value::from(vec!["dep:anyhow"]));
+    assert_eq!(manifest["features"]["httpmock"], toml::Value::from(vec!["dep:httpmock", "dep:regex"]));
+    let code = read(&folder, "src/lib.rs");
+    for part in ["PartialEq", "schemars::JsonSchema", "crate::extra::sign", "money::Money", "pub mod extra;"] {
+        assert!(code.contains(part), "{part}");
+    }
+    assert!(!code.contains(" serde::Serialize"), "progenitor derives it already");
+    assert!(read(&folder, "src/cli.rs").contains("GetOrder") && read(&folder, "src/mock.rs").contains("GetOrderWhen"));
+
+    fs::write(folder.join("src/extra.rs"), "// Mine.").unwrap();
+    generate(&folder, 0);
+    assert!(counterpart(&folder, &["generate", "--check"]).status.success());
+    fs::write(folder.join("counterpart.toml"), "document = 'openapi.yaml'\nclient = 'progenitor'").unwrap();
+    generate(&folder, 0);
+    assert_eq!(read(&folder, "src/extra.rs"), "// Mine.");
+    assert!(!folder.join("src/cli.rs").exists() && !folder.join("src/mock.rs").exists());
+}
+
+#[test]
+fn wrong_options_are_explained() {
+    let cases = [
+        ("tag = 'separate'", "unknown field `tag`"),
+        ("tags = 'separate'", "positional arguments with separate tags"),
+        ("cli = true", "set `client = \"progenitor-builder\"`"),
+        ("cli-bounds = ['Send']", "has no effect without `cli = true`"),
+        ("client-path = 'sdk'", "`client-path` has no effect on a generated crate"),
+        ("inner-type = 'u8; fn a() {}'", "`inner-type` in `[progenitor]`: `u8; fn a() {}` is not a Rust type"),
+        ("inner-type = 'state::State'", "the crate `state`, which is no dependency"),
+        ("pre-hook = 'a b'", "`a b` is not the path of a function"),
+        ("pre-hook = 'crate::extra::sign'", "set `extra = true`"),
+        ("crates.money = '1'", "`1` is not a version such as `1.2.0`"),
+        ("patch.Ordre.derives = ['Eq']", "the client has no type `Ordre`"),
+        ("patch.Order.rename = 'type'", "`type` is not a name for a Rust type"),
+        ("patch.Order.rename = 'Sku'", "it defines `Sku` twice"),
+        ("patch.Order.attributes = ['must_use']", "`must_use` is not an attribute"),
+        ("replace.order.type = 'u8'", "the client has no schema `order`; did you mean `Order`?"),
+        ("replace.Sku = { type = 'u8', impls = ['Eq'] }", "unknown variant `Eq`"),
+        ("convert = [{ schema = { type = 'text' }, type = 'u8' }]", "the `schema` for `u8` is invalid"),
+        ("convert = [{ schema = { format = 'ip' }, type = 'std::net::IpAddr' }]", "no schema equals the `schema`"),
+    ];
+    for (option, message) in cases {
+        let folder = project("progenitor-wrong", DOCUMENT, &format!("client = 'progenitor'\n[progenitor]\n{option}"));
+        let output = generate(&folder, 2);
+        assert!(output.contains(message) && !output.contains("panicked"), "{option}: {output}");
+        assert!(!folder.join("src").exists(), "{option}");
+    }
+    let output = generate(&project("progenitor-wrong", DOCUMENT, "progenitor.timeout = 5"), 2);
+    assert!(output.contains("`[progenitor]` has no effect without `client = "), "{output}");
+}

@@ -22,6 +22,7 @@ use counterpart_model::{Contract, Server};
 use openapiv3::{Info, OpenAPI, ServerVariable};
 
 use schemas::Schemas;
+pub(crate) use spelling::pascal;
 
 /// The derived document, and what it lacks.
 #[derive(Debug, Clone)]

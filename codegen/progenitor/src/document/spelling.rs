@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use heck::{ToPascalCase, ToSnakeCase};
 
-pub(super) fn pascal(text: &str) -> String {
+pub(crate) fn pascal(text: &str) -> String {
     spell(text, ToPascalCase::to_pascal_case, "X")
 }
 

@@ -5,4 +5,5 @@ mod contracts;
 mod corpus;
 mod document;
 mod documents;
+mod settings;
 mod support;

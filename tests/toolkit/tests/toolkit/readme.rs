@@ -7,6 +7,7 @@
 
 use counterpart_test_support::components::slow_tests;
 use counterpart_test_support::markdown::blocks;
+use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::root;
 use counterpart_test_support::sandbox::Sandbox;
 
@@ -93,9 +94,35 @@ fn replaces_progenitor(reader: &Sandbox) {
     let document = root().join("tests/toolkit/progenitor/documents/keeper.yaml");
     reader.write("keeper.yaml", &std::fs::read_to_string(document).unwrap());
     reader.run("counterpart generate keeper.yaml --client progenitor --output keeper");
+    let options = "[progenitor]\nextra = true\ninner-type = 'crate::extra::Token'\npre-hook = 'crate::extra::sign'\n";
+    reader.edit("keeper/counterpart.toml", |text| format!("{text}derive = 'PartialEq'\n{options}"));
+    reader.write("keeper/src/extra.rs", HOOK);
+    reader.run("counterpart generate --output keeper");
     reader.reuse_dependencies("keeper");
     reader.run("cargo build --quiet --manifest-path keeper/Cargo.toml");
+
+    // httpmock is no dependency of the workspace, and takes a minute to compile.
+    if sample_or_all(false, true) {
+        let additions = "cli = true\nhttpmock = true\n";
+        reader
+            .edit("keeper/counterpart.toml", |text| text.replace("\"progenitor\"", "'progenitor-builder'") + additions);
+        // progenitor does not read OpenAPI 3.1, so the second run adapts the document.
+        for version in ["3.0.3", "3.1.0"] {
+            reader.edit("keeper.yaml", |text| text.replace("3.0.3", version));
+            reader.run("counterpart generate --output keeper");
+            reader.run("CARGO_NET_OFFLINE=false cargo check --quiet --all-features --manifest-path keeper/Cargo.toml");
+        }
+    }
 }
+
+const HOOK: &str = r#"
+#[derive(Debug, Clone)]
+pub struct Token(pub reqwest::header::HeaderValue);
+
+pub fn sign(token: &Token, request: &mut reqwest::Request) {
+    request.headers_mut().insert("x-token", token.0.clone());
+}
+"#;
 
 /// Starts a service, calls it with its example, and stops it. `wait` fails unless the service ends by itself.
 const CALL_SERVICE: &str = r#"

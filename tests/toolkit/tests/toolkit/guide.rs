@@ -180,8 +180,12 @@ impl Page {
 
 /// Runs a program with the same source that is already compiled. Compiling the generator for a build script takes minutes.
 fn build_script(source: &str) -> String {
-    assert!(include_str!("../../build_script/main.rs").ends_with(&format!("\n\n{source}")), "{source}");
-    let program = env!("CARGO_BIN_EXE_build-script");
+    let programs = [
+        (include_str!("../../build_script/main.rs"), env!("CARGO_BIN_EXE_build-script")),
+        (include_str!("../../build_script/progenitor.rs"), env!("CARGO_BIN_EXE_build-script-for-progenitor")),
+    ];
+    let found = programs.into_iter().find(|(text, _)| text.ends_with(&format!("\n\n{source}")));
+    let (_, program) = found.unwrap_or_else(|| panic!("no program has this source:\n{source}"));
     format!("fn main() {{\n    assert!(std::process::Command::new({program:?}).status().unwrap().success());\n}}\n")
 }
 

@@ -30,9 +30,9 @@ pub(crate) const CLI: &[Dependency] = &[
     Dependency { name: "clap", requirement: "{ version = \"4\", features = [\"string\"], optional = true }" },
 ];
 
-/// The CLI requires `JsonSchema` of all types, so the client derives it.
+/// The CLI requires `JsonSchema` of all types, so the client derives it. Some implementations are written out for 0.8.
 pub(crate) const SCHEMARS: Dependency =
-    Dependency { name: "schemars", requirement: "{ version = \"1\", features = [\"chrono04\", \"uuid1\"] }" };
+    Dependency { name: "schemars", requirement: "{ version = \"0.8\", features = [\"chrono\", \"uuid1\"] }" };
 
 /// The crates that only the code for httpmock needs.
 pub(crate) const HTTPMOCK: &[Dependency] = &[

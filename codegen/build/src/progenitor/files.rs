@@ -33,7 +33,12 @@ pub(super) fn all(build: &Build, contract: &str, options: &Options, output: &Out
     let mut ours: Vec<_> = dependencies(output).filter(|one| !build.dependencies.contains_key(one.name)).collect();
     ours.sort_by_key(|one| one.name);
     let dependencies = ours.iter().map(|one| format!("{} = {}", one.name, one.requirement)).collect();
-    let mut manifest = Manifest { package, header: &header, contract, features, dependencies }.text();
+    let mut manifest =
+        ManifestText::new(&Manifest { package, header: &header, contract, features, dependencies }.text());
+    // progenitor implements `JsonSchema` for an enumeration of numbers with a name that is a keyword since 2024.
+    if output.client.text.contains("::schemars::gen::") {
+        manifest.set("package", "edition", "2021");
+    }
 
     let top = format!("//! {header}\n#![cfg_attr(rustfmt, rustfmt_skip)]\n");
     let mut library = format!("{top}\n{}", output.client.text);
@@ -47,11 +52,9 @@ pub(super) fn all(build: &Build, contract: &str, options: &Options, output: &Out
         library += "pub mod extra;\n";
         others.push(file("src/extra.rs", EXTRA.to_owned()));
         // Handwritten code can have tests.
-        let mut text = ManifestText::new(&manifest);
-        text.set("lib", "test", true);
-        manifest = text.text();
+        manifest.set("lib", "test", true);
     }
-    [file("Cargo.toml", manifest), file("src/lib.rs", library)].into_iter().chain(others).collect()
+    [file("Cargo.toml", manifest.text()), file("src/lib.rs", library)].into_iter().chain(others).collect()
 }
 
 /// The crates that all of the output needs.

@@ -129,3 +129,14 @@ fn wrong_options_are_explained() {
     let output = generate(&project("progenitor-wrong", DOCUMENT, "progenitor.timeout = 5"), 2);
     assert!(output.contains("`[progenitor]` has no effect without `client = "), "{output}");
 }
+
+#[test]
+fn code_that_names_the_module_gen_of_schemars_gets_an_edition_that_allows_it() {
+    for (sku, edition) in [("type: integer, enum: [1, 2]", "2021"), ("type: integer", "2024")] {
+        let document = DOCUMENT.replace("type: string, maxLength: 8", sku);
+        let folder = project("progenitor-edition", &document, "client = 'progenitor-builder'\nprogenitor.cli = true");
+        generate(&folder, 0);
+        let manifest = read(&folder, "Cargo.toml");
+        assert!(manifest.contains(&format!("edition = \"{edition}\"")), "{manifest}");
+    }
+}

@@ -68,6 +68,7 @@ pub fn with_options(build: Build, options: &Config) -> Result<Build, String> {
     let build = own_types::apply(build, options)?.sides(options.sides()).interface(options.interface());
     let build = options.enums.map(Enums::from).into_iter().fold(build, Build::enums);
     let build = if options.tolerant { build.tolerant() } else { build };
+    let build = options.kubernetes_version.into_iter().fold(build, Build::kubernetes_version);
     let build = options.idempotent.0.iter().fold(build, Build::idempotent);
     let build = options.tag.0.iter().fold(build, Build::tag);
     let build = options.operation.0.iter().fold(build, Build::operation);
@@ -77,6 +78,8 @@ pub fn with_options(build: Build, options: &Config) -> Result<Build, String> {
     let build = packages.fold(build, |build, (package, module)| build.extern_package(package, module));
     let build =
         options.dependencies.iter().fold(build, |build, (name, value)| build.dependency(name, value.to_string()));
+    #[cfg(feature = "progenitor")]
+    let build = options.progenitor.iter().cloned().fold(build, Build::progenitor_options);
     match options.client {
         None | Some(ClientInterface::Counterpart) => Ok(build),
         Some(ClientInterface::Progenitor | ClientInterface::ProgenitorBuilder) => for_progenitor(build, options),

@@ -24,7 +24,7 @@ pub use self::path::relative;
 pub use self::runtime::{RuntimeSource, git_repository, is_runtime};
 pub use self::saved_crate::SavedCrate;
 pub use self::search::saved_crates;
-use crate::{Include, Interface, PageRule, Prost, Sides};
+use crate::{Include, Interface, KubernetesVersion, PageRule, Prost, Sides};
 
 pub const FILE: &str = "counterpart.toml";
 
@@ -54,6 +54,7 @@ pub struct Config {
     pub(crate) idempotent: Paths,
     pub interface: Option<InterfaceName>,
     pub runtime: Option<RuntimeSource>,
+    pub(crate) kubernetes_version: Option<KubernetesVersion>,
     #[serde(default, skip_serializing_if = "Paths::is_empty")]
     pub(crate) derive: Paths,
     /// As in `Cargo.toml`. `Build` checks the keys.
@@ -65,6 +66,11 @@ pub struct Config {
     pub(crate) schemas: BTreeMap<String, Choice>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) pages: Vec<PageRule>,
+    #[cfg(feature = "progenitor")]
+    pub(crate) progenitor: Option<crate::ProgenitorOptions>,
+    /// Read only so that the error can name the missing feature.
+    #[cfg(not(feature = "progenitor"))]
+    pub(crate) progenitor: Option<toml::Table>,
     pub(crate) prost: Option<Prost>,
     /// Rust paths by package.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]

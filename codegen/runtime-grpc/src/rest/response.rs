@@ -87,7 +87,7 @@ impl Reply {
         let Content { media_type, bytes } = match first {
             Received::Message(message) => content(&self.route, message)?,
             Received::End(status) if status.code() == Code::Ok => {
-                let media_type = if is_raw(&self.route) { bytes_media_type() } else { json_media_type() };
+                let media_type = if is_raw(&self.route) { bytes_media_type() } else { lines_media_type() };
                 return Ok(success(media_type).map(|()| Body::empty()));
             }
             Received::End(status) => return Err(status),
@@ -165,7 +165,8 @@ fn content(route: &Route, encoded: Bytes) -> Result<Content, Status> {
     };
     written.map_err(internal)?;
     bytes.extend_from_slice(after.as_bytes());
-    Ok(Content { media_type: json_media_type(), bytes: bytes.into() })
+    let media_type = if route.method.is_server_streaming() { lines_media_type() } else { json_media_type() };
+    Ok(Content { media_type, bytes: bytes.into() })
 }
 
 fn raw_content(body: &DynamicMessage) -> Option<Content> {
@@ -188,6 +189,11 @@ fn error_bytes(route: &Route, status: &Status) -> Bytes {
 
 fn is_raw(route: &Route) -> bool {
     route.response_body.is_raw(&route.method.output())
+}
+
+/// grpc-gateway labels a stream `application/json`, which makes clients expect a single value.
+fn lines_media_type() -> HeaderValue {
+    HeaderValue::from_static("application/x-ndjson")
 }
 
 fn bytes_media_type() -> HeaderValue {

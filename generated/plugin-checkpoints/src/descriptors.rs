@@ -20,3 +20,11 @@ ovider.checkpoints.v1.AcknowledgeRequest\x1a,.provider.checkpoints.\
 v1.AcknowledgeResponse\x12V\n\x05Drain\x12%.provider.checkpoints.v1.DrainR\
 equest\x1a&.provider.checkpoints.v1.DrainResponseb\x06proto3\
 ";
+
+/// The routes of the services, by their options `google.api.http`.
+pub const REST_BINDINGS: counterpart_grpc::RestBindings = counterpart_grpc::rest_bindings! {
+    FILE_DESCRIPTOR_SET;
+    "POST" "/provider.checkpoints.v1.Checkpoints/Watch" => "/provider.checkpoints.v1.Checkpoints/Watch" body "*",
+    "POST" "/provider.checkpoints.v1.Checkpoints/Acknowledge" => "/provider.checkpoints.v1.Checkpoints/Acknowledge" body "*",
+    "POST" "/provider.checkpoints.v1.Checkpoints/Drain" => "/provider.checkpoints.v1.Checkpoints/Drain" body "*",
+};

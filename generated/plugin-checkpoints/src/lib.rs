@@ -24,10 +24,16 @@ pub mod types;
 /// The compiled protos, for server reflection.
 pub use self::descriptors::FILE_DESCRIPTOR_SET;
 
+/// The routes of the services, for `grpc::rest::server`.
+pub use self::descriptors::REST_BINDINGS;
+
 /// The types that handlers and callers need.
 pub use counterpart_grpc::standard as grpc;
 
 /// The runtime, whose types handlers and callers need too.
 pub use counterpart_grpc;
+
+#[cfg(feature = "serde")]
+include!("proto-json.rs");
 
 counterpart_grpc::generated_for!("0.1", "run `cargo xtask regenerate` again");

@@ -33,4 +33,7 @@ pub mod version;
 /// The runtime, whose types handlers and callers need too.
 pub use counterpart_grpc;
 
+#[cfg(feature = "serde")]
+include!("proto-json.rs");
+
 counterpart_grpc::generated_for!("0.1", "run `cargo xtask regenerate` again");

@@ -57,3 +57,13 @@ heckRequest\x1a\x1d.authzed.api.v1.CheckResponse\x12Q\n\x12WriteRelationships\
 chema\x12\".authzed.api.v1.WriteSchemaRequest\x1a#.authzed.api.v1.Write\
 SchemaResponseb\x06proto3\
 ";
+
+/// The routes of the services, by their options `google.api.http`.
+pub const REST_BINDINGS: counterpart_grpc::RestBindings = counterpart_grpc::rest_bindings! {
+    FILE_DESCRIPTOR_SET;
+    "POST" "/authzed.api.v1.PermissionsService/CheckBulkPermissions" => "/authzed.api.v1.PermissionsService/CheckBulkPermissions" body "*",
+    "POST" "/authzed.api.v1.PermissionsService/WriteRelationships" => "/authzed.api.v1.PermissionsService/WriteRelationships" body "*",
+    "POST" "/authzed.api.v1.PermissionsService/ReadRelationships" => "/authzed.api.v1.PermissionsService/ReadRelationships" body "*",
+    "POST" "/authzed.api.v1.SchemaService/ReadSchema" => "/authzed.api.v1.SchemaService/ReadSchema" body "*",
+    "POST" "/authzed.api.v1.SchemaService/WriteSchema" => "/authzed.api.v1.SchemaService/WriteSchema" body "*",
+};

@@ -87,6 +87,30 @@ impl<H: PartialHandlers> Handlers for H {
     }
 }
 
+#[diagnostic::do_not_recommend]
+impl<H: Handlers> Handlers for grpc::SharedHandlers<H> {
+    fn read_schema(
+        &self,
+        call: grpc::Call,
+        request: types::authzed::api::v1::ReadSchemaRequest,
+    ) -> impl Future<
+        Output = Result<types::authzed::api::v1::ReadSchemaResponse, grpc::Failure<ReadSchemaError>>
+    > + Send {
+        Handlers::read_schema(&*self.0, call, request)
+    }
+
+    fn write_schema(
+        &self,
+        call: grpc::Call,
+        request: types::authzed::api::v1::WriteSchemaRequest,
+    ) -> impl Future<
+        Output =
+            Result<types::authzed::api::v1::WriteSchemaResponse, grpc::Failure<WriteSchemaError>>
+    > + Send {
+        Handlers::write_schema(&*self.0, call, request)
+    }
+}
+
 /// Creates a service for `grpc::server().add_service(…)`, or for a client in a test.
 pub fn service<H: Handlers>(handlers: H) -> grpc::Server<Routes<H>> {
     grpc::Server::new(Routes(handlers))

@@ -81,7 +81,10 @@ fn the_rules_of_public_definitions_are_compiled_and_checked() {
         let object = apply_defaults(&rules.schema, &json!({ "spec": spec }));
         rules.violations(&object, None).iter().map(|violation| violation.path().to_owned()).collect()
     };
-    let route = |path: &str, backend: Value| json!({ "rules": [{ "matches": [{ "path": { "value": path } }], "backendRefs": [backend] }] });
+    let route = |path: &str, backend: Value| {
+        let rule = json!({ "matches": [{ "path": { "value": path } }], "backendRefs": [backend] });
+        json!({ "rules": [rule] })
+    };
     assert_eq!(check("HTTPRoute v1", route("/shop", json!({ "name": "shop", "port": 80 }))), [""; 0]);
     assert_eq!(
         check("HTTPRoute v1", route("shop", json!({ "name": "shop", "port": 80 }))),

@@ -19,7 +19,8 @@ type Cause = Box<dyn Error + Send + Sync>;
 ///
 /// `?` and `.into()` create it from an error of the method, and from any other error, such as one of a database.
 /// The latter is logged with its location, and the caller receives `INTERNAL` without the cause.
-/// A `tonic::Status` is sent, with details of any form, if it is one of the method's errors, and is an internal failure otherwise.
+/// A `tonic::Status` is sent, with details of any form, if it is one of the method's errors.
+/// Otherwise it is an internal failure.
 /// An error that comes from another call is sent without its metadata, and
 /// [`Server::mask_backend_statuses`](super::Server::mask_backend_statuses) hides such a `tonic::Status` altogether.
 ///

@@ -12,6 +12,7 @@
 //! later layers see only gRPC. The message is read when the service asks for it: after authentication, and within the
 //! deadline. Responses have the form that grpc-gateway gives them.
 
+mod builder;
 mod error;
 mod frames;
 mod message;
@@ -30,29 +31,28 @@ use bytes::Bytes;
 use tonic::Status;
 use tonic::body::Body;
 use tonic::codegen::{Body as HttpBody, Service, StdError, http};
-use tower_layer::{Identity, Layer, Stack};
+use tower_layer::Layer;
 
+pub use self::builder::{Builder, server};
 pub(crate) use self::request::BodyLimit;
 use self::response::Reply;
 use self::routes::Routes;
 use crate::RestBindings;
 
-/// Returns the builder of [`standard::server`](crate::standard::server()), which also accepts HTTP/1.1 and REST.
-pub fn server(bindings: RestBindings) -> tonic::transport::Server<Stack<RestLayer, Identity>> {
-    crate::standard::server().accept_http1(true).layer(RestLayer::new(bindings))
-}
-
-/// The layer that [`server`] adds. Use it directly for several contracts, or to put a layer such as CORS in front of it.
+/// The layer that [`server`] adds. Use it directly to put a layer such as CORS in front of it.
+///
+/// Then do not set `timeout` or `load_shed` of tonic's builder; [`Builder`] gives the reason and the alternatives.
 #[derive(Debug, Clone)]
 pub struct RestLayer {
     routes: Arc<Routes>,
     body_timeout: Duration,
+    timeout: Option<Duration>,
 }
 
 impl RestLayer {
     /// Takes `REST_BINDINGS` of a generated crate.
     pub fn new(bindings: RestBindings) -> Self {
-        Self { routes: Arc::default(), body_timeout: Duration::from_secs(30) }.with_bindings(bindings)
+        Self { routes: Arc::default(), body_timeout: Duration::from_secs(30), timeout: None }.with_bindings(bindings)
     }
 
     /// Adds the routes of another contract. Of two routes that match the same requests, the earlier one is served.
@@ -66,6 +66,12 @@ impl RestLayer {
     #[must_use]
     pub fn body_timeout(self, body_timeout: Duration) -> Self {
         Self { body_timeout, ..self }
+    }
+
+    /// Limits the time until a service begins its response, for gRPC and REST. The error is `DEADLINE_EXCEEDED`.
+    #[must_use]
+    pub fn timeout(self, timeout: Duration) -> Self {
+        Self { timeout: Some(timeout), ..self }
     }
 }
 
@@ -105,8 +111,7 @@ where
     fn call(&mut self, request: http::Request<RequestBody>) -> Self::Future {
         let request = request.map(Body::new);
         if is_grpc(request.headers()) {
-            let responding = self.inner.call(request);
-            return Box::pin(async move { responding.await.map(|response| response.map(Body::new)) });
+            return Box::pin(within(self.layer.timeout, self.inner.call(request)));
         }
         let accepted = self.layer.routes.find(request.method(), request.uri().path()).and_then(|matched| {
             // tonic's server starts a timer after this call, and would report its expiry with the HTTP status 200.
@@ -118,9 +123,10 @@ where
         };
         let reply = Reply::new(Arc::clone(&matched.route), request.headers());
         let responding = self.inner.call(request::to_grpc(request, matched, self.layer.body_timeout));
+        let responding = within(self.layer.timeout, responding);
         Box::pin(async move {
             let converting = async {
-                let response = responding.await.map(|response| response.map(Body::new)).map_err(Into::<StdError>::into);
+                let response = responding.await.map_err(Into::<StdError>::into);
                 reply.convert(response).await
             };
             let Some(deadline) = deadline else { return Ok(converting.await) };
@@ -128,6 +134,23 @@ where
             Ok(response.unwrap_or_else(|_| reply.failure(&Status::deadline_exceeded("the deadline has passed"))))
         })
     }
+}
+
+/// Waits for the head of a gRPC response, but no longer than the timeout of the server.
+async fn within<F, B, E>(timeout: Option<Duration>, responding: F) -> Result<http::Response<Body>, E>
+where
+    F: Future<Output = Result<http::Response<B>, E>>,
+    B: HttpBody<Data = Bytes> + Send + 'static,
+    B::Error: Into<StdError>,
+{
+    let result = match timeout {
+        None => responding.await,
+        Some(timeout) => match tokio::time::timeout(timeout, responding).await {
+            Ok(result) => result,
+            Err(_) => return Ok(Status::deadline_exceeded("the timeout of the server has passed").into_http()),
+        },
+    };
+    result.map(|response| response.map(Body::new))
 }
 
 fn is_grpc(headers: &http::HeaderMap) -> bool {

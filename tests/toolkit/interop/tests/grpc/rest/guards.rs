@@ -2,6 +2,7 @@
 
 use std::convert::Infallible;
 use std::sync::{Arc, Weak};
+use std::time::Duration;
 
 use bytes::Bytes;
 use counterpart_formats::path_template::{PathTemplate, Segment};
@@ -17,6 +18,9 @@ use http_body_util::{BodyExt as _, Full, StreamBody};
 use serde_json::{Value, json};
 use tonic::body::Body;
 use tonic::codegen::Service as _;
+use tonic::transport::server::TcpIncoming;
+use tower::limit::GlobalConcurrencyLimitLayer;
+use tower::load_shed::LoadShedLayer;
 use tower_layer::Layer as _;
 
 use super::http_client;
@@ -109,10 +113,46 @@ async fn a_slow_body_ends_at_the_deadline_or_at_its_own_limit() {
     assert_eq!(without_deadline, (504, "the request body did not arrive in time".to_owned()));
 }
 
+/// Returns a listener on loopback, and the URL of a call whose handler never returns.
+fn listen() -> (TcpIncoming, String) {
+    let incoming = TcpIncoming::bind(([127, 0, 0, 1], 0).into()).unwrap();
+    let url = format!("http://{}/v1/books/forever", incoming.local_addr().unwrap());
+    (incoming, url)
+}
+
+#[tokio::test]
+async fn the_timeout_of_the_server_is_an_error() {
+    let (incoming, url) = listen();
+    let builder = grpc::rest::server(REST_BINDINGS).timeout(Duration::from_millis(1));
+    tokio::spawn(builder.add_service(library::service(Library)).serve_with_incoming(incoming));
+    assert_eq!(http_client().get(url).send().await.unwrap().status(), 504);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_timeout_of_the_server_holds_for_grpc_too() {
+    let mut slow = request("POST", "/library.v1.Library/GetBook", stalled(0));
+    slow.headers_mut().insert("content-type", "application/grpc".parse().unwrap());
+    let mut server = RestLayer::new(REST_BINDINGS).timeout(Duration::from_secs(1)).layer(library::service(Library));
+    assert_eq!(server.call(slow).await.unwrap().headers()["grpc-status"], "4");
+}
+
+#[tokio::test]
+async fn a_call_that_is_shed_is_an_error() {
+    let (incoming, url) = listen();
+    let builder = grpc::rest::server(REST_BINDINGS);
+    let builder = builder.layer(LoadShedLayer::new()).layer(GlobalConcurrencyLimitLayer::new(0));
+    let serving = builder.add_service(library::service(Library)).serve_with_incoming(incoming);
+    let calling = http_client().get(url).send();
+    tokio::select! {
+        result = serving => panic!("the server has ended: {result:?}"),
+        response = calling => assert_eq!(response.unwrap().status(), 429),
+    }
+}
+
 #[tokio::test]
 async fn deep_nesting_is_an_error_of_the_caller() {
     // Each object of a `Struct` is three messages, and `Book` is the first.
-    for (depth, status) in [(33, 200), (34, 400), (10_000, 400)] {
+    for (depth, status) in [(33, 200), (34, 400), (126, 400), (10_000, 400)] {
         let body = format!("{{\"notes\":{}1{}}}", "{\"a\":".repeat(depth), "}".repeat(depth));
         assert_eq!(outcome(library::service(Library), request("POST", CREATE, text(&body))).await.0, status, "{depth}");
     }
@@ -157,6 +197,6 @@ async fn dropping_a_request_drops_its_handler() {
     assert_eq!(watcher.strong_count(), 1);
     drop(response);
     // The paused clock advances only when the aborted task has ended.
-    tokio::time::sleep(std::time::Duration::from_secs(1)).await;
+    tokio::time::sleep(Duration::from_secs(1)).await;
     assert_eq!(watcher.strong_count(), 0);
 }

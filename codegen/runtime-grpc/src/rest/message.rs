@@ -38,7 +38,12 @@ impl Source<'_> {
         match &route.body {
             Some(part) if part.is_raw(&request) => append(self.read_raw(part, body), None)?,
             Some(part) if route.method.is_client_streaming() => {
-                for json in serde_json::Deserializer::from_slice(&body).into_iter::<Json>() {
+                let parameters_size = self.parameters_size();
+                for (index, json) in serde_json::Deserializer::from_slice(&body).into_iter::<Json>().enumerate() {
+                    // Each message reads the parameters again, including those that add nothing to its size.
+                    if index.saturating_mul(parameters_size) > self.limit {
+                        return Err(too_large(self.limit));
+                    }
                     let json = json.map_err(invalid_body)?;
                     append(self.read_json(part, &json)?, Some(&json))?;
                 }
@@ -50,6 +55,11 @@ impl Source<'_> {
             _ => append(DynamicMessage::new(request), None)?,
         }
         Ok(encoded)
+    }
+
+    fn parameters_size(&self) -> usize {
+        let query = if matches!(self.matched.route.body, Some(Part::Whole)) { "" } else { self.query };
+        query.len() + self.matched.variables.iter().map(String::len).sum::<usize>()
     }
 
     fn read_raw(&self, part: &Part, body: Vec<u8>) -> DynamicMessage {

@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use counterpart_formats::path_template::{PathTemplate, Segment};
-use counterpart_interop_tests::library::REST_BINDINGS;
 use counterpart_interop_tests::library::grpc::rest::RestLayer;
 use counterpart_interop_tests::library::grpc::{self, Call, Failure, Status, StatusError};
 use counterpart_interop_tests::library::library::{self, Client};
 use counterpart_interop_tests::library::types::library::v1::BookName;
+use counterpart_interop_tests::library::{FILE_DESCRIPTOR_SET, REST_BINDINGS};
 use futures::{FutureExt as _, StreamExt as _, stream};
 use http::{Request, Response};
 use http_body::Frame;
@@ -102,6 +102,19 @@ async fn the_limit_of_messages_holds_for_a_body_before_it_is_complete() {
     assert_eq!(outcome(server(), request("POST", IMPORT, text(&"{}".repeat(40)))).await, refusal);
     let notes = json!({ "notes": { "n".repeat(40): { "a": 1, "b": 1, "c": 1 } } }).to_string();
     assert_eq!(outcome(server(), request("PATCH", "/v1/shelves/1/books/2", text(&notes))).await, refusal);
+}
+
+#[tokio::test]
+async fn ignored_parameters_count_for_each_message_of_a_stream() {
+    let bindings = counterpart_grpc::rest_bindings! {
+        FILE_DESCRIPTOR_SET;
+        "POST" "/authors" => "/library.v1.Library/ImportBooks" body "author",
+    };
+    let mut server = RestLayer::new(bindings).layer(library::service(Library).max_decoding_message_size(100));
+    let path = format!("/authors?{}", "a&".repeat(30));
+    for (messages, status) in [("{}{}", 200), ("{}{}{}", 400)] {
+        assert_eq!(server.call(request("POST", &path, text(messages))).await.unwrap().status(), status);
+    }
 }
 
 #[tokio::test(start_paused = true)]

@@ -7,6 +7,7 @@ use tonic::Status;
 use super::message::invalid_body;
 use super::request::too_large;
 use super::routes::{find_field, single_message};
+use crate::json::{Unknown, read_field};
 
 /// Lists the innermost properties of `json` in `mask`, unless the caller has sent a mask.
 pub(super) fn fill(mask: &mut Value, body: &FieldDescriptor, json: &Json, limit: usize) -> Result<(), Status> {
@@ -63,6 +64,11 @@ impl Paths {
                 // Skipping a misspelled name could leave an empty mask, which stands for all fields.
                 let field = find_field(message, name);
                 let field = field.ok_or_else(|| invalid_body(format!("{}: unknown field", inside(name))))?;
+                // The reader skips a misspelled value of an enum, so its path in the mask would erase the field.
+                if field.kind().as_enum().is_some() {
+                    let checked = read_field(&field, value, Unknown::Reject);
+                    checked.map_err(|error| invalid_body(format!("{}: {error}", inside(name))))?;
+                }
                 self.visit(&inside(field.name()), &Shape::of(&field), value)?;
             } else {
                 self.visit(&inside(name), shape, value)?;

@@ -172,6 +172,14 @@ async fn deep_nesting_is_an_error_of_the_caller() {
 }
 
 #[tokio::test]
+async fn a_misspelled_value_does_not_erase_a_field() {
+    let patch = |body| outcome(library::service(Library), request("PATCH", "/v1/shelves/1/books/2", text(body)));
+    assert_eq!(patch(r#"{"genre":"GENRE_NOVEL"}"#).await.0, 200);
+    let refusal = (400, "invalid request body: genre: expected a value of the enum".to_owned());
+    assert_eq!(patch(r#"{"genre":"NOVEL"}"#).await, refusal);
+}
+
+#[tokio::test]
 async fn metadata_of_a_handler_gets_a_prefix() {
     let mut get = request("GET", "/v1/books/2", Body::empty());
     get.headers_mut().insert("te", "trailers".parse().unwrap());

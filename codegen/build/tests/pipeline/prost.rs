@@ -80,6 +80,20 @@ fn messages_and_services_agree_on_extern_types() {
 }
 
 #[test]
+fn extern_paths_keep_their_spelling() {
+    let cases = [
+        ("shop.v1", "::Shared::type_", "::Shared::type_::Order>"),
+        ("shop.v1", "::Shared", "::Shared::Order>"),
+        ("shop.v1.Money", "::Shared::type::Cash", "<::Shared::r#type::Cash>"),
+        ("shop.v1.Money", "::Shared::type::Cash", "<::Shared::r#type::cash::Unit>"),
+    ];
+    for (name, path, expected) in cases {
+        let code = generate(&shop("spelling").extern_package(name, path)).unwrap();
+        assert!(code.contains(expected), "{expected}: {code}");
+    }
+}
+
+#[test]
 fn programs_can_implement_name_unless_they_ask_for_it() {
     assert!(!generate(&shop("names")).unwrap().contains("::Name for"));
     let code = generate(&shop("names").prost(Prost::new().enable_type_names())).unwrap();

@@ -34,7 +34,7 @@ impl<'a> Paths<'a> {
 
     /// The name of a message or enum.
     pub(super) fn type_name(&self, package: &str, full_name: &str) -> TypeName {
-        let rust = foreign_path(self.extern_packages, full_name).unwrap_or_else(|| {
+        let rust = foreign_path(self.extern_packages, package, full_name).unwrap_or_else(|| {
             let known = self.packages.iter().find(|known| known.name == package);
             let mut parts = known.map(|known| known.modules.clone()).unwrap_or_default();
             parts.push(nested_path(below(package, full_name).unwrap_or(full_name)));
@@ -50,7 +50,7 @@ pub(super) fn is_foreign(extern_packages: &[ExternPackage], full_name: &str) -> 
 }
 
 /// The path of a type that comes from another crate.
-fn foreign_path(packages: &[ExternPackage], full_name: &str) -> Option<String> {
+fn foreign_path(packages: &[ExternPackage], package: &str, full_name: &str) -> Option<String> {
     let chosen = in_other_crate(packages, full_name);
     // As in prost, a choice for `google` does not replace the more specific default for `google.protobuf`.
     if let Some(inside) = below(WELL_KNOWN, full_name)
@@ -60,9 +60,13 @@ fn foreign_path(packages: &[ExternPackage], full_name: &str) -> Option<String> {
         return Some(primitive_type(full_name).map_or_else(of_prost_types, str::to_owned));
     }
     let chosen = chosen?;
-    Some(match below(&chosen.name, full_name) {
-        Some(inside) => format!("{}::{}", module_path(&chosen.module), nested_path(inside)),
-        None => chosen.module.clone(),
+    let path = with_escaped_keywords(&chosen.module);
+    let Some(inside) = below(&chosen.name, full_name) else { return Some(path) };
+    let is_message = chosen.name.len() > package.len();
+    Some(match path.rsplit_once("::").filter(|_| is_message) {
+        // The nested types of a message are in a module next to it.
+        Some((outer, message)) => format!("{outer}::{}::{}", name::snake(message), nested_path(inside)),
+        None => format!("{path}::{}", nested_path(inside)),
     })
 }
 
@@ -72,10 +76,11 @@ fn in_other_crate<'p>(packages: &'p [ExternPackage], full_name: &str) -> Option<
     packages.iter().filter(covers).max_by_key(|package| package.name.len())
 }
 
-/// Like prost, escapes keywords, and turns the path of a message into that of the module with its nested types.
-fn module_path(path: &str) -> String {
-    let is_kept = |part: &str| part.is_empty() || part == "crate" || part.starts_with('_') || part.starts_with("r#");
-    let parts = path.split("::").map(|part| if is_kept(part) { part.to_owned() } else { name::snake(part) });
+/// As in prost, a module can be written as `type` instead of `r#type`. Every other name keeps its spelling.
+fn with_escaped_keywords(path: &str) -> String {
+    let may_be_keyword =
+        |part: &str| !matches!(part, "" | "crate") && part.bytes().all(|letter| letter.is_ascii_lowercase());
+    let parts = path.split("::").map(|part| if may_be_keyword(part) { name::snake(part) } else { part.to_owned() });
     parts.collect::<Vec<_>>().join("::")
 }
 

@@ -17,8 +17,12 @@ impl depot::Handlers for Depot {
 
     async fn patch(&self, _: Call, update: Update) -> Result<User, Failure<depot::PatchError>> {
         let paths = update.update_mask.clone().unwrap_or_default().paths;
-        let is_updated = |violation: &Violation| paths.iter().any(|path| violation.is_within(&format!("user.{path}")));
-        if let Err(violations) = update.validate().or_else(|all| all.filter(is_updated)) {
+        // An empty mask and `*` update every field, and the rules outside `user` always apply.
+        let counts = |violation: &Violation| {
+            let is_updated = paths.iter().any(|path| path == "*" || violation.is_within(&format!("user.{path}")));
+            is_updated || paths.is_empty() || !violation.field().starts_with("user.")
+        };
+        if let Err(violations) = update.validate().or_else(|all| all.filter(counts)) {
             return Err(Failure::Invalid(violations));
         }
         Ok(update.user.unwrap_or_default())
@@ -49,6 +53,15 @@ async fn the_remaining_violations_are_sent_without_a_declared_error() {
     assert_eq!(error.code(), Code::InvalidArgument);
     let violations = error.find_detail::<BadRequest>().unwrap().field_violations;
     assert_eq!(violations.iter().map(|one| one.field.as_str()).collect::<Vec<_>>(), ["user.city"]);
+}
+
+#[tokio::test]
+async fn an_update_of_every_field_has_to_be_valid() {
+    let client = depot::Client::new(depot::service(Depot));
+    for update_mask in [None, Some(FieldMask { paths: vec!["*".to_owned()] })] {
+        let error = client.patch(Update { update_mask, ..move_to("Rome") }).await.unwrap_err();
+        assert_eq!(error.code(), Code::InvalidArgument);
+    }
 }
 
 #[test]

@@ -235,11 +235,22 @@ fn messages_about_other_files_name_the_cause() {
         let printed = run(&folder, "check openapi.yaml --overlay overlay.yaml");
         assert!(printed.contains(help), "{printed}");
     }
+}
 
-    write_document(&folder, "paths: { /x: { $ref: x.yaml } }\ncomponents: { schemas: { $ref: index.yaml } }");
-    let printed = run(&folder, "generate openapi.yaml -o api");
-    assert!(printed.contains("`components.schemas` is a reference") && !printed.contains("`Json`"), "{printed}");
-    assert!(!fs::read_to_string(folder.join("api/src/types.rs")).unwrap_or_default().contains("type Ref"));
+#[test]
+fn a_reference_in_place_of_all_schemas_has_a_type_only_before_v3() {
+    let folder = folder("schemas-reference");
+    let response = "{ description: It., content: { application/json: { schema: { $ref: ref.yaml } } } }";
+    let paths = format!("paths: {{ /x: {{ get: {{ responses: {{ '200': {response} }} }} }} }}");
+    write_document(&folder, &(paths + "\ncomponents: { schemas: { $ref: index.yaml } }"));
+    fs::write(folder.join("ref.yaml"), "{ type: object, properties: { sha: { type: string } } }").unwrap();
+    for (interface, has_alias, name) in [("v2", true, "Ref2"), ("v3", false, "Ref")] {
+        let printed = run(&folder, &format!("generate openapi.yaml -o {interface} --interface {interface}"));
+        assert!(printed.contains("`components.schemas` is a reference") && !printed.contains("CP1101"), "{printed}");
+        let types = read(&folder, &format!("{interface}/src/types.rs"));
+        assert_eq!(types.contains("pub type Ref = Json;"), has_alias, "{types}");
+        assert!(types.contains(&format!("pub struct {name},")), "{types}");
+    }
 }
 
 #[test]

@@ -212,7 +212,7 @@ crate::code::codes! {
     /// ```
     PROPERTIES = "CP1113" "reference in place of `properties`";
     /// `components.schemas` cannot be a reference; only each schema in it can. The reference is ignored. Schemas that
-    /// operations refer to by their file still get types.
+    /// operations refer to by their file still get types. Interfaces before `v3` also have a useless type `Ref`.
     ///
     /// ```yaml
     /// components:

@@ -13,6 +13,9 @@ use counterpart_model::Literal;
 impl<'a> SchemaReader<'a> {
     pub(super) fn report_not_a_schema(&mut self, node: Node<'a>) {
         self.report.untyped.insert(node.identity());
+        if self.schemas_reference() == Some(node) {
+            return self.report_schemas_reference(node);
+        }
         let message = format!("expected a schema, found {}", node.described());
         self.report.push_once(
             node,
@@ -28,6 +31,11 @@ impl<'a> SchemaReader<'a> {
             let help = "refer to a schema with these properties in `allOf`";
             (Diagnostic::warning(codes::PROPERTIES, message).help(help), "OpenAPI does not allow a reference here")
         });
+    }
+
+    /// The value of `$ref`, if `components.schemas` is a reference.
+    pub(super) fn schemas_reference(&self) -> Option<Node<'a>> {
+        self.root.at("/components/schemas")?.get("$ref").filter(|value| value.as_str().is_some())
     }
 
     pub(super) fn report_schemas_reference(&mut self, reference: Node<'a>) {

@@ -166,9 +166,12 @@ impl<'a> Schemas<'a> {
             combining: Vec::new(),
             budget: Budget::new(most),
         };
-        if let Some(at) = components.iter().position(|(name, value)| *name == "$ref" && value.as_str().is_some()) {
-            let (_, reference) = components.remove(at);
+        if let Some(reference) = schemas.reader.schemas_reference() {
             schemas.reader.report_schemas_reference(reference);
+            // Earlier interfaces keep the type `Ref`. Without it, a type `Ref2` would change its name.
+            if schemas.reader.is_v3 {
+                components.retain(|(name, _)| *name != "$ref");
+            }
         }
         let names: Vec<&str> = components.iter().map(|(name, _)| *name).collect();
         for ((name, component), hint) in components.into_iter().zip(schemas.names.components(&names)) {

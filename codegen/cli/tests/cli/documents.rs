@@ -262,6 +262,7 @@ fn syntax_errors_name_the_cause() {
         ("overlay:\u{a0}1.0.0\n# Corrections\n\nactions: []\n", format!("{space}:1:9")),
         ("overlay: 1.0.0\ninfo:\u{a0}\n  title: A\n", format!("{space}:2:6")),
         ("overlay: 'a:\u{a0}b'\ninfo: a: b\n", "help: quote values".to_owned()),
+        ("overlay: |\n  Note:\u{a0}b\ninfo: a: b\n", "3 | info: a: b".to_owned()),
         ("", "help: begin with `overlay: 1.0.0`".to_owned()),
     ] {
         fs::write(folder.join("overlay.yaml"), overlay).unwrap();

@@ -102,8 +102,10 @@ fn with_invisible_cause(mut fault: Diagnostic, text: &str) -> Diagnostic {
         && let Some(source) = fault.labels.first().map(|label| label.span.source)
         && let Some(cause) = invisible_after_name(text, at)
     {
-        fault.labels.clear();
-        let fault = fault.at(Span::at(source, cause), "YAML needs an ordinary space after the colon");
+        // The character can also be content of a block scalar, so the parser's position stays.
+        let stops = std::mem::take(&mut fault.labels);
+        let mut fault = fault.at(Span::at(source, cause), "YAML needs an ordinary space after the colon");
+        fault.labels.extend(stops);
         return fault.unless_invisible(text.get(cause..).unwrap_or_default());
     }
     let start = text.get(..at).and_then(|before| before.rfind('\n')).map_or(0, |end| end + 1);

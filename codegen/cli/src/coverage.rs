@@ -144,7 +144,12 @@ fn to_json(report: &Report) -> Value {
         let errors = contract.pairs.iter();
         let errors = errors
             .map(|pair| json!({ "operation": pair.operation, "error": pair.error, "state": pair.state.to_string() }));
-        json!({ "name": contract.name, "errors": errors.collect::<Vec<_>>() })
+        json!({
+            "name": contract.name,
+            "errors": errors.collect::<Vec<_>>(),
+            "counted": contract.counted,
+            "ignored": contract.ignored,
+        })
     };
     json!({ "complete": report.is_complete(), "contracts": report.contracts.iter().map(contract).collect::<Vec<_>>() })
 }

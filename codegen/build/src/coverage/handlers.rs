@@ -1,9 +1,14 @@
 //! Distinguishes real handlers from test doubles, by the names of their types.
 
-/// The crate of the examples in documentation.
-const DOCTESTS: &str = "rust_out";
+/// Crates and modules that contain test doubles. `rust_out` is the crate of an example in documentation.
+const HOMES_OF_DOUBLES: [&str; 8] =
+    ["tests", "test_support", "test_utils", "mocks", "fakes", "stubs", "counterpart_mock", "rust_out"];
 
-const WORDS_OF_DOUBLES: [&str; 4] = ["test", "mock", "fake", "stub"];
+/// Since edition 2024, each example in documentation is a module with this prefix.
+const DOCTEST: &str = "__doctest_";
+
+/// The first words in the names of test doubles. `Test` is absent, because `TestResults` can be a real service.
+const PREFIXES_OF_DOUBLES: [&str; 3] = ["mock", "fake", "stub"];
 
 /// The paths of the handlers that count. Without any, all but test doubles do.
 #[derive(Debug, Clone, Default)]
@@ -20,6 +25,12 @@ impl Handlers {
         }
         // Users know a crate by the name of its package.
         self.0.iter().any(|path| is_within(handler, &path.replace('-', "_")))
+    }
+
+    /// Returns true if a handler that counts may still be a double, such as `shop::TestShop`, and the user has not decided.
+    pub(super) fn is_doubtful(&self, handler: &str) -> bool {
+        let is_hint = |word: &str| matches!(word, "test" | "testing") || PREFIXES_OF_DOUBLES.contains(&word);
+        self.0.is_empty() && words(handler).split(' ').any(|word| is_hint(word.trim_end_matches('s')))
     }
 }
 
@@ -56,8 +67,10 @@ fn type_arguments(name: &str) -> Vec<&str> {
 
 fn is_double(handler: &str, test_crate: &str) -> bool {
     let is_of_test = !test_crate.is_empty() && is_within(handler, test_crate);
-    let has_word = words(handler).split(' ').any(|word| WORDS_OF_DOUBLES.contains(&word.trim_end_matches('s')));
-    is_of_test || has_word || is_within(handler, DOCTESTS)
+    let (modules, name) = handler.rsplit_once("::").unwrap_or(("", handler));
+    let has_home = modules.split("::").any(|module| HOMES_OF_DOUBLES.contains(&module) || module.starts_with(DOCTEST));
+    let has_prefix = words(name).split_whitespace().next().is_some_and(|word| PREFIXES_OF_DOUBLES.contains(&word));
+    is_of_test || has_home || has_prefix
 }
 
 fn is_within(handler: &str, path: &str) -> bool {
@@ -90,14 +103,29 @@ mod tests {
     }
 
     #[test]
-    fn doubles_are_known_by_their_crate_or_by_a_word() {
-        let counts = |handler| Handlers::default().counts(handler, "calls");
-        for double in ["calls::Shop", "shop::tests::Shop", "test_support::Shop", "shop::MockApi", "rust_out::Shop"] {
-            assert!(!counts(double), "{double}");
+    fn doubles_are_known_by_their_module_or_their_first_word() {
+        for double in [
+            "calls::Shop",
+            "shop::tests::Shop",
+            "test_support::Shop",
+            "shop::MockApi",
+            "rust_out::Shop",
+            "doctest_bundle_2024::__doctest_0::main::Shop",
+        ] {
+            assert!(!Handlers::default().counts(double, "calls"), "{double}");
         }
-        for real in ["shop::Shop", "calls_api::Shop", "shop::latest::Contest", "shop::Hammock", ""] {
-            assert!(counts(real), "{real}");
+    }
+
+    #[test]
+    fn a_word_elsewhere_only_raises_a_doubt() {
+        let handlers = Handlers::default();
+        for real in ["calls_api::Shop", "latest_news::App", "contest::App", "stubborn::Stubborn", "shop::Hammock", ""] {
+            assert!(handlers.counts(real, "calls") && !handlers.is_doubtful(real), "{real}");
         }
+        for doubtful in ["test_results_service::App", "mock_exams::App", "lab::TestResults", "payroll::PayStubs"] {
+            assert!(handlers.counts(doubtful, "calls") && handlers.is_doubtful(doubtful), "{doubtful}");
+        }
+        assert!(!Handlers(vec!["lab".to_owned()]).is_doubtful("lab::TestResults"));
     }
 
     #[test]

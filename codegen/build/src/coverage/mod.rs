@@ -62,8 +62,8 @@ impl Coverage {
     /// Counts the handlers in this crate, module or type, such as `my_service::Calculator`. Once a path is given, handlers
     /// outside the given paths do not count.
     ///
-    /// By default all handlers count except test doubles: types of integration tests, and those with the word `test`,
-    /// `mock`, `fake` or `stub` in their path.
+    /// By default all handlers count except test doubles: types of integration tests, those in a module such as `tests` or
+    /// `mocks`, and those whose name begins with the word `Mock`, `Fake` or `Stub`. The report lists them.
     #[must_use]
     pub fn handlers(mut self, path: impl Into<String>) -> Self {
         self.handlers.add(path.into());
@@ -90,13 +90,14 @@ impl Coverage {
     /// The folder cannot be read, or no server has run.
     pub fn report(&self, folder: &Path) -> Result<Report, UsageError> {
         let records = read_records(folder)?;
-        let mut doubles = BTreeSet::new();
-        let contracts = self.contracts.iter().map(|contract| self.compare(contract, &records, &mut doubles)).collect();
+        let contracts = self.contracts.iter().map(|contract| self.compare(contract, &records)).collect();
         let mut report = Report { contracts, notes: Vec::new() };
+        report.notes = self.doubts(&report.contracts);
         if !report.is_complete() {
-            report.notes.extend(doubles.iter().map(|double| {
-                format!("the errors of `{double}` do not count; if it is no test double, name it with `--handlers`")
-            }));
+            if report.contracts.iter().any(|contract| !contract.ignored.is_empty()) {
+                let advice = "if an ignored type is no test double, name all real handlers with `--handlers`";
+                report.notes.push(advice.to_owned());
+            }
             report.notes.extend(self.other_contracts(&records).iter().map(|name| {
                 format!("a server of the contract `{name}` has run; to check it, pass it as `{name}=DOCUMENT`")
             }));
@@ -106,9 +107,9 @@ impl Coverage {
         Ok(report)
     }
 
-    /// Adds the handlers whose records are ignored to `doubles`.
-    fn compare(&self, contract: &Declared, records: &Records, doubles: &mut BTreeSet<String>) -> ContractReport {
+    fn compare(&self, contract: &Declared, records: &Records) -> ContractReport {
         let mut pairs = Vec::new();
+        let (mut counted, mut ignored) = (BTreeSet::new(), BTreeSet::new());
         for operation in &contract.operations {
             let mut sent = BTreeSet::new();
             let of_operation = records.get(&contract.recorded_name).and_then(|own| own.get(&operation.name));
@@ -116,13 +117,21 @@ impl Coverage {
                 let handler = handlers::handler_type(&record.server, operation.service);
                 if self.handlers.counts(handler, &record.test_crate) {
                     sent.insert(operation.declared_error(&record.error).unwrap_or(&record.error));
+                    counted.insert(handler.to_owned());
                 } else {
-                    doubles.insert(handler.to_owned());
+                    ignored.insert(handler.to_owned());
                 }
             }
             pairs.extend(self.pairs(&contract.name, operation, sent));
         }
-        ContractReport { name: contract.name.clone(), pairs }
+        ContractReport { name: contract.name.clone(), pairs, counted, ignored }
+    }
+
+    fn doubts(&self, contracts: &[ContractReport]) -> Vec<String> {
+        let counted: BTreeSet<&String> = contracts.iter().flat_map(|contract| &contract.counted).collect();
+        let doubtful = counted.into_iter().filter(|handler| self.handlers.is_doubtful(handler));
+        let advice = "if it is a test double, name the real handlers with `--handlers`";
+        doubtful.map(|handler| format!("the errors of `{handler}` count; {advice}")).collect()
     }
 
     fn pairs(&self, contract: &str, operation: &Operation, mut sent: BTreeSet<&str>) -> Vec<Pair> {

@@ -1,16 +1,17 @@
 //! The result of comparing records with contracts.
 
+use std::collections::BTreeSet;
 use std::fmt;
 
 use counterpart_diagnostic::render::escape;
 
-/// The state of every error. It displays as the missing errors, with a summary of each contract.
+/// The state of every error. It displays as the missing errors and the ignored handlers, with a summary of each contract.
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Report {
     /// The contracts, in the order in which they were added.
     pub contracts: Vec<ContractReport>,
-    /// Possible reasons for missing errors, and exemptions without effect.
+    /// Possible reasons for missing errors, handlers that may be test doubles, and exemptions without effect.
     pub notes: Vec<String>,
 }
 
@@ -22,6 +23,10 @@ pub struct ContractReport {
     pub name: String,
     /// The errors, in the order of the operations.
     pub pairs: Vec<Pair>,
+    /// The types of the handlers whose errors count.
+    pub counted: BTreeSet<String>,
+    /// The types of the handlers that have sent errors, but are taken for test doubles.
+    pub ignored: BTreeSet<String>,
 }
 
 /// An error of an operation.
@@ -83,6 +88,9 @@ impl fmt::Display for Report {
         for contract in &self.contracts {
             for line in contract.lines(State::Missing) {
                 writeln!(f, "missing: {line}")?;
+            }
+            for handler in &contract.ignored {
+                writeln!(f, "ignored as a test double: {} {}", escape(&contract.name), escape(handler))?;
             }
             let [provoked, missing, exempt] =
                 [State::Provoked, State::Missing, State::Exempt].map(|state| contract.count(state));

@@ -65,8 +65,21 @@ fn json_has_the_records_of_all_processes() {
     let output = coverage(&folder, "store=shop.yaml --records records --format json", None, 1);
     let errors = [("409", "missing"), ("5XX", "provoked"), ("400", "undeclared")];
     let errors = errors.map(|(error, state)| json!({ "operation": "Buy", "error": error, "state": state }));
-    let expected = json!({ "complete": false, "contracts": [{ "name": "store", "errors": errors }] });
+    let store = json!({ "name": "store", "errors": errors, "counted": ["app::App"], "ignored": [] });
+    let expected = json!({ "complete": false, "contracts": [store] });
     assert_eq!(report(&output).parse::<Value>().unwrap(), expected);
+}
+
+#[test]
+fn a_complete_report_names_ignored_and_doubtful_handlers() {
+    let folder = project("doubles");
+    let records = "shop\tBuy\t409\tRouter<test_results::App>\t\nshop\tBuy\t500\tRouter<app::FakeApp>\t\n";
+    std::fs::write(folder.join("1.errors"), records).unwrap();
+    std::fs::write(folder.join("exempt.txt"), "shop Buy 5XX").unwrap();
+    let output = coverage(&folder, "shop.yaml --records . --exempt exempt.txt", None, 0);
+    let expected = "ignored as a test double: shop app::FakeApp\nshop: 1 of 2 declared errors provoked, 1 exempt\n";
+    assert_eq!(report(&output), expected);
+    assert!(text(&output).contains("note: the errors of `test_results::App` count;"));
 }
 
 #[test]

@@ -75,7 +75,8 @@ async fn errors_count_for_their_own_contract_and_for_real_handlers() {
 
     assert_eq!(
         report(coverage("market").handlers(REAL)).to_string(),
-        "missing: market Buy 500\nmissing: market Look 404\nmarket: 2 of 4 declared errors provoked\n"
+        "missing: market Buy 500\nmissing: market Look 404\n\
+         ignored as a test double: market toolkit::coverage::EmptyShelf\nmarket: 2 of 4 declared errors provoked\n"
     );
 
     let all = report(coverage("market").handlers("toolkit").exempt("market * 500"));
@@ -85,7 +86,7 @@ async fn errors_count_for_their_own_contract_and_for_real_handlers() {
     // Both types belong to an integration test.
     let doubles = report(coverage("market"));
     assert_eq!(doubles.lines(State::Missing).len(), 4);
-    assert!(doubles.notes.iter().any(|note| note.contains(REAL)), "{:?}", doubles.notes);
+    assert!(doubles.contracts[0].ignored.contains(REAL), "{doubles}");
 
     let other = report(coverage("bazaar").handlers("toolkit"));
     assert_eq!(other.lines(State::Missing).len(), 4);

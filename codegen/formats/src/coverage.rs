@@ -7,7 +7,7 @@
 use std::collections::BTreeSet;
 use std::fs::File;
 use std::io::{self, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::{LazyLock, Mutex, PoisonError};
 
 /// The environment variable that names the folder of the records.
@@ -88,12 +88,21 @@ impl Recorder {
     }
 }
 
-/// Cargo compiles `tests/my-calls.rs` and `tests/my-calls/main.rs` to the program `my_calls-HASH`.
 fn test_crate() -> Option<String> {
     let program = std::env::current_exe().ok()?;
-    let (name, _hash) = program.file_stem()?.to_str()?.rsplit_once('-')?;
     let tests = std::fs::read_dir(Path::new(&std::env::var_os("CARGO_MANIFEST_DIR")?).join("tests")).ok()?;
-    let mut crates = tests.flatten().filter_map(|test| Some(test.path().file_stem()?.to_str()?.replace('-', "_")));
+    let package = std::env::var("CARGO_PKG_NAME").unwrap_or_default();
+    find_test_crate(&program, &package, tests.flatten().map(|test| test.path()))
+}
+
+/// Cargo compiles `tests/my-calls.rs` and `tests/my-calls/main.rs` to the program `my_calls-HASH`.
+fn find_test_crate(program: &Path, package: &str, tests: impl Iterator<Item = PathBuf>) -> Option<String> {
+    let (name, _hash) = program.file_stem()?.to_str()?.rsplit_once('-')?;
+    // The types of a test with the name of its package have the same paths as the real handlers.
+    if name == package.replace('-', "_") {
+        return None;
+    }
+    let mut crates = tests.filter_map(|test| Some(test.file_stem()?.to_str()?.replace('-', "_")));
     crates.find(|candidate| candidate == name)
 }
 
@@ -112,6 +121,15 @@ fn unescape(field: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_test_with_the_name_of_its_package_is_not_told_from_the_library() {
+        let found = ["my_calls-1f", "my_shop-1f", "tool-1f"].map(|program| {
+            let tests = ["tests/my-calls.rs", "tests/my-shop"].map(PathBuf::from);
+            find_test_crate(Path::new(program), "my-shop", tests.into_iter())
+        });
+        assert_eq!(found, [Some("my_calls".to_owned()), None, None]);
+    }
 
     #[test]
     fn any_text_is_read_back_and_an_unfinished_line_is_not() {

@@ -108,6 +108,9 @@ impl Coverage {
     }
 
     fn build(&self, document: &str) -> Result<Build, String> {
+        if document == "cargo" && !Path::new(document).exists() {
+            return Err("put `--` before the command of the tests: `counterpart coverage -- cargo test`".to_owned());
+        }
         let build = match document.split_once('=') {
             Some((name, path)) if !Path::new(document).exists() => Build::new(path).name(name),
             _ => Build::new(document),

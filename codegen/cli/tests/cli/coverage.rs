@@ -98,6 +98,7 @@ fn without_a_verdict_the_message_says_what_to_do() {
     let folder = project("usage");
     for (options, script, message) in [
         ("shop.yaml", None, "name the command that runs the tests"),
+        ("shop.yaml cargo test", None, "put `--` before"),
         ("shop.yaml", Some("true"), "there are no records"),
         ("shop.yaml --records nowhere", None, "without `--release`"),
         ("shop.yaml", Some("exit 101"), "the tests failed"),

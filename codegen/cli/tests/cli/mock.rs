@@ -139,6 +139,9 @@ fn a_proto_is_served_as_rest() {
     };
     let book = get("/v1/shelves/1/books/2");
     assert!(book.starts_with("HTTP/1.1 200") && book.contains("\"pageCount\":"), "{book}");
+    let list = get("/v1/shelves/1/books");
+    let has_whole_oneof = list.contains("\"ascending\":") && list.contains("\"descending\":");
+    assert!(list.contains("\"pageSize\":") && !has_whole_oneof, "{list}");
     let refusal = get("/v1/shelves/1/books?pageSize=101");
     assert!(refusal.starts_with("HTTP/1.1 400") && refusal.contains("\"code\":3"), "{refusal}");
 }

@@ -147,7 +147,8 @@ impl<'a> Schemas<'a> {
         if !required.is_empty() {
             object["required"] = required.into();
         }
-        if usage != Use::Response {
+        // Clients need no check of a response's `oneof`, but a mock would otherwise set all of its fields.
+        if usage != Use::Response || self.forms == Forms::Accepted {
             self.add_choices(&mut object, message, usage);
         }
         object

@@ -5,4 +5,5 @@ mod long_chains;
 mod new_errors;
 mod prost;
 mod publish;
+mod rest_document;
 mod sdk;

@@ -31,8 +31,7 @@ pub(super) fn restricted(mut schema: Value, rules: &ValueRules) -> Value {
     for rule in &rules.rules {
         let keywords = keywords(rule);
         if keywords.is_empty() || rule.group == RuleGroup::Scalar(Scalar::Bytes) || rule.name.ends_with("_bytes") {
-            let arguments = rule.arguments.iter().fold(String::new(), |text, argument| format!("{text} {argument:#}"));
-            further.push(format!("- `` {}.{}{arguments} ``", rule.group.word(), rule.name));
+            further.push(rule);
         }
         for (keyword, value) in keywords {
             add(if spares_zero { &mut unless_zero } else { &mut schema }, keyword, value);
@@ -42,8 +41,17 @@ pub(super) fn restricted(mut schema: Value, rules: &ValueRules) -> Value {
         schema["if"] = json!({ "const": zero });
         schema["else"] = unless_zero;
     }
-    let further = (!further.is_empty()).then(|| format!("The server also checks:\n\n{}", further.join("\n")));
-    described(schema, further.as_deref())
+    described(schema, listed("The server also checks", further).as_deref())
+}
+
+/// Returns rules as a list in Markdown, or `None` if there are none.
+pub(super) fn listed<'r>(heading: &str, rules: impl IntoIterator<Item = &'r Rule>) -> Option<String> {
+    let line = |rule: &Rule| {
+        let arguments = rule.arguments.iter().fold(String::new(), |text, argument| format!("{text} {argument:#}"));
+        format!("- `` {}.{}{arguments} ``", rule.group.word(), rule.name)
+    };
+    let lines: Vec<String> = rules.into_iter().map(line).collect();
+    (!lines.is_empty()).then(|| format!("{heading}:\n\n{}", lines.join("\n")))
 }
 
 /// Returns true if a rule accepts zero, the empty string or the empty list.

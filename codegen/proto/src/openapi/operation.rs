@@ -5,6 +5,7 @@ use prost_reflect::{FieldDescriptor, Kind};
 use serde_json::{Value, json};
 
 use super::errors::Errors;
+use super::keywords::listed;
 use super::paths::Route;
 use super::schemas::{Schemas, Syntax, Use, nullable, paths_below};
 use super::{Forms, content, described, query};
@@ -55,9 +56,13 @@ impl Operation<'_, '_> {
             if let Some((variable, fields)) = variables.find(|(variable, _)| variable.segments.contains(position))
                 && let Some((field, outer)) = fields.split_last()
             {
+                let usage = outer.iter().fold(usage, |usage, outer| self.schemas.inner_use(outer, usage));
                 if variable.segments.len() == 1 {
-                    let usage = outer.iter().fold(usage, |usage, outer| self.schemas.inner_use(outer, usage));
                     parameter["schema"] = self.schemas.field(field, usage, Syntax::Text);
+                } else {
+                    // A keyword would apply to this segment only.
+                    let rules = self.schemas.rules(field, usage).value.rules;
+                    parameter = described(parameter, listed("The server checks the whole field", &rules).as_deref());
                 }
                 let part = if variable.segments.len() == 1 { "The" } else { "A segment of the" };
                 let about = format!("{part} field `{}`.", variable.field);

@@ -329,7 +329,7 @@ impl<'a> Schemas<'a> {
         Some((models.find(|model| model.name.wire == name)?, rules))
     }
 
-    fn rules(&self, field: &FieldDescriptor, usage: Use) -> FieldRules {
+    pub(super) fn rules(&self, field: &FieldDescriptor, usage: Use) -> FieldRules {
         let own = self.message_rules(field.parent_message(), usage).and_then(|(model, rules)| {
             rules.fields.get(&model.fields.iter().position(|one| one.number == field.number())?)
         });

@@ -1,5 +1,6 @@
 //! Decides how an OpenAPI document is read: for generated code, for comparisons, and for tools that generate nothing.
 
+use std::io;
 use std::path::{Path, PathBuf};
 
 use counterpart_diagnostic::render::{self, Style};
@@ -65,11 +66,7 @@ impl LoadedDocument {
             includes.iter().fold(Build::new(path), Build::include).rest_document_with(Forms::Accepted, &mut protos);
         // A caller that watches the files learns of them by their being read.
         protos.iter().for_each(|proto| drop(files.read(proto, 0)));
-        let text = text?;
-        let with_document = |path: &Path| {
-            if path.ends_with(REST_DOCUMENT) { Ok(text.clone().into_bytes()) } else { files.read(path, u64::MAX) }
-        };
-        Self::read_openapi(REST_DOCUMENT.as_ref(), overlays, &with_document)
+        Self::read_openapi(REST_DOCUMENT.as_ref(), overlays, &WithRestDocument { text: text?, others: files })
     }
 
     fn read_openapi(path: &Path, overlays: &[PathBuf], files: &dyn Files) -> Result<Self, String> {
@@ -134,6 +131,18 @@ fn lower_for_tools<'w>(resolver: &'w Resolver<'w>) -> (Option<Lowered<'w>>, Diag
         &Settings { name: build.contract_name(), version: None },
         &options,
     )
+}
+
+/// Adds [`REST_DOCUMENT`] to other files, such as overlays.
+struct WithRestDocument<'f> {
+    text: String,
+    others: &'f dyn Files,
+}
+
+impl Files for WithRestDocument<'_> {
+    fn read(&self, path: &Path, limit: u64) -> io::Result<Vec<u8>> {
+        if path.ends_with(REST_DOCUMENT) { Ok(self.text.clone().into_bytes()) } else { self.others.read(path, limit) }
+    }
 }
 
 pub(crate) fn errors(diagnostics: &Diagnostics, sources: &Sources) -> String {

@@ -99,3 +99,17 @@ fn programs_can_implement_name_unless_they_ask_for_it() {
     let code = generate(&shop("names").prost(Prost::new().enable_type_names())).unwrap();
     assert!(code.contains("impl ::prost::Name for Order") && code.contains("\"/shop.v1.Order\""), "{code}");
 }
+
+#[test]
+fn types_that_derive_serde_do_not_also_get_proto_json() {
+    let lacking = |prost: Prost| {
+        let code = generate(&shop("serde").prost(prost)).unwrap();
+        let mut names = vec!["Order", "Order.Line", "Money", "Money.Unit"];
+        names.retain(|name| !code.contains(&format!(" = \"shop.v1.{name}\",\n")));
+        names
+    };
+    let serde = "#[derive(serde::Serialize)]";
+    assert_eq!(lacking(Prost::new().type_attribute(".", "#[derive(PartialOrd)]")), [""; 0]);
+    assert_eq!(lacking(Prost::new().type_attribute(".shop.v1.Order.Line", serde)), ["Order.Line"]);
+    assert_eq!(lacking(Prost::new().message_attribute(".shop.v1.Money", serde)), ["Money", "Money.Unit"]);
+}

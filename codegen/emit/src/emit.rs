@@ -2,7 +2,7 @@
 
 use counterpart_model::Contract;
 
-use crate::arrange::{arrange, arrange_for};
+use crate::arrange::arrange_for;
 use crate::layout::{self, Modules};
 use crate::options::{Enums, Evolution, File, Interface, Layout, Options, Settings, Sides};
 use crate::own::shared;
@@ -62,7 +62,7 @@ pub fn emit_with_settings(contract: &Contract, options: &Options, settings: &Set
 pub fn emit_types(contract: &Contract, header: &str) -> Vec<File> {
     let around =
         types::Around { header, has_serde: true, enums: Enums::Closed, interface: Interface::V1, sides: Sides::Both };
-    types::type_files(&arrange(contract), around)
+    types::type_files(&arrange_for(contract, Interface::V1), around)
 }
 
 /// The files that are only there if there are operations.

@@ -7,12 +7,14 @@ use counterpart_model::{
     Additional, Assertion, Contract, Definition, Direction, Member, OneWay, Presence, Shape, TypeId, Types,
 };
 
+use crate::options::Interface;
+
 const REQUEST: Direction = Direction { request: true, response: false };
 const RESPONSE: Direction = Direction { request: false, response: true };
 
 /// Gives requests a type of their own where a property is only sent or only required in one direction. Returns whether
 /// there is one.
-pub(super) fn split(contract: &mut Contract) -> bool {
+pub(super) fn split(contract: &mut Contract, interface: Interface) -> bool {
     let requests = add_request_types(&mut contract.types);
     let mut use_requests = |id: &mut TypeId| *id = requests.get(id).copied().unwrap_or(*id);
     for id in requests.values() {
@@ -23,14 +25,14 @@ pub(super) fn split(contract: &mut Contract) -> bool {
         in_media(operation.body.iter_mut().flat_map(|body| &mut body.media), &mut use_requests);
     }
     let ids: Vec<TypeId> = contract.types.iter().map(|(id, _)| id).collect();
-    let is_shared = |id: &TypeId| contract.types.get(*id).choices.is_shared;
-    let shared: BTreeMap<TypeId, TypeId> =
-        requests.iter().filter(|(id, _)| is_shared(id)).map(|(id, request)| (*id, *request)).collect();
+    // In the released interfaces, a type that only requests have contains the response types of its parts.
+    let is_replaced = |id: &TypeId| interface >= Interface::V3 || contract.types.get(*id).choices.is_shared;
+    let parts: BTreeMap<TypeId, TypeId> =
+        requests.iter().filter(|(id, _)| is_replaced(id)).map(|(id, request)| (*id, *request)).collect();
     for id in ids {
         let definition = contract.types.get_mut(id);
-        // A shared type serves both directions, even if this contract only has it in requests.
         if definition.direction == REQUEST {
-            in_definition(definition, &mut |part| *part = shared.get(part).copied().unwrap_or(*part));
+            in_definition(definition, &mut |part| *part = parts.get(part).copied().unwrap_or(*part));
         }
         fit(definition);
     }

@@ -25,45 +25,32 @@ use crate::options::Interface;
 
 /// Returns the contract with the types that generated code of an interface has.
 pub(crate) fn arrange_for(contract: &Contract, interface: Interface) -> Contract {
-    match interface {
-        Interface::Legacy => arrange_legacy(contract),
-        Interface::V1 => arrange(contract),
-        Interface::V2 => arrange_v2(contract),
-        Interface::V3 => arrange_v3(contract),
+    if interface == Interface::Legacy {
+        return arrange_legacy(contract);
     }
-}
-
-/// Arranges the types for the interface `v1`.
-pub(crate) fn arrange(contract: &Contract) -> Contract {
     let mut contract = contract.clone();
-    let is_split = directions::split(&mut contract);
+    let is_split = directions::split(&mut contract, interface);
     if discriminators::remove(&mut contract) || is_split {
         contract.prune();
     }
-    contract
-}
-
-/// The interface `v2` also has no `Option` for a `null` that cannot be sent.
-pub(crate) fn arrange_v2(contract: &Contract) -> Contract {
-    let mut contract = arrange(contract);
-    nulls::remove(&mut contract);
-    contract
-}
-
-/// The interface `v3` also has no enums in an enum of strings, and in responses one `Option` where it is enough.
-pub(crate) fn arrange_v3(contract: &Contract) -> Contract {
-    let mut contract = arrange_v2(contract);
-    listed_strings::flatten(&mut contract);
-    response_nulls::read_as_absent(&mut contract);
+    // There is no `Option` for a `null` that cannot be sent.
+    if interface >= Interface::V2 {
+        nulls::remove(&mut contract);
+    }
+    // There are no enums in an enum of strings, and responses have one `Option` where it is enough.
+    if interface >= Interface::V3 {
+        listed_strings::flatten(&mut contract);
+        response_nulls::read_as_absent(&mut contract);
+    }
     contract
 }
 
 /// The types of the legacy interface keep their discriminators, and serve both directions unless that could send a
 /// `writeOnly` property back.
-pub(crate) fn arrange_legacy(contract: &Contract) -> Contract {
+fn arrange_legacy(contract: &Contract) -> Contract {
     let mut contract = contract.clone();
     crate::legacy::restore_fields(&mut contract);
-    if directions::split(&mut contract) {
+    if directions::split(&mut contract, Interface::Legacy) {
         contract.prune();
     }
     contract

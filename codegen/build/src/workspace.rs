@@ -14,8 +14,8 @@ use crate::write::{self, File};
 /// those of `counterpart generate --workspace`.
 ///
 /// The search skips hidden folders, build output, symbolic links, other git repositories, what git ignores, and the folders
-/// in `exclude` of `[workspace.metadata.counterpart]`. A crate whose options name no `runtime` keeps the one in its
-/// `Cargo.toml`.
+/// in `exclude` of `[workspace.metadata.counterpart]`. A crate whose options name no `runtime` keeps the folder or git
+/// revision in its `Cargo.toml`; a version becomes that of this library.
 ///
 /// ```no_run
 /// let workspace = counterpart_build::generate_workspace(".")?;

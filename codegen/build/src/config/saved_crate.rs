@@ -5,6 +5,15 @@ use std::path::{Path, PathBuf};
 use super::{ClientInterface, Config, Contract, FILE, Inputs, for_crate, package_name, relative, with_options};
 use crate::{Build, Membership, Package, Runtime};
 
+/// The packages of the runtime, with what their folders add to that of `counterpart`. That one is last, because the user
+/// can add it to a crate for protos.
+const RUNTIMES: [(&str, &str); 4] = [
+    ("counterpart-grpc", "-grpc"),
+    ("counterpart-kube", "-kube"),
+    ("counterpart-kube-any-version", "-kube/any-version"),
+    ("counterpart", ""),
+];
+
 /// A folder with a `counterpart.toml`.
 #[derive(Debug, Clone)]
 pub struct SavedCrate {
@@ -47,9 +56,7 @@ fn present_runtime(folder: &Path, saved: &Config) -> Result<Runtime, String> {
     match runtime_in(&manifest) {
         Some(runtime) => Ok(runtime),
         // A client of progenitor does not depend on the runtime.
-        None if saved.client.is_some_and(|client| client != ClientInterface::Counterpart) => {
-            Ok(Runtime::Version(env!("CARGO_PKG_VERSION").to_owned()))
-        }
+        None if saved.client.is_some_and(|client| client != ClientInterface::Counterpart) => Ok(own_version()),
         None => Err(format!(
             "neither `{FILE}` nor `Cargo.toml` names the source of the runtime; set `runtime`, or run \
              `counterpart generate` in that folder once"
@@ -60,15 +67,17 @@ fn present_runtime(folder: &Path, saved: &Config) -> Result<Runtime, String> {
 fn runtime_in(manifest: &str) -> Option<Runtime> {
     let manifest: toml::Table = manifest.parse().ok()?;
     let dependencies = manifest.get("dependencies")?;
-    // The user can add `counterpart` to a crate for protos, so the other runtimes come first.
-    let (suffix, entry) = ["-grpc", "-kube", ""]
-        .into_iter()
-        .find_map(|suffix| Some((suffix, dependencies.get(format!("counterpart{suffix}").as_str())?)))?;
+    let (suffix, entry) = RUNTIMES.iter().find_map(|(name, suffix)| Some((*suffix, dependencies.get(*name)?)))?;
     let text = |key: &str| entry.get(key).and_then(toml::Value::as_str).map(str::to_owned);
     // A crate that can be published has a version next to its folder or repository.
     let folder = text("path").and_then(|path| path.strip_suffix(suffix).map(str::to_owned)).map(Runtime::Path);
     let repository = text("git").map(|url| Runtime::Git { url, revision: text("rev") });
-    folder.or(repository).or_else(|| text("version").map(Runtime::Version))
+    folder.or(repository).or_else(|| text("version").map(|_| own_version()))
+}
+
+/// Generated code needs the runtime of its generator, so the version in a manifest rises with an update.
+fn own_version() -> Runtime {
+    Runtime::Version(env!("CARGO_PKG_VERSION").to_owned())
 }
 
 #[cfg(test)]
@@ -80,8 +89,9 @@ mod tests {
         let folder = Some(Runtime::Path("../runtime".to_owned()));
         let git = Some(Runtime::Git { url: "https://git.example/a".to_owned(), revision: Some("3f2a".to_owned()) });
         let cases = [
-            ("counterpart = { version = '0.1' }", Some(Runtime::Version("0.1".to_owned()))),
+            ("counterpart = { version = '0.1.0' }", Some(own_version())),
             ("counterpart = { version = '0.1', path = '../runtime' }", folder.clone()),
+            ("counterpart-kube-any-version = { path = '../runtime-kube/any-version' }", folder.clone()),
             ("counterpart-grpc = { path = '../runtime-grpc' }", folder),
             ("counterpart-kube = { git = 'https://git.example/a', rev = '3f2a' }", git),
             ("serde = '1'", None),

@@ -44,13 +44,19 @@ jobs:
           CARGO_REGISTRY_TOKEN: ${{ secrets.CARGO_REGISTRY_TOKEN }}
         run: |
           # A second attempt goes on where the first one has stopped.
-          published=()
+          is_published() { cargo info --quiet --registry crates-io "$1@${GITHUB_REF_NAME#v}" >/dev/null 2>&1; }
+          missing=()
           for crate in $(cargo metadata --no-deps --format-version 1 | jq -r '.packages[] | select(.publish == null) | .name'); do
-            if cargo info --quiet --registry crates-io "$crate@${GITHUB_REF_NAME#v}" >/dev/null 2>&1; then
-              published+=(--exclude "$crate")
-            fi
+            is_published "$crate" || missing+=(--package "$crate")
           done
-          cargo publish --locked --workspace "${published[@]}"
+          if [ "${#missing[@]}" != 0 ]; then
+            cargo publish --locked "${missing[@]}"
+          fi
+          # This package is outside the workspace, and needs counterpart-formats from the registry. It does not compile
+          # without a version of Kubernetes; its sources were verified as those of counterpart-kube.
+          if ! is_published counterpart-kube-any-version; then
+            cargo publish --no-verify --manifest-path codegen/runtime-kube/any-version/Cargo.toml
+          fi
 
   # The command in the archives generates crates that need the published runtime.
   attach:

@@ -30,7 +30,7 @@ async fn provoke() {
         shop.buy(order(name)).await.unwrap_err();
     }
     // This error follows a message.
-    let mut items = shop.list(item("closed", 1)).await.unwrap();
+    let mut items = shop.list(item("closed", 1)).await.unwrap().into_inner();
     while let Ok(Some(_)) = items.message().await {}
 
     let channel = grpc::connect(format!("http://{}", serve(Routes::new(ledger(Broken))))).await.unwrap();

@@ -17,7 +17,7 @@ const SHARED_MACROS: [&str; 2] = ["--package", "xtask-macro-features"];
 /// `cargo xtask check-readme`. The other commands of the README, `demo` and `test`, run as they are.
 pub(crate) fn check_readme() -> Outcome {
     let selections = up::SELECTIONS.into_iter().chain([INSTALLED_COMMAND]);
-    check_all(selections.map(|selection| selection.iter().copied().chain(SHARED_MACROS).map(str::to_owned).collect()))
+    check_all(selections.map(|selection| selection.iter().copied().map(str::to_owned).collect()))
 }
 
 /// Checks each package alone: with its default features, without them, and with each single feature.
@@ -46,7 +46,9 @@ fn check_all(selections: impl Iterator<Item = Vec<String>>) -> Outcome {
     let mut failures = Vec::new();
     for selection in selections {
         println!("cargo check {}", selection.join(" "));
-        failures.extend(workspace::run(cargo().args(["check", "--locked", "--quiet"]).args(selection)).err());
+        failures.extend(
+            workspace::run(cargo().args(["check", "--locked", "--quiet"]).args(selection).args(SHARED_MACROS)).err(),
+        );
     }
     if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
 }

@@ -97,7 +97,7 @@ const MEMBERS: &[(&str, &str, Becomes)] = &[
     ("serverVariable", "pattern: a", Reported),
     ("tag", "description: D", Modelled),
     ("tag", "externalDocs: { url: 'https://a.example' }", Aside),
-    ("tag", "parent: a", Reported),
+    ("tag", "parent: a", Aside),
     ("components", "responses: { R: { description: R. } }", Aside),
     ("components", "requestBodies: { B: { content: {} } }", Aside),
     ("components", "headers: { H: { schema: { type: string } } }", Aside),

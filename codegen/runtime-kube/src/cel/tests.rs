@@ -74,7 +74,9 @@ fn the_rules_of_public_definitions_are_compiled_and_checked() {
         let has_rules = kind.schema.to_string().contains("\"x-kubernetes-validations\":");
         let rules = Compiled::new(kind.schema);
         assert_eq!(rules.is_some(), has_rules, "{}", kind.name);
-        compiled.extend(rules.map(|rules| (kind.name, rules)));
+        // Istio has a `Gateway` too.
+        let is_of_istio = |rules: &Compiled| rules.schema.pointer("/properties/spec/properties/servers").is_some();
+        compiled.extend(rules.filter(|rules| !is_of_istio(rules)).map(|rules| (kind.name, rules)));
     }
     let check = |kind: &str, spec: Value| -> Vec<String> {
         let rules = &compiled[kind];

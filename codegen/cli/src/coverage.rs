@@ -11,6 +11,7 @@ use counterpart_build::{Build, Interface, Language};
 use serde_json::{Value, json};
 
 use crate::ExitStatus;
+use crate::diff::decode;
 use crate::temporary::temporary_folder;
 
 const EXAMPLES: &str = "\
@@ -102,8 +103,9 @@ impl Coverage {
         }
         let coverage = self.handlers.iter().fold(coverage, coverage::Coverage::handlers);
         let Some(file) = &self.exempt else { return Ok(coverage) };
-        let text = std::fs::read_to_string(file).map_err(|error| format!("`{}`: {error}", file.display()))?;
-        let patterns = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
+        let bytes = std::fs::read(file).map_err(|error| format!("`{}`: {error}", file.display()))?;
+        let text = decode(&bytes).replace('\u{feff}', "");
+        let patterns = text.lines().map(without_comment).filter(|line| !line.is_empty());
         Ok(patterns.fold(coverage, coverage::Coverage::exempt))
     }
 
@@ -127,6 +129,12 @@ impl Coverage {
         let advice = "name the command that runs the tests: `counterpart coverage -- cargo test`";
         self.records.clone().or_else(of_variable).ok_or_else(|| advice.to_owned())
     }
+}
+
+/// A `#` inside a word begins no comment, because the id of an operation can be `orders#create`.
+fn without_comment(line: &str) -> &str {
+    let mut texts_before = line.match_indices('#').filter_map(|(index, _)| line.get(..index));
+    texts_before.find(|text| text.is_empty() || text.ends_with(char::is_whitespace)).unwrap_or(line).trim()
 }
 
 fn workspace_builds() -> Result<Vec<Build>, String> {

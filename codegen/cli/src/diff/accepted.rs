@@ -78,8 +78,8 @@ pub(super) fn entries(findings: &Findings<'_>) -> String {
     })
 }
 
-/// Windows PowerShell writes UTF-16 for `>`. Other encodings only affect the reasons, since ids are ASCII.
-fn decode(bytes: &[u8]) -> String {
+/// Windows PowerShell writes UTF-16 for `>`. Other encodings are read as UTF-8, which keeps their ASCII text.
+pub(crate) fn decode(bytes: &[u8]) -> String {
     let unit: fn([u8; 2]) -> u16 = match bytes {
         [0xFF, 0xFE, ..] => u16::from_le_bytes,
         [0xFE, 0xFF, ..] => u16::from_be_bytes,

@@ -21,6 +21,7 @@ use counterpart_diagnostic::render::{self, Style};
 
 use crate::ExitStatus;
 use accepted::Accepted;
+pub(crate) use accepted::decode;
 pub(crate) use findings::{Finding, Findings};
 use version::Version;
 

@@ -110,3 +110,18 @@ fn without_a_verdict_the_message_says_what_to_do() {
         assert!(output.contains(message), "{options}: {output}");
     }
 }
+
+#[test]
+fn exemptions_can_have_comments_and_come_from_windows() {
+    let folder = project("encodings");
+    let lines = "\u{feff}shop Buy 5XX # Only defects cause it.\r\n# Unused:\r\nshop orders#create 404\t# Gone.\r\n";
+    let utf16: Vec<u8> = lines.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for bytes in [lines.as_bytes(), utf16.as_slice()] {
+        std::fs::write(folder.join("exempt.txt"), bytes).unwrap();
+        let printed = text(&coverage(&folder, "shop.yaml --exempt exempt.txt", Some(TESTS), 0));
+        assert!(
+            printed.ends_with("running\nnote: the exemption `shop orders#create 404` excuses nothing\n"),
+            "{printed}"
+        );
+    }
+}

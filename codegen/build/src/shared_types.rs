@@ -91,6 +91,11 @@ fn check_entry(build: &Build, file: &Path, module: &str) -> Result<(), String> {
             module.escape_debug()
         ));
     };
+    if module == format!("::{name}::types") {
+        return Err(format!(
+            "`{module}` in `{KEY}` names a module, but `types` is added to the path; write `::{name}`"
+        ));
+    }
     if is_modules || build.dependencies.keys().any(|known| known.replace('-', "_") == *name) {
         return Ok(());
     }

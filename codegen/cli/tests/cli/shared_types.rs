@@ -91,6 +91,7 @@ fn what_cannot_be_shared_is_refused() {
         (PRICE, format!("schemas.Money.derive = 'Ord'\n{SHARING}"), "`[schemas]` cannot change it"),
         (PRICE, format!("client = 'progenitor'\n{SHARING}"), "`extern-schemas` has no effect on clients"),
         (PRICE, SHARING.replace("'::common'", "'common'"), "is not the absolute path of a crate"),
+        (PRICE, SHARING.replace("'::common'", "'::common::types'"), "write `::common`"),
         (PRICE, SHARING.replace("'::common'", "'::other'"), "`other` in `extern-schemas` is no dependency"),
         (PRICE, SHARING.replace("common.yaml", "missing.yaml"), "does not exist"),
         (

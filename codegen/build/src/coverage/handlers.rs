@@ -23,8 +23,16 @@ impl Handlers {
         if self.0.is_empty() {
             return !is_double(handler, test_crate);
         }
-        // Users know a crate by the name of its package.
-        self.0.iter().any(|path| is_within(handler, &path.replace('-', "_")))
+        self.0.iter().any(|path| is_selected(handler, path))
+    }
+
+    pub(super) fn has_paths(&self) -> bool {
+        !self.0.is_empty()
+    }
+
+    /// The given paths that contain none of these handlers.
+    pub(super) fn unmatched(&self, handlers: &[&String]) -> Vec<&String> {
+        self.0.iter().filter(|path| !handlers.iter().any(|handler| is_selected(handler, path))).collect()
     }
 
     /// Returns true if a handler that counts may still be a double, such as `shop::TestShop`, and the user has not decided.
@@ -71,6 +79,11 @@ fn is_double(handler: &str, test_crate: &str) -> bool {
     let has_home = modules.split("::").any(|module| HOMES_OF_DOUBLES.contains(&module) || module.starts_with(DOCTEST));
     let has_prefix = words(name).split_whitespace().next().is_some_and(|word| PREFIXES_OF_DOUBLES.contains(&word));
     is_of_test || has_home || has_prefix
+}
+
+/// Users know a crate by the name of its package, which can have hyphens.
+fn is_selected(handler: &str, path: &str) -> bool {
+    is_within(handler, &path.replace('-', "_"))
 }
 
 fn is_within(handler: &str, path: &str) -> bool {

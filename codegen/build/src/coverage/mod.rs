@@ -91,12 +91,11 @@ impl Coverage {
     pub fn report(&self, folder: &Path) -> Result<Report, UsageError> {
         let records = read_records(folder)?;
         let contracts = self.contracts.iter().map(|contract| self.compare(contract, &records)).collect();
-        let mut report = Report { contracts, notes: Vec::new() };
+        let mut report = Report { contracts, notes: Vec::new(), has_handler_paths: self.handlers.has_paths() };
         report.notes = self.doubts(&report.contracts);
         if !report.is_complete() {
             if report.contracts.iter().any(|contract| !contract.ignored.is_empty()) {
-                let advice = "if an ignored type is no test double, name all real handlers with `--handlers`";
-                report.notes.push(advice.to_owned());
+                report.notes.extend(self.advice_on_ignored(&report.contracts));
             }
             report.notes.extend(self.other_contracts(&records).iter().map(|name| {
                 format!("a server of the contract `{name}` has run; to check it, pass it as `{name}=DOCUMENT`")
@@ -125,6 +124,15 @@ impl Coverage {
             pairs.extend(self.pairs(&contract.name, operation, sent));
         }
         ContractReport { name: contract.name.clone(), pairs, counted, ignored }
+    }
+
+    fn advice_on_ignored(&self, contracts: &[ContractReport]) -> Vec<String> {
+        let counted: Vec<&String> = contracts.iter().flat_map(|contract| &contract.counted).collect();
+        let unmatched = self.handlers.unmatched(&counted);
+        if unmatched.is_empty() {
+            return vec!["if an ignored type is no test double, name all real handlers with `--handlers`".to_owned()];
+        }
+        unmatched.iter().map(|path| format!("`--handlers {path}` matches no handler that has sent an error")).collect()
     }
 
     fn doubts(&self, contracts: &[ContractReport]) -> Vec<String> {

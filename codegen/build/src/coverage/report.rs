@@ -13,6 +13,8 @@ pub struct Report {
     pub contracts: Vec<ContractReport>,
     /// Possible reasons for missing errors, handlers that may be test doubles, and exemptions without effect.
     pub notes: Vec<String>,
+    /// The user has chosen the handlers, so an ignored one need not be a test double.
+    pub(super) has_handler_paths: bool,
 }
 
 /// The errors of one contract.
@@ -25,7 +27,7 @@ pub struct ContractReport {
     pub pairs: Vec<Pair>,
     /// The types of the handlers whose errors count.
     pub counted: BTreeSet<String>,
-    /// The types of the handlers that have sent errors, but are taken for test doubles.
+    /// The types of the handlers that have sent errors, but are taken for test doubles or are outside the given paths.
     pub ignored: BTreeSet<String>,
 }
 
@@ -85,12 +87,13 @@ impl Pair {
 
 impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let reason = if self.has_handler_paths { "outside `--handlers`" } else { "a test double" };
         for contract in &self.contracts {
             for line in contract.lines(State::Missing) {
                 writeln!(f, "missing: {line}")?;
             }
             for handler in &contract.ignored {
-                writeln!(f, "ignored as a test double: {} {}", escape(&contract.name), escape(handler))?;
+                writeln!(f, "ignored as {reason}: {} {}", escape(&contract.name), escape(handler))?;
             }
             let [provoked, missing, exempt] =
                 [State::Provoked, State::Missing, State::Exempt].map(|state| contract.count(state));

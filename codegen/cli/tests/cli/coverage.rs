@@ -125,3 +125,10 @@ fn exemptions_can_have_comments_and_come_from_windows() {
         );
     }
 }
+
+#[test]
+fn a_misspelled_path_of_handlers_is_named() {
+    let printed = text(&coverage(&project("misspelled"), "shop.yaml --handlers app::Ap", Some(TESTS), 1));
+    assert!(printed.contains("note: `--handlers app::Ap` matches no handler"), "{printed}");
+    assert!(printed.contains("outside `--handlers`: shop app::App") && !printed.contains("double"), "{printed}");
+}

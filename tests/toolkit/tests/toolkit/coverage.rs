@@ -76,7 +76,8 @@ async fn errors_count_for_their_own_contract_and_for_real_handlers() {
     assert_eq!(
         report(coverage("market").handlers(REAL)).to_string(),
         "missing: market Buy 500\nmissing: market Look 404\n\
-         ignored as a test double: market toolkit::coverage::EmptyShelf\nmarket: 2 of 4 declared errors provoked\n"
+         ignored as outside `--handlers`: market toolkit::coverage::EmptyShelf\n\
+         market: 2 of 4 declared errors provoked\n"
     );
 
     let all = report(coverage("market").handlers("toolkit").exempt("market * 500"));

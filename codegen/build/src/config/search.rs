@@ -36,6 +36,8 @@ pub fn saved_crates(start: &Path) -> Result<Vec<SavedCrate>, String> {
         waiting.extend(below.into_iter().filter(|folder| !skipped.contains(folder) && is_searched(folder)));
         if folder.join(FILE).is_file() {
             found.insert(folder);
+        } else if let Some(file) = misnamed_file(&folder) {
+            return Err(format!("`{}` is not read under this name; rename it to `{FILE}`", file.display()));
         }
     }
     if found.is_empty() {
@@ -82,6 +84,13 @@ fn subfolders(folder: &Path) -> io::Result<Vec<PathBuf>> {
         }
     }
     Ok(found)
+}
+
+/// A name such as `Counterpart.toml` works on macOS and Windows, so its crate must not be skipped silently elsewhere.
+fn misnamed_file(folder: &Path) -> Option<PathBuf> {
+    let entries = fs::read_dir(folder).ok()?.flatten();
+    let similar = entries.filter(|entry| entry.file_name().eq_ignore_ascii_case(FILE));
+    similar.map(|entry| entry.path()).find(|path| path.is_file())
 }
 
 fn is_searched(folder: &Path) -> bool {

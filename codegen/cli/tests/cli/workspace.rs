@@ -105,3 +105,13 @@ fn wrong_usage_is_explained() {
     write_if_changed(&root.join("Cargo.toml"), "[workspace.metadata.counterpart]\nexcluded = []\n");
     assert!(run(&root, "generate --workspace", 2).contains("unknown field `excluded`"));
 }
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_name_in_another_case_is_reported() {
+    let root = folder("workspace-misnamed");
+    write_if_changed(&root.join("Cargo.toml"), "[workspace]\n");
+    write_if_changed(&root.join("api/Counterpart.toml"), "document = '../openapi.yaml'\n");
+    let printed = run(&root, "generate --workspace --check", 2);
+    assert!(printed.contains("api/Counterpart.toml` is not read under this name"), "{printed}");
+}

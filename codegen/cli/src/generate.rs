@@ -65,6 +65,9 @@ fn generate_crate(target: &Target, arguments: &Generate) -> Result<ExitStatus, S
     let notes = generation.publishing_notes().to_vec();
     let mut product = generation.into_product();
     if product.has_errors() {
+        if product.diagnostics.iter().any(|found| found.message == "the document has no `openapi` version") {
+            anstream::eprintln!("note: for a file that has only schemas, `--only types` generates a crate of types");
+        }
         anstream::eprintln!("nothing was written");
         return Ok(ExitStatus::Failure);
     }
@@ -87,7 +90,8 @@ impl Target {
         let found = Config::read(&folder)?;
         if arguments.output.is_none() && found.is_none() {
             return Err(format!(
-                "choose a folder for the crate with `--output my-api`, or run this in a folder with a `{}`",
+                "choose a folder for the crate with `--output my-api`, or run this in a folder with a `{}`; \
+                 `--workspace` generates all crates of a workspace",
                 config::FILE
             ));
         }

@@ -13,7 +13,7 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
     match publication {
         Publication::New(path) => {
             anstream::eprintln!("published as {}", path.display());
-            if generation.published_versions().is_empty() && generation.language() != Language::Crd {
+            if generation.published_versions().is_empty() && asks_for_version(&generation) {
                 explain_first_version(&generation);
             }
         }
@@ -25,6 +25,12 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
     }
     report::print_losses(generation.product());
     Ok(ExitStatus::Success)
+}
+
+/// Only traits and clients ask for a version, and a crate of types has neither.
+fn asks_for_version(generation: &Generation) -> bool {
+    let contract = generation.product().contract.as_ref();
+    generation.language() != Language::Crd && contract.is_none_or(|contract| !contract.operations.is_empty())
 }
 
 /// Lists the lines to add after the first version: from then on, generated code asks for a version.

@@ -105,3 +105,19 @@ fn what_cannot_be_shared_is_refused() {
         assert!(printed.contains(expected), "{options}\n{printed}");
     }
 }
+
+#[test]
+fn the_advice_fits_a_file_of_schemas() {
+    let root = folder("shared-advice");
+    write_if_changed(&root.join("common.yaml"), COMMON);
+    assert!(run(&root, "generate common.yaml --output common", 1).contains("`--only types`"));
+
+    let head = "openapi: 3.1.0\ninfo: { title: Common, version: 1.0.0 }";
+    write_if_changed(
+        &root.join("common.yaml"),
+        &format!("{head}\ncomponents: {{ schemas: {{ Id: {{ type: string }} }} }}"),
+    );
+    run(&root, "generate common.yaml --output common --only types", 0);
+    let printed = run(&root.join("common"), "publish", 0);
+    assert!(printed.contains("published as") && !printed.contains("type Implements"), "{printed}");
+}

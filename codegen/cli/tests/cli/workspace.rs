@@ -99,6 +99,7 @@ fn wrong_usage_is_explained() {
     let root = folder("workspace-empty");
     write_if_changed(&root.join("Cargo.toml"), "[workspace]\n");
     assert!(run(&root, "generate --workspace", 2).contains("has no `counterpart.toml`"));
+    assert!(run(&root, "generate", 2).contains("`--workspace` generates all crates"));
     for arguments in ["openapi.yaml", "--output api", "--only client", "--tolerant"] {
         assert!(run(&root, &format!("generate --workspace {arguments}"), 2).contains("cannot be used with"));
     }

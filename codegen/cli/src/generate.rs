@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use counterpart_build::config::{self, Config, Contract, InterfaceName, Paths, RuntimeSource, for_crate, package_name};
 use counterpart_build::write::{self, File};
 use counterpart_build::{Build, Membership, Package};
+use counterpart_diagnostic::codes;
 
 use crate::arguments::Generate;
 use crate::installation::Installation;
@@ -65,7 +66,7 @@ fn generate_crate(target: &Target, arguments: &Generate) -> Result<ExitStatus, S
     let notes = generation.publishing_notes().to_vec();
     let mut product = generation.into_product();
     if product.has_errors() {
-        if product.diagnostics.iter().any(|found| found.message == "the document has no `openapi` version") {
+        if product.diagnostics.iter().any(|found| found.code == codes::load::NO_VERSION) {
             anstream::eprintln!("note: for a file that has only schemas, `--only types` generates a crate of types");
         }
         anstream::eprintln!("nothing was written");

@@ -30,7 +30,8 @@ pub(crate) fn run(arguments: &Publish) -> Result<ExitStatus, String> {
 /// Only traits and clients ask for a version, and a crate of types has neither.
 fn asks_for_version(generation: &Generation) -> bool {
     let contract = generation.product().contract.as_ref();
-    generation.language() != Language::Crd && contract.is_none_or(|contract| !contract.operations.is_empty())
+    generation.language() != Language::Crd
+        && contract.is_none_or(|contract| !(contract.operations.is_empty() && contract.webhooks.operations.is_empty()))
 }
 
 /// Lists the lines to add after the first version: from then on, generated code asks for a version.

@@ -116,14 +116,16 @@ impl<'a> Errors<'a> {
     }
 
     fn schema(&self, error: &DeclaredError, schemas: &mut Schemas<'_>) -> Value {
-        let mut demands = Vec::new();
+        let (mut demands, mut example) = (Vec::new(), Vec::new());
         if let Some(reason) = &error.reason {
             let info = [("reason", Some(reason)), ("domain", error.domain.as_ref())];
             let info = info.into_iter().filter_map(|(name, value)| Some((name, value?.clone())));
-            demands.push(detail_with("google.rpc.ErrorInfo", info.collect()));
+            let values = with_type("google.rpc.ErrorInfo", info.collect());
+            demands.push(object_with(&values));
+            example.push(values.into_iter().collect::<Value>());
         }
         if let Some(detail) = &error.detail {
-            let mut demand = detail_with(&detail.wire, Vec::new());
+            let mut demand = object_with(&with_type(&detail.wire, Vec::new()));
             if let Some(message) = self.model.compiled.pool.get_message_by_name(&detail.wire)
                 && message.package_name() != "google.protobuf"
             {
@@ -132,6 +134,10 @@ impl<'a> Errors<'a> {
             demands.push(demand);
         }
         let mut details = json!({ "type": "array", "items": schemas.any() });
+        // Without an example, mocks invent details. That of a declared detail would need a value for each of its fields.
+        if error.detail.is_none() {
+            details["examples"] = json!([example]);
+        }
         for demand in demands {
             super::keywords::add(&mut details, "contains", demand);
         }
@@ -149,9 +155,14 @@ impl<'a> Errors<'a> {
     }
 }
 
-/// The schema of a detail with this type and these values.
-fn detail_with(full_name: &str, mut values: Vec<(&str, String)>) -> Value {
+/// The properties of a detail with this type and these values.
+fn with_type(full_name: &str, mut values: Vec<(&'static str, String)>) -> Vec<(&'static str, String)> {
     values.insert(0, ("@type", format!("type.googleapis.com/{full_name}")));
+    values
+}
+
+/// The schema of an object with these values.
+fn object_with(values: &[(&str, String)]) -> Value {
     let required: Vec<&str> = values.iter().map(|(name, _)| *name).collect();
     let properties: Value = values.iter().map(|(name, value)| (*name, json!({ "const": value }))).collect();
     json!({ "type": "object", "required": required, "properties": properties })

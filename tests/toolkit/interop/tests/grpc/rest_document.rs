@@ -45,6 +45,17 @@ fn rules_become_keywords_of_requests_but_not_of_responses() {
     assert!(about.ends_with("- `REPORT /v1/{parent=shelves/*}` of `library.v1.Library.ListBooks`"), "{about}");
 }
 
+#[test]
+fn the_details_of_errors_have_examples_for_mocks() {
+    let text = INCLUDES.iter().fold(Build::new(LIBRARY), Build::include).rest_document().unwrap();
+    let document: Value = serde_json::from_str(&text).unwrap();
+    let examples = |error: &str| &document["components"]["schemas"][error]["properties"]["details"]["examples"];
+    let info =
+        json!({ "@type": "type.googleapis.com/google.rpc.ErrorInfo", "reason": "LENT", "domain": "library.example" });
+    assert_eq!(*examples("Lent"), json!([[info]]));
+    assert_eq!(*examples("Internal"), json!([[]]));
+}
+
 #[tokio::test]
 async fn a_generated_client_receives_each_declared_error_as_its_own_variant() {
     let client = Client::new(ReqwestTransport::new(format!("http://{}", serve())));

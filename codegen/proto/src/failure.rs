@@ -34,15 +34,19 @@ fn diagnostic(said: &dyn miette::Diagnostic, file: &str, places: &Places) -> Dia
     {
         diagnostic = diagnostic.at(span, "in this document");
     }
-    match said.help().map(|help| backticked(&help.to_string())).or_else(|| forgotten_import(&diagnostic.message)) {
+    let advice = said.help().map(|help| backticked(&help.to_string()));
+    let import = forgotten_import(&diagnostic.message);
+    // If another import has a part of the package, the compiler takes the name for a shadowed one and advises a leading dot.
+    let help = if diagnostic.message.contains("resolves to") { import.or(advice) } else { advice.or(import) };
+    match help {
         Some(help) => diagnostic.help(help),
         None => diagnostic,
     }
 }
 
-/// The remedy for an undefined name of a well-known file.
+/// The remedy for an undefined name of a well-known file. The last name in the message is the one that was looked up.
 fn forgotten_import(message: &str) -> Option<String> {
-    let name = message.split('`').nth(1).filter(|_| message.contains("is not defined"))?;
+    let name = message.rsplit('`').nth(1).filter(|_| message.contains("is not defined"))?;
     library::file_of(name.trim_start_matches('.')).map(|file| format!("add `import \"{file}\";`"))
 }
 

@@ -139,3 +139,21 @@ fn a_forgotten_import_is_named() {
         assert!(shown.contains(&format!("add `import \"{file}\";`")), "{shown}");
     }
 }
+
+#[test]
+fn a_forgotten_import_is_told_from_a_shadowed_name() {
+    let cases = [
+        ("option (google.api.http).get = '/a';", "", "add `import \"google/api/annotations.proto\";`"),
+        ("", "message google {}", "leading `.`"),
+    ];
+    for (option, shadow, help) in cases {
+        let folder = folder("declarations").join("shadowed");
+        let proto = format!(
+            "syntax = 'proto3'; package a; import 'google/protobuf/empty.proto'; message A {{}} {shadow}
+            service S {{ rpc Get(A) returns (google.protobuf.Empty) {{ {option} }} }}"
+        );
+        write_files(&folder, [("a.proto", proto.as_str())]);
+        let shown = diagnostics(&generate(&Build::new(folder)));
+        assert!(shown.contains(help), "{shown}");
+    }
+}

@@ -1,3 +1,5 @@
+//! Tests of ProtoJSON, on descriptors that are built here.
+
 use prost::Message as _;
 use prost_reflect::{DescriptorPool, DynamicMessage};
 use prost_types::field_descriptor_proto::{Label, Type};

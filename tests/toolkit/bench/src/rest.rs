@@ -48,7 +48,9 @@ fn measure(program: &Path, budget: Budget) -> Fallible<Comparison> {
     let router = grpc::rest::server(generated::REST_BINDINGS).add_service(library::service(Library));
     runtime.spawn(router.serve_with_incoming(incoming));
 
-    let mut gateway = Gateway(Command::new(program).arg(&address).stdout(Stdio::piped()).spawn()?);
+    // The gateway gets one thread, like our server. With more, idle threads of Go's scheduler spin between the calls.
+    let mut gateway = Command::new(program);
+    let mut gateway = Gateway(gateway.arg(&address).env("GOMAXPROCS", "1").stdout(Stdio::piped()).spawn()?);
     let gateway_address = gateway.address()?;
     let mut through_gateway = |times: u32| -> Outcome<Duration> {
         let before = gateway.cpu()?;

@@ -164,8 +164,8 @@ impl<'b> SchemaFile<'b> {
             let text = render::text(&diagnostics, &sources, Style::Plain);
             return Err(format!("`{}` in `{KEY}` has errors\n{}", path.display(), text.trim_end()));
         };
-        let used: Vec<PathBuf> = user.documents.iter().map(|document| real_path(document)).collect();
-        if !documents.iter().any(|document| used.contains(&real_path(document))) {
+        let referred: Vec<PathBuf> = user.documents.iter().map(|document| real_path(document)).collect();
+        if !documents.iter().any(|document| referred.contains(&real_path(document))) {
             return Err(format!("the contract does not refer to `{}`; remove it from `{KEY}`", path.display()));
         }
         Ok(Self { path: real_path(path), module, schemas: named_schemas(&contract, &sources), contract })

@@ -1,7 +1,5 @@
 //! `counterpart generate --workspace`, and the function of the library that does the same.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
-
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -38,7 +36,7 @@ fn the_command_and_the_library_keep_the_files_of_single_runs() {
     let files = generate_workspace(root.join("crates")).unwrap().files().unwrap();
     assert!(files["crates/pets/Cargo.toml"].contains("rev = \"3f2a\"") && files.contains_key("stock/src/lib.rs"));
     let assert_unchanged = || {
-        files.iter().for_each(|(path, text)| assert_eq!(&fs::read_to_string(root.join(path)).unwrap(), text, "{path}"))
+        files.iter().for_each(|(path, text)| assert_eq!(&fs::read_to_string(root.join(path)).unwrap(), text, "{path}"));
     };
     assert_unchanged();
 

@@ -20,7 +20,7 @@ impl Integers {
     }
 
     pub(super) fn allowed_by(&self, rules: &ValueRules) -> Self {
-        let mut allowed = rules.rules.iter().fold(self.clone(), |allowed, rule| allowed.satisfying(rule));
+        let mut allowed = rules.rules.iter().fold(self.clone(), Self::satisfying);
         if rules.skip_zero && !allowed.contains(0) {
             allowed.0.push(Span { low: 0, high: 0 });
             allowed.0.sort_unstable();

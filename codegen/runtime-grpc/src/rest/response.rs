@@ -132,7 +132,7 @@ impl Stream for Chunks {
         let Some(messages) = &mut this.messages else { return Poll::Ready(None) };
         let status = match ready!(messages.poll_receive(context)) {
             Received::Message(message) => match content(&this.route, message) {
-                Ok(content) => return Poll::Ready(Some(Ok(Frame::data(content.bytes)))),
+                Ok(line) => return Poll::Ready(Some(Ok(Frame::data(line.bytes)))),
                 Err(status) => status,
             },
             Received::End(status) => status,

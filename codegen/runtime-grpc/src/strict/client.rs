@@ -1,6 +1,6 @@
 //! Client side of a call, by the kind of response. Generated clients reach these functions through `call!`.
 
-use std::pin::pin;
+use std::pin::{Pin, pin};
 use std::time::Duration;
 
 use futures_core::Stream;
@@ -32,7 +32,7 @@ where
 {
     let (mut request, deadline) = prepare::<Q, E>(timeout, request);
     let _requests = CancelOnDrop::new(&mut request);
-    response(deadline, send(request)).await
+    response(deadline, pin!(send(request))).await
 }
 
 /// Response of numbered events.
@@ -61,7 +61,7 @@ where
 {
     let (mut request, deadline) = prepare::<Q, E>(timeout, request);
     let requests = CancelOnDrop::new(&mut request);
-    Ok(MessageStream::new(response(deadline, send(request)).await?, deadline, requests))
+    Ok(MessageStream::new(response(deadline, pin!(send(request))).await?, deadline, requests))
 }
 
 fn prepare<Q, E: MethodError>(timeout: Option<Duration>, request: Q) -> (Request<Q>, Instant) {
@@ -71,11 +71,11 @@ fn prepare<Q, E: MethodError>(timeout: Option<Duration>, request: Q) -> (Request
     (request, Instant::now() + timeout)
 }
 
+/// The caller pins the call, since this future would otherwise have room for it twice.
 async fn response<R, E: MethodError>(
     deadline: Instant,
-    sent: impl Future<Output = Result<Response<R>, Status>>,
+    mut sent: Pin<&mut impl Future<Output = Result<Response<R>, Status>>>,
 ) -> Result<R, CallError<E>> {
-    let mut sent = pin!(sent);
     let checked = std::future::poll_fn(|context| poll_checking_details(|| sent.as_mut().poll(context)));
     match tokio::time::timeout_at(deadline, checked).await {
         Ok(Ok(Ok(response))) => Ok(response.into_inner()),

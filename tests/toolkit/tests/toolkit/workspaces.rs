@@ -2,7 +2,7 @@
 //!
 //! Compiling the generator for the page's `xtask` would take minutes, so programs of this package have the same source.
 
-#![expect(clippy::panic, clippy::unwrap_used, reason = "a test fails by a panic")]
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 use std::fs;
 use std::path::Path;

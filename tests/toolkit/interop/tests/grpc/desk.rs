@@ -41,7 +41,7 @@ async fn a_status_keeps_details_of_any_form() {
         assert_eq!((status.code(), status.message(), status.details()), (Code::NotFound, "gone", json));
     }
     assert_eq!(client.read(note("undeclared", json)).await.unwrap_err().code(), Code::Internal);
-    assert_eq!(client.ask(note("gone", &[0xff; 50_000])).await.unwrap_err().code(), Code::NotFound);
+    assert_eq!(client.ask(note("gone", &vec![0xff; 50_000])).await.unwrap_err().code(), Code::NotFound);
 }
 
 #[tokio::test]

@@ -253,7 +253,17 @@ fn integer<T: TryFrom<i128>>(json: &Json) -> Option<T> {
     let number = number(json)?;
     let exact = number.as_i64().map(i128::from).or_else(|| number.as_u64().map(i128::from));
     // `1e3` and `1.0` are integers too. Rust prints them as `1000` and `1`.
-    T::try_from(exact.or_else(|| number.as_f64()?.to_string().parse().ok())?).ok()
+    let from_float = || {
+        let printed = number.as_f64()?.to_string();
+        let is_rounded = json.as_str().is_some_and(|text| significant_digits(text) != significant_digits(&printed));
+        if is_rounded { None } else { printed.parse().ok() }
+    };
+    T::try_from(exact.or_else(from_float)?).ok()
+}
+
+fn significant_digits(number: &str) -> String {
+    let mantissa = number.chars().take_while(|character| !matches!(character, 'e' | 'E'));
+    mantissa.filter(char::is_ascii_digit).collect::<String>().trim_matches('0').to_owned()
 }
 
 /// Parses the digits, because a conversion of `f64` to `f32` would round twice.

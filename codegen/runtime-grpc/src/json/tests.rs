@@ -50,6 +50,8 @@ fn json_is_read_and_written_as_specified() {
         ("google.protobuf.FloatValue", r#""1e39""#, "expected a 32-bit floating-point number"),
         ("google.protobuf.Int32Value", r#""1e3""#, "1000"),
         ("google.protobuf.Int32Value", "1.5", "expected a 32-bit integer"),
+        ("google.protobuf.Int64Value", r#""1.50e18""#, r#""1500000000000000000""#),
+        ("google.protobuf.Int64Value", r#""9007199254740993.0""#, "expected a 64-bit integer"),
         ("google.protobuf.Int64Value", "-9223372036854775809", "expected a 64-bit integer"),
         ("google.protobuf.UInt64Value", "18446744073709551615", r#""18446744073709551615""#),
         ("google.protobuf.UInt64Value", "18446744073709551616", "expected an unsigned 64-bit integer"),

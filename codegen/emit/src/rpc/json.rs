@@ -21,7 +21,8 @@ pub(super) fn json_file(input: Input<'_>, set: &FileDescriptorSet) -> File {
     sheet.line(format!("// {}", input.options.header()));
     sheet.blank();
     if is_compact(contract) {
-        // These contracts have no module `descriptors`.
+        // These contracts have no module `descriptors`. An included file cannot have the usual inner attribute.
+        sheet.line("#[rustfmt::skip]");
         print_descriptor_set("const", set.clone(), &mut sheet);
         sheet.blank();
     }

@@ -17,7 +17,6 @@ package shop.v1;
 import "buf/validate/validate.proto";
 import "google/protobuf/empty.proto";
 import "google/protobuf/timestamp.proto";
-import "violations.proto";
 
 service Shop {
   // Finds an order.
@@ -30,13 +29,6 @@ service Type {}
 
 message GetOrderRequest { string id = 1 [(buf.validate.field).string.min_len = 3]; }
 message Order { string id = 1; }
-"#;
-
-/// The real `validate.proto` has these messages, and grpcurl needs them to print that detail. Ours has only options.
-const VIOLATIONS: &str = r#"syntax = "proto3";
-package buf.validate;
-message Violations { repeated Violation violations = 1; }
-message Violation { string rule_id = 2; string message = 3; }
 "#;
 
 const DECLARATIONS: &str = r#"[errors]
@@ -56,7 +48,6 @@ fn grpcurl_uses_a_new_service() {
     let Some(grpcurl) = component("COUNTERPART_GRPCURL").filter(|_| slow_tests()) else { return };
     let sandbox = Sandbox::with_counterpart();
     sandbox.write("shop.proto", PROTO);
-    sandbox.write("violations.proto", VIOLATIONS);
     sandbox.write("shop.counterpart.toml", DECLARATIONS);
     let options = root().join("tests/toolkit/protos");
     sandbox.run(&format!("counterpart new grpc-shop --from shop.proto -I '{}'", options.display()));

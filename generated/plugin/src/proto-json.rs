@@ -469,6 +469,7 @@ entialsRequest\x1a\'.provider.v1.RefreshCredentialsResponse\"\x00\x1a\x00b\x06pr
 to3\
 ";
 
+#[rustfmt::skip]
 counterpart_grpc::proto_json! {
     descriptors: FILE_DESCRIPTOR_SET,
     messages: [

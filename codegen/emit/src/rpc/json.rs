@@ -15,17 +15,21 @@ use crate::print::Sheet;
 /// The hyphen keeps the name apart from those of modules, which the contract decides.
 const FILE: &str = "proto-json.rs";
 
+/// For each item, since an included file cannot have the usual inner attribute.
+const SKIP_FORMATTING: &str = "#[rustfmt::skip]";
+
 pub(super) fn json_file(input: Input<'_>, set: &FileDescriptorSet) -> File {
     let contract = input.contract;
     let mut sheet = Sheet::default();
     sheet.line(format!("// {}", input.options.header()));
     sheet.blank();
     if is_compact(contract) {
-        // These contracts have no module `descriptors`. An included file cannot have the usual inner attribute.
-        sheet.line("#[rustfmt::skip]");
+        // These contracts have no module `descriptors`.
+        sheet.line(SKIP_FORMATTING);
         print_descriptor_set("const", set.clone(), &mut sheet);
         sheet.blank();
     }
+    sheet.line(SKIP_FORMATTING);
     sheet.open("counterpart_grpc::proto_json! {");
     sheet.line("descriptors: FILE_DESCRIPTOR_SET,");
     let prost = &contract.prost;

@@ -9,26 +9,37 @@ use std::task::{Context, Poll, ready};
 /// The maximum length of a line or an event.
 pub(super) const MAX_LINE: usize = 16 << 20;
 
-/// A reader of lines that end with LF, CR LF or, if enabled, CR.
+/// Begins each text of a JSON text sequence (RFC 7464).
+pub(super) const RECORD_SEPARATOR: u8 = 0x1e;
+
+/// The bytes at which a body is split.
+#[derive(Clone, Copy)]
+pub(super) enum LineEnds {
+    /// A line ends with LF, CR LF or CR, which are removed.
+    Events,
+    /// A line ends after LF, which is kept, or before a record separator.
+    Json,
+}
+
+/// A reader of lines.
 pub(super) struct LineReader {
     body: Body,
     /// Received bytes of a line that is not complete yet.
     rest: Vec<u8>,
     lines: VecDeque<Vec<u8>>,
-    /// Whether a CR ends a line.
-    carriage_return: bool,
+    ends: LineEnds,
     /// Whether the last byte was a CR that ended a line. An LF after it belongs to the same line end.
     after_cr: bool,
     ended: bool,
 }
 
 impl LineReader {
-    pub(super) fn new(body: Body, carriage_return: bool) -> Self {
+    pub(super) fn new(body: Body, ends: LineEnds) -> Self {
         let (rest, lines) = (Vec::new(), VecDeque::new());
-        Self { body, rest, lines, carriage_return, after_cr: false, ended: false }
+        Self { body, rest, lines, ends, after_cr: false, ended: false }
     }
 
-    /// The next line without its line end. The last line may lack one.
+    /// The next line. The last one may lack its line end.
     pub(super) fn poll_line(&mut self, context: &mut Context<'_>) -> Poll<Option<Result<Vec<u8>, BodyError>>> {
         loop {
             if let Some(line) = self.lines.pop_front() {
@@ -57,6 +68,11 @@ impl LineReader {
         }
     }
 
+    /// Makes a line the next one again.
+    pub(super) fn put_back(&mut self, line: Vec<u8>) {
+        self.lines.push_front(line);
+    }
+
     /// Marks an error as one of the sender.
     pub(super) fn blame(&self, error: BodyError) -> BodyError {
         self.body.blame(error)
@@ -65,21 +81,26 @@ impl LineReader {
     fn take(&mut self, bytes: &[u8]) {
         for byte in bytes {
             let after_cr = std::mem::replace(&mut self.after_cr, false);
-            match byte {
-                b'\n' if after_cr => {}
-                b'\n' => {
-                    let mut line = std::mem::take(&mut self.rest);
-                    if !self.carriage_return && line.last() == Some(&b'\r') {
-                        line.pop();
-                    }
-                    self.lines.push_back(line);
+            match (self.ends, *byte) {
+                (LineEnds::Events, b'\n') if after_cr => {}
+                (LineEnds::Events, b'\n' | b'\r') => {
+                    self.after_cr = *byte == b'\r';
+                    self.end_line();
                 }
-                b'\r' if self.carriage_return => {
-                    self.after_cr = true;
-                    self.lines.push_back(std::mem::take(&mut self.rest));
+                (LineEnds::Json, b'\n') => {
+                    self.rest.push(b'\n');
+                    self.end_line();
                 }
-                byte => self.rest.push(*byte),
+                (LineEnds::Json, RECORD_SEPARATOR) if !self.rest.is_empty() => {
+                    self.end_line();
+                    self.rest.push(RECORD_SEPARATOR);
+                }
+                (_, byte) => self.rest.push(byte),
             }
         }
+    }
+
+    fn end_line(&mut self) {
+        self.lines.push_back(std::mem::take(&mut self.rest));
     }
 }

@@ -1,6 +1,6 @@
 //! Server-sent events (WHATWG HTML, section 9.2).
 
-use super::buffer::{LineReader, MAX_LINE};
+use super::buffer::{LineEnds, LineReader, MAX_LINE};
 use super::framing::{DONE, Fields, Framing};
 use super::{Fine, Inner, Once, ReadItem, WithEnd, body, is_final};
 use crate::body::{Body, BodyError};
@@ -115,7 +115,8 @@ impl<T: Send + 'static> Events<T> {
 
 impl<T: 'static> Events<T> {
     pub(crate) fn read(body: Body, framing: Framing<T>, read: ReadItem<T>) -> Self {
-        let (lines, block, position) = (LineReader::new(body, true), Block::default(), SharedPosition::default());
+        let (lines, block, position) =
+            (LineReader::new(body, LineEnds::Events), Block::default(), SharedPosition::default());
         let reading = Reading { lines, framing, read, first: true, ended: false, block, position: position.clone() };
         Self { items: Once::new(reading), position, ending: Ending::AsReceived }
     }
@@ -216,8 +217,8 @@ struct Reading<T> {
 impl<T> Reading<T> {
     /// Adds a line; returns the event if the line completes it.
     fn line(&mut self, line: &[u8]) -> Result<Option<Block>, BodyError> {
-        let line =
-            std::str::from_utf8(line).map_err(|_| BodyError::Malformed("the event stream is not valid UTF-8"))?;
+        // The standard replaces bytes that are not UTF-8.
+        let line = &*String::from_utf8_lossy(line);
         let line = if std::mem::take(&mut self.first) { line.strip_prefix('\u{feff}').unwrap_or(line) } else { line };
         if line.is_empty() {
             self.position.advance(&mut self.block);
@@ -279,6 +280,15 @@ mod tests {
         let (id, name, retry) = (Some("7".to_owned()), Some("tick".to_owned()), Some(1000));
         let written = write(&Event { id, name, retry, data: () }, "a\nb");
         assert_eq!(written, "id: 7\nretry: 1000\nevent: tick\ndata: a\ndata: b\n\n");
+    }
+
+    #[test]
+    fn invalid_bytes_are_replaced() {
+        let body = Body::from(b": K\xf6ln\r\ndata: K\xf6ln\r\r".to_vec());
+        let read: fn(crate::Value<'_>) -> Option<String> = <String as crate::Decode>::decode;
+        let mut events = Events::read(body, Framing::json().plain(), (read, crate::decode::Mode::Lenient));
+        let polled = Pin::new(&mut events).poll_next(&mut Context::from_waker(std::task::Waker::noop()));
+        assert!(matches!(polled, Poll::Ready(Some(Ok(event))) if event.data == "K\u{fffd}ln"));
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! JSON lines, including JSON text sequences (RFC 7464), which start each text with a record separator.
 
-use super::buffer::LineReader;
+use super::buffer::RECORD_SEPARATOR;
+use super::texts::TextReader;
 use super::{Fine, Once, ReadItem, body, is_final, json, read_item};
 use crate::body::{Body, BodyError};
 use crate::message::draft::Direction;
@@ -8,8 +9,6 @@ use crate::writer::Encode;
 use futures_core::Stream;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
-
-const RECORD_SEPARATOR: u8 = 0x1e;
 
 /// A stream of values with one JSON text on each line, to be read or to be sent.
 ///
@@ -31,7 +30,7 @@ impl<T: Send + 'static> Lines<T> {
 
 impl<T: 'static> Lines<T> {
     pub(crate) fn read(body: Body, read: ReadItem<T>) -> Self {
-        Self(Once::new(Reading { lines: LineReader::new(body, false), read, ended: false }))
+        Self(Once::new(Reading { texts: TextReader::new(body), read, ended: false }))
     }
 }
 
@@ -55,7 +54,7 @@ impl<T> Stream for Lines<T> {
 }
 
 struct Reading<T> {
-    lines: LineReader,
+    texts: TextReader,
     read: ReadItem<T>,
     ended: bool,
 }
@@ -64,14 +63,13 @@ impl<T> Stream for Reading<T> {
     type Item = Result<T, BodyError>;
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         while !self.ended {
-            let Some(line) = ready!(self.lines.poll_line(context)) else { break };
-            let text = line.map(|line| without_separator(&line).to_vec());
+            let Some(text) = ready!(self.texts.poll_text(context)) else { break };
             match text {
-                Ok(text) if text.is_empty() => {}
+                Ok(text) if text.trim_ascii().is_empty() => {}
                 text => {
-                    let value = text.and_then(|text| read_item(&text, self.read));
+                    let value = text.and_then(|text| read_item(text.trim_ascii(), self.read));
                     self.ended = value.as_ref().is_err_and(|error| is_final(error, self.read.1));
-                    return Poll::Ready(Some(value.map_err(|error| self.lines.blame(error))));
+                    return Poll::Ready(Some(value.map_err(|error| self.texts.lines.blame(error))));
                 }
             }
         }
@@ -80,8 +78,55 @@ impl<T> Stream for Reading<T> {
     }
 }
 
-/// Removes the record separator.
-fn without_separator(line: &[u8]) -> &[u8] {
-    let line = line.trim_ascii();
-    line.strip_prefix(&[RECORD_SEPARATOR]).unwrap_or(line)
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::decode::Mode;
+    use bytes::Bytes;
+    use std::task::Waker;
+
+    /// Yields one byte at a time. At `~`, it waits for ever.
+    struct Trickle(Bytes);
+
+    impl Stream for Trickle {
+        type Item = Result<Bytes, BodyError>;
+        fn poll_next(mut self: Pin<&mut Self>, _: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+            match self.0.first() {
+                None => Poll::Ready(None),
+                Some(b'~') => Poll::Pending,
+                Some(_) => Poll::Ready(Some(Ok(self.0.split_to(1)))),
+            }
+        }
+    }
+
+    /// The items that a client gets without waiting.
+    fn items(body: Body) -> Vec<String> {
+        let read: fn(crate::Value<'_>) -> Option<crate::Json> = <crate::Json as crate::Decode>::decode;
+        let (mut lines, mut items) = (Lines::read(body, (read, Mode::Lenient)), Vec::new());
+        while let Poll::Ready(Some(item)) = Pin::new(&mut lines).poll_next(&mut Context::from_waker(Waker::noop())) {
+            items.push(item.map_or("error".to_owned(), |json| json.as_raw().replace([' ', '\r', '\n'], "")));
+        }
+        items
+    }
+
+    #[test]
+    fn records_may_span_lines() {
+        for (text, expected) in [
+            ("\x1e{\n \"a\": [\r\n1]\n}\n\x1e2\n", r#"{"a":[1]} 2"#),
+            ("\x1e[\n\"\\\"]\",\n\"[\"]\n~", r#"["\"]","["]"#),
+            ("\x1e\x1e\n[\n1]\n\x1e[2]\x1e[3]", "[1] [2] [3]"),
+            ("\x1e{\"a\":\n\x1e2\n\x1e[1", "error 2 error"),
+            ("\x1e12", "error"),
+            ("[\r\n\n1\r\n2", "error 1 2"),
+        ] {
+            let body = Body::of(Box::pin(Trickle(Bytes::from_static(text.as_bytes()))));
+            assert_eq!(items(body).join(" "), expected, "{text:?}");
+        }
+    }
+
+    #[test]
+    fn a_record_is_limited_like_a_line() {
+        let line = " ".repeat(1 << 20) + "\n";
+        assert_eq!(items(format!("\x1e[{}]\n", line.repeat(16)).into()), ["error"]);
+    }
 }

@@ -4,6 +4,7 @@ mod buffer;
 mod events;
 mod framing;
 mod lines;
+mod texts;
 
 pub use events::{Event, Events};
 pub use framing::Framing;

@@ -4,19 +4,34 @@ use super::media::parameter;
 use crate::error_text::parameter as parameter_text;
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 use std::borrow::Cow;
+use std::str::Utf8Error;
+
+/// The character set with this name, if it is supported.
+pub(super) fn named(label: &[u8]) -> Option<&'static Encoding> {
+    // The library reads ASCII as Windows-1252, but senders that break the promise of ASCII send UTF-8.
+    let is_ascii = label.to_ascii_lowercase().ends_with(b"ascii");
+    if is_ascii { Some(UTF_8) } else { Encoding::for_label_no_replacement(label) }
+}
 
 /// The character set, unless it is UTF-8, which is also the fallback for a missing or unknown one.
 fn encoding(media_type: &str) -> Option<&'static Encoding> {
-    // The library reads ASCII as Windows-1252, but senders that break the promise of ASCII send UTF-8.
-    let label = parameter(media_type, "charset").filter(|label| !label.to_ascii_lowercase().ends_with("ascii"))?;
-    Encoding::for_label_no_replacement(label.as_bytes()).filter(|encoding| *encoding != UTF_8)
+    named(parameter(media_type, "charset")?.as_bytes()).filter(|encoding| *encoding != UTF_8)
+}
+
+/// The text of bytes without a byte order mark. The error is a phrase that follows the name of the body.
+pub(super) fn decode_as<'b>(bytes: &'b [u8], encoding: &'static Encoding) -> Result<Cow<'b, str>, String> {
+    if encoding == UTF_8 {
+        let invalid = |error: Utf8Error| format!("{} at byte {}", parameter_text::UTF_8, error.valid_up_to());
+        return std::str::from_utf8(bytes).map(Cow::Borrowed).map_err(invalid);
+    }
+    let text = encoding.decode_without_bom_handling_and_without_replacement(bytes);
+    text.ok_or_else(|| format!("is not valid {}", encoding.name()))
 }
 
 /// The text of a body. The error is a phrase that follows the name of the body.
 pub(super) fn decode<'b>(bytes: &'b [u8], media_type: &str) -> Result<Cow<'b, str>, String> {
     let Some(encoding) = encoding(media_type) else {
-        return std::str::from_utf8(bytes).map(Cow::Borrowed).map_err(|error| {
-            let invalid = format!("{} at byte {}", parameter_text::UTF_8, error.valid_up_to());
+        return decode_as(bytes, UTF_8).map_err(|invalid| {
             let is_unknown = |label: &str| Encoding::for_label_no_replacement(label.as_bytes()).is_none();
             let has_unknown = parameter(media_type, "charset").is_some_and(is_unknown);
             if has_unknown { format!("{invalid}, and its `charset` is not supported") } else { invalid }
@@ -24,8 +39,7 @@ pub(super) fn decode<'b>(bytes: &'b [u8], media_type: &str) -> Result<Cow<'b, st
     };
     let mark = Encoding::for_bom(bytes).filter(|_| [UTF_16BE, UTF_16LE].contains(&encoding));
     let (encoding, start) = mark.unwrap_or((encoding, 0));
-    let text = encoding.decode_without_bom_handling_and_without_replacement(bytes.get(start..).unwrap_or_default());
-    text.ok_or_else(|| format!("is not valid {}", encoding.name()))
+    decode_as(bytes.get(start..).unwrap_or_default(), encoding)
 }
 
 /// The bytes of a text; `None` if the character set lacks one of its characters.

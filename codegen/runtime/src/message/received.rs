@@ -82,7 +82,9 @@ impl Received {
             Format::Text(kind) => Ok(Self::Text(text(&charset::decode(&bytes, media_type)?, kind))),
             Format::Form(fields) => Form::read(&bytes, fields).map(Self::Form),
             #[cfg(feature = "xml")]
-            Format::Xml(document) => super::xml::read(utf8(&bytes)?, document).map(Self::Text),
+            Format::Xml(document) => {
+                super::xml::read(&super::xml::decode(&bytes, media_type)?, document).map(Self::Text)
+            }
             Format::Multipart(rules) => parts::read(&bytes, media_type, rules).map(Self::Parts),
             Format::Empty => Ok(Self::Text("null".to_owned())),
             Format::Bytes | Format::Events { .. } | Format::Lines => Ok(Self::streamed(bytes.into(), Some(media_type))),

@@ -3,7 +3,7 @@
 use super::names::{is_held, split};
 use super::{INSTANCE, MAX_DEPTH, Name};
 use crate::error_text::xml as error_text;
-use quick_xml::events::{BytesDecl, BytesRef, BytesStart, Event};
+use quick_xml::events::{BytesRef, BytesStart, Event};
 use quick_xml::{Reader, XmlVersion};
 
 /// The maximum number of attributes of an element. Each is compared with all others.
@@ -80,10 +80,7 @@ impl<'x> Events<'x> {
                 Event::End(_) => return self.end(),
                 Event::Eof if self.depth > 0 => return Err(self.fault(error_text::UNCLOSED)),
                 Event::Eof => return Ok(Step::Over),
-                Event::Decl(declaration) if first => {
-                    self.declaration(declaration)?;
-                    continue;
-                }
+                Event::Decl(_) if first => continue,
                 Event::PI(instruction) if !instruction.target().eq_ignore_ascii_case("xml") => continue,
                 Event::Comment(_) => continue,
                 Event::DocType(_) => return Err(self.fault(error_text::DOCTYPE)),
@@ -93,13 +90,6 @@ impl<'x> Events<'x> {
                 Event::GeneralRef(reference) => self.reference(reference)?,
             };
             return if is_held(&piece) { Ok(Step::Text(piece)) } else { Err(self.fault(error_text::MALFORMED)) };
-        }
-    }
-    fn declaration(&self, declaration: &BytesDecl<'_>) -> Result<(), Why> {
-        match declaration.encoding() {
-            None => Ok(()),
-            Some(Ok(name)) if name.eq_ignore_ascii_case("utf-8") => Ok(()),
-            Some(_) => Err(self.fault(error_text::ENCODING)),
         }
     }
     /// Resolves a character reference, or one of the five predefined entities.

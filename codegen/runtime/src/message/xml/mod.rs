@@ -3,6 +3,7 @@
 //! Received XML is converted to JSON text and then decoded like any other content; sent content is encoded as JSON
 //! first.
 
+mod encoding;
 mod events;
 mod names;
 mod read;
@@ -11,6 +12,7 @@ mod tests;
 mod write;
 
 use super::Kind;
+pub(crate) use encoding::decode;
 pub(crate) use read::read;
 pub(crate) use write::write;
 

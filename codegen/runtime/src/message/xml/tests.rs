@@ -135,8 +135,6 @@ fn malformed_documents() {
     refuses("<Pet xmlns:a='urn:sample' xmlns:b='urn:sample' a:l='1' b:l='2'/>", "`l` appears more than once");
     refuses("<Pet><Tags><name/></Tags></Pet>", "only elements `tag` are allowed");
     refuses("<p:Pet/>", "undeclared namespace prefix");
-    refuses("<?xml version='1.0' encoding='UTF-16'?><Pet/>", "only UTF-8");
-    refuses("<?xml version='1.0' encoding='latin1'?><Pet/>", "only UTF-8");
 }
 
 #[test]

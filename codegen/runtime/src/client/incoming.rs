@@ -6,7 +6,7 @@ use crate::body::{Body, BodyError};
 use crate::decode::Mode;
 use crate::error_text;
 use crate::message::fields::{Fields, Sources};
-use crate::message::media::{choose_lenient, is_json};
+use crate::message::media::{choose_lenient, field_text, is_json};
 use crate::message::reader::Faults;
 use crate::message::received::{Message, Received};
 use crate::message::{Read, Response, ResponseSpec, Retry, Statuses};
@@ -52,7 +52,7 @@ impl Head {
         Self { status, headers, is_json }
     }
     pub(super) fn media_type(&self) -> Option<&str> {
-        if self.is_json { Some(JSON) } else { self.headers.get(CONTENT_TYPE)?.to_str().ok() }
+        if self.is_json { Some(JSON) } else { field_text(self.headers.get(CONTENT_TYPE)?) }
     }
 }
 

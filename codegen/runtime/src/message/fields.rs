@@ -306,16 +306,25 @@ fn set_cookie(out: &mut String, parameter: &Parameter, lines: &GetAll<'_, Header
 }
 
 /// All cookies in one text. HTTP/2 may send several `Cookie` fields.
+///
+/// Browsers also send the cookies of other applications on the domain, so one that is not UTF-8 is skipped.
 fn cookies(headers: &HeaderMap) -> String {
-    let lines = headers.get_all(http::header::COOKIE).iter();
-    let lines: Vec<_> = lines.filter_map(|line| std::str::from_utf8(line.as_bytes()).ok()).collect();
-    lines.join("; ")
+    let mut texts = Vec::new();
+    for line in headers.get_all(http::header::COOKIE).iter().map(HeaderValue::as_bytes) {
+        match std::str::from_utf8(line) {
+            Ok(line) => texts.push(line),
+            Err(_) => texts.extend(line.split(|byte| *byte == b';').filter_map(|one| std::str::from_utf8(one).ok())),
+        }
+    }
+    texts.join("; ")
 }
 
-/// The value of a cookie that occurs once, as it was sent.
+/// The value of a cookie, as it was sent. Browsers repeat a cookie that is set for several paths or domains. If the values
+/// differ, none is used, because a neighboring site may have set one of them.
 #[cfg(feature = "server")]
 pub(crate) fn cookie(headers: &HeaderMap, name: &str) -> Option<String> {
     let cookies = cookies(headers);
-    let mut found = of_cookies(&cookies).into_iter().filter(|pair| pair.name == name);
-    Some(found.next().filter(|_| found.next().is_none())?.value.to_owned())
+    let mut values = of_cookies(&cookies).into_iter().filter(|pair| pair.name == name).map(|pair| pair.value);
+    let first = values.next()?;
+    values.all(|value| value == first).then(|| first.to_owned())
 }

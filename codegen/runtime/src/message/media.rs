@@ -100,6 +100,14 @@ impl Media {
     }
 }
 
+/// The text of a `Content-Type`. It ends before a parameter that is not UTF-8, such as the `name` of a file.
+pub(crate) fn field_text(field: &http::HeaderValue) -> Option<&str> {
+    field.to_str().ok().or_else(|| {
+        let start = field.as_bytes().utf8_chunks().next()?;
+        if start.invalid().is_empty() { Some(start.valid()) } else { Some(start.valid().rsplit_once(';')?.0) }
+    })
+}
+
 /// The media type without its parameters.
 pub(crate) fn essence(media_type: &str) -> &str {
     media_type.split(';').next().unwrap_or_default().trim()

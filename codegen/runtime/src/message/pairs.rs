@@ -17,10 +17,10 @@ pub(crate) fn of_query(query: &str) -> Vec<Pair<'_>> {
     query.split('&').filter(|pair| !pair.is_empty()).map(|pair| of(pair, Plus::Space)).collect()
 }
 
-/// The pairs of a `Cookie` header.
+/// The pairs of a `Cookie` header. A text without `=` is the value of a cookie that has no name.
 pub(crate) fn of_cookies(cookies: &str) -> Vec<Pair<'_>> {
     let unquoted = |value| str::strip_prefix(value, '"').and_then(|value| value.strip_suffix('"')).unwrap_or(value);
-    let pairs = cookies.split(';').map(str::trim).filter(|pair| !pair.is_empty());
+    let pairs = cookies.split(';').map(str::trim).filter(|pair| pair.contains('='));
     pairs.map(|pair| of(pair, Plus::Itself)).map(|pair| Pair { value: unquoted(pair.value), ..pair }).collect()
 }
 

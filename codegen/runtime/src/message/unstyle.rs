@@ -183,7 +183,8 @@ fn push_named(out: &mut String, parameter: &Parameter, pairs: &[Pair<'_>]) -> Fo
         let texts: Vec<_> = std::iter::once(first).chain(named).collect();
         return push_one_or_several(out, parameter, if texts == [""] { &[] } else { &texts });
     }
-    if named.next().is_some() {
+    // Browsers repeat a cookie that is set for several paths or domains.
+    if named.any(|other| parameter.place != Place::Cookie || other != first) {
         return Err(error_text::REPEATED);
     }
     if parameter.is_absent(first) {
@@ -207,13 +208,16 @@ pub(super) fn push_exploded_object<'p, 'q: 'p>(
         return Ok(false);
     }
     out.push('{');
-    for (index, (name, values)) in members.into_iter().enumerate() {
+    for (index, (name, mut values)) in members.into_iter().enumerate() {
         comma(out, index);
         if parameter.kind.member(name).items().is_some() {
             push_quoted(out, name);
             out.push(':');
             push_one_or_several(out, &parameter.kind(parameter.kind.member(name)), &values)?;
             continue;
+        }
+        if parameter.place == Place::Cookie {
+            values.dedup();
         }
         // the type rejects duplicate properties, as in JSON
         for (again, value) in values.into_iter().enumerate() {

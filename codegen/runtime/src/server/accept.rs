@@ -7,7 +7,7 @@ use http::HeaderMap;
 use http::header::ACCEPT;
 
 fn accept(headers: &HeaderMap) -> Option<String> {
-    let lines: Vec<_> = headers.get_all(ACCEPT).iter().filter_map(|line| line.to_str().ok()).collect();
+    let lines: Vec<_> = headers.get_all(ACCEPT).iter().map(|line| String::from_utf8_lossy(line.as_bytes())).collect();
     Some(lines.join(",")).filter(|accept| !accept.trim().is_empty())
 }
 

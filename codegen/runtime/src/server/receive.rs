@@ -8,7 +8,7 @@ use super::surface::{Fault, ServiceError};
 use crate::body::{Body, BodyError, Gathered};
 use crate::body_watch::{Paced, Watch};
 use crate::message::Media;
-use crate::message::media::choose;
+use crate::message::media::{choose, field_text};
 use crate::violation::{DecodeError, ViolationKind};
 use bytes::Bytes;
 use futures_core::Stream;
@@ -25,7 +25,7 @@ const UNKNOWN: &str = "application/octet-stream";
 
 /// The media type that was sent.
 pub(super) fn media_type(context: &Context) -> &str {
-    let sent = context.parts.headers.get(CONTENT_TYPE).and_then(|media_type| media_type.to_str().ok());
+    let sent = context.parts.headers.get(CONTENT_TYPE).and_then(field_text);
     sent.unwrap_or(UNKNOWN)
 }
 
@@ -63,7 +63,7 @@ pub(super) fn choose_media<'c>(context: &'c Context, media: &[Media]) -> Result<
     }
     let mut types = headers.get_all(CONTENT_TYPE).iter();
     let media_type = match (types.next(), types.next()) {
-        (Some(media_type), None) => media_type.to_str().map_err(|_| reject())?,
+        (Some(media_type), None) => field_text(media_type).ok_or_else(reject)?,
         // bytes may be sent without a media type
         (None, None) if media.iter().any(|media| media.media_type.starts_with("*/*")) => UNKNOWN,
         _ => return Err(reject()),

@@ -185,3 +185,18 @@ async fn cookies_keep_the_characters_that_they_allow() {
         assert_eq!(double.requests::<Session>()[0].headers()["cookie"], sent);
     }
 }
+
+#[tokio::test]
+async fn other_cookies_do_not_log_a_user_out() {
+    for (cookies, status) in [
+        (&b"sid=100%; other=K\xf6ln; note=100%"[..], 204),
+        (b"sid=100%; note=100%; sid=100%; note=100%", 204),
+        (b"sid; note; sid=100%; note=100%", 204),
+        (b"sid=100%; sid=other; note=100%", 401),
+        (b"sid=100%; note=100%; note=other", 400),
+    ] {
+        let request = http::Request::get("/session").header("cookie", cookies).body(axum::body::Body::empty());
+        let response = service().handle(request.unwrap()).await.unwrap();
+        assert_eq!(response.status(), status, "{}", cookies.escape_ascii());
+    }
+}

@@ -368,3 +368,15 @@ async fn only_415_names_the_media_types_of_a_patch() {
     let plain = Service::new(Box::leak(Box::new(Surface { operations, ..SURFACE })), super::ping::Router);
     assert!(exchange(&plain, request).await.starts_with("415\naccept-patch: application/json\n"));
 }
+
+#[tokio::test]
+async fn bytes_in_a_parameter_do_not_hide_a_media_type() {
+    for name in [&b"K\xf6ln"[..], "Köln".as_bytes()] {
+        let request = Request::post("/v1/upload")
+            .header("content-type", [&b"text/plain; name="[..], name].concat())
+            .header("accept", [&b"text/plain, a/b; name="[..], name].concat());
+        let response = Shop::default().service().handle(request.body("x".into()).unwrap()).await.unwrap();
+        let response = shown(response).await;
+        assert!(response.starts_with("200\ncontent-type: text/plain\n") && response.ends_with("\nx"), "{response}");
+    }
+}

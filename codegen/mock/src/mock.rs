@@ -251,7 +251,12 @@ fn grpc_refusal(refusal: &Refusal<'_>, visit: &Visit) -> Option<Response<Body>> 
 
 fn with_remarks(mut response: Response<Body>, visit: &Visit) -> Response<Body> {
     let Remarks { headers, code, notes } = std::mem::take(&mut *lock(&visit.remarks));
+    // A declared `Vary` must not replace that of the runtime.
+    let vary = response.headers_mut().remove("vary");
     response.headers_mut().extend(headers);
+    if let Some(vary) = vary {
+        response.headers_mut().append("vary", vary);
+    }
     for note in &notes {
         let printable = note.chars().take(LONGEST_NOTE).map(|c| if c == ' ' || c.is_ascii_graphic() { c } else { '?' });
         if let Ok(value) = HeaderValue::from_str(printable.collect::<String>().trim()) {

@@ -45,6 +45,7 @@ async fn accept_selects_the_media_type() {
         let reply = send(&mock, &format!("GET /\nAccept: {accept}")).await;
         assert_eq!(reply.header("content-type"), format!("application/{expected}"), "{accept}");
         assert_eq!(reply.header("mock-note").contains("`Accept`"), accept == "text/html");
+        assert_eq!(reply.header("vary"), "Accept");
     }
     let strict = responding(&format!("{ok}, 406: {{ description: '' }}"));
     assert_eq!(send(&strict, "GET /\nAccept: text/html").await.status, 406);

@@ -3,8 +3,8 @@
 use super::surface::Operation;
 use crate::message::ResponseSpec;
 use crate::message::media::quality;
-use http::HeaderMap;
-use http::header::ACCEPT;
+use http::header::{ACCEPT, VARY};
+use http::{HeaderMap, HeaderValue};
 
 fn accept(headers: &HeaderMap) -> Option<String> {
     let lines: Vec<_> = headers.get_all(ACCEPT).iter().map(|line| String::from_utf8_lossy(line.as_bytes())).collect();
@@ -23,4 +23,32 @@ pub(super) fn is_acceptable(headers: &HeaderMap, operation: &Operation) -> bool 
     let Some(accept) = accept(headers) else { return true };
     let mut media = operation.responses.iter().flat_map(ResponseSpec::media).peekable();
     media.peek().is_none() || media.any(|media| quality(&accept, media.media_type) > 0)
+}
+
+/// Returns true if a successful response has several media types.
+pub(super) fn is_negotiated(operation: &Operation) -> bool {
+    operation.responses.iter().any(|response| response.media().len() > 1)
+}
+
+/// Tells caches that a response depends on `Accept` (RFC 9110, 12.5.5), unless the handler has done so.
+pub(super) fn add_vary(headers: &mut HeaderMap) {
+    let names = headers.get_all(VARY).iter().flat_map(|line| line.as_bytes().split(|byte| *byte == b','));
+    if !names.map(<[u8]>::trim_ascii).any(|name| name == b"*" || name.eq_ignore_ascii_case(b"accept")) {
+        headers.append(VARY, HeaderValue::from_static("Accept"));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_vary_of_a_handler_is_kept() {
+        for (own, expected) in [("Accept-Language", "Accept-Language+Accept"), ("a, accept", "a, accept"), ("*", "*")] {
+            let mut headers = HeaderMap::from_iter([(VARY, HeaderValue::from_static(own))]);
+            add_vary(&mut headers);
+            let lines: Vec<_> = headers.get_all(VARY).iter().map(|line| line.to_str().unwrap()).collect();
+            assert_eq!(lines.join("+"), expected);
+        }
+    }
 }

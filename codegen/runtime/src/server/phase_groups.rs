@@ -56,6 +56,8 @@ pub(super) struct Plan {
     pub(super) access: Access,
     pub(super) layout: Layout,
     pub(super) is_pass_through: bool,
+    /// True if responses depend on `Accept`.
+    pub(super) is_negotiated: bool,
     /// Groups of phases, in order: a single phase, or all adjacent ones that check the content.
     pub(super) groups: Vec<&'static [Phase]>,
     /// The phases that are checked while the request is decoded for the handler.
@@ -92,6 +94,7 @@ impl Plan {
                     access,
                     layout,
                     is_pass_through,
+                    is_negotiated: super::accept::is_negotiated(operation),
                     groups,
                     last: content,
                     postpones_parameters,

@@ -399,6 +399,9 @@ impl Running {
                 let maps = Arc::get_mut(&mut self.context).map(|context| EmptyMaps::take_from(&mut context.parts));
                 let mut response = response.into_http_with(maps.unwrap_or_default());
                 add_challenges(&mut response, self.inner.surface, Some(operation));
+                if self.context.plan.is_negotiated {
+                    super::accept::add_vary(response.headers_mut());
+                }
                 response
             }
             Err(rejection) => {

@@ -345,6 +345,7 @@ async fn header_fields_are_read_and_advised_as_http_defines() {
     for (request, expected) in [
         ("GET /v1/pets/1\nauthorization: Bearer ada\nif-none-match: a\nif-none-match: b", "200\n"),
         ("POST /v1/upload\nx-wish: a\nx-wish: b", "400\n"),
+        ("POST /v1/upload", "\nvary: Accept\n"),
         (&format!("{post}\ncontent-encoding: Identity\n\n{{\"name\":\"Rex\"}}"), "201\n"),
         (
             "POST /v1/upload\ncontent-type: text/plain\ncontent-encoding: identity, gzip\n\nx",

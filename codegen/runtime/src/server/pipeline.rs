@@ -160,7 +160,8 @@ impl<'a> Pipeline<'a> {
             [Phase::Cursor] => self.open_cursor(),
             [Phase::Gate] => Box::pin(self.authorize()).await,
             [Phase::NotAcceptable] => self.check_accept(),
-            [Phase::MediaType] => self.check_media_type(),
+            [Phase::MediaType] if self.check_media_type().is_ok() => Ok(()),
+            [Phase::MediaType] => Box::pin(self.refuse_media_type()).await,
             [Phase::TooLarge] => self.check_size().await,
             content => Box::pin(self.check_content(content)).await,
         }
@@ -310,6 +311,24 @@ impl<'a> Pipeline<'a> {
         Ok(())
     }
 
+    /// Rejects a body for its media type, unless it is optional and empty. Clients label such a body as a form, or send it
+    /// in chunks without a label.
+    async fn refuse_media_type(&mut self) -> Result<(), Rejection> {
+        let is_optional = self.context.operation().request.body().is_some_and(|body| !body.required);
+        let timeout = self.inner.options.body_timeout;
+        let is_absent = is_optional
+            && match &mut self.body {
+                RequestBody::Unread(body) => receive::ends_empty(body, timeout).await,
+                RequestBody::Bytes(bytes) => bytes.is_empty(),
+                RequestBody::Received => false,
+            };
+        if is_absent {
+            self.accepted = &[];
+            self.set_content(Received::Absent);
+        }
+        self.check_media_type()
+    }
+
     /// Receives the body. If its media type has not been checked yet, it is received whatever that is.
     async fn check_size(&mut self) -> Result<(), Rejection> {
         let accepted = self.accepted;
@@ -326,7 +345,9 @@ impl<'a> Pipeline<'a> {
 
     /// Receives the body according to its media type, unless that has already happened.
     async fn receive_body(&mut self) -> Result<(), Rejection> {
-        self.check_media_type()?;
+        if self.check_media_type().is_err() {
+            Box::pin(self.refuse_media_type()).await?;
+        }
         let Some(ChosenMedia { index, sent }) = self.media else { return Ok(()) };
         let Some(media) = self.accepted.get(index) else { return Ok(()) };
         match media.format {

@@ -14,6 +14,7 @@ use bytes::Bytes;
 use futures_core::Stream;
 use http::header::{ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE, EXPECT};
 use http::{HeaderMap, HeaderName, Method};
+use std::future::poll_fn;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context as TaskContext, Poll, ready};
@@ -32,6 +33,23 @@ pub(super) fn media_type(context: &Context) -> &str {
 /// Whether the request has no body.
 pub(super) fn is_absent(context: &Context, body: &axum::body::Body) -> bool {
     http_body::Body::is_end_stream(body) && !context.parts.headers.contains_key(CONTENT_TYPE)
+}
+
+/// Returns true if a body ends without a byte. The first chunk of any other is lost.
+pub(super) async fn ends_empty(body: &mut axum::body::Body, timeout: Duration) -> bool {
+    if let Some(length) = http_body::Body::size_hint(&*body).exact() {
+        return length == 0;
+    }
+    let ends = poll_fn(|task| {
+        loop {
+            match ready!(http_body::Body::poll_frame(Pin::new(&mut *body), task)) {
+                None => return Poll::Ready(true),
+                Some(Ok(frame)) if frame.data_ref().is_none_or(Bytes::is_empty) => {}
+                Some(_) => return Poll::Ready(false),
+            }
+        }
+    });
+    tokio::time::timeout(timeout, ends).await.unwrap_or(false)
 }
 
 /// Whether the body has a known length, and reading it does not ask the client to send it with `100 Continue`.

@@ -381,3 +381,15 @@ async fn bytes_in_a_parameter_do_not_hide_a_media_type() {
         assert!(response.starts_with("200\ncontent-type: text/plain\n") && response.ends_with("\nx"), "{response}");
     }
 }
+
+#[tokio::test]
+async fn an_empty_optional_body_needs_no_media_type() {
+    let service = Shop::default().service();
+    let response = exchange(&service, "POST /v1/upload\ncontent-type: text/html").await;
+    assert!(response.starts_with("200\n") && response.contains("none"), "{response}");
+    for (chunks, status) in [(vec![], 200), (vec![""], 200), (vec!["", "x"], 415)] {
+        let body = axum::body::Body::from_stream(Iter(chunks.clone().into_iter().map(Ok::<_, String>)));
+        let response = service.handle(Request::post("/v1/upload").body(body).unwrap()).await.unwrap();
+        assert_eq!(response.status(), status, "{chunks:?}");
+    }
+}

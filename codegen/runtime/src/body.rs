@@ -83,8 +83,14 @@ enum Source {
 pub struct Body {
     source: Mutex<Source>,
     media_type: Option<Box<str>>,
-    file_name: Option<Box<str>>,
+    file_name: Option<Box<FileName>>,
     watch: Option<Arc<Watch>>,
+}
+
+#[derive(Clone)]
+struct FileName {
+    checked: Option<Box<str>>,
+    unchecked: Box<str>,
 }
 
 /// The response of a pass-through operation: any status, any header fields and any body.
@@ -123,15 +129,27 @@ impl Body {
     /// Sets the file name, for parts of a multipart body.
     #[must_use]
     pub fn with_file_name(self, file_name: impl Into<Box<str>>) -> Self {
-        Self { file_name: Some(file_name.into()), ..self }
+        let file_name: Box<str> = file_name.into();
+        self.with_file_names(Some(file_name.clone()), file_name)
+    }
+    pub(crate) fn with_file_names(self, checked: Option<Box<str>>, unchecked: Box<str>) -> Self {
+        Self { file_name: Some(Box::new(FileName { checked, unchecked })), ..self }
     }
     /// The media type, if known.
     pub fn media_type(&self) -> Option<&str> {
         self.media_type.as_deref()
     }
     /// The file name, for parts of a multipart body.
+    ///
+    /// A received name has no folders, has `_` in place of control characters, and is never empty, `.` or `..`. The sender
+    /// still chooses it, so it can be that of an existing file.
     pub fn file_name(&self) -> Option<&str> {
-        self.file_name.as_deref()
+        self.file_name.as_ref()?.checked.as_deref()
+    }
+    /// The file name as it was sent, for example with the path of a file in an uploaded folder. It can contain `../` and
+    /// line breaks.
+    pub fn unchecked_file_name(&self) -> Option<&str> {
+        self.file_name.as_ref().map(|name| &*name.unchecked)
     }
     /// Collects all bytes. Fails if there are more than `limit`.
     pub fn bytes(self, limit: u64) -> impl Future<Output = Result<Bytes, BodyError>> + Send {

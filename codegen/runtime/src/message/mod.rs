@@ -2,6 +2,7 @@
 
 mod charset;
 mod deep;
+mod disposition;
 pub(crate) mod draft;
 pub(crate) mod encoded_template;
 pub(crate) mod fields;

@@ -4,7 +4,7 @@ use super::fields::Fields;
 use super::kind::is_json;
 use super::media::essence;
 use super::splitter::{Piece, Splitter};
-use super::{Format, Kind, Parameter};
+use super::{Format, Kind, Parameter, disposition};
 use crate::body::Body;
 use crate::error_text::{self, parameter as parameter_text};
 use bytes::Bytes;
@@ -117,7 +117,7 @@ fn body_of(raw: Raw) -> Body {
         body = body.with_media_type(media_type);
     }
     match raw.file_name {
-        Some(file_name) => body.with_file_name(file_name),
+        Some(file_name) => body.with_file_names(disposition::base_name(&file_name).map(Into::into), file_name.into()),
         None => body,
     }
 }
@@ -157,60 +157,14 @@ pub(crate) fn part(head: &[u8]) -> Result<Raw, String> {
     for line in head.split("\r\n") {
         let Some((field, value)) = line.split_once(':') else { continue };
         if field.eq_ignore_ascii_case("content-disposition") {
-            name = quoted(value, "name");
-            file_name =
-                quoted(value, "filename*").and_then(|value| extended(&value)).or_else(|| quoted(value, "filename"));
+            name = disposition::parameter(value, "name");
+            file_name = disposition::file_name(value);
         } else if field.eq_ignore_ascii_case("content-type") {
             media_type = Some(value.trim().to_owned());
         }
     }
     let media_type = media_type.filter(|media_type| !essence(media_type).is_empty());
     Ok(Raw { name: name.ok_or(parameter_text::UNNAMED_PART)?, file_name, media_type, bytes: Bytes::new(), file: None })
-}
-
-/// A parameter of `Content-Disposition`, without its quotes.
-fn quoted(disposition: &str, name: &str) -> Option<String> {
-    let mut rest = disposition;
-    while let Some(semicolon) = rest.find(';') {
-        rest = rest.get(semicolon + 1..)?.trim_start();
-        let (key, value) = rest.split_once('=')?;
-        let (value, after) = if let Some(inner) = value.strip_prefix('"') {
-            unquote(inner)?
-        } else {
-            let end = value.find(';').unwrap_or(value.len());
-            (value.get(..end)?.trim().to_owned(), value.get(end..)?)
-        };
-        if key.trim().eq_ignore_ascii_case(name) {
-            return Some(value);
-        }
-        rest = after;
-    }
-    None
-}
-
-/// A quoted text and the rest after it. Browsers write a quote as `%22`; other clients escape it with a backslash.
-fn unquote(inner: &str) -> Option<(String, &str)> {
-    let mut value = String::new();
-    let mut chars = inner.char_indices();
-    while let Some((at, c)) = chars.next() {
-        match c {
-            '"' => {
-                return Some((
-                    value.replace("%22", "\"").replace("%0D", "\r").replace("%0A", "\n"),
-                    inner.get(at + 1..)?,
-                ));
-            }
-            '\\' if inner.get(at + 1..)?.starts_with(['"', '\\']) => value.push(chars.next()?.1),
-            c => value.push(c),
-        }
-    }
-    None
-}
-
-/// Decodes an extended value (RFC 8187) such as `UTF-8''na%C3%AFve.txt`.
-fn extended(value: &str) -> Option<String> {
-    let text = value.splitn(3, '\'').nth(2)?;
-    super::percent::decode(text, super::percent::Plus::Itself).map(Cow::into_owned)
 }
 
 #[cfg(test)]

@@ -47,7 +47,8 @@ impl PartsDraft {
         if let Some(own) = body.media_type() {
             draft.media_type = Some(own.to_owned().into());
         }
-        self.push(name, draft, Some(body.file_name().unwrap_or(name)));
+        // An empty file with an empty name would be read as a file input in which nothing was chosen.
+        self.push(name, draft, Some(body.file_name().filter(|own| !own.is_empty()).unwrap_or(name)));
     }
 
     fn push(&mut self, name: &str, draft: Draft, file_name: Option<&str>) {

@@ -76,6 +76,11 @@ fn parts() {
         let file = Body::from("\r\n--").with_media_type("image/gif").with_file_name("a \"b\".gif");
         let shown = format!(r#"{:?} Some(7) ["x", "y\"z"] Some("a \"b\".gif") Some("image/gif") 4 2"#, pet());
         assert_eq!(upload(&client, UploadBody::Multipart(parts(file))).await.unwrap(), shown);
+        for (sent, read) in [("../a\r\n\\", "a__"), ("", "file")] {
+            let shown =
+                upload(&client, UploadBody::Multipart(parts(Body::empty().with_file_name(sent)))).await.unwrap();
+            assert!(shown.contains(&format!("Some({read:?})")), "{shown}");
+        }
         let stream = Body::from_stream(Iter([Ok::<_, String>("12".into()), Ok("3".into())].into_iter()));
         let shown = format!(r#"{:?} Some(7) ["x", "y\"z"] Some("file") Some("image/png") 3 2"#, pet());
         assert_eq!(upload(&client, UploadBody::Multipart(parts(stream))).await.unwrap(), shown);

@@ -34,6 +34,7 @@ mod assertion;
 mod contract;
 mod definition;
 mod fault;
+mod forms;
 mod literal;
 mod name;
 mod operation;

@@ -73,14 +73,17 @@ fn part(part: &Part, scope: &mut Scope<'_>) -> Entry {
     let (ty, content, decoding) = match &part.content {
         Content::Text(ty) => {
             let kind = content::text_kind(ty, scope);
-            (Declared::new(ty, scope), format!("text({name}, {media}){kind}"), decode_value(ty, scope).declared())
+            let empty = if part.is_never_empty(&scope.contract.types) { ".never_empty()" } else { "" };
+            let content = format!("text({name}, {media}){kind}{empty}");
+            (Declared::new(ty, scope), content, decode_value(ty, scope).declared())
         }
         Content::Json(ty)
         | Content::Form { ty, .. }
         | Content::Xml { ty, .. }
         | Content::EventStream(ty)
         | Content::JsonLines(ty) => {
-            (Declared::new(ty, scope), format!("json({name}, {media})"), decode_value(ty, scope).declared())
+            let list = if part.takes_lists(&scope.contract.types) { ".or_list()" } else { "" };
+            (Declared::new(ty, scope), format!("json({name}, {media}){list}"), decode_value(ty, scope).declared())
         }
         Content::Bytes | Content::Multipart(_) | Content::Empty => {
             (scope.import("counterpart::Body").into(), format!("bytes({name}, {media})"), String::new())

@@ -60,7 +60,7 @@ pub(super) fn one_media_type(media: &Media, multipart: &str, scope: &mut Scope<'
     let (ty, content, decoding) = match &media.content {
         Content::Json(ty) => (Declared::new(ty, scope), format!("json({wire})"), decode_value(ty, scope).declared()),
         Content::Form { ty, fields, others } => {
-            let fields = self::fields(fields, others.as_ref(), scope);
+            let fields = self::fields(ty, fields, others.as_ref(), scope);
             (Declared::new(ty, scope), format!("form({wire}, {fields})"), decode_value(ty, scope).declared())
         }
         Content::Xml { ty, xml } => {
@@ -110,8 +110,8 @@ pub(super) fn text_kind(ty: &Type, scope: &Scope<'_>) -> &'static str {
     }
 }
 
-fn fields(fields: &[Field], others: Option<&Kind>, scope: &mut Scope<'_>) -> String {
-    let mut fields: Vec<String> = fields.iter().filter_map(|field| parameter::form_field(field, scope)).collect();
+fn fields(form: &Type, fields: &[Field], others: Option<&Kind>, scope: &mut Scope<'_>) -> String {
+    let mut fields: Vec<String> = fields.iter().filter_map(|field| parameter::form_field(form, field, scope)).collect();
     fields.extend(others.and_then(|others| parameter::other_form_fields(others, scope)));
     list(fields)
 }

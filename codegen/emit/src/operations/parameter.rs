@@ -82,14 +82,17 @@ pub(super) fn header(header: &HeaderField, scope: &mut Scope<'_>) -> Entry {
 }
 
 /// A field of a form, unless it is plain text in the default style.
-pub(super) fn form_field(field: &counterpart_model::Field, scope: &mut Scope<'_>) -> Option<String> {
+pub(super) fn form_field(form: &Type, field: &counterpart_model::Field, scope: &mut Scope<'_>) -> Option<String> {
     let kind = kind(&field.kind, scope);
     let style = style(&field.style, Place::Query, &field.kind);
-    if kind.is_empty() && style.is_empty() {
+    // Only servers hear from browsers, and the forms of some clients have thousands of such fields.
+    let is_never_empty = scope.sides.server() && field.is_never_empty(&scope.contract.types, form);
+    let empty = if is_never_empty { ".never_empty()" } else { "" };
+    if kind.is_empty() && style.is_empty() && empty.is_empty() {
         return None;
     }
     let name = scope.import("counterpart::message::Parameter");
-    Some(format!("{name}::field({}){kind}{style}", string(&field.wire)))
+    Some(format!("{name}::field({}){kind}{style}{empty}", string(&field.wire)))
 }
 
 /// Fields of a form without a declaration of their own, unless they are plain text.

@@ -34,7 +34,7 @@ pub(super) fn body(types: &Types, body: &model::RequestBody) -> Parameter {
 pub(crate) fn format(types: &Types, content: &Content) -> Format {
     match content {
         Content::Json(_) => Format::Json,
-        Content::Form { fields, others, .. } => Format::Form(form(fields, others.as_ref())),
+        Content::Form { ty, fields, others } => Format::Form(form(types, ty, fields, others.as_ref())),
         Content::Xml { xml, .. } => {
             Format::Xml(one(xml::Document(xml_name(&xml.root), list(xml.forms.iter().map(xml_form)))))
         }
@@ -62,15 +62,23 @@ fn part(types: &Types, part: &model::Part) -> PartRule {
         _ => Format::Json,
     };
     let rule = PartRule::new(text(&part.name.wire), format);
+    let rule = if part.is_never_empty(types) { rule.never_empty() } else { rule };
+    let rule = if part.takes_lists(types) { rule.or_list() } else { rule };
     if part.repeated { rule.repeated() } else { rule }
 }
 
 /// Plain text in the default style needs no description.
-fn form(fields: &[model::Field], others: Option<&model::Kind>) -> &'static [Parameter] {
+fn form(types: &Types, ty: &Type, fields: &[model::Field], others: Option<&model::Kind>) -> &'static [Parameter] {
     let is_plain =
         |field: &model::Field| field.kind == model::Kind::Text && matches!(field.style, ParameterStyle::Form { .. });
-    let fields = fields.iter().filter(|field| !is_plain(field));
-    let fields = fields.map(|field| styled(Parameter::field(text(&field.wire)), &field.style, &field.kind));
+    let fields = fields.iter().filter_map(|field| {
+        let described = || styled(Parameter::field(text(&field.wire)), &field.style, &field.kind);
+        if field.is_never_empty(types, ty) {
+            Some(described().never_empty())
+        } else {
+            (!is_plain(field)).then(described)
+        }
+    });
     let others = others.filter(|others| !matches!(others, model::Kind::Text | model::Kind::Guess));
     list(fields.chain(others.map(|others| Parameter::others(one(kind(others))))))
 }

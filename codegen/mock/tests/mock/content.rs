@@ -129,3 +129,36 @@ components:
         assert_eq!(reply.status, status, "{body}");
     }
 }
+
+#[tokio::test]
+async fn empty_controls_and_lists_are_read_by_their_types() {
+    let media =
+        "{ schema: { type: object, properties: { day: { type: string, format: date }, color: { enum: [red, blue] },
+        name: { type: string, minLength: 1 }, crew: { type: array,
+        items: { type: object, required: [id], properties: { id: { type: integer } } } },
+        rows: { type: array, items: { type: array, items: { type: integer } } } } } }";
+    let mock = mock(&format!(
+        "paths: {{ /: {{ post: {{ responses: {{ 204: {{ description: '' }} }}, requestBody: {{ content: {{
+            application/x-www-form-urlencoded: {media}, multipart/form-data: {media} }} }} }} }} }}"
+    ));
+    for (name, text, status) in [
+        ("day", "", 204),
+        ("day", "x", 400),
+        ("color", "", 204),
+        ("name", "", 400),
+        ("crew", r#"[{"id":1},{"id":2}]"#, 204),
+        ("crew", "[{}]", 400),
+    ] {
+        let form = format!("application/x-www-form-urlencoded\n\n{name}={text}");
+        for content in [form, multipart(name, text)] {
+            assert_eq!(send(&mock, &format!("POST /\nContent-Type: {content}")).await.status, status, "{content}");
+        }
+    }
+    assert_eq!(send(&mock, &format!("POST /\nContent-Type: {}", multipart("rows", "[1,2]"))).await.status, 204);
+}
+
+fn multipart(name: &str, text: &str) -> String {
+    format!(
+        "multipart/form-data; boundary=b\n\n--b\r\nContent-Disposition: form-data; name={name}\r\n\r\n{text}\r\n--b--"
+    )
+}

@@ -37,7 +37,7 @@ macro_rules! __part {
     (some $($rest:tt)*) => { $crate::__part!(@ $($rest)*).repeated() };
     (required $($rest:tt)*) => { $crate::__part!(@ $($rest)*) };
     (optional $($rest:tt)*) => { $crate::__part!(@ $($rest)*) };
-    (@ json $part:literal) => { $crate::message::PartRule::new($part, $crate::message::Format::Json) };
+    (@ json $part:literal $(.$how:ident())*) => { $crate::message::PartRule::new($part, $crate::message::Format::Json)$(.$how())* };
     (@ bytes $part:literal) => { $crate::message::PartRule::new($part, $crate::message::Format::Bytes) };
     (@ text $part:literal $(.$how:ident())*) => { $crate::message::PartRule::new($part, $crate::message::Format::text())$(.$how())* };
 }

@@ -1,10 +1,14 @@
-//! Text in the character set that a media type names.
+//! Text in the character set that a media type or a form names.
 
 use super::media::parameter;
+use super::percent::{self, Keep, Plus};
 use crate::error_text::parameter as parameter_text;
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 use std::borrow::Cow;
 use std::str::Utf8Error;
+
+/// The field in which a browser names the character set of a form (RFC 7578, 4.6).
+pub(super) const FIELD: &str = "_charset_";
 
 /// The character set with this name, if it is supported.
 pub(super) fn named(label: &[u8]) -> Option<&'static Encoding> {
@@ -40,6 +44,34 @@ pub(super) fn decode<'b>(bytes: &'b [u8], media_type: &str) -> Result<Cow<'b, st
     let mark = Encoding::for_bom(bytes).filter(|_| [UTF_16BE, UTF_16LE].contains(&encoding));
     let (encoding, start) = mark.unwrap_or((encoding, 0));
     decode_as(bytes.get(start..).unwrap_or_default(), encoding)
+}
+
+/// The character set that the value of [`FIELD`] names, unless it is UTF-8. Forms are never sent in UTF-16.
+pub(super) fn of_field(value: &[u8]) -> Option<&'static Encoding> {
+    named(value).map(Encoding::output_encoding).filter(|encoding| *encoding != UTF_8)
+}
+
+/// The text of a URL-encoded form, with the escapes of UTF-8.
+///
+/// `charset` only applies to a form that is not valid UTF-8, because generated clients write that under any label.
+pub(super) fn decode_form<'b>(bytes: &'b [u8], media_type: &str) -> Result<Cow<'b, str>, String> {
+    let unescaped = |bytes: &[u8]| percent::decode_after(Vec::new(), bytes, Plus::Space);
+    let is_not_utf8 = || unescaped(bytes).is_some_and(|plain| std::str::from_utf8(&plain).is_err());
+    let mut pairs = bytes.split(|byte| *byte == b'&');
+    let encoding = match pairs.find_map(|pair| pair.strip_prefix(FIELD.as_bytes())?.strip_prefix(b"=")) {
+        Some(value) => of_field(value),
+        None => encoding(media_type).filter(|_| is_not_utf8()).map(Encoding::output_encoding),
+    };
+    let Some(encoding) = encoding else { return decode_as(bytes, UTF_8) };
+    let is_separator = |byte: &u8| matches!(byte, b'&' | b'=' | b',');
+    let mut separators = bytes.iter().copied().filter(is_separator);
+    let mut form = String::new();
+    for text in bytes.split(is_separator) {
+        let text = unescaped(text).ok_or_else(|| parameter_text::form("", parameter_text::PERCENT_ENCODING))?;
+        percent::push(&mut form, &decode_as(&text, encoding)?, Keep::Unreserved);
+        form.extend(separators.next().map(char::from));
+    }
+    Ok(Cow::Owned(form))
 }
 
 /// The bytes of a text; `None` if the character set lacks one of its characters.

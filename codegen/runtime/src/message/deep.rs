@@ -27,6 +27,11 @@ pub(super) fn member(kind: Kind, name: &str) -> Kind {
     if is_known { kind.member(name) } else { UNKNOWN }
 }
 
+/// The kind of the property that the brackets after a name lead to. Items of lists count as undeclared properties.
+pub(super) fn kind_at(kind: Kind, brackets: &str) -> Option<Kind> {
+    Some(steps(brackets).ok()?.into_iter().fold(kind, member))
+}
+
 /// Everything that the query contains under one name.
 #[derive(Default)]
 struct Branch {

@@ -1,6 +1,7 @@
 //! Messages between client and server, described as data. Both sides read and write them with the same code.
 
 mod charset;
+mod controls;
 mod deep;
 mod disposition;
 pub(crate) mod draft;

@@ -87,6 +87,7 @@ pub struct Parameter {
     /// Set for `style: cookie`.
     pub(crate) is_verbatim: bool,
     pub(crate) empty: bool,
+    pub(crate) is_never_empty: bool,
     pub(crate) secret: bool,
     #[cfg_attr(not(feature = "server"), expect(dead_code, reason = "only a server asks for it"))]
     pub(crate) required: bool,
@@ -111,6 +112,7 @@ impl Parameter {
             reserved,
             is_verbatim: false,
             empty,
+            is_never_empty: false,
             secret,
             required,
             media,
@@ -275,6 +277,11 @@ impl Parameter {
     #[must_use]
     pub const fn empty(self) -> Self {
         Self { empty: true, ..self }
+    }
+    /// Reads the empty text in a form as absent, because the format or the enumeration of the string excludes it.
+    #[must_use]
+    pub const fn never_empty(self) -> Self {
+        Self { is_never_empty: true, ..self }
     }
     /// Hides the value in `Debug` output.
     #[must_use]

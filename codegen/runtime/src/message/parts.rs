@@ -4,10 +4,12 @@ use super::fields::Fields;
 use super::kind::is_json;
 use super::media::essence;
 use super::splitter::{Piece, Splitter};
-use super::{Format, Kind, Parameter, disposition};
+use super::unstyle::Found;
+use super::{Format, Kind, Parameter, charset, controls, disposition};
 use crate::body::Body;
 use crate::error_text::{self, parameter as parameter_text};
 use bytes::Bytes;
+use encoding_rs::{Encoding, UTF_8};
 use std::borrow::Cow;
 
 /// The description of a part.
@@ -16,17 +18,29 @@ pub struct PartRule {
     pub(crate) name: &'static str,
     pub(crate) format: Format,
     pub(crate) repeated: bool,
+    is_never_empty: bool,
+    takes_lists: bool,
 }
 
 impl PartRule {
     /// A required part with this name and format.
     pub const fn new(name: &'static str, format: Format) -> Self {
-        Self { name, format, repeated: false }
+        Self { name, format, repeated: false, is_never_empty: false, takes_lists: false }
     }
     /// Allows the part to occur several times.
     #[must_use]
     pub const fn repeated(self) -> Self {
         Self { repeated: true, ..self }
+    }
+    /// Reads the empty text as absent, because the format or the enumeration of the string excludes it.
+    #[must_use]
+    pub const fn never_empty(self) -> Self {
+        Self { is_never_empty: true, ..self }
+    }
+    /// Reads a JSON array in a repeated part as several items, because an item cannot be an array.
+    #[must_use]
+    pub const fn or_list(self) -> Self {
+        Self { takes_lists: true, ..self }
     }
     /// Interprets the text as an integer.
     #[must_use]
@@ -71,8 +85,24 @@ pub(crate) struct Raw {
     file_name: Option<String>,
     media_type: Option<String>,
     pub(crate) bytes: Bytes,
-    /// Takes the place of `bytes` in a file that a server has received.
+    /// Takes the place of `bytes` in a file that a server has received, unless it is empty.
     pub(crate) file: Option<Body>,
+}
+
+impl Raw {
+    /// Returns true for the part that a browser sends for a file input in which nothing was chosen.
+    fn is_unchosen_file(&self) -> bool {
+        self.file_name.as_deref() == Some("") && self.bytes.is_empty() && self.file.is_none()
+    }
+    /// Returns true if the part names the character set of the others.
+    pub(crate) fn is_charset(&self) -> bool {
+        self.name == charset::FIELD
+    }
+}
+
+/// The character set that one of the parts names for all of them, unless it is UTF-8.
+fn form_charset(raws: &[Raw]) -> Option<&'static Encoding> {
+    charset::of_field(&raws.iter().find(|raw| raw.is_charset())?.bytes)
 }
 
 /// Reads a complete multipart body.
@@ -81,7 +111,7 @@ pub(super) fn read(body: &Bytes, media_type: &str, rules: &'static [PartRule]) -
     splitter.push(body.clone());
     while let Some(piece) = splitter.next_piece()? {
         match piece {
-            Piece::Head(head) => raws.push(part(&head)?),
+            Piece::Head(head) => raws.push(part(&head, &raws)?),
             // the content of a complete part is a single piece
             Piece::Content(bytes) => raws.last_mut().into_iter().for_each(|raw| raw.bytes = bytes.clone()),
         }
@@ -94,6 +124,8 @@ pub(super) fn read(body: &Bytes, media_type: &str, rules: &'static [PartRule]) -
 pub(crate) fn fields_of(mut raws: Vec<Raw>, rules: &'static [PartRule]) -> Fields {
     let parameters: Vec<Parameter> = rules.iter().map(|rule| Parameter::part(rule.name)).collect();
     let mut fields = Fields::with(Cow::Owned(parameters));
+    let encoding = form_charset(&raws);
+    raws.retain(|raw| !raw.is_unchosen_file());
     for raw in raws.iter_mut().filter(|raw| raw.name.ends_with("[]")) {
         if let Some(rule) = rule_of(&raw.name, rules) {
             rule.name.clone_into(&mut raw.name);
@@ -104,7 +136,7 @@ pub(crate) fn fields_of(mut raws: Vec<Raw>, rules: &'static [PartRule]) -> Field
         if matches!(rule.format, Format::Bytes) {
             fields.push_bytes(own.into_iter().map(body_of).collect());
         } else {
-            fields.push(|out| push(out, rule, &own));
+            fields.push(|out| push(out, rule, &own, encoding));
         }
     }
     fields.close();
@@ -122,37 +154,56 @@ fn body_of(raw: Raw) -> Body {
     }
 }
 
-fn push(out: &mut String, rule: &PartRule, own: &[Raw]) -> Result<bool, &'static str> {
-    if own.is_empty() {
-        return Ok(false);
+fn push(out: &mut String, rule: &PartRule, own: &[Raw], encoding: Option<&'static Encoding>) -> Found {
+    let mut values: Vec<String> = Vec::new();
+    for raw in own {
+        values.extend(json_of(rule, &text_of(raw, encoding).map_err(|_| parameter_text::UTF_8)?)?);
     }
-    if !rule.repeated {
-        let [raw] = own else { return Err(error_text::REPEATED) };
-        return push_one(out, rule, raw).map(|()| true);
+    match &*values {
+        [] => return Ok(false),
+        _ if rule.repeated => {
+            let items: Vec<&str> = values.iter().filter_map(|json| items_of(rule, json)).collect();
+            out.extend(["[", &items.join(","), "]"]);
+        }
+        [json] => out.push_str(json),
+        _ => return Err(error_text::REPEATED),
     }
-    out.push('[');
-    for (index, raw) in own.iter().enumerate() {
-        out.push_str(if index > 0 { "," } else { "" });
-        push_one(out, rule, raw)?;
-    }
-    out.push(']');
     Ok(true)
 }
 
-fn push_one(out: &mut String, rule: &PartRule, raw: &Raw) -> Result<(), &'static str> {
-    let media_type = raw.media_type.as_deref().unwrap_or_default();
-    let text = &*super::charset::decode(&raw.bytes, media_type).map_err(|_| parameter_text::UTF_8)?;
-    if let Format::Text(kind) = rule.format {
-        kind.push(out, text);
-        return Ok(());
+/// The character set of the form applies to fields, which browsers send without a media type.
+fn text_of<'r>(raw: &'r Raw, encoding: Option<&'static Encoding>) -> Result<Cow<'r, str>, String> {
+    match &raw.media_type {
+        Some(media_type) => charset::decode(&raw.bytes, media_type),
+        None => charset::decode_as(&raw.bytes, encoding.unwrap_or(UTF_8)),
     }
-    out.push_str(text);
-    if is_json(text) { Ok(()) } else { Err(parameter_text::JSON) }
 }
 
-/// A part with this header section, still without content.
-pub(crate) fn part(head: &[u8]) -> Result<Raw, String> {
-    let head = std::str::from_utf8(head).map_err(|_| parameter_text::UNNAMED_PART)?;
+/// The JSON of a part; `None` for a control that was left empty.
+fn json_of(rule: &PartRule, text: &str) -> Result<Option<String>, &'static str> {
+    match rule.format {
+        Format::Text(_) if rule.is_never_empty && text.is_empty() => Ok(None),
+        Format::Text(kind) => Ok(controls::value(kind, text).map(|text| {
+            let mut json = String::new();
+            kind.push(&mut json, text);
+            json
+        })),
+        _ if text.is_empty() => Ok(None),
+        _ if is_json(text) => Ok(Some(text.to_owned())),
+        _ => Err(parameter_text::JSON),
+    }
+}
+
+/// The items in a repeated part, separated by commas; `None` for an empty list. Many clients send a list in one part.
+fn items_of<'j>(rule: &PartRule, json: &'j str) -> Option<&'j str> {
+    let listed = json.trim_ascii().strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
+    Some(listed.filter(|_| rule.takes_lists).unwrap_or(json)).filter(|items| !items.trim_ascii().is_empty())
+}
+
+/// A part with this header section, still without content. Bytes of its names that are invalid in the character set of
+/// the `earlier` parts are replaced.
+pub(crate) fn part(head: &[u8], earlier: &[Raw]) -> Result<Raw, String> {
+    let (head, _) = form_charset(earlier).unwrap_or(UTF_8).decode_without_bom_handling(head);
     let (mut name, mut file_name, mut media_type) = (None, None, None);
     for line in head.split("\r\n") {
         let Some((field, value)) = line.split_once(':') else { continue };
@@ -202,6 +253,44 @@ mod tests {
         assert_eq!(fields(&body).unwrap().text, r#"[{"a":1},["one",""]]"#);
         assert!(rule_of("file[]", RULES).is_none());
         assert_eq!(rule_of("a[]", BOTH).unwrap().name, "a[]");
+    }
+
+    /// Each part is written as the end of its `Content-Disposition`, and its content.
+    fn form(rules: &'static [PartRule], parts: &[(&[u8], &[u8])]) -> Fields {
+        let mut body: Vec<u8> = Vec::new();
+        for (name, content) in parts.iter().copied() {
+            body.extend(
+                [&b"--b\r\nContent-Disposition: form-data; name="[..], name, b"\r\n\r\n", content, b"\r\n"].concat(),
+            );
+        }
+        body.extend(b"--b--");
+        read(&Bytes::from(body), "multipart/form-data; boundary=b", rules).unwrap()
+    }
+
+    #[test]
+    fn controls_that_were_left_empty_are_absent() {
+        let fields = form(RULES, &[(b"meta", b""), (b"tag", b""), (b"age", b""), (b"file; filename=\"\"", b"")]);
+        assert_eq!((&*fields.text, fields.faults.len()), (r#"[[""]]"#, 0));
+        assert!(fields.bodies.lock().unwrap().is_empty());
+        let chosen = form(RULES, &[(b"file; filename=a", b""), (b"file; filename=\"\"", b"x")]);
+        assert_eq!(chosen.bodies.lock().unwrap().len(), 2);
+    }
+
+    #[test]
+    fn a_list_may_be_in_one_part_unless_its_items_can_be_lists() {
+        const LISTS: &[PartRule] =
+            &[PartRule::new("a", Format::Json).repeated().or_list(), PartRule::new("b", Format::Json).repeated()];
+        let fields = form(LISTS, &[(b"a", b" [1,2]\n"), (b"a", b"[ ]"), (b"a", b"3"), (b"b", b"[1,2]"), (b"b", b"[]")]);
+        assert_eq!(fields.text, "[[1,2,3],[[1,2],[]]]");
+    }
+
+    #[test]
+    fn a_form_can_name_its_character_set() {
+        let (before, after) = (b"file; filename=K\xf6ln", b"file; filename=\"\x95\\\"");
+        let fields = form(RULES, &[(b"tag", b"\x82\xa0"), (before, b""), (b"_charset_", b"Shift_JIS"), (after, b"")]);
+        assert_eq!(fields.text, r#"[["あ"]]"#);
+        let bodies = fields.bodies.lock().unwrap();
+        assert_eq!([bodies[0].1.file_name(), bodies[1].1.file_name()], [Some("K\u{fffd}ln"), Some("表")]);
     }
 
     #[test]

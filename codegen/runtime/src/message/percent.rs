@@ -16,9 +16,13 @@ pub(crate) fn decode(text: &str, plus: Plus) -> Option<Cow<'_, str>> {
     let special = |byte: &u8| *byte == b'%' || (*byte == b'+' && plus == Plus::Space);
     let Some(first) = text.bytes().position(|byte| special(&byte)) else { return Some(Cow::Borrowed(text)) };
     let (clean, rest) = text.as_bytes().split_at(first);
-    let mut out = clean.to_vec();
-    out.reserve(rest.len());
-    let mut bytes = rest.iter();
+    String::from_utf8(decode_after(clean.to_vec(), rest, plus)?).ok().map(Cow::Owned)
+}
+
+/// Appends the decoded bytes to `out`; `None` if they are malformed.
+pub(super) fn decode_after(mut out: Vec<u8>, encoded: &[u8], plus: Plus) -> Option<Vec<u8>> {
+    out.reserve(encoded.len());
+    let mut bytes = encoded.iter();
     while let Some(byte) = bytes.next() {
         out.push(match byte {
             b'+' if plus == Plus::Space => b' ',
@@ -26,7 +30,7 @@ pub(crate) fn decode(text: &str, plus: Plus) -> Option<Cow<'_, str>> {
             byte => *byte,
         });
     }
-    String::from_utf8(out).ok().map(Cow::Owned)
+    Some(out)
 }
 
 fn hex(byte: u8) -> Option<u8> {

@@ -4,7 +4,7 @@ use super::fields::Fields;
 use super::kind::push_quoted;
 use super::pairs::{Pair, of_query};
 use super::unstyle::{push_exploded_object, push_pairs};
-use super::{Format, Kind, Media, Parameter, Style, charset, parts};
+use super::{Format, Kind, Media, Parameter, Style, charset, controls, parts};
 use crate::body::{Body, PassedResponse};
 use crate::error_text::parameter as parameter_text;
 use crate::violation::{DecodeError, Invalid, Violation, ViolationKind, step};
@@ -80,7 +80,7 @@ impl Received {
         match media.format {
             Format::Json => Ok(Self::Json(json(bytes, media_type))),
             Format::Text(kind) => Ok(Self::Text(text(&charset::decode(&bytes, media_type)?, kind))),
-            Format::Form(fields) => Form::read(&bytes, fields).map(Self::Form),
+            Format::Form(fields) => Form::read(&charset::decode_form(&bytes, media_type)?, fields).map(Self::Form),
             #[cfg(feature = "xml")]
             Format::Xml(document) => {
                 super::xml::read(&super::xml::decode(&bytes, media_type)?, document).map(Self::Text)
@@ -90,10 +90,6 @@ impl Received {
             Format::Bytes | Format::Events { .. } | Format::Lines => Ok(Self::streamed(bytes.into(), Some(media_type))),
         }
     }
-}
-
-fn utf8(bytes: &[u8]) -> Result<&str, String> {
-    std::str::from_utf8(bytes).map_err(|error| format!("{} at byte {}", parameter_text::UTF_8, error.valid_up_to()))
 }
 
 /// Uses `charset` only for JSON that is not valid UTF-8: older Java servers send ISO-8859-1.
@@ -115,8 +111,9 @@ fn text(text: &str, kind: Kind) -> String {
 
 impl Form {
     /// Converts form pairs into an object. Pairs without a field description become strings.
-    fn read(bytes: &[u8], fields: &[Parameter]) -> Result<Self, String> {
-        let pairs = of_query(utf8(bytes)?);
+    fn read(text: &str, fields: &[Parameter]) -> Result<Self, String> {
+        let mut pairs = of_query(text);
+        controls::adapt(&mut pairs, fields);
         let mut form = Self { text: String::from("{"), faults: Vec::new() };
         for field in fields.iter().filter(|field| !field.is_others()) {
             let mut json = String::new();

@@ -180,7 +180,10 @@ fn push_named(out: &mut String, parameter: &Parameter, pairs: &[Pair<'_>]) -> Fo
     let mut named = pairs.iter().filter(|pair| pair.name == parameter.name).map(|pair| pair.value);
     let Some(first) = named.next() else { return Ok(false) };
     if parameter.explode && parameter.kind.items().is_some() {
-        let texts: Vec<_> = std::iter::once(first).chain(named).collect();
+        let mut texts: Vec<_> = std::iter::once(first).chain(named).collect();
+        if let (Place::Field, Kind::Array(item)) = (parameter.place, parameter.kind) {
+            texts = texts.into_iter().filter_map(|text| super::controls::value(*item, text)).collect();
+        }
         return push_one_or_several(out, parameter, if texts == [""] { &[] } else { &texts });
     }
     // Browsers repeat a cookie that is set for several paths or domains.

@@ -20,6 +20,9 @@ use std::pin::Pin;
 /// Bytes of files that stay in memory. With the default limit of bodies, no temporary file is ever needed.
 const IN_MEMORY: usize = 2 << 20;
 
+/// The length beyond which an undeclared `_charset_` is dropped like other undeclared parts.
+const LONGEST_CHARSET: usize = 64;
+
 pub(super) async fn receive_parts(
     mut body: Body,
     context: &Context,
@@ -49,7 +52,7 @@ struct Upload<'c> {
     context: &'c Context,
     rules: &'static [PartRule],
     parts: Vec<Raw>,
-    /// `None` within a part that the contract does not declare.
+    /// `None` within a part that is dropped.
     current: Option<Part>,
     memory_left: usize,
     spool: Option<Spool>,
@@ -58,6 +61,7 @@ struct Upload<'c> {
 struct Part {
     raw: Raw,
     is_file: bool,
+    is_declared: bool,
     /// The start of the content, if it is in the spool.
     spooled: Option<Range<u64>>,
     /// The rest of it.
@@ -69,12 +73,15 @@ impl Upload<'_> {
         match piece {
             Piece::Head(head) => {
                 self.end_part().await?;
-                let raw = part(&head).map_err(|reason| Rejection::unreadable(&reason))?;
+                let raw = part(&head, &self.parts).map_err(|reason| Rejection::unreadable(&reason))?;
                 let rule = rule_of(&raw.name, self.rules);
-                let is_file = rule.map(|rule| matches!(rule.format, Format::Bytes));
-                self.current = is_file.map(|is_file| Part { raw, is_file, spooled: None, buffer: Vec::new() });
+                let is_file = rule.is_some_and(|rule| matches!(rule.format, Format::Bytes));
+                let is_declared = rule.is_some();
+                let is_needed = is_declared || raw.is_charset();
+                self.current = is_needed.then(|| Part { raw, is_file, is_declared, spooled: None, buffer: Vec::new() });
             }
             Piece::Content(bytes) => {
+                self.current.take_if(|part| !part.is_declared && part.buffer.len() + bytes.len() > LONGEST_CHARSET);
                 let Some(part) = &mut self.current else { return Ok(()) };
                 part.buffer.extend_from_slice(&bytes);
                 if part.buffer.len() >= BLOCK {
@@ -87,8 +94,8 @@ impl Upload<'_> {
 
     async fn end_part(&mut self) -> Result<(), Rejection> {
         self.spill().await?;
-        let Some(Part { mut raw, is_file, spooled, buffer }) = self.current.take() else { return Ok(()) };
-        if is_file {
+        let Some(Part { mut raw, is_file, spooled, buffer, .. }) = self.current.take() else { return Ok(()) };
+        if is_file && (spooled.is_some() || !buffer.is_empty()) {
             self.memory_left = self.memory_left.saturating_sub(buffer.len());
             let spooled = self.spool.as_ref().zip(spooled).map(|(spool, range)| spool.read(range));
             raw.file = Some(spooled.unwrap_or_else(|| buffer.into()).watched(self.context.watch_body()));

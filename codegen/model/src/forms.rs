@@ -1,0 +1,54 @@
+//! Facts about types that decide how the fields of forms and the parts of multipart bodies are read.
+
+use crate::{Content, Field, Literal, Part, Shape, Type, Types};
+
+impl Field {
+    /// Returns true if the field is a string whose format or enumeration excludes the empty text, which a browser sends for
+    /// an input that was left empty. `form` is the type of the whole form.
+    pub fn is_never_empty(&self, types: &Types, form: &Type) -> bool {
+        let Some(Shape::Object(object)) = shape(types, form) else { return false };
+        object.members.iter().any(|member| member.name.wire == self.wire && is_never_empty(types, &member.ty))
+    }
+}
+
+impl Part {
+    /// Like [`Field::is_never_empty`], for a part with text.
+    pub fn is_never_empty(&self, types: &Types) -> bool {
+        matches!(&self.content, Content::Text(ty) if is_never_empty(types, ty))
+    }
+
+    /// Returns true if a JSON array in a repeated part can only be a list of its items.
+    pub fn takes_lists(&self, types: &Types) -> bool {
+        let Content::Json(item) = &self.content else { return false };
+        self.repeated
+            && match shape(types, item) {
+                Some(Shape::Untagged(union)) => union.variants.iter().all(|one| is_never_array(types, &one.ty)),
+                _ => is_never_array(types, item),
+            }
+    }
+}
+
+fn shape<'t>(types: &'t Types, ty: &'t Type) -> Option<&'t Shape> {
+    types.definition_of(types.behind(ty)).map(|definition| &definition.shape)
+}
+
+fn is_never_empty(types: &Types, ty: &Type) -> bool {
+    let is_word = |value: &Literal| matches!(value, Literal::String(text) if !text.is_empty());
+    match (types.behind(ty), shape(types, ty)) {
+        (Type::Text(text), _) => text.format.is_some_and(|format| !format.is_match("")),
+        (_, Some(Shape::Enum(set))) => set.variants.iter().all(|variant| is_word(&variant.value)),
+        _ => false,
+    }
+}
+
+fn is_never_array(types: &Types, ty: &Type) -> bool {
+    match shape(types, ty) {
+        Some(Shape::Object(_) | Shape::Tagged(_)) => true,
+        Some(Shape::Enum(set)) => set.variants.iter().all(|variant| !matches!(variant.value, Literal::Array(_))),
+        Some(_) => false,
+        None => matches!(
+            types.behind(ty),
+            Type::Null | Type::Boolean | Type::Integer(_) | Type::Number(_) | Type::Text(_) | Type::Map(_)
+        ),
+    }
+}

@@ -378,9 +378,10 @@ crate::code::codes! {
     /// ```
     BINARY_SCHEMA = "CP1545" "schema of a binary body is not enforced";
     /// The parts of a multipart body are validated separately. Keywords that apply to all parts together,
-    /// such as `minProperties` and `oneOf`, are not enforced.
+    /// such as `minProperties` and `oneOf`, are not enforced. Parts that `properties` does not list are
+    /// dropped, whatever `additionalProperties` specifies.
     ///
-    /// Check them in the handler.
+    /// Check the keywords in the handler, and list each part that it needs.
     BODY_ASSERTIONS = "CP1546" "keyword is not enforced for multipart bodies";
     /// In OpenAPI 3.0, request bodies of `GET`, `HEAD` and `TRACE` must be ignored. Counterpart still reads
     /// the request body of `DELETE`, since many contracts rely on it.

@@ -227,3 +227,15 @@ fn item_schemas() {
     let components = "components: { schemas: { Tick: { properties: { at: { type: integer } } } } }";
     check("item_schemas", &format!("{head}\n{components}\npaths:\n{}", paths.concat()));
 }
+
+#[test]
+fn rules_for_undeclared_parts_are_reported() {
+    for (rule, is_reported) in [("false", true), ("{ type: string }", true), ("true", false), ("{}", false)] {
+        let schema =
+            format!("{{ type: object, properties: {{ a: {{ type: string }} }}, additionalProperties: {rule} }}");
+        let body = format!("{{ content: {{ multipart/form-data: {{ schema: {schema} }} }} }}");
+        let operation = format!("{{ requestBody: {body}, responses: {{ '204': {{ description: Done. }} }} }}");
+        let text = super::lowered(&super::document(&format!("paths: {{ /x: {{ post: {operation} }} }}"))).text();
+        assert_eq!(text.contains("`additionalProperties` is not enforced"), is_reported, "{text}");
+    }
+}

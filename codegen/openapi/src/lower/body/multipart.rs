@@ -51,11 +51,14 @@ fn across<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) {
         "propertyNames",
     ];
     let Some(schema) = medium.node.get("schema") else { return };
-    let found: Vec<Node<'a>> = lowering
-        .conjuncts(schema)
-        .into_iter()
-        .flat_map(|conjunct| KEYWORDS.iter().filter_map(move |keyword| conjunct.get(keyword)))
-        .collect();
+    let conjuncts = lowering.conjuncts(schema);
+    let with = |keywords: &[&str]| -> Vec<Node<'a>> {
+        conjuncts.iter().flat_map(|conjunct| keywords.iter().filter_map(move |keyword| conjunct.get(keyword))).collect()
+    };
+    // Undeclared parts are dropped, which only `true` and `{}` allow without a condition.
+    let restricts = |node: &Node<'a>| node.as_bool() == Some(false) || node.members().next().is_some();
+    let mut found = with(KEYWORDS);
+    found.extend(with(&["additionalProperties", "unevaluatedProperties"]).into_iter().filter(restricts));
     for node in found {
         let message = format!("`{}` is not enforced for multipart bodies", node.key().unwrap_or_default());
         lowering

@@ -17,6 +17,7 @@ fn main() {
     Build::new("constructs/coverage.yaml").name("market").interface(Interface::V2).compile();
     Build::new("constructs/cursors.yaml").name("numbers").interface(Interface::V2).compile();
     Build::new("constructs/requests.yaml").name("requests").interface(Interface::V2).compile();
+    Build::new("constructs/forms.yaml").name("forms").interface(Interface::V2).sides(Sides::Server).compile();
     Build::new("constructs/swagger.yaml").name("swagger").interface(Interface::V2).sides(Sides::Client).compile();
     let studio = |name| Build::new("constructs/studio.yaml").name(name).interface(Interface::V3);
     studio("studio").compile();

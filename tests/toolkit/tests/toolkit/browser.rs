@@ -16,7 +16,7 @@ use counterpart_test_support::root;
 const TARGET: &str = "wasm32-unknown-unknown";
 
 /// The browser sends no requests of its own, and can reach no other host.
-const ARGUMENTS: [&str; 10] = [
+pub(crate) const ARGUMENTS: [&str; 10] = [
     "--headless",
     "--no-sandbox",
     "--disable-gpu",

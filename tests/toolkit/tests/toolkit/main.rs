@@ -15,6 +15,8 @@ mod demo;
 mod drift;
 mod features;
 #[cfg(feature = "compile-tests")]
+mod forms;
+#[cfg(feature = "compile-tests")]
 mod generated_crates;
 #[cfg(feature = "compile-tests")]
 mod grpc_service;

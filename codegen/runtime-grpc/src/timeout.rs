@@ -2,14 +2,18 @@
 
 use std::time::Duration;
 
+use tonic::codegen::http::HeaderName;
 use tonic::metadata::MetadataMap;
+
+/// A name that is given as text would be checked again for each call.
+static GRPC_TIMEOUT: HeaderName = HeaderName::from_static("grpc-timeout");
 
 /// Longer timeouts are shortened to this, since they would overflow the clock or the header.
 pub(crate) const MAX_TIMEOUT: Duration = Duration::from_hours(365 * 24);
 
 /// The timeout in the metadata of a request, if it has a valid one.
 pub(crate) fn requested_timeout(metadata: &MetadataMap) -> Option<Duration> {
-    parse_timeout(metadata.get("grpc-timeout")?.to_str().ok()?).map(|timeout| timeout.min(MAX_TIMEOUT))
+    parse_timeout(metadata.as_ref().get(&GRPC_TIMEOUT)?.to_str().ok()?).map(|timeout| timeout.min(MAX_TIMEOUT))
 }
 
 /// Parses the value of `grpc-timeout`: at most eight digits and a unit.

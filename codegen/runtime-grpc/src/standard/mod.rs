@@ -21,6 +21,7 @@
 //! | `rest` | `rest`, which serves the same handlers as REST |
 
 mod client;
+mod codec;
 #[cfg(any(feature = "client", feature = "server"))]
 mod connection;
 mod error;

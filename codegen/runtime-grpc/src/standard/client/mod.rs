@@ -5,6 +5,7 @@ mod messages;
 mod observed;
 
 use std::fmt;
+use std::pin::{Pin, pin};
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -18,12 +19,12 @@ use tonic::codegen::{Body as HttpBody, StdError};
 use tonic::metadata::errors::InvalidMetadataValue;
 use tonic::metadata::{AsciiMetadataKey, AsciiMetadataValue};
 use tonic::{GrpcMethod, Request, Response, Status};
-use tonic_prost::ProstCodec;
 
 pub use self::call_error::CallError;
 pub use self::messages::Messages;
 use self::observed::{Observed, Oversize};
 use super::MethodError;
+use super::codec::Shape;
 use crate::interruption::CancelOnDrop;
 use crate::timeout::{MAX_TIMEOUT, requested_timeout};
 
@@ -100,7 +101,8 @@ impl<T: Transport> Client<T> {
         E: MethodError,
     {
         let limits = self.prepare(method, &mut request);
-        let call = async { self.ready().await?.unary(request, method.path(), ProstCodec::default()).await };
+        let codec = Shape::UNARY.client_codec();
+        let call = pin!(async { self.ready().await?.unary(request, method.path(), codec).await });
         limits.apply(call).await
     }
 
@@ -117,7 +119,8 @@ impl<T: Transport> Client<T> {
     {
         let limits = self.prepare(method, &mut request);
         let _requests = CancelOnDrop::new(&mut request);
-        let call = async { self.ready().await?.client_streaming(request, method.path(), ProstCodec::default()).await };
+        let codec = Shape::CLIENT_STREAM.client_codec();
+        let call = pin!(async { self.ready().await?.client_streaming(request, method.path(), codec).await });
         limits.apply(call).await
     }
 
@@ -133,7 +136,8 @@ impl<T: Transport> Client<T> {
         E: MethodError,
     {
         let limits = self.prepare(method, &mut request);
-        let call = async { self.ready().await?.server_streaming(request, method.path(), ProstCodec::default()).await };
+        let codec = Shape::SERVER_STREAM.client_codec();
+        let call = pin!(async { self.ready().await?.server_streaming(request, method.path(), codec).await });
         let response = limits.apply::<_, E>(call).await?;
         Ok(response.map(|messages| Messages::new(messages, limits, None)))
     }
@@ -151,7 +155,8 @@ impl<T: Transport> Client<T> {
     {
         let limits = self.prepare(method, &mut request);
         let requests = CancelOnDrop::new(&mut request);
-        let call = async { self.ready().await?.streaming(request, method.path(), ProstCodec::default()).await };
+        let codec = Shape::DUPLEX.client_codec();
+        let call = pin!(async { self.ready().await?.streaming(request, method.path(), codec).await });
         let response = limits.apply::<_, E>(call).await?;
         Ok(response.map(|messages| Messages::new(messages, limits, Some(requests))))
     }
@@ -205,7 +210,11 @@ struct Limits {
 }
 
 impl Limits {
-    async fn apply<T, E: MethodError>(&self, call: impl Future<Output = Result<T, Status>>) -> Result<T, CallError<E>> {
+    /// The caller pins the call, since this future would otherwise have room for it twice.
+    async fn apply<T, E: MethodError>(
+        &self,
+        call: Pin<&mut impl Future<Output = Result<T, Status>>>,
+    ) -> Result<T, CallError<E>> {
         let result = match self.deadline {
             Some(deadline) => tokio::time::timeout_at(deadline, call).await.map_err(|_| CallError::timeout())?,
             None => call.await,

@@ -11,6 +11,7 @@ use bytes::Bytes;
 use http_body::Frame;
 use http_body_util::BodyExt;
 use http_body_util::combinators::MapFrame;
+use pin_project_lite::pin_project;
 use tonic::body::Body;
 use tonic::client::GrpcService;
 use tonic::codegen::Service;
@@ -68,12 +69,17 @@ where
         if let Some(oversize) = request.extensions_mut().remove::<Oversize>() {
             request = request.map(|body| oversize.watch(body));
         }
-        ObservedResponse(Box::pin(GrpcService::call(&mut self.0, request)))
+        ObservedResponse { response: GrpcService::call(&mut self.0, request) }
     }
 }
 
-#[derive(Debug)]
-pub struct ObservedResponse<F>(Pin<Box<F>>);
+pin_project! {
+    #[derive(Debug)]
+    pub struct ObservedResponse<F> {
+        #[pin]
+        response: F,
+    }
+}
 
 impl<F, B, E> Future for ObservedResponse<F>
 where
@@ -82,8 +88,8 @@ where
 {
     type Output = Result<http::Response<ObservedBody<B>>, E>;
 
-    fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
-        self.0.as_mut().poll(context).map_ok(|mut response| {
+    fn poll(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
+        self.project().response.poll(context).map_ok(|mut response| {
             inspect_status(response.headers_mut());
             let inspect: fn(Frame<Bytes>) -> Frame<Bytes> = inspect_trailers;
             response.map(|body| body.map_frame(inspect))
@@ -102,6 +108,10 @@ fn inspect_trailers(mut frame: Frame<Bytes>) -> Frame<Bytes> {
 fn inspect_status(headers: &mut HeaderMap) {
     let Some(code) = headers.get(Status::GRPC_STATUS) else { return };
     let is_error = Code::from_bytes(code.as_bytes()) != Code::Ok;
+    // These are the trailers of almost every call.
+    if !is_error && headers.len() == 1 {
+        return;
+    }
     if headers.get(Status::GRPC_STATUS_DETAILS).is_some_and(|details| !is_base64(details)) {
         headers.remove(Status::GRPC_STATUS_DETAILS);
     } else if is_error {

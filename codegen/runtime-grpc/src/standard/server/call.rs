@@ -126,10 +126,11 @@ impl Call {
         if let Some(status) = &error {
             record_standard(self, status);
         }
-        let Reply { headers, trailers, .. } = std::mem::take(&mut *self.reply());
-        if headers.is_empty() && trailers.is_empty() {
+        let mut reply = self.reply();
+        if reply.headers.is_empty() && reply.trailers.is_empty() {
             return error;
         }
+        let Reply { headers, trailers, .. } = std::mem::take(&mut *reply);
         let mut status = error.unwrap_or_else(|| Status::ok(""));
         append_metadata(status.metadata_mut(), &headers);
         append_metadata(status.metadata_mut(), &trailers);

@@ -15,7 +15,6 @@ use tonic::body::Body;
 use tonic::codegen::http;
 use tonic::server::{Grpc, StreamingService};
 use tonic::{Request, Response, Status, Streaming};
-use tonic_prost::ProstCodec;
 
 use super::call::split_path;
 use super::failure::{internal_error, not_implemented};
@@ -24,6 +23,7 @@ use super::{Call, Failure, Receiver, Sender, Settings};
 use crate::coverage::mark_standard;
 use crate::interruption::noticing_cancellation;
 use crate::standard::MethodError;
+use crate::standard::codec::Shape;
 
 /// Messages that are buffered for a slow caller before [`Sender::send`] waits.
 const BUFFERED_MESSAGES: usize = 16;
@@ -72,7 +72,7 @@ impl Exchange {
     where
         F: Future<Output = Result<R, Failure<E>>> + Send,
     {
-        self.marked::<E>().respond(move |call, messages| async move {
+        self.marked::<E>().respond(Shape::UNARY, move |call, messages| async move {
             let handling = async {
                 let request = Receiver::only_message(messages, check).await?;
                 conclude(&call, handler(call.clone(), request).await)
@@ -90,7 +90,7 @@ impl Exchange {
     where
         F: Future<Output = Result<R, Failure<E>>> + Send,
     {
-        self.marked::<E>().noticing_cancellation().respond(move |call, messages| async move {
+        self.marked::<E>().noticing_cancellation().respond(Shape::CLIENT_STREAM, move |call, messages| async move {
             let requests = Receiver::new(messages, check, call.clone());
             let handling = async { conclude(&call, handler(call.clone(), requests).await) };
             Single::respond(&call, guarded(&call, pin!(handling)).await)
@@ -106,7 +106,7 @@ impl Exchange {
     where
         F: Future<Output = Result<(), Failure<E>>> + Send,
     {
-        self.marked::<E>().respond(move |call, messages| async move {
+        self.marked::<E>().respond(Shape::SERVER_STREAM, move |call, messages| async move {
             let request = guarded(&call, pin!(Receiver::only_message(messages, check))).await;
             let request = request.map_err(|status| refusal(&call, status))?;
             stream(call, |call, responses| handler(call, request, responses)).await
@@ -122,7 +122,7 @@ impl Exchange {
     where
         F: Future<Output = Result<(), Failure<E>>> + Send,
     {
-        self.marked::<E>().noticing_cancellation().respond(move |call, messages| {
+        self.marked::<E>().noticing_cancellation().respond(Shape::DUPLEX, move |call, messages| {
             let requests = Receiver::new(messages, check, call.clone());
             stream(call, |call, responses| handler(call, requests, responses))
         })
@@ -146,6 +146,7 @@ impl Exchange {
     /// of an unknown caller is decoded.
     fn respond<Q: Wire, R: Wire, S, F>(
         self,
+        shape: Shape,
         serve: impl FnOnce(Call, Streaming<Q>) -> F + Send + 'static,
     ) -> ResponseFuture
     where
@@ -153,7 +154,7 @@ impl Exchange {
         F: Future<Output = Result<Response<S>, Status>> + Send,
     {
         let Self { request, settings } = self;
-        let mut grpc = settings.apply(Grpc::new(ProstCodec::<R, Q>::default()));
+        let mut grpc = settings.apply(Grpc::new(shape.server_codec::<R, Q>()));
         let uri = request.uri().clone();
         let admit = move |request: Request<Streaming<Q>>| async move {
             let (metadata, extensions, messages) = request.into_parts();

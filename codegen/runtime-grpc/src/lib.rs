@@ -71,9 +71,11 @@ mod interruption;
 #[cfg(feature = "serde")]
 #[doc(hidden)]
 pub mod json;
+pub mod propagation;
 mod redacted;
 #[cfg(feature = "rest")]
 pub mod rest;
+mod span;
 pub mod standard;
 mod strict;
 mod timeout;

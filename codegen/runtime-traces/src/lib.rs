@@ -2,6 +2,7 @@
 //!
 //! Servers continue the trace in the header field `traceparent`, and clients pass it on. The standard variables of
 //! OpenTelemetry configure the export, and nothing is exported unless `OTEL_EXPORTER_OTLP_ENDPOINT` names a collector.
+//! gRPC servers and clients need the feature `grpc` to read and write `traceparent`.
 //!
 //! ```
 //! use counterpart_traces::Traces;
@@ -19,6 +20,7 @@
 
 #![warn(missing_docs)]
 
+mod conventions;
 mod propagator;
 mod settings;
 
@@ -68,6 +70,8 @@ impl Traces {
         }
         let provider = SdkTracerProvider::builder().with_batch_exporter(exporter).with_resource(resource.build());
         counterpart::propagation::install(TraceContext);
+        #[cfg(feature = "grpc")]
+        counterpart_grpc::propagation::install(TraceContext);
         Ok(Self(Some(provider.build())))
     }
 
@@ -103,8 +107,11 @@ impl Exported {
 
 impl<S: Subscriber + for<'s> LookupSpan<'s>> Filter<S> for Exported {
     fn enabled(&self, metadata: &Metadata<'_>, context: &Context<'_, S>) -> bool {
-        // Otherwise each poll of a background task would become a trace of its own.
-        let needs_parent = *metadata.level() == Level::DEBUG;
+        // Otherwise each poll of a background task would become a trace of its own, and so would its gRPC calls.
+        let is_detail = |metadata: &Metadata<'_>| *metadata.level() == Level::DEBUG && Self::is_candidate(metadata);
+        let is_in_detail = || context.current_span().metadata().is_some_and(is_detail);
+        let is_grpc_call = metadata.is_span() && metadata.target() == "counterpart_grpc::client";
+        let needs_parent = is_detail(metadata) || (is_grpc_call && is_in_detail());
         Self::is_candidate(metadata) && (!needs_parent || context.lookup_current().is_some())
     }
 

@@ -2,12 +2,15 @@
 
 #![expect(clippy::unwrap_used, clippy::missing_panics_doc, reason = "test support fails the test")]
 
+use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::sync::{Arc, Mutex};
 
+use flate2::read::GzDecoder;
 use opentelemetry_proto::tonic::collector::trace::v1::ExportTraceServiceRequest;
 use opentelemetry_proto::tonic::common::v1::{KeyValue, any_value};
+use opentelemetry_proto::tonic::trace::v1::status::StatusCode;
 use prost::Message;
 
 /// Listens on the loopback interface until the process ends.
@@ -29,6 +32,12 @@ pub struct Span {
     pub parent: String,
     /// Attributes and events, for searches.
     pub details: String,
+    /// Strings are in quotes, so that they differ from numbers.
+    pub attributes: BTreeMap<String, String>,
+    /// True if the status of the span is `Error`.
+    pub is_error: bool,
+    /// True if the request that contained the span was compressed with gzip.
+    pub is_compressed: bool,
 }
 
 impl Collector {
@@ -67,7 +76,12 @@ fn receive(stream: TcpStream, spans: &Mutex<Vec<Span>>) -> Option<()> {
     let length = head.iter().find_map(|line| line.strip_prefix("content-length: ")?.parse().ok())?;
     let mut body = vec![0; length];
     stream.read_exact(&mut body).ok()?;
-    spans.lock().unwrap().extend(decode(&body));
+    let is_compressed = head.iter().any(|line| line == "content-encoding: gzip");
+    if is_compressed {
+        let compressed = std::mem::take(&mut body);
+        GzDecoder::new(compressed.as_slice()).read_to_end(&mut body).unwrap();
+    }
+    spans.lock().unwrap().extend(decode(&body).into_iter().map(|span| Span { is_compressed, ..span }));
     let response =
         "HTTP/1.1 200 OK\r\nContent-Type: application/x-protobuf\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
     stream.get_mut().write_all(response.as_bytes()).ok()
@@ -86,11 +100,22 @@ fn decode(body: &[u8]) -> Vec<Span> {
                 id: hex(&span.span_id),
                 parent: hex(&span.parent_span_id),
                 details: format!("{:?} {:?}", span.attributes, span.events),
+                is_error: span.status.as_ref().is_some_and(|status| status.code() == StatusCode::Error),
+                is_compressed: false,
+                attributes: span.attributes.into_iter().filter_map(text_or_number).collect(),
                 name: span.name,
             });
         }
     }
     spans
+}
+
+fn text_or_number(attribute: KeyValue) -> Option<(String, String)> {
+    match attribute.value?.value? {
+        any_value::Value::StringValue(text) => Some((attribute.key, format!("{text:?}"))),
+        any_value::Value::IntValue(number) => Some((attribute.key, number.to_string())),
+        _ => None,
+    }
 }
 
 fn service_name(attributes: Vec<KeyValue>) -> Option<String> {

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use futures_core::Stream;
 use tokio::time::Instant;
-use tonic::{Request, Response, Status, Streaming};
+use tonic::{Code, Request, Response, Status, Streaming};
 
 use super::call_error::{CallError, TransportError};
 use super::event_sender::EventMessage;
@@ -13,6 +13,7 @@ use super::problem::MethodError;
 use super::response_stream::{EventStream, MessageStream};
 use super::status::{from_status, poll_checking_details};
 use crate::interruption::CancelOnDrop;
+use crate::span::RpcSpan;
 use crate::timeout::MAX_TIMEOUT;
 
 /// Messages that a client sends to a method with a request stream: any `Stream` of them.
@@ -31,8 +32,11 @@ where
     F: Future<Output = Result<Response<R>, Status>>,
 {
     let (mut request, deadline) = prepare::<Q, E>(timeout, request);
+    let mut span = begin_span::<Q, E>(&mut request);
     let _requests = CancelOnDrop::new(&mut request);
-    response(deadline, pin!(send(request))).await
+    let message = response::<R, E>(deadline, pin!(send(request)), &mut span).await?;
+    span.end(Code::Ok);
+    Ok(message)
 }
 
 /// Response of numbered events.
@@ -60,8 +64,10 @@ where
     F: Future<Output = Result<Response<Streaming<R>>, Status>>,
 {
     let (mut request, deadline) = prepare::<Q, E>(timeout, request);
+    let mut span = begin_span::<Q, E>(&mut request);
     let requests = CancelOnDrop::new(&mut request);
-    Ok(MessageStream::new(response(deadline, pin!(send(request))).await?, deadline, requests))
+    let messages = response::<_, E>(deadline, pin!(send(request)), &mut span).await?;
+    Ok(MessageStream::new(messages, deadline, requests, span))
 }
 
 fn prepare<Q, E: MethodError>(timeout: Option<Duration>, request: Q) -> (Request<Q>, Instant) {
@@ -71,16 +77,24 @@ fn prepare<Q, E: MethodError>(timeout: Option<Duration>, request: Q) -> (Request
     (request, Instant::now() + timeout)
 }
 
+fn begin_span<Q, E: MethodError>(request: &mut Request<Q>) -> RpcSpan {
+    let method = format_args!("{}/{}", E::METHOD.service, E::METHOD.name);
+    RpcSpan::client(&method, None, request.metadata_mut().as_mut())
+}
+
 /// The caller pins the call, since this future would otherwise have room for it twice.
 async fn response<R, E: MethodError>(
     deadline: Instant,
     mut sent: Pin<&mut impl Future<Output = Result<Response<R>, Status>>>,
+    span: &mut RpcSpan,
 ) -> Result<R, CallError<E>> {
     let checked = std::future::poll_fn(|context| poll_checking_details(|| sent.as_mut().poll(context)));
-    match tokio::time::timeout_at(deadline, checked).await {
-        Ok(Ok(Ok(response))) => Ok(response.into_inner()),
-        Ok(Ok(Err(status))) => Err(from_status(status)),
-        Ok(Err(violation)) => Err(CallError::Violation(violation)),
-        Err(_) => Err(CallError::Transport(TransportError::timeout())),
-    }
+    let (code, error) = match tokio::time::timeout_at(deadline, checked).await {
+        Ok(Ok(Ok(response))) => return Ok(response.into_inner()),
+        Ok(Ok(Err(status))) => (status.code(), from_status(status)),
+        Ok(Err(violation)) => (Code::Internal, CallError::Violation(violation)),
+        Err(_) => (Code::DeadlineExceeded, CallError::Transport(TransportError::timeout())),
+    };
+    span.end(code);
+    Err(error)
 }

@@ -3,11 +3,13 @@
 use std::time::Duration;
 
 use tokio::task::{JoinError, JoinHandle};
+use tonic::Code;
 use tracing::Instrument;
 
 use super::call::Call;
 use super::problem::{MethodError, runtime_error};
 use crate::coverage::record_strict;
+use crate::span::RpcSpan;
 
 /// Time that a handler has for cleaning up after its call was cancelled.
 const GRACE: Duration = Duration::from_secs(10);
@@ -15,15 +17,16 @@ const GRACE: Duration = Duration::from_secs(10);
 /// Runs a handler in a task of its own, so that it can clean up after the caller has disconnected.
 pub(crate) async fn run_handler<T, E>(
     call: &Call,
+    mut span: RpcSpan,
     handling: impl Future<Output = Result<T, E>> + Send + 'static,
 ) -> Result<T, E>
 where
     T: Send + 'static,
     E: MethodError,
 {
-    let mut guard = CancelOnDrop { call: call.clone(), task: tokio::spawn(handling.in_current_span()) };
+    let mut guard = CancelOnDrop { call: call.clone(), task: tokio::spawn(handling.instrument(span.or_current())) };
     let result = match tokio::time::timeout_at(call.respond_by(), &mut guard.task).await {
-        Ok(ended) => ended.unwrap_or_else(|error| Err(aborted(call, &error))),
+        Ok(ended) => ended.unwrap_or_else(|error| Err(span.or_current().in_scope(|| aborted(call, &error)))),
         Err(_) => Err(runtime_error(
             "TIMEOUT",
             "the operation did not finish in time",
@@ -33,6 +36,7 @@ where
     if let Err(error) = &result {
         record_strict(call.extensions(), error);
     }
+    span.end(result.as_ref().err().map_or(Code::Ok, |error| Code::from_i32(error.code().status)));
     result
 }
 

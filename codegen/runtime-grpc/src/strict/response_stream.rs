@@ -7,7 +7,7 @@ use std::task::{Context, Poll, ready};
 use futures_core::Stream;
 use tokio::task::coop::{cooperative, unconstrained};
 use tokio::time::{Instant, Sleep};
-use tonic::Streaming;
+use tonic::{Code, Streaming};
 
 use super::call_error::{CallError, TransportError};
 use super::contract_violation::ContractViolation;
@@ -15,6 +15,7 @@ use super::event_sender::{EventHead, EventMessage};
 use super::problem::MethodError;
 use super::status::{from_status, poll_checking_details};
 use crate::interruption::CancelOnDrop;
+use crate::span::RpcSpan;
 
 /// A plain response stream. Dropping it cancels the call.
 pub struct MessageStream<R, E> {
@@ -22,13 +23,14 @@ pub struct MessageStream<R, E> {
     deadline: Pin<Box<Sleep>>,
     ended: bool,
     _requests: CancelOnDrop,
+    span: RpcSpan,
     error: PhantomData<fn() -> E>,
 }
 
 impl<R, E: MethodError> MessageStream<R, E> {
-    pub(crate) fn new(messages: Streaming<R>, deadline: Instant, requests: CancelOnDrop) -> Self {
+    pub(crate) fn new(messages: Streaming<R>, deadline: Instant, requests: CancelOnDrop, span: RpcSpan) -> Self {
         let deadline = Box::pin(tokio::time::sleep_until(deadline));
-        Self { messages, deadline, ended: false, _requests: requests, error: PhantomData }
+        Self { messages, deadline, ended: false, _requests: requests, span, error: PhantomData }
     }
 
     /// Waits for the next message. Returns `None` after the last one.
@@ -41,14 +43,18 @@ impl<R, E: MethodError> MessageStream<R, E> {
         // neither the deadline nor another branch of the caller's `select!` would ever be noticed.
         let next =
             std::future::poll_fn(|context| poll_checking_details(|| Pin::new(&mut self.messages).poll_next(context)));
-        match pin!(cooperative(next)).poll(context) {
-            Poll::Ready(Ok(next)) => Poll::Ready(next.map(|next| next.map_err(from_status))),
-            Poll::Ready(Err(violation)) => Poll::Ready(Some(Err(CallError::Violation(violation)))),
+        let (code, error) = match pin!(cooperative(next)).poll(context) {
+            Poll::Ready(Ok(Some(Ok(message)))) => return Poll::Ready(Some(Ok(message))),
+            Poll::Ready(Ok(Some(Err(status)))) => (status.code(), Some(from_status(status))),
+            Poll::Ready(Ok(None)) => (Code::Ok, None),
+            Poll::Ready(Err(violation)) => (Code::Internal, Some(CallError::Violation(violation))),
             Poll::Pending => {
                 ready!(pin!(unconstrained(self.deadline.as_mut())).poll(context));
-                Poll::Ready(Some(Err(CallError::Transport(TransportError::timeout()))))
+                (Code::DeadlineExceeded, Some(CallError::Transport(TransportError::timeout())))
             }
-        }
+        };
+        self.span.end(code);
+        Poll::Ready(error.map(Err))
     }
 }
 

@@ -3,6 +3,7 @@
 use std::task::Poll;
 
 use tokio::sync::mpsc;
+use tonic::metadata::MetadataMap;
 use tonic::{Request, Response, Status, Streaming};
 use tracing::Instrument;
 
@@ -16,6 +17,7 @@ use super::problem::{MethodError, invalid_request};
 use super::receiver::Receiver;
 use super::status::to_status;
 use crate::coverage::record_strict;
+use crate::span::RpcSpan;
 
 /// Number of messages that are buffered for a slow caller before `send` waits.
 const BUFFERED_MESSAGES: usize = 16;
@@ -30,8 +32,9 @@ where
     E: MethodError,
     F: Future<Output = Result<R, E>> + Send + 'static,
 {
-    let (call, request) = decode::<Q, E>(request)?;
-    let result = run_handler(&call, handler(call.clone(), request)).await;
+    let mut span = begin_span::<E>(request.metadata());
+    let (call, request) = decode::<Q, E>(request, &mut span)?;
+    let result = run_handler(&call, span, handler(call.clone(), request)).await;
     result.map(Response::new).map_err(to_status)
 }
 
@@ -45,8 +48,9 @@ where
     E: MethodError,
     F: Future<Output = Result<R, E>> + Send + 'static,
 {
+    let span = begin_span::<E>(request.metadata());
     let (call, messages) = open::<Q, E>(request);
-    let result = run_handler(&call, handler(call.clone(), messages)).await;
+    let result = run_handler(&call, span, handler(call.clone(), messages)).await;
     result.map(Response::new).map_err(to_status)
 }
 
@@ -60,8 +64,9 @@ where
     E: MethodError,
     F: Future<Output = Result<(), E>> + Send + 'static,
 {
-    let (call, request) = decode::<Q, E>(request)?;
-    Ok(send_messages(call, |call, sender| handler(call, request, sender)))
+    let mut span = begin_span::<E>(request.metadata());
+    let (call, request) = decode::<Q, E>(request, &mut span)?;
+    Ok(send_messages(call, span, |call, sender| handler(call, request, sender)))
 }
 
 /// A request stream, a response stream.
@@ -74,8 +79,9 @@ where
     E: MethodError,
     F: Future<Output = Result<(), E>> + Send + 'static,
 {
+    let span = begin_span::<E>(request.metadata());
     let (call, messages) = open::<Q, E>(request);
-    Ok(send_messages(call, |call, sender| handler(call, messages, sender)))
+    Ok(send_messages(call, span, |call, sender| handler(call, messages, sender)))
 }
 
 /// One request message, numbered events as response.
@@ -88,8 +94,9 @@ where
     E: MethodError,
     F: Future<Output = Result<V::Done, E>> + Send + 'static,
 {
-    let (call, request) = decode::<Q, E>(request)?;
-    Ok(send_events(call, |call, sender| handler(call, request, sender)))
+    let mut span = begin_span::<E>(request.metadata());
+    let (call, request) = decode::<Q, E>(request, &mut span)?;
+    Ok(send_events(call, span, |call, sender| handler(call, request, sender)))
 }
 
 /// A request stream, numbered events as response.
@@ -102,16 +109,24 @@ where
     E: MethodError,
     F: Future<Output = Result<V::Done, E>> + Send + 'static,
 {
+    let span = begin_span::<E>(request.metadata());
     let (call, messages) = open::<Q, E>(request);
-    Ok(send_events(call, |call, sender| handler(call, messages, sender)))
+    Ok(send_events(call, span, |call, sender| handler(call, messages, sender)))
 }
 
-fn decode<Q, E: MethodError>(request: Request<Inbound<Q>>) -> Result<(Call, Q), Status> {
+fn begin_span<E: MethodError>(metadata: &MetadataMap) -> RpcSpan {
+    let method = format_args!("{}/{}", E::METHOD.service, E::METHOD.name);
+    RpcSpan::server(Some(&method), metadata.as_ref())
+}
+
+fn decode<Q, E: MethodError>(request: Request<Inbound<Q>>, span: &mut RpcSpan) -> Result<(Call, Q), Status> {
     let (metadata, extensions, Inbound(message)) = request.into_parts();
     let message = message.map_err(|reason| {
         let error = invalid_request::<E>(&reason, Outcome::NothingChanged);
         record_strict(&extensions, &error);
-        to_status(error)
+        let status = to_status(error);
+        span.end(status.code());
+        status
     })?;
     Ok((Call::new(E::METHOD, metadata, extensions), message))
 }
@@ -121,7 +136,11 @@ fn open<Q, E: MethodError>(request: Request<Streaming<Inbound<Q>>>) -> (Call, Re
     (Call::new(E::METHOD, metadata, extensions), Receiver::new(messages))
 }
 
-fn send_messages<R, E, F>(call: Call, handler: impl FnOnce(Call, Sender<R>) -> F) -> Response<ResponseBody<R>>
+fn send_messages<R, E, F>(
+    call: Call,
+    span: RpcSpan,
+    handler: impl FnOnce(Call, Sender<R>) -> F,
+) -> Response<ResponseBody<R>>
 where
     R: Send + 'static,
     E: MethodError,
@@ -131,7 +150,7 @@ where
     let sender = Sender::new(out);
     let handling = handler(call.clone(), sender.clone());
     let work = async move {
-        if let Some(ended) = unless(sender.closed(), run_handler(&call, handling)).await {
+        if let Some(ended) = unless(sender.closed(), run_handler(&call, span, handling)).await {
             sender.end(ended.map_err(to_status)).await;
         }
     };
@@ -139,7 +158,11 @@ where
     Response::new(ResponseBody::new(parts))
 }
 
-fn send_events<V, E, F>(call: Call, handler: impl FnOnce(Call, EventSender<V>) -> F) -> Response<ResponseBody<V>>
+fn send_events<V, E, F>(
+    call: Call,
+    span: RpcSpan,
+    handler: impl FnOnce(Call, EventSender<V>) -> F,
+) -> Response<ResponseBody<V>>
 where
     V: EventMessage,
     E: MethodError,
@@ -149,7 +172,7 @@ where
     let sender = EventSender::new(out);
     let handling = handler(call.clone(), sender.clone());
     let work = async move {
-        if let Some(ended) = unless(sender.closed(), run_handler(&call, handling)).await {
+        if let Some(ended) = unless(sender.closed(), run_handler(&call, span, handling)).await {
             sender.end(ended.map_err(to_status)).await;
         }
     };

@@ -8,7 +8,6 @@ use super::send::{Outcome, Sending, UnsentCall, head};
 use super::verdict::{History, Idempotence};
 use crate::decode::Mode;
 use crate::message::{Read, RequestSpec};
-use crate::propagation;
 use http::{HeaderName, HeaderValue};
 use std::error::Error;
 use std::fmt;
@@ -144,9 +143,7 @@ impl Call<'_> {
             && let Some(mut call) = call.take()
         {
             let span = self.name.span();
-            if let (Some(propagator), Ok(outgoing)) = (propagation::installed(), &mut call.outgoing) {
-                outgoing.add_unless_set(propagator.pass_on(&span));
-            }
+            super::span::begin(&span, &mut call);
             self.state = State::Sent(call.send(), span);
         }
         let State::Sent(sending, span) = &mut self.state else { return Poll::Pending };
@@ -165,6 +162,7 @@ impl Call<'_> {
                 span.record("status", head(outcome).map(|(status, _)| status.as_u16()));
             }
         }
+        super::span::end(span, &outcome, self.history.as_ref());
         Poll::Ready(outcome)
     }
 }

@@ -28,6 +28,7 @@ mod retry;
 mod send;
 mod server_message;
 mod servers;
+mod span;
 mod test_double;
 mod token_source;
 mod transport;

@@ -44,6 +44,7 @@ mod service;
 #[cfg(feature = "serve")]
 mod serving;
 mod signature;
+mod span;
 mod spool;
 mod surface;
 mod upload;

@@ -20,9 +20,7 @@ use super::response_text;
 use super::route::{Found, Routes};
 use super::surface::{Operation, ServiceError, Surface};
 use crate::decode::Mode;
-use crate::message::RequestSpec;
 use crate::message::draft::correct_length;
-use crate::propagation::{self, IncomingRequest};
 use axum::body::Body;
 use counterpart_formats::coverage;
 use http::header::CONTENT_LENGTH;
@@ -377,10 +375,7 @@ impl Running {
             otel.kind = tracing::field::Empty,
             trace_id = tracing::field::Empty
         );
-        if let Some(propagator) = propagation::installed() {
-            let RequestSpec { method, path, .. } = *context.operation().request;
-            propagator.take_up(&span, &IncomingRequest { method, path, headers: &context.parts.headers });
-        }
+        super::span::begin(&span, &context);
         let outcome = guarded(|| Box::pin(run(inner.clone(), context.clone(), body)));
         Self { inner, context, span, outcome }
     }
@@ -412,7 +407,7 @@ impl Running {
         if is_recorded {
             self.inner.record_error(operation, &response);
         }
-        self.span.record("status", response.status().as_u16());
+        super::span::end(&self.span, response.status());
         response.extensions_mut().insert(operation);
         Poll::Ready(finish(response, &self.context.parts, &self.context.request_id, has_unread_body))
     }

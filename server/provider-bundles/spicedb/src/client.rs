@@ -9,7 +9,7 @@ use counterpart_store::StoreError;
 use prometheus_client::metrics::counter::Counter;
 use prometheus_client::metrics::family::Family;
 use spicedb::grpc::details::ErrorInfo;
-use spicedb::grpc::{CallError, Code, Request, StatusError};
+use spicedb::grpc::{CallError, Code, StatusError};
 use spicedb::types::authzed::api::v1 as api;
 use spicedb::{permissions_service, schema_service};
 use tracing::Instrument;
@@ -102,19 +102,19 @@ impl Client {
     }
 
     pub(crate) async fn check(&self, request: api::CheckRequest) -> Result<Vec<api::CheckResult>, Error> {
-        let call = || async { self.permissions.check_bulk_permissions(traced(request.clone())).await };
+        let call = || async { self.permissions.check_bulk_permissions(request.clone()).await };
         Ok(self.call("CheckBulkPermissions", call).await?.into_inner().results)
     }
 
     /// Returns the token of the new revision.
     pub(crate) async fn write(&self, request: api::WriteRequest) -> Result<String, Error> {
-        let call = || async { self.permissions.write_relationships(traced(request.clone())).await };
+        let call = || async { self.permissions.write_relationships(request.clone()).await };
         Ok(self.call("WriteRelationships", call).await?.into_inner().revision.unwrap_or_default().token)
     }
 
     pub(crate) async fn read(&self, request: api::ReadRequest) -> Result<Vec<api::Relationship>, Error> {
         let call = || async {
-            let mut responses = self.permissions.read_relationships(traced(request.clone())).await?.into_inner();
+            let mut responses = self.permissions.read_relationships(request.clone()).await?.into_inner();
             let mut relationships = Vec::new();
             while let Some(response) = responses.message().await? {
                 relationships.extend(response.relationship);
@@ -127,7 +127,7 @@ impl Client {
     /// The text is empty if there is no schema.
     pub(crate) async fn read_schema(&self) -> Result<String, Error> {
         let call = || async {
-            match self.schemas.read_schema(traced(api::ReadSchemaRequest {})).await {
+            match self.schemas.read_schema(api::ReadSchemaRequest {}).await {
                 Err(error) if error.code() == Code::NotFound => Ok(String::new()),
                 response => Ok(response?.into_inner().text),
             }
@@ -136,7 +136,7 @@ impl Client {
     }
 
     pub(crate) async fn write_schema(&self, text: String) -> Result<(), Error> {
-        let call = || async { self.schemas.write_schema(traced(api::WriteSchemaRequest { text: text.clone() })).await };
+        let call = || async { self.schemas.write_schema(api::WriteSchemaRequest { text: text.clone() }).await };
         self.call("WriteSchema", call).await.map(drop)
     }
 
@@ -175,15 +175,6 @@ impl Client {
         let reason = with_causes(error).replace(&self.token, "[token]");
         Error { message: format!("SpiceDB at {}: {method}: {reason}", self.url), kind: classify(error) }
     }
-}
-
-/// Call it within the span of the call, which becomes the parent of SpiceDB's spans.
-fn traced<T>(message: T) -> Request<T> {
-    let mut request = Request::new(message);
-    if let Some(parent) = counterpart_process::traces::traceparent().and_then(|parent| parent.parse().ok()) {
-        request.metadata_mut().insert("traceparent", parent);
-    }
-    request
 }
 
 /// SpiceDB reports a broken connection to its own database as `UNKNOWN`. Under load that happens without any outage.

@@ -6,8 +6,8 @@ use std::task::{Context, Poll, ready};
 
 use futures_core::Stream;
 use tokio::time::Sleep;
-use tonic::Streaming;
 use tonic::metadata::MetadataMap;
+use tonic::{Code, Streaming};
 
 use super::{CallError, Limits};
 use crate::interruption::CancelOnDrop;
@@ -56,13 +56,14 @@ impl<R, E: MethodError> Stream for Messages<R, E> {
         let Some(open) = &mut self.open else { return Poll::Ready(None) };
         // The timer comes first, since messages can keep arriving.
         let error = if open.timer.as_mut().is_some_and(|timer| timer.as_mut().poll(context).is_ready()) {
-            CallError::timeout()
+            open.limits.timeout()
         } else {
             match ready!(Pin::new(&mut open.messages).poll_next(context)) {
                 Some(Ok(message)) => return Poll::Ready(Some(Ok(message))),
                 Some(Err(status)) => open.limits.explain(status),
                 None => {
                     open.timer = None;
+                    open.limits.span.end(Code::Ok);
                     return Poll::Ready(None);
                 }
             }

@@ -18,7 +18,7 @@ use tonic::codegen::http::uri::{PathAndQuery, Uri};
 use tonic::codegen::{Body as HttpBody, StdError};
 use tonic::metadata::errors::InvalidMetadataValue;
 use tonic::metadata::{AsciiMetadataKey, AsciiMetadataValue};
-use tonic::{GrpcMethod, Request, Response, Status};
+use tonic::{Code, GrpcMethod, Request, Response, Status};
 
 pub use self::call_error::CallError;
 pub use self::messages::Messages;
@@ -26,6 +26,7 @@ use self::observed::{Observed, Oversize};
 use super::MethodError;
 use super::codec::Shape;
 use crate::interruption::CancelOnDrop;
+use crate::span::RpcSpan;
 use crate::timeout::{MAX_TIMEOUT, requested_timeout};
 
 /// What a client sends its requests to: a `Channel`, a [`Server`](super::Server), or either behind layers and interceptors.
@@ -69,13 +70,15 @@ pub struct Client<T> {
     /// Set if `grpc` limits the size of requests.
     pub has_request_limit: bool,
     metadata: Vec<(AsciiMetadataKey, AsciiMetadataValue)>,
+    /// Names the server in spans. It is empty for a channel, which does not reveal its address.
+    origin: Uri,
 }
 
 impl<T: Transport> Client<T> {
     /// A client without a timeout and without metadata.
     pub fn new(transport: T, origin: Uri) -> Self {
-        let grpc = Grpc::with_origin(Observed(transport), origin);
-        Self { grpc, timeout: None, has_request_limit: false, metadata: Vec::new() }
+        let grpc = Grpc::with_origin(Observed(transport), origin.clone());
+        Self { grpc, timeout: None, has_request_limit: false, metadata: Vec::new(), origin }
     }
 
     /// Sends a value with every request that has none for this key.
@@ -100,10 +103,12 @@ impl<T: Transport> Client<T> {
         R: Message + Default + 'static,
         E: MethodError,
     {
-        let limits = self.prepare(method, &mut request);
+        let mut limits = self.prepare(method, &mut request);
         let codec = Shape::UNARY.client_codec();
         let call = pin!(async { self.ready().await?.unary(request, method.path(), codec).await });
-        limits.apply(call).await
+        let response = limits.apply::<_, E>(call).await?;
+        limits.span.end(Code::Ok);
+        Ok(response)
     }
 
     /// A request stream, one response message.
@@ -117,11 +122,13 @@ impl<T: Transport> Client<T> {
         R: Message + Default + 'static,
         E: MethodError,
     {
-        let limits = self.prepare(method, &mut request);
+        let mut limits = self.prepare(method, &mut request);
         let _requests = CancelOnDrop::new(&mut request);
         let codec = Shape::CLIENT_STREAM.client_codec();
         let call = pin!(async { self.ready().await?.client_streaming(request, method.path(), codec).await });
-        limits.apply(call).await
+        let response = limits.apply::<_, E>(call).await?;
+        limits.span.end(Code::Ok);
+        Ok(response)
     }
 
     /// One request message, a response stream.
@@ -135,7 +142,7 @@ impl<T: Transport> Client<T> {
         R: Message + Default + 'static,
         E: MethodError,
     {
-        let limits = self.prepare(method, &mut request);
+        let mut limits = self.prepare(method, &mut request);
         let codec = Shape::SERVER_STREAM.client_codec();
         let call = pin!(async { self.ready().await?.server_streaming(request, method.path(), codec).await });
         let response = limits.apply::<_, E>(call).await?;
@@ -153,7 +160,7 @@ impl<T: Transport> Client<T> {
         R: Message + Default + 'static,
         E: MethodError,
     {
-        let limits = self.prepare(method, &mut request);
+        let mut limits = self.prepare(method, &mut request);
         let requests = CancelOnDrop::new(&mut request);
         let codec = Shape::DUPLEX.client_codec();
         let call = pin!(async { self.ready().await?.streaming(request, method.path(), codec).await });
@@ -161,15 +168,17 @@ impl<T: Transport> Client<T> {
         Ok(response.map(|messages| Messages::new(messages, limits, Some(requests))))
     }
 
-    /// Adds the client's metadata and timeout to a request, and returns what is needed to follow the call.
+    /// Adds the client's metadata, the trace and the timeout to a request, and returns what is needed to follow the call.
     fn prepare<Q>(&self, method: Method, request: &mut Request<Q>) -> Limits {
         for (key, value) in &self.metadata {
             if !request.metadata().contains_key(key) {
                 request.metadata_mut().insert(key.clone(), value.clone());
             }
         }
+        let full_name = method.path.trim_start_matches('/');
+        let span = RpcSpan::client(&full_name, Some(&self.origin), request.metadata_mut().as_mut());
         // Layers for tracing and metrics read this.
-        let (service, name) = method.path.trim_start_matches('/').split_once('/').unwrap_or_default();
+        let (service, name) = full_name.split_once('/').unwrap_or_default();
         request.extensions_mut().insert(GrpcMethod::new(service, name));
         let timeout = requested_timeout(request.metadata()).or_else(|| {
             let timeout = self.timeout.or(method.timeout).filter(|timeout| *timeout < MAX_TIMEOUT)?;
@@ -180,7 +189,7 @@ impl<T: Transport> Client<T> {
         if let Some(oversize) = &oversize {
             request.extensions_mut().insert(oversize.clone());
         }
-        Limits { deadline: timeout.map(|timeout| Instant::now() + timeout), oversize }
+        Limits { deadline: timeout.map(|timeout| Instant::now() + timeout), oversize, span }
     }
 
     async fn ready(&self) -> Result<Grpc<Observed<T>>, Status> {
@@ -202,30 +211,38 @@ impl Method {
     }
 }
 
-/// The limits of one call, which can be the real cause of its failure.
+/// The limits of one call, which can be the real cause of its failure, and the span that records it.
 #[derive(Debug)]
 struct Limits {
     deadline: Option<Instant>,
     oversize: Option<Oversize>,
+    span: RpcSpan,
 }
 
 impl Limits {
     /// The caller pins the call, since this future would otherwise have room for it twice.
     async fn apply<T, E: MethodError>(
-        &self,
+        &mut self,
         call: Pin<&mut impl Future<Output = Result<T, Status>>>,
     ) -> Result<T, CallError<E>> {
         let result = match self.deadline {
-            Some(deadline) => tokio::time::timeout_at(deadline, call).await.map_err(|_| CallError::timeout())?,
+            Some(deadline) => tokio::time::timeout_at(deadline, call).await.map_err(|_| self.timeout::<E>())?,
             None => call.await,
         };
         result.map_err(|status| self.explain(status))
     }
 
-    fn explain<E: MethodError>(&self, status: Status) -> CallError<E> {
-        match self.oversize.as_ref().and_then(Oversize::error) {
+    fn timeout<E: MethodError>(&mut self) -> CallError<E> {
+        self.span.end(Code::DeadlineExceeded);
+        CallError::timeout()
+    }
+
+    fn explain<E: MethodError>(&mut self, status: Status) -> CallError<E> {
+        let error: CallError<E> = match self.oversize.as_ref().and_then(Oversize::error) {
             Some(cause) => CallError::Status(cause.clone()),
             None => CallError::from_status_with_deadline(status, self.deadline),
-        }
+        };
+        self.span.end(error.code());
+        error
     }
 }

@@ -19,9 +19,11 @@ use tonic::{Request, Response, Status, Streaming};
 use super::call::split_path;
 use super::failure::{internal_error, not_implemented};
 use super::response::{Single, Streamed, refusal};
+use super::traced::traced;
 use super::{Call, Failure, Receiver, Sender, Settings};
 use crate::coverage::mark_standard;
 use crate::interruption::noticing_cancellation;
+use crate::span::RpcSpan;
 use crate::standard::MethodError;
 use crate::standard::codec::Shape;
 
@@ -60,7 +62,8 @@ impl Exchange {
 
     /// Responds to a method that the contract does not have.
     pub fn unknown(self) -> ResponseFuture {
-        Box::pin(std::future::ready(Ok(not_implemented().into_http())))
+        let span = RpcSpan::server(None, self.request.headers());
+        traced(span, Box::pin(std::future::ready(Ok(not_implemented().into_http()))))
     }
 
     /// One request message, one response message.
@@ -156,6 +159,7 @@ impl Exchange {
         let Self { request, settings } = self;
         let mut grpc = settings.apply(Grpc::new(shape.server_codec::<R, Q>()));
         let uri = request.uri().clone();
+        let span = RpcSpan::server(Some(&uri.path().trim_start_matches('/')), request.headers());
         let admit = move |request: Request<Streaming<Q>>| async move {
             let (metadata, extensions, messages) = request.into_parts();
             let call = Call::new(uri, Request::from_parts(metadata, extensions, ()), settings.backend_statuses);
@@ -165,7 +169,7 @@ impl Exchange {
             }
             serve(call, messages).await
         };
-        Box::pin(async move { Ok(grpc.streaming(Once(Some(admit)), request).await) })
+        traced(span, Box::pin(async move { Ok(grpc.streaming(Once(Some(admit)), request).await) }))
     }
 }
 

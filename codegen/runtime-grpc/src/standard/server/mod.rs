@@ -6,6 +6,7 @@ mod failure;
 mod response;
 mod shared;
 mod streams;
+mod traced;
 
 use std::any::Any;
 use std::convert::Infallible;

@@ -44,10 +44,11 @@ async fn one_trace_shows_request_gate_database_and_spicedb() {
     let paths = eventually("SpiceDB has sent its spans", async || {
         let spans: Vec<Span> = collector.spans().into_iter().filter(|span| span.trace == TRACE).collect();
         let paths: Vec<String> = spans.iter().map(|span| path(&spans, span)).collect();
-        paths.iter().any(|path| path.ends_with(" > spicedb > [spicedb]")).then_some(paths)
+        paths.iter().any(|path| path.ends_with("CheckBulkPermissions > [spicedb]")).then_some(paths)
     })
     .await;
-    for expected in [format!("{root} > gate > spicedb > [spicedb]"), format!("{root} > database")] {
+    let check = "authzed.api.v1.PermissionsService/CheckBulkPermissions";
+    for expected in [format!("{root} > gate > spicedb > {check} > [spicedb]"), format!("{root} > database")] {
         assert!(paths.contains(&expected), "{expected}: {paths:#?}");
     }
     let own = collector.spans().into_iter().filter(|span| span.service == "counterpart-server");

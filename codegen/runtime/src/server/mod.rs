@@ -67,7 +67,8 @@ pub use security::{Basic, SecurityRequirement, Token, Unauthenticated};
 pub use service::{ResponseFuture, Service};
 #[cfg(feature = "serve")]
 pub use serving::{
-    ConnectionLimits, LoggedResponse, Overloaded, Serve, ViewerFile, log_response, serve, serve_connections,
+    ConnectionLimits, DocsPage, LoggedResponse, Overloaded, RequestMetrics, Serve, ViewerFile, log_response, serve,
+    serve_connections,
 };
 pub use surface::{Fault, Operation, ServiceError, Surface};
 

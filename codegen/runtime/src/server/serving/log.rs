@@ -18,19 +18,29 @@ pub struct LoggedResponse {
 
 /// Writes the line that [`serve`](super::serve) logs for a request. `duration` is the time until the response began.
 pub fn log_response<B>(method: &Method, response: &Response<B>, duration: Duration) -> LoggedResponse {
-    let operation = response.extensions().get::<&'static Operation>().map_or("none", |operation| operation.id);
-    let code = response.extensions().get::<ProblemCode>().map_or("none", |code| code.0);
-    let status = response.status().as_u16();
+    log_lazily(method, response, || duration);
+    LoggedResponse { operation: operation(response), status: response.status().as_u16(), code: code(response) }
+}
+
+/// Evaluates nothing, and so reads no clock, unless the line is written.
+pub(super) fn log_lazily<B>(method: &Method, response: &Response<B>, duration: impl Fn() -> Duration) {
     tracing::info!(
         request_id = response.headers().get(REQUEST_ID).and_then(|id| id.to_str().ok()),
-        operation,
-        status,
-        code,
+        operation = operation(response),
+        status = response.status().as_u16(),
+        code = code(response),
         method = loggable_method(method),
-        micros = u64::try_from(duration.as_micros()).unwrap_or(u64::MAX),
+        micros = u64::try_from(duration().as_micros()).unwrap_or(u64::MAX),
         "request completed"
     );
-    LoggedResponse { operation, status, code }
+}
+
+fn operation<B>(response: &Response<B>) -> &'static str {
+    response.extensions().get::<&'static Operation>().map_or("none", |operation| operation.id)
+}
+
+fn code<B>(response: &Response<B>) -> &'static str {
+    response.extensions().get::<ProblemCode>().map_or("none", |code| code.0)
 }
 
 /// Replaces methods that the caller invented.

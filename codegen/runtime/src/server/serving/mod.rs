@@ -18,9 +18,9 @@ mod work;
 pub use acceptor::{Overloaded, serve_connections};
 pub use limits::ConnectionLimits;
 pub use log::{LoggedResponse, log_response};
-pub use viewer::ViewerFile;
+pub use metrics::RequestMetrics;
+pub use viewer::{DocsPage, ViewerFile};
 
-use self::metrics::Metrics;
 use self::signals::Signals;
 use self::site::{Docs, Site};
 use std::pin::Pin;
@@ -76,12 +76,12 @@ impl Serve {
     ///
     /// The viewer loads nothing from other hosts, and adds 2 MB to the program.
     pub fn with_docs(mut self, document: &'static str) -> Self {
-        self.site.docs = Some(Docs { document, find_file: ViewerFile::find });
+        self.site.docs = Some(Docs { document, find_page: DocsPage::find });
         self
     }
     /// Serves `/metrics` for Prometheus, with the number and duration of requests by operation.
     pub fn with_metrics(mut self) -> Self {
-        self.site.metrics = Some(Metrics::new());
+        self.site.metrics = Some(RequestMetrics::default());
         self
     }
     /// Shuts down when this future completes, and leaves signals to the program.

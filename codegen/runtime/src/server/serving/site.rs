@@ -1,13 +1,13 @@
 //! The application with the optional pages around it.
 
 use super::acceptor::Overloaded;
-use super::log::log_response;
-use super::metrics::{self, Metrics};
-use super::viewer::ViewerFile;
+use super::log::{log_lazily, log_response};
+use super::metrics::RequestMetrics;
+use super::viewer::DocsPage;
 use crate::server::Operation;
 use axum::body::Body;
-use axum::response::{IntoResponse, Redirect};
-use http::header::{CACHE_CONTROL, CONNECTION, CONTENT_TYPE, RETRY_AFTER};
+use axum::response::IntoResponse;
+use http::header::{CONNECTION, CONTENT_TYPE, RETRY_AFTER};
 use http::{Method, Request, Response, StatusCode};
 use std::sync::Arc;
 use std::time::Instant;
@@ -16,13 +16,13 @@ use tower_service::Service as _;
 pub(super) struct Site {
     pub(super) router: axum::Router,
     pub(super) docs: Option<Docs>,
-    pub(super) metrics: Option<Metrics>,
+    pub(super) metrics: Option<RequestMetrics>,
 }
 
 pub(super) struct Docs {
     pub(super) document: &'static str,
     /// A pointer, so that the linker leaves the viewer out of programs without it.
-    pub(super) find_file: fn(&str) -> Option<&'static ViewerFile>,
+    pub(super) find_page: fn(&str) -> Option<DocsPage>,
 }
 
 impl Site {
@@ -30,36 +30,44 @@ impl Site {
         let (since, method) = (Instant::now(), request.method().clone());
         let response =
             if request.extensions().get::<Overloaded>().is_some() { overloaded() } else { self.route(request).await };
-        let logged = log_response(&method, &response, since.elapsed());
-        if let Some(metrics) = &self.metrics {
-            metrics.count(logged, since.elapsed());
+        match &self.metrics {
+            None => log_lazily(&method, &response, || since.elapsed()),
+            Some(metrics) => {
+                let duration = since.elapsed();
+                metrics.count(log_response(&method, &response, duration), duration);
+            }
         }
         response
     }
 
     async fn route(&self, request: Request<Body>) -> Response<Body> {
-        let (method, target) = (request.method().clone(), request.uri().clone());
+        let page = self.find_page(&request);
         // A router is always ready, so it needs no `poll_ready`.
         let Ok(response) = self.router.clone().call(request).await;
         let is_unknown =
-            response.status() == StatusCode::NOT_FOUND && response.extensions().get::<&Operation>().is_none();
-        let page =
-            if is_unknown && matches!(method, Method::GET | Method::HEAD) { self.page(target.path()) } else { None };
-        page.unwrap_or(response)
+            || response.status() == StatusCode::NOT_FOUND && response.extensions().get::<&Operation>().is_none();
+        match page {
+            Some(Page::Metrics(metrics)) if is_unknown() => metrics.response(""),
+            Some(Page::Docs(docs, page)) if is_unknown() => page.response(docs.document),
+            _ => response,
+        }
     }
 
-    fn page(&self, path: &str) -> Option<Response<Body>> {
-        let fresh = |media_type| [(CONTENT_TYPE, media_type), (CACHE_CONTROL, "no-store")];
-        if path == "/metrics" {
-            return Some((fresh(metrics::MEDIA_TYPE), self.metrics.as_ref()?.render()).into_response());
+    /// The page that replaces a 404. It is found before the request is routed, so that no request needs a copy of its path.
+    fn find_page(&self, request: &Request<Body>) -> Option<Page<'_>> {
+        if !matches!(*request.method(), Method::GET | Method::HEAD) {
+            return None;
         }
-        let docs = self.docs.as_ref()?;
-        match path {
-            "/openapi.json" => Some((fresh("application/json"), docs.document).into_response()),
-            "/docs/" => Some(Redirect::permanent("../docs").into_response()),
-            _ => (docs.find_file)(path).map(ViewerFile::response),
+        match request.uri().path() {
+            "/metrics" => self.metrics.as_ref().map(Page::Metrics),
+            path => self.docs.as_ref().and_then(|docs| Some(Page::Docs(docs, (docs.find_page)(path)?))),
         }
     }
+}
+
+enum Page<'s> {
+    Metrics(&'s RequestMetrics),
+    Docs(&'s Docs, DocsPage),
 }
 
 fn overloaded() -> Response<Body> {

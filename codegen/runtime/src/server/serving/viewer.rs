@@ -1,6 +1,7 @@
-//! The files of the documentation viewer at `/docs`.
+//! The pages of the documentation: the document, and the files of its viewer at `/docs`.
 
 use axum::body::Body;
+use axum::response::{IntoResponse, Redirect};
 use http::header::{CACHE_CONTROL, CONTENT_SECURITY_POLICY, CONTENT_TYPE, X_CONTENT_TYPE_OPTIONS};
 use http::{HeaderValue, Response};
 
@@ -9,6 +10,47 @@ const POLICY: HeaderValue = HeaderValue::from_static(
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; \
      base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
 );
+
+/// A page of the documentation, for a server that is built on [`serve_connections`](super::serve_connections).
+///
+/// ```
+/// let page = counterpart::server::DocsPage::find("/openapi.json").unwrap();
+/// assert_eq!(page.response("{}").headers()["content-type"], "application/json");
+/// ```
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct DocsPage(Content);
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Content {
+    Document,
+    /// The viewer has relative links, which would break at `/docs/`.
+    Redirect,
+    Viewer(&'static ViewerFile),
+}
+
+impl DocsPage {
+    /// The page with this path: `/openapi.json`, `/docs`, or one below it.
+    pub fn find(path: &str) -> Option<Self> {
+        match path {
+            "/openapi.json" => Some(Self(Content::Document)),
+            "/docs/" => Some(Self(Content::Redirect)),
+            _ => ViewerFile::find(path).map(|file| Self(Content::Viewer(file))),
+        }
+    }
+
+    /// The response with the page. `document` is the OpenAPI document as JSON.
+    pub fn response(self, document: &'static str) -> Response<Body> {
+        match self.0 {
+            Content::Document => uncached("application/json", document),
+            Content::Redirect => Redirect::permanent("../docs").into_response(),
+            Content::Viewer(file) => file.response(),
+        }
+    }
+}
+
+pub(super) fn uncached(media_type: &'static str, body: impl IntoResponse) -> Response<Body> {
+    ([(CONTENT_TYPE, media_type), (CACHE_CONTROL, "no-store")], body).into_response()
+}
 
 /// A file of the viewer that displays `/openapi.json`.
 #[derive(Debug, PartialEq, Eq)]

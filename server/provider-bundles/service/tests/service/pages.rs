@@ -39,7 +39,7 @@ async fn the_viewer_only_loads_files_from_this_server() {
     }
     assert!(!body(&page).contains("//"), "{page}");
     let moved = get(address, "/docs/", "ada").await;
-    assert!(moved.starts_with("HTTP/1.1 308 ") && moved.contains("location: /docs\r\n"), "{moved}");
+    assert!(moved.starts_with("HTTP/1.1 308 ") && moved.contains("location: ../docs\r\n"), "{moved}");
     running.stop().await;
 }
 

@@ -70,8 +70,8 @@ impl<S: Site> Dispatcher<S> {
         let method = request.method().clone();
         let mut response = self.dispatch(request).await;
         response.headers_mut().insert(REQUEST_ID, id);
-        let logged = log_response(&method, &response, since.elapsed());
-        self.0.site.metrics().count_response(logged.operation, logged.status, logged.code);
+        let duration = since.elapsed();
+        self.0.site.metrics().requests.count(log_response(&method, &response, duration), duration);
         response
     }
 

@@ -1,10 +1,9 @@
 //! The pages that are not operations of the contract: health, metrics and documentation.
 
 use super::application::Application;
-use crate::metrics;
 use axum::body::Body;
-use counterpart::server::ViewerFile;
-use http::header::{CACHE_CONTROL, CONTENT_TYPE, LOCATION};
+use counterpart::server::DocsPage;
+use http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use http::{HeaderValue, Response, StatusCode};
 
 pub(super) const TEXT: &str = "text/plain; charset=utf-8";
@@ -26,11 +25,8 @@ pub(super) enum Page {
     Health,
     Readiness,
     Metrics,
-    JsonDocument,
     YamlDocument,
-    /// `/docs/`, which redirects to `/docs`.
-    DocsWithSlash,
-    Viewer(&'static ViewerFile),
+    Docs(DocsPage),
 }
 
 impl Page {
@@ -39,10 +35,8 @@ impl Page {
             "/healthz" => Some(Self::Health),
             "/readyz" => Some(Self::Readiness),
             "/metrics" => Some(Self::Metrics),
-            "/openapi.json" => Some(Self::JsonDocument),
             "/openapi.yaml" => Some(Self::YamlDocument),
-            "/docs/" => Some(Self::DocsWithSlash),
-            path => ViewerFile::find(path).map(Self::Viewer),
+            path => DocsPage::find(path).map(Self::Docs),
         }
     }
 
@@ -62,16 +56,10 @@ impl Page {
             }
             Self::Metrics => {
                 application.probe.update_metrics().await;
-                response(metrics::MEDIA_TYPE, application.metrics.render())
+                application.metrics.response()
             }
-            Self::JsonDocument => response("application/json", application.document.json),
             Self::YamlDocument => response("application/yaml", application.document.yaml.clone()),
-            Self::DocsWithSlash => {
-                let mut response = with_status(StatusCode::PERMANENT_REDIRECT, response(TEXT, "moved to /docs\n"));
-                response.headers_mut().insert(LOCATION, HeaderValue::from_static("/docs"));
-                response
-            }
-            Self::Viewer(file) => file.response(),
+            Self::Docs(page) => page.response(application.document.json),
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::dispatch::Site;
 use super::limits::Limits;
 use super::pages::{TEXT, response, with_status};
-use crate::metrics::{self, Metrics};
+use crate::metrics::Metrics;
 use axum::Router;
 use axum::body::Body;
 use counterpart::server::ServiceError;
@@ -41,7 +41,7 @@ impl Site for Routes {
         // A router is always ready, so it needs no `poll_ready`.
         let Ok(routed) = self.router.clone().call(request).await;
         if is_for_metrics && routed.status() == StatusCode::NOT_FOUND {
-            return response(metrics::MEDIA_TYPE, self.metrics.render());
+            return self.metrics.response();
         }
         routed
     }
@@ -91,7 +91,11 @@ mod tests {
 
     #[tokio::test]
     async fn responses_are_counted() {
-        let cases = [("/docs", "404 Not Found"), ("/metrics", r#"status="404",code="none"} 1"#)];
+        let cases = [
+            ("/docs", "404 Not Found"),
+            ("/metrics", r#"status="404",code="none"} 1"#),
+            ("/metrics", r#"counterpart_http_request_duration_seconds_count{operation="none"} 2"#),
+        ];
         check(Router::new(), Limits::default(), &cases).await;
     }
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use clap::Args;
 use counterpart_build::{Build, Language};
-use counterpart_conform::http::{Calls, Client, Document, Options, Outcome, Plan, Report, Topic};
+use counterpart_conform::http::{Calls, Client, Document, Hints, Options, Outcome, Plan, Report, Selection, Topic};
 use counterpart_model::{Content, Contract, SchemeKind, Shape};
 
 use crate::ExitStatus;
@@ -27,6 +27,7 @@ a `curl` command, without credentials.
 Examples:
   counterpart conform http://localhost:8080 openapi.yaml
   counterpart conform http://localhost:8080/v1 openapi.yaml --all --value petId=7
+  counterpart conform http://localhost:8080 openapi.yaml --all --only pets --skip 'POST /pets/*/mail'
   counterpart conform https://api.example.com openapi.yaml --header \"Authorization: Bearer $TOKEN\"
 
 Exit codes:
@@ -59,9 +60,13 @@ pub(crate) struct Conform {
     /// Let this operation change data that the run has not created: `PUT /settings`, or an `operationId`. Can be repeated.
     #[arg(long, value_name = "OPERATION", requires = "all")]
     pub(crate) overwrite: Vec<String>,
-    /// Turn checks off: `security`, `life-cycle` or `acceptance`. Can be repeated.
-    #[arg(long, value_name = "CHECKS")]
-    pub(crate) skip: Vec<Topic>,
+    /// Call only these operations: an `operationId`, a tag, or a path with or without a method, such as `GET /pets/*`. Can
+    /// be repeated.
+    #[arg(long, value_name = "PATTERN")]
+    pub(crate) only: Vec<String>,
+    /// Never call these operations, or turn off the checks `security`, `life-cycle` or `acceptance`. Can be repeated.
+    #[arg(long, value_name = "PATTERN")]
+    pub(crate) skip: Vec<String>,
     /// Maximum number of requests to each operation.
     #[arg(long, value_name = "NUMBER", default_value_t = Options::default().requests)]
     pub(crate) requests: usize,
@@ -122,7 +127,7 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     let client = Client::new(&arguments.url, headers, Duration::from_secs(arguments.timeout))?;
     let contract = &document.contract;
     let title = format!("{} {}", contract.title, contract.version.text);
-    let plan = plan(arguments, &document)?.hints(hints);
+    let plan = plan(arguments, &document)?.select(selection(arguments, &document, &hints)?).hints(hints);
     anstream::eprintln!("comparing {} with {title}, seed {}", client.base(), arguments.seed);
     let mut report = Report::new(arguments.format);
     plan.check_server(&client, &document, &mut report).map_err(|error| error.to_string())?;
@@ -131,6 +136,16 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
         anstream::eprintln!("`--all` also calls operations that may change data");
     }
     Ok(if code == 0 { ExitStatus::Success } else { ExitStatus::Failure })
+}
+
+/// `--skip` also takes the names of checks, which have priority over operations with the same name.
+fn selection(arguments: &Conform, document: &Document, hints: &Hints) -> Result<Selection, String> {
+    let (topics, patterns): (Vec<String>, Vec<String>) =
+        arguments.skip.iter().cloned().partition(|name| name.parse::<Topic>().is_ok());
+    for topic in topics.iter().filter(|topic| Selection::new(document, hints, &[format!("tag:{topic}")], &[]).is_ok()) {
+        anstream::eprintln!("warning: `--skip {topic}` turns checks off; `--skip tag:{topic}` leaves out operations");
+    }
+    Selection::new(document, hints, &arguments.only, &patterns)
 }
 
 fn plan(arguments: &Conform, document: &Document) -> Result<Plan, String> {
@@ -145,7 +160,7 @@ fn plan(arguments: &Conform, document: &Document) -> Result<Plan, String> {
         time: Duration::from_secs(arguments.time),
         values,
     };
-    let mut plan = arguments.skip.iter().copied().fold(Plan::new(options), Plan::skip);
+    let mut plan = arguments.skip.iter().filter_map(|name| name.parse().ok()).fold(Plan::new(options), Plan::skip);
     for name in &arguments.overwrite {
         let operation = document.contract.operations.iter().find(|operation| {
             let has_route = name.split_once(' ').is_some_and(|(method, path)| {

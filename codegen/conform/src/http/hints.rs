@@ -17,6 +17,8 @@ pub struct Hints {
     examples: HashMap<Span, Vec<Value>>,
     read_only: HashSet<Span>,
     pub(super) links: Vec<Link>,
+    /// By the index of an operation. The model only has the first tag.
+    pub(super) tags: Vec<Vec<String>>,
     /// About the actions of overlays that have no effect.
     pub(super) warnings: Vec<String>,
 }
@@ -42,6 +44,10 @@ impl Hints {
                 hints.examples.insert(origin.span, examples.collect());
             }
             hints.links.extend(reader.links(source, operation));
+            let tags = reader.node(&operation.origin).and_then(|node| node.get("tags"));
+            hints
+                .tags
+                .push(tags.into_iter().flat_map(Node::items).filter_map(Node::as_str).map(str::to_owned).collect());
         }
         for (_, definition) in contract.types.iter().filter(|(_, definition)| definition.direction.request) {
             let Shape::Object(object) = &definition.shape else { continue };

@@ -4,6 +4,7 @@ mod guard;
 mod harm;
 mod mock;
 mod requests;
+mod selection;
 mod server;
 mod shop;
 mod support;

@@ -129,6 +129,9 @@ impl<'c> Campaign<'c> {
             return None;
         }
         let mut sent = Sent { request: wire::request(&probe.draft)?, without: Vec::new() };
+        if self.reaches_unselected(at, &sent.request) {
+            return None;
+        }
         if !self.is_harmless(at, probe) {
             self.subjects[at].is_withheld = true;
             return None;

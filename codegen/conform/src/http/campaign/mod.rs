@@ -143,7 +143,9 @@ impl<'c> Subject<'c> {
     fn new(plan: &Plan, contract: &Contract, resources: &Resources, operation: &'c Operation) -> Self {
         let layouts = Layout::all(operation);
         let unwritable = operation.body.as_ref().and_then(|body| body.media.first()).filter(|_| layouts.is_empty());
-        let skip = if !operation.is_served() {
+        let skip = if !plan.selection.contains(operation) {
+            Some("not selected".to_owned())
+        } else if !operation.is_served() {
             Some("not called, because no request distinguishes it from another operation".to_owned())
         } else if operation.policy.pass_through.is_some() {
             Some("not called, because a pass-through operation may return any response".to_owned())
@@ -243,8 +245,8 @@ impl<'c> Campaign<'c> {
 
     fn conclude(self, report: &mut Report) {
         let failure = self.without_success().or_else(|| self.refused_credentials());
-        let mut subjects: Vec<Subject<'_>> =
-            self.subjects.into_iter().filter(|one| one.operation.is_served()).collect();
+        let mut subjects = self.subjects;
+        subjects.retain(|one| one.operation.is_served() && self.plan.selection.contains(one.operation));
         subjects.sort_by_key(|subject| report_order(subject.operation));
         report.set_coverage(Coverage { operations: subjects.iter().map(|subject| subject.reach.clone()).collect() });
         subjects

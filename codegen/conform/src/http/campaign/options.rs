@@ -7,6 +7,7 @@ use counterpart_model::Operation;
 
 use crate::http::hints::Hints;
 use crate::http::paths::title;
+use crate::http::selection::Selection;
 
 /// The operations that are called.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -80,6 +81,7 @@ impl FromStr for Topic {
 pub struct Plan {
     pub(super) options: Options,
     pub(super) hints: Hints,
+    pub(super) selection: Selection,
     overwritten: Vec<String>,
     skipped: Vec<Topic>,
 }
@@ -87,13 +89,25 @@ pub struct Plan {
 impl Plan {
     /// A plan with all checks, and without hints.
     pub fn new(options: Options) -> Self {
-        Self { options, hints: Hints::default(), overwritten: Vec::new(), skipped: Vec::new() }
+        Self {
+            options,
+            hints: Hints::default(),
+            selection: Selection::default(),
+            overwritten: Vec::new(),
+            skipped: Vec::new(),
+        }
     }
 
     /// Uses the examples and links of the document. They must have been read together with it.
     #[must_use]
     pub fn hints(self, hints: Hints) -> Self {
         Self { hints, ..self }
+    }
+
+    /// Limits the run to some operations. The others get no request, not even to create or remove test data.
+    #[must_use]
+    pub fn select(self, selection: Selection) -> Self {
+        Self { selection, ..self }
     }
 
     /// Lets an operation change or delete data that the run has not created. It needs [`Calls::All`], too.

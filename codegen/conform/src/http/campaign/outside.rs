@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::rc::Rc;
 
-use counterpart_model::{Method, Outside, PathPart, Server};
+use counterpart_model::{Method, Operation, Outside, PathPart, Server};
 
 use super::findings::check;
 use super::{Calls, Campaign};
@@ -32,12 +32,16 @@ impl Campaign<'_> {
             (self.subjects[*at].operation.method != Method::Get, item_paths(self.subjects[*at].operation).len())
         });
         let mut samples = Vec::new();
-        order.retain(|at| !is_removal(last_segment(self.subjects[*at].operation)));
+        order.retain(|at| {
+            let operation = self.subjects[*at].operation;
+            self.plan.selection.contains(operation) && !is_removal(last_segment(operation))
+        });
         for at in order.into_iter().take(SAMPLES) {
             let layout = self.subjects[at].layouts.first().map(Rc::clone);
             let path = layout.and_then(|layout| wire::path(&self.draft(at, &layout, Recipe::default())?));
             samples.extend(path.map(|path| (at, Request::new("GET", path))));
         }
+        samples.retain(|(at, request)| !self.reaches_unselected(*at, request));
         let given = self.client.clone();
         let mut best = self.count_found(&given, &samples)?;
         for client in prefixes.iter().take(SAMPLES).map(|prefix| given.below(prefix)) {
@@ -74,6 +78,9 @@ impl Campaign<'_> {
     /// OpenAPI does not forbid other paths, so a success is only a warning, unless the contract declares a response.
     pub(super) fn undeclared_path(&mut self, report: &mut Report) -> Result<(), SendError> {
         let request = Request::new("GET", format!("/undeclared-{:x}", self.sampler.random().number()));
+        if self.unselected(&request).next().is_some() {
+            return Ok(());
+        }
         let response = match self.client.send(&request) {
             Err(error @ SendError::Unreachable(_)) => return Err(error),
             response => response,
@@ -111,6 +118,24 @@ impl Campaign<'_> {
                 }
             }
         }
+    }
+
+    /// Returns true if the server may route a request to an operation that is not selected, as `GET /users/{name}` with
+    /// the name `export` reaches `GET /users/export`. In the opposite case, the path without the parameter has priority.
+    pub(super) fn reaches_unselected(&self, at: usize, request: &Request) -> bool {
+        let intended = self.subjects[at].operation;
+        self.unselected(request)
+            .any(|other| other.method != intended.method || match_path(&template(other), &template(intended)).is_none())
+    }
+
+    /// The operations that are not selected, and have the method and the path of a request.
+    fn unselected(&self, request: &Request) -> impl Iterator<Item = &Operation> {
+        let path = request.path.split('?').next().unwrap_or_default();
+        self.contract.operations.iter().filter(move |operation| {
+            operation.method.as_str() == request.method
+                && !self.plan.selection.contains(operation)
+                && match_path(&template(operation), path).is_some()
+        })
     }
 
     fn is_declared(&self, request: &Request) -> bool {

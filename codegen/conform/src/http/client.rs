@@ -1,18 +1,18 @@
 //! A client that sends exactly what it is told to, and prints each request as a command line.
 
 use std::error::Error;
-use std::fmt::Write as _;
 use std::io::{BufRead, BufReader, Read, Write as _};
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
-use counterpart_diagnostic::render::escape;
 use counterpart_formats::ip_address::is_loopback;
 use reqwest::blocking;
 use reqwest::header::{CONTENT_TYPE, HeaderName, HeaderValue};
 use reqwest::{Method, Url, redirect, retry};
 use serde_json::Value;
+
+use super::shell::{self, quoted};
 
 /// Maximum size of a response body, in bytes.
 const MAX_BODY: u64 = 32 << 20;
@@ -248,57 +248,74 @@ impl Client {
     /// The command line for [`send_without`](Self::send_without).
     pub(super) fn curl_without(&self, request: &Request, without: &[String]) -> String {
         let mut line = "curl -i".to_owned();
-        if request.method == "HEAD" {
-            line += " --head";
-        } else if request.method != if request.body.is_some() { "POST" } else { "GET" } {
-            let _ = write!(line, " -X {}", request.method);
+        match (request.method.as_str(), &request.body) {
+            ("GET", None) | ("POST", Some(_)) => {}
+            ("HEAD", None) => line += " --head",
+            (method, _) if shell::is_plain(method) => line += &format!(" -X {method}"),
+            (method, _) => line += &format!(" -X {}", quoted(method)),
         }
-        if request.path.contains(['[', '{']) {
+        // The request was sent to the parsed URL, in which spaces and the like are percent-encoded.
+        let url = self.redact(&format!("{}{}", self.base, request.path));
+        let url = Url::parse(&url).map_or(url, String::from);
+        if url.contains(['[', ']', '{', '}']) {
             line += " --globoff";
         }
-        let _ = write!(line, " {}", quoted(&format!("{}{}", self.base, request.path)));
-        let mut fields: Vec<&(String, String)> = request.headers.iter().collect();
-        for field @ (name, _) in self.added(request, without) {
-            if is_public(name) {
-                fields.push(field);
-                continue;
-            }
-            let variable = name.to_uppercase().replace(|c: char| !c.is_ascii_alphanumeric(), "_");
-            let _ = write!(line, " -H \"{name}: ${variable}\"");
-            for (_, cookies) in fields.extract_if(.., |(other, _)| is_cookie(name) && is_cookie(other)) {
-                line += &quoted(&format!("; {cookies}"));
-            }
+        line += &format!(" {}", quoted(&url));
+        self.curl_fields(request, without).iter().for_each(|field| line += &format!(" -H {field}"));
+        let Some(body) = request.body.as_deref().map(|body| self.redact_bytes(body)) else { return line };
+        let file = if body.len() > MAX_SHOWN_BODY { write_body(&body) } else { None };
+        match (file, std::str::from_utf8(&body)) {
+            (Some(path), _) => format!("{line} --data-binary @{}", quoted(&path.to_string_lossy())),
+            (None, Ok(text)) if shell::is_printable(text) => format!("{line} --data-raw {}", quoted(text)),
+            (None, _) => format!("{} | {line} --data-binary @-", shell::printf(&body)),
         }
-        for (name, value) in fields {
-            let _ = write!(line, " -H {}", quoted(&format!("{name}: {value}")));
-        }
-        line = self.redact(&line);
-        if let Some(body) = &request.body {
-            let text = String::from_utf8_lossy(body);
-            let is_printable = text.len() <= MAX_SHOWN_BODY && escape(&text).as_bytes() == body;
-            let file = if is_printable { None } else { self.write_body(body) };
-            line += &match file {
-                Some(path) => format!(" --data-binary @{}", quoted(&path.to_string_lossy())),
-                None => format!(" --data-raw {}", quoted(&self.redact(&text))),
-            };
-        }
-        line
     }
 
-    /// Writes a body to a new file in the folder for temporary files.
-    fn write_body(&self, body: &[u8]) -> Option<PathBuf> {
-        static NUMBER: AtomicU32 = AtomicU32::new(1);
-        let number = NUMBER.fetch_add(1, Ordering::Relaxed);
-        let path = std::env::temp_dir().join(format!("counterpart-request-{}-{number}.json", std::process::id()));
-        // An existing file is never overwritten.
-        let mut file = std::fs::File::create_new(&path).ok()?;
-        for chunk in body.utf8_chunks() {
-            file.write_all(self.redact(chunk.valid()).as_bytes())
-                .and_then(|()| file.write_all(chunk.invalid()))
-                .ok()?;
+    /// The arguments of `-H`, as words for the shell.
+    fn curl_fields(&self, request: &Request, without: &[String]) -> Vec<String> {
+        let (public, private): (Vec<_>, Vec<_>) = self.added(request, without).partition(|(name, _)| is_public(name));
+        let (cookies, others): (Vec<_>, Vec<_>) = request.headers.iter().partition(|(name, _)| is_cookie(name));
+        let mut cookies: Vec<&str> = cookies.into_iter().map(|(_, value)| value.as_str()).collect();
+        let mut words = Vec::new();
+        for (name, _) in &private {
+            let variable = shell::variable(name);
+            let mut word = if shell::is_plain(name) {
+                format!("\"{name}: ${variable}\"")
+            } else {
+                format!("{}\"${variable}\"", quoted(&format!("{name}: ")))
+            };
+            if is_cookie(name) && !cookies.is_empty() {
+                word += &quoted(&self.redact(&format!("; {}", std::mem::take(&mut cookies).join("; "))));
+            }
+            words.push(word);
         }
-        Some(path)
+        let cookie = (!cookies.is_empty()).then(|| ("Cookie".to_owned(), cookies.join("; ")));
+        let shown: Vec<&(String, String)> = others.into_iter().chain(&cookie).chain(public).collect();
+        for (name, value) in &shown {
+            // With a colon, curl would omit an empty field.
+            let field = if value.is_empty() { format!("{name};") } else { format!("{name}: {}", self.redact(value)) };
+            words.push(quoted(&field));
+        }
+        if request.body.is_some() && !shown.iter().any(|(name, _)| name.eq_ignore_ascii_case("content-type")) {
+            // This keeps curl from adding the media type of a form.
+            words.push(quoted("Content-Type:"));
+        }
+        words
     }
+
+    fn redact_bytes(&self, body: &[u8]) -> Vec<u8> {
+        body.utf8_chunks().flat_map(|chunk| [self.redact(chunk.valid()).as_bytes(), chunk.invalid()].concat()).collect()
+    }
+}
+
+/// Writes a body to a new file in the folder for temporary files.
+fn write_body(body: &[u8]) -> Option<PathBuf> {
+    static NUMBER: AtomicU32 = AtomicU32::new(1);
+    let number = NUMBER.fetch_add(1, Ordering::Relaxed);
+    let path = std::env::temp_dir().join(format!("counterpart-request-{}-{number}.json", std::process::id()));
+    // An existing file is never overwritten.
+    std::fs::File::create_new(&path).ok()?.write_all(body).ok()?;
+    Some(path)
 }
 
 /// Whether a header field is known to hold no secret. Hiding its value would garble the same text elsewhere.
@@ -329,9 +346,4 @@ fn innermost(error: &dyn Error) -> String {
         error = cause;
     }
     error.to_string()
-}
-
-/// Quotes a word for the shell.
-fn quoted(text: &str) -> String {
-    format!("'{}'", text.replace('\'', r"'\''"))
 }

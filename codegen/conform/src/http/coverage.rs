@@ -9,6 +9,9 @@ use serde_json::{Value, json};
 use super::paths::title;
 use super::response::status_name;
 
+/// Maximum number of operations that the text lists.
+const LISTED: usize = 12;
+
 #[derive(Debug)]
 pub(super) struct Coverage {
     pub(super) operations: Vec<Reach>,
@@ -97,11 +100,13 @@ impl Coverage {
         let mut text =
             format!("reached {}\n", if totals.is_empty() { "nothing".to_owned() } else { totals.join(", ") });
         // The checks already name the operations that were not called.
-        for reach in self.operations.iter().filter(|reach| !reach.responses.is_empty()) {
-            let missed = reach.missed();
-            if !missed.is_empty() {
-                text += &format!("        {}: not reached: {}\n", escape(&reach.id), escape(&missed));
-            }
+        let mut gaps: Vec<&Reach> = self.operations.iter().filter(|reach| !reach.responses.is_empty()).collect();
+        gaps.retain(|reach| !reach.missed().is_empty());
+        for reach in gaps.iter().take(LISTED) {
+            text += &format!("        {}: not reached: {}\n", escape(&reach.id), escape(&reach.missed()));
+        }
+        if gaps.len() > LISTED {
+            text += &format!("        and {} more, which `--format json` lists\n", gaps.len() - LISTED);
         }
         text
     }

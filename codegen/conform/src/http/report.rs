@@ -8,6 +8,7 @@ use serde_json::json;
 
 use super::coverage::Coverage;
 use super::leftovers::Leftovers;
+use super::results::{Difference, Results};
 
 /// The weight of a rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -86,11 +87,12 @@ pub struct Check {
 /// The form of a report.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Format {
-    /// A few lines for each check, as soon as it ends.
+    /// A few lines for each check, as soon as it ends. [`check_server`](super::check_server) prints them for each cause
+    /// instead, the worst first.
     #[default]
     Text,
     /// One JSON object at the end: `{"checks": [{"id", "level", "result", "message", "curl"}]}`.
-    /// [`check_server`](super::check_server) adds the properties `coverage` and `leftovers`.
+    /// [`check_server`](super::check_server) adds the properties `causes`, `accepted`, `coverage` and `leftovers`.
     Json,
     /// An XML document at the end, for CI systems.
     Junit,
@@ -114,6 +116,7 @@ impl FromStr for Format {
 pub struct Report {
     format: Format,
     checks: Vec<Check>,
+    results: Option<Results>,
     coverage: Option<Coverage>,
     leftovers: Option<Leftovers>,
     /// The number of characters of the progress line, which is only shown in a terminal.
@@ -123,7 +126,7 @@ pub struct Report {
 impl Report {
     /// An empty report.
     pub fn new(format: Format) -> Self {
-        Self { format, checks: Vec::new(), coverage: None, leftovers: None, progress: 0 }
+        Self { format, checks: Vec::new(), results: None, coverage: None, leftovers: None, progress: 0 }
     }
 
     /// The checks so far.
@@ -146,9 +149,30 @@ impl Report {
     pub fn add(&mut self, check: Check) {
         self.progress("");
         if self.format == Format::Text {
-            print(&text(&check));
+            print(&text(&check, &[]));
         }
         self.checks.push(check);
+    }
+
+    /// The differences that [`check_server`](super::check_server) has found, except the accepted ones.
+    pub fn differences(&self) -> Vec<Difference> {
+        self.results.as_ref().map(Results::differences).unwrap_or_default()
+    }
+
+    /// Returns true if an id that was passed to [`Plan::accept`](super::Plan::accept) matches no difference.
+    /// The ids of operations that got no request are not stale.
+    pub fn is_stale(&self, id: &str) -> bool {
+        self.results.as_ref().is_some_and(|results| results.is_stale(id))
+    }
+
+    /// Adds the checks of a run, and prints their causes if the format allows that.
+    pub(super) fn add_results(&mut self, results: Results) {
+        self.progress("");
+        if self.format == Format::Text {
+            results.causes().iter().for_each(|(check, operations)| print(&text(check, operations)));
+        }
+        self.checks.extend(results.checks());
+        self.results = Some(results);
     }
 
     pub(super) fn set_coverage(&mut self, coverage: Coverage) {
@@ -172,7 +196,8 @@ impl Report {
             Format::Text => {
                 let coverage = self.coverage.as_ref().map(|coverage| format!("\n{}", coverage.text()));
                 let leftovers = self.leftovers.as_ref().map(Leftovers::text).unwrap_or_default();
-                print(&format!("{}{leftovers}\n{}\n", coverage.unwrap_or_default(), self.summary()));
+                let causes = self.results.as_ref().map(Results::summary).unwrap_or_default();
+                print(&format!("{}{leftovers}\n{}{causes}\n", coverage.unwrap_or_default(), self.summary()));
             }
             Format::Json => print(&self.json()),
             Format::Junit => print(&self.junit(name)),
@@ -214,6 +239,7 @@ impl Report {
         };
         let mut report = serde_json::Map::new();
         report.insert("checks".to_owned(), self.checks.iter().map(check).collect());
+        report.extend(self.results.iter().flat_map(Results::json));
         report.extend(self.coverage.as_ref().map(|coverage| ("coverage".to_owned(), coverage.json())));
         report.extend(self.leftovers.as_ref().map(|leftovers| ("leftovers".to_owned(), leftovers.json())));
         format!("{:#}\n", serde_json::Value::Object(report))
@@ -256,17 +282,17 @@ impl Report {
 }
 
 /// A check for people. The words of the server are escaped, because they could control the terminal.
-fn text(check: &Check) -> String {
+fn text(check: &Check, last_lines: &[String]) -> String {
     let mut text = format!("{} {}", check.outcome.coloured(), escape(&check.id));
     if !check.rule.is_empty() {
         text += &format!("  {}", escape(&check.rule));
     }
     text.push('\n');
-    for line in check.message.lines().filter(|line| !line.is_empty()) {
-        text += &format!("        {}\n", escape(line));
-    }
-    if let Some(curl) = &check.curl {
-        text += &format!("        {}\n", escape(curl));
+    let lines = check.message.lines().chain(check.curl.as_deref()).chain(last_lines.iter().map(String::as_str));
+    for line in lines.filter(|line| !line.is_empty()).map(escape) {
+        // GitHub Actions takes such a line for a command, even if it is indented.
+        let is_command = line.trim_start().starts_with("::");
+        text += &format!("        {}{line}\n", if is_command { "> " } else { "" });
     }
     text
 }

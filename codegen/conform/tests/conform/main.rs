@@ -1,8 +1,10 @@
 //! Tests of the conformance check and of its validator.
 
+mod curl;
 mod guard;
 mod harm;
 mod mock;
+mod report;
 mod requests;
 mod selection;
 mod server;

@@ -13,7 +13,6 @@ use counterpart_model::{ApiKeyPlace, Contract, SchemeKind};
 use counterpart_test_support::corpus::documents_up_to;
 use counterpart_test_support::programs::{Program, program};
 use counterpart_test_support::random::{sample_or_all, sample_within};
-use serde_json::Value;
 
 use crate::support::all;
 
@@ -77,14 +76,6 @@ fn findings(path: &Path) -> Vec<Finding> {
         let cases: Vec<String> = lines.map(|case| format!("{heading} {case}")).collect();
         for message in if cases.is_empty() { vec![heading] } else { cases } {
             add(&check.id, message, check.curl.as_deref());
-        }
-    }
-    // A reason for an undeclared status 400 must not hide that the mock refuses every request.
-    let json: Value = report.json().parse().unwrap();
-    for operation in json["coverage"]["operations"].as_array().unwrap().iter().filter(|one| one["succeeded"] == false) {
-        let id = operation["id"].as_str().unwrap();
-        if report.checks().iter().any(|check| check.id == id && check.curl.is_some()) {
-            add(id, format!("no request succeeded: {}", operation["responses"]), None);
         }
     }
     findings

@@ -35,7 +35,7 @@ fn a_failure_is_reported_as_text_and_as_junit() {
 #[test]
 fn the_curl_command_shows_the_fault_again() {
     let Some(curl) = component("COUNTERPART_CURL") else { return };
-    // The second body has control characters, so it is in a file.
+    // The second body has control characters, so `printf` writes it.
     for (rule, expected) in [("P-41", "HTTP/1.1 422"), ("P-75", r"\u001b[31m")] {
         let world = World::new("");
         let provisioner = world.serve(&["--broken", rule]);

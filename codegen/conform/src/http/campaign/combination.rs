@@ -26,9 +26,11 @@ struct Blend<'t, 'c> {
 }
 
 impl<'c> Blend<'_, 'c> {
-    fn into_probe(self) -> Option<Probe<'c>> {
-        let descriptions: Vec<&str> = self.steps.iter().map(|step| step.probe.description.as_str()).collect();
-        (descriptions.len() > 1).then(|| Probe::valid(self.draft, &descriptions.join(", and ")))
+    fn probe(&self) -> Probe<'c> {
+        let mut descriptions: Vec<&str> = self.steps.iter().map(|step| step.probe.description.as_str()).collect();
+        // The server has accepted a single change in the baseline.
+        descriptions.extend((self.steps.len() == 1).then_some("the request has further optional parts"));
+        Probe::valid(self.draft.clone(), &descriptions.join(", and "))
     }
 }
 
@@ -42,17 +44,45 @@ impl<'c> Campaign<'c> {
         let choices: Vec<Step<'_, 'c>> = steps.iter().copied().filter(|step| self.is_choice(*step)).collect();
         let mut probes = vec![Probe::valid(full.clone(), "the request has all optional parts")];
         probes.extend(self.without_each(full, accepted));
-        probes.extend(self.pairs(full, &choices));
-        probes.extend(self.random_blends(full, &steps));
-        for probe in probes.into_iter().take(self.room(at) / 2) {
+        let mut blends = self.pairs(full, &choices);
+        blends.extend(self.random_blends(full, &steps));
+        let plain = probes.into_iter().map(|probe| (probe, None));
+        let blended = blends.into_iter().map(|blend| (blend.probe(), Some(blend)));
+        for (probe, blend) in plain.chain(blended).take(self.room(at) / 2) {
+            let start = self.subjects[at].findings.end();
             // The cause of a server error would come back in many combinations.
-            if self.send_renewed(at, probe, None).is_some_and(|exchange| exchange.response.status >= 500) {
+            if self.causes_server_error(at, probe) {
+                blend.into_iter().for_each(|blend| self.reduce(at, blend, full, start));
                 break;
             }
         }
         if matches!(full.layout.operation.method, Method::Put | Method::Patch) {
             self.send_transitions(at, &choices);
         }
+    }
+
+    fn causes_server_error(&mut self, at: usize, probe: Probe<'c>) -> bool {
+        self.send_renewed(at, probe, None).is_some_and(|exchange| exchange.response.status >= 500)
+    }
+
+    /// Takes back each change that a server error does not need. The finding at `start` gives way to the smallest request.
+    fn reduce(&mut self, at: usize, mut blend: Blend<'_, 'c>, full: &Draft<'c>, start: usize) {
+        for step in blend.steps.clone() {
+            let reverted = self.transplanted(full, step.spot, &blend.draft);
+            let reverted = reverted.filter(|draft| draft.values != blend.draft.values);
+            let draft = reverted.or_else(|| blend.draft.without(step.spot).filter(|draft| self.is_valid_draft(draft)));
+            let Some(draft) = draft.filter(|_| blend.steps.len() > 1) else { continue };
+            let steps = blend.steps.iter().copied().filter(|other| other.spot != step.spot).collect();
+            let (smaller, end) = (Blend { draft, steps }, self.subjects[at].findings.end());
+            if self.causes_server_error(at, smaller.probe()) {
+                self.subjects[at].findings.retract_server_errors(start..end);
+                blend = smaller;
+            }
+        }
+    }
+
+    fn is_valid_draft(&self, draft: &Draft<'c>) -> bool {
+        draft.present().all(|(input, value)| self.sampler.validator().check(&input.ty, value).is_ok())
     }
 
     /// Whether a change selects one of a few values: those of an enumeration, a boolean, or `null`.
@@ -64,12 +94,9 @@ impl<'c> Campaign<'c> {
     }
 
     fn without_each(&self, full: &Draft<'c>, accepted: &[&Trial<'c>]) -> Vec<Probe<'c>> {
-        let validator = self.sampler.validator();
-        let is_valid =
-            |draft: &Draft<'c>| draft.present().all(|(input, value)| validator.check(&input.ty, value).is_ok());
         let without = |spot: &Spot| {
             let subject = full.layout.inputs.get(spot.input)?.subject(&spot.pointer);
-            let draft = full.without(spot).filter(is_valid)?;
+            let draft = full.without(spot).filter(|draft| self.is_valid_draft(draft))?;
             Some(Probe::valid(draft, &format!("the request has all optional parts but {subject}")))
         };
         accepted.iter().filter(|trial| trial.is_addition).filter_map(|trial| without(trial.spot.as_ref()?)).collect()
@@ -88,12 +115,12 @@ impl<'c> Campaign<'c> {
     }
 
     /// Requests in which each two choices occur together. A request covers as many new pairs as it can.
-    fn pairs(&self, full: &Draft<'c>, choices: &[Step<'_, 'c>]) -> Vec<Probe<'c>> {
+    fn pairs<'t>(&self, full: &Draft<'c>, choices: &[Step<'t, 'c>]) -> Vec<Blend<'t, 'c>> {
         let choices = choices.get(..MOST).unwrap_or(choices);
         let pairs = || (0..choices.len()).flat_map(|second| (0..second).map(move |first| (first, second)));
-        let (mut covered, mut probes) = (HashSet::new(), Vec::new());
+        let (mut covered, mut blends) = (HashSet::new(), Vec::new());
         for (first, second) in pairs() {
-            if probes.len() == MOST || covered.contains(&(first, second)) || choices[first].spot == choices[second].spot
+            if blends.len() == MOST || covered.contains(&(first, second)) || choices[first].spot == choices[second].spot
             {
                 continue;
             }
@@ -105,13 +132,13 @@ impl<'c> Campaign<'c> {
                     taken.push(next);
                 }
             }
-            probes.extend(blend.into_probe());
+            blends.extend((blend.steps.len() > 1).then_some(blend));
         }
-        probes
+        blends
     }
 
-    fn random_blends(&mut self, full: &Draft<'c>, steps: &[Step<'_, 'c>]) -> Vec<Probe<'c>> {
-        let mut probes = Vec::new();
+    fn random_blends<'t>(&mut self, full: &Draft<'c>, steps: &[Step<'t, 'c>]) -> Vec<Blend<'t, 'c>> {
+        let mut blends = Vec::new();
         for _ in 0..MOST.min(steps.len() / 2) {
             let mut blend = Blend { draft: full.clone(), steps: Vec::new() };
             for _ in 0..self.sampler.random().within(2, 8) {
@@ -119,9 +146,9 @@ impl<'c> Campaign<'c> {
                     self.blend(&mut blend, *step);
                 }
             }
-            probes.extend(blend.into_probe());
+            blends.extend((blend.steps.len() > 1).then_some(blend));
         }
-        probes
+        blends
     }
 
     /// Changes a property from each of its choices to each other one, since it may be the state of the resource.

@@ -18,7 +18,7 @@ const MAX_UNANSWERED: usize = 3;
 /// From this size on, a server or a proxy may refuse a request as too large without declaring it.
 const LARGE: usize = 1_000;
 
-const SERVER_ERRORS: &str = "requests cause a server error:";
+pub(super) const SERVER_ERRORS: &str = "requests cause a server error:";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Purpose {

@@ -1,30 +1,73 @@
-//! Collects the differences between the server and the document, and turns them into checks.
+//! Collects the differences between the server and the document, and turns them into the results of the run.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, HashMap};
+use std::ops::Range;
 
-use super::exchange::Sent;
-use super::{Calls, Campaign, Subject};
+use super::exchange::{SERVER_ERRORS, Sent};
+use super::{Calls, Campaign, Subject, outside, security, verdict};
+use crate::http::client::Request;
 use crate::http::paths::title;
 use crate::http::report::{Check, Level, Outcome};
+use crate::http::results::Results;
+use crate::http::shell::quoted;
+use crate::http::symptom::{Kind, Symptom, gist};
 
-/// Maximum number of cases that are listed for one finding.
-const LISTED: usize = 12;
-
-/// The findings for an operation, one for each cause.
+/// The findings for an operation, in the order of their requests.
 #[derive(Default)]
 pub(super) struct Findings(Vec<Finding>);
 
 struct Finding {
     cause: String,
-    /// With the command line of the first request that showed it.
-    check: Check,
-    /// Descriptions of the requests, if the message introduces a list.
-    cases: Vec<String>,
+    outcome: Outcome,
+    message: String,
+    /// The description of the request, if the message introduces a list.
+    case: Option<String>,
+    request: Request,
+    /// The client's header fields that were omitted.
+    without: Vec<String>,
 }
 
 impl Findings {
     pub(super) fn has(&self, cause: &str) -> bool {
         self.0.iter().any(|finding| finding.cause == cause)
+    }
+
+    /// The position of the next finding.
+    pub(super) fn end(&self) -> usize {
+        self.0.len()
+    }
+
+    /// Removes the server errors at these positions, because another request explains them with fewer values.
+    pub(super) fn retract_server_errors(&mut self, positions: Range<usize>) {
+        self.0.extract_if(positions, |finding| finding.cause == SERVER_ERRORS).for_each(drop);
+    }
+
+    fn add(&mut self, finding: Finding) {
+        let kind = kind(&finding.cause);
+        let is_same = |other: &Finding| {
+            other.cause == finding.cause
+                && other.case == finding.case
+                && gist(kind, &other.message) == gist(kind, &finding.message)
+        };
+        if !self.0.iter().any(is_same) {
+            self.0.push(finding);
+        }
+    }
+}
+
+/// The cause is a heading, or that of a [`Mismatch`](crate::http::Mismatch), or one of the life cycle.
+fn kind(cause: &str) -> Kind {
+    match cause {
+        SERVER_ERRORS => Kind::ServerError,
+        "no response" => Kind::NoResponse,
+        security::UNAUTHENTICATED | security::AUTHENTICATED | "anonymous" => Kind::Credentials,
+        verdict::ACCEPTED | verdict::CONVERTED => Kind::InvalidAccepted,
+        verdict::REFUSED | verdict::REFUSED_BY_RULE => Kind::ValidRefused,
+        _ if cause.starts_with("body ") || cause.starts_with("no body ") => Kind::Body,
+        _ if cause.starts_with("media type ") => Kind::MediaType,
+        _ if cause.starts_with("header ") => Kind::Header,
+        _ if cause.starts_with("status ") => Kind::Status,
+        _ => Kind::LifeCycle,
     }
 }
 
@@ -34,28 +77,75 @@ pub(super) fn check(id: &str, outcome: Outcome, message: String) -> Check {
 }
 
 impl Campaign<'_> {
-    /// Adds a finding, unless there is one with the same cause.
+    /// Adds a finding, unless there is one with the same cause and gist.
     pub(super) fn report(&mut self, at: usize, cause: &str, (outcome, message): (Outcome, &str), sent: &Sent) {
-        let subject = &self.subjects[at];
-        if !subject.findings.has(cause) {
-            let curl = Some(self.client.curl_without(&sent.request, &sent.without));
-            let check = Check { curl, ..check(&title(subject.operation), outcome, self.client.redact(message)) };
-            self.subjects[at].findings.0.push(Finding { cause: cause.to_owned(), check, cases: Vec::new() });
-        }
+        let finding = self.finding(cause, (outcome, message), sent);
+        self.subjects[at].findings.add(finding);
     }
 
     /// Adds a case to the list below a heading.
     pub(super) fn report_case(&mut self, at: usize, (outcome, heading): (Outcome, &str), case: &str, sent: &Sent) {
-        self.report(at, heading, (outcome, heading), sent);
-        let case = self.client.redact(case);
-        let finding = self.subjects[at].findings.0.iter_mut().find(|finding| finding.cause == heading);
-        if let Some(finding) = finding.filter(|finding| !finding.cases.contains(&case)) {
-            finding.cases.push(case);
+        let finding = Finding { case: Some(self.one_line(case)), ..self.finding(heading, (outcome, heading), sent) };
+        self.subjects[at].findings.add(finding);
+    }
+
+    fn finding(&self, cause: &str, (outcome, message): (Outcome, &str), sent: &Sent) -> Finding {
+        let (request, without) = (sent.request.clone(), sent.without.clone());
+        Finding { cause: cause.to_owned(), outcome, message: self.one_line(message), case: None, request, without }
+    }
+
+    /// A line break in a name from the document or the server must not begin a line of the report.
+    fn one_line(&self, text: &str) -> String {
+        self.client.redact(text).replace('\n', r"\u{a}")
+    }
+
+    /// The results for these operations, and those for the whole run.
+    pub(super) fn results(&self, subjects: &[&Subject<'_>]) -> Results {
+        let uncalled = self.subjects.iter().filter(|subject| subject.sent == 0).map(|subject| title(subject.operation));
+        let mut results = Results { uncalled: uncalled.collect(), ..Results::default() };
+        for subject in subjects {
+            self.add_results(subject, &mut results);
+        }
+        for check in self.outside.iter().cloned() {
+            let kind = if check.message == outside::SERVER_ERROR { Kind::ServerError } else { Kind::Outside };
+            let symptom = match check.outcome {
+                Outcome::Pass => Symptom::note(check, "an undeclared request is refused"),
+                _ => Symptom::difference(kind, check, None),
+            };
+            let list = if self.is_accepted(&symptom) { &mut results.accepted } else { &mut results.open };
+            list.push(symptom);
+        }
+        let failure = self.without_success().or_else(|| self.refused_credentials());
+        results.open.extend(failure.map(|check| Symptom::note(check, "the run has failed")));
+        results
+    }
+
+    fn add_results(&self, subject: &Subject<'_>, results: &mut Results) {
+        // A command line may write a file, so there is only one for each cause.
+        let mut lines: HashMap<String, String> = HashMap::new();
+        for Finding { cause, outcome, message, case, request, without } in &subject.findings.0 {
+            let check = check(&title(subject.operation), *outcome, message.clone());
+            let mut symptom = Symptom::difference(kind(cause), check, case.clone());
+            if self.is_accepted(&symptom) {
+                results.accepted.push(symptom);
+                continue;
+            }
+            let key = if case.is_some() { symptom.cause.clone() } else { message.clone() };
+            let line = lines.entry(key).or_insert_with(|| self.client.curl_without(request, without));
+            symptom.check.curl = Some(line.clone());
+            results.open.push(symptom);
+        }
+        if lines.is_empty() || !subject.reach.has_succeeded {
+            results.open.push(subject.summary());
         }
     }
 
+    fn is_accepted(&self, symptom: &Symptom) -> bool {
+        symptom.id.as_ref().is_some_and(|id| self.plan.accepted.contains(id))
+    }
+
     /// The failure of a run in which no request has succeeded, with its likely cause.
-    pub(super) fn without_success(&self) -> Option<Check> {
+    fn without_success(&self) -> Option<Check> {
         if self.subjects.iter().any(|subject| subject.reach.has_succeeded) {
             return None;
         }
@@ -83,41 +173,39 @@ impl Campaign<'_> {
 }
 
 impl Subject<'_> {
-    pub(super) fn into_checks(self) -> Vec<Check> {
-        if self.findings.0.is_empty() {
-            let (outcome, message) = self.summary();
-            return vec![check(&title(self.operation), outcome, message)];
-        }
-        let listed = |Finding { mut check, cases, .. }| {
-            cases.iter().take(LISTED).for_each(|case| check.message += &format!("\n- {case}"));
-            if cases.len() > LISTED {
-                check.message += &format!("\nand {} more", cases.len() - LISTED);
-            }
-            check
-        };
-        self.findings.0.into_iter().map(listed).collect()
-    }
-
-    fn summary(&self) -> (Outcome, String) {
+    fn summary(&self) -> Symptom {
         let (responses, id) = (counted(&self.reach.responses), title(self.operation));
+        let note = |outcome, message: String, cause: &str| Symptom::note(check(&id, outcome, message), cause);
+        let skip = |reason: &str| note(Outcome::Skip, reason.to_owned(), reason);
+        let warning = |fact: &str, advice: &str| {
+            note(Outcome::Warn, format!("{fact} ({responses}); {advice}"), &format!("{fact}; {advice}"))
+        };
         if let Some(reason) = &self.skip {
-            (Outcome::Skip, reason.clone())
+            skip(reason)
+        } else if self.reach.has_succeeded && self.left_out > 0 {
+            let message = format!("responses: {responses}; {} more requests exceed `--requests`", self.left_out);
+            note(Outcome::Pass, message, "further requests exceed `--requests`")
         } else if self.reach.has_succeeded {
-            let rest = format!("; {} more requests exceed `--requests`", self.left_out);
-            (Outcome::Pass, format!("responses: {responses}{}", if self.left_out > 0 { &rest } else { "" }))
+            note(Outcome::Pass, format!("responses: {responses}"), "")
         } else if self.is_withheld {
-            let reason = "it would change data that this run has not created";
-            (Outcome::Skip, format!("{reason}; name a resource with `--value`, or allow it with `--overwrite '{id}'`"))
+            let reason =
+                "it would change data that this run has not created; name a resource with `--value`, or allow it";
+            let message = format!("{reason} with `--overwrite {}`", quoted(&id));
+            note(Outcome::Skip, message, &format!("{reason} with `--overwrite`"))
         } else if self.baseline.is_none() {
-            (Outcome::Skip, "no valid request can be generated for this operation".to_owned())
+            skip("no valid request can be generated for this operation")
+        } else if self.sent == 0 {
+            skip("the run ended before this operation was called")
         } else if self.reach.responses.is_empty() {
-            (Outcome::Skip, "the run ended before this operation was called".to_owned())
+            let message = "no request succeeded, because none got a response";
+            note(Outcome::Warn, message.to_owned(), message)
         } else if self.reach.responses.keys().all(|status| matches!(status, 401 | 403)) {
             let advice = "pass credentials with `--header`, or with `--value` if they are in the query or the body";
-            (Outcome::Warn, format!("every request was refused ({responses}); {advice}"))
+            warning("every request was refused", advice)
+        } else if self.reach.responses.contains_key(&404) && !self.operation.parameters.is_empty() {
+            warning("no request succeeded", "if it needs an existing resource, pass a value for its parameter")
         } else {
-            let advice = "if it needs an existing resource, pass a value for its parameter";
-            (Outcome::Warn, format!("no request succeeded ({responses}); {advice}"))
+            warning("no request succeeded", "it may be turned off, or need other values, which `--value` can pass")
         }
     }
 }

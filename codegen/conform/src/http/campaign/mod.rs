@@ -63,7 +63,7 @@ impl Plan {
     pub fn check_server(&self, client: &Client, document: &Document, report: &mut Report) -> Result<(), SendError> {
         let mut campaign = Campaign::new(self, client, &document.contract);
         campaign.find_base_path()?;
-        campaign.undeclared_path(report)?;
+        campaign.undeclared_path()?;
         let (removals, others): (Vec<usize>, Vec<usize>) =
             campaign.schedule().into_iter().partition(|at| campaign.subjects[*at].operation.method == Method::Delete);
         campaign.check_operations(&others, report);
@@ -108,7 +108,7 @@ struct Campaign<'c> {
     creators: HashMap<String, usize>,
     /// The number of creations in progress. Resources may refer to each other in a cycle.
     nesting: usize,
-    /// Findings for undeclared methods.
+    /// Findings for undeclared paths and methods.
     outside: Vec<Check>,
     is_unreachable: bool,
     started: Instant,
@@ -243,18 +243,12 @@ impl<'c> Campaign<'c> {
         }
     }
 
-    fn conclude(self, report: &mut Report) {
-        let failure = self.without_success().or_else(|| self.refused_credentials());
-        let mut subjects = self.subjects;
+    fn conclude(&self, report: &mut Report) {
+        let mut subjects: Vec<&Subject<'c>> = self.subjects.iter().collect();
         subjects.retain(|one| one.operation.is_served() && self.plan.selection.contains(one.operation));
         subjects.sort_by_key(|subject| report_order(subject.operation));
         report.set_coverage(Coverage { operations: subjects.iter().map(|subject| subject.reach.clone()).collect() });
-        subjects
-            .into_iter()
-            .flat_map(Subject::into_checks)
-            .chain(self.outside)
-            .chain(failure)
-            .for_each(|check| report.add(check));
+        report.add_results(self.results(&subjects));
     }
 
     /// The last fifth of the time is reserved for removing the test data.

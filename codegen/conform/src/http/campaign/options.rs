@@ -1,5 +1,6 @@
 //! Settings of a run.
 
+use std::collections::HashSet;
 use std::str::FromStr;
 use std::time::Duration;
 
@@ -82,6 +83,7 @@ pub struct Plan {
     pub(super) options: Options,
     pub(super) hints: Hints,
     pub(super) selection: Selection,
+    pub(super) accepted: HashSet<String>,
     overwritten: Vec<String>,
     skipped: Vec<Topic>,
 }
@@ -93,6 +95,7 @@ impl Plan {
             options,
             hints: Hints::default(),
             selection: Selection::default(),
+            accepted: HashSet::new(),
             overwritten: Vec::new(),
             skipped: Vec::new(),
         }
@@ -108,6 +111,13 @@ impl Plan {
     #[must_use]
     pub fn select(self, selection: Selection) -> Self {
         Self { selection, ..self }
+    }
+
+    /// Keeps the difference with this [id](crate::http::Difference::id) out of the checks.
+    #[must_use]
+    pub fn accept(mut self, id: &str) -> Self {
+        self.accepted.insert(id.to_owned());
+        self
     }
 
     /// Lets an operation change or delete data that the run has not created. It needs [`Calls::All`], too.

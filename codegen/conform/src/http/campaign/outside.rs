@@ -10,7 +10,7 @@ use super::{Calls, Campaign};
 use crate::http::client::{Client, Request, Response, SendError};
 use crate::http::names::is_removal;
 use crate::http::paths::{item_paths, last_segment, match_path, template};
-use crate::http::report::{Check, Outcome, Report};
+use crate::http::report::{Check, Outcome};
 use crate::http::resources::{Address, State};
 use crate::http::response::compare;
 use crate::http::values::Recipe;
@@ -18,6 +18,8 @@ use crate::http::wire;
 
 /// The number of paths that are requested below each possible base path.
 const SAMPLES: usize = 4;
+
+pub(super) const SERVER_ERROR: &str = "the request causes a server error (status 500)";
 
 impl Campaign<'_> {
     /// Adds the path of an entry of `servers` to a URL that has none, if more paths are found there. Hosts are ignored.
@@ -76,7 +78,7 @@ impl Campaign<'_> {
     /// Requests a path that the document does not declare.
     ///
     /// OpenAPI does not forbid other paths, so a success is only a warning, unless the contract declares a response.
-    pub(super) fn undeclared_path(&mut self, report: &mut Report) -> Result<(), SendError> {
+    pub(super) fn undeclared_path(&mut self) -> Result<(), SendError> {
         let request = Request::new("GET", format!("/undeclared-{:x}", self.sampler.random().number()));
         if self.unselected(&request).next().is_some() {
             return Ok(());
@@ -88,7 +90,8 @@ impl Campaign<'_> {
         if !self.is_passed_through(&request) && !self.is_declared(&request) {
             let (outcome, message) = self.judge_outside(Outside::NoPath, &response);
             let check = self.outside_check("undeclared path", (outcome, message), &request);
-            report.add(Check { rule: "A path that the document does not declare is not found.".to_owned(), ..check });
+            self.outside
+                .push(Check { rule: "A path that the document does not declare is not found.".to_owned(), ..check });
         }
         Ok(())
     }
@@ -168,7 +171,7 @@ impl Campaign<'_> {
             (status, Some(answer)) if status != answer.status => {
                 (Outcome::Fail, format!("the status is {status}; the document declares {}", answer.status))
             }
-            (500, None) => (Outcome::Fail, "the request causes a server error (status 500)".to_owned()),
+            (500, None) => (Outcome::Fail, SERVER_ERROR.to_owned()),
             (status @ (0..=399 | 502..), None) => {
                 (Outcome::Warn, format!("the status is {status}, although the document does not declare this request"))
             }
@@ -187,5 +190,5 @@ impl Campaign<'_> {
 
 /// A path with a variable that has no default cannot be requested.
 fn base_path(server: &Server) -> Option<String> {
-    server.base_path().filter(|path| !path.contains(['{', '}']))
+    server.base_path().filter(|path| !path.contains(['{', '}']) && !path.contains(char::is_control))
 }

@@ -10,6 +10,10 @@ use crate::http::names::is_secret;
 use crate::http::report::{Check, Outcome};
 use crate::http::wire::percent_encoded;
 
+pub(super) const UNAUTHENTICATED: &str = "requests without the declared credentials are accepted:";
+pub(super) const AUTHENTICATED: &str = "requests with declared credentials get status 401:";
+const ANONYMOUS: &str = "there are no credentials";
+
 const WRONG: &str = "wrong-credentials";
 /// `counterpart:wrong`
 const WRONG_BASIC: &str = "Y291bnRlcnBhcnQ6d3Jvbmc=";
@@ -55,7 +59,7 @@ impl<'c> Campaign<'c> {
             return self.check_anonymous_access(at);
         }
         self.check_each_alternative(at, &alternatives);
-        let mut attempts = vec![("there are no credentials".to_owned(), self.only(&[]))];
+        let mut attempts = vec![(ANONYMOUS.to_owned(), self.only(&[]))];
         for schemes in &alternatives {
             for scheme in schemes {
                 let others: Vec<&Scheme> = schemes.iter().copied().filter(|other| other.name != scheme.name).collect();
@@ -74,8 +78,11 @@ impl<'c> Campaign<'c> {
             if let Some(exchange) =
                 self.send_with(at, &description, edits).filter(|exchange| exchange.response.status < 300)
             {
-                let heading = "requests without the declared credentials are accepted:";
-                self.report_case(at, (Outcome::Fail, heading), &description, &exchange.sent);
+                self.report_case(at, (Outcome::Fail, UNAUTHENTICATED), &description, &exchange.sent);
+                // Wrong credentials are not the reason if the operation needs none.
+                if description == ANONYMOUS {
+                    break;
+                }
             }
         }
     }
@@ -93,8 +100,7 @@ impl<'c> Campaign<'c> {
             let description = format!("there is only {}", names.join(" with "));
             let exchange = self.send_with(at, &description, self.only(schemes));
             if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
-                let heading = "requests with declared credentials get status 401:";
-                self.report_case(at, (Outcome::Fail, heading), &description, &exchange.sent);
+                self.report_case(at, (Outcome::Fail, AUTHENTICATED), &description, &exchange.sent);
             }
         }
     }
@@ -140,7 +146,7 @@ impl<'c> Campaign<'c> {
         let security = &self.subjects[at].operation.security;
         // Without `security`, the document may just have forgotten it.
         let is_stated = security.ignores_credentials || !security.alternatives.is_empty();
-        let exchange = self.send_with(at, "there are no credentials", self.only(&[]));
+        let exchange = self.send_with(at, ANONYMOUS, self.only(&[]));
         if let Some(exchange) = exchange.filter(|exchange| exchange.response.status == 401) {
             let message = "a request without credentials gets status 401, although the document requires none";
             self.report(

@@ -3,14 +3,37 @@
 use std::rc::Rc;
 
 use counterpart_model::Type;
+use serde_json::Value;
 
-use super::exchange::{Exchange, Probe, Purpose};
+use super::exchange::{Exchange, Probe, Purpose, SERVER_ERRORS};
 use super::trials::{Expectation, Trial};
 use super::{Campaign, Topic};
 use crate::http::draft::{Draft, Layout, Spot};
 use crate::http::names::is_id;
 use crate::http::report::Outcome;
 use crate::http::values::{Fill, Recipe};
+
+pub(super) const ACCEPTED: &str = "invalid requests are accepted:";
+pub(super) const CONVERTED: &str = "invalid values are converted instead of refused:";
+pub(super) const REFUSED: &str = "valid requests are refused:";
+pub(super) const REFUSED_BY_RULE: &str = "requests are refused by a rule that the document lacks:";
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Reply {
+    Success,
+    ServerError,
+    /// Another status, or none.
+    Other,
+}
+
+/// A valid request that was sent, and with which later ones are compared.
+#[derive(Clone, Copy)]
+struct Control<'d, 'c> {
+    draft: &'d Draft<'c>,
+    /// `None` for the request from which the trials are derived.
+    spot: Option<&'d Spot>,
+    reply: Reply,
+}
 
 impl<'c> Campaign<'c> {
     pub(super) fn vary(&mut self, at: usize) {
@@ -19,17 +42,21 @@ impl<'c> Campaign<'c> {
         let Some(baseline) = subject.baseline.clone().filter(|_| !is_shut_out && !self.has_ended()) else { return };
         let mut others = subject.layouts.clone();
         others.retain(|layout| !Rc::ptr_eq(layout, &baseline.draft.layout));
+        let failure = if subject.findings.has(SERVER_ERRORS) { Reply::ServerError } else { Reply::Other };
+        let reply = if baseline.has_succeeded { Reply::Success } else { failure };
+        let control = Control { draft: &baseline.draft, spot: None, reply };
         let trials = self.trials(at, &baseline.draft, 0);
-        self.run_trials(at, &baseline.draft, trials, others.len() + 1);
+        self.run_trials(at, control, trials, others.len() + 1);
         for (done, layout) in others.iter().enumerate() {
-            self.vary_media_type(at, &baseline.draft, layout, others.len() - done);
+            self.vary_media_type(at, control, layout, others.len() - done);
         }
         for probe in self.further_reads(at, &baseline.draft) {
             self.send(at, &probe);
         }
     }
 
-    fn vary_media_type(&mut self, at: usize, baseline: &Draft<'c>, layout: &Rc<Layout<'c>>, shares: usize) {
+    fn vary_media_type(&mut self, at: usize, control: Control<'_, 'c>, layout: &Rc<Layout<'c>>, shares: usize) {
+        let baseline = control.draft;
         let recipe = self.subjects[at].baseline.as_ref().map(|baseline| baseline.recipe).unwrap_or_default();
         let (Some(mut base), Some(media)) = (self.draft(at, layout, recipe), layout.media) else { return };
         let parameters = layout.operation.parameters.len();
@@ -39,26 +66,30 @@ impl<'c> Campaign<'c> {
             layout.inputs.last().map(|input| &input.ty) == baseline.layout.inputs.last().map(|input| &input.ty);
         let outcome = if is_same_type { Outcome::Fail } else { Outcome::Warn };
         let probe = Probe::valid(base.clone(), &format!("the body is `{}`", media.media_type));
-        let is_accepted = self.run_trial(at, &Trial::new(probe, Expectation::Accepted(outcome)), None);
+        let reply = self.run_trial(at, &Trial::new(probe, Expectation::Accepted(outcome)), None, &[control]);
         let mut trials = self.trials(at, &base, parameters);
-        trials.retain(|trial| is_accepted || trial.probe.purpose != Purpose::Valid);
-        self.run_trials(at, &base, trials, shares);
+        trials.retain(|trial| reply == Reply::Success || trial.probe.purpose != Purpose::Valid);
+        self.run_trials(at, Control { draft: &base, spot: None, reply }, trials, shares);
     }
 
     /// Uses one of `shares` equal parts of the requests that are left.
-    fn run_trials(&mut self, at: usize, base: &Draft<'c>, mut trials: Vec<Trial<'c>>, shares: usize) {
+    fn run_trials(&mut self, at: usize, base: Control<'_, 'c>, mut trials: Vec<Trial<'c>>, shares: usize) {
         // The rest is for confirming refusals, and for creating and reading the resources of other operations.
         self.select(at, &mut trials, self.room(at) * 2 / 3 / shares);
-        let full = self.full(at, base);
+        let (full, mut controls) = (self.full(at, base.draft), vec![base]);
         let (mut refused, mut accepted): (Vec<Spot>, Vec<&Trial<'c>>) = (Vec::new(), Vec::new());
         for trial in &trials {
             let is_moot = trial.spot.as_ref().is_some_and(|spot| refused.iter().any(|outer| outer.contains(spot)));
-            let is_success = match trial.expectation {
+            let reply = match trial.expectation {
                 Expectation::Accepted(_) if is_moot => {
-                    self.run_trial(at, &Trial { expectation: Expectation::Declared, ..trial.clone() }, None)
+                    self.run_trial(at, &Trial { expectation: Expectation::Declared, ..trial.clone() }, None, &controls)
                 }
-                _ => self.run_trial(at, trial, full.as_ref()),
+                _ => self.run_trial(at, trial, full.as_ref(), &controls),
             };
+            if trial.probe.purpose == Purpose::Valid && trial.spot.is_some() {
+                controls.push(Control { draft: &trial.probe.draft, spot: trial.spot.as_ref(), reply });
+            }
+            let is_success = reply == Reply::Success;
             if is_success && matches!(trial.expectation, Expectation::Accepted(_)) {
                 accepted.push(trial);
             } else if !is_success && trial.is_addition {
@@ -93,31 +124,48 @@ impl<'c> Campaign<'c> {
         Some(full)
     }
 
-    /// Returns true if the request has succeeded.
-    fn run_trial(&mut self, at: usize, trial: &Trial<'c>, full: Option<&Draft<'c>>) -> bool {
-        let Some(exchange) = self.send_renewed(at, trial.probe.clone(), trial.spot.as_ref()) else { return false };
+    fn run_trial(
+        &mut self,
+        at: usize,
+        trial: &Trial<'c>,
+        full: Option<&Draft<'c>>,
+        controls: &[Control<'_, 'c>],
+    ) -> Reply {
+        let start = self.subjects[at].findings.end();
+        let Some(exchange) = self.send_renewed(at, trial.probe.clone(), trial.spot.as_ref()) else {
+            return Reply::Other;
+        };
+        // A declared 503 is no finding, and so it explains no other server error.
+        let end = self.subjects[at].findings.end();
+        if exchange.response.status >= 500 && end > start {
+            if reply_without_change(trial, controls) == Reply::ServerError {
+                self.subjects[at].findings.retract_server_errors(start..end);
+            }
+            return Reply::ServerError;
+        }
         let description = &trial.probe.description;
         match trial.expectation {
             Expectation::Refused(outcome) if exchange.is_success => {
-                let heading = match outcome {
-                    Outcome::Fail => "invalid requests are accepted:",
-                    _ => "invalid values are converted instead of refused:",
-                };
+                let heading = if outcome == Outcome::Fail { ACCEPTED } else { CONVERTED };
                 self.report_case(at, (outcome, heading), description, &exchange.sent);
             }
             // The reason may be a value that was made unique.
             Expectation::Accepted(_) if exchange.rewritten.is_some() => {}
-            Expectation::Accepted(outcome) if exchange.is_refused && self.is_refused_for_itself(at, trial, full) => {
+            Expectation::Accepted(outcome)
+                if exchange.is_refused
+                    && reply_without_change(trial, controls) == Reply::Success
+                    && self.is_refused_for_itself(at, trial, full) =>
+            {
                 let (outcome, heading) = match outcome {
-                    Outcome::Fail if !self.may_break_hidden_rule(at, trial) => (outcome, "valid requests are refused:"),
-                    _ => (Outcome::Warn, "requests are refused by a rule that the document lacks:"),
+                    Outcome::Fail if !self.may_break_hidden_rule(at, trial) => (outcome, REFUSED),
+                    _ => (Outcome::Warn, REFUSED_BY_RULE),
                 };
                 let case = format!("{description} (status {})", exchange.response.status);
                 self.report_case(at, (outcome, heading), &case, &exchange.sent);
             }
             _ => {}
         }
-        exchange.is_success
+        if exchange.is_success { Reply::Success } else { Reply::Other }
     }
 
     pub(super) fn send_renewed(&mut self, at: usize, probe: Probe<'c>, changed: Option<&Spot>) -> Option<Exchange> {
@@ -179,4 +227,23 @@ impl<'c> Campaign<'c> {
         }
         Some(levelled)
     }
+}
+
+/// The reply to the same request without the change of a trial. Within an optional part or another variant of a union,
+/// that request is not the baseline, but the trial that has introduced the part.
+fn reply_without_change(trial: &Trial<'_>, controls: &[Control<'_, '_>]) -> Reply {
+    let is_control = |control: &&Control<'_, '_>| {
+        let Some(spot) = &trial.spot else { return true };
+        control.spot.is_none_or(|outer| outer != spot && outer.contains(spot))
+            && values_around(control.draft, spot) == values_around(&trial.probe.draft, spot)
+    };
+    controls.iter().find(is_control).map_or(Reply::Other, |control| control.reply)
+}
+
+/// The values of a request, except the one at a spot.
+fn values_around(draft: &Draft<'_>, spot: &Spot) -> Vec<Option<Value>> {
+    let mut rest = draft.without(spot).unwrap_or_else(|| draft.clone());
+    // An item of an array keeps its place.
+    rest.at_mut(spot).into_iter().for_each(|item| *item = Value::Null);
+    rest.values
 }

@@ -1,14 +1,20 @@
 //! `counterpart conform`: compares a running server with an OpenAPI document.
 
+mod accepted;
+
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use clap::Args;
+use clap::{Args, ValueEnum};
 use counterpart_build::{Build, Language};
-use counterpart_conform::http::{Calls, Client, Document, Hints, Options, Outcome, Plan, Report, Selection, Topic};
+use counterpart_conform::http::{
+    self, Calls, Client, Document, Hints, Options, Outcome, Plan, Report, Selection, Topic,
+};
+use counterpart_diagnostic::render::escape;
 use counterpart_model::{Content, Contract, SchemeKind, Shape};
 
 use crate::ExitStatus;
+use crate::diff::accepted::Accepted;
 
 const CONFORM_HELP: &str = "\
 Each operation gets valid requests with values at their limits, and requests with exactly one fault
@@ -28,10 +34,12 @@ Examples:
   counterpart conform http://localhost:8080 openapi.yaml
   counterpart conform http://localhost:8080/v1 openapi.yaml --all --value petId=7
   counterpart conform http://localhost:8080 openapi.yaml --all --only pets --skip 'POST /pets/*/mail'
+  counterpart conform http://localhost:8080 openapi.yaml --format accepted > accepted.txt
+  counterpart conform http://localhost:8080 openapi.yaml --accept accepted.txt
   counterpart conform https://api.example.com openapi.yaml --header \"Authorization: Bearer $TOKEN\"
 
 Exit codes:
-  0  no difference was found
+  0  no difference was found, or all are accepted
   1  the server differs from the document, or no request succeeded
   2  wrong usage, an unreadable document, or no connection to the server";
 
@@ -79,9 +87,35 @@ pub(crate) struct Conform {
     /// Seed of the generated values. The same seed yields the same requests.
     #[arg(long, value_name = "NUMBER", default_value_t = 1)]
     pub(crate) seed: u64,
-    /// Form of the report: `text`, `json` or `junit`.
-    #[arg(long, default_value = "text", value_name = "FORMAT")]
-    pub(crate) format: counterpart_conform::http::Format,
+    /// File with the ids of differences that are known, and must not fail the command.
+    #[arg(long, value_name = "FILE")]
+    pub(crate) accept: Option<PathBuf>,
+    /// Format of the report, which is on the standard output.
+    #[arg(long, value_enum, default_value_t = Format::Text)]
+    format: Format,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum Format {
+    /// For people, with one entry for each cause
+    Text,
+    /// For scripts, one JSON object
+    Json,
+    /// For CI systems
+    Junit,
+    /// A line for the file of `--accept` for each difference that it lacks
+    Accepted,
+}
+
+impl From<Format> for http::Format {
+    fn from(format: Format) -> Self {
+        match format {
+            Format::Text => Self::Text,
+            // Such a report prints nothing before it is finished.
+            Format::Json | Format::Accepted => Self::Json,
+            Format::Junit => Self::Junit,
+        }
+    }
 }
 
 /// Splits arguments into names and values. Unlike the errors of clap, `expected` does not repeat a secret.
@@ -128,10 +162,20 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     let contract = &document.contract;
     let title = format!("{} {}", contract.title, contract.version.text);
     let plan = plan(arguments, &document)?.select(selection(arguments, &document, &hints)?).hints(hints);
-    anstream::eprintln!("comparing {} with {title}, seed {}", client.base(), arguments.seed);
-    let mut report = Report::new(arguments.format);
+    let known = arguments.accept.as_deref().map(Accepted::read).transpose()?;
+    let plan = known.iter().fold(plan, |plan, file| accepted::add_to_plan(plan, file, &contract.version.text));
+    anstream::eprintln!("comparing {} with {}, seed {}", client.base(), escape(&title), arguments.seed);
+    let mut report = Report::new(arguments.format.into());
     plan.check_server(&client, &document, &mut report).map_err(|error| error.to_string())?;
-    let code = report.finish(&title);
+    let stale = known.and_then(|file| accepted::stale_entries(&report, &file, &contract.version.text));
+    let code = if arguments.format == Format::Accepted {
+        stale.iter().for_each(|check| anstream::eprintln!("warning: {}", check.message));
+        anstream::print!("{}", accepted::entries(&report));
+        u8::from(report.count(Outcome::Fail) > 0)
+    } else {
+        stale.into_iter().for_each(|check| report.add(check));
+        report.finish(&title)
+    };
     if !arguments.all && report.count(Outcome::Skip) > 0 {
         anstream::eprintln!("`--all` also calls operations that may change data");
     }

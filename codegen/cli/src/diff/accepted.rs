@@ -18,20 +18,20 @@ use super::Findings;
 /// The number of hexadecimal digits at the end of an id.
 const HASH_LENGTH: usize = 12;
 
-pub(super) struct Accepted {
-    pub(super) file: String,
-    pub(super) entries: Vec<Entry>,
+pub(crate) struct Accepted {
+    pub(crate) file: String,
+    pub(crate) entries: Vec<Entry>,
 }
 
-pub(super) struct Entry {
-    pub(super) line: usize,
-    pub(super) id: String,
-    pub(super) old_version: Option<String>,
+pub(crate) struct Entry {
+    pub(crate) line: usize,
+    pub(crate) id: String,
+    pub(crate) old_version: Option<String>,
     pub(super) reason: String,
 }
 
 impl Accepted {
-    pub(super) fn read(path: &Path) -> Result<Self, String> {
+    pub(crate) fn read(path: &Path) -> Result<Self, String> {
         let file = path.display().to_string();
         let bytes = std::fs::read(path).map_err(|error| format!("`{file}` cannot be read: {error}"))?;
         let text = decode(&bytes).replace("\r\n", "\n").replace(['\u{feff}', '\u{200b}'], "");
@@ -73,9 +73,11 @@ pub(super) fn entries(findings: &Findings<'_>) -> String {
     let is_word = |version: &&str| version.chars().all(|found| found.is_alphanumeric() || ".-_+".contains(found));
     let version = findings.step.old.as_deref().filter(is_word).map(|version| format!("@{version}")).unwrap_or_default();
     let failing = findings.changes.iter().filter(|finding| finding.fails());
-    failing.fold(String::new(), |text, finding| {
-        text + &format!("# {}\n{}{version}\n", escape(&finding.with_operations()), finding.id)
-    })
+    failing.map(|finding| entry(&finding.with_operations(), &format!("{}{version}", finding.id))).collect()
+}
+
+pub(crate) fn entry(comment: &str, key: &str) -> String {
+    format!("# {}\n{key}\n", escape(comment))
 }
 
 /// Windows PowerShell writes UTF-16 for `>`. Other encodings are read as UTF-8, which keeps their ASCII text.

@@ -1,6 +1,6 @@
 //! `counterpart diff`: compares two versions of a contract, and reports whom each change breaks.
 
-mod accepted;
+pub(crate) mod accepted;
 mod example;
 mod findings;
 mod git;

@@ -3,6 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
 mod planted;
+mod report;
 
 use std::io::{BufRead, BufReader};
 use std::net::{TcpListener, TcpStream};

@@ -227,6 +227,12 @@ pub(crate) const PEERS: &[Component] = &[
         needs: "`go install github.com/oasdiff/oasdiff@v1.39.0`",
     },
     Component {
+        name: "openapi-to-rust",
+        variable: "COUNTERPART_OPENAPI_TO_RUST",
+        program: Some("openapi-to-rust"),
+        needs: "`cargo install --locked openapi-to-rust@0.23.0`",
+    },
+    Component {
         name: "buf",
         variable: "COUNTERPART_BUF",
         program: Some("buf"),

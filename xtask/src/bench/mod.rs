@@ -1,5 +1,6 @@
 //! `cargo xtask bench`: measures generated code against handwritten code, and how long generating and compiling take.
 
+mod clients;
 mod commands;
 mod compile;
 mod generation;
@@ -57,6 +58,8 @@ enum Part {
     Commands,
     /// Installing the command and generating with it, compared with an earlier release. Runs only if it is named.
     Install,
+    /// Compiling the clients of Stripe and GitHub, compared with progenitor and openapi-to-rust. Runs only if it is named.
+    Clients,
 }
 
 /// `cargo xtask bench`
@@ -86,6 +89,10 @@ pub(crate) fn run(arguments: &Arguments) -> Outcome {
     // Two builds from nothing take half an hour of CPU time.
     if arguments.part == Some(Part::Install) {
         install::run(arguments)?;
+    }
+    // The release builds of the peers take even longer.
+    if arguments.part == Some(Part::Clients) {
+        clients::run(arguments)?;
     }
     Ok(())
 }

@@ -38,7 +38,7 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
     wanted.try_for_each(|(_, compare)| compare(&bench))
 }
 
-fn program() -> Outcome<PathBuf> {
+pub(super) fn program() -> Outcome<PathBuf> {
     if let Some(program) = std::env::var_os(PROGRAM) {
         return std::path::absolute(program).map_err(|error| format!("{PROGRAM}: {error}"));
     }

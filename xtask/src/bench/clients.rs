@@ -1,0 +1,227 @@
+//! Measures how long the client of a large API takes to compile, and the size of a program with one call, next to other
+//! generators.
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use super::Arguments;
+use super::step::cargo_step;
+use crate::components::require;
+use crate::workspace::{self, Outcome, cargo, root, target};
+
+/// A public document, and the same call with the client of each generator.
+struct Api {
+    document: &'static str,
+    ours: &'static str,
+    progenitor: &'static str,
+    openapi_to_rust: &'static str,
+}
+
+const APIS: [Api; 2] = [
+    Api {
+        document: "stripe-2022.json",
+        ours: "get_customers_customer(&api::operations::GetCustomersCustomerRequest::new(name))",
+        progenitor: "get_customers_customer(&name.parse().unwrap())",
+        openapi_to_rust: "get_customers_customer(name, None::<&str>, None)",
+    },
+    Api {
+        document: "github-full.json",
+        ours: "repos_get(&api::operations::ReposGetRequest::new(name.clone(), name))",
+        progenitor: "repos_get(&name, &name)",
+        openapi_to_rust: "repos_get(&name, &name)",
+    },
+];
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Generator {
+    Counterpart,
+    /// progenitor cannot read these documents as they are, so it gets them through `--client progenitor`. It leaves out
+    /// the operations that it cannot express, which is to its advantage.
+    Progenitor,
+    OpenapiToRust,
+}
+
+/// The figures of one generator. Times are CPU seconds of the generated crate and the program, without dependencies.
+#[derive(Debug, Clone, Copy)]
+struct Figures {
+    check: f64,
+    release: f64,
+    megabytes: f64,
+}
+
+/// The aims, as ratios to the best figure of a peer.
+const AIMS: Figures = Figures { check: 0.25, release: 0.5, megabytes: 0.5 };
+
+const MANIFEST: &str = r#"[package]
+name = "program"
+edition = "2024"
+
+[workspace]
+
+[profile.release]
+strip = true
+
+[dependencies]
+tokio = { version = "1", features = ["macros", "rt"] }
+"#;
+
+pub(super) fn run(arguments: &Arguments) -> Outcome {
+    let corpus = arguments.corpus().ok_or("pass the folder of the corpus with --corpus or COUNTERPART_CORPUS")?;
+    let counterpart = super::commands::program()?;
+    println!("\n{:<36} {:>10} {:>10} {:>10}", "CPU seconds, and the stripped program", "check", "release", "MB");
+    for api in &APIS {
+        let mut ours = None;
+        let mut best_peer: Option<Figures> = None;
+        for generator in [Generator::Counterpart, Generator::Progenitor, Generator::OpenapiToRust] {
+            let name = format!("{}, {}", api.document, generator.name());
+            if arguments.only.as_ref().is_some_and(|only| !name.contains(only.as_str())) {
+                continue;
+            }
+            let project = Project::new(api, generator);
+            let generated = project.generate(&counterpart, &corpus.join(api.document));
+            match generated.and_then(|()| project.measure()) {
+                Ok(figures) => {
+                    print_row(&name, figures);
+                    if generator == Generator::Counterpart {
+                        ours = Some(figures);
+                    } else {
+                        best_peer = Some(best_peer.map_or(figures, |best| best.combine(figures, f64::min)));
+                    }
+                }
+                Err(fault) if generator == Generator::Counterpart => return Err(fault),
+                // A peer may be missing, or generate code that does not compile.
+                Err(fault) => println!("{name} is skipped: {}", fault.lines().take(20).collect::<Vec<_>>().join("\n")),
+            }
+        }
+        if let (Some(ours), Some(best_peer)) = (ours, best_peer) {
+            print_row("ratio to the best peer", ours.combine(best_peer, |ours, peer| ours / peer));
+            print_row("aim", AIMS);
+        }
+    }
+    Ok(())
+}
+
+fn print_row(name: &str, figures: Figures) {
+    println!("{name:<36} {:>10.2} {:>10.2} {:>10.2}", figures.check, figures.release, figures.megabytes);
+}
+
+impl Figures {
+    fn combine(self, other: Self, each: impl Fn(f64, f64) -> f64) -> Self {
+        Self {
+            check: each(self.check, other.check),
+            release: each(self.release, other.release),
+            megabytes: each(self.megabytes, other.megabytes),
+        }
+    }
+}
+
+impl Generator {
+    fn name(self) -> &'static str {
+        match self {
+            Self::Counterpart => "counterpart",
+            Self::Progenitor => "progenitor",
+            Self::OpenapiToRust => "openapi-to-rust",
+        }
+    }
+}
+
+/// A program with one call, whose generated client is the crate `api` in a folder below it.
+struct Project<'a> {
+    api: &'a Api,
+    generator: Generator,
+    folder: PathBuf,
+}
+
+impl<'a> Project<'a> {
+    fn new(api: &'a Api, generator: Generator) -> Self {
+        Self { api, generator, folder: target().join("bench/clients").join(api.document).join(generator.name()) }
+    }
+
+    fn generate(&self, counterpart: &Path, document: &Path) -> Outcome {
+        let _ = std::fs::remove_dir_all(&self.folder);
+        // All three programs use reqwest with rustls.
+        let features = if self.generator == Generator::Counterpart { r#"["reqwest"]"# } else { "[]" };
+        self.write("Cargo.toml", &format!("{MANIFEST}api = {{ path = \"api\", features = {features} }}\n"))?;
+        self.write("Cargo.lock", &read(&root().join("Cargo.lock"))?)?;
+        self.write("src/main.rs", &self.main())?;
+
+        let choice = match self.generator {
+            Generator::Counterpart => ["--only", "client"],
+            Generator::Progenitor => ["--client", "progenitor"],
+            Generator::OpenapiToRust => return self.generate_with_openapi_to_rust(document),
+        };
+        let mut command = Command::new(counterpart);
+        command.arg("generate").arg(document).args(choice).arg("--output").arg(self.folder.join("api"));
+        workspace::output(command.arg("--runtime").arg(root().join("codegen/runtime"))).map(drop)
+    }
+
+    /// It writes a module, and a list of dependencies.
+    fn generate_with_openapi_to_rust(&self, document: &Path) -> Outcome {
+        let module = self.folder.join("api/src/generated");
+        let mut command = Command::new(require("COUNTERPART_OPENAPI_TO_RUST")?);
+        workspace::output(command.arg("generate").arg(document).arg("--output-dir").arg(&module))?;
+        let dependencies = read(&module.join("REQUIRED_DEPS.toml"))?;
+        self.write("api/Cargo.toml", &format!("[package]\nname = \"api\"\nedition = \"2024\"\n{dependencies}"))?;
+        self.write("api/src/lib.rs", "mod generated;\npub use generated::*;\n")
+    }
+
+    /// The program prints its result, so that the linker keeps all that decodes it.
+    fn main(&self) -> String {
+        let (client, call) = match self.generator {
+            Generator::Counterpart => {
+                ("api::client::Client::new(api::counterpart::client::ReqwestTransport::new(url))", self.api.ours)
+            }
+            Generator::Progenitor => ("api::Client::new(&url)", self.api.progenitor),
+            Generator::OpenapiToRust => ("api::client::HttpClient::new().with_base_url(url)", self.api.openapi_to_rust),
+        };
+        format!(
+            r#"#[tokio::main(flavor = "current_thread")]
+async fn main() {{
+    let [url, name] = [1, 2].map(|index| std::env::args().nth(index).unwrap());
+    println!("{{:?}}", {client}.{call}.await);
+}}
+"#
+        )
+    }
+
+    fn measure(&self) -> Outcome<Figures> {
+        let check = self.seconds(&["check"])?;
+        let release = self.seconds(&["build", "--release"])?;
+        let program = build_folder().join("release/program");
+        let size = std::fs::metadata(&program).map_err(|error| format!("{}: {error}", program.display()))?.len();
+        let kilobytes = u32::try_from(size / 1000).unwrap_or(u32::MAX);
+        Ok(Figures { check, release, megabytes: f64::from(kilobytes) / 1000.0 })
+    }
+
+    /// The time of a command of cargo when the dependencies are compiled.
+    fn seconds(&self, command: &[&str]) -> Outcome<f64> {
+        let mut arguments: Vec<String> = command.iter().map(|word| (*word).to_owned()).collect();
+        arguments.extend(["--quiet".to_owned(), "--manifest-path".to_owned()]);
+        arguments.push(self.folder.join("Cargo.toml").display().to_string());
+        arguments.extend(["--target-dir".to_owned(), build_folder().display().to_string()]);
+
+        // With empty sources, the command compiles only the dependencies. Writing the real ones makes both crates stale.
+        let library = read(&self.folder.join("api/src/lib.rs"))?;
+        self.write("api/src/lib.rs", "")?;
+        self.write("src/main.rs", "fn main() {}\n")?;
+        workspace::output(cargo().args(&arguments))?;
+        self.write("api/src/lib.rs", &library)?;
+        self.write("src/main.rs", &self.main())?;
+        Ok(cargo_step(&arguments)?.seconds)
+    }
+
+    fn write(&self, name: &str, text: &str) -> Outcome {
+        let path = self.folder.join(name);
+        let created = path.parent().map_or(Ok(()), std::fs::create_dir_all);
+        created.and_then(|()| std::fs::write(&path, text)).map_err(|error| format!("{}: {error}", path.display()))
+    }
+}
+
+/// All programs share it, so that reqwest is compiled once for each set of features.
+fn build_folder() -> PathBuf {
+    target().join("bench/clients/build")
+}
+
+fn read(path: &Path) -> Outcome<String> {
+    std::fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))
+}

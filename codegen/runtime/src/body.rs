@@ -315,6 +315,10 @@ impl Gathered {
         self.more.extend_from_slice(&bytes);
         Ok(())
     }
+    #[cfg(feature = "server")]
+    pub(crate) fn memory(&self) -> usize {
+        self.first.len() + self.more.capacity()
+    }
     pub(crate) fn take(&mut self) -> Bytes {
         let (first, more) = (std::mem::take(&mut self.first), std::mem::take(&mut self.more));
         if more.is_empty() { first } else { more.into() }

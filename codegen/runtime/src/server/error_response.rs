@@ -5,7 +5,7 @@ use super::error_value::ErrorValue;
 use super::refusal::{Refusal, RefusalHook};
 use super::rejection::{Rejection, RejectionKind};
 use super::response::{header, set_problem_code};
-use super::surface::{Fault, Operation, PreparedResponse, Surface};
+use super::surface::{Fault, Operation, PreparedResponse, ServiceError, Surface};
 use crate::Writer;
 use axum::body::Body;
 use http::{Response, StatusCode};
@@ -76,6 +76,9 @@ impl ErrorContext<'_> {
         w.end();
         let mut response = response(status, Body::from(w.into_text()));
         response.headers_mut().insert(http::header::CONTENT_TYPE, header("application/problem+json"));
+        if matches!(rejection.kind, RejectionKind::Service(ServiceError::Overloaded)) {
+            response.headers_mut().insert(http::header::RETRY_AFTER, header("1"));
+        }
         response
     }
 }

@@ -7,6 +7,8 @@
 mod accept;
 mod audit;
 mod authorization;
+#[cfg_attr(not(feature = "serve"), allow(dead_code, reason = "only `serve` creates a budget"))]
+mod budget;
 mod call;
 mod caller;
 mod captures;

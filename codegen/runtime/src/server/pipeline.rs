@@ -378,7 +378,7 @@ impl<'a> Pipeline<'a> {
     async fn receive_bytes(&mut self) -> Result<(), Rejection> {
         let limit = receive::limit(self.context, &self.inner.options);
         if let Some(body) = self.take_body(limit)? {
-            let mut whole = receive::whole(body, limit, &self.inner.options);
+            let mut whole = receive::whole(body, &self.context.parts.extensions, limit, &self.inner.options);
             let bytes = poll_fn(|task| whole.poll_with(task, &mut || self.check_postponed_parameters())).await?;
             self.body = RequestBody::Bytes(bytes);
         }

@@ -1,5 +1,6 @@
 //! Receiving the body of a request: media type, size and bytes.
 
+use super::budget::Share;
 use super::context::Context;
 use super::options::Options;
 use super::rejection::{Rejection, RejectionKind, RequestViolation};
@@ -13,7 +14,7 @@ use crate::violation::{DecodeError, ViolationKind};
 use bytes::Bytes;
 use futures_core::Stream;
 use http::header::{ACCEPT_ENCODING, CONTENT_ENCODING, CONTENT_TYPE, EXPECT};
-use http::{HeaderMap, HeaderName, Method};
+use http::{Extensions, HeaderMap, HeaderName, Method};
 use std::future::poll_fn;
 use std::pin::Pin;
 use std::sync::Arc;
@@ -131,16 +132,30 @@ pub(super) fn rejection(error: BodyError) -> Rejection {
     }
 }
 
+/// The share of a request in the memory of its server. Small requests have none, nor do those of other servers than `serve`.
+pub(super) fn share(extensions: &Extensions) -> Option<&Arc<Share>> {
+    extensions.get()
+}
+
+/// Accounts for the memory that a body occupies now.
+pub(super) fn hold(share: Option<&Arc<Share>>, bytes: usize) -> Result<(), Rejection> {
+    if share.is_none_or(|share| share.resize(bytes)) {
+        return Ok(());
+    }
+    Err(Rejection::service(ServiceError::Overloaded, response_text::OVERLOADED))
+}
+
 /// Receives the whole body.
-pub(super) fn whole(body: axum::body::Body, limit: u64, options: &Options) -> Whole {
-    let timeout = options.body_timeout;
-    Whole { body, gathered: Gathered::up_to(limit), timeout, is_late: false, timer: None }
+pub(super) fn whole(body: axum::body::Body, extensions: &Extensions, limit: u64, options: &Options) -> Whole {
+    let (share, timeout) = (share(extensions).cloned(), options.body_timeout);
+    Whole { body, gathered: Gathered::up_to(limit), share, timeout, is_late: false, timer: None }
 }
 
 /// The future of a whole body.
 pub(super) struct Whole {
     body: axum::body::Body,
     gathered: Gathered,
+    share: Option<Arc<Share>>,
     timeout: Duration,
     /// Whether the body had not arrived when it was polled first.
     is_late: bool,
@@ -169,6 +184,7 @@ impl Whole {
                     if let Ok(bytes) = frame.into_data() {
                         let announced = || http_body::Body::size_hint(&self.body).lower();
                         self.gathered.add_before(bytes, announced).map_err(too_large)?;
+                        hold(self.share.as_ref(), self.gathered.memory())?;
                     }
                     // Polling hyper's channel once more for its end takes 200 instructions.
                     if http_body::Body::is_end_stream(&self.body) {

@@ -77,7 +77,7 @@ impl Receiver {
     async fn receive(self, request: Request) -> Result<Response, Infallible> {
         let (mut parts, body) = request.into_parts();
         let admitted = async {
-            let bytes = self.service.receive_raw(body, None).await?;
+            let bytes = self.service.receive_raw(&parts, body, None).await?;
             self.admit(&parts, &bytes).await.map(|path| (path, bytes))
         };
         match admitted.await {

@@ -19,6 +19,7 @@ pub(super) const BODY_INCOMPLETE: &str = "is incomplete";
 pub(super) const EMPTY_PATCH: &str = "the request body must set at least one property";
 pub(super) const INVALID_REQUEST: &str = "the request is invalid";
 pub(super) const HANDLER_TIMEOUT: &str = "the operation took too long";
+pub(super) const OVERLOADED: &str = "the server is overloaded; try again later";
 /// For failures whose cause is in the log only.
 pub(super) const INTERNAL: &str = "the server failed";
 

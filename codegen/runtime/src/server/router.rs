@@ -1,6 +1,6 @@
 //! Conversion of a service into an axum router.
 
-use super::service::{Entrance, ResponseFuture, Service};
+use super::service::{Entrance, Inner, ResponseFuture, Service};
 use super::surface::Operation;
 use crate::message::encoded_template::spellings;
 use crate::message::template::{Part, parts};
@@ -8,12 +8,27 @@ use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
 use axum::routing::{MethodFilter, MethodRouter, any_service};
+use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::convert::Infallible;
+use std::sync::{Arc, Weak};
 use std::task::{Context, Poll};
 
 /// Axum panics if a route has more parameters. A wildcard stands for the rest of such a path.
 const MOST_PARAMETERS: usize = 25;
+
+thread_local! {
+    /// The service that was converted last. A router does not reveal its services.
+    static CONVERTED: Cell<Weak<Inner>> = const { Cell::new(Weak::new()) };
+}
+
+/// Converts an application into a router. Also returns the service that this has converted, if any.
+#[cfg(feature = "serve")]
+pub(super) fn convert(app: impl Into<axum::Router>) -> (axum::Router, Option<Service>) {
+    CONVERTED.set(Weak::new());
+    let router = app.into();
+    (router, CONVERTED.take().upgrade().map(|inner| Service { inner }))
+}
 
 /// The router has a route for each operation, so that it can be merged with other routers, also of other contracts.
 ///
@@ -30,6 +45,7 @@ const MOST_PARAMETERS: usize = 25;
 /// Text that URLs do not allow also has routes in its encoded form: `/caf%C3%A9` is `/café`.
 impl From<Service> for axum::Router {
     fn from(service: Service) -> Self {
+        CONVERTED.set(Arc::downgrade(&service.inner));
         // The service also replaces axum's responses for unknown paths and methods. A fallback could do that too, but
         // axum refuses to merge two routers with fallbacks.
         let unknown = Mount { service: service.clone(), entrance: Entrance::Fallback };

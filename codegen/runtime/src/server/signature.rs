@@ -51,11 +51,11 @@ impl Service {
     }
 
     /// Receives a whole body.
-    pub(super) async fn receive_raw(&self, body: Body, limit: Option<u64>) -> Result<Bytes, Rejection> {
+    pub(super) async fn receive_raw(&self, parts: &Parts, body: Body, limit: Option<u64>) -> Result<Bytes, Rejection> {
         let options = &self.inner.options;
         let limit = limit.unwrap_or(options.body_limit);
         receive::check_length(&body, limit)?;
-        receive::whole(body, limit, options).await
+        receive::whole(body, &parts.extensions, limit, options).await
     }
 
     /// The response to a request that is rejected before the phases of an operation.
@@ -85,7 +85,7 @@ async fn check_operation(State(check): State<Arc<SignatureCheck>>, request: Requ
     let operation = service.surface().operations.iter().find(|own| own.id == operation);
     let (parts, body) = request.into_parts();
     let checked = async {
-        let bytes = service.receive_raw(body, operation.and_then(|own| own.body_limit)).await?;
+        let bytes = service.receive_raw(&parts, body, operation.and_then(|own| own.body_limit)).await?;
         let is_valid = inspect(&parts, &bytes, &*check).await?;
         if is_valid { Ok(bytes) } else { Err(wrong_signature(None)) }
     };

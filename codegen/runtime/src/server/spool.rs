@@ -34,6 +34,10 @@ impl Spool {
         Ok(start..self.length)
     }
 
+    pub(super) fn length(&self) -> u64 {
+        self.length
+    }
+
     pub(super) fn read(&self, range: Range<u64>) -> Body {
         Body::from_stream(Reading { file: self.file.clone(), range, block: None })
     }

@@ -29,9 +29,13 @@ pub(super) async fn receive_parts(
     rules: &'static [PartRule],
 ) -> Result<Received, Rejection> {
     let mut splitter = None;
+    let mut received = 0_u64;
     let mut upload = Upload { context, rules, parts: Vec::new(), current: None, memory_left: IN_MEMORY, spool: None };
     while let Some(chunk) = poll_fn(|task| Pin::new(&mut body).poll_next(task)).await {
         let chunk = chunk.map_err(receive::rejection)?;
+        received += chunk.len() as u64;
+        let in_memory = received.saturating_sub(upload.spool.as_ref().map_or(0, Spool::length));
+        receive::hold(receive::share(&context.parts.extensions), usize::try_from(in_memory).unwrap_or(usize::MAX))?;
         // an empty body needs no boundary
         let splitter = match &mut splitter {
             Some(splitter) => splitter,

@@ -1,16 +1,20 @@
 //! Accepts connections up to a limit, and closes them in order at shutdown.
 
+use super::Boxed;
 use super::connection::Connection;
+use super::head::HeaderLimit;
 use super::limits::ConnectionLimits;
+use crate::server::budget::Budget;
 use axum::body::Body;
 use http::{Request, Response};
 use std::net::SocketAddr;
 use std::pin::pin;
-use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, watch};
-use tokio::time::timeout;
+use tokio::time::{sleep, timeout};
 
 /// Pause after a failed `accept`, which usually means that the process has too many open files.
 const ACCEPT_PAUSE: Duration = Duration::from_millis(50);
@@ -23,8 +27,10 @@ pub struct Overloaded;
 
 /// Only the loop of [`serve`](super::serve), for programs with their own signals, log and pages.
 ///
-/// `respond` has to refuse requests with the extension [`Overloaded`]. The future completes after `shutdown`, when all
-/// requests have ended. If it is dropped, they end at once.
+/// `respond` has to refuse requests with the extension [`Overloaded`]. If there is no room for its response to a `GET`, it
+/// is called again with that extension, for the same target. The limits are not fitted to the limit on open files.
+///
+/// The future completes after `shutdown`, when all requests have ended. If it is dropped, they end at once.
 pub async fn serve_connections<R, F>(
     listener: TcpListener,
     limits: ConnectionLimits,
@@ -34,18 +40,48 @@ pub async fn serve_connections<R, F>(
     R: Fn(Request<Body>) -> F + Clone + Send + 'static,
     F: Future<Output = Response<Body>> + Send + 'static,
 {
+    accept_until(listener, limits, HeaderLimit::ACCEPTED, respond, shutdown).await;
+}
+
+pub(super) async fn accept_until<R, F>(
+    listener: TcpListener,
+    limits: ConnectionLimits,
+    header_limit: HeaderLimit,
+    respond: R,
+    shutdown: impl Future<Output = ()>,
+) where
+    R: Fn(Request<Body>) -> F + Clone + Send + 'static,
+    F: Future<Output = Response<Body>> + Send + 'static,
+{
+    let spare = Mutex::new(respond.clone());
+    let server = Arc::new(Shared {
+        limits,
+        header_limit,
+        budget: Arc::new(Budget::new(limits.buffered_bytes)),
+        respond: Box::new(move |request: Request<Body>| -> Boxed<Response<Body>> {
+            let respond = spare.lock().unwrap_or_else(PoisonError::into_inner).clone();
+            Box::pin(respond(request))
+        }),
+        is_leaving: AtomicBool::new(false),
+    });
     // Everything that a shutdown waits for holds a receiver.
     let phase = watch::Sender::new(Phase::Running);
     let seats = Seats::new(&limits);
-    let mut shutdown = pin!(shutdown);
+    let mut closing = pin!(async {
+        shutdown.await;
+        if !limits.shutdown_delay.is_zero() {
+            server.is_leaving.store(true, Ordering::Relaxed);
+            sleep(limits.shutdown_delay).await;
+        }
+    });
     loop {
         let accepted = tokio::select! {
             biased;
-            () = &mut shutdown => break,
+            () = &mut closing => break,
             accepted = seats.accept(&listener) => accepted,
         };
         if let Some(Accepted { stream, peer, seat }) = accepted {
-            let connection = Connection::new(limits, peer, seat, Shutdown(phase.subscribe()));
+            let connection = Connection::new(server.clone(), peer, seat, Shutdown(phase.subscribe()));
             tokio::spawn(connection.serve(stream, respond.clone()));
         }
     }
@@ -58,6 +94,27 @@ pub async fn serve_connections<R, F>(
     }
 }
 
+type Respond = dyn Fn(Request<Body>) -> Boxed<Response<Body>> + Send + Sync;
+
+/// The state that all connections of a server share.
+pub(super) struct Shared {
+    pub(super) limits: ConnectionLimits,
+    /// The largest header section that hyper reads.
+    pub(super) header_limit: HeaderLimit,
+    pub(super) budget: Arc<Budget>,
+    /// It takes a lock, so each connection has its own copy for ordinary requests.
+    pub(super) respond: Box<Respond>,
+    is_leaving: AtomicBool,
+}
+
+impl Shared {
+    /// Returns true from the start of the `shutdown_delay`. Closing a connection with a response loses nothing, while
+    /// closing an idle one later can cross a request on its way.
+    pub(super) fn is_leaving(&self) -> bool {
+        self.is_leaving.load(Ordering::Relaxed)
+    }
+}
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Phase {
     Running,
@@ -67,8 +124,7 @@ pub(super) enum Phase {
     Stopped,
 }
 
-/// Signals the shutdown, which waits until all clones are dropped.
-#[derive(Clone)]
+/// Signals the shutdown, which waits until all of these are dropped.
 pub(super) struct Shutdown(watch::Receiver<Phase>);
 
 impl Shutdown {
@@ -115,7 +171,7 @@ impl Seats {
             Ok((stream, peer)) => Some(Accepted { stream, peer, seat: self.take()? }),
             Err(error) => {
                 tracing::warn!(%error, "cannot accept a connection");
-                tokio::time::sleep(ACCEPT_PAUSE).await;
+                sleep(ACCEPT_PAUSE).await;
                 None
             }
         }

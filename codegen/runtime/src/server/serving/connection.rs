@@ -1,67 +1,95 @@
-//! One connection: HTTP/1.1 or HTTP/2, and the time for which it may have no request.
+//! One connection: HTTP/1.1 or HTTP/2, and the time for which it may make no progress.
+//!
+//! Requests only increase counters. A watch looks at them at intervals, so a request needs no clock, timer or lock.
 
-use super::acceptor::{Overloaded, Phase, Seat, Shutdown};
-use super::limits::ConnectionLimits;
-use super::response_body::ResponseBody;
+use super::Boxed;
+use super::acceptor::{Phase, Seat, Shared, Shutdown};
+use super::head::{self, HeaderLimit};
+use super::outbox::{Outbox, Sending, StreamExecutor};
+use super::refusal::{self, Refused};
 use super::socket::{Socket, SocketState};
-use super::work::Work;
+use super::standstill::Standstill;
+use super::work::{Summary, Work};
+use crate::server::ServiceError;
+use crate::server::budget::{ALLOWANCE, Account, Share};
 use axum::body::Body;
 use axum::extract::ConnectInfo;
-use http::header::{COOKIE, HOST};
-use http::{HeaderValue, Method, Request, Response, Version};
+use http::{Method, Request, Response, Uri};
+use http_body::Body as _;
 use hyper::body::Incoming;
 use hyper::service::service_fn;
-use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
+use hyper_util::rt::{TokioIo, TokioTimer};
 use hyper_util::server::conn::auto::Builder;
-use std::convert::Infallible;
 use std::net::SocketAddr;
+use std::ops::Deref;
 use std::pin::pin;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::Arc;
+use std::sync::atomic::AtomicUsize;
+use std::sync::atomic::Ordering::{Acquire, Relaxed, Release};
 use std::time::Duration;
 use tokio::net::TcpStream;
+use tokio::sync::oneshot;
 use tokio::time::{Instant, sleep};
 
-/// Larger header sections get the status 431.
-const MAX_HEADER_BYTES: u32 = 64 << 10;
-const MAX_HEADER_FIELDS: usize = 400;
 /// Concurrent requests on a connection with HTTP/2.
 const MAX_STREAMS: u32 = 200;
 /// Handlers outlive streams that the caller resets, so the limit of streams alone would not limit them.
-const MAX_REQUESTS: u32 = 2 * MAX_STREAMS;
+const MAX_REQUESTS: usize = 2 * MAX_STREAMS as usize;
+/// Bytes that a caller with HTTP/2 may send before a handler reads them. The budget cannot see them.
+const CONNECTION_WINDOW: u32 = 256 << 10;
+/// Bytes that wait for the socket in each stream of HTTP/2.
+const STREAM_BUFFER: usize = 64 << 10;
+/// An estimate of the memory for the task and the state of a stream.
+const STREAM_BYTES: usize = 4 << 10;
 /// Finds peers of HTTP/2 that have vanished.
 const PING_INTERVAL: Duration = Duration::from_mins(1);
 /// Time for the header section on a connection beyond the limit.
 const OVERLOAD_TIMEOUT: Duration = Duration::from_secs(2);
 /// Time for a connection without requests to end in order. hyper would wait forever for the rest of a header section.
 const GRACE: Duration = Duration::from_secs(1);
+/// The watch looks this often within its shortest timeout.
+const LOOKS: u32 = 8;
+const LONGEST_INTERVAL: Duration = Duration::from_secs(4);
 
 pub(super) struct Connection {
-    limits: ConnectionLimits,
+    pub(super) server: Arc<Shared>,
+    pub(super) shutdown: Shutdown,
+    pub(super) socket: Arc<SocketState>,
+    pub(super) account: Arc<Account>,
+    pub(super) outbox: Outbox,
     peer: SocketAddr,
     seat: Seat,
-    shutdown: Shutdown,
-    socket: Arc<SocketState>,
-    activity: Mutex<Activity>,
+    started_requests: AtomicUsize,
+    ended_requests: AtomicUsize,
 }
 
+/// The way in which the server ends a connection.
+enum Ending {
+    /// The current requests are completed.
+    Orderly,
+    Abrupt,
+}
+
+/// The time in which a request must arrive.
 #[derive(Clone, Copy)]
-struct Activity {
-    /// Requests whose handler is running, or whose response is being sent.
-    requests: u32,
-    /// The end of the last request, or the start of the connection.
-    since: Instant,
-    /// The time after `since` in which a request must arrive.
-    patience: Duration,
+struct Patience {
+    first: Duration,
+    further: Duration,
 }
 
 impl Connection {
-    pub(super) fn new(mut limits: ConnectionLimits, peer: SocketAddr, seat: Seat, shutdown: Shutdown) -> Arc<Self> {
-        if seat.is_overload {
-            limits.header_timeout = limits.header_timeout.min(OVERLOAD_TIMEOUT);
-            limits.idle_timeout = limits.idle_timeout.min(OVERLOAD_TIMEOUT);
-        }
-        let activity = Mutex::new(Activity { requests: 0, since: Instant::now(), patience: limits.header_timeout });
-        Arc::new(Self { limits, peer, seat, shutdown, socket: Arc::default(), activity })
+    pub(super) fn new(server: Arc<Shared>, peer: SocketAddr, seat: Seat, shutdown: Shutdown) -> Arc<Self> {
+        Arc::new(Self {
+            account: Arc::new(Account::new(server.budget.clone())),
+            server,
+            shutdown,
+            socket: Arc::default(),
+            outbox: Outbox::default(),
+            peer,
+            seat,
+            started_requests: AtomicUsize::new(0),
+            ended_requests: AtomicUsize::new(0),
+        })
     }
 
     pub(super) async fn serve<R, F>(self: Arc<Self>, stream: TcpStream, respond: R)
@@ -69,24 +97,32 @@ impl Connection {
         R: Fn(Request<Body>) -> F + Send + 'static,
         F: Future<Output = Response<Body>> + Send + 'static,
     {
-        let socket = TokioIo::new(Socket::new(stream, self.socket.clone(), self.limits.send_timeout));
+        let socket = TokioIo::new(Socket::new(stream, self.socket.clone(), self.server.limits.send_timeout));
         let this = self.clone();
-        let service = service_fn(move |request| this.clone().respond(request, &respond));
-        let protocols = protocols();
+        let service = service_fn(move |request| this.start(request, &respond));
+        let protocols = protocols(self.server.header_limit);
         let mut connection = pin!(protocols.serve_connection_with_upgrades(socket, service));
+        let alarm = self.clone().spawn_watch();
         let ended = tokio::select! {
+            biased;
+            ending = alarm => {
+                let Ok(Ending::Orderly) = ending else { return };
+                None
+            }
             ended = &mut connection => Some(ended),
-            () = self.shutdown.reached(Phase::Closing) => None,
-            () = self.idle() => None,
         };
         let ended = if let Some(ended) = ended {
             ended
         } else {
+            if !self.is_busy() {
+                // A connection that was kept alive has no unread body.
+                self.socket.set_lingering(false);
+            }
             connection.as_mut().graceful_shutdown();
             tokio::select! {
                 ended = connection => ended,
                 () = self.shutdown.reached(Phase::Stopped) => Ok(()),
-                () = self.silent() => Ok(()),
+                _ = self.watch(Patience { first: GRACE, further: GRACE }) => Ok(()),
             }
         };
         if let Err(error) = ended {
@@ -94,102 +130,134 @@ impl Connection {
         }
     }
 
-    fn respond<R, F>(
-        self: Arc<Self>,
-        request: Request<Incoming>,
-        respond: &R,
-    ) -> impl Future<Output = Result<Response<ResponseBody>, Infallible>> + use<R, F>
+    fn start<R, F>(self: &Arc<Self>, request: Request<Incoming>, respond: &R) -> Work
     where
         R: Fn(Request<Body>) -> F,
         F: Future<Output = Response<Body>> + Send + 'static,
     {
-        let mut request = request.map(Body::new);
         let open = OpenRequest::new(self.clone());
+        let mut request = request.map(Body::new);
+        let mut summary = Summary::of(&request);
+        let head = match head::inspect(&request) {
+            Ok(head) => head,
+            Err(fault) => return Work::new(Box::pin(std::future::ready(fault.response())), open, summary),
+        };
         request.extensions_mut().insert(ConnectInfo(self.peer));
-        if self.seat.is_overload || self.activity().requests > MAX_REQUESTS {
-            request.extensions_mut().insert(Overloaded);
+        let mut has_room = true;
+        if summary.is_multiplexed() {
+            head::restore_header_fields(&mut request);
+            has_room = summary.head.insert(Share::empty(self.account.clone())).resize(STREAM_BYTES + head.bytes);
         }
-        if request.version() == Version::HTTP_2 {
-            restore_header_fields(&mut request);
+        if !has_room || self.is_overloaded(request.method()) {
+            refusal::mark_overloaded(&mut request);
+        } else if head.is_too_large {
+            request.extensions_mut().insert(Refused(ServiceError::HeadersTooLarge));
         }
-        let may_leave_body = request.version() < Version::HTTP_2 && !http_body::Body::is_end_stream(request.body());
-        let (method, shutdown) = (request.method().clone(), self.shutdown.clone());
-        // For HTTP/2, hyper would send the body.
-        let drops_body = request.version() == Version::HTTP_2 && method == Method::HEAD;
-        let response = respond(request);
-        Work::new(method, shutdown, async move {
-            let response = response.await.map(|body| if drops_body { Body::empty() } else { body });
-            self.socket.set_lingering(may_leave_body && !response.status().is_success());
-            Ok(ResponseBody::wrap(response, open, &self.shutdown))
-        })
+        // With one request at a time, a small body is always within the allowance of its connection.
+        let is_small = || request.body().size_hint().upper().is_some_and(|length| length <= ALLOWANCE as u64);
+        if summary.has_body && (summary.is_multiplexed() || !is_small()) {
+            request.extensions_mut().insert(Arc::new(Share::empty(self.account.clone())));
+        }
+        Work::new(Box::pin(respond(request)), open, summary)
     }
 
-    fn activity(&self) -> MutexGuard<'_, Activity> {
-        self.activity.lock().unwrap_or_else(PoisonError::into_inner)
+    fn is_overloaded(&self, method: &Method) -> bool {
+        self.seat.is_overload
+            || self.open_requests() > MAX_REQUESTS
+            || (self.server.budget.is_reserve_spent() && !matches!(*method, Method::GET | Method::HEAD))
     }
 
-    /// Completes when no request has arrived in time. It looks at intervals, so that requests need not reset a timer.
-    async fn idle(&self) {
-        let longest = self.limits.idle_timeout.max(Duration::from_millis(1));
+    /// Asks the application how it refuses a `GET` during overload.
+    pub(super) fn refuse(&self, target: Uri) -> Boxed<Response<Body>> {
+        let mut request = Request::new(Body::empty());
+        *request.uri_mut() = target;
+        request.extensions_mut().insert(ConnectInfo(self.peer));
+        refusal::mark_overloaded(&mut request);
+        (self.server.respond)(request)
+    }
+
+    /// Counts requests whose handler is running, or whose response is being produced.
+    fn open_requests(&self) -> usize {
+        let ended = self.ended_requests.load(Acquire);
+        self.started_requests.load(Relaxed).wrapping_sub(ended)
+    }
+
+    fn is_busy(&self) -> bool {
+        self.open_requests() > 0 || self.socket.is_blocked()
+    }
+
+    /// The watch has its own task, or each request would poll its timer and take the lock of the shutdown signal.
+    fn spawn_watch(self: Arc<Self>) -> oneshot::Receiver<Ending> {
+        let longest = if self.seat.is_overload { OVERLOAD_TIMEOUT } else { Duration::MAX };
+        let limits = &self.server.limits;
+        let patience =
+            Patience { first: limits.header_timeout.min(longest), further: limits.idle_timeout.min(longest) };
+        let (mut sender, alarm) = oneshot::channel();
+        tokio::spawn(async move {
+            let ending = tokio::select! {
+                () = sender.closed() => return,
+                () = self.shutdown.reached(Phase::Closing) => Ending::Orderly,
+                ending = self.watch(patience) => ending,
+            };
+            let _ = sender.send(ending);
+        });
+        alarm
+    }
+
+    /// Completes when no request has arrived in time, or when only the end of the connection can free a response.
+    async fn watch(&self, patience: Patience) -> Ending {
+        let send_timeout = self.server.limits.send_timeout;
+        let mut silence = Standstill::default();
         loop {
-            let Activity { requests, since, patience } = *self.activity();
-            let left = if requests > 0 { longest } else { patience.saturating_sub(since.elapsed()) };
-            if left.is_zero() {
-                return;
+            let (now, started) = (Instant::now(), self.started_requests.load(Relaxed));
+            let timeout = if started == 0 { patience.first } else { patience.further };
+            let is_idle = match self.outbox.sweep(now, send_timeout) {
+                Sending::Done => !self.is_busy(),
+                Sending::Waiting => false,
+                Sending::Stuck => return Ending::Abrupt,
+            };
+            if !is_idle {
+                silence = Standstill::default();
+            } else if silence.observe(started, now) >= timeout {
+                return Ending::Orderly;
             }
-            sleep(left.min(longest)).await;
-        }
-    }
-
-    /// Completes when a closing connection has had nothing to do for a while.
-    async fn silent(&self) {
-        loop {
-            sleep(GRACE).await;
-            let Activity { requests, since, .. } = *self.activity();
-            if requests == 0 && since.elapsed() >= GRACE && !self.socket.is_blocked() {
-                return;
-            }
+            let interval = timeout.min(patience.further).min(send_timeout) / LOOKS;
+            sleep(interval.clamp(Duration::from_millis(1), LONGEST_INTERVAL)).await;
         }
     }
 }
 
-/// Keeps a connection from counting as idle.
+/// Keeps a connection from counting as idle, and a shutdown from completing.
 pub(super) struct OpenRequest(Arc<Connection>);
 
 impl OpenRequest {
     fn new(connection: Arc<Connection>) -> Self {
-        connection.activity().requests += 1;
+        connection.started_requests.fetch_add(1, Relaxed);
         Self(connection)
+    }
+}
+
+impl Deref for OpenRequest {
+    type Target = Connection;
+    fn deref(&self) -> &Connection {
+        &self.0
     }
 }
 
 impl Drop for OpenRequest {
     fn drop(&mut self) {
-        let mut activity = self.0.activity();
-        let (requests, patience) = (activity.requests - 1, self.0.limits.idle_timeout);
-        *activity = Activity { requests, since: Instant::now(), patience };
+        self.0.ended_requests.fetch_add(1, Release);
     }
 }
 
-fn protocols() -> Builder<TokioExecutor> {
-    let mut protocols = Builder::new(TokioExecutor::new());
+fn protocols(header: HeaderLimit) -> Builder<StreamExecutor> {
+    let mut protocols = Builder::new(StreamExecutor);
     // hyper's timeout knows neither HTTP/2 nor the bytes that tell the versions apart.
-    protocols.http1().header_read_timeout(None).max_buf_size(MAX_HEADER_BYTES as usize).max_headers(MAX_HEADER_FIELDS);
+    protocols.http1().header_read_timeout(None).max_buf_size(header.bytes as usize).max_headers(header.fields);
     let mut http2 = protocols.http2();
     http2.timer(TokioTimer::new()).keep_alive_interval(PING_INTERVAL);
-    http2.max_concurrent_streams(MAX_STREAMS).max_header_list_size(MAX_HEADER_BYTES);
+    http2.max_concurrent_streams(MAX_STREAMS).max_header_list_size(header.bytes).max_send_buf_size(STREAM_BUFFER);
+    // With half of the window, a request whose handler does not read yet leaves room for others.
+    http2.initial_connection_window_size(CONNECTION_WINDOW).initial_stream_window_size(CONNECTION_WINDOW / 2);
     protocols
-}
-
-/// Gives a request of HTTP/2 the `Host` and the single `Cookie` that applications expect (RFC 9113, 8.2.3 and 8.3.1).
-fn restore_header_fields(request: &mut Request<Body>) {
-    if let Some(host) = request.uri().authority().and_then(|host| HeaderValue::from_str(host.as_str()).ok()) {
-        request.headers_mut().insert(HOST, host);
-    }
-    let cookies: Vec<&[u8]> = request.headers().get_all(COOKIE).iter().map(HeaderValue::as_bytes).collect();
-    if cookies.len() > 1
-        && let Ok(joined) = HeaderValue::from_bytes(&cookies.join(&b"; "[..]))
-    {
-        request.headers_mut().insert(COOKIE, joined);
-    }
 }

@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-/// How many connections a server accepts, and how long it waits for them.
+/// How many connections a server accepts, how much it buffers for them, and how long it waits for them.
+///
+/// The server looks at its connections at intervals, so one may outlast a timeout by up to a quarter.
 ///
 /// ```
 /// let mut limits = counterpart::server::ConnectionLimits::default();
@@ -12,17 +14,27 @@ use std::time::Duration;
 #[non_exhaustive]
 pub struct ConnectionLimits {
     /// Connections that are served at the same time. Default: 10,000.
+    ///
+    /// [`serve`](super::serve) raises the soft limit on open files for them, and serves fewer if the hard limit is too low.
     pub connections: usize,
     /// Further connections, whose requests get the status 503. Still more wait in the listen queue. Default: 64.
     pub overload_connections: usize,
+    /// The memory for the bodies that services receive, and for responses that are not sent yet. Default: 512 MiB.
+    ///
+    /// Beyond it, requests get the response for overload, unless their connection holds less than 64 KiB with them. The
+    /// last message that is admitted may exceed the limit. Each connection needs up to 512 KiB more, or 1 MiB with HTTP/2.
+    pub buffered_bytes: usize,
     /// The time in which the header section of the first request must arrive. Default: 10 s.
     pub header_timeout: Duration,
     /// The time in which that of each further request must arrive. It should be longer than a proxy keeps idle
     /// connections. Default: 30 s.
     pub idle_timeout: Duration,
-    /// The longest time for which a connection may accept no bytes of a response. Default: 60 s.
+    /// The longest time for which a caller may accept no bytes of a response. Default: 60 s.
     pub send_timeout: Duration,
-    /// The time that running requests get at shutdown. Default: 20 s.
+    /// The time for which the server goes on accepting requests after the signal to shut down, until a balancer has stopped
+    /// sending them. Responses of HTTP/1 close their connections meanwhile. Default: none.
+    pub shutdown_delay: Duration,
+    /// The time that running requests get after that. Default: 20 s.
     pub shutdown_timeout: Duration,
 }
 
@@ -31,9 +43,11 @@ impl Default for ConnectionLimits {
         Self {
             connections: 10_000,
             overload_connections: 64,
+            buffered_bytes: 512 << 20,
             header_timeout: Duration::from_secs(10),
             idle_timeout: Duration::from_secs(30),
             send_timeout: Duration::from_mins(1),
+            shutdown_delay: Duration::ZERO,
             // Kubernetes kills a process after 30 s.
             shutdown_timeout: Duration::from_secs(20),
         }

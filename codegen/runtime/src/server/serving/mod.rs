@@ -5,13 +5,18 @@
 
 mod acceptor;
 mod connection;
+mod head;
 mod limits;
 mod log;
 mod metrics;
+mod open_files;
+mod outbox;
+mod refusal;
 mod response_body;
 mod signals;
 mod site;
 mod socket;
+mod standstill;
 mod viewer;
 mod work;
 
@@ -21,8 +26,12 @@ pub use log::{LoggedResponse, log_response};
 pub use metrics::RequestMetrics;
 pub use viewer::{DocsPage, ViewerFile};
 
+use self::acceptor::accept_until;
+use self::head::HeaderLimit;
 use self::signals::Signals;
 use self::site::{Docs, Site};
+use super::Service;
+use super::router::convert;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::{fmt, io};
@@ -30,7 +39,7 @@ use tokio::net::TcpListener;
 
 type Boxed<T> = Pin<Box<dyn Future<Output = T> + Send>>;
 
-/// Serves a [`Service`](super::Service) or an [`axum::Router`] until SIGTERM or Ctrl-C.
+/// Serves a [`Service`] or an [`axum::Router`] until SIGTERM or Ctrl-C.
 ///
 /// ```no_run
 /// # async fn run(service: counterpart::server::Service) -> std::io::Result<()> {
@@ -40,17 +49,19 @@ type Boxed<T> = Pin<Box<dyn Future<Output = T> + Send>>;
 /// ```
 ///
 /// - It speaks HTTP/1.1, and HTTP/2 with clients that begin with it. It does not terminate TLS.
-/// - Connections that are slow or idle are closed, according to the [`ConnectionLimits`].
+/// - Connections that are slow or idle are closed, and buffers are limited, according to the [`ConnectionLimits`].
 /// - If a caller disconnects, the handler of a safe method such as `GET` is dropped. All others run to their end.
 /// - Each request is logged with its id, operation, status and duration, at the level `INFO`.
-/// - At shutdown, event streams end at once, and other requests get
-///   [`shutdown_timeout`](ConnectionLimits::shutdown_timeout). A second signal ends them too.
+/// - At shutdown, the event streams of safe methods are cut at once, and other requests get
+///   [`shutdown_timeout`](ConnectionLimits::shutdown_timeout). A second signal cuts them too. The caller of a response
+///   that is cut sees an error.
 /// - Requests have the extension [`ConnectInfo<SocketAddr>`](axum::extract::ConnectInfo).
 ///
 /// It fails only if it cannot listen for signals.
 pub fn serve(listener: TcpListener, app: impl Into<axum::Router>) -> Serve {
+    let (router, contract) = convert(app);
     // With its state, a router builds its layers once instead of for each request.
-    let site = Site { router: app.into().with_state(()), docs: None, metrics: None };
+    let site = Site { router: router.with_state(()), contract, docs: None, metrics: None };
     Serve { listener, site, limits: ConnectionLimits::default(), shutdown: None }
 }
 
@@ -71,6 +82,12 @@ impl Serve {
     pub fn with_limits(self, limits: ConnectionLimits) -> Self {
         Self { limits, ..self }
     }
+    /// Refuses requests during overload, and those with too large header sections, with the responses of this service's
+    /// contract. A service that is passed to [`serve`] needs no such call, but one within a router does.
+    pub fn with_refusals_of(mut self, service: Service) -> Self {
+        self.site.contract = Some(service);
+        self
+    }
     /// Serves an OpenAPI document at `/openapi.json`, and a viewer for it at `/docs`. Generated crates contain the
     /// document: `include_str!("../api/openapi.json")`.
     ///
@@ -90,21 +107,22 @@ impl Serve {
     }
 
     async fn run(self) -> io::Result<()> {
-        let site = Arc::new(self.site);
+        let (site, limits) = (Arc::new(self.site), open_files::fit(self.limits));
         let respond = move |request| site.clone().respond(request);
         if let Some(shutdown) = self.shutdown {
-            serve_connections(self.listener, self.limits, respond, shutdown).await;
+            accept_until(self.listener, limits, HeaderLimit::READ, respond, shutdown).await;
             return Ok(());
         }
         let mut signals = Signals::listen()?;
         let (stop, stopped) = tokio::sync::oneshot::channel();
+        let first_signal = async { drop(stopped.await) };
         let second_signal = async {
             signals.next().await;
             let _ = stop.send(());
             signals.next().await;
         };
         tokio::select! {
-            () = serve_connections(self.listener, self.limits, respond, async { drop(stopped.await) }) => {}
+            () = accept_until(self.listener, limits, HeaderLimit::READ, respond, first_signal) => {}
             () = second_signal => tracing::warn!("second signal; closing connections"),
         }
         Ok(())

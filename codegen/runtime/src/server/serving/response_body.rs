@@ -1,60 +1,110 @@
 //! The body of a response while it is being sent.
+//!
+//! A body that is cut always ends with an error. hyper then omits the last chunk of HTTP/1.1, or resets the stream of
+//! HTTP/2, so the caller cannot take a part for the whole.
 
 use super::Boxed;
-use super::acceptor::{Phase, Shutdown};
+use super::acceptor::Phase;
 use super::connection::OpenRequest;
+use super::outbox::{Chunk, Parcel, Progress};
+use super::work::Summary;
 use crate::message::media::essence;
+use crate::server::budget::{ALLOWANCE, Share};
+use crate::server::failure::log_panic;
 use axum::body::Body;
 use bytes::Bytes;
 use http::Response;
 use http::header::CONTENT_TYPE;
 use http_body::{Body as _, Frame, SizeHint};
+use std::io;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::pin::Pin;
+use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 
-/// hyper drops a body as soon as it has buffered the last frame. With small frames, that is close to the end of sending.
-const MAX_FRAME: usize = 64 << 10;
+/// A stream of HTTP/2 can only be reset until hyper has its last chunk, so chunks are small.
+const MAX_CHUNK: usize = 64 << 10;
 
 pub(super) struct ResponseBody {
     body: Body,
-    /// The rest of a large frame.
+    /// The rest of the current frame.
     rest: Bytes,
-    /// Ends an event stream at shutdown. Its clients reconnect, while the end of another body would pass for all of it.
+    parcel: Option<Arc<Parcel>>,
+    progress: Option<Arc<Progress>>,
+    /// Frames up to this size need no parcel. With HTTP/1, hyper's buffer limits their number, and the socket their time.
+    uncounted: usize,
+    /// Cuts an event stream when the shutdown begins, if its caller can safely ask for it again.
     closing: Option<Boxed<()>>,
-    _request: OpenRequest,
+    request: OpenRequest,
 }
 
 impl ResponseBody {
-    pub(super) fn wrap(response: Response<Body>, request: OpenRequest, shutdown: &Shutdown) -> Response<Self> {
-        let media_type = response.headers().get(CONTENT_TYPE).and_then(|value| value.to_str().ok());
-        let is_events =
-            media_type.is_some_and(|media_type| essence(media_type).eq_ignore_ascii_case("text/event-stream"));
-        let is_endless = is_events && response.body().size_hint().exact().is_none();
-        let closing = is_endless.then(|| Box::pin(shutdown.reached(Phase::Closing)) as Boxed<()>);
-        response.map(|body| Self { body, rest: Bytes::new(), closing, _request: request })
+    pub(super) fn has_room(body: &Body, request: &OpenRequest) -> bool {
+        let length = body.size_hint().upper().and_then(|length| usize::try_from(length).ok());
+        length == Some(0) || request.account.has_room(length.unwrap_or(usize::MAX))
+    }
+
+    pub(super) fn wrap(response: Response<Body>, request: OpenRequest, summary: &Summary) -> Response<Self> {
+        let is_cut = summary.method.is_safe() && response.body().size_hint().exact().is_none() && has_events(&response);
+        let closing = is_cut.then(|| Box::pin(request.shutdown.reached(Phase::Closing)) as Boxed<()>);
+        let uncounted = if summary.is_multiplexed() { 0 } else { ALLOWANCE };
+        response.map(|body| Self {
+            body,
+            rest: Bytes::new(),
+            parcel: None,
+            progress: None,
+            uncounted,
+            closing,
+            request,
+        })
+    }
+
+    fn poll_source(&mut self, context: &mut Context<'_>) -> Poll<Option<io::Result<Frame<Bytes>>>> {
+        if self.closing.as_mut().is_some_and(|closing| closing.as_mut().poll(context).is_ready()) {
+            self.closing = None;
+            return Poll::Ready(Some(Err(io::Error::other("the server is shutting down"))));
+        }
+        match catch_unwind(AssertUnwindSafe(|| Pin::new(&mut self.body).poll_frame(context))) {
+            // hyper would copy the code of a reset among the causes, and `NO_ERROR` means that a response is complete.
+            Ok(polled) => polled.map_err(|error| io::Error::other(error.to_string())),
+            Err(payload) => {
+                log_panic(&*payload);
+                Poll::Ready(Some(Err(io::Error::other("the response body has panicked"))))
+            }
+        }
+    }
+
+    fn begin_frame(&mut self, data: Bytes) {
+        if data.len() > self.uncounted {
+            let share = Share::take(self.request.account.clone(), data.len());
+            let progress = self.progress.get_or_insert_with(Progress::of_this_task).clone();
+            self.parcel = Some(self.request.outbox.add(Parcel { share, progress }));
+        }
+        self.rest = data;
+    }
+
+    fn next_chunk(&mut self) -> Chunk {
+        if self.rest.len() > MAX_CHUNK {
+            Chunk { bytes: self.rest.split_to(MAX_CHUNK), parcel: self.parcel.clone() }
+        } else {
+            Chunk { bytes: std::mem::take(&mut self.rest), parcel: self.parcel.take() }
+        }
     }
 }
 
 impl http_body::Body for ResponseBody {
-    type Data = Bytes;
-    type Error = axum::Error;
+    type Data = Chunk;
+    type Error = io::Error;
 
-    fn poll_frame(
-        mut self: Pin<&mut Self>,
-        context: &mut Context<'_>,
-    ) -> Poll<Option<Result<Frame<Bytes>, axum::Error>>> {
+    fn poll_frame(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<io::Result<Frame<Chunk>>>> {
         if self.rest.is_empty() {
-            if self.closing.as_mut().is_some_and(|closing| closing.as_mut().poll(context).is_ready()) {
-                (self.closing, self.body) = (None, Body::empty());
-            }
-            let Some(frame) = ready!(Pin::new(&mut self.body).poll_frame(context)) else { return Poll::Ready(None) };
+            let Some(frame) = ready!(self.poll_source(context)) else { return Poll::Ready(None) };
             match frame?.into_data() {
-                Ok(data) => self.rest = data,
-                Err(trailers) => return Poll::Ready(Some(Ok(trailers))),
+                Ok(data) => self.begin_frame(data),
+                Err(other) => return Poll::Ready(other.into_trailers().ok().map(|fields| Ok(Frame::trailers(fields)))),
             }
         }
-        let length = self.rest.len().min(MAX_FRAME);
-        Poll::Ready(Some(Ok(Frame::data(self.rest.split_to(length)))))
+        Poll::Ready(Some(Ok(Frame::data(self.next_chunk()))))
     }
     fn is_end_stream(&self) -> bool {
         self.rest.is_empty() && self.body.is_end_stream()
@@ -63,4 +113,9 @@ impl http_body::Body for ResponseBody {
         let exact = self.body.size_hint().exact();
         exact.map_or_else(SizeHint::default, |length| SizeHint::with_exact(length + self.rest.len() as u64))
     }
+}
+
+fn has_events(response: &Response<Body>) -> bool {
+    let media_type = response.headers().get(CONTENT_TYPE).and_then(|value| value.to_str().ok());
+    media_type.is_some_and(|media_type| essence(media_type).eq_ignore_ascii_case("text/event-stream"))
 }

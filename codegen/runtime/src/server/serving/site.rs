@@ -1,13 +1,13 @@
 //! The application with the optional pages around it.
 
-use super::acceptor::Overloaded;
 use super::log::{log_lazily, log_response};
 use super::metrics::RequestMetrics;
+use super::refusal::refuse;
 use super::viewer::DocsPage;
-use crate::server::Operation;
+use crate::server::{Operation, Service};
 use axum::body::Body;
 use axum::response::IntoResponse;
-use http::header::{CONNECTION, CONTENT_TYPE, RETRY_AFTER};
+use http::header::CONTENT_TYPE;
 use http::{Method, Request, Response, StatusCode};
 use std::sync::Arc;
 use std::time::Instant;
@@ -15,6 +15,8 @@ use tower_service::Service as _;
 
 pub(super) struct Site {
     pub(super) router: axum::Router,
+    /// The service whose responses refuse requests beyond the limits.
+    pub(super) contract: Option<Service>,
     pub(super) docs: Option<Docs>,
     pub(super) metrics: Option<RequestMetrics>,
 }
@@ -28,8 +30,10 @@ pub(super) struct Docs {
 impl Site {
     pub(super) async fn respond(self: Arc<Self>, request: Request<Body>) -> Response<Body> {
         let (since, method) = (Instant::now(), request.method().clone());
-        let response =
-            if request.extensions().get::<Overloaded>().is_some() { overloaded() } else { self.route(request).await };
+        let response = match refuse(&request, self.contract.as_ref()) {
+            Some(refusal) => refusal,
+            None => self.route(request).await,
+        };
         match &self.metrics {
             None => log_lazily(&method, &response, || since.elapsed()),
             Some(metrics) => {
@@ -68,10 +72,4 @@ impl Site {
 enum Page<'s> {
     Metrics(&'s RequestMetrics),
     Docs(&'s Docs, DocsPage),
-}
-
-fn overloaded() -> Response<Body> {
-    let problem = r#"{"type":"about:blank","title":"Service Unavailable","status":503,"detail":"the server is overloaded; try again later"}"#;
-    let headers = [(CONTENT_TYPE, "application/problem+json"), (RETRY_AFTER, "1"), (CONNECTION, "close")];
-    (StatusCode::SERVICE_UNAVAILABLE, headers, problem).into_response()
 }

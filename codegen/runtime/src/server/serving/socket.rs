@@ -8,9 +8,9 @@ use std::task::{Context, Poll, ready};
 use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::net::TcpStream;
-use tokio::time::{Sleep, sleep};
+use tokio::time::{Instant, Sleep, sleep};
 
-/// Time for a caller that is still sending to notice the response.
+/// The pause after which a caller has sent all of its body. The `idle_timeout` ends one that never pauses.
 const LINGER: Duration = Duration::from_secs(2);
 
 /// State that a socket shares with its connection.
@@ -18,6 +18,7 @@ const LINGER: Duration = Duration::from_secs(2);
 pub(super) struct SocketState {
     is_blocked: AtomicBool,
     is_lingering: AtomicBool,
+    end_is_delimiter: AtomicBool,
 }
 
 impl SocketState {
@@ -30,6 +31,11 @@ impl SocketState {
     pub(super) fn set_lingering(&self, is_lingering: bool) {
         self.is_lingering.store(is_lingering, Ordering::Relaxed);
     }
+    /// HTTP/1.0, which nginx speaks by default, has no chunks: a response of unknown length ends with its connection. So
+    /// the connection has to be reset if the response is cut, even by the end of the process.
+    pub(super) fn mark_end_as_delimiter(&self) {
+        self.end_is_delimiter.store(true, Ordering::Relaxed);
+    }
 }
 
 pub(super) struct Socket {
@@ -38,16 +44,27 @@ pub(super) struct Socket {
     send_timeout: Duration,
     stall: Option<Pin<Box<Sleep>>>,
     linger: Option<Pin<Box<Sleep>>>,
+    resets_on_close: bool,
 }
 
 impl Socket {
     pub(super) fn new(stream: TcpStream, state: Arc<SocketState>, send_timeout: Duration) -> Self {
         // Nagle's algorithm would delay small responses and events. The server also works if it cannot be disabled.
         let _ = stream.set_nodelay(true);
-        Self { stream, state, send_timeout, stall: None, linger: None }
+        Self { stream, state, send_timeout, stall: None, linger: None, resets_on_close: false }
+    }
+
+    /// With a time of zero, closing the socket resets the connection. `None` restores the orderly end.
+    #[allow(deprecated, reason = "only other times than zero block the thread")]
+    fn set_close_timeout(&mut self, timeout: Option<Duration>) -> io::Result<()> {
+        self.resets_on_close = timeout.is_some();
+        self.stream.set_linger(timeout)
     }
 
     fn limit(&mut self, written: Poll<io::Result<usize>>, context: &mut Context<'_>) -> Poll<io::Result<usize>> {
+        if self.state.end_is_delimiter.load(Ordering::Relaxed) && !self.resets_on_close {
+            self.set_close_timeout(Some(Duration::ZERO))?;
+        }
         self.state.is_blocked.store(written.is_pending(), Ordering::Relaxed);
         if written.is_ready() {
             self.stall = None;
@@ -90,10 +107,14 @@ impl AsyncWrite for Socket {
     fn poll_shutdown(self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
         let this = self.get_mut();
         if this.linger.is_none() {
+            // hyper only gets here after a complete response.
+            if this.resets_on_close {
+                this.set_close_timeout(None)?;
+            }
             ready!(Pin::new(&mut this.stream).poll_shutdown(context))?;
-        }
-        if !this.state.is_lingering.load(Ordering::Relaxed) {
-            return Poll::Ready(Ok(()));
+            if !this.state.is_lingering.load(Ordering::Relaxed) {
+                return Poll::Ready(Ok(()));
+            }
         }
         let linger = this.linger.get_or_insert_with(|| Box::pin(sleep(LINGER)));
         let mut discarded = [0; 8 << 10];
@@ -103,6 +124,7 @@ impl AsyncWrite for Socket {
             {
                 break;
             }
+            linger.as_mut().reset(Instant::now() + LINGER);
         }
         Poll::Ready(Ok(()))
     }

@@ -1,55 +1,120 @@
 //! The work for a request, which may outlive its caller.
 
-use super::acceptor::{Phase, Shutdown};
+use super::Boxed;
+use super::acceptor::Phase;
+use super::connection::OpenRequest;
 use super::log::loggable_method;
-use http::Method;
+use super::response_body::ResponseBody;
+use crate::server::budget::Share;
+use axum::body::Body;
+use http::header::CONNECTION;
+use http::{HeaderValue, Method, Request, Response, Uri, Version};
+use http_body::Body as _;
+use std::convert::Infallible;
 use std::pin::Pin;
 use std::task::{Context, Poll};
 use tokio::runtime::Handle;
 
+/// The properties of a request that decide how its response is sent.
+pub(super) struct Summary {
+    pub(super) method: Method,
+    version: Version,
+    pub(super) has_body: bool,
+    /// The memory of the header section, if the connection can have many.
+    pub(super) head: Option<Share>,
+    /// Set for `GET`, which has no effect, so that it can still be refused when its response turns out to be too large.
+    refusable_target: Option<Uri>,
+}
+
+impl Summary {
+    pub(super) fn of(request: &Request<Body>) -> Self {
+        let method = request.method().clone();
+        let refusable_target = (method == Method::GET).then(|| request.uri().clone());
+        let has_body = !request.body().is_end_stream();
+        Self { method, version: request.version(), has_body, head: None, refusable_target }
+    }
+    pub(super) fn is_multiplexed(&self) -> bool {
+        self.version == Version::HTTP_2
+    }
+}
+
 /// hyper drops this future when the caller disconnects. Unless the method is safe, the rest of it then gets a task of its
 /// own, so that a change is not left half done. Requests whose callers stay need no task.
-pub(super) struct Work<F: Future + Send + 'static> {
-    future: Option<Pin<Box<F>>>,
-    method: Method,
-    shutdown: Shutdown,
+pub(super) struct Work {
+    running: Option<Running>,
+    summary: Summary,
 }
 
-impl<F: Future + Send + 'static> Work<F> {
-    pub(super) fn new(method: Method, shutdown: Shutdown, future: F) -> Self {
-        Self { future: Some(Box::pin(future)), method, shutdown }
+struct Running {
+    response: Boxed<Response<Body>>,
+    request: OpenRequest,
+}
+
+impl Work {
+    pub(super) fn new(response: Boxed<Response<Body>>, request: OpenRequest, summary: Summary) -> Self {
+        Self { running: Some(Running { response, request }), summary }
     }
-}
 
-impl<F: Future + Send + 'static> Future for Work<F> {
-    type Output = F::Output;
-    fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<F::Output> {
-        // It is taken out, so that it is not continued after a panic.
-        let Some(mut future) = self.future.take() else { return Poll::Pending };
-        let poll = future.as_mut().poll(context);
-        if poll.is_pending() {
-            self.future = Some(future);
+    fn prepare(&self, mut response: Response<Body>, request: OpenRequest) -> Response<ResponseBody> {
+        let summary = &self.summary;
+        if summary.is_multiplexed() {
+            // hyper would send the body.
+            if summary.method == Method::HEAD {
+                *response.body_mut() = Body::empty();
+            }
+        } else if !response.status().is_informational() {
+            request.socket.set_lingering(summary.has_body);
+            if summary.version < Version::HTTP_11 && response.body().size_hint().exact().is_none() {
+                request.socket.mark_end_as_delimiter();
+            }
+            if request.server.is_leaving() {
+                response.headers_mut().insert(CONNECTION, HeaderValue::from_static("close"));
+            }
         }
-        poll
+        ResponseBody::wrap(response, request, summary)
     }
 }
 
-impl<F: Future + Send + 'static> Drop for Work<F> {
+impl Future for Work {
+    type Output = Result<Response<ResponseBody>, Infallible>;
+    fn poll(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Self::Output> {
+        // It is taken out, so that it is not continued after a panic.
+        while let Some(mut running) = self.running.take() {
+            let Poll::Ready(response) = running.response.as_mut().poll(context) else {
+                self.running = Some(running);
+                break;
+            };
+            self.summary.head = None;
+            let request = running.request;
+            let has_room = || ResponseBody::has_room(response.body(), &request);
+            let Some(target) = self.summary.refusable_target.take().filter(|_| !has_room()) else {
+                return Poll::Ready(Ok(self.prepare(response, request)));
+            };
+            tracing::warn!("the limit of buffered bytes is reached; a response is replaced with a refusal");
+            self.running = Some(Running { response: request.refuse(target), request });
+        }
+        Poll::Pending
+    }
+}
+
+impl Drop for Work {
     fn drop(&mut self) {
-        let (Some(future), Ok(runtime)) = (self.future.take(), Handle::try_current()) else { return };
-        let method = loggable_method(&self.method);
-        if self.method.is_safe() {
+        let Some(Running { response, request }) = self.running.take() else { return };
+        let Ok(runtime) = Handle::try_current() else { return };
+        let method = loggable_method(&self.summary.method);
+        if self.summary.method.is_safe() {
             tracing::info!(method, "the connection has ended; the request is cancelled");
             return;
         }
         tracing::info!(method, "the connection has ended; the request runs to its end");
-        let stopped = self.shutdown.reached(Phase::Stopped);
+        let head = self.summary.head.take();
         runtime.spawn(async move {
             tokio::select! {
                 biased;
-                () = stopped => tracing::warn!("the shutdown has cancelled a request"),
-                _ = future => {}
+                () = request.shutdown.reached(Phase::Stopped) => tracing::warn!("the shutdown has cancelled a request"),
+                _ = response => {}
             }
+            drop((head, request));
         });
     }
 }

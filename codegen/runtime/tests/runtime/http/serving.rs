@@ -45,7 +45,7 @@ impl Running {
         stream
     }
     async fn get(&self, path: &str) -> String {
-        rest(self.send(&format!("GET {path} HTTP/1.1\r\nconnection: close\r\n\r\n")).await).await
+        rest(self.send(&format!("GET {path} HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n")).await).await
     }
     async fn stop(self) {
         self.stop.send(()).unwrap();
@@ -103,7 +103,10 @@ async fn connections_without_a_request_are_closed() {
         streams.push(running.send(text).await);
     }
     let idle = Running::new(Router::new(), |limits| limits.idle_timeout = SHORT).await;
-    let used = [idle.send("GET / HTTP/1.1\r\n\r\n").await, idle.send("GET / HTTP/1.1\r\n\r\nGET / HT").await];
+    let used = [
+        idle.send("GET / HTTP/1.1\r\nhost: a\r\n\r\n").await,
+        idle.send("GET / HTTP/1.1\r\nhost: a\r\n\r\nGET / HT").await,
+    ];
     for mut stream in streams {
         // If the time is up before the server has read the bytes, closing the connection resets it.
         let mut bytes = Vec::new();
@@ -124,7 +127,7 @@ async fn slow_handlers_and_readers_are_not_idle() {
         "x".repeat(32 << 20)
     };
     let running = Running::new(Router::new().route("/", get(slow)), |limits| limits.idle_timeout = SHORT).await;
-    let stream = running.send("GET / HTTP/1.1\r\n\r\n").await;
+    let stream = running.send("GET / HTTP/1.1\r\nhost: a\r\n\r\n").await;
     tokio::time::sleep(Duration::from_millis(1500)).await;
     assert_eq!(rest(stream).await.split_once("\r\n\r\n").unwrap().1.len(), 32 << 20);
 }
@@ -133,7 +136,7 @@ async fn slow_handlers_and_readers_are_not_idle() {
 async fn a_caller_that_stops_reading_is_disconnected() {
     let large = get(async || "x".repeat(32 << 20));
     let running = Running::new(Router::new().route("/", large), |limits| limits.send_timeout = SHORT).await;
-    let mut stream = running.send("GET / HTTP/1.1\r\n\r\n").await;
+    let mut stream = running.send("GET / HTTP/1.1\r\nhost: a\r\n\r\n").await;
     stream.read_u8().await.unwrap();
     running.stop().await;
     assert!(rest(stream).await.len() < 32 << 20);
@@ -151,8 +154,8 @@ async fn only_safe_methods_are_cancelled_when_the_caller_leaves() {
             assert_eq!(rest(stream).await, "");
             progress.try_recv().ok()
         };
-        assert_eq!(leave("GET / HTTP/1.1\r\n\r\n").await, Some("dropped"));
-        assert_eq!(leave("POST / HTTP/1.1\r\n\r\n").await, None);
+        assert_eq!(leave("GET / HTTP/1.1\r\nhost: a\r\n\r\n").await, Some("dropped"));
+        assert_eq!(leave("POST / HTTP/1.1\r\nhost: a\r\n\r\n").await, None);
         // the shutdown waits for it, too
         let stopping = tokio::spawn(running.stop());
         tokio::time::sleep(SHORT).await;
@@ -173,7 +176,7 @@ async fn only_safe_methods_are_cancelled_when_the_caller_leaves() {
 async fn a_shutdown_ends_event_streams_and_unfinished_header_sections() {
     let running = Running::new(Shop::default().service(), |_| ()).await;
     let unfinished = running.send("GET / HT").await;
-    let mut events = running.send("POST /v1/stream/events HTTP/1.1\r\n\r\n").await;
+    let mut events = running.send("POST /v1/stream/events HTTP/1.1\r\nhost: a\r\n\r\n").await;
     events.read_u8().await.unwrap();
     running.stop().await;
     assert!(rest(events).await.ends_with("\r\n0\r\n\r\n"));
@@ -184,8 +187,8 @@ async fn a_shutdown_ends_event_streams_and_unfinished_header_sections() {
 async fn a_shutdown_is_bounded() {
     let (app, _go, mut progress) = waiting();
     let running = Running::new(app.merge(Shop::default().service()), |limits| limits.shutdown_timeout = SHORT).await;
-    let stream = running.send("POST / HTTP/1.1\r\n\r\n").await;
-    let mut lines = running.send("POST /v1/stream/lines HTTP/1.1\r\n\r\n").await;
+    let stream = running.send("POST / HTTP/1.1\r\nhost: a\r\n\r\n").await;
+    let mut lines = running.send("POST /v1/stream/lines HTTP/1.1\r\nhost: a\r\n\r\n").await;
     lines.read_u8().await.unwrap();
     assert_eq!(progress.recv().await, Some("started"));
     running.stop().await;
@@ -218,7 +221,7 @@ async fn http_2_has_the_header_fields_of_http_1() {
 async fn a_caller_that_is_still_sending_gets_its_refusal() {
     let _hold = hold_clock();
     let running = Running::new(Shop::default().service(), |_| ()).await;
-    let head = "POST /v1/upload HTTP/1.1\r\ncontent-type: image/png\r\ncontent-length: 16000000\r\n\r\n";
+    let head = "POST /v1/upload HTTP/1.1\r\nhost: a\r\ncontent-type: image/png\r\ncontent-length: 16000000\r\n\r\n";
     let mut stream = running.send(head).await;
     stream.write_all(&vec![0; 16_000_000]).await.unwrap();
     assert!(rest(stream).await.starts_with("HTTP/1.1 413 "));

@@ -1,0 +1,127 @@
+//! The bytes of responses that hyper has taken but not yet written.
+//!
+//! hyper drops a body as soon as it has the last frame, and does not poll a body while the window of its stream is
+//! closed. So a body can measure neither its memory nor its progress. The [`Chunk`]s that it hands out do both.
+
+use super::standstill::Standstill;
+use crate::server::budget::Share;
+use bytes::{Buf, Bytes};
+use std::sync::atomic::AtomicUsize;
+use std::sync::atomic::Ordering::Relaxed;
+use std::sync::{Arc, Mutex, OnceLock, PoisonError, Weak};
+use std::time::Duration;
+use tokio::task::AbortHandle;
+use tokio::time::Instant;
+
+/// The `send_timeout` of a response that exceeds the budget, and so keeps other requests out.
+const OVERDRAFT_TIMEOUT: Duration = Duration::from_secs(5);
+
+tokio::task_local! {
+    static STREAM: Arc<Progress>;
+}
+
+/// Runs each stream of HTTP/2 in a task that the [`Outbox`] can abort, which resets the stream.
+#[derive(Clone, Copy)]
+pub(super) struct StreamExecutor;
+
+impl<F: Future<Output = ()> + Send + 'static> hyper::rt::Executor<F> for StreamExecutor {
+    fn execute(&self, stream: F) {
+        let progress = Arc::new(Progress::default());
+        let task = tokio::spawn(STREAM.scope(progress.clone(), stream));
+        let _ = progress.task.set(task.abort_handle());
+    }
+}
+
+/// The progress of one response.
+#[derive(Default)]
+pub(super) struct Progress {
+    written: AtomicUsize,
+    /// HTTP/1 has no task for a response.
+    task: OnceLock<AbortHandle>,
+}
+
+impl Progress {
+    pub(super) fn of_this_task() -> Arc<Self> {
+        STREAM.try_with(Arc::clone).unwrap_or_default()
+    }
+
+    /// Returns false if it is too late for that, because hyper has the last frame.
+    fn reset_stream(&self) -> bool {
+        let Some(task) = self.task.get().filter(|task| !task.is_finished()) else { return false };
+        task.abort();
+        // Restarts the time, since the frames are only freed when the connection has sent the reset.
+        self.written.fetch_add(1, Relaxed);
+        true
+    }
+}
+
+/// A frame of a body. All of its memory is in use until its last chunk is dropped.
+pub(super) struct Parcel {
+    pub(super) share: Share,
+    pub(super) progress: Arc<Progress>,
+}
+
+/// A piece of a frame. It has no parcel if the frame need not be counted.
+pub(super) struct Chunk {
+    pub(super) bytes: Bytes,
+    pub(super) parcel: Option<Arc<Parcel>>,
+}
+
+impl Buf for Chunk {
+    fn remaining(&self) -> usize {
+        self.bytes.len()
+    }
+    fn chunk(&self) -> &[u8] {
+        &self.bytes
+    }
+    fn advance(&mut self, count: usize) {
+        self.bytes.advance(count);
+        if let Some(parcel) = &self.parcel {
+            parcel.progress.written.fetch_add(count, Relaxed);
+        }
+    }
+}
+
+/// The parcels of a connection.
+#[derive(Default)]
+pub(super) struct Outbox(Mutex<Vec<Entry>>);
+
+struct Entry {
+    parcel: Weak<Parcel>,
+    stall: Standstill,
+}
+
+pub(super) enum Sending {
+    Done,
+    Waiting,
+    /// A response has timed out, and has no stream that could be reset.
+    Stuck,
+}
+
+impl Outbox {
+    pub(super) fn add(&self, parcel: Parcel) -> Arc<Parcel> {
+        let (parcel, mut entries) = (Arc::new(parcel), self.0.lock().unwrap_or_else(PoisonError::into_inner));
+        if entries.len() == entries.capacity() {
+            entries.retain(|entry| entry.parcel.strong_count() > 0);
+        }
+        entries.push(Entry { parcel: Arc::downgrade(&parcel), stall: Standstill::default() });
+        parcel
+    }
+
+    /// Resets the streams whose responses have made no progress for too long.
+    pub(super) fn sweep(&self, now: Instant, send_timeout: Duration) -> Sending {
+        let mut sending = Sending::Done;
+        for entry in &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner) {
+            let Some(parcel) = entry.parcel.upgrade() else { continue };
+            sending = Sending::Waiting;
+            let timeout = if parcel.share.is_overdraft() { send_timeout.min(OVERDRAFT_TIMEOUT) } else { send_timeout };
+            if entry.stall.observe(parcel.progress.written.load(Relaxed), now) > timeout {
+                tracing::debug!("a caller does not read its response");
+                if !parcel.progress.reset_stream() {
+                    return Sending::Stuck;
+                }
+            }
+        }
+        sending
+    }
+}

@@ -77,6 +77,12 @@ pub(crate) const ALL: &[Component] = &[
         needs: "Debian's package `pgbouncer`",
     },
     Component {
+        name: "nginx",
+        variable: "COUNTERPART_NGINX",
+        program: Some("nginx"),
+        needs: "Debian's package `nginx-light`",
+    },
+    Component {
         name: "an OpenID Connect issuer",
         variable: "COUNTERPART_OIDC_PROVIDER",
         program: None,

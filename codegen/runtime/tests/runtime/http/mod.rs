@@ -3,6 +3,8 @@
 #![allow(missing_docs, unreachable_pub, reason = "what a generator documents")]
 #![allow(clippy::unwrap_used, clippy::panic, reason = "a test that cannot go on fails")]
 
+#[cfg(unix)]
+mod balancer;
 mod bank;
 mod calls;
 mod client;
@@ -10,6 +12,9 @@ mod codes;
 mod composition;
 mod contents;
 mod credentials;
+#[cfg(target_os = "linux")]
+mod crowds;
+mod cut_responses;
 mod debug_output;
 mod detailed;
 mod encoded_paths;

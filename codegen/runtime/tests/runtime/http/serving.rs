@@ -3,70 +3,103 @@
 use super::harness::logged;
 use super::shop::Shop;
 use axum::Router;
-use axum::body::Body;
+use axum::body::{Body, Bytes};
 use axum::routing::{any, get};
 use counterpart::server::{ConnectionLimits, Serve, serve};
+use hyper::client::conn::http2::{Builder, SendRequest};
 use hyper_util::rt::{TokioExecutor, TokioIo};
 use std::io::ErrorKind;
 use std::net::SocketAddr;
+use std::pin::Pin;
 use std::sync::Arc;
+use std::task::{Context, Poll};
 use std::time::Duration;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::{Notify, mpsc, oneshot};
 use tokio::task::JoinHandle;
 
-const SHORT: Duration = Duration::from_millis(50);
-const NEVER: Duration = Duration::from_hours(1);
+pub const SHORT: Duration = Duration::from_millis(50);
+pub const NEVER: Duration = Duration::from_hours(1);
 
-struct Running {
-    address: SocketAddr,
+pub struct Running {
+    pub address: SocketAddr,
     stop: oneshot::Sender<()>,
     server: JoinHandle<std::io::Result<()>>,
 }
 
 impl Running {
     /// No timeout is reached unless `change` shortens it.
-    async fn new(app: impl Into<Router>, change: impl FnOnce(&mut ConnectionLimits)) -> Self {
+    pub async fn new(app: impl Into<Router>, change: impl FnOnce(&mut ConnectionLimits)) -> Self {
         let mut limits = ConnectionLimits::default();
         (limits.header_timeout, limits.idle_timeout, limits.shutdown_timeout) = (NEVER, NEVER, NEVER);
         change(&mut limits);
         Self::with(app, |server| server.with_limits(limits)).await
     }
-    async fn with(app: impl Into<Router>, change: impl FnOnce(Serve) -> Serve) -> Self {
+    pub async fn with(app: impl Into<Router>, change: impl FnOnce(Serve) -> Serve) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let (address, (stop, stopped)) = (listener.local_addr().unwrap(), oneshot::channel());
         let server = change(serve(listener, app)).with_shutdown(async { _ = stopped.await });
         Self { address, stop, server: tokio::spawn(server.into_future()) }
     }
-    async fn send(&self, text: &str) -> TcpStream {
-        let mut stream = TcpStream::connect(self.address).await.unwrap();
-        stream.write_all(text.as_bytes()).await.unwrap();
-        stream
+    pub async fn send(&self, text: &str) -> TcpStream {
+        send(self.address, text).await
     }
-    async fn get(&self, path: &str) -> String {
+    pub async fn get(&self, path: &str) -> String {
         rest(self.send(&format!("GET {path} HTTP/1.1\r\nhost: a\r\nconnection: close\r\n\r\n")).await).await
     }
-    async fn stop(self) {
+    pub async fn stop(self) {
         self.stop.send(()).unwrap();
         soon(self.server).await.unwrap().unwrap();
     }
 }
 
+pub async fn send(address: SocketAddr, text: &str) -> TcpStream {
+    let mut stream = TcpStream::connect(address).await.unwrap();
+    stream.write_all(text.as_bytes()).await.unwrap();
+    stream
+}
+
+/// A client with a small window for each response.
+pub async fn http_2(address: SocketAddr) -> SendRequest<Body> {
+    let socket = TcpStream::connect(address).await.unwrap();
+    socket.set_nodelay(true).unwrap();
+    let mut builder = Builder::new(TokioExecutor::new());
+    let (client, connection) =
+        builder.initial_stream_window_size(16_384_u32).handshake(TokioIo::new(socket)).await.unwrap();
+    tokio::spawn(connection);
+    client
+}
+
+struct Feed(mpsc::Receiver<std::io::Result<Bytes>>);
+
+impl futures_core::Stream for Feed {
+    type Item = std::io::Result<Bytes>;
+    fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
+        self.0.poll_recv(context)
+    }
+}
+
+/// A body of unknown length, which ends when the sender is dropped.
+pub fn feed() -> (mpsc::Sender<std::io::Result<Bytes>>, Body) {
+    let (sender, receiver) = mpsc::channel(1);
+    (sender, Body::from_stream(Feed(receiver)))
+}
+
 /// Fails instead of hanging.
-async fn soon<T>(work: impl Future<Output = T>) -> T {
+pub async fn soon<T>(work: impl Future<Output = T>) -> T {
     tokio::time::timeout(Duration::from_mins(1), work).await.unwrap()
 }
 
 /// Keeps a paused clock from advancing until the result is dropped, for a minute at most.
-fn hold_clock() -> std::sync::mpsc::Sender<()> {
+pub fn hold_clock() -> std::sync::mpsc::Sender<()> {
     let (hold, released) = std::sync::mpsc::channel();
     tokio::task::spawn_blocking(move || released.recv_timeout(Duration::from_mins(1)));
     hold
 }
 
 /// Everything until the server closes the connection.
-async fn rest(mut stream: TcpStream) -> String {
+pub async fn rest(mut stream: TcpStream) -> String {
     let mut bytes = Vec::new();
     soon(stream.read_to_end(&mut bytes)).await.unwrap();
     String::from_utf8_lossy(&bytes).into_owned()
@@ -173,14 +206,23 @@ async fn only_safe_methods_are_cancelled_when_the_caller_leaves() {
 }
 
 #[tokio::test]
-async fn a_shutdown_ends_event_streams_and_unfinished_header_sections() {
-    let running = Running::new(Shop::default().service(), |_| ()).await;
+async fn a_shutdown_ends_unfinished_header_sections() {
+    let running = Running::new(Router::new(), |_| ()).await;
     let unfinished = running.send("GET / HT").await;
-    let mut events = running.send("POST /v1/stream/events HTTP/1.1\r\nhost: a\r\n\r\n").await;
-    events.read_u8().await.unwrap();
+    running.get("/").await;
     running.stop().await;
-    assert!(rest(events).await.ends_with("\r\n0\r\n\r\n"));
     assert_eq!(rest(unfinished).await, "");
+}
+
+#[tokio::test(start_paused = true)]
+async fn responses_close_their_connections_during_the_delay_of_a_shutdown() {
+    let _hold = hold_clock();
+    let Running { address, stop, server } = Running::new(Router::new(), |limits| limits.shutdown_delay = NEVER).await;
+    stop.send(()).unwrap();
+    let response = rest(send(address, "GET / HTTP/1.1\r\nhost: a\r\n\r\n").await).await;
+    assert!(response.starts_with("HTTP/1.1 404 ") && response.contains("connection: close\r\n"), "{response}");
+    tokio::time::advance(2 * NEVER).await;
+    soon(server).await.unwrap().unwrap();
 }
 
 #[tokio::test]
@@ -201,9 +243,7 @@ async fn a_shutdown_is_bounded() {
 async fn http_2_has_the_header_fields_of_http_1() {
     let echo = async |headers: http::HeaderMap| format!("{:?} {:?}", headers["host"], headers["cookie"]);
     let running = Running::with(Router::new().route("/", get(echo)), |server| server.with_docs("{}")).await;
-    let socket = TokioIo::new(running.send("").await);
-    let (mut client, connection) = hyper::client::conn::http2::handshake(TokioExecutor::new(), socket).await.unwrap();
-    tokio::spawn(connection);
+    let mut client = http_2(running.address).await;
     let request = http::Request::get("http://shop.example/").header("cookie", "a=1").header("cookie", "b=2");
     let response = client.send_request(request.body(Body::empty()).unwrap()).await.unwrap();
     let body = axum::body::to_bytes(Body::new(response.into_body()), 100).await.unwrap();
@@ -225,6 +265,34 @@ async fn a_caller_that_is_still_sending_gets_its_refusal() {
     let mut stream = running.send(head).await;
     stream.write_all(&vec![0; 16_000_000]).await.unwrap();
     assert!(rest(stream).await.starts_with("HTTP/1.1 413 "));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_caller_that_is_still_sending_gets_its_success() {
+    let _hold = hold_clock();
+    let running = Running::new(Router::new().route("/", any(async || "done")), |_| ()).await;
+    let mut stream = running.send("POST / HTTP/1.1\r\nhost: a\r\ncontent-length: 16000000\r\n\r\n").await;
+    stream.write_all(&vec![0; 16_000_000]).await.unwrap();
+    assert!(rest(stream).await.ends_with("\r\n\r\ndone"));
+}
+
+#[tokio::test]
+async fn a_request_has_one_host_and_no_other_coding_than_chunks() {
+    let running = Running::new(Router::new().route("/", any(async |body: String| body)), |_| ()).await;
+    for (version, fields, status) in [
+        ("1.1", "", 400),
+        ("1.1", "host: a\r\nhost: a\r\n", 400),
+        ("1.0", "host: a\r\nhost: b\r\n", 400),
+        ("1.0", "", 200),
+        ("1.1", "host: a\r\ntransfer-encoding: Chunked\r\n", 200),
+        ("1.1", "host: a\r\ntransfer-encoding: gzip, chunked\r\n", 501),
+        ("1.1", "host: a\r\ntransfer-encoding: gzip\r\ntransfer-encoding: chunked\r\n", 501),
+    ] {
+        let body = if fields.contains("transfer-encoding") { "0\r\n\r\n" } else { "" };
+        let request = format!("POST / HTTP/{version}\r\n{fields}connection: close\r\n\r\n{body}");
+        let response = rest(running.send(&request).await).await;
+        assert!(response.starts_with(&format!("HTTP/{version} {status} ")), "{request}{response}");
+    }
 }
 
 #[tokio::test(start_paused = true)]

@@ -30,7 +30,7 @@ impl FromStr for AllowedOrigin {
 
 /// Whether the origin of a request may read the response.
 pub(crate) enum Access {
-    /// The request has no `Origin`.
+    /// The request has no `Origin`, or is not a cross-origin request.
     Direct,
     Allowed(HeaderValue),
     Denied(HeaderValue),
@@ -41,11 +41,15 @@ impl Access {
         let Some(origin) = headers.get(ORIGIN) else { return Self::Direct };
         let text = origin.to_str().unwrap_or_default();
         let is_listed = allowed.iter().any(|AllowedOrigin(own)| own == "*" || own == text);
-        // The page `/docs` has the origin of the mock, whatever its address is.
-        let is_own = headers
+        if is_listed || is_local(text) {
+            return Self::Allowed(origin.clone());
+        }
+        // The page `/docs` needs no permission to call its own origin. None is given, since any site can point its name
+        // at this machine.
+        let is_same_origin = headers
             .get(http::header::HOST)
             .is_some_and(|host| text.strip_prefix("http://").is_some_and(|own| host == own));
-        if is_listed || is_own || is_local(text) { Self::Allowed(origin.clone()) } else { Self::Denied(origin.clone()) }
+        if is_same_origin { Self::Direct } else { Self::Denied(origin.clone()) }
     }
 
     /// The response if the request is a preflight.

@@ -46,6 +46,17 @@ async fn only_local_pages_and_listed_origins_may_call() {
 }
 
 #[tokio::test]
+async fn an_origin_is_not_allowed_for_being_equal_to_the_host() {
+    let (server, log) = logging(Server::new(responding("204: { description: '' }")));
+    let request = client().get(format!("http://{}/", serve(server).await));
+    let request = request.header("host", "site.example:4010").header("origin", "http://site.example:4010");
+    let reply = Reply::of(request.send().await.unwrap()).await;
+    assert_eq!((reply.status, reply.header("access-control-allow-origin")), (204, ""));
+    // The page `/docs` sends such requests, and they work.
+    assert!(!log.lock().unwrap().concat().contains("--allow-origin"));
+}
+
+#[tokio::test]
 async fn the_log_has_the_reason_of_a_rejection_and_no_values() {
     let mock = mock(
         "paths: { /pets: { get: { operationId: listPets, parameters: [{ name: key, in: query, schema: { type: integer } }],

@@ -3,6 +3,7 @@
 use std::io::ErrorKind;
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::PathBuf;
+use std::time::Duration;
 
 use clap::Args;
 use counterpart_build::{Build, Language};
@@ -14,6 +15,9 @@ const MOCK_HELP: &str = "\
 Requests are checked as in a generated server; any credentials are accepted.
 Responses have the examples of the document, or valid values that are repeatable.
 The document is reloaded when it changes, and is shown at /docs.
+
+A request that equals a named example gets the response's example of that name.
+With `stream` set to true in its body or query, it gets the stream.
 
 A request selects another response with a header field:
   Prefer: code=404        the response with this status
@@ -49,6 +53,12 @@ pub(crate) struct Mock {
     /// Origin whose pages may call the mock, in addition to those on this machine; `*` for all. Can be repeated.
     #[arg(long, value_name = "ORIGIN")]
     allow_origin: Vec<AllowedOrigin>,
+    /// Time for which each response is held back.
+    #[arg(long, value_name = "MILLISECONDS", default_value_t = 0)]
+    delay: u32,
+    /// Respond to invalid requests, and to those without credentials, as if they were valid.
+    #[arg(long)]
+    no_checks: bool,
 }
 
 fn address(text: &str) -> Result<SocketAddr, &'static str> {
@@ -60,6 +70,8 @@ fn address(text: &str) -> Result<SocketAddr, &'static str> {
 pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
     let mock = counterpart_mock::Mock::read_with_includes(&arguments.document, &arguments.include, &arguments.overlay)
         .map_err(|errors| refusal(arguments, &errors))?;
+    let mock = mock.with_delay(Duration::from_millis(arguments.delay.into()));
+    let mock = if arguments.no_checks { mock.without_checks() } else { mock };
     let listener = TcpListener::bind(arguments.listen).map_err(|error| match error.kind() {
         ErrorKind::AddrInUse => {
             format!("{} is already in use; choose another port with `--listen`, or 0 for any", arguments.listen)

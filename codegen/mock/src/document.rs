@@ -47,7 +47,10 @@ pub(crate) struct BrokenReference {
 impl Document {
     /// The error lists the diagnostics that would also prevent the generation of code.
     pub(crate) fn load(input: &Input, files: &dyn Files) -> Result<Self, String> {
-        let loaded = LoadedDocument::read_with_includes(&input.path, &input.includes, &input.overlays, files)?;
+        Self::new(LoadedDocument::read_with_includes(&input.path, &input.includes, &input.overlays, files)?)
+    }
+
+    pub(crate) fn new(loaded: LoadedDocument) -> Result<Self, String> {
         if let Some(errors) = loaded.errors() {
             return Err(errors);
         }

@@ -20,9 +20,9 @@ impl Handler for MockHandler {
     }
 }
 
-async fn handle(call: Call, mut request: CheckedRequest) -> Result<Reply, Failure<Reply>> {
-    if let Some(stream) = request.stream.take() {
+async fn handle(call: Call, request: CheckedRequest) -> Result<Reply, Failure<Reply>> {
+    if let Some(stream) = request.stream {
         stream.drain().await?;
     }
-    Ok(Reply::to(&Visit::current(), &call, &request))
+    Ok(Reply::to(&Visit::current(), &call))
 }

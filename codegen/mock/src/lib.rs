@@ -44,6 +44,7 @@ mod mock;
 mod pages;
 mod prefer;
 mod reply;
+mod sent;
 mod server;
 mod statics;
 mod surface;

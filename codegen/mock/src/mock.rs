@@ -4,10 +4,12 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
 use axum::body::Body;
 use axum::extract::OriginalUri;
-use counterpart::server::{Fault, Options, ProblemCode, Refusal, RefusalReason, Service, Token};
+use counterpart::server::{Fault, Options, ProblemCode, Refusal, RefusalReason, Service, Surface, Token};
+use counterpart_build::LoadedDocument;
 use counterpart_diagnostic::render::escape;
 use counterpart_model::Contract;
 use http::{HeaderValue, Method, Request, Response, StatusCode, Uri};
@@ -19,7 +21,7 @@ use crate::hints;
 use crate::pages::Pages;
 use crate::prefer::{Preferences, without_preferences};
 use crate::statics::lock;
-use crate::surface::{Route, surface};
+use crate::surface::{Route, decoding_first, surface, unchecked};
 use crate::visit::{Remarks, Visit};
 use crate::watch::{Stamps, Watched};
 
@@ -36,6 +38,9 @@ const SHOWN_OMISSIONS: usize = 5;
 pub struct Mock {
     document: Arc<Document>,
     service: Service,
+    /// Responds to the requests that `service` rejects, if the checks are turned off.
+    fallback: Option<Service>,
+    delay: Duration,
     routes: Vec<Route>,
     /// The paths of `servers`, the longest first.
     prefixes: Vec<String>,
@@ -76,6 +81,25 @@ impl Mock {
         Document::load(&input, &|_: &Path| Ok(text.as_bytes().to_vec())).map(Self::new)
     }
 
+    /// Serves a document that the caller has read, for example from a server. It is never reloaded.
+    pub fn from_loaded(loaded: LoadedDocument) -> Result<Self, String> {
+        Document::new(loaded).map(Self::new)
+    }
+
+    /// Holds back each response for this time, except those of the documentation.
+    #[must_use]
+    pub fn with_delay(self, delay: Duration) -> Self {
+        Self { delay, ..self }
+    }
+
+    /// Responds to invalid requests and to those without credentials as if they were valid. The header field `Mock-Note`
+    /// still names invalid values.
+    #[must_use]
+    pub fn without_checks(self) -> Self {
+        let surface = self.service.surface();
+        Self { service: service(decoding_first(surface)), fallback: Some(service(unchecked(surface))), ..self }
+    }
+
     /// Also returns the files that were needed, since one of them has to change before an error disappears.
     pub(crate) fn read_watched(input: &Input) -> (Result<Self, String>, Stamps) {
         let files = Watched::default();
@@ -84,24 +108,26 @@ impl Mock {
         (document.map(|document| Self { source: Some((input.clone(), stamps.clone())), ..Self::new(document) }), stamps)
     }
 
-    /// Refuses a new version with broken references that the previous one did not have.
+    /// Gives a new version the settings of the previous one. Refuses it if it has further broken references.
     pub(crate) fn succeeding(self, previous: &Self) -> Result<Self, String> {
         let is_known = |message: &String| previous.document.broken.iter().any(|known| known.message == *message);
         let new = self.document.broken.iter().filter(|broken| !is_known(&broken.message));
         let reports: Vec<&str> = new.map(|broken| broken.report.trim_end()).collect();
-        if reports.is_empty() { Ok(self) } else { Err(reports.join("\n\n")) }
+        if !reports.is_empty() {
+            return Err(reports.join("\n\n"));
+        }
+        let mock = self.with_delay(previous.delay);
+        Ok(if previous.fallback.is_some() { mock.without_checks() } else { mock })
     }
 
     fn new(document: Document) -> Self {
         let (surface, routes) = surface(&document);
-        let mut options = Options::default();
-        options.checks_responses = false;
-        let service = Service::new(surface, MockHandler);
-        let service = service.with_options(options).on_refusal(note_refusal);
         let (prefixes, pages) = (prefixes(&document.contract), Pages::new(&document.contract));
         Self {
             document: Arc::new(document),
-            service,
+            service: service(surface),
+            fallback: None,
+            delay: Duration::ZERO,
             routes,
             prefixes,
             pages,
@@ -139,17 +165,32 @@ impl Mock {
             seed: self.seed(&request, preferences.as_ref().ok()),
             preferences,
             path: sent.path().to_owned(),
+            query: sent.query().unwrap_or_default().to_owned(),
+            sent: Mutex::default(),
             remarks: Mutex::default(),
         });
         request.extensions_mut().insert(OriginalUri(sent));
         // There is no TLS, so every caller counts as having a certificate.
         request.extensions_mut().insert(Token::new("mock"));
-        let Ok(response) = visit.clone().scope(async { self.service.handle(request).await }).await;
+        let response = visit.clone().scope(self.handle(&visit, request)).await;
+        if !self.delay.is_zero() {
+            tokio::time::sleep(self.delay).await;
+        }
         if visit.route.is_none() && response.status() == StatusCode::NOT_FOUND {
             self.path_hint(&visit.path).into_iter().for_each(|hint| visit.note(hint));
         }
         visit.preferences.iter().flat_map(|preferences| &preferences.typos).for_each(|note| visit.note(note.clone()));
         with_remarks(response, &visit)
+    }
+
+    async fn handle(&self, visit: &Visit, request: Request<Body>) -> Response<Body> {
+        let fallback = self.fallback.as_ref().map(|service| (service, without_values(&request)));
+        let Ok(response) = self.service.handle(request).await;
+        let Some((service, request)) = fallback.filter(|_| visit.operation().is_some() && visit.is_rejected()) else {
+            return response;
+        };
+        let Ok(response) = service.handle(request).await;
+        response
     }
 
     fn path_hint(&self, unknown: &str) -> Option<String> {
@@ -218,9 +259,26 @@ impl fmt::Debug for Mock {
     }
 }
 
+fn service(surface: &'static Surface) -> Service {
+    let mut options = Options::default();
+    options.checks_responses = false;
+    Service::new(surface, MockHandler).with_options(options).on_refusal(note_refusal)
+}
+
+/// The request for the fallback, which takes the operation and the values from the [`Visit`].
+fn without_values(request: &Request<Body>) -> Request<Body> {
+    let mut bare = Request::new(Body::empty());
+    bare.headers_mut().clone_from(request.headers());
+    if request.method() == Method::HEAD {
+        *bare.method_mut() = Method::HEAD;
+    }
+    bare
+}
+
 /// Many documents have errors without a body, which would leave the developer guessing.
 fn note_refusal(refusal: &Refusal<'_>) -> Option<Response<Body>> {
     let visit = Visit::current();
+    lock(&visit.remarks).is_rejected = true;
     visit.note(refusal.detail());
     if refusal.reason() == RefusalReason::Fault(Fault::Unauthenticated)
         && let Some(operation) = visit.operation()
@@ -250,7 +308,7 @@ fn grpc_refusal(refusal: &Refusal<'_>, visit: &Visit) -> Option<Response<Body>> 
 }
 
 fn with_remarks(mut response: Response<Body>, visit: &Visit) -> Response<Body> {
-    let Remarks { headers, code, notes } = std::mem::take(&mut *lock(&visit.remarks));
+    let Remarks { headers, code, notes, .. } = std::mem::take(&mut *lock(&visit.remarks));
     // A declared `Vary` must not replace that of the runtime.
     let vary = response.headers_mut().remove("vary");
     response.headers_mut().extend(headers);

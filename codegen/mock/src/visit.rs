@@ -7,6 +7,7 @@ use http::HeaderMap;
 
 use crate::document::Document;
 use crate::prefer::Preferences;
+use crate::sent::Sent;
 use crate::statics::lock;
 use crate::surface::Route;
 
@@ -22,7 +23,10 @@ pub(crate) struct Visit {
     pub(crate) preferences: Result<Preferences, String>,
     /// The path that the caller sent.
     pub(crate) path: String,
+    pub(crate) query: String,
     pub(crate) seed: u64,
+    /// It is kept here and not in the decoded request, which the runtime discards when it rejects one.
+    pub(crate) sent: Mutex<Sent>,
     pub(crate) remarks: Mutex<Remarks>,
 }
 
@@ -34,6 +38,8 @@ pub(crate) struct Remarks {
     pub(crate) code: Option<String>,
     /// Sentences for the developer, such as the reason for a rejection.
     pub(crate) notes: Vec<String>,
+    /// True once the runtime has rejected the request.
+    pub(crate) is_rejected: bool,
 }
 
 impl Visit {
@@ -53,6 +59,10 @@ impl Visit {
     pub(crate) fn operation(&self) -> Option<&Operation> {
         let Some(Route::Operation(index)) = self.route else { return None };
         self.document.contract.operations.get(index)
+    }
+
+    pub(crate) fn is_rejected(&self) -> bool {
+        lock(&self.remarks).is_rejected
     }
 
     pub(crate) fn note(&self, note: String) {

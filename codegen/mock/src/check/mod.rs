@@ -11,11 +11,12 @@ use std::future::poll_fn;
 use std::pin::pin;
 
 use counterpart::message::{Read, Reader, Request, RequestSpec};
-use counterpart::{Body, BodyError, Events, Lines};
-use counterpart_model::{Content, Part, Place, Presence, Type};
+use counterpart::{Body, BodyError, Events, Json, Lines, Value};
+use counterpart_model::{Content, Part, Presence, Type};
 use futures_core::Stream;
 
-use crate::values::is_page_size;
+use crate::sent::SentBody;
+use crate::statics::lock;
 use crate::visit::Visit;
 use callbacks::{FIRST, with_type, with_types};
 pub(crate) use rules::DefinitionRules;
@@ -26,13 +27,8 @@ tokio::task_local! {
     static MEDIA: usize;
 }
 
-/// The parts of a request that are needed after it was checked.
-#[derive(Default)]
+/// A request that has passed the checks. Its values are in [`Visit::sent`].
 pub(crate) struct CheckedRequest {
-    /// The names of the path parameters, with their values as JSON.
-    pub(crate) path: Vec<(String, String)>,
-    /// The value of a query parameter such as `limit`.
-    pub(crate) page_size: Option<usize>,
     pub(crate) stream: Option<BodyStream>,
 }
 
@@ -51,25 +47,19 @@ impl Request for CheckedRequest {
 
 impl Read for CheckedRequest {
     fn read(reader: &mut Reader<'_>) -> Option<Self> {
-        let (visit, mut request) = (Visit::current(), Self::default());
-        let Some(operation) = visit.operation() else { return Some(request) };
-        for parameter in &operation.parameters {
-            let value = if parameter.presence == Presence::Required { reader.required() } else { reader.optional() };
-            let Some(value) = value else { continue };
-            if Checker(&visit.document).value(&parameter.ty, value).is_none() {
-                continue;
-            }
-            let json = || value.value::<counterpart::Json>().map(|json| json.as_raw().to_owned());
-            match parameter.place {
-                Place::Path => request.path.extend(json().map(|json| (parameter.name.wire.clone(), json))),
-                Place::Query if is_page_size(&parameter.name.wire) => {
-                    request.page_size = json().and_then(|json| json.parse().ok());
-                }
-                _ => {}
-            }
-        }
-        request.stream = reader.choice(read_body);
-        Some(request)
+        let visit = Visit::current();
+        // A rejected request only comes again if the checks are turned off, and then without its fields.
+        let Some(operation) = visit.operation().filter(|_| !visit.is_rejected()) else {
+            return Some(Self { stream: None });
+        };
+        let parameters = operation.parameters.iter().map(|parameter| {
+            let value = if parameter.presence == Presence::Required { reader.required() } else { reader.optional() }?;
+            Checker(&visit.document).value(&parameter.ty, value);
+            copy(value)
+        });
+        let parameters = parameters.collect();
+        lock(&visit.sent).parameters = parameters;
+        Some(Self { stream: reader.choice(read_body) })
     }
 }
 
@@ -95,12 +85,20 @@ fn read_body(reader: &mut Reader<'_>) -> Option<BodyStream> {
     let media = &visit.operation()?.body.as_ref()?.media;
     let (index, media) = media.iter().enumerate().find(|_| reader.is_next_variant())?;
     let types = &visit.document.contract.types;
+    let keep = |value: Option<serde_json::Value>| {
+        lock(&visit.sent).body = value.map(|value| SentBody { media: index, value });
+    };
     match &media.content {
         Content::Json(ty) | Content::Text(ty) | Content::Form { ty, .. } | Content::Xml { ty, .. } => {
-            Checker(&visit.document).value(ty, reader.content()?);
+            let value = reader.content()?;
+            Checker(&visit.document).value(ty, value);
+            keep(copy(value));
             None
         }
-        Content::Multipart(_) => MEDIA.sync_scope(index, || reader.multipart(read_parts)).and(None),
+        Content::Multipart(_) => {
+            keep(MEDIA.sync_scope(index, || reader.multipart(read_parts)));
+            None
+        }
         Content::Bytes => reader.bytes().map(BodyStream::Bytes),
         Content::EventStream(ty) => {
             let is_text = matches!(types.behind(ty), Type::Text(_));
@@ -111,28 +109,37 @@ fn read_body(reader: &mut Reader<'_>) -> Option<BodyStream> {
     }
 }
 
-fn read_parts(reader: &mut Reader<'_>) -> Option<()> {
+fn read_parts(reader: &mut Reader<'_>) -> Option<serde_json::Value> {
     let visit = Visit::current();
     let media = visit.operation()?.body.as_ref()?.media.get(MEDIA.get())?;
     let Content::Multipart(parts) = &media.content else { return None };
-    parts.iter().for_each(|part| read_part(reader, part));
-    Some(())
+    Some(parts.iter().filter_map(|part| Some((part.name.wire.clone(), read_part(reader, part)?))).collect())
 }
 
-fn read_part(reader: &mut Reader<'_>, part: &Part) {
+/// Checks a part. Returns its value, unless it is a file or can be repeated.
+fn read_part(reader: &mut Reader<'_>, part: &Part) -> Option<serde_json::Value> {
     let is_required = part.presence == Presence::Required;
     let Some(ty) = crate::values::content_type(&part.content) else {
-        return match (part.repeated, is_required) {
+        match (part.repeated, is_required) {
             (true, true) => drop(reader.some_bytes()),
             (true, false) => drop(reader.repeated_bytes()),
             (false, true) => drop(reader.required_bytes()),
             (false, false) => drop(reader.optional_bytes()),
-        };
+        }
+        return None;
     };
-    with_types([ty.clone()], || match (part.repeated, is_required) {
-        (true, true) => reader.some(FIRST).map(drop),
-        (true, false) => reader.repeated(FIRST).map(drop),
-        (false, true) => reader.required().and_then(FIRST),
-        (false, false) => reader.optional().and_then(FIRST),
-    });
+    with_types([ty.clone()], || {
+        if part.repeated {
+            drop(if is_required { reader.some(FIRST) } else { reader.repeated(FIRST) });
+            return None;
+        }
+        let value = if is_required { reader.required() } else { reader.optional() }?;
+        FIRST(value);
+        copy(value)
+    })
+}
+
+/// It is only an attempt, because a generated server accepts what [`Json`] refuses in a property that it ignores.
+fn copy(value: Value<'_>) -> Option<serde_json::Value> {
+    serde_json::from_str(value.attempt(Value::value::<Json>)?.as_raw()).ok()
 }

@@ -3,21 +3,24 @@
 mod content;
 mod headers;
 mod offer;
+mod pairing;
 
 use counterpart::message::{Draft, Read, Reader, Response, ResponseSpec, Write};
 use counterpart::server::Call;
-use counterpart_model::Operation;
+use counterpart_model::{Operation, Place};
+use counterpart_values::json::literal;
 use serde_json::json;
 
-use crate::check::CheckedRequest;
 use crate::prefer::Preferences;
+use crate::sent::Sent;
 use crate::statics::{lock, text};
 use crate::surface::Route;
-use crate::values::{Composer, Context, Examples, parse};
+use crate::values::{Composer, Context, Examples, is_page_size};
 use crate::visit::Visit;
 use content::Payload;
 pub(crate) use offer::has_final_response;
-use offer::{Offer, OfferedBody, Unmet};
+use offer::{Implied, Offer, OfferedBody, Unmet};
+use pairing::Pairing;
 
 /// The number of items in a generated list, unless the request asks for fewer.
 const LIST_LENGTH: usize = 2;
@@ -28,7 +31,7 @@ pub(crate) struct Reply {
 }
 
 impl Reply {
-    pub(crate) fn to(visit: &Visit, call: &Call, request: &CheckedRequest) -> Self {
+    pub(crate) fn to(visit: &Visit, call: &Call) -> Self {
         let Some(operation) = visit.operation() else {
             let gap = if let Some(Route::Gap(index)) = visit.route { visit.document.gaps.get(index) } else { None };
             return Self::unavailable(visit, gap.map_or("", |gap| &gap.reason));
@@ -39,33 +42,33 @@ impl Reply {
             Ok(preferences) => preferences,
             Err(detail) => return Self::unmet(visit, &Unmet::new(detail.clone(), &offers)),
         };
-        match offer::choose(&offers, preferences, call) {
+        let sent = std::mem::take(&mut *lock(&visit.sent));
+        let implied = Implied {
+            pairing: Pairing::of(&visit.document, &resolver, operation, &sent),
+            is_stream: sent.asks_for_stream(&visit.query),
+        };
+        match offer::choose(&offers, preferences, &implied, call) {
             Ok(offer) => {
-                let context = context(visit, operation, &offer, preferences, request);
-                Self::offered(visit, call, offer, Composer::new(&visit.document, &resolver, context))
+                media_note(&offer, &implied, call).into_iter().for_each(|note| visit.note(note));
+                let context = context(visit, operation, &offer, preferences, &sent);
+                Self::offered(visit, &offer, Composer::new(&visit.document, &resolver, context))
             }
             Err(unmet) => Self::unmet(visit, &unmet),
         }
     }
 
-    fn offered<'d>(visit: &Visit, call: &Call, mut offer: Offer<'d>, mut composer: Composer<'_, 'd>) -> Self {
+    fn offered<'d>(visit: &Visit, offer: &Offer<'d>, mut composer: Composer<'_, 'd>) -> Self {
         let status = composer.context.status;
-        if let Ok(Preferences { example: Some(name), .. }) = &visit.preferences {
-            offer.examples.retain(|example| example.name == Some(name));
-        }
-        if let Some(media_type) = offer.media_type().filter(|own| call.preferred(&[text(own)]).is_none()) {
-            visit.note(format!("no media type that `Accept` allows can be sent, so the response is `{media_type}`"));
-        }
         let payload = match offer.body {
             OfferedBody::Nothing => Ok(None),
-            OfferedBody::Media(media) => content::media(&mut composer, media, &offer).map(Some),
-            OfferedBody::Problem(problem) => content::problem(&mut composer, problem, &offer, &visit.path).map(Some),
+            OfferedBody::Media(media) => content::media(&mut composer, media, offer).map(Some),
+            OfferedBody::Problem(problem) => content::problem(&mut composer, problem, offer, &visit.path).map(Some),
         };
         let payload = match payload {
             Ok(payload) => payload,
             Err(reason) => return Self::unavailable(visit, &reason),
         };
-        let headers = headers::declared(&mut composer, &offer);
+        let headers = headers::declared(&mut composer, offer);
         let mut remarks = lock(&visit.remarks);
         (remarks.headers, remarks.code) = (headers, offer.code().map(str::to_owned));
         remarks.notes.append(&mut composer.notes);
@@ -92,18 +95,27 @@ impl Reply {
     }
 }
 
-fn context(
-    visit: &Visit,
-    operation: &Operation,
-    offer: &Offer<'_>,
-    preferences: &Preferences,
-    request: &CheckedRequest,
-) -> Context {
-    let mut known: Vec<_> = request.path.iter().filter_map(|(name, json)| Some((name.clone(), parse(json)?))).collect();
+/// The note for a response in another media type than the request asks for.
+fn media_note(offer: &Offer<'_>, implied: &Implied<'_>, call: &Call) -> Option<String> {
+    let media_type = offer.media_type()?;
+    if implied.is_stream && offer.default_status() < 300 {
+        return (!offer.is_stream()).then(|| format!("`stream` is true, but the response is `{media_type}`"));
+    }
+    let is_refused = call.preferred(&[text(media_type)]).is_none();
+    is_refused.then(|| format!("no media type that `Accept` allows can be sent, so the response is `{media_type}`"))
+}
+
+fn context(visit: &Visit, operation: &Operation, offer: &Offer<'_>, preferences: &Preferences, sent: &Sent) -> Context {
+    let in_place = |place: Place| sent.parameters_of(operation).filter(move |(parameter, _)| parameter.place == place);
+    let mut known: Vec<_> =
+        in_place(Place::Path).map(|(parameter, value)| (parameter.name.wire.clone(), literal(value.clone()))).collect();
     // The last segment of `/pets/{petId}` identifies the resource.
     let ends_with = |name: &str| operation.path.text.trim_end_matches('/').ends_with(&format!("/{{{name}}}"));
     let id = known.iter().find(|(name, _)| ends_with(name)).map(|(_, value)| ("id".to_owned(), value.clone()));
     known.splice(0..0, id);
+    let page_size = in_place(Place::Query)
+        .filter(|(parameter, _)| is_page_size(&parameter.name.wire))
+        .find_map(|(_, value)| usize::try_from(value.as_u64()?).ok());
     let is_dynamic = preferences.is_dynamic && preferences.example.is_none();
     Context {
         seed: visit.seed,
@@ -111,7 +123,7 @@ fn context(
         examples: if is_dynamic { Examples::Ignored } else { Examples::Used },
         known,
         // For many APIs, 0 means no limit.
-        list_length: request.page_size.filter(|size| *size > 0).map_or(LIST_LENGTH, |size| size.min(LIST_LENGTH)),
+        list_length: page_size.filter(|size| *size > 0).map_or(LIST_LENGTH, |size| size.min(LIST_LENGTH)),
     }
 }
 

@@ -5,6 +5,7 @@ use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Content, ErrorKind, HeaderField, Media, Operation, Origin, Problem, Status};
 
+use super::pairing::Pairing;
 use crate::document::Document;
 use crate::prefer::{Preferences, quoted};
 use crate::statics::text;
@@ -27,6 +28,12 @@ pub(super) enum OfferedBody<'d> {
     Nothing,
     Media(&'d Media),
     Problem(&'d Problem),
+}
+
+/// The choices that the values of a request imply. They yield to its preferences.
+pub(super) struct Implied<'d> {
+    pub(super) pairing: Pairing<'d>,
+    pub(super) is_stream: bool,
 }
 
 /// A preference that the operation cannot satisfy.
@@ -91,8 +98,13 @@ pub(super) fn offers<'d>(document: &'d Document, resolver: &Resolver<'d>, operat
     offers
 }
 
-/// The offer for a request.
-pub(super) fn choose<'d>(all: &[Offer<'d>], preferences: &Preferences, call: &Call) -> Result<Offer<'d>, Unmet> {
+/// The offer for a request. If an example was selected by its name, the offer has no other.
+pub(super) fn choose<'d>(
+    all: &[Offer<'d>],
+    preferences: &Preferences,
+    implied: &Implied<'d>,
+    call: &Call,
+) -> Result<Offer<'d>, Unmet> {
     let mut offers: Vec<&Offer<'d>> = all.iter().collect();
     let unmet = |detail: String| Unmet::new(detail, all);
     if let Some(code) = &preferences.problem {
@@ -106,17 +118,28 @@ pub(super) fn choose<'d>(all: &[Offer<'d>], preferences: &Preferences, call: &Ca
         offers.retain(|offer| offer.fit(status) == best);
     }
     if let Some(name) = &preferences.example {
-        offers.retain(|offer| offer.examples.iter().any(|example| example.name == Some(name)));
+        offers.retain(|offer| offer.has_example(name));
         let subject = if preferences.status.is_some() { "the response" } else { subject };
         offers.first().ok_or_else(|| unmet(format!("{subject} has no example `{name}`")))?;
     }
+    let names = offers.iter().flat_map(|offer| &offer.examples).filter_map(|example| example.name);
+    let paired = implied.pairing.best(names).filter(|_| !preferences.is_dynamic);
+    let name = preferences.example.as_deref().or(paired);
+    offers.sort_by_key(|offer| !name.is_some_and(|name| offer.has_example(name)));
     let first = *offers.first().ok_or_else(|| unmet("the operation declares no response".to_owned()))?;
     // `Accept` selects another status only if the first one has no acceptable media type, and never an error.
     let same_status = acceptable(offers.iter().copied().filter(|offer| offer.status == first.status), call);
     let is_alike = |offer: &&Offer<'d>| offer.default_status() / 100 == first.default_status() / 100;
     let other_status =
         || acceptable(offers.iter().copied().filter(is_alike), call).filter(|_| first.media_type().is_some());
-    Ok(same_status.or_else(other_status).unwrap_or(first).clone())
+    // A stream wins over `Accept`: OpenAI's SDK asks for one, and still accepts only `application/json`.
+    let mut streams = offers.iter().copied().filter(is_alike).filter(|offer| implied.is_stream && offer.is_stream());
+    let stream = acceptable(streams.clone(), call).or(streams.next());
+    let mut chosen = stream.or(same_status).or_else(other_status).unwrap_or(first).clone();
+    if name.is_some_and(|name| chosen.has_example(name)) {
+        chosen.examples.retain(|example| example.name == name);
+    }
+    Ok(chosen)
 }
 
 fn acceptable<'o, 'd>(mut offers: impl Iterator<Item = &'o Offer<'d>> + Clone, call: &Call) -> Option<&'o Offer<'d>> {
@@ -175,6 +198,14 @@ impl<'d> Offer<'d> {
 
     pub(super) fn code(&self) -> Option<&'d str> {
         if let OfferedBody::Problem(problem) = self.body { Some(&problem.code) } else { None }
+    }
+
+    pub(super) fn is_stream(&self) -> bool {
+        matches!(self.body, OfferedBody::Media(Media { content: Content::EventStream(_) | Content::JsonLines(_), .. }))
+    }
+
+    fn has_example(&self, name: &str) -> bool {
+        self.examples.iter().any(|example| example.name == Some(name))
     }
 
     fn is_json(&self) -> bool {

@@ -13,7 +13,7 @@ use counterpart_model as model;
 
 use crate::check::CheckedRequest;
 use crate::document::Document;
-use crate::gaps::{Gap, is_mocked};
+use crate::gaps::is_mocked;
 use crate::reply::Reply;
 use crate::statics::{list, one, text, texts};
 pub(crate) use fields::format;
@@ -31,7 +31,8 @@ pub(crate) fn surface(document: &Document) -> (&'static Surface, Vec<Route>) {
     let mocked = contract.operations.iter().enumerate().filter(|(_, one)| is_mocked(one));
     let mocked = mocked.map(|(index, one)| (operation(contract, one), Route::Operation(index)));
     // Among equal paths, the first one takes the requests.
-    let gaps = document.gaps.iter().enumerate().map(|(index, gap)| (unmocked(gap), Route::Gap(index)));
+    let gaps =
+        document.gaps.iter().enumerate().map(|(index, gap)| (accepting(&gap.method, &gap.path), Route::Gap(index)));
     let (operations, routes): (Vec<_>, Vec<_>) = mocked.chain(gaps).unzip();
     let surface = Surface {
         contract: text("mock"),
@@ -43,6 +44,17 @@ pub(crate) fn surface(document: &Document) -> (&'static Surface, Vec<Route>) {
         operations: list(operations),
     };
     (one(surface), routes)
+}
+
+/// The same table with only the phases that run while a request is decoded, so that nothing is rejected before all of
+/// its values are read.
+pub(crate) fn decoding_first(surface: &Surface) -> &'static Surface {
+    one(Surface { phases: &[Phase::Shape, Phase::Constraint], ..*surface })
+}
+
+/// A table whose only operation is `GET /`, without any check.
+pub(crate) fn unchecked(surface: &Surface) -> &'static Surface {
+    one(Surface { phases: &[], operations: list([accepting("GET", "/")]), ..*surface })
 }
 
 fn operation(contract: &model::Contract, operation: &model::Operation) -> Operation {
@@ -62,9 +74,9 @@ fn operation(contract: &model::Contract, operation: &model::Operation) -> Operat
     }
 }
 
-/// An operation that accepts every request, so that its response can name the reason.
-fn unmocked(gap: &Gap) -> Operation {
-    let (method, path) = (text(&gap.method), text(&gap.path));
+/// An operation that accepts every request. That of a gap has to, so that its response can name the reason.
+fn accepting(method: &str, path: &str) -> Operation {
+    let (method, path) = (text(method), text(path));
     let request = one(RequestSpec { name: "", method, path, rivals: &[], security: &[], fields: &[] });
     Operation { request, security: &[&[]], ..Operation::of::<CheckedRequest, Reply>() }
 }

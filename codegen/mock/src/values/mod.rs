@@ -254,6 +254,6 @@ fn definition_of(ty: &Type) -> Option<TypeId> {
     }
 }
 
-pub(crate) fn parse(json: &str) -> Option<Literal> {
+fn parse(json: &str) -> Option<Literal> {
     serde_json::from_str(json).ok().map(from_json)
 }

@@ -4,8 +4,10 @@
 
 mod content;
 mod corpus;
+mod implied;
 mod preferences;
 mod routes;
 mod server;
+mod settings;
 mod support;
 mod values;

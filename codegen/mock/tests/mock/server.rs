@@ -79,12 +79,15 @@ async fn changed_files_are_reloaded_unless_they_are_broken() {
         fs::write(folder.join("saving"), text).unwrap();
         fs::rename(folder.join("saving"), folder.join(name)).unwrap();
     };
-    let root =
-        |file: &str| format!("{HEAD}paths: {{ /: {{ get: {{ responses: {{ 200: {{ $ref: {file} }} }} }} }} }}\n");
+    // The requests lack this parameter, so they only succeed if each version keeps the setting of the first.
+    let parameters = "parameters: [{ name: key, in: query, required: true, schema: { type: string } }]";
+    let root = |file: &str| {
+        format!("{HEAD}paths: {{ /: {{ get: {{ {parameters}, responses: {{ 200: {{ $ref: {file} }} }} }} }} }}\n")
+    };
     let response = |text: &str| format!("description: ''\ncontent: {{ text/plain: {{ example: {text} }} }}\n");
     save("openapi.yaml", &root("a.yaml"));
     save("a.yaml", &response("one"));
-    let (server, log) = logging(Server::new(Mock::read(&folder.join("openapi.yaml")).unwrap()));
+    let (server, log) = logging(Server::new(Mock::read(&folder.join("openapi.yaml")).unwrap().without_checks()));
     let (url, client) = (format!("http://{}/", serve(server).await), client());
     let responds = async |text: &str| client.get(&url).send().await.unwrap().text().await.unwrap() == text;
     let failures = || log.lock().unwrap().iter().filter(|line| line.ends_with("is still served")).count();

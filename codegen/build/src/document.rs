@@ -69,7 +69,12 @@ impl LoadedDocument {
         Self::read_openapi(REST_DOCUMENT.as_ref(), overlays, &WithRestDocument { text: text?, others: files })
     }
 
-    fn read_openapi(path: &Path, overlays: &[PathBuf], files: &dyn Files) -> Result<Self, String> {
+    /// Like [`read`](Self::read), but never takes the path for that of protos, so it reads nothing except through `files`.
+    ///
+    /// # Errors
+    ///
+    /// The errors as text, if they leave no model.
+    pub fn read_openapi(path: &Path, overlays: &[PathBuf], files: &dyn Files) -> Result<Self, String> {
         let (mut sources, mut diagnostics) = (Sources::default(), Diagnostics::default());
         let workspace = Workspace::load_with_overlays(path, overlays, files, &mut sources, &mut diagnostics);
         let version = workspace.as_ref().and_then(|workspace| Version::of(workspace.root(), &mut diagnostics));

@@ -13,7 +13,7 @@ use counterpart_conform::http::{
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Content, Contract, SchemeKind, Shape};
 
-use crate::ExitStatus;
+use crate::{ExitStatus, remote};
 use crate::diff::accepted::Accepted;
 
 const CONFORM_HELP: &str = "\
@@ -48,7 +48,7 @@ Exit codes:
 pub(crate) struct Conform {
     /// Address of the server, to which the paths of the document are added. Without a path, that of `servers` is tried.
     pub(crate) url: String,
-    /// OpenAPI 3 or Swagger 2.0 document, YAML or JSON; or a proto or a folder of protos, for their REST interface.
+    /// File or URL of an OpenAPI 3 or Swagger 2.0 document; or a proto or a folder of protos, for their REST interface.
     pub(crate) document: PathBuf,
     /// Folder in which the imports of protos are searched. Can be repeated.
     #[arg(short = 'I', long, value_name = "FOLDER")]
@@ -143,17 +143,26 @@ fn is_declared(contract: &Contract, name: &str) -> bool {
         })
 }
 
+fn read(arguments: &Conform, headers: &[(String, String)]) -> Result<(Document, Hints), String> {
+    let Conform { document, include: includes, overlay: overlays, .. } = arguments;
+    let credentials = Some(remote::Credentials { server: &arguments.url, headers });
+    if let Some(loaded) = remote::load(&remote::Input { document, includes, overlays, credentials })? {
+        return Ok(Document::from_loaded(loaded));
+    }
+    let language = Build::new(document).language()?;
+    if language == Language::Crd {
+        return Err(format!("`conform` needs an OpenAPI document or protos, and does not support {language}"));
+    }
+    Document::read_with_includes(document, includes, overlays)
+        .map_err(|errors| format!("the document is invalid\n{errors}"))
+}
+
 pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     let headers = pairs(&arguments.header, ':', "`--header` needs a name, a colon and a value: `X-Api-Key: 123`")?;
     if Path::new(&arguments.url).is_file() && !arguments.document.exists() {
         return Err("the URL of the server comes first: `counterpart conform URL DOCUMENT`".to_owned());
     }
-    let language = Build::new(&arguments.document).language()?;
-    if language == Language::Crd {
-        return Err(format!("`conform` needs an OpenAPI document or protos, and does not support {language}"));
-    }
-    let (document, hints) = Document::read_with_includes(&arguments.document, &arguments.include, &arguments.overlay)
-        .map_err(|errors| format!("the document is invalid\n{errors}"))?;
+    let (document, hints) = read(arguments, &headers)?;
     #[expect(deprecated, reason = "ring has no post-quantum key exchange, which test requests can do without")]
     let provider = rustls::crypto::ring::default_provider();
     // Fails only if there is a provider already.

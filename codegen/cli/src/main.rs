@@ -28,6 +28,7 @@ mod mock;
 mod new;
 mod pages;
 mod publish;
+mod remote;
 mod report;
 mod shell;
 mod temporary;

@@ -9,12 +9,12 @@ use clap::Args;
 use counterpart_build::{Build, Language};
 use counterpart_mock::{AllowedOrigin, Server};
 
-use crate::ExitStatus;
+use crate::{ExitStatus, remote};
 
 const MOCK_HELP: &str = "\
 Requests are checked as in a generated server; any credentials are accepted.
 Responses have the examples of the document, or valid values that are repeatable.
-The document is reloaded when it changes, and is shown at /docs.
+The document is shown at /docs, and a file is reloaded when it changes.
 
 A request that equals a named example gets the response's example of that name.
 With `stream` set to true in its body or query, it gets the stream.
@@ -28,6 +28,7 @@ A request selects another response with a header field:
 
 Examples:
   counterpart mock openapi.yaml
+  counterpart mock https://api.example.com/openapi.json --delay 300
   counterpart mock protos/shop.proto -I protos
   counterpart mock openapi.yaml --listen 0.0.0.0:8080 --allow-origin https://app.example.com
 
@@ -38,7 +39,7 @@ Exit codes:
 #[derive(Debug, Args)]
 #[command(after_help = MOCK_HELP)]
 pub(crate) struct Mock {
-    /// OpenAPI 3 or Swagger 2.0 document, YAML or JSON; or a proto or a folder of protos, for their REST interface.
+    /// File or URL of an OpenAPI 3 or Swagger 2.0 document; or a proto or a folder of protos, for their REST interface.
     document: PathBuf,
     /// Folder in which the imports of protos are searched. Can be repeated.
     #[arg(short = 'I', long, value_name = "FOLDER")]
@@ -68,9 +69,7 @@ fn address(text: &str) -> Result<SocketAddr, &'static str> {
 }
 
 pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
-    let mock = counterpart_mock::Mock::read_with_includes(&arguments.document, &arguments.include, &arguments.overlay)
-        .map_err(|errors| refusal(arguments, &errors))?;
-    let mock = mock.with_delay(Duration::from_millis(arguments.delay.into()));
+    let mock = read(arguments)?.with_delay(Duration::from_millis(arguments.delay.into()));
     let mock = if arguments.no_checks { mock.without_checks() } else { mock };
     let listener = TcpListener::bind(arguments.listen).map_err(|error| match error.kind() {
         ErrorKind::AddrInUse => {
@@ -87,6 +86,17 @@ pub(crate) fn run(arguments: &Mock) -> Result<ExitStatus, String> {
     let server = Server::new(mock).with_origins(arguments.allow_origin.clone());
     server.on_event(|event| anstream::eprintln!("{event}")).run(listener).map_err(|error| error.to_string())?;
     Ok(ExitStatus::Success)
+}
+
+fn read(arguments: &Mock) -> Result<counterpart_mock::Mock, String> {
+    let Mock { document, include: includes, overlay: overlays, .. } = arguments;
+    match remote::load(&remote::Input { document, includes, overlays, credentials: None })? {
+        Some(loaded) => {
+            counterpart_mock::Mock::from_loaded(loaded).map_err(|errors| format!("the document is invalid\n{errors}"))
+        }
+        None => counterpart_mock::Mock::read_with_includes(document, includes, overlays)
+            .map_err(|errors| refusal(arguments, &errors)),
+    }
 }
 
 /// Detecting the language reads the whole file again, so it only happens after a failure.

@@ -12,6 +12,7 @@ mod own_types;
 mod pages;
 mod progenitor;
 mod protos;
+mod remote;
 mod sdk;
 mod shared_types;
 mod swagger;

@@ -43,6 +43,11 @@ impl Document {
         Ok(Self::new(LoadedDocument::read_with_includes(path, includes, overlays, &Disk)?, hints))
     }
 
+    /// Takes a document that the caller has read, for example from a server.
+    pub fn from_loaded(loaded: LoadedDocument) -> (Self, Hints) {
+        Self::new(loaded, hints)
+    }
+
     /// Parses the text of a document that refers to no other file.
     pub fn parse(text: &str) -> Result<Self, String> {
         let files = |_: &Path| Ok(text.as_bytes().to_vec());

@@ -1,0 +1,172 @@
+//! Documents that `mock` and `conform` load from a URL.
+//!
+//! The paths of the server take the place of the file system, so a reference such as `/etc/hosts` is a request to that
+//! server. No other origin is contacted.
+
+use std::cell::RefCell;
+use std::io;
+use std::path::{Component, Path, PathBuf};
+use std::sync::mpsc;
+use std::time::{Duration, Instant};
+
+use counterpart_build::LoadedDocument;
+use counterpart_conform::http::{Client, Request, Response};
+use counterpart_document::load::{Disk, Files};
+use counterpart_model::Server;
+use url::{Position, Url};
+
+/// The time for a document and all files that it refers to.
+const TIME: Duration = Duration::from_secs(30);
+
+const MAX_REDIRECTS: usize = 5;
+
+const ACCEPT: &str = "application/json, application/yaml, */*;q=0.5";
+
+/// The arguments that name a document.
+pub(crate) struct Input<'a> {
+    pub(crate) document: &'a Path,
+    pub(crate) includes: &'a [PathBuf],
+    pub(crate) overlays: &'a [PathBuf],
+    pub(crate) credentials: Option<Credentials<'a>>,
+}
+
+/// Header fields that are only sent to the origin of one server.
+pub(crate) struct Credentials<'a> {
+    pub(crate) server: &'a str,
+    pub(crate) headers: &'a [(String, String)],
+}
+
+/// Loads the document if it is named by a URL. Messages omit the query, which may contain a key.
+pub(crate) fn load(input: &Input<'_>) -> Result<Option<LoadedDocument>, String> {
+    let Some(url) = url_of(input.document)? else { return Ok(None) };
+    if !input.includes.is_empty() {
+        return Err("`-I` has no effect on the URL of a document; remove it".to_owned());
+    }
+    let is_own = |own: &&Credentials<'_>| Url::parse(own.server).is_ok_and(|server| server.origin() == url.origin());
+    let headers = input.credentials.as_ref().filter(is_own).map(|own| own.headers.to_vec()).unwrap_or_default();
+    let origin = Origin::new(&url, headers)?;
+    let Download { url, body } =
+        origin.get(url.clone()).map_err(|reason| format!("`{}` cannot be loaded: {reason}", shown(&url)))?;
+
+    // Without a last segment, references would start in the folder above.
+    let root = PathBuf::from(format!("{}{}", url.path(), if url.path().ends_with('/') { "index" } else { "" }));
+    let (document, overlays) = (RefCell::new(Some(body)), RefCell::new(input.overlays.iter().peekable()));
+    // The loader reads the document, then each overlay once, and then the targets of references. So a reference cannot
+    // reach the disk even if it has the path of an overlay.
+    let files = |path: &Path| -> io::Result<Vec<u8>> {
+        if let Some(body) = document.take() {
+            return Ok(body);
+        }
+        if overlays.borrow_mut().next_if(|overlay| overlay.as_path() == path).is_some() {
+            return Disk.read(path, counterpart_document::load::MAX_BYTES);
+        }
+        origin.get(with_path(&url, path)).map(|download| download.body).map_err(io::Error::other)
+    };
+    let mut loaded = LoadedDocument::read_openapi(&root, input.overlays, &files)
+        .map_err(|errors| format!("the document is invalid\n{errors}"))?;
+    loaded.contract.servers.iter_mut().for_each(|server| resolve(server, &url));
+    Ok(Some(loaded))
+}
+
+fn url_of(argument: &Path) -> Result<Option<Url>, String> {
+    let is_http = |scheme: &str| ["http", "https"].iter().any(|known| scheme.eq_ignore_ascii_case(known));
+    let text = argument.to_str().filter(|text| text.split_once("://").is_some_and(|(scheme, _)| is_http(scheme)));
+    let url =
+        text.map(Url::parse).transpose().map_err(|error| format!("the URL of the document is invalid: {error}"))?;
+    if url.as_ref().is_some_and(|url| !url.username().is_empty() || url.password().is_some()) {
+        return Err("the URL of the document must not contain a password; download it, and name its file".to_owned());
+    }
+    Ok(url)
+}
+
+/// The server of a document.
+struct Origin {
+    client: Client,
+    deadline: Instant,
+}
+
+struct Download {
+    /// The URL after redirects.
+    url: Url,
+    body: Vec<u8>,
+}
+
+impl Origin {
+    fn new(url: &Url, headers: Vec<(String, String)>) -> Result<Self, String> {
+        #[expect(deprecated, reason = "ring has no post-quantum key exchange, which a download can do without")]
+        let provider = rustls::crypto::ring::default_provider();
+        // Fails only if there is a provider already.
+        let _ = provider.install_default();
+        let client = Client::new(&url.origin().ascii_serialization(), headers, TIME)?;
+        Ok(Self { client, deadline: Instant::now() + TIME })
+    }
+
+    /// Follows redirects within the origin.
+    fn get(&self, mut url: Url) -> Result<Download, String> {
+        for _ in 0..=MAX_REDIRECTS {
+            let response = self.send(&url)?;
+            let Some(location) = response.header("location").filter(|_| (300..400).contains(&response.status)) else {
+                return body_of(response).map(|body| Download { url, body });
+            };
+            let target = url.join(location).map_err(|error| format!("it redirects to an invalid URL: {error}"))?;
+            if target.origin() != url.origin() {
+                let target = shown(&target);
+                return Err(format!("it redirects to another origin, `{target}`; if that is the document, name it"));
+            }
+            url = target;
+        }
+        Err(format!("it redirects more than {MAX_REDIRECTS} times"))
+    }
+
+    /// The client limits the size, but its timeout starts again with each byte of a body. So it runs on another thread.
+    fn send(&self, url: &Url) -> Result<Response, String> {
+        let late = || format!("the download takes more than {} s", TIME.as_secs());
+        let left = self.deadline.checked_duration_since(Instant::now()).ok_or_else(late)?;
+        let mut request = Request::new("GET", &url[Position::BeforePath..Position::AfterQuery]);
+        request.headers.push(("Accept".to_owned(), ACCEPT.to_owned()));
+        let (client, (sender, receiver)) = (self.client.clone(), mpsc::channel());
+        std::thread::spawn(move || drop(sender.send(client.send(&request))));
+        receiver.recv_timeout(left).map_err(|_| late())?.map_err(|error| error.to_string())
+    }
+}
+
+/// The media type decides nothing, since servers label YAML as anything, even as HTML.
+fn body_of(response: Response) -> Result<Vec<u8>, String> {
+    let text = response.body.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&response.body);
+    let is_markup = text.trim_ascii_start().starts_with(b"<");
+    match response.status {
+        200 if is_markup => {
+            Err("it is a web page, such as a login or a viewer; name the JSON or YAML document itself".to_owned())
+        }
+        200 => Ok(response.body),
+        status @ (401 | 403) => {
+            Err(format!("the server asks for a login (status {status}); download the document, and name its file"))
+        }
+        status => Err(format!("the server responds with status {status}")),
+    }
+}
+
+/// The URL of a file that the document refers to. The query of the document does not apply to it.
+fn with_path(document: &Url, path: &Path) -> Url {
+    let names = path.components().filter(|component| matches!(component, Component::Normal(_)));
+    let names: Vec<_> = names.map(|name| name.as_os_str().to_string_lossy()).collect();
+    let mut url = document.clone();
+    url.set_path(&format!("/{}", names.join("/")));
+    url.set_query(None);
+    url
+}
+
+/// Makes a server such as `v1` or `../api` relative to the document. `api.example/v1` only lacks its scheme.
+fn resolve(server: &mut Server, document: &Url) {
+    let written = server.default_url();
+    let first = written.split('/').next().unwrap_or_default();
+    let is_relative =
+        matches!(first, "." | "..") || server.base_path().is_some_and(|path| path.split('/').nth(1) == Some(first));
+    if let Some(url) = document.join(&written).ok().filter(|_| is_relative) {
+        url.path().clone_into(&mut server.url);
+    }
+}
+
+fn shown(url: &Url) -> String {
+    format!("{}://{}", url.scheme(), &url[Position::BeforeHost..Position::AfterPath])
+}

@@ -1,0 +1,151 @@
+//! `counterpart mock` and `counterpart conform` with the URL of a document.
+
+#![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
+
+use std::io::{BufRead, BufReader, Read, Write};
+use std::net::{TcpListener, TcpStream};
+use std::path::Path;
+use std::process::{Command, Stdio};
+use std::sync::{Arc, Mutex};
+
+use counterpart_test_support::programs::Program;
+
+use crate::command::{counterpart, text};
+
+const HEAD: &str = "openapi: 3.1.0\ninfo: { title: Pets, version: 1.0.0 }\n";
+
+/// A server with fixed responses.
+struct Site {
+    url: String,
+    /// The head of each request, in lower case.
+    requests: Arc<Mutex<Vec<String>>>,
+}
+
+impl Site {
+    /// Each page has a request target, a status with any header fields below it, and a body.
+    fn start(pages: &[[&str; 3]]) -> Self {
+        let pages: Vec<[String; 3]> = pages.iter().map(|page| page.map(str::to_owned)).collect();
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let site = Self { url: format!("http://{}", listener.local_addr().unwrap()), requests: Arc::default() };
+        let requests = site.requests.clone();
+        std::thread::spawn(move || {
+            for mut connection in listener.incoming().map_while(Result::ok) {
+                let lines = BufReader::new(&connection).lines().map_while(Result::ok);
+                let head = lines.take_while(|line| !line.is_empty()).collect::<Vec<_>>().join("\n");
+                let page = pages.iter().find(|[target, ..]| head.split(' ').nth(1) == Some(target.as_str()));
+                let (status, body) = page.map_or(("404 No", ""), |[_, status, body]| (status.as_str(), body.as_str()));
+                requests.lock().unwrap().push(head.to_lowercase());
+                let length = body.len();
+                let response =
+                    format!("HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: {length}\r\n\r\n{body}");
+                let _ = connection.write_all(response.as_bytes());
+            }
+        });
+        site
+    }
+
+    fn has_seen(&self, text: &str) -> bool {
+        self.requests.lock().unwrap().iter().any(|head| head.contains(text))
+    }
+}
+
+fn folder() -> &'static Path {
+    Path::new(env!("CARGO_TARGET_TMPDIR"))
+}
+
+/// Starts a mock, and returns its responses to `GET` with these targets.
+fn mocked<const N: usize>(arguments: &[&str], targets: [&str; N]) -> [String; N] {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_counterpart"));
+    command.args(["mock", "--listen", "0"]).args(arguments).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut program = Program::start(&mut command);
+    let address = program.read_address().unwrap();
+    targets.map(|target| {
+        let (mut connection, mut response) = (TcpStream::connect(&address).unwrap(), String::new());
+        write!(connection, "GET {target} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n").unwrap();
+        connection.read_to_string(&mut response).unwrap();
+        response
+    })
+}
+
+#[test]
+fn references_and_servers_are_relative_to_the_url_after_redirects() {
+    let operation = "{ parameters: [{ name: q, in: query, required: true, schema: {} }], responses: { 200: { $ref: ../ok.yaml } } }";
+    let document = format!("\u{feff}{HEAD}servers: [{{ url: v1 }}]\npaths: {{ /pets: {{ get: {operation} }} }}");
+    let site = Site::start(&[
+        ["/latest?key=1", "302 Found\r\nLocation: /all/api/", ""],
+        ["/all/api/", "200 OK\r\nContent-Type: text/html", &document],
+        ["/all/ok.yaml", "200 OK", "{ description: '', content: { text/plain: { example: Rex } } }"],
+    ]);
+    let url = format!("{}/latest?key=1", site.url);
+    let [response] = mocked(&[&url, "--no-checks", "--delay", "1"], ["/all/api/v1/pets"]);
+    assert!(response.starts_with("HTTP/1.1 200") && response.ends_with("\r\n\r\nRex"), "{response}");
+}
+
+#[cfg(unix)]
+#[test]
+fn a_remote_document_cannot_refer_to_a_local_file() {
+    let local = "{ description: '', content: { text/plain: { example: private } } }";
+    let (file, overlay) = (folder().join("remote-local.yaml"), folder().join("remote-overlay.yaml"));
+    std::fs::write(&file, local).unwrap();
+    let actions = "[{ target: $.paths, update: { /added: { get: { responses: { '204': { description: '' } } } } } }]";
+    let info = "{ title: Fixes, version: 1.0.0 }";
+    std::fs::write(&overlay, format!("overlay: 1.0.0\ninfo: {info}\nactions: {actions}\nx-local: {local}\n")).unwrap();
+    let [file, overlay] = [&file, &overlay].map(|path| path.to_str().unwrap());
+    let item = |target: &str| format!("{{ get: {{ responses: {{ 200: {{ $ref: '{target}' }} }} }} }}");
+    let [a, b, c] = [item(file), item(&format!("{overlay}#/x-local")), item(&format!("file://{file}"))];
+    let document = format!("{HEAD}paths: {{ /a: {a}, /b: {b}, /c: {c} }}");
+    // With this name, a file would be read from the disk, as a proto.
+    let site = Site::start(&[["/api.proto", "200 OK", &document]]);
+    let url = format!("{}/api.proto", site.url);
+    let [added, others @ ..] = mocked(&[&url, "--overlay", overlay], ["/added", "/a", "/b", "/c", "/openapi.json"]);
+    assert!(added.starts_with("HTTP/1.1 204"), "{added}");
+    assert!(others.iter().all(|response| !response.contains("private")), "{others:?}");
+    assert!(site.has_seen("/remote-local.yaml") && site.has_seen("/remote-overlay.yaml"));
+}
+
+#[test]
+fn credentials_are_only_sent_to_the_origin_of_the_server() {
+    let document = format!("{HEAD}paths: {{ /pets: {{ get: {{ responses: {{ 204: {{ description: '' }} }} }} }} }}");
+    let [api, other] = [(); 2].map(|()| Site::start(&[["/api.yaml", "200 OK", &document], ["/pets", "204 OK", ""]]));
+    for site in [&api, &other] {
+        let url = format!("{}/api.yaml", site.url);
+        let output = counterpart(folder(), &["conform", &api.url, &url, "--header", "X-Key: hidden"]);
+        assert_eq!(output.status.code(), Some(0), "{}", text(&output));
+    }
+    let first = api.requests.lock().unwrap()[0].clone();
+    assert!(first.starts_with("get /api.yaml") && first.contains("x-key: hidden"), "{first}");
+    assert!(other.has_seen("get /api.yaml") && !other.has_seen("hidden"));
+}
+
+#[test]
+fn a_failed_download_names_its_reason_and_no_secret() {
+    let other = Site::start(&[]);
+    let site = Site::start(&[
+        ["/away", &format!("302 Found\r\nLocation: {}/login?key=hidden", other.url), ""],
+        ["/circle", "307 Again\r\nLocation: circle", ""],
+        ["/page", "200 OK", "\n<!doctype html><title>Sign in</title>"],
+        ["/locked?key=hidden", "401 Unauthorized", ""],
+        ["/large", "200 OK", &" ".repeat((32 << 20) + 1)],
+        ["/empty", "200 OK", "{}"],
+    ]);
+    let at = |target: &str| format!("{}{target}", site.url);
+    let elsewhere = format!("redirects to another origin, `{}/login`", other.url);
+    for (url, expected) in [
+        (at("/away"), elsewhere.as_str()),
+        (at("/circle"), "redirects more than 5 times"),
+        (at("/page"), "it is a web page, such as a login"),
+        (at("/locked?key=hidden"), "/locked` cannot be loaded: the server asks for a login (status 401)"),
+        (at("/missing"), "responds with status 404"),
+        (at("/large"), "larger than 32 MiB"),
+        (at("/empty"), "the document is invalid"),
+        (at("/").replace("://", "://ann:hidden@"), "must not contain a password"),
+    ] {
+        let output = counterpart(folder(), &["conform", &site.url, &url]);
+        let printed = text(&output);
+        assert!(
+            output.status.code() == Some(2) && printed.contains(expected) && !printed.contains("hidden"),
+            "{printed}"
+        );
+    }
+    assert!(!other.has_seen("get"));
+}

@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use counterpart_diagnostic::Span;
 
-use super::super::graph::{Fact, Graph, Part};
+use super::super::graph::{Fact, Graph, Node, Part};
 use super::super::meaning::Operation;
 use super::super::note::{Edit, Flow, Note, Way};
 use super::super::topic::Topic;
@@ -18,6 +18,8 @@ pub(super) struct Subject<'s> {
     name: &'s str,
     /// `POST /pets/{}`. It has no names that can change without an effect on requests.
     route: String,
+    /// The method and the path as the document spells it, or the name of a webhook.
+    title: String,
     origin: Option<Span>,
     is_webhook: bool,
     /// The indices in both contracts. `None` for webhooks, and unless both versions have the operation.
@@ -32,9 +34,21 @@ impl<'s> Subject<'s> {
         let path = if let Some(Fact::Spelled(path)) = node.facts.get(&Topic::Path) { &*path.key } else { "" };
         let query = node.texts(Topic::FixedQuery).join("&").replace('`', "");
         let separator = if query.is_empty() { "" } else { "?" };
-        let route = format!("{kind}{} {path}{separator}{query}", node.texts(Topic::Method).concat());
-        Self { name: operation.name, route, origin: node.origin, is_webhook, indices }
+        let (method, spelled) = (node.texts(Topic::Method).concat(), spelled_path(node));
+        let route = format!("{kind}{method} {path}{separator}{query}");
+        let title = if is_webhook {
+            spelled.trim_start_matches('/').to_owned()
+        } else {
+            format!("{method} {spelled}{separator}{query}")
+        };
+        Self { name: operation.name, route, title, origin: node.origin, is_webhook, indices }
     }
+}
+
+/// `/pets/{id}`
+fn spelled_path(operation: &Node) -> &str {
+    let Some(Fact::Spelled(path)) = operation.facts.get(&Topic::Path) else { return "" };
+    path.text.strip_prefix('`').and_then(|text| text.strip_suffix('`')).unwrap_or(&path.text)
 }
 
 #[derive(Default)]
@@ -69,9 +83,10 @@ struct Finding {
 }
 
 impl Findings {
-    /// Adds a change of an operation as a whole.
+    /// Adds a change of an operation as a whole. The text begins with its noun, after which the sentence names it.
     pub(super) fn add_whole(&mut self, rule: &'static Rule, subject: &Subject<'_>, side: Side, text: &str) {
-        let mut change = Change::new(rule, "", text).operations([subject.name]);
+        let sentence = text.replacen(' ', &format!(" `{}` ", subject.title), 1);
+        let mut change = Change::new(rule, "", sentence).operations([subject.name]);
         change.position = subject.origin.map(|span| Position { side, span });
         change.values = Some(text.to_owned());
         self.all.push(Finding { change, routes: vec![subject.route.clone()] });

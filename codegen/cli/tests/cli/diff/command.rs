@@ -78,6 +78,18 @@ fn an_id_does_not_depend_on_lines_or_the_names_of_files() {
 }
 
 #[test]
+fn a_removed_operation_is_named_by_its_method_and_path() {
+    let head = "openapi: 3.1.0\ninfo: { title: Pets, version: 1.0.0 }\npaths:";
+    let id = "{ name: id, in: path, required: true, schema: { type: string } }";
+    let item = format!("{{ get: {{ parameters: [{id}], responses: {{ '204': {{ description: Done. }} }} }} }}");
+    let (old, new) = (format!("{head} {{ '/pets/{{id}}': {item} }}"), format!("{head} {{}}"));
+    let found = report(&folder_with(&[("old.yaml", &old), ("new.yaml", &new)]), &["old.yaml", "new.yaml"]);
+    assert_eq!(found["changes"][0]["message"], "operation `GET /pets/{id}` was removed");
+    // Users have stored the id from the time when the message had no name.
+    assert_eq!(found["changes"][0]["id"], "operation-removed:1bcd5256d34a");
+}
+
+#[test]
 fn an_entry_accepts_only_its_own_change() {
     const DIFF: &str = "diff old.yaml new.yaml --accept accepted.txt";
     let folder = pair("1.1.0", 3);

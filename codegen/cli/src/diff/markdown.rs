@@ -72,8 +72,12 @@ fn change(finding: &Finding<'_>) -> String {
 }
 
 /// Keeps the code spans of a sentence, and makes one of each other word that could have a meaning for GitHub. A name in
-/// the contract can itself contain a backtick, so no part of the sentence is trusted.
+/// the contract can itself contain a backtick; the whole sentence is then one span, so that no character is lost.
 pub(super) fn sentence(text: &str) -> String {
+    let text = shortened(text);
+    if !can_be_split(&text) {
+        return code(&text);
+    }
     let (mut written, mut pending) = (String::new(), String::new());
     let mut add = |code_part: &str, plain: &str| {
         // Adjacent spans are joined, since their backticks would run together.
@@ -82,7 +86,7 @@ pub(super) fn sentence(text: &str) -> String {
             written += &(code(&std::mem::take(&mut pending)) + plain);
         }
     };
-    for (at, part) in shortened(text).split('`').enumerate() {
+    for (at, part) in text.split('`').enumerate() {
         if at % 2 == 1 {
             add(part, "");
             continue;
@@ -95,6 +99,23 @@ pub(super) fn sentence(text: &str) -> String {
     written + &code(&pending)
 }
 
+/// Returns true if all backticks of a sentence enclose names, and Markdown would keep the spaces between them.
+fn can_be_split(sentence: &str) -> bool {
+    let parts: Vec<&str> = sentence.split('`').collect();
+    let is_regular = |(at, part): (usize, &&str)| {
+        if at % 2 == 1 {
+            return !part.is_empty();
+        }
+        let (is_first, is_last) = (at == 0, at + 1 == parts.len());
+        let follows_name = part.starts_with([' ', ',', '.', ';', ':', ')']) || (is_last && part.is_empty());
+        // Values are JSON, so an open quotation mark means that the next backtick is a part of a string.
+        let is_outside_string = part.matches('"').count().is_multiple_of(2);
+        let precedes_name = (part.ends_with([' ', '(']) && is_outside_string) || (is_first && part.is_empty());
+        (is_first || follows_name) && (is_last || precedes_name) && !part.contains("  ")
+    };
+    parts.len() % 2 == 1 && parts.iter().enumerate().all(is_regular)
+}
+
 fn is_plain(word: &str) -> bool {
     word.chars().all(char::is_alphabetic) || word.chars().all(|found| found.is_ascii_digit() || found == '.')
 }
@@ -104,6 +125,8 @@ fn code(text: &str) -> String {
     let text = escape(&shortened(text)).into_owned();
     match text.split(|found| found != '`').map(str::len).max().unwrap_or(0) {
         _ if text.is_empty() => text,
+        // Markdown removes one space from each end if both have one.
+        0 if text.starts_with(' ') && text.ends_with(' ') && !text.trim().is_empty() => format!("` {text} `"),
         0 => format!("`{text}`"),
         longest => format!("{fence} {text} {fence}", fence = "`".repeat(longest + 1)),
     }
@@ -128,8 +151,13 @@ mod tests {
                 "[x](https://example.com) www.example.com, :tada:",
                 "`[x](https://example.com`) `www.example.com`, `:tada`:",
             ),
-            ("`a`*`b` and `open", "`a*b` and `open`"),
-            ("``\n# title", "`\\u{a}#` title"),
+            ("`a`*`b` and `open", "`` `a`*`b` and `open ``"),
+            ("``\n# title", "``` ``\\u{a}# title ```"),
+            ("pattern `^[^`]+$` was added", "`` pattern `^[^`]+$` was added ``"),
+            ("pattern `^[`]a[`]$` was added", "`` pattern `^[`]a[`]$` was added ``"),
+            ("value \"run `ls` now\" was added", "`` value \"run `ls` now\" was added ``"),
+            ("value \"a  b\" was added", "`value \"a  b\" was added`"),
+            ("pattern ` a ` was added", "pattern `  a  ` was added"),
         ];
         for (text, expected) in cases {
             assert_eq!(sentence(text), expected);

@@ -153,7 +153,11 @@ fn markdown_fits_into_a_comment_and_begins_with_what_breaks() {
     assert!((50_000..65_536).contains(&printed.len()), "{}", printed.len());
     assert_eq!(printed.lines().find(|line| line.starts_with("### ")), Some("### Breaking"));
     assert!(printed.contains("more entries do not fit") && printed.contains("\nversion step needed: major"));
-    assert!(printed.contains("`@team` `<img`") && !printed.contains('\u{1b}'), "{}", &printed[..1000]);
+    assert!(
+        printed.contains("`` request body, property `x` @team <img src=x>") && !printed.contains('\u{1b}'),
+        "{}",
+        &printed[..1000]
+    );
     assert!(run(&folder, "diff old.json new.json", 1).contains("\\u{1b}[2J"));
 }
 

@@ -84,7 +84,7 @@ fn references_and_servers_are_relative_to_the_url_after_redirects() {
 #[cfg(unix)]
 #[test]
 fn a_remote_document_cannot_refer_to_a_local_file() {
-    let local = "{ description: '', content: { text/plain: { example: private } } }";
+    let local = "{ description: '', content: { text/plain: { example: from-disk } } }";
     let (file, overlay) = (folder().join("remote-local.yaml"), folder().join("remote-overlay.yaml"));
     std::fs::write(&file, local).unwrap();
     let actions = "[{ target: $.paths, update: { /added: { get: { responses: { '204': { description: '' } } } } } }]";
@@ -99,7 +99,7 @@ fn a_remote_document_cannot_refer_to_a_local_file() {
     let url = format!("{}/api.proto", site.url);
     let [added, others @ ..] = mocked(&[&url, "--overlay", overlay], ["/added", "/a", "/b", "/c", "/openapi.json"]);
     assert!(added.starts_with("HTTP/1.1 204"), "{added}");
-    assert!(others.iter().all(|response| !response.contains("private")), "{others:?}");
+    assert!(others.iter().all(|response| !response.contains("from-disk")), "{others:?}");
     assert!(site.has_seen("/remote-local.yaml") && site.has_seen("/remote-overlay.yaml"));
 }
 
@@ -110,7 +110,7 @@ fn credentials_are_only_sent_to_the_origin_of_the_server() {
     for site in [&api, &other] {
         let url = format!("{}/api.yaml", site.url);
         let output = counterpart(folder(), &["conform", &api.url, &url, "--header", "X-Key: hidden"]);
-        assert_eq!(output.status.code(), Some(0), "{}", text(&output));
+        assert!(text(&output).contains("with Pets 1.0.0"), "{}", text(&output));
     }
     let first = api.requests.lock().unwrap()[0].clone();
     assert!(first.starts_with("get /api.yaml") && first.contains("x-key: hidden"), "{first}");

@@ -52,6 +52,8 @@ pub struct Details {
     /// The name and URL of each callback of an operation.
     pub callbacks: Vec<(String, String)>,
     pub unread: Vec<(UnreadPart, Fingerprint)>,
+    /// `x-sunset` of an operation or its path, as it is written. Skipped operations have it too.
+    pub sunset: Option<String>,
 }
 
 /// A part that lowering skipped, or whose schema it ignored.

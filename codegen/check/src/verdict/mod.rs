@@ -83,6 +83,8 @@ pub struct Change {
     pub values: Option<String>,
     /// The operations, methods or kinds that the change reaches.
     pub operations: Vec<String>,
+    /// The parts of the API that the change reaches. It is empty for a change of the contract as a whole.
+    pub scopes: Vec<Scope>,
     /// The place and the change in words, without the operations. Backticks enclose text of the contract.
     pub sentence: String,
     pub position: Option<Position>,
@@ -101,6 +103,7 @@ impl Change {
             place: place.into(),
             values: None,
             operations: Vec::new(),
+            scopes: Vec::new(),
             sentence: sentence.into(),
             position: None,
             breaks: rule.breaks,
@@ -160,6 +163,19 @@ impl Change {
             bytes.fold(0xCBF2_9CE4_8422_2325_u64, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01B3));
         format!("{}:{:012x}", rule.id, (hash ^ (hash >> 48)) & 0xFFFF_FFFF_FFFF)
     }
+}
+
+/// A part of an API, with the properties by which a policy can exempt it. They are those of the old version, if it has the
+/// part.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Scope {
+    /// The path of an operation (`/pets/{id}`), of a method (`/shop.v1.Shop/Buy`), or of a property of a custom resource
+    /// (`spec.size`).
+    pub path: Option<String>,
+    /// The package of protos (`shop.v1`), or the group and version of a custom resource (`example.com/v1`).
+    pub package: Option<String>,
+    /// `x-sunset` of an operation, as it is written.
+    pub sunset: Option<String>,
 }
 
 /// A part of a contract that was not compared.

@@ -7,6 +7,7 @@
 //!
 //! An id covers the rule, the place and the old and new value, so an entry accepts no other change. `@VERSION` also ties
 //! it to the old version, in case the very same change is taken back and made again.
+//! A line that begins with `exempt` is an [`Exemption`].
 
 use std::path::Path;
 
@@ -14,6 +15,7 @@ use counterpart_build::verdict::Change;
 use counterpart_diagnostic::render::escape;
 
 use super::Findings;
+use super::exemption::Exemption;
 
 /// The number of hexadecimal digits at the end of an id.
 const HASH_LENGTH: usize = 12;
@@ -21,6 +23,7 @@ const HASH_LENGTH: usize = 12;
 pub(crate) struct Accepted {
     pub(crate) file: String,
     pub(crate) entries: Vec<Entry>,
+    pub(super) exemptions: Vec<Exemption>,
 }
 
 pub(crate) struct Entry {
@@ -36,16 +39,21 @@ impl Accepted {
         let bytes = std::fs::read(path).map_err(|error| format!("`{file}` cannot be read: {error}"))?;
         let text = decode(&bytes).replace("\r\n", "\n").replace(['\u{feff}', '\u{200b}'], "");
         let lines = (1..).zip(text.split(['\n', '\r']).map(str::trim));
-        let entries = lines.filter(|(_, text)| !text.is_empty() && !text.starts_with('#')).map(|(line, text)| {
-            Entry::parse(line, text).ok_or_else(|| {
-                format!(
-                    "{file}:{line}: expected the id of a change, such as `request-max-length-decreased:3f1c09a2b7de`, or a \
-                     comment that begins with `#`, found `{}`",
-                    escape(text)
-                )
-            })
-        });
-        Ok(Self { entries: entries.collect::<Result<_, _>>()?, file })
+        let (mut entries, mut exemptions) = (Vec::new(), Vec::new());
+        for (line, text) in lines.filter(|(_, text)| !text.is_empty() && !text.starts_with('#')) {
+            let located = |message: String| format!("{file}:{line}: {}", escape(&message));
+            if let Some(exemption) = Exemption::parse(line, text) {
+                exemptions.push(exemption.map_err(located)?);
+                continue;
+            }
+            entries.push(Entry::parse(line, text).ok_or_else(|| {
+                located(format!(
+                    "expected the id of a change, such as `request-max-length-decreased:3f1c09a2b7de`, an exemption such \
+                     as `exempt rule=operation-removed`, or a comment that begins with `#`, found `{text}`"
+                ))
+            })?);
+        }
+        Ok(Self { file, entries, exemptions })
     }
 }
 
@@ -68,12 +76,16 @@ impl Entry {
     }
 }
 
-/// An entry for each change that fails the command, below a comment that describes it.
+/// An entry for each change that fails the command, below a comment that describes it. An exempt change has only the comment.
 pub(super) fn entries(findings: &Findings<'_>) -> String {
     let is_word = |version: &&str| version.chars().all(|found| found.is_alphanumeric() || ".-_+".contains(found));
     let version = findings.step.old.as_deref().filter(is_word).map(|version| format!("@{version}")).unwrap_or_default();
     let failing = findings.changes.iter().filter(|finding| finding.fails());
-    failing.map(|finding| entry(&finding.with_operations(), &format!("{}{version}", finding.id))).collect()
+    let entries = failing.map(|finding| entry(&finding.with_operations(), &format!("{}{version}", finding.id)));
+    let exempt = findings.changes.iter().filter_map(|finding| {
+        Some(format!("# exempt by {}: {}\n", escape(&finding.exemptions()?), escape(&finding.with_operations())))
+    });
+    entries.chain(exempt).collect()
 }
 
 pub(crate) fn entry(comment: &str, key: &str) -> String {

@@ -1,5 +1,6 @@
 //! The content of a report, which all formats share.
 
+use std::collections::BTreeSet;
 use std::fmt;
 
 use counterpart_build::verdict::{Breaks, Change, Position, Side};
@@ -8,6 +9,7 @@ use counterpart_values::witness::Search;
 
 use super::accepted::Accepted;
 use super::example::Example;
+use super::exemption::{self, Moment};
 
 /// The number of operations that a sentence names.
 const NAMED_OPERATIONS: usize = 3;
@@ -29,6 +31,8 @@ pub(crate) struct Finding<'a> {
     pub(super) example: Option<Example<'a>>,
     /// The reason in the file of accepted changes, which can be empty.
     pub(super) accepted: Option<String>,
+    /// The lines that exempt the change, as `FILE:LINE`. If there are any, it counts as accepted.
+    pub(super) exempt_by: Vec<String>,
     /// Whether it fails the command unless it is accepted.
     is_serious: bool,
 }
@@ -67,6 +71,7 @@ impl<'a> Findings<'a> {
             location: change.position.map(locate),
             example: None,
             accepted: None,
+            exempt_by: Vec::new(),
             is_serious: change.breaks.hurts_callers(),
         });
         let gaps = verdict.report.not_compared.iter();
@@ -106,14 +111,33 @@ impl<'a> Findings<'a> {
         self.sort();
     }
 
+    /// Applies the exemptions to the changes that still fail.
+    pub(super) fn exempt(&mut self, accepted: &Accepted, now: Moment) {
+        for finding in self.changes.iter_mut().filter(|finding| finding.fails()) {
+            let Some(lines) = exemption::covering(&accepted.exemptions, finding.change, now) else { continue };
+            let reasons = lines.iter().map(|one| one.reason.as_str()).filter(|reason| !reason.is_empty());
+            finding.accepted = Some(reasons.collect::<Vec<_>>().join("; "));
+            finding.exempt_by = lines.iter().map(|one| format!("{}:{}", accepted.file, one.line)).collect();
+        }
+        self.sort();
+    }
+
+    /// The values of `x-sunset` that are no dates, among the changes that fail.
+    pub(super) fn unreadable_sunsets(&self) -> BTreeSet<&str> {
+        let scopes = self.changes.iter().filter(|finding| finding.fails()).flat_map(|finding| &finding.change.scopes);
+        scopes.filter_map(|scope| scope.sunset.as_deref()).filter(|sunset| Moment::parse(sunset).is_none()).collect()
+    }
+
     /// `5 changes: 2 break callers (1 accepted), 1 breaks only others, 2 are compatible`
     pub(super) fn summary(&self) -> String {
         let part = |group, one, many| {
             let members = || self.changes.iter().filter(|finding| finding.group() == group);
-            let accepted = match members().filter(|finding| finding.accepted.is_some()).count() {
-                0 => String::new(),
-                count => format!(" ({count} accepted)"),
-            };
+            let excused = ["accepted", "exempt"].into_iter().filter_map(|excuse| {
+                let count = members().filter(|finding| finding.excuse() == Some(excuse)).count();
+                (count > 0).then(|| format!("{count} {excuse}"))
+            });
+            let excused = excused.collect::<Vec<_>>().join(", ");
+            let accepted = if excused.is_empty() { excused } else { format!(" ({excused})") };
             Some(members().count()).filter(|count| *count > 0).map(|count| counted(count, one, many) + &accepted)
         };
         let parts = [
@@ -138,7 +162,13 @@ impl<'a> Findings<'a> {
     fn sort(&mut self) {
         self.changes.sort_by_key(|finding| {
             let worst = Breaks::NAMED.iter().position(|(party, _)| finding.change.breaks.intersects(*party));
-            (!finding.fails(), finding.group(), worst, std::cmp::Reverse(finding.change.step))
+            (
+                !finding.fails(),
+                finding.exempt_by.is_empty(),
+                finding.group(),
+                worst,
+                std::cmp::Reverse(finding.change.step),
+            )
         });
     }
 }
@@ -153,6 +183,16 @@ pub(super) enum Group {
 impl Finding<'_> {
     pub(super) fn fails(&self) -> bool {
         self.is_serious && self.accepted.is_none()
+    }
+
+    /// `accepted` or `exempt`, if the file of accepted changes covers the change.
+    pub(super) fn excuse(&self) -> Option<&'static str> {
+        self.accepted.is_some().then_some(if self.exempt_by.is_empty() { "accepted" } else { "exempt" })
+    }
+
+    /// `accepted.txt:2, accepted.txt:5`
+    pub(super) fn exemptions(&self) -> Option<String> {
+        (!self.exempt_by.is_empty()).then(|| self.exempt_by.join(", "))
     }
 
     pub(super) fn group(&self) -> Group {

@@ -42,6 +42,7 @@ pub(crate) fn change(finding: &Finding<'_>) -> Value {
         "step": change.step.to_string(),
         "example": finding.example.as_ref().map(Example::to_json),
         "accepted": finding.accepted.is_some(),
+        "exempt_by": finding.exempt_by,
         "reason": finding.accepted,
     })
 }

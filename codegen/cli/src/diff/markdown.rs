@@ -43,6 +43,7 @@ pub(super) fn report(findings: &Findings<'_>) -> String {
 fn section(finding: &Finding<'_>) -> &'static str {
     match finding.group() {
         _ if finding.fails() => "Breaking",
+        _ if !finding.exempt_by.is_empty() => "Exempt",
         Group::Callers => "Accepted",
         Group::Others => "Safe for callers",
         Group::Compatible => "Compatible",
@@ -60,6 +61,7 @@ fn change(finding: &Finding<'_>) -> String {
             format!("was valid: {}{value}", sentence(&example.request()))
         }),
         finding.example.as_ref().map(|example| format!("but now: {}", sentence(&example.violation()))),
+        finding.exemptions().map(|lines| format!("exempt by: {}", code(&lines))),
         finding
             .accepted
             .as_ref()

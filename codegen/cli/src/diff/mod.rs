@@ -2,6 +2,7 @@
 
 pub(crate) mod accepted;
 mod example;
+mod exemption;
 mod findings;
 mod git;
 pub(crate) mod json;
@@ -22,6 +23,7 @@ use counterpart_diagnostic::render::{self, Style};
 use crate::ExitStatus;
 use accepted::Accepted;
 pub(crate) use accepted::decode;
+use exemption::Moment;
 pub(crate) use findings::{Finding, Findings};
 use version::Version;
 
@@ -34,6 +36,11 @@ Examples:
   counterpart diff main: openapi.yaml --accept accepted.txt   some breaking changes are intended
 
 A file of accepted changes has one line for each: its id, and then a reason. `--format accepted` prints such lines.
+Other lines exempt all changes that meet their conditions, in which `*` matches any text:
+  exempt rule=response-enum-value-added   # a reason
+  exempt rule=operation-removed path=/internal/*
+  exempt package=*.v1alpha*
+  exempt sunset                           # operations past the `x-sunset` of the old version
 
 Exit codes:
   0  no change breaks callers, or those that do are accepted
@@ -60,9 +67,12 @@ pub(crate) struct Diff {
     /// Apply a file in the format OpenAPI Overlay to both versions. Can be repeated.
     #[arg(long, value_name = "FILE")]
     overlay: Vec<PathBuf>,
-    /// File with the ids of changes that must not fail the command.
+    /// File with the ids of changes that must not fail the command, and with exemptions.
     #[arg(long, value_name = "FILE")]
     accept: Option<PathBuf>,
+    /// The date with which `exempt sunset` compares, such as 2030-01-31 [default: now]
+    #[arg(long, value_name = "DATE", requires = "accept", value_parser = date)]
+    today: Option<Moment>,
     /// Also fail for changes that break these, and not only callers.
     #[arg(long, value_enum, value_name = "WHOM", value_delimiter = ',')]
     fail_on: Vec<Party>,
@@ -131,7 +141,17 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
     let mut findings = Findings::new(verdict, &diff.sources, &shown);
     findings.fail_on(arguments.fail_on.iter().fold(Breaks::NOTHING, |all, party| all.and((*party).into())));
     findings.search_examples(&diff);
-    accepted.iter().for_each(|accepted| findings.accept(accepted));
+    if let Some(accepted) = &accepted {
+        findings.accept(accepted);
+        findings.exempt(accepted, arguments.today.unwrap_or_else(Moment::now));
+        if accepted.exemptions.iter().any(|exemption| exemption.needs_sunset) {
+            for sunset in findings.unreadable_sunsets().into_iter().map(render::escape) {
+                anstream::eprintln!(
+                    "warning: `x-sunset: {sunset}` exempts nothing, since it is no date such as 2030-01-31"
+                );
+            }
+        }
+    }
     let report = match arguments.format {
         Format::Text => text::report(&findings),
         Format::Json => json::report(&findings),
@@ -140,6 +160,10 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
     };
     anstream::print!("{report}");
     Ok(if findings.changes.iter().any(Finding::fails) { ExitStatus::Failure } else { ExitStatus::Success })
+}
+
+fn date(text: &str) -> Result<Moment, &'static str> {
+    Moment::parse(text).ok_or("expected a date such as 2030-01-31")
 }
 
 fn compare(old: &Version, new: &Version, overlays: &[PathBuf]) -> Result<counterpart_build::Diff, String> {

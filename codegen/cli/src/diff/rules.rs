@@ -41,6 +41,10 @@ pub(super) fn list(format: Format) -> Result<String, String> {
     }
 }
 
+pub(super) fn ids() -> Vec<&'static str> {
+    LANGUAGES.iter().flat_map(|(language, _)| language.rules()).map(|rule| rule.id).collect()
+}
+
 fn to_json(rule: &Rule, language: &str) -> Value {
     let breaks: Value = rule.breaks.names().collect();
     json!({ "id": rule.id, "language": language, "description": rule.description, "breaks": breaks, "step": rule.step.to_string() })

@@ -27,17 +27,18 @@ fn change(finding: &Finding<'_>) -> String {
         Group::Callers | Group::Others => YELLOW,
         Group::Compatible => GREEN,
     };
-    let accepted = if finding.accepted.is_some() { " (accepted)" } else { "" };
+    let accepted = finding.excuse().map(|excuse| format!(" ({excuse})")).unwrap_or_default();
     let details = [
         ("-->", finding.location.as_ref().map(ToString::to_string)),
         ("in:", finding.operations()),
         ("was valid:", finding.example.as_ref().map(request)),
         ("but now:", finding.example.as_ref().map(Example::violation)),
+        ("exempt by:", finding.exemptions()),
         ("reason:", finding.accepted.clone().filter(|reason| !reason.is_empty())),
         ("id:", Some(finding.id.clone())),
     ];
     let details = details.into_iter().filter_map(|(label, text)| Some(detail(label, &text?)));
-    heading(colour, &(finding.verdict() + accepted), &finding.sentence) + &details.collect::<String>()
+    heading(colour, &(finding.verdict() + &accepted), &finding.sentence) + &details.collect::<String>()
 }
 
 fn request(example: &Example<'_>) -> String {

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use counterpart_check::evolution::Versioned as _;
-use counterpart_check::verdict::{Breaks, Change, Report, Rule, Side};
+use counterpart_check::verdict::{Breaks, Change, Report, Rule, Scope, Side};
 use counterpart_diagnostic::Span;
 
-use super::site::Site;
+use super::site::{Site, version_scope};
 use super::{objects, rules, schemas};
 use crate::Model;
 use crate::definition::{Definition, KindVersion};
@@ -36,6 +36,10 @@ impl<'m> Kind<'m> {
         self.versions.iter().copied().find(|(_, version)| version.name == name)
     }
 
+    fn scopes(&self, name: &str) -> Vec<Scope> {
+        self.versions.iter().map(|(_, version)| version_scope(&format!("{name}/{}", version.name))).collect()
+    }
+
     fn stored(&self) -> Option<&'m KindVersion> {
         self.versions.iter().map(|(_, version)| *version).find(|version| version.is_stored)
     }
@@ -46,13 +50,17 @@ struct Subject {
     noun: &'static str,
     /// `Greeting.example.com`, `Greeting.example.com/v1`
     name: String,
+    /// The version, or all versions that the kind had.
+    scopes: Vec<Scope>,
     side: Side,
     span: Span,
 }
 
 impl Subject {
     fn change(&self, rule: &'static Rule, rest: &str) -> Change {
-        Change::new(rule, &self.name, format!("{} `{}`{rest}", self.noun, self.name)).at(self.side, self.span)
+        let mut change = Change::new(rule, &self.name, format!("{} `{}`{rest}", self.noun, self.name));
+        change.scopes.clone_from(&self.scopes);
+        change.at(self.side, self.span)
     }
 
     fn changed(&self, rule: &'static Rule, property: &str, [old, new]: [&str; 2]) -> Option<Change> {
@@ -69,11 +77,9 @@ impl Subject {
 
 pub(super) fn compare(old: &Model, new: &Model, report: &mut Report) {
     let (before, after) = (Kind::all_of(old), Kind::all_of(new));
-    let subject = |name: &String, side, kind: &Kind<'_>| Subject {
-        noun: "kind",
-        name: name.clone(),
-        side,
-        span: kind.first.place,
+    let subject = |name: &String, side, kind: &Kind<'_>| {
+        let scopes = before.get(name).map_or_else(|| kind.scopes(name), |old| old.scopes(name));
+        Subject { noun: "kind", name: name.clone(), scopes, side, span: kind.first.place }
     };
     for (name, old) in &before {
         match after.get(name) {
@@ -130,11 +136,9 @@ fn names_and_storage(subject: &Subject, old: &Kind<'_>, new: &Kind<'_>) -> Vec<C
 }
 
 fn versions(kind: &str, old: &Kind<'_>, new: &Kind<'_>, report: &mut Report) {
-    let subject = |side, version: &KindVersion| Subject {
-        noun: "version",
-        name: format!("{kind}/{}", version.name),
-        side,
-        span: version.place,
+    let subject = |side, version: &KindVersion| {
+        let name = format!("{kind}/{}", version.name);
+        Subject { noun: "version", scopes: vec![version_scope(&name)], name, side, span: version.place }
     };
     for (old_index, before) in &old.versions {
         let after = new.version(&before.name);

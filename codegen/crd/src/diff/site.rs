@@ -1,7 +1,7 @@
 //! A place in the objects of a version, and the changes there.
 
 use counterpart_check::constraints::Relation;
-use counterpart_check::verdict::{Breaks, Change, Narrowing, Rule, Segment, Side, Start};
+use counterpart_check::verdict::{Breaks, Change, Narrowing, Rule, Scope, Segment, Side, Start};
 use counterpart_diagnostic::Span;
 
 use super::objects::MEDIA_TYPE;
@@ -10,6 +10,11 @@ use crate::schema::Schema;
 
 /// A release that proved less about a constraint gave the same change one of these rules, and users have stored its id.
 static CONSTRAINT_RULES: [&Rule; 2] = [&rules::NARROWED, &rules::WIDENED];
+
+/// The scope of a version such as `Greeting.example.com/v1`, whose package is its `apiVersion`.
+pub(super) fn version_scope(version: &str) -> Scope {
+    Scope { package: version.split_once('.').map(|(_, package)| package.to_owned()), ..Scope::default() }
+}
 
 #[derive(Clone)]
 pub(super) struct Site<'a> {
@@ -75,7 +80,8 @@ impl<'a> Site<'a> {
     pub(super) fn change(&self, rule: &'static Rule, rest: &str) -> Change {
         let place = format!("{} {}", self.version, self.dotted());
         let change = Change::new(rule, place.trim_end(), self.subject() + rest);
-        let change = change.operations([self.version]).at(self.side, self.span);
+        let mut change = change.operations([self.version]).at(self.side, self.span);
+        change.scopes.push(Scope { path: Some(self.dotted()), ..version_scope(self.version) });
         let breaks = self.verdict(rule.breaks);
         if breaks == rule.breaks { change } else { change.breaking(breaks) }
     }

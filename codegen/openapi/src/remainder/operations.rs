@@ -39,6 +39,9 @@ impl<'w> Reader<'_, 'w> {
                     let (node, method) = (member.value, member.name.to_ascii_uppercase());
                     let name = text(node, "operationId").map_or_else(|| format!("{method} {key}"), str::to_owned);
                     let content = self.operation_fingerprint(node, &items);
+                    let mut details = Details::default();
+                    details.sunset = sunset(node);
+                    self.keep(&Origin { span: node.place(), pointer: node.pointer() }, details);
                     self.found.skipped.push(SkippedOperation { name, method, path: path.clone(), is_webhook, content });
                 }
             }
@@ -88,6 +91,7 @@ impl<'w> Reader<'_, 'w> {
         let mut details = Details::default();
         let holder = [Some(node), node.parent()].into_iter().flatten().find(|holder| holder.get("servers").is_some());
         details.servers = holder.map(servers).unwrap_or_default();
+        details.sunset = sunset(node);
         if let Some(body) = node.get("requestBody").filter(|_| operation.body.is_none()) {
             details.unread.push((UnreadPart::Body, self.fingerprint(body)));
         }
@@ -149,6 +153,10 @@ impl<'w> Reader<'_, 'w> {
     fn fingerprint(&mut self, node: Node<'w>) -> Fingerprint {
         Fingerprint { hash: self.fingerprints.of(&[node]), span: node.place() }
     }
+}
+
+fn sunset(operation: Node<'_>) -> Option<String> {
+    text(operation, "x-sunset").or_else(|| text(operation.parent()?, "x-sunset")).map(str::to_owned)
 }
 
 fn known(media: &[Media]) -> Vec<KnownMedia<'_>> {

@@ -18,6 +18,7 @@ mod files;
 mod matching;
 mod reserved;
 mod rules;
+mod scopes;
 mod services;
 mod usage;
 mod validation;
@@ -57,6 +58,7 @@ pub fn judge(old: &Model, new: &Model) -> Report {
     if changes.all.is_empty() {
         changes.add(&comparison, comparison.notation(&new.changes_since(old)), &Usage::unknown());
     }
+    scopes::assign(&mut changes.all, [comparison.old.pool, comparison.new.pool]);
     let mut report = Report::default();
     report.changes = changes.all;
     report.not_compared = comparison.not_compared();

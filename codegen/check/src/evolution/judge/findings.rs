@@ -3,6 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use counterpart_diagnostic::Span;
+use counterpart_model::Remainder;
 
 use super::super::graph::{Fact, Graph, Node, Part};
 use super::super::meaning::Operation;
@@ -11,7 +12,7 @@ use super::super::topic::Topic;
 use super::super::words::Verb;
 use super::case::Ruling;
 use super::rules;
-use crate::verdict::{Change, Narrowing, NotCompared, Position, Report, Rule, Side};
+use crate::verdict::{Change, Narrowing, NotCompared, Position, Report, Rule, Scope, Side};
 
 /// An operation that a change reaches.
 pub(super) struct Subject<'s> {
@@ -24,10 +25,11 @@ pub(super) struct Subject<'s> {
     is_webhook: bool,
     /// The indices in both contracts. `None` for webhooks, and unless both versions have the operation.
     indices: Option<[usize; 2]>,
+    scope: Scope,
 }
 
 impl<'s> Subject<'s> {
-    pub(super) fn new(graph: &Graph, operation: &Operation<'s>, indices: Option<[usize; 2]>) -> Self {
+    pub(super) fn new(graph: &Graph, operation: &Operation<'s>, indices: Option<[usize; 2]>, scope: Scope) -> Self {
         let node = graph.node(operation.node);
         let is_webhook = node.has(Topic::Webhook);
         let kind = if is_webhook { "webhook " } else { "" };
@@ -41,7 +43,16 @@ impl<'s> Subject<'s> {
         } else {
             format!("{method} {spelled}{separator}{query}")
         };
-        Self { name: operation.name, route, title, origin: node.origin, is_webhook, indices }
+        Self { name: operation.name, route, title, origin: node.origin, is_webhook, indices, scope }
+    }
+}
+
+/// The scope of an operation. `old` is the remainder of the old version, so an added operation has no sunset.
+pub(super) fn scope(operation: &Node, old: &Remainder) -> Scope {
+    Scope {
+        path: (!operation.has(Topic::Webhook)).then(|| spelled_path(operation).to_owned()),
+        package: None,
+        sunset: operation.origin.and_then(|origin| old.details.get(&origin)?.sunset.clone()),
     }
 }
 
@@ -89,6 +100,7 @@ impl Findings {
         let mut change = Change::new(rule, "", sentence).operations([subject.name]);
         change.position = subject.origin.map(|span| Position { side, span });
         change.values = Some(text.to_owned());
+        change.scopes.push(subject.scope.clone());
         self.all.push(Finding { change, routes: vec![subject.route.clone()] });
     }
 
@@ -100,6 +112,9 @@ impl Findings {
         let Some(Finding { change, routes }) = self.all.get_mut(at) else { return };
         change.breaks = change.breaks.and(ruling.breaks);
         let Some(subject) = subject else { return };
+        if change.scopes.last() != Some(&subject.scope) {
+            change.scopes.push(subject.scope.clone());
+        }
         if change.operations.last().is_none_or(|last| last != subject.name) {
             change.operations.push(subject.name.to_owned());
             routes.extend((!note.location.place.is_shared()).then(|| subject.route.clone()));

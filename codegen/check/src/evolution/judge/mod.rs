@@ -31,7 +31,7 @@ use super::words::Verb;
 use crate::verdict::{NotCompared, Position, Report, Side};
 pub(super) use case::Judge;
 use case::Ruling;
-use findings::{Findings, Subject};
+use findings::{Findings, Subject, scope};
 pub use rules::rules;
 
 /// One version of an OpenAPI document.
@@ -50,6 +50,7 @@ pub fn judge(old: Document<'_>, new: Document<'_>) -> Report {
     let common = before.components.intersection(&after.components).copied().collect();
     let mut trial = Trial {
         comparison: Comparison::new(&graph, common),
+        old_remainder: old.remainder,
         judge: Judge::default(),
         findings: Findings::default(),
         covered: Covered::default(),
@@ -69,6 +70,7 @@ pub fn judge(old: Document<'_>, new: Document<'_>) -> Report {
 
 struct Trial<'g> {
     comparison: Comparison<'g>,
+    old_remainder: &'g Remainder,
     judge: Judge,
     findings: Findings,
     covered: Covered,
@@ -111,14 +113,16 @@ impl Trial<'_> {
                 (true, Side::Old) => (&rules::WEBHOOK_REMOVED, "webhook was removed"),
                 (true, Side::New) => (&rules::WEBHOOK_ADDED, "webhook was added"),
             };
-            self.findings.add_whole(rule, &Subject::new(graph, operation, None), side, text);
+            let subject = Subject::new(graph, operation, None, scope(graph.node(operation.node), self.old_remainder));
+            self.findings.add_whole(rule, &subject, side, text);
         }
     }
 
     fn operation(&mut self, old: &Operation<'_>, new: &Operation<'_>, indices: [usize; 2]) {
         let graph = self.comparison.graph;
         let node = graph.node(new.node);
-        let subject = Subject::new(graph, new, Some(indices).filter(|_| !node.has(Topic::Webhook)));
+        let indices = Some(indices).filter(|_| !node.has(Topic::Webhook));
+        let subject = Subject::new(graph, new, indices, scope(graph.node(old.node), self.old_remainder));
         if let Some(text) = moved(old, new) {
             self.findings.add_whole(&rules::OPERATION_MOVED, &subject, Side::New, &text);
         }

@@ -6,6 +6,7 @@ mod command;
 mod crd;
 mod edits;
 mod examples;
+mod exemptions;
 mod openapi;
 mod properties;
 mod proto;

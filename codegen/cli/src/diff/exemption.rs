@@ -1,0 +1,147 @@
+//! The lines of the file of accepted changes that exempt a kind of change, or a part of the API.
+//!
+//! ```text
+//! exempt rule=response-enum-value-added          # Our clients are tolerant.
+//! exempt rule=operation-removed path=/internal/*
+//! exempt sunset
+//! ```
+//!
+//! The reason needs a `#`. Otherwise a mistyped condition would be read as the reason, and the line would exempt more.
+
+use std::time::{SystemTime, UNIX_EPOCH};
+
+use counterpart_build::verdict::{Change, Scope};
+use counterpart_diagnostic::nearest_name;
+use counterpart_formats::date_time::parse_date_time;
+
+use super::rules;
+
+/// Editors and chats put these around a value.
+const DECORATION: [char; 8] = ['`', '"', '\'', '“', '”', '‘', '’', ','];
+
+/// All conditions of a line have to hold. In a pattern, `*` matches any text.
+#[derive(Default)]
+pub(super) struct Exemption {
+    pub(super) line: usize,
+    pub(super) reason: String,
+    pub(super) needs_sunset: bool,
+    rule: Option<String>,
+    path: Option<String>,
+    package: Option<String>,
+}
+
+/// Seconds since 1970.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Moment(i64);
+
+impl Exemption {
+    /// Returns `None` for a line of another kind.
+    pub(super) fn parse(line: usize, text: &str) -> Option<Result<Self, String>> {
+        let mut words = text.trim_start_matches("- ").split_whitespace();
+        words.next().filter(|first| first.trim_end_matches(':').eq_ignore_ascii_case("exempt"))?;
+        let rest = format!(" {}", words.collect::<Vec<_>>().join(" "));
+        let (conditions, reason) = rest.split_once(" #").unwrap_or((rest.as_str(), ""));
+        let exemption = Self { line, reason: reason.trim().to_owned(), ..Self::default() };
+        if conditions.trim().is_empty() {
+            return Some(Err("`exempt` needs a condition: `rule=`, `path=`, `package=` or `sunset`".to_owned()));
+        }
+        Some(conditions.replace(" =", "=").replace("= ", "=").split_whitespace().try_fold(exemption, Self::with))
+    }
+
+    fn with(mut self, condition: &str) -> Result<Self, String> {
+        let condition = condition.trim_matches(DECORATION);
+        if condition.eq_ignore_ascii_case("sunset") {
+            return Ok(Self { needs_sunset: true, ..self });
+        }
+        let (name, pattern) = condition.split_once('=').unwrap_or((condition, ""));
+        let (name, pattern) = (name.to_ascii_lowercase(), pattern.trim_matches(DECORATION));
+        let (slot, pattern) = match name.as_str() {
+            "rule" if !pattern.is_empty() => (&mut self.rule, known_rule(pattern)?),
+            "path" if !pattern.is_empty() => (&mut self.path, pattern.to_owned()),
+            "package" if !pattern.is_empty() => (&mut self.package, pattern.to_owned()),
+            _ => {
+                return Err(format!(
+                    "expected `rule=ID`, `path=PATTERN`, `package=PATTERN`, `sunset`, or a reason that begins with `#`, \
+                     found `{condition}`"
+                ));
+            }
+        };
+        if slot.replace(pattern).is_some() {
+            return Err(format!("`{name}=` is repeated; write a line for each"));
+        }
+        Ok(self)
+    }
+
+    fn covers(&self, change: &Change, scope: &Scope, now: Moment) -> bool {
+        let holds = |pattern: Option<&str>, text: Option<&str>| {
+            pattern.is_none_or(|pattern| text.is_some_and(|text| is_match(pattern, text)))
+        };
+        let is_past_sunset = scope.sunset.as_deref().and_then(Moment::parse).is_some_and(|sunset| sunset <= now);
+        holds(self.rule.as_deref(), Some(change.rule.id))
+            && holds(self.path.as_deref(), scope.path.as_deref())
+            && holds(self.package.as_deref(), scope.package.as_deref())
+            && (is_past_sunset || !self.needs_sunset)
+    }
+}
+
+/// The lines that together exempt everything that a change reaches. `None` if a part of it is not exempt.
+pub(super) fn covering<'e>(all: &'e [Exemption], change: &Change, now: Moment) -> Option<Vec<&'e Exemption>> {
+    let whole = Scope::default();
+    let scopes = change.scopes.iter().chain(change.scopes.is_empty().then_some(&whole));
+    let lines = scopes.map(|scope| all.iter().find(|exemption| exemption.covers(change, scope, now)));
+    let mut lines = lines.collect::<Option<Vec<_>>>()?;
+    lines.sort_by_key(|exemption| exemption.line);
+    lines.dedup_by_key(|exemption| exemption.line);
+    Some(lines)
+}
+
+impl Moment {
+    pub(super) fn now() -> Self {
+        Self(SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_secs().cast_signed())
+    }
+
+    /// Reads a date or a time of RFC 3339. A day begins in UTC.
+    pub(super) fn parse(text: &str) -> Option<Self> {
+        parse_date_time(text)
+            .or_else(|| parse_date_time(&format!("{text}T00:00:00Z")))
+            .map(|(seconds, _)| Self(seconds))
+    }
+}
+
+/// The rules of all languages count, so that one file can serve all contracts of a repository.
+fn known_rule(written: &str) -> Result<String, String> {
+    let (pattern, ids) = (written.to_ascii_lowercase(), rules::ids());
+    if ids.iter().any(|id| is_match(&pattern, id)) {
+        return Ok(pattern);
+    }
+    let help = nearest_name(&pattern, ids)
+        .map_or_else(|| "`counterpart diff --rules` lists all".to_owned(), |id| format!("did you mean `{id}`?"));
+    Err(format!("there is no rule `{written}`; {help}"))
+}
+
+fn is_match(pattern: &str, text: &str) -> bool {
+    let Some((start, rest)) = pattern.split_once('*') else { return pattern == text };
+    let (middle, end) = rest.rsplit_once('*').unwrap_or(("", rest));
+    let inner = text.strip_prefix(start).and_then(|text| text.strip_suffix(end));
+    inner.and_then(|inner| middle.split('*').try_fold(inner, |left, piece| Some(left.split_once(piece)?.1))).is_some()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_star_matches_any_text() {
+        for (pattern, text, expected) in [
+            ("/a", "/a/b", false),
+            ("/a/*", "/a/b/c", true),
+            ("/a/**", "/a/b", true),
+            ("/a/*", "/ab", false),
+            ("*.v1*dev*", "x.v1development", true),
+            ("*b*a*", "ab", false),
+            ("ab*ba", "aba", false),
+        ] {
+            assert_eq!(is_match(pattern, text), expected, "{pattern} {text}");
+        }
+    }
+}

@@ -1,0 +1,167 @@
+//! Lines of the file of accepted changes that exempt a rule, a path, a package, or operations past their sunset.
+
+use std::path::{Path, PathBuf};
+
+use serde_json::json;
+
+use super::crd::GREETINGS;
+use super::{folder_with, report, run, write};
+
+const DIFF: &str = "diff old.yaml new.yaml --accept policy.txt";
+
+/// Each path has an operation with these further properties, whose body is the schema `Name`.
+fn document(operations: &[(&str, &str)], max_length: u32) -> String {
+    let body = "requestBody: { content: { application/json: { schema: { $ref: '#/components/schemas/Name' } } } }";
+    let item = |(path, more): &(&str, &str)| {
+        format!("  {path}: {{ put: {{ {body}, responses: {{ '204': {{ description: Done. }} }}, {more} }} }}\n")
+    };
+    let schemas = format!("{{ schemas: {{ Name: {{ type: string, maxLength: {max_length} }} }} }}");
+    let paths: String = operations.iter().map(item).collect();
+    format!("openapi: 3.1.0\ninfo: {{ title: Pets, version: 1.0.0 }}\ncomponents: {schemas}\npaths:\n{paths}")
+}
+
+/// A folder in which `/beta/a`, with these further properties, was removed.
+fn removal(more: &str) -> PathBuf {
+    let (old, new) = (document(&[("/pets", ""), ("/beta/a", more)], 9), document(&[("/pets", "")], 9));
+    folder_with(&[("old.yaml", &old), ("new.yaml", &new)])
+}
+
+/// Checks the exit code of a command line with each policy.
+fn check(folder: &Path, line: &str, policies: &[(&str, i32)]) {
+    for (policy, code) in policies {
+        println!("policy: {policy}");
+        write(folder, &[("policy.txt", policy)]);
+        run(folder, line, *code);
+    }
+}
+
+#[test]
+fn all_conditions_of_a_line_have_to_hold() {
+    let policies = [
+        ("exempt rule=operation-removed", 0),
+        ("exempt rule=*-removed path=/beta/*", 0),
+        ("exempt rule=operation-removed path=/pets", 1),
+        ("exempt rule=operation-added path=/beta/*", 1),
+        ("exempt package=*", 1),
+        ("exempt sunset", 1),
+    ];
+    check(&removal(""), DIFF, &policies);
+}
+
+#[test]
+fn a_change_is_exempt_only_if_all_that_it_reaches_is() {
+    let both = [("/pets", ""), ("/beta/a", "")];
+    let folder = folder_with(&[("old.yaml", &document(&both, 9)), ("new.yaml", &document(&both, 3))]);
+    check(&folder, DIFF, &[("exempt path=/beta/*", 1), ("exempt path=/beta/*\nexempt path=/pets", 0)]);
+
+    // An operation does not become exempt by moving.
+    let [old, new] = ["/pets", "/beta/a"].map(|path| document(&[(path, "operationId: put")], 9));
+    write(&folder, &[("old.yaml", &old), ("new.yaml", &new)]);
+    check(&folder, DIFF, &[("exempt path=/beta/*", 1), ("exempt path=/pets", 0)]);
+}
+
+#[test]
+fn an_operation_is_exempt_from_the_sunset_of_the_old_version() {
+    for (sunset, today, code) in [
+        ("2030-01-31", "2030-01-30", 1),
+        ("2030-01-31", "2030-01-31", 0),
+        ("'2030-01-31T12:00:00Z'", "2030-01-31", 1),
+        ("'2030-01-31T12:00:00Z'", "2030-02-01", 0),
+    ] {
+        check(&removal(&format!("x-sunset: {sunset}")), &format!("{DIFF} --today {today}"), &[("exempt sunset", code)]);
+    }
+    let folder = removal("x-sunset: 2001-01-01");
+    check(&folder, DIFF, &[("", 1), ("exempt sunset", 0)]);
+    // The change itself cannot declare the sunset.
+    let (old, new) = (document(&[("/pets", "")], 9), document(&[("/pets", "x-sunset: 2001-01-01")], 3));
+    write(&folder, &[("old.yaml", &old), ("new.yaml", &new)]);
+    run(&folder, DIFF, 1);
+
+    let folder = removal("x-sunset: 01/02/2001");
+    write(&folder, &[("policy.txt", "exempt sunset")]);
+    assert!(run(&folder, DIFF, 1).contains("`x-sunset: 01/02/2001` exempts nothing"));
+}
+
+#[test]
+fn a_package_of_protos_is_exempt_unless_a_stable_service_uses_it() {
+    let trial =
+        "syntax = 'proto3'; package a.v1beta; message M { string name = 1; } service Lab { rpc Get(M) returns (M); }";
+    let stable = "syntax = 'proto3'; package a.v1; import 'trial.proto'; service Shop { rpc Get(a.v1beta.M) returns (a.v1beta.M); }";
+    let changed = trial.replace("string", "int32");
+    let folder = folder_with(&[("old/trial.proto", trial), ("new/trial.proto", &changed)]);
+    let line = "diff old new --accept policy.txt";
+    check(
+        &folder,
+        line,
+        &[("exempt package=*.v1beta", 0), ("exempt path=/a.v1beta.Lab/*", 0), ("exempt package=a.v1", 1)],
+    );
+    write(&folder, &[("old/stable.proto", stable), ("new/stable.proto", stable)]);
+    check(&folder, line, &[("exempt package=*.v1beta", 1), ("exempt package=*.v1beta\nexempt package=a.v1", 0)]);
+}
+
+#[test]
+fn definitions_are_exempt_by_their_api_version_and_the_path_of_a_property() {
+    let narrower = GREETINGS.replace("maxLength: 9", "maxLength: 3");
+    let folder = folder_with(&[("old.yaml", GREETINGS), ("new.yaml", &narrower)]);
+    let policies = [
+        ("exempt package=example.com/v1 path=spec.text", 0),
+        ("exempt package=*/v1alpha*", 1),
+        ("exempt path=spec.tone", 1),
+    ];
+    check(&folder, DIFF, &policies);
+    write(&folder, &[("new.yaml", &GREETINGS.replace("plural: greetings", "plural: hellos"))]);
+    check(&folder, DIFF, &[("exempt package=*/v1", 0), ("exempt path=*", 1)]);
+}
+
+#[test]
+fn each_format_shows_an_exempt_change() {
+    let folder = removal("");
+    write(&folder, &[("policy.txt", "\nexempt path=/beta/* # not promised\n")]);
+    for (format, expected) in [
+        ("text", "(exempt): operation `PUT /beta/a` was removed"),
+        ("text", "  exempt by: policy.txt:2\n  reason: not promised\n"),
+        ("text", "1 change: 1 breaks callers (1 exempt)\nversion step needed: major"),
+        ("markdown", "### Exempt\n\n- **breaks callers"),
+        ("markdown", "  - exempt by: `policy.txt:2`\n"),
+        ("json", r#""exempt_by":["policy.txt:2"]"#),
+        ("accepted", "# exempt by policy.txt:2: putBetaA: operation `PUT /beta/a` was removed\n"),
+    ] {
+        let printed = run(&folder, &format!("{DIFF} --format {format}"), 0);
+        assert!(printed.contains(expected), "{printed}");
+    }
+}
+
+#[test]
+fn a_mistyped_exemption_is_an_error() {
+    let folder = removal("");
+    for (policy, expected) in [
+        ("exempt rule=operation-remved", "there is no rule `operation-remved`; did you mean `operation-removed`?"),
+        ("exempt rule=nothing-*", "there is no rule `nothing-*`"),
+        ("exempt rule=operation-removed pth=/pets", "found `pth=/pets`"),
+        ("exempt rule=operation-removed path= # why", "found `path=`"),
+        ("exempt path=/a path=/b", "`path=` is repeated"),
+        ("exempt", "`exempt` needs a condition"),
+        ("exempt # all", "`exempt` needs a condition"),
+        ("exemt sunset", "an exemption such as"),
+    ] {
+        write(&folder, &[("policy.txt", policy)]);
+        let printed = run(&folder, DIFF, 2);
+        assert!(printed.contains("policy.txt:1: ") && printed.contains(expected), "{printed}");
+    }
+}
+
+#[test]
+fn exemptions_are_read_as_people_save_them() {
+    let folder = removal("");
+    let utf16 = "\u{feff}exempt path=/beta/* # why\r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let texts = [
+        "\u{feff}exempt path=/beta/* # why\r\n\r\n",
+        "# Note\r  exempt\tpath=/beta/*\u{a0}#why \r",
+        "- Exempt: Rule = `Operation-Removed`, Path = “/beta/*”  # why",
+    ];
+    for bytes in texts.map(|text| text.as_bytes().to_vec()).into_iter().chain([utf16]) {
+        std::fs::write(folder.join("policy.txt"), &bytes).unwrap();
+        let found = report(&folder, &["old.yaml", "new.yaml", "--accept", "policy.txt"]);
+        assert_eq!((&found["changes"][0]["reason"], &found["fails"]), (&json!("why"), &json!(false)), "{bytes:?}");
+    }
+}

@@ -7,6 +7,7 @@ use counterpart_model::rpc::{PathSetting, ProstSettings};
 use serde::{Deserialize, Serialize};
 
 use crate::build::Build;
+use crate::config::Paths;
 use crate::language::Language;
 use crate::product::Generation;
 use crate::usage::{UsageError, without_effect};
@@ -30,9 +31,9 @@ use crate::usage::{UsageError, without_effect};
 #[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Prost {
     #[serde(skip_serializing_if = "is_default")]
-    bytes: Texts,
+    bytes: Paths,
     #[serde(skip_serializing_if = "is_default")]
-    btree_map: Texts,
+    btree_map: Paths,
     #[serde(skip_serializing_if = "is_default")]
     enable_type_names: bool,
     #[serde(skip_serializing_if = "is_default")]
@@ -183,26 +184,10 @@ fn is_default<T: Default + PartialEq>(value: &T) -> bool {
     *value == T::default()
 }
 
-/// A string, or a list of them.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "toml::Value")]
-struct Texts(Vec<String>);
-
-impl TryFrom<toml::Value> for Texts {
-    type Error = &'static str;
-
-    fn try_from(value: toml::Value) -> Result<Self, Self::Error> {
-        match value {
-            toml::Value::String(text) => Ok(Self(vec![text])),
-            list => list.try_into().map(Self).map_err(|_| "expected a string, or a list of strings"),
-        }
-    }
-}
-
 /// Attributes in the order of the calls, because a derive has to precede the attributes that it reads. Those of a table
 /// are sorted by path, which puts a package before its types.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(from = "BTreeMap<String, Texts>", into = "BTreeMap<String, Texts>")]
+#[serde(from = "BTreeMap<String, Paths>", into = "BTreeMap<String, Paths>")]
 struct Attributes(Vec<PathSetting>);
 
 impl Attributes {
@@ -211,17 +196,17 @@ impl Attributes {
     }
 }
 
-impl From<BTreeMap<String, Texts>> for Attributes {
-    fn from(table: BTreeMap<String, Texts>) -> Self {
+impl From<BTreeMap<String, Paths>> for Attributes {
+    fn from(table: BTreeMap<String, Paths>) -> Self {
         let mut attributes = Self::default();
-        for (path, Texts(values)) in table {
+        for (path, Paths(values)) in table {
             values.into_iter().for_each(|value| attributes.add(path.clone(), value));
         }
         attributes
     }
 }
 
-impl From<Attributes> for BTreeMap<String, Texts> {
+impl From<Attributes> for BTreeMap<String, Paths> {
     fn from(attributes: Attributes) -> Self {
         let mut table = Self::new();
         for PathSetting { path, value } in attributes.0 {

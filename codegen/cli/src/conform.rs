@@ -13,8 +13,8 @@ use counterpart_conform::http::{
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Content, Contract, SchemeKind, Shape};
 
-use crate::{ExitStatus, remote};
 use crate::diff::accepted::Accepted;
+use crate::{ExitStatus, remote};
 
 const CONFORM_HELP: &str = "\
 Each operation gets valid requests with values at their limits, and requests with exactly one fault

@@ -151,7 +151,7 @@ pub fn write(folder: &Path, files: &[File]) -> io::Result<Written> {
 }
 
 /// Writes a file through a temporary one, so that an interrupted run leaves no half-written file behind.
-pub(crate) fn replace(path: &Path, text: &str) -> io::Result<()> {
+pub fn replace(path: &Path, text: &str) -> io::Result<()> {
     if let Some(parent) = path.parent() {
         fs::create_dir_all(parent)?;
     }

@@ -149,4 +149,9 @@ impl Sources {
     pub fn get(&self, id: SourceId) -> &Source {
         self.all.get(id.0 as usize).expect("ids are made by `add` alone")
     }
+
+    /// All sources, in the order in which they were added.
+    pub fn all(&self) -> &[Source] {
+        &self.all
+    }
 }

@@ -82,6 +82,24 @@ impl Workspace {
         sources: &mut Sources,
         diagnostics: &mut Diagnostics,
     ) -> Option<Self> {
+        let mut workspace = Self::load_unconverted(path, overlays, files, sources, diagnostics)?;
+        if swagger::is_swagger_2(workspace.root()) {
+            let mut converted = swagger::convert(&workspace, diagnostics)?;
+            workspace.files.iter_mut().for_each(|file| file.document = converted.documents.remove(&file.source));
+            workspace.targets = converted.targets;
+        }
+        Some(workspace)
+    }
+
+    /// Like [`load_with_overlays`](Self::load_with_overlays), but leaves Swagger 2.0 as it is, which is how a further
+    /// overlay would see it.
+    pub fn load_unconverted(
+        path: &Path,
+        overlays: &[PathBuf],
+        files: &dyn Files,
+        sources: &mut Sources,
+        diagnostics: &mut Diagnostics,
+    ) -> Option<Self> {
         let mut loader = Loader {
             files,
             overlays,
@@ -98,19 +116,14 @@ impl Workspace {
         };
         loader.request(normalize(path));
         loader.run();
-        let mut workspace = loader.workspace;
+        let workspace = loader.workspace;
         if let Some(Entry::Failed(failure)) = workspace.by_path.get(&normalize(path)) {
             diagnostics.push(failure.diagnostic(None));
             return None;
         }
         let root = workspace.files.first()?;
         diagnostics.extend(root.diagnostics.clone());
-        if swagger::is_swagger_2(root.document.as_ref()?.root()) {
-            let mut converted = swagger::convert(&workspace, diagnostics)?;
-            workspace.files.iter_mut().for_each(|file| file.document = converted.documents.remove(&file.source));
-            workspace.targets = converted.targets;
-        }
-        Some(workspace)
+        root.document.is_some().then_some(workspace)
     }
 
     /// The root of the first document.

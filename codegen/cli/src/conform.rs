@@ -8,7 +8,7 @@ use std::time::Duration;
 use clap::{Args, ValueEnum};
 use counterpart_build::{Build, Language};
 use counterpart_conform::http::{
-    self, Calls, Client, Document, Hints, Options, Outcome, Plan, Report, Selection, Topic,
+    self, Calls, Client, Document, Hints, Options, Outcome, Overlay, Plan, Report, Selection, Topic,
 };
 use counterpart_diagnostic::render::escape;
 use counterpart_model::{Content, Contract, SchemeKind, Shape};
@@ -56,6 +56,9 @@ pub(crate) struct Conform {
     /// Apply a file in the format OpenAPI Overlay to the document. Can be repeated.
     #[arg(long, value_name = "FILE")]
     pub(crate) overlay: Vec<PathBuf>,
+    /// Write an overlay that adds to the document what the server does. If the file is the last `--overlay`, add to it.
+    #[arg(long, value_name = "FILE")]
+    pub(crate) write_overlay: Option<PathBuf>,
     /// Also call operations that may change data.
     #[arg(long)]
     pub(crate) all: bool,
@@ -170,7 +173,10 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     let client = Client::new(&arguments.url, headers, Duration::from_secs(arguments.timeout))?;
     let contract = &document.contract;
     let title = format!("{} {}", contract.title, contract.version.text);
+    let output = arguments.write_overlay.as_deref();
+    let overlay = output.map(|path| Overlay::open(path, &hints, &arguments.overlay)).transpose()?;
     let plan = plan(arguments, &document)?.select(selection(arguments, &document, &hints)?).hints(hints);
+    let plan = overlay.iter().fold(plan, Plan::record);
     let known = arguments.accept.as_deref().map(Accepted::read).transpose()?;
     let plan = known.iter().fold(plan, |plan, file| accepted::add_to_plan(plan, file, &contract.version.text));
     anstream::eprintln!("comparing {} with {}, seed {}", client.base(), escape(&title), arguments.seed);
@@ -188,6 +194,9 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     if !arguments.all && report.count(Outcome::Skip) > 0 {
         anstream::eprintln!("`--all` also calls operations that may change data");
     }
+    if let Some((overlay, path)) = overlay.zip(output) {
+        write_overlay(&overlay, path)?;
+    }
     Ok(if code == 0 { ExitStatus::Success } else { ExitStatus::Failure })
 }
 
@@ -199,6 +208,16 @@ fn selection(arguments: &Conform, document: &Document, hints: &Hints) -> Result<
         anstream::eprintln!("warning: `--skip {topic}` turns checks off; `--skip tag:{topic}` leaves out operations");
     }
     Selection::new(document, hints, &arguments.only, &patterns)
+}
+
+fn write_overlay(overlay: &Overlay, path: &Path) -> Result<(), String> {
+    let written = overlay.write()?;
+    for omission in &written.omissions {
+        anstream::eprintln!("warning: not in the overlay: {}", escape(omission));
+    }
+    let noun = if written.actions == 1 { "action" } else { "actions" };
+    anstream::eprintln!("wrote {} {noun} to {}", written.actions, path.display());
+    Ok(())
 }
 
 fn plan(arguments: &Conform, document: &Document) -> Result<Plan, String> {

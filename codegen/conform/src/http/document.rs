@@ -79,5 +79,6 @@ fn hints(loaded: &LoadedDocument) -> Hints {
     // Other warnings are for the author of the document, who runs `counterpart check`.
     let idle = loaded.diagnostics.iter().filter(|found| found.code == codes::load::OVERLAY_TARGET);
     hints.warnings = idle.map(|found| render::text_of(found, &loaded.sources, render::Style::Plain)).collect();
+    hints.texts = super::overlay::Texts::of(loaded);
     hints
 }

@@ -21,6 +21,8 @@ pub struct Hints {
     pub(super) tags: Vec<Vec<String>>,
     /// About the actions of overlays that have no effect.
     pub(super) warnings: Vec<String>,
+    /// `None` for protos.
+    pub(super) texts: Option<super::overlay::Texts>,
 }
 
 /// An entry of `links`. Operations are indices into those of the contract.

@@ -96,6 +96,16 @@ pub(super) fn compare<'c>(
     comparisons.min_by_key(distance).unwrap_or_default()
 }
 
+/// Returns true if the contract has a body for the status and the media type of a response.
+pub(super) fn declares_media_type(contract: &Contract, operation: &Operation, response: &Response) -> bool {
+    let found = response.header("content-type").unwrap_or_default();
+    candidates(contract, operation, response).unwrap_or_default().iter().any(|declared| match declared.body {
+        Body::None => false,
+        Body::Media(media) => media.iter().any(|media| is_in_range(found, &media.media_type)),
+        Body::Problem(problem) => is_in_range(found, &problem.media_type),
+    })
+}
+
 /// The declared responses for the status of a response.
 fn candidates<'c>(
     contract: &'c Contract,
@@ -198,7 +208,7 @@ fn check_text(
     Err(Mismatch::new(format!("body {} ", response.status), message))
 }
 
-fn has_body(operation: &Operation, response: &Response) -> bool {
+pub(super) fn has_body(operation: &Operation, response: &Response) -> bool {
     operation.method != Method::Head && !matches!(response.status, 100..=199 | 204 | 304)
 }
 
@@ -245,14 +255,18 @@ fn other_media_type(status: u16, found: &str, known: &str) -> Mismatch {
 
 /// Whether a media type is covered by one of the document, which may be a range such as `image/*`. Parameters such as
 /// `charset` make no difference.
-fn is_in_range(found: &str, declared: &str) -> bool {
-    let essence = |text: &str| text.split(';').next().unwrap_or_default().trim().to_ascii_lowercase();
+pub(super) fn is_in_range(found: &str, declared: &str) -> bool {
     let (found, declared) = (essence(found), essence(declared));
     match declared.strip_suffix('*') {
         Some("*/") => true,
         Some(prefix) => found.starts_with(prefix),
         None => found == declared,
     }
+}
+
+/// A media type in lower case, without its parameters.
+pub(super) fn essence(media_type: &str) -> String {
+    media_type.split(';').next().unwrap_or_default().trim().to_ascii_lowercase()
 }
 
 fn parse(body: &[u8]) -> Result<Value, Violation> {

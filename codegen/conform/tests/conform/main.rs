@@ -4,6 +4,7 @@ mod curl;
 mod guard;
 mod harm;
 mod mock;
+mod overlay;
 mod report;
 mod requests;
 mod selection;

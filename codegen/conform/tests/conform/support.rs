@@ -53,6 +53,10 @@ impl Reply {
         Self { body: body.to_string(), ..Self::empty(status) }.with("Content-Type", "application/json")
     }
 
+    pub(crate) fn text(status: u16, body: &str) -> Self {
+        Self { body: body.to_owned(), ..Self::empty(status) }.with("Content-Type", "text/plain")
+    }
+
     pub(crate) fn with(self, name: &str, value: &str) -> Self {
         Self { header: format!("{}{name}: {value}\r\n", self.header), ..self }
     }

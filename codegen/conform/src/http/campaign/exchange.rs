@@ -6,6 +6,7 @@ use serde_json::Value;
 use super::Campaign;
 use crate::http::client::{Request, Response, SendError};
 use crate::http::draft::Draft;
+use crate::http::overlay::Observation;
 use crate::http::paths::{is_reading, item_paths};
 use crate::http::report::Outcome;
 use crate::http::resources::{Address, Success};
@@ -209,6 +210,19 @@ impl<'c> Campaign<'c> {
         };
         // The response to an accepted fault may repeat it.
         let is_echo = probe.purpose == Purpose::Invalid && exchange.is_success;
+        if let Some(overlay) = self.plan.overlay.as_ref().filter(|_| !is_echo) {
+            let is_sent = |text: &str| probe.draft.present().any(|(_, value)| has_string(value, text));
+            overlay.observe(&Observation {
+                contract: self.contract,
+                validator: &self.responses,
+                operation: self.subjects[at].operation,
+                response: &exchange.response,
+                comparison: &comparison,
+                needs_declaration: !needs_no_declaration,
+                is_private: &|text: &str| self.client.redact(text) != text || is_sent(text),
+                was_written: &|text: &str| self.provenance.was_written(text),
+            });
+        }
         if is_echo || (needs_no_declaration && comparison.status.is_none()) {
             return;
         }
@@ -229,5 +243,13 @@ impl<'c> Campaign<'c> {
         let answers = faults.filter_map(|answer| self.contract.answers.get(answer.answer.0 as usize));
         let codes: Vec<&String> = answers.filter_map(|answer| answer.code.as_ref()).collect();
         !codes.is_empty() && !codes.contains(&&problem.code)
+    }
+}
+
+fn has_string(value: &Value, text: &str) -> bool {
+    match value {
+        Value::Array(items) => items.iter().any(|item| has_string(item, text)),
+        Value::Object(members) => members.values().any(|member| has_string(member, text)),
+        other => other.as_str() == Some(text),
     }
 }

@@ -7,6 +7,7 @@ use std::time::Duration;
 use counterpart_model::Operation;
 
 use crate::http::hints::Hints;
+use crate::http::overlay::Overlay;
 use crate::http::paths::title;
 use crate::http::selection::Selection;
 
@@ -84,6 +85,7 @@ pub struct Plan {
     pub(super) hints: Hints,
     pub(super) selection: Selection,
     pub(super) accepted: HashSet<String>,
+    pub(super) overlay: Option<Overlay>,
     overwritten: Vec<String>,
     skipped: Vec<Topic>,
 }
@@ -96,6 +98,7 @@ impl Plan {
             hints: Hints::default(),
             selection: Selection::default(),
             accepted: HashSet::new(),
+            overlay: None,
             overwritten: Vec::new(),
             skipped: Vec::new(),
         }
@@ -125,6 +128,12 @@ impl Plan {
     pub fn overwrite(mut self, operation: &Operation) -> Self {
         self.overwritten.push(title(operation));
         self
+    }
+
+    /// Records in an overlay where the responses differ from the document.
+    #[must_use]
+    pub fn record(self, overlay: &Overlay) -> Self {
+        Self { overlay: Some(overlay.clone()), ..self }
     }
 
     /// Turns checks off.

@@ -1,0 +1,78 @@
+//! The actions of an overlay, and their targets in JSONPath.
+
+use std::collections::BTreeSet;
+
+use counterpart_document::load::Node;
+use counterpart_model::Literal;
+
+use super::source::Source;
+
+#[derive(Debug, Default)]
+pub(super) struct Actions {
+    pub(super) list: Vec<Literal>,
+    pub(super) omissions: BTreeSet<String>,
+}
+
+impl Actions {
+    pub(super) fn update(&mut self, target: Node<'_>, description: &str, value: Literal) {
+        self.push(&json_path(target), description, ("update", value));
+    }
+
+    pub(super) fn remove(&mut self, target: &str, description: &str) {
+        self.push(target, description, ("remove", Literal::Boolean(true)));
+    }
+
+    fn push(&mut self, target: &str, description: &str, effect: (&str, Literal)) {
+        self.list.push(object([("target", text(target)), ("description", text(&format!("{description}."))), effect]));
+    }
+
+    pub(super) fn omit(&mut self, difference: &str, reason: &str) {
+        self.omissions.insert(format!("{difference}, but {reason}"));
+    }
+
+    /// Returns false, and records the omission, if no action can change a value.
+    pub(super) fn can_reach(&mut self, source: &Source<'_>, node: Node<'_>, difference: &str) -> bool {
+        let is_editable = source.is_editable(node);
+        if !is_editable {
+            self.omit(difference, &format!("`{}` is not in the root document", source.place(node)));
+        }
+        is_editable
+    }
+}
+
+pub(super) fn object<'n>(members: impl IntoIterator<Item = (&'n str, Literal)>) -> Literal {
+    Literal::Object(members.into_iter().map(|(name, value)| (name.to_owned(), value)).collect())
+}
+
+pub(super) fn text(text: &str) -> Literal {
+    Literal::String(text.to_owned())
+}
+
+/// `a, b and c`
+pub(super) fn listed<'n>(names: impl IntoIterator<Item = &'n String>) -> String {
+    let names: Vec<&str> = names.into_iter().map(String::as_str).collect();
+    match names.split_last() {
+        Some((last, others)) if !others.is_empty() => format!("{} and {last}", others.join(", ")),
+        _ => names.concat(),
+    }
+}
+
+/// `$.paths['/pets'].get.parameters[0]`
+pub(super) fn json_path(node: Node<'_>) -> String {
+    let Some(parent) = node.parent() else { return "$".to_owned() };
+    let is_word = |name: &str| {
+        name.starts_with(|c: char| c.is_ascii_alphabetic())
+            && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_')
+    };
+    let step = match node.key() {
+        Some(name) if is_word(name) => format!(".{name}"),
+        Some(name) => format!("[{}]", path_string(name)),
+        None => format!("[{}]", parent.items().position(|item| item == node).unwrap_or_default()),
+    };
+    json_path(parent) + &step
+}
+
+/// A string in the syntax of JSONPath.
+pub(super) fn path_string(text: &str) -> String {
+    format!("'{}'", text.replace('\\', r"\\").replace('\'', r"\'"))
+}

@@ -1,0 +1,121 @@
+//! The file of an overlay. Writing it never loses what a user has written there.
+
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+use counterpart_diagnostic::{Diagnostics, Sources};
+use counterpart_document::load::{Disk, Document, Files, Format, MAX_BYTES, Node, parse};
+use counterpart_model::Literal;
+
+use super::yaml;
+
+/// The first line ends with a checksum of the others, by which a later run recognises an unchanged file.
+const STAMP: &str = "# Written by `counterpart conform`. Review it before you use it. Checksum:";
+
+const HEAD: &str = "overlay: 1.0.0\ninfo: { title: Observed responses, version: 1.0.0 }\n";
+const NO_ACTIONS: &str = "actions: []\n";
+
+#[derive(Debug, Clone)]
+pub(super) struct OutputFile {
+    path: PathBuf,
+    /// Is true if the run applies this overlay, so that the new actions build on those that it has.
+    is_input: bool,
+}
+
+impl OutputFile {
+    pub(super) fn open(path: &Path, overlays: &[PathBuf]) -> Result<Self, String> {
+        let real = path.canonicalize().ok();
+        let position = overlays.iter().rposition(|overlay| real.is_some() && overlay.canonicalize().ok() == real);
+        if position.is_some_and(|position| position + 1 < overlays.len()) {
+            return Err(format!(
+                "`{}` has to be the last overlay, because its new actions build on all",
+                path.display()
+            ));
+        }
+        if position.is_none() && path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("json")) {
+            return Err(format!("a new overlay is written as YAML, so `{}` needs another extension", path.display()));
+        }
+        let file = Self { path: path.to_owned(), is_input: position.is_some() };
+        // A file that cannot take the result should be noticed before the run.
+        file.text_with(&[Literal::Object(vec![("target".to_owned(), Literal::String("$".to_owned()))])])?;
+        Ok(file)
+    }
+
+    pub(super) fn write(&self, actions: &[Literal]) -> Result<(), String> {
+        if self.is_input && actions.is_empty() {
+            return Ok(());
+        }
+        // A symbolic link keeps leading to the overlay.
+        let real = self.path.canonicalize().unwrap_or_else(|_| self.path.clone());
+        counterpart_build::write::replace(&real, &self.text_with(actions)?)
+            .map_err(|error| format!("`{}` cannot be written: {error}", self.path.display()))
+    }
+
+    fn text_with(&self, actions: &[Literal]) -> Result<String, String> {
+        let name = self.path.display().to_string();
+        let present = match Disk.read(&self.path, MAX_BYTES) {
+            Ok(bytes) => String::from_utf8_lossy(&bytes).into_owned(),
+            Err(error) if error.kind() == ErrorKind::NotFound && !self.is_input => String::new(),
+            Err(error) => return Err(format!("`{name}` cannot be read: {error}")),
+        };
+        if self.is_input {
+            return extended(&name, &present, actions)
+                .ok_or_else(|| format!("no action can be added to the list in `{name}`; write to another file"));
+        }
+        let is_unchanged = present.split_once('\n').is_some_and(|(_, rest)| stamped(rest) == present);
+        if !present.is_empty() && !is_unchanged {
+            return Err(format!(
+                "`{name}` has content that would be lost; to add to it, also pass it as the last `--overlay`, or else remove it"
+            ));
+        }
+        let list =
+            if actions.is_empty() { NO_ACTIONS.to_owned() } else { format!("actions:\n{}", yaml::list(actions, 2)) };
+        Ok(stamped(&format!("{HEAD}{list}")))
+    }
+}
+
+/// The checksum is FNV-1a, which is the same in every version of Rust.
+fn stamped(text: &str) -> String {
+    let checksum = text.bytes().fold(0x811c_9dc5_u32, |sum, byte| (sum ^ u32::from(byte)).wrapping_mul(0x0100_0193));
+    format!("{STAMP} {checksum:08x}\n{text}")
+}
+
+/// Inserts actions into the text of an overlay, which keeps its comments and its layout.
+fn extended(name: &str, text: &str, actions: &[Literal]) -> Option<String> {
+    let document = parsed(name, text)?;
+    let list = document.root().get("actions")?;
+    let extended = if let Some(start) = text.strip_suffix(NO_ACTIONS) {
+        format!("{start}actions:\n{}", yaml::list(actions, 2))
+    } else if list.written().starts_with('[') {
+        in_brackets(text, list, actions)?
+    } else {
+        in_block(text, list, actions)?
+    };
+    // An unusual layout must not turn the actions into something else.
+    let expected: Vec<Literal> =
+        list.items().map(counterpart_openapi::literal).chain(actions.iter().cloned()).collect();
+    let found = counterpart_openapi::literal(parsed(name, &extended)?.root().get("actions")?);
+    (found == Literal::Array(expected)).then_some(extended)
+}
+
+/// JSON, or the flow style of YAML.
+fn in_brackets(text: &str, list: Node<'_>, actions: &[Literal]) -> Option<String> {
+    let end = list.items().last().map_or(list.span().start + 1, |item| item.span().end);
+    let (before, after) = text.split_at_checked(end as usize)?;
+    let lines: Vec<String> = actions.iter().map(|action| format!("\n    {}", action.to_json())).collect();
+    Some(format!("{before}{}{}{after}", if list.is_empty() { "" } else { "," }, lines.join(",")))
+}
+
+fn in_block(text: &str, list: Node<'_>, actions: &[Literal]) -> Option<String> {
+    let mut lines = text.get(list.key_span()?.end as usize..)?.lines().skip(1);
+    let indent = lines.find(|line| line.trim_start().starts_with('-'))?.find('-')?;
+    let next = list.parent()?.members().skip_while(|member| member.value != list).nth(1);
+    let (before, after) = text.split_at_checked(next.map_or(text.len(), |next| next.name_span.start as usize))?;
+    Some(format!("{before}{}{}{after}", if before.ends_with('\n') { "" } else { "\n" }, yaml::list(actions, indent)))
+}
+
+fn parsed(name: &str, text: &str) -> Option<Document> {
+    let mut sources = Sources::default();
+    let id = sources.add(name, text);
+    parse(id, sources.get(id), Format::of(name, text), &mut Diagnostics::default())
+}

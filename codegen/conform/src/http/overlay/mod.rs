@@ -1,0 +1,130 @@
+//! Turns what a server has done into an OpenAPI Overlay that corrects its document.
+//!
+//! Each response is reduced to its differences from the document as it arrives, and no body is kept. `responses` handles
+//! statuses and error bodies, and `schemas` the values that a declared schema refuses.
+//!
+//! Both read the document and not the model, because an action needs the place of a keyword as it is written.
+
+mod action;
+mod error_schemas;
+mod file;
+mod responses;
+mod schemas;
+mod shape;
+mod source;
+mod yaml;
+
+use std::path::{Path, PathBuf};
+use std::sync::{Arc, Mutex, PoisonError};
+
+use counterpart_document::load::Node;
+use counterpart_model::{Contract, Operation};
+
+use super::client::Response;
+use super::hints::Hints;
+use super::response::{Comparison, status_name};
+use crate::Validator;
+use action::Actions;
+use file::OutputFile;
+use responses::Cases;
+use schemas::Deviations;
+pub(super) use source::Texts;
+use source::{Original, Source};
+
+/// An overlay that adds to a document what its server does: statuses, error bodies, `null`, values of enums, and required
+/// properties that are missing. Responses with a status from 500 on are ignored.
+///
+/// ```no_run
+/// # use counterpart_conform::http::{Client, Document, Format, Options, Overlay, Plan, Report};
+/// # let client = Client::new("http://localhost:8080", Vec::new(), std::time::Duration::from_secs(10))?;
+/// let (document, hints) = Document::read_with_hints("openapi.yaml".as_ref())?;
+/// let overlay = Overlay::open("observed.yaml".as_ref(), &hints, &[])?;
+/// let plan = Plan::new(Options::default()).hints(hints).record(&overlay);
+/// plan.check_server(&client, &document, &mut Report::new(Format::Text)).map_err(|error| error.to_string())?;
+/// println!("{} actions", overlay.write()?.actions);
+/// # Ok::<(), String>(())
+/// ```
+///
+/// Clones share their observations.
+#[derive(Debug, Clone)]
+pub struct Overlay {
+    file: OutputFile,
+    original: Arc<Original>,
+    observations: Arc<Mutex<Observations>>,
+}
+
+/// The result of [`Overlay::write`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct WrittenOverlay {
+    /// The number of new actions.
+    pub actions: usize,
+    /// A sentence for each difference that no action can express. It may contain any text of the document.
+    pub omissions: Vec<String>,
+}
+
+#[derive(Debug, Default)]
+struct Observations {
+    cases: Cases,
+    deviations: Deviations,
+}
+
+/// A response, and what a run knows about it.
+pub(super) struct Observation<'o> {
+    pub(super) contract: &'o Contract,
+    pub(super) validator: &'o Validator<'o>,
+    pub(super) operation: &'o Operation,
+    pub(super) response: &'o Response,
+    pub(super) comparison: &'o Comparison<'o>,
+    /// Is false if the document need not declare the status, such as 401 for a request without credentials.
+    pub(super) needs_declaration: bool,
+    /// Returns true for a text that contains a secret, or that is a value of the request.
+    pub(super) is_private: &'o dyn Fn(&str) -> bool,
+    /// Returns true for a text that any request of the run has written.
+    pub(super) was_written: &'o dyn Fn(&str) -> bool,
+}
+
+impl Overlay {
+    /// Prepares the file at `path`, for the document of these hints and the overlays with which it was read.
+    ///
+    /// If the file is the last of these overlays, [`write`](Self::write) adds to it. Any other existing file is an error,
+    /// unless an earlier run has written it and it is unchanged.
+    pub fn open(path: &Path, hints: &Hints, overlays: &[PathBuf]) -> Result<Self, String> {
+        let texts = hints.texts.as_ref().ok_or("an overlay can only correct an OpenAPI document, and not protos")?;
+        let file = OutputFile::open(path, overlays)?;
+        let original = Arc::new(Original::load(texts, overlays)?);
+        Ok(Self { file, original, observations: Arc::default() })
+    }
+
+    /// Writes the actions for all responses so far. Call it once, after the run.
+    pub fn write(&self) -> Result<WrittenOverlay, String> {
+        let observations = self.observations.lock().unwrap_or_else(PoisonError::into_inner);
+        let (source, mut actions) = (self.original.source(), Actions::default());
+        observations.cases.describe(&source, &mut actions);
+        observations.deviations.describe(&source, &mut actions);
+        self.file.write(&actions.list)?;
+        Ok(WrittenOverlay { actions: actions.list.len(), omissions: actions.omissions.into_iter().collect() })
+    }
+
+    pub(super) fn observe(&self, observation: &Observation<'_>) {
+        // A server error is a fault to fix, and a status beyond 599 cannot be declared.
+        if !(200..500).contains(&observation.response.status) {
+            return;
+        }
+        let source = self.original.source();
+        let Some(operation) = source.operation(observation.operation) else { return };
+        let mut observations = self.observations.lock().unwrap_or_else(PoisonError::into_inner);
+        observations.cases.observe(operation, observation);
+        if !observation.comparison.mismatches.is_empty()
+            && let Some(schema) = declared_schema(&source, operation, observation)
+            && let Some(body) = observation.response.json()
+        {
+            observations.deviations.observe(&source, observation, schema, &body);
+        }
+    }
+}
+
+fn declared_schema<'w>(source: &Source<'w>, operation: Node<'w>, observation: &Observation<'_>) -> Option<Node<'w>> {
+    let response = source::response(operation, &status_name(observation.comparison.status?))?;
+    source::schema(source.follow(response)?, observation.response.header("content-type")?)
+}

@@ -3,6 +3,7 @@
 mod curl;
 mod guard;
 mod harm;
+mod harm_by_address;
 mod mock;
 mod overlay;
 mod report;

@@ -177,7 +177,7 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     let overlay = output.map(|path| Overlay::open(path, &hints, &arguments.overlay)).transpose()?;
     let plan = plan(arguments, &document)?.select(selection(arguments, &document, &hints)?).hints(hints);
     let plan = overlay.iter().fold(plan, Plan::record);
-    let known = arguments.accept.as_deref().map(Accepted::read).transpose()?;
+    let known = arguments.accept.as_deref().map(Accepted::read_ids).transpose()?;
     let plan = known.iter().fold(plan, |plan, file| accepted::add_to_plan(plan, file, &contract.version.text));
     anstream::eprintln!("comparing {} with {}, seed {}", client.base(), escape(&title), arguments.seed);
     let mut report = Report::new(arguments.format.into());

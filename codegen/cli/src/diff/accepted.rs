@@ -55,6 +55,18 @@ impl Accepted {
         }
         Ok(Self { file, entries, exemptions })
     }
+
+    /// Reads the file for a command that would ignore exemptions, and so refuses them.
+    pub(crate) fn read_ids(path: &Path) -> Result<Self, String> {
+        let accepted = Self::read(path)?;
+        if let Some(Exemption { line, .. }) = accepted.exemptions.first() {
+            return Err(format!(
+                "{}:{line}: `exempt` only works with `diff`; list the ids that `--format accepted` prints, or use `--skip`",
+                accepted.file
+            ));
+        }
+        Ok(accepted)
+    }
 }
 
 impl Entry {

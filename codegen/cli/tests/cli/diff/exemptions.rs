@@ -165,3 +165,15 @@ fn exemptions_are_read_as_people_save_them() {
         assert_eq!((&found["changes"][0]["reason"], &found["fails"]), (&json!("why"), &json!(false)), "{bytes:?}");
     }
 }
+
+#[test]
+fn conform_refuses_an_exemption_before_it_sends_a_request() {
+    let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let folder = removal("");
+    write(&folder, &[("policy.txt", "# Note\nexempt path=/beta/*")]);
+    let line = format!("conform http://{} old.yaml --accept policy.txt", listener.local_addr().unwrap());
+    let printed = run(&folder, &line, 2);
+    assert!(printed.contains("policy.txt:2: `exempt` only works with `diff`"), "{printed}");
+    listener.set_nonblocking(true).unwrap();
+    assert!(listener.accept().is_err());
+}

@@ -166,10 +166,7 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
         return Err("the URL of the server comes first: `counterpart conform URL DOCUMENT`".to_owned());
     }
     let (document, hints) = read(arguments, &headers)?;
-    #[expect(deprecated, reason = "ring has no post-quantum key exchange, which test requests can do without")]
-    let provider = rustls::crypto::ring::default_provider();
-    // Fails only if there is a provider already.
-    let _ = provider.install_default();
+    remote::install_tls_provider();
     let client = Client::new(&arguments.url, headers, Duration::from_secs(arguments.timeout))?;
     let contract = &document.contract;
     let title = format!("{} {}", contract.title, contract.version.text);

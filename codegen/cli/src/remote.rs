@@ -68,6 +68,14 @@ pub(crate) fn load(input: &Input<'_>) -> Result<Option<LoadedDocument>, String> 
     Ok(Some(loaded))
 }
 
+/// A [`Client`] can only be created after this call.
+pub(crate) fn install_tls_provider() {
+    #[expect(deprecated, reason = "ring has no post-quantum key exchange, which downloads and tests can do without")]
+    let provider = rustls::crypto::ring::default_provider();
+    // Fails only if there is a provider already.
+    let _ = provider.install_default();
+}
+
 fn url_of(argument: &Path) -> Result<Option<Url>, String> {
     let is_http = |scheme: &str| ["http", "https"].iter().any(|known| scheme.eq_ignore_ascii_case(known));
     let text = argument.to_str().filter(|text| text.split_once("://").is_some_and(|(scheme, _)| is_http(scheme)));
@@ -93,10 +101,7 @@ struct Download {
 
 impl Origin {
     fn new(url: &Url, headers: Vec<(String, String)>) -> Result<Self, String> {
-        #[expect(deprecated, reason = "ring has no post-quantum key exchange, which a download can do without")]
-        let provider = rustls::crypto::ring::default_provider();
-        // Fails only if there is a provider already.
-        let _ = provider.install_default();
+        install_tls_provider();
         let client = Client::new(&url.origin().ascii_serialization(), headers, TIME)?;
         Ok(Self { client, deadline: Instant::now() + TIME })
     }

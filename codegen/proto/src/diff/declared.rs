@@ -12,7 +12,7 @@ use super::version::Version;
 use super::{Comparison, rules};
 
 pub(super) fn service_differences(
-    Comparison { old, new, matching }: &Comparison<'_>,
+    Comparison { old, new, matching, .. }: &Comparison<'_>,
     subject: &Subject,
     [before, after]: [&ServiceDescriptor; 2],
 ) -> Vec<Difference> {

@@ -47,7 +47,7 @@ fn package(comparison: &Comparison<'_>, old: &FileDescriptor, new: &FileDescript
 }
 
 /// One difference for each pair of files.
-fn moves(Comparison { old, new, matching }: &Comparison<'_>) -> Vec<Difference> {
+fn moves(Comparison { old, new, matching, .. }: &Comparison<'_>) -> Vec<Difference> {
     let mut moved: BTreeMap<[String; 2], Vec<(&str, Position)>> = BTreeMap::new();
     let mut add = |name, from: FileDescriptor, to: FileDescriptor, position| {
         if from.package_name() == to.package_name() && successor_file(&from, old, new).as_ref() != Some(&to) {

@@ -32,6 +32,7 @@ use counterpart_check::verdict::{Breaks, Change, NotCompared, Position, Report, 
 use self::difference::{Difference, Effect};
 use self::matching::Matching;
 pub use self::rules::RULES;
+use self::scopes::Packages;
 use self::usage::Usage;
 pub(crate) use self::validation::accepts_zero;
 use self::version::{Type, Version};
@@ -58,7 +59,6 @@ pub fn judge(old: &Model, new: &Model) -> Report {
     if changes.all.is_empty() {
         changes.add(&comparison, comparison.notation(&new.changes_since(old)), &Usage::unknown());
     }
-    scopes::assign(&mut changes.all, [comparison.old.pool, comparison.new.pool]);
     let mut report = Report::default();
     report.changes = changes.all;
     report.not_compared = comparison.not_compared();
@@ -69,12 +69,13 @@ struct Comparison<'m> {
     old: Version<'m>,
     new: Version<'m>,
     matching: Matching,
+    packages: Packages,
 }
 
 impl<'m> Comparison<'m> {
     fn new(old: &'m Model, new: &'m Model) -> Self {
         let (old, new) = (Version::new(old, Side::Old), Version::new(new, Side::New));
-        Self { matching: Matching::new(&old, &new), old, new }
+        Self { matching: Matching::new(&old, &new), packages: Packages::new(old.pool, new.pool), old, new }
     }
 
     /// The differences of a message or enum of the old version.
@@ -186,13 +187,15 @@ struct Changes {
 impl Changes {
     fn add(&mut self, comparison: &Comparison<'_>, differences: Vec<Difference>, usage: &Usage) {
         for difference in differences {
-            let change = comparison.resolve(difference).into_change(usage);
+            let mut change = comparison.resolve(difference).into_change(usage);
+            change.scopes = comparison.packages.scopes(&change.place, usage);
             let index = *self.by_id.entry(change.id()).or_insert(self.all.len());
             match self.all.get_mut(index) {
                 Some(known) => {
                     known.operations.extend(change.operations);
                     known.operations.sort();
                     known.operations.dedup();
+                    known.scopes.extend(change.scopes);
                     known.breaks = Breaks::and(known.breaks, change.breaks);
                     known.step = known.step.max(change.step);
                 }

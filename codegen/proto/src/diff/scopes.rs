@@ -1,30 +1,54 @@
 //! The packages and methods that a change reaches, by which a policy can exempt it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use counterpart_check::verdict::{Change, Scope};
+use counterpart_check::verdict::Scope;
 use prost_reflect::DescriptorPool;
 
-/// Gives each change its own package, and the packages of the methods that use the changed part. So a change in an
-/// experimental package is not exempt if a stable service sends its messages.
-pub(super) fn assign(changes: &mut [Change], pools: [&DescriptorPool; 2]) {
-    let packages: BTreeSet<String> =
-        pools.iter().flat_map(|pool| pool.files()).map(|file| file.package_name().to_owned()).collect();
-    let package_of = |name: &str| {
+use super::usage::Usage;
+
+/// The packages of both versions.
+pub(super) struct Packages {
+    names: BTreeSet<String>,
+    /// The old version decides for a file that both have.
+    by_file: BTreeMap<String, String>,
+}
+
+impl Packages {
+    pub(super) fn new(old: &DescriptorPool, new: &DescriptorPool) -> Self {
+        let (mut names, mut by_file) = (BTreeSet::new(), BTreeMap::new());
+        for file in new.files().chain(old.files()) {
+            names.insert(file.package_name().to_owned());
+            by_file.insert(file.name().to_owned(), file.package_name().to_owned());
+        }
+        Self { names, by_file }
+    }
+
+    /// A change reaches its own package, and those of the messages and methods that use the changed part. So a change in an
+    /// experimental package is not exempt if a stable one contains or sends its messages.
+    pub(super) fn scopes(&self, place: &str, usage: &Usage) -> Vec<Scope> {
+        let own = self.by_file.get(place).map(String::as_str).or_else(|| self.package_of(place));
+        let mut sent: BTreeSet<Option<&str>> = own.into_iter().map(Some).collect();
+        let mut outside_methods = BTreeSet::new();
+        for (name, is_reached) in &usage.containers {
+            let packages = if *is_reached { &mut sent } else { &mut outside_methods };
+            packages.insert(self.package_of(name));
+        }
+        if usage.methods.is_empty() {
+            outside_methods.insert(own);
+        }
+        let scope = |path, package: Option<&str>| Scope { path, package: package.map(str::to_owned), sunset: None };
+        let mut scopes: Vec<Scope> = outside_methods.into_iter().map(|package| scope(None, package)).collect();
+        for method in &usage.methods {
+            let mut packages = sent.clone();
+            packages.insert(self.package_of(method));
+            scopes.extend(packages.into_iter().map(|package| scope(Some(format!("/{method}")), package)));
+        }
+        scopes
+    }
+
+    fn package_of(&self, name: &str) -> Option<&str> {
         let mut prefixes = std::iter::successors(Some(name), |name| Some(name.rsplit_once('.')?.0));
-        prefixes.find(|prefix| packages.contains(*prefix)).map(str::to_owned)
-    };
-    for change in changes {
-        let file = pools.iter().find_map(|pool| pool.get_file_by_name(&change.place));
-        let own = file.map(|file| file.package_name().to_owned()).or_else(|| package_of(&change.place));
-        for method in &change.operations {
-            let scope = |package| Scope { path: Some(format!("/{method}")), package, sunset: None };
-            let package = package_of(method);
-            change.scopes.extend(own.clone().filter(|_| own != package).map(Some).map(scope));
-            change.scopes.push(scope(package));
-        }
-        if change.operations.is_empty() {
-            change.scopes.push(Scope { package: own, ..Scope::default() });
-        }
+        prefixes.find_map(|prefix| self.names.get(prefix)).map(String::as_str)
     }
 }

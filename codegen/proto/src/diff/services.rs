@@ -14,7 +14,7 @@ use crate::options::flag;
 
 /// Groups of differences, each with the direction in which its data is sent.
 pub(super) fn differences(comparison: &Comparison<'_>) -> Vec<(Usage, Vec<Difference>)> {
-    let Comparison { old, new, matching } = comparison;
+    let Comparison { old, new, matching, .. } = comparison;
     let (mut groups, mut kept) = (Vec::new(), BTreeSet::new());
     for before in &old.services {
         let usage = Usage { methods: before.methods().map(|method| path(&method)).collect(), ..Usage::unknown() };

@@ -13,12 +13,14 @@ pub(super) struct Usage {
     pub(super) in_responses: bool,
     /// `shop.v1.Shop/Buy`
     pub(super) methods: BTreeSet<String>,
+    /// The type and the messages that contain it at any depth, each with true if a method reaches it.
+    pub(super) containers: BTreeMap<String, bool>,
 }
 
 impl Usage {
     /// Both callers and implementations may write and read the data.
     pub(super) fn unknown() -> Self {
-        Self { in_requests: true, in_responses: true, methods: BTreeSet::new() }
+        Self { in_requests: true, in_responses: true, ..Self::default() }
     }
 
     pub(super) fn of_method(path: &str) -> Self {
@@ -103,6 +105,7 @@ impl Uses {
             if !seen.insert(name) {
                 continue;
             }
+            usage.containers.insert(name.to_owned(), self.reached.contains(name));
             if let Some(direct) = self.direct.get(name) {
                 usage.in_requests |= direct.in_requests;
                 usage.in_responses |= direct.in_responses;

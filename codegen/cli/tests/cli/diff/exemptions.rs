@@ -83,7 +83,7 @@ fn an_operation_is_exempt_from_the_sunset_of_the_old_version() {
 }
 
 #[test]
-fn a_package_of_protos_is_exempt_unless_a_stable_service_uses_it() {
+fn a_package_of_protos_is_exempt_unless_a_stable_one_uses_it() {
     let trial =
         "syntax = 'proto3'; package a.v1beta; message M { string name = 1; } service Lab { rpc Get(M) returns (M); }";
     let stable = "syntax = 'proto3'; package a.v1; import 'trial.proto'; service Shop { rpc Get(a.v1beta.M) returns (a.v1beta.M); }";
@@ -97,6 +97,16 @@ fn a_package_of_protos_is_exempt_unless_a_stable_service_uses_it() {
     );
     write(&folder, &[("old/stable.proto", stable), ("new/stable.proto", stable)]);
     check(&folder, line, &[("exempt package=*.v1beta", 1), ("exempt package=*.v1beta\nexempt package=a.v1", 0)]);
+
+    // No method sends this message.
+    let event = "syntax = 'proto3'; package a.v1; import 'trial.proto'; message Event { a.v1beta.M m = 1; }";
+    write(&folder, &[("old/stable.proto", event), ("new/stable.proto", event)]);
+    let policies = [
+        ("exempt package=*.v1beta", 1),
+        ("exempt path=/a.v1beta.Lab/*", 1),
+        ("exempt package=*.v1beta\nexempt package=a.v1", 0),
+    ];
+    check(&folder, line, &policies);
 }
 
 #[test]

@@ -5,7 +5,7 @@ use counterpart_document::load::Node;
 use counterpart_document::resolve::Resolver;
 use counterpart_model::{Content, ErrorKind, HeaderField, Media, Operation, Origin, Problem, Status};
 
-use super::pairing::Pairing;
+use super::pairing::{Pairing, is_placeholder};
 use crate::document::Document;
 use crate::prefer::{Preferences, quoted};
 use crate::statics::text;
@@ -122,7 +122,7 @@ pub(super) fn choose<'d>(
         let subject = if preferences.status.is_some() { "the response" } else { subject };
         offers.first().ok_or_else(|| unmet(format!("{subject} has no example `{name}`")))?;
     }
-    let names = offers.iter().flat_map(|offer| &offer.examples).filter_map(|example| example.name);
+    let names = offers.iter().copied().flat_map(Offer::paired_names);
     let paired = implied.pairing.best(names).filter(|_| !preferences.is_dynamic);
     let name = preferences.example.as_deref().or(paired);
     offers.sort_by_key(|offer| !name.is_some_and(|name| offer.has_example(name)));
@@ -202,6 +202,12 @@ impl<'d> Offer<'d> {
 
     pub(super) fn is_stream(&self) -> bool {
         matches!(self.body, OfferedBody::Media(Media { content: Content::EventStream(_) | Content::JsonLines(_), .. }))
+    }
+
+    /// The names of the examples that the values of a request can select.
+    fn paired_names(&self) -> impl Iterator<Item = &'d str> {
+        let names = self.examples.iter().filter_map(|example| example.name);
+        names.filter(move |name| self.is_success || !is_placeholder(name))
     }
 
     fn has_example(&self, name: &str) -> bool {

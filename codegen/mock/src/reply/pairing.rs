@@ -61,6 +61,13 @@ impl<'d> Pairing<'d> {
     }
 }
 
+/// Returns true for `default`, `example-1` and the like. Editors give these names to unrelated examples, so they must not
+/// turn a valid request into an error.
+pub(super) fn is_placeholder(name: &str) -> bool {
+    let word = name.trim_end_matches(|found: char| !found.is_alphabetic());
+    ["default", "example"].iter().any(|known| word.eq_ignore_ascii_case(known))
+}
+
 /// The examples of the media type that was sent, with only the parts that [`SentBody`] can have.
 fn body_examples<'d>(
     document: &'d Document,

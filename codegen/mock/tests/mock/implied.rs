@@ -123,3 +123,13 @@ async fn a_request_that_equals_an_example_gets_the_example_of_that_name() {
     }
     assert_eq!(send(&mock, "GET /books/9\nPrefer: dynamic=true").await.status, 200);
 }
+
+#[tokio::test]
+async fn a_name_that_editors_give_to_every_example_selects_no_error() {
+    for name in ["default", "example-1", "Example 1"] {
+        let reply = send(&mock(&BOOKS.replace("missing", name)), "GET /books/9").await;
+        assert_eq!((reply.status, reply.json()), (200, json!("one")), "{name}");
+        let reply = send(&mock(&BOOKS.replace("second", name)), "GET /books/2").await;
+        assert_eq!(reply.json(), json!("two"), "{name}");
+    }
+}

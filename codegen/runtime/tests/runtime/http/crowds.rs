@@ -6,7 +6,7 @@ use super::surface::SURFACE;
 use axum::Router;
 use axum::body::{Body, Bytes};
 use axum::routing::{any, get};
-use counterpart::server::{Options, PreparedResponse, Service, ServiceError, Surface};
+use counterpart::server::{Operation, Options, PreparedResponse, Service, ServiceError, Surface};
 use counterpart_test_support::programs::Program;
 use counterpart_test_support::random::sample_or_all;
 use counterpart_test_support::wait::eventually;
@@ -33,7 +33,10 @@ const CHILD: &str = "COUNTERPART_TEST_SERVER_FILES";
 fn app() -> Router {
     let mut options = Options::default();
     options.body_timeout = NEVER;
-    let shop = Router::from(Shop::default().service().with_options(options));
+    // The shop limits uploads to 1,000 bytes, which would never fill the budget.
+    let operations = SURFACE.operations.iter().map(|operation| Operation { body_limit: None, ..*operation });
+    let surface = Box::leak(Box::new(Surface { operations: operations.collect::<Vec<_>>().leak(), ..SURFACE }));
+    let shop = Router::from(Service::new(surface, Shop::default().router()).with_options(options));
     shop.route("/large", any(async || "x".repeat(DOWNLOAD))).route("/small", any(async || "x"))
 }
 
@@ -49,7 +52,8 @@ async fn call(address: SocketAddr, line: &str) -> u16 {
 }
 
 fn upload_head(media_type: &str, length: usize) -> String {
-    format!("POST /v1/upload HTTP/1.1\r\nhost: a\r\ncontent-type: {media_type}\r\ncontent-length: {length}\r\n\r\n")
+    let content = format!("content-type: {media_type}\r\ncontent-length: {length}");
+    format!("POST /v1/upload HTTP/1.1\r\nhost: a\r\nconnection: close\r\n{content}\r\n\r\n")
 }
 
 /// A server in a process of its own, so that its memory and its files can be counted.

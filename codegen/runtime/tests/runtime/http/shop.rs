@@ -56,15 +56,17 @@ impl Shop {
         self.note(format!("{} by {} {scopes:?}", call.operation(), call.caller()));
     }
     pub fn service(&self) -> Service {
-        let router = Router {
+        self.router().into_service()
+    }
+    pub fn router(&self) -> Router<Self, Self, Self, Self, Self> {
+        Router {
             pets: self.clone(),
             more: self.clone(),
             authenticator: self.clone(),
             gate: self.clone(),
             cursors: CursorKeys::parse(&CursorKeys::generate("k1").unwrap()).unwrap(),
             audit: self.clone(),
-        };
-        router.into_service()
+        }
     }
 }
 

@@ -35,8 +35,9 @@ use tokio::time::{Instant, sleep};
 const MAX_STREAMS: u32 = 200;
 /// Handlers outlive streams that the caller resets, so the limit of streams alone would not limit them.
 const MAX_REQUESTS: usize = 2 * MAX_STREAMS as usize;
-/// Bytes that a caller with HTTP/2 may send before a handler reads them. The budget cannot see them.
-const CONNECTION_WINDOW: u32 = 256 << 10;
+/// Bytes that a caller with HTTP/2 may send before a handler reads them. The budget cannot see them, but an upload
+/// advances by at most this much in each round trip.
+const WINDOW: u32 = 1 << 20;
 /// Bytes that wait for the socket in each stream of HTTP/2.
 const STREAM_BUFFER: usize = 64 << 10;
 /// An estimate of the memory for the task and the state of a stream.
@@ -257,7 +258,6 @@ fn protocols(header: HeaderLimit) -> Builder<StreamExecutor> {
     let mut http2 = protocols.http2();
     http2.timer(TokioTimer::new()).keep_alive_interval(PING_INTERVAL);
     http2.max_concurrent_streams(MAX_STREAMS).max_header_list_size(header.bytes).max_send_buf_size(STREAM_BUFFER);
-    // With half of the window, a request whose handler does not read yet leaves room for others.
-    http2.initial_connection_window_size(CONNECTION_WINDOW).initial_stream_window_size(CONNECTION_WINDOW / 2);
+    http2.initial_connection_window_size(WINDOW).initial_stream_window_size(WINDOW);
     protocols
 }

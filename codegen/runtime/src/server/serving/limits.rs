@@ -22,7 +22,7 @@ pub struct ConnectionLimits {
     /// The memory for the bodies that services receive, and for responses that are not sent yet. Default: 512 MiB.
     ///
     /// Beyond it, requests get the response for overload, unless their connection holds less than 64 KiB with them. The
-    /// last message that is admitted may exceed the limit. Each connection needs up to 512 KiB more, or 1 MiB with HTTP/2.
+    /// last message that is admitted may exceed the limit. Each connection needs up to 512 KiB more, or 2 MiB with HTTP/2.
     pub buffered_bytes: usize,
     /// The time in which the header section of the first request must arrive. Default: 10 s.
     pub header_timeout: Duration,

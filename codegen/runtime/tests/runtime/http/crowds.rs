@@ -172,7 +172,7 @@ async fn stalled_uploads_of_http_2_stay_within_the_budget() {
         }
         Box::new((client, uploads)) as Box<dyn Any>
     };
-    check_crowd(1 << 20, stall).await;
+    check_crowd(2 << 20, stall).await;
 }
 
 #[tokio::test]
@@ -187,7 +187,7 @@ async fn callers_of_http_2_that_do_not_read_stay_within_the_budget() {
         }
         Box::new((client, responses)) as Box<dyn Any>
     };
-    check_crowd(1 << 20, stall).await;
+    check_crowd(2 << 20, stall).await;
 }
 
 #[tokio::test(start_paused = true)]

@@ -276,6 +276,21 @@ async fn a_caller_that_is_still_sending_gets_its_success() {
     assert!(rest(stream).await.ends_with("\r\n\r\ndone"));
 }
 
+/// The window limits the speed of an upload over a link with latency.
+#[tokio::test]
+async fn a_caller_of_http_2_may_send_a_mebibyte_ahead() {
+    let hold = |request: axum::extract::Request| async move {
+        std::future::pending::<()>().await;
+        drop(request);
+    };
+    let running = Running::new(Router::new().route("/", any(hold)), |_| ()).await;
+    let (mut client, (source, body)) = (http_2(running.address).await, feed());
+    let _response = client.send_request(http::Request::post("http://a/").body(body).unwrap());
+    for _ in 0..16 {
+        soon(source.send(Ok(vec![0; 64 << 10].into()))).await.unwrap();
+    }
+}
+
 #[tokio::test]
 async fn a_request_has_one_host_and_no_other_coding_than_chunks() {
     let running = Running::new(Router::new().route("/", any(async |body: String| body)), |_| ()).await;

@@ -10,6 +10,7 @@ use std::sync::atomic::AtomicUsize;
 use std::sync::atomic::Ordering::Relaxed;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError, Weak};
 use std::time::Duration;
+use tokio::sync::oneshot;
 use tokio::task::AbortHandle;
 use tokio::time::Instant;
 
@@ -59,6 +60,8 @@ impl Progress {
 pub(super) struct Parcel {
     pub(super) share: Share,
     pub(super) progress: Arc<Progress>,
+    /// Dropping it wakes a body that waits until this frame is written.
+    pub(super) _on_drop: Option<oneshot::Sender<()>>,
 }
 
 /// A piece of a frame. It has no parcel if the frame need not be counted.

@@ -21,9 +21,12 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
+use tokio::sync::oneshot;
 
 /// A stream of HTTP/2 can only be reset until hyper has its last chunk, so chunks are small.
 const MAX_CHUNK: usize = 64 << 10;
+/// The default window for a stream of HTTP/2 (RFC 9113, 6.9.2). A shorter response needs no reading to be sent.
+const DEFAULT_WINDOW: usize = 65_535;
 
 pub(super) struct ResponseBody {
     body: Body,
@@ -31,8 +34,11 @@ pub(super) struct ResponseBody {
     rest: Bytes,
     parcel: Option<Arc<Parcel>>,
     progress: Option<Arc<Progress>>,
-    /// Frames up to this size need no parcel. With HTTP/1, hyper's buffer limits their number, and the socket their time.
-    uncounted: usize,
+    is_multiplexed: bool,
+    /// The bytes of all frames so far.
+    length: usize,
+    /// Completes when the latest frame is written, if the end of the body has to wait for that.
+    written: Option<oneshot::Receiver<()>>,
     /// Cuts an event stream when the shutdown begins, if its caller can safely ask for it again.
     closing: Option<Boxed<()>>,
     request: OpenRequest,
@@ -47,13 +53,14 @@ impl ResponseBody {
     pub(super) fn wrap(response: Response<Body>, request: OpenRequest, summary: &Summary) -> Response<Self> {
         let is_cut = summary.method.is_safe() && response.body().size_hint().exact().is_none() && has_events(&response);
         let closing = is_cut.then(|| Box::pin(request.shutdown.reached(Phase::Closing)) as Boxed<()>);
-        let uncounted = if summary.is_multiplexed() { 0 } else { ALLOWANCE };
         response.map(|body| Self {
             body,
             rest: Bytes::new(),
             parcel: None,
             progress: None,
-            uncounted,
+            is_multiplexed: summary.is_multiplexed(),
+            length: 0,
+            written: None,
             closing,
             request,
         })
@@ -75,12 +82,29 @@ impl ResponseBody {
     }
 
     fn begin_frame(&mut self, data: Bytes) {
-        if data.len() > self.uncounted {
+        self.length = self.length.saturating_add(data.len());
+        // With HTTP/1, hyper's buffer limits the number of small frames, and the socket their time.
+        let uncounted = if self.is_multiplexed { 0 } else { ALLOWANCE };
+        if data.len() > uncounted {
             let share = Share::take(self.request.account.clone(), data.len());
             let progress = self.progress.get_or_insert_with(Progress::of_this_task).clone();
-            self.parcel = Some(self.request.outbox.add(Parcel { share, progress }));
+            let (sender, written) =
+                (self.is_multiplexed && self.length > DEFAULT_WINDOW).then(oneshot::channel).unzip();
+            self.written = written;
+            self.parcel = Some(self.request.outbox.add(Parcel { share, progress, _on_drop: sender }));
         }
         self.rest = data;
+    }
+
+    /// Withholds the end of a long response of HTTP/2 until its bytes are written, so that its stream can still be reset.
+    /// Otherwise one caller that stops reading would end a connection that a proxy shares with others.
+    fn poll_end(&mut self, context: &mut Context<'_>) -> Poll<()> {
+        let Some(written) = &mut self.written else { return Poll::Ready(()) };
+        // A body must not be polled after its end.
+        (self.body, self.closing) = (Body::empty(), None);
+        let _ = ready!(Pin::new(written).poll(context));
+        self.written = None;
+        Poll::Ready(())
     }
 
     fn next_chunk(&mut self) -> Chunk {
@@ -98,7 +122,7 @@ impl http_body::Body for ResponseBody {
 
     fn poll_frame(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<io::Result<Frame<Chunk>>>> {
         if self.rest.is_empty() {
-            let Some(frame) = ready!(self.poll_source(context)) else { return Poll::Ready(None) };
+            let Some(frame) = ready!(self.poll_source(context)) else { return self.poll_end(context).map(|()| None) };
             match frame?.into_data() {
                 Ok(data) => self.begin_frame(data),
                 Err(other) => return Poll::Ready(other.into_trailers().ok().map(|fields| Ok(Frame::trailers(fields)))),
@@ -107,7 +131,7 @@ impl http_body::Body for ResponseBody {
         Poll::Ready(Some(Ok(Frame::data(self.next_chunk()))))
     }
     fn is_end_stream(&self) -> bool {
-        self.rest.is_empty() && self.body.is_end_stream()
+        self.rest.is_empty() && self.written.is_none() && self.body.is_end_stream()
     }
     fn size_hint(&self) -> SizeHint {
         let exact = self.body.size_hint().exact();

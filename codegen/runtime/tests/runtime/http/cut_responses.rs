@@ -1,6 +1,6 @@
 //! A response that is cut never looks complete, and a caller that does not read loses its response in time.
 
-use super::serving::{Running, SHORT, feed, http_2, rest, soon};
+use super::serving::{Running, SHORT, feed, http_2, http_2_with_window, rest, soon};
 use axum::Router;
 use axum::body::{Body, Bytes, to_bytes};
 use axum::routing::{any, get};
@@ -150,15 +150,26 @@ impl Drop for Traced {
 #[tokio::test]
 async fn a_response_of_http_2_whose_window_stays_closed_is_freed() {
     // A small response is with hyper at once, where its stream cannot be reset any more.
-    for (length, keeps_connection) in [(400_000, true), (40_000, false)] {
+    for (length, window, keeps_connection) in
+        [(400_000, 16_384, true), (120_000, 100_000, true), (40_000, 16_384, false)]
+    {
         let (report, mut freed) = mpsc::unbounded_channel();
         let respond = move || async move { Bytes::from_owner(Traced(vec![0; length], report)) };
         let running = Running::new(Router::new().route("/", get(respond)), |limits| limits.send_timeout = SHORT).await;
-        let mut client = http_2(running.address).await;
+        let mut client = http_2_with_window(running.address, window).await;
         let request = |path| http::Request::get(format!("http://a{path}")).body(Body::empty()).unwrap();
         let response = client.send_request(request("/")).await.unwrap();
         soon(freed.recv()).await.unwrap();
         assert_eq!(client.send_request(request("/other")).await.is_ok(), keeps_connection);
         assert!(soon(to_bytes(Body::new(response.into_body()), usize::MAX)).await.is_err());
     }
+}
+
+#[tokio::test]
+async fn a_long_response_of_http_2_ends_when_it_is_read() {
+    let running = Running::new(Router::new().route("/", get(async || "x".repeat(400_000))), |_| ()).await;
+    let mut client = http_2(running.address).await;
+    let request = http::Request::get("http://a/").body(Body::empty()).unwrap();
+    let body = Body::new(client.send_request(request).await.unwrap().into_body());
+    assert_eq!(soon(to_bytes(body, usize::MAX)).await.unwrap().len(), 400_000);
 }

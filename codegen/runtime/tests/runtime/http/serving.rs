@@ -62,11 +62,15 @@ pub async fn send(address: SocketAddr, text: &str) -> TcpStream {
 
 /// A client with a small window for each response.
 pub async fn http_2(address: SocketAddr) -> SendRequest<Body> {
+    http_2_with_window(address, 16_384).await
+}
+
+pub async fn http_2_with_window(address: SocketAddr, window: u32) -> SendRequest<Body> {
     let socket = TcpStream::connect(address).await.unwrap();
     socket.set_nodelay(true).unwrap();
     let mut builder = Builder::new(TokioExecutor::new());
     let (client, connection) =
-        builder.initial_stream_window_size(16_384_u32).handshake(TokioIo::new(socket)).await.unwrap();
+        builder.initial_stream_window_size(window).handshake(TokioIo::new(socket)).await.unwrap();
     tokio::spawn(connection);
     client
 }

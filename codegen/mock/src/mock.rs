@@ -151,6 +151,11 @@ impl Mock {
         self.pages.docs_path()
     }
 
+    /// The service that refuses requests beyond the limits of the server. They have no [`Visit`] to take a note.
+    pub(crate) fn refusals(&self) -> Service {
+        self.service.clone().on_refusal(|_| None)
+    }
+
     /// Responds to a request. It must be called within a runtime of tokio.
     pub async fn respond(&self, mut request: Request<Body>) -> Response<Body> {
         let (method, sent) = (request.method().clone(), request.uri().clone());

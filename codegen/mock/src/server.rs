@@ -4,6 +4,7 @@ use std::sync::{Arc, Mutex, mpsc};
 use std::{fmt, io, thread};
 
 use axum::body::Body;
+use counterpart::server::serve;
 use counterpart_diagnostic::render::escape;
 use http::{Request, Response};
 use tokio::net::TcpListener;
@@ -70,9 +71,10 @@ impl Server {
     /// Serves on the current thread until SIGTERM or Ctrl-C. It must not be called within a runtime of tokio.
     pub fn run(self, listener: std::net::TcpListener) -> io::Result<()> {
         listener.set_nonblocking(true)?;
+        let refusals = lock(&self.mock).refusals();
         let (router, _watching) = self.start()?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-        runtime.block_on(async { counterpart::server::serve(TcpListener::from_std(listener)?, router).await })
+        runtime.block_on(async { serve(TcpListener::from_std(listener)?, router).with_refusals_of(refusals).await })
     }
 
     /// Serves until a future completes, and leaves signals to the program.
@@ -81,8 +83,9 @@ impl Server {
         listener: TcpListener,
         end: impl Future<Output = ()> + Send + 'static,
     ) -> io::Result<()> {
+        let refusals = lock(&self.mock).refusals();
         let (router, _watching) = self.start()?;
-        counterpart::server::serve(listener, router).with_shutdown(end).await
+        serve(listener, router).with_refusals_of(refusals).with_shutdown(end).await
     }
 
     /// The files are watched until the sender is dropped.

@@ -57,6 +57,15 @@ async fn an_origin_is_not_allowed_for_being_equal_to_the_host() {
 }
 
 #[tokio::test]
+async fn a_large_header_section_gets_the_response_of_the_contract() {
+    let outside = "x-counterpart: { notation: 1, outside: { large-headers: { status: 400 } } }";
+    let mock =
+        mock(&format!("{outside}\npaths: {{ /: {{ get: {{ responses: {{ 204: {{ description: '' }} }} }} }} }}"));
+    let request = client().get(format!("http://{}/", serve(Server::new(mock)).await));
+    assert_eq!(request.header("x-large", "x".repeat(70_000)).send().await.unwrap().status(), 400);
+}
+
+#[tokio::test]
 async fn the_log_has_the_reason_of_a_rejection_and_no_values() {
     let mock = mock(
         "paths: { /pets: { get: { operationId: listPets, parameters: [{ name: key, in: query, schema: { type: integer } }],

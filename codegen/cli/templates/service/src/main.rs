@@ -9,8 +9,10 @@ async fn main() -> std::io::Result<()> {
     let address = std::env::var("ADDRESS").unwrap_or_else(|_| "127.0.0.1:8080".to_owned());
     let listener = TcpListener::bind(address).await?;
     println!("listening on http://{}", listener.local_addr()?);
+    let app = my_service::App::default();
     // Runs until SIGTERM or Ctrl-C. `/docs`, `/openapi.json` and `/metrics` need no credentials.
-    serve(listener, my_service::App::default().into_router())
+    serve(listener, app.clone().into_router())
+        .with_refusals_of(app.into_service())
         .with_docs(include_str!("../api/openapi.json"))
         .with_metrics()
         .await

@@ -110,12 +110,15 @@ impl<'c> Campaign<'c> {
         let is_ambiguous = is_text
             && (part.is_some_and(|part| *part == "")
                 || (input.is_parameter() && pointer.ends_with("/unknownProperty")));
+        // A server may read an array in a repeated part as several items.
+        let is_list_in_part = matches!(input.carrier, Carrier::Part(own) if own.takes_lists(validator.types()))
+            && value.as_array().is_some_and(|items| items.iter().any(Value::is_array));
         let shown = part.map_or_else(|| "omitted".to_owned(), |part| described(part, &self.client));
         let mut description = format!("{} is {shown}", input.subject(&pointer));
         let expectation = match (validator.check(&input.ty, &value), intent) {
             (_, Intent::Beyond) => Expectation::Declared,
             (Err(_), Intent::Promised | Intent::Implied | Intent::Unusual) => return None,
-            _ if is_ambiguous || has_separator(base, input, &value) => Expectation::Declared,
+            _ if is_ambiguous || is_list_in_part || has_separator(base, input, &value) => Expectation::Declared,
             (Err(_), _) if is_text && has_valid_reading(validator, &input.ty, &value, &pointer) => {
                 Expectation::Declared
             }

@@ -378,8 +378,9 @@ crate::code::codes! {
     /// ```
     BINARY_SCHEMA = "CP1545" "schema of a binary body is not enforced";
     /// The parts of a multipart body are validated separately. Keywords that apply to all parts together,
-    /// such as `minProperties` and `oneOf`, are not enforced. Parts that `properties` does not list are
-    /// dropped, whatever `additionalProperties` specifies.
+    /// such as `minProperties` and `oneOf`, are not enforced, nor are those of a list of parts, such as
+    /// `maxItems`. Parts that `properties` does not list are dropped, whatever `additionalProperties`
+    /// specifies.
     ///
     /// Check the keywords in the handler, and list each part that it needs.
     BODY_ASSERTIONS = "CP1546" "keyword is not enforced for multipart bodies";

@@ -231,11 +231,31 @@ fn item_schemas() {
 #[test]
 fn rules_for_undeclared_parts_are_reported() {
     for (rule, is_reported) in [("false", true), ("{ type: string }", true), ("true", false), ("{}", false)] {
-        let schema =
-            format!("{{ type: object, properties: {{ a: {{ type: string }} }}, additionalProperties: {rule} }}");
-        let body = format!("{{ content: {{ multipart/form-data: {{ schema: {schema} }} }} }}");
-        let operation = format!("{{ requestBody: {body}, responses: {{ '204': {{ description: Done. }} }} }}");
-        let text = super::lowered(&super::document(&format!("paths: {{ /x: {{ post: {operation} }} }}"))).text();
+        let text = multipart(&format!("properties: {{ a: {{ type: string }} }}, additionalProperties: {rule}"));
         assert_eq!(text.contains("`additionalProperties` is not enforced"), is_reported, "{text}");
     }
+}
+
+#[test]
+fn rules_for_lists_of_parts_are_reported() {
+    for (rule, count) in [
+        ("minItems: 1", 0),
+        ("minItems: 2", 1),
+        ("maxItems: 4", 1),
+        ("uniqueItems: true", 1),
+        ("uniqueItems: false", 0),
+    ] {
+        let list = format!("{{ type: array, items: {{ type: string }}, {rule} }}");
+        for schema in [format!("{{ anyOf: [{list}, {{ type: 'null' }}] }}"), list] {
+            let text = multipart(&format!("properties: {{ a: {schema} }}"));
+            assert_eq!(text.matches("is not enforced for multipart bodies").count(), count, "{schema}: {text}");
+        }
+    }
+}
+
+/// Lowers a multipart body whose object has these keywords.
+fn multipart(keywords: &str) -> String {
+    let body = format!("{{ content: {{ multipart/form-data: {{ schema: {{ type: object, {keywords} }} }} }} }}");
+    let operation = format!("{{ requestBody: {body}, responses: {{ '204': {{ description: Done. }} }} }}");
+    super::lowered(&super::document(&format!("paths: {{ /x: {{ post: {operation} }} }}"))).text()
 }

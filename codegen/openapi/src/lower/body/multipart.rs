@@ -59,7 +59,27 @@ fn across<'a>(lowering: &mut Lowering<'a>, medium: &Medium<'_, 'a>) {
     let restricts = |node: &Node<'a>| node.as_bool() == Some(false) || node.members().next().is_some();
     let mut found = with(KEYWORDS);
     found.extend(with(&["additionalProperties", "unevaluatedProperties"]).into_iter().filter(restricts));
-    for node in found {
+    report_unenforced(lowering, found);
+}
+
+/// Reports keywords that apply to the items of a list together. A list without items has no part, so it is absent, and
+/// `minItems: 1` always holds.
+fn across_items<'a>(lowering: &mut Lowering<'a>, schema: Node<'a>) {
+    let mut schemas = lowering.alternatives(schema);
+    if schemas != [schema] {
+        schemas.push(schema);
+    }
+    let mut found: Vec<Node<'a>> = Vec::new();
+    for conjunct in schemas.into_iter().flat_map(|one| lowering.conjuncts(one)) {
+        found.extend(conjunct.get("minItems").filter(|node| node.as_u64().is_some_and(|least| least > 1)));
+        found.extend(conjunct.get("uniqueItems").filter(|node| node.as_bool() == Some(true)));
+        found.extend(["maxItems", "contains", "prefixItems"].into_iter().filter_map(|keyword| conjunct.get(keyword)));
+    }
+    report_unenforced(lowering, found);
+}
+
+fn report_unenforced<'a>(lowering: &mut Lowering<'a>, keywords: Vec<Node<'a>>) {
+    for node in keywords {
         let message = format!("`{}` is not enforced for multipart bodies", node.key().unwrap_or_default());
         lowering
             .diagnostics
@@ -76,6 +96,9 @@ fn part<'a>(
 ) -> Result<Part, Reported> {
     let docs = lowering.schema_docs(property.schema);
     let items = repeated(lowering, property.schema);
+    if items.is_some() {
+        across_items(lowering, property.schema);
+    }
     // A file or a list that is `null` has no part.
     let is_null_missing =
         (items.is_some() || lowering.is_binary(property.schema)) && is_union_with_null(lowering, property.schema);

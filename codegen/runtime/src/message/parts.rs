@@ -163,6 +163,10 @@ fn push(out: &mut String, rule: &PartRule, own: &[Raw], encoding: Option<&'stati
         [] => return Ok(false),
         _ if rule.repeated => {
             let items: Vec<&str> = values.iter().filter_map(|json| items_of(rule, json)).collect();
+            // Handlers rely on a required list having an item.
+            if items.is_empty() {
+                return Ok(false);
+            }
             out.extend(["[", &items.join(","), "]"]);
         }
         [json] => out.push_str(json),
@@ -282,6 +286,7 @@ mod tests {
             &[PartRule::new("a", Format::Json).repeated().or_list(), PartRule::new("b", Format::Json).repeated()];
         let fields = form(LISTS, &[(b"a", b" [1,2]\n"), (b"a", b"[ ]"), (b"a", b"3"), (b"b", b"[1,2]"), (b"b", b"[]")]);
         assert_eq!(fields.text, "[[1,2,3],[[1,2],[]]]");
+        assert_eq!(form(LISTS, &[(b"a", b"[]")]).text, form(LISTS, &[(b"other", b"1")]).text);
     }
 
     #[test]

@@ -14,7 +14,8 @@ pub(super) fn file_name(disposition: &str) -> Option<String> {
 pub(super) fn base_name(sent: &str) -> Option<String> {
     let last = sent.rsplit(['/', '\\']).find(|segment| !segment.is_empty())?;
     // On Windows, `C:a` is a file on another drive, and a name of dots and spaces can be a folder.
-    let harmless = |(at, c): (usize, char)| if c.is_control() || (at == 1 && c == ':') { '_' } else { c };
+    let has_drive = matches!(last.as_bytes(), [letter, b':', ..] if letter.is_ascii_alphabetic());
+    let harmless = |(at, c): (usize, char)| if c.is_control() || (has_drive && at == 1) { '_' } else { c };
     last.contains(|c| c != '.' && c != ' ').then(|| last.char_indices().map(harmless).collect())
 }
 
@@ -79,6 +80,7 @@ mod tests {
             (r"c\d\", r"c\d\", Some("d")),
             (r#"a\"b\\"#, r#"a"b\"#, Some("a\"b")),
             ("C:a", "C:a", Some("C_a")),
+            ("1:1 notes", "1:1 notes", Some("1:1 notes")),
             ("a%22%0D%0A\0\x1b.txt", "a\"\r\n\0\x1b.txt", Some("a\"____.txt")),
             ("a/..", "a/..", None),
             ("/", "/", None),

@@ -48,6 +48,11 @@ pub(super) fn decode<'b>(bytes: &'b [u8], media_type: &str) -> Result<Cow<'b, st
 
 /// The character set that the value of [`FIELD`] names, unless it is UTF-8. Forms are never sent in UTF-16.
 pub(super) fn of_field(value: &[u8]) -> Option<&'static Encoding> {
+    // It is looked up for each part, so a long value must not be searched.
+    const LONGEST_NAME: usize = 64;
+    if value.len() > LONGEST_NAME {
+        return None;
+    }
     named(value).map(Encoding::output_encoding).filter(|encoding| *encoding != UTF_8)
 }
 
@@ -111,6 +116,12 @@ mod tests {
             assert_eq!(encode(text.to_owned(), &media_type).unwrap(), bytes, "{charset}");
         }
         assert_eq!(decode(b"\xfe\xff\0\xf6", "text/plain; charset=utf-16").unwrap(), "ö");
+    }
+
+    #[test]
+    fn a_long_field_names_no_character_set() {
+        assert_eq!(of_field(b" latin1"), Some(encoding_rs::WINDOWS_1252));
+        assert_eq!(of_field(format!("{:>100}", "latin1").as_bytes()), None);
     }
 
     #[test]

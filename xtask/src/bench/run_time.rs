@@ -11,6 +11,25 @@ use crate::workspace::{Outcome, cargo, output, root, run as run_command, target}
 const OGEN: &str = "github.com/ogen-go/ogen";
 const OGEN_VERSION: &str = "v1.25.0";
 
+/// The dependencies of the handwritten server as in `counterpart-cost`, with sonic-rs in the place of serde_json.
+const SONIC_MANIFEST: &str = r#"
+[workspace]
+
+[package]
+name = "sonic"
+edition = "2024"
+
+[dependencies]
+axum = { version = "0.8", default-features = false, features = ["http1", "json", "matched-path", "original-uri", "query", "tokio"] }
+chrono = { version = "0.4", default-features = false, features = ["serde", "std"] }
+nix = { version = "0.32", default-features = false, features = ["resource"] }
+regex = "1"
+serde = { version = "1", features = ["derive"] }
+serde_json = { package = "sonic-rs", version = "=0.5.12" }
+tokio = { version = "1", features = ["net", "rt-multi-thread"] }
+uuid = { version = "1", features = ["serde"] }
+"#;
+
 pub(super) fn run(arguments: &Arguments) -> Outcome {
     let quick = arguments.quick.then_some("--quick");
 
@@ -18,6 +37,10 @@ pub(super) fn run(arguments: &Arguments) -> Outcome {
     match components::require("COUNTERPART_GO").and_then(|go| build_ogen_server(&go)) {
         Ok(server) => _ = requests.arg("--ogen").arg(server),
         Err(reason) => println!("ogen is not measured: {reason}"),
+    }
+    match build_sonic_server() {
+        Ok(server) => _ = requests.arg("--sonic").arg(server),
+        Err(reason) => println!("sonic-rs is not measured: {reason}"),
     }
     run_command(requests.args(quick))?;
 
@@ -51,6 +74,24 @@ fn program(selection: &[&str], arguments: &Arguments) -> Command {
     command.args(["run", "--profile", "comparison", "--quiet"]).args(selection).arg("--");
     command.args(arguments.only.iter().flat_map(|only| ["--only", only]));
     command
+}
+
+/// Builds the handwritten server with sonic-rs in a new project, and returns its program.
+fn build_sonic_server() -> Outcome<PathBuf> {
+    let (source, project) = (root().join("tests/toolkit/cost/sonic/main.rs"), target().join("bench/sonic"));
+    // A string of JSON is also one of TOML.
+    let path = serde_json::Value::from(source.to_string_lossy());
+    let manifest = format!("{SONIC_MANIFEST}\n[[bin]]\nname = \"sonic\"\npath = {path}\n");
+    // With the lock file of the workspace, all servers have the same versions of axum, hyper and tokio.
+    let prepared = fs::create_dir_all(&project)
+        .and_then(|()| fs::write(project.join("Cargo.toml"), manifest))
+        .and_then(|()| fs::copy(root().join("Cargo.lock"), project.join("Cargo.lock")));
+    prepared.map_err(|error| format!("{}: {error}", project.display()))?;
+
+    let mut build = cargo();
+    build.args(["build", "--release", "--quiet", "--manifest-path"]).arg(project.join("Cargo.toml"));
+    output(build.arg("--target-dir").arg(project.join("target")))?;
+    Ok(project.join("target/release/sonic"))
 }
 
 /// Generates a server for the same contract in a new Go module, and returns its program.

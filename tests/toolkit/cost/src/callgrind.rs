@@ -1,4 +1,4 @@
-//! Runs this program under callgrind, and reads the profile.
+//! Runs a program under callgrind, and reads the profile.
 //!
 //! The child calls [`checkpoint`] after its warm-up and after the measured work. Callgrind writes a file at each call, so
 //! the second file has only the measured work, of all threads.
@@ -42,13 +42,18 @@ pub struct Run {
 }
 
 impl Run {
+    /// Starts this program again.
     pub fn start(arguments: &[&str]) -> Outcome<Self> {
-        let program = std::env::current_exe()?;
+        Self::start_program(&std::env::current_exe()?, arguments)
+    }
+
+    pub fn start_program(program: &Path, arguments: &[&str]) -> Outcome<Self> {
+        let program = std::path::absolute(program)?;
         let folder = program.with_file_name(format!("callgrind-{}", std::process::id()));
         std::fs::create_dir_all(&folder)?;
         let mut command = Command::new("valgrind");
         command.args(["--tool=callgrind", "--quiet", "--compress-strings=no", "--callgrind-out-file=profile"]);
-        command.arg("--dump-before=counterpart_cost::callgrind::checkpoint").arg(program).args(arguments);
+        command.arg("--dump-before=*::callgrind::checkpoint").arg(program).args(arguments);
         match command.current_dir(&folder).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn() {
             Ok(child) => Ok(Self { child, folder }),
             Err(error) => {

@@ -13,10 +13,6 @@ pub fn service() -> Service {
     server::Router { orders: Handlers }.into_service()
 }
 
-pub fn router() -> axum::Router {
-    axum::Router::from(service())
-}
-
 struct Handlers;
 
 impl server::Orders for Handlers {

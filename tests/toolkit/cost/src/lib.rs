@@ -3,6 +3,7 @@
 pub mod by_hand;
 pub mod callgrind;
 pub mod generated;
+pub mod listening;
 pub mod requests;
 pub mod table;
 

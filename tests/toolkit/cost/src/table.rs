@@ -40,12 +40,7 @@ impl Selection {
     /// Prints a table of the selected cases, if there are any. A bad ratio is no failure.
     pub fn count(&self, title: &str, mut cases: Vec<Case>) -> Outcome {
         cases.retain(|case| self.contains(&case.name));
-        if cases.is_empty() {
-            return Ok(());
-        }
-        println!("\n{title}");
-        if !callgrind::is_installed() {
-            println!("instructions and allocations are not counted, because valgrind is not installed");
+        if cases.is_empty() || !begin_table(title) {
             return Ok(());
         }
         println!("{:<28}{:^44}{:^22}", "", "instructions", "allocations");
@@ -69,12 +64,26 @@ impl Selection {
     }
 
     fn counts(&self, case: &Case, side: Side) -> Outcome<Counts> {
-        let profile = (case.profile)(side)?;
+        self.keep_and_count(&case.name, &argument(&side), &(case.profile)(side)?)
+    }
+
+    /// Saves a profile if `--keep` asks for that, and returns its counts.
+    pub fn keep_and_count(&self, case: &str, side: &str, profile: &Profile) -> Outcome<Counts> {
         if let Some(folder) = &self.keep {
-            profile.save(&folder.join(format!("{}.{}.callgrind", case.name, argument(&side))))?;
+            profile.save(&folder.join(format!("{case}.{side}.callgrind")))?;
         }
         profile.counts()
     }
+}
+
+/// Prints the title of a table of counts. Returns false if nothing can be counted.
+pub fn begin_table(title: &str) -> bool {
+    println!("\n{title}");
+    let can_count = callgrind::is_installed();
+    if !can_count {
+        println!("instructions and allocations are not counted, because valgrind is not installed");
+    }
+    can_count
 }
 
 /// The spelling of a value on the command line.

@@ -12,6 +12,7 @@ use axum::http::{HeaderMap, HeaderValue, Method, Uri};
 use counterpart::client::ReqwestTransport;
 use counterpart_cost::by_hand::types::{Bulk, BulkResult, Order, OrderPut, State};
 use counterpart_cost::callgrind::{Profile, Run, checkpoint, warm_up};
+use counterpart_cost::listening::Server;
 use counterpart_cost::listing::operations::{ListOrdersRequest, ListOrdersResponse};
 use counterpart_cost::orders::operations::{BulkOrdersRequest, BulkOrdersResponse, PutOrderRequest, PutOrderResponse};
 use counterpart_cost::orders::types::PutOrderState;
@@ -21,8 +22,6 @@ use counterpart_cost::{Outcome, listing, orders};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use uuid::Uuid;
-
-use crate::server::Server;
 
 #[derive(Debug, Clone, Copy, clap::ValueEnum)]
 pub(crate) enum Call {

@@ -5,6 +5,8 @@
 
 mod client;
 mod connection;
+mod counting;
+mod hyper_alone;
 mod server;
 mod timing;
 
@@ -14,10 +16,11 @@ use std::process::ExitCode;
 
 use clap::{Parser, Subcommand};
 use counterpart_cost::Outcome;
+use counterpart_cost::listening::Server;
 use counterpart_cost::table::{Case, Selection, Side};
 
 use client::Call;
-use server::Load;
+use server::Stack;
 
 /// Measures generated servers and clients next to handwritten ones.
 #[derive(Debug, Parser)]
@@ -30,6 +33,9 @@ struct Arguments {
     /// Also time this server, which is built from the folder `ogen`.
     #[arg(long, value_name = "PROGRAM")]
     ogen: Option<PathBuf>,
+    /// Also count and time this server, which is built from the folder `sonic`.
+    #[arg(long, value_name = "PROGRAM")]
+    sonic: Option<PathBuf>,
     #[command(subcommand)]
     child: Option<Child>,
 }
@@ -38,7 +44,7 @@ struct Arguments {
 #[derive(Debug, Subcommand)]
 enum Child {
     /// Serve on a free port, print the address, and stop at the end of the standard input.
-    Serve { side: Side },
+    Serve { stack: Stack },
     /// Call the server of the parent process.
     #[command(hide = true)]
     Call { side: Side, call: Call, address: SocketAddr },
@@ -47,7 +53,7 @@ enum Child {
 fn main() -> ExitCode {
     let arguments = Arguments::parse();
     let outcome = match arguments.child {
-        Some(Child::Serve { side }) => server::serve(side),
+        Some(Child::Serve { stack }) => stack.start().and_then(Server::report_checkpoints),
         Some(Child::Call { side, call, address }) => client::repeat(side, call, address),
         None => compare(&arguments),
     };
@@ -60,8 +66,7 @@ fn main() -> ExitCode {
 
 fn compare(arguments: &Arguments) -> Outcome {
     server::check_agreement()?;
-    let servers = vec![server_case("server-small", 0.95, Load::Small), server_case("server-large", 0.6, Load::Large)];
-    arguments.selection.count("One request, compared with axum, serde and the same validation by hand", servers)?;
+    counting::compare(arguments)?;
     timing::compare(arguments)?;
     let clients = vec![
         client_case("client-small", 1.0, Call::Small),
@@ -69,10 +74,6 @@ fn compare(arguments: &Arguments) -> Outcome {
         client_case("client-large-response", 0.6, Call::LargeResponse),
     ];
     arguments.selection.count("One call, compared with reqwest and serde without validation or timeout", clients)
-}
-
-fn server_case(name: &str, aim: f64, load: Load) -> Case {
-    Case { name: name.to_owned(), aim: Some(aim), profile: Box::new(move |side| server::profile(side, load)) }
 }
 
 fn client_case(name: &str, aim: f64, call: Call) -> Case {

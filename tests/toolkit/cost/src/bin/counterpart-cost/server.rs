@@ -1,18 +1,18 @@
-//! Measures the generated server and the handwritten one.
+//! The servers that are measured, and the requests that they get.
 
+use std::future::pending;
 use std::io::{BufRead, BufReader, Lines, Write};
 use std::net::SocketAddr;
+use std::path::PathBuf;
 use std::process::{ChildStdin, ChildStdout};
 
-use counterpart_cost::callgrind::{Profile, Run, checkpoint, warm_up};
+use counterpart::server::serve;
+use counterpart_cost::listening::Server;
 use counterpart_cost::requests::Request;
-use counterpart_cost::table::{Side, argument};
 use counterpart_cost::{Outcome, by_hand, generated};
-use nix::sys::resource::{UsageWho, getrusage};
-use nix::sys::time::TimeValLike;
-use tokio::runtime::Runtime;
 
 use crate::connection::Connection;
+use crate::{Arguments, hyper_alone};
 
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Load {
@@ -37,44 +37,57 @@ impl Load {
     }
 }
 
-/// A server with one worker thread. Dropping it stops the server.
+/// The servers in this program.
+#[derive(Debug, Clone, Copy, clap::ValueEnum)]
+pub(crate) enum Stack {
+    /// The generated service with `counterpart::server::serve`.
+    Ours,
+    /// axum, serde_json and validation by hand.
+    Baseline,
+    /// hyper with a fixed response.
+    Hyper,
+}
+
+impl Stack {
+    pub(crate) fn start(self) -> Outcome<Server> {
+        match self {
+            // Without a future for the shutdown, the server would keep Ctrl-C from ending this program.
+            Self::Ours => Server::start_with(|listener| {
+                serve(listener, generated::service()).with_shutdown(pending()).into_future()
+            }),
+            Self::Baseline => Server::start(by_hand::router()),
+            Self::Hyper => Server::start_with(hyper_alone::serve),
+        }
+    }
+}
+
+/// The command that starts a server in a process of its own.
 #[derive(Debug)]
-pub(crate) struct Server {
-    pub(crate) address: SocketAddr,
-    _runtime: Runtime,
+pub(crate) struct Program {
+    pub(crate) name: &'static str,
+    pub(crate) path: PathBuf,
+    pub(crate) arguments: Vec<&'static str>,
 }
 
-impl Server {
-    pub(crate) fn start(router: axum::Router) -> Outcome<Self> {
-        let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(1).enable_all().build()?;
-        let listener = runtime.block_on(tokio::net::TcpListener::bind("127.0.0.1:0"))?;
-        let address = listener.local_addr()?;
-        runtime.spawn(axum::serve(listener, router).into_future());
-        Ok(Self { address, _runtime: runtime })
+impl Program {
+    pub(crate) const OURS: &'static str = "ours";
+    pub(crate) const BASELINE: &'static str = "axum-serde_json";
+
+    /// Ours is the first.
+    pub(crate) fn in_rust(arguments: &Arguments) -> Outcome<Vec<Self>> {
+        let this = std::env::current_exe()?;
+        let own = |name, stack| Self { name, path: this.clone(), arguments: vec!["serve", stack] };
+        let mut programs = vec![own(Self::OURS, "ours"), own("hyper-alone", "hyper"), own(Self::BASELINE, "baseline")];
+        programs.extend(arguments.sonic.clone().map(|path| Self::external("axum-sonic-rs", path)));
+        Ok(programs)
     }
 
-    fn of(side: Side) -> Outcome<Self> {
-        Self::start(match side {
-            Side::Ours => generated::router(),
-            Side::Baseline => by_hand::router(),
-        })
+    pub(crate) fn external(name: &'static str, path: PathBuf) -> Self {
+        Self { name, path, arguments: Vec::new() }
     }
 }
 
-/// The child process. Each line of its input is a checkpoint, at which it prints its CPU time in microseconds.
-pub(crate) fn serve(side: Side) -> Outcome {
-    let server = Server::of(side)?;
-    println!("{}", server.address);
-    for line in std::io::stdin().lines() {
-        line?;
-        checkpoint();
-        let usage = getrusage(UsageWho::RUSAGE_SELF)?;
-        println!("{}", (usage.user_time() + usage.system_time()).num_microseconds());
-    }
-    Ok(())
-}
-
-/// The pipes of a process that behaves like [`serve`]. Dropping them stops it.
+/// The pipes of a process that behaves like [`Server::report_checkpoints`]. Dropping them stops it.
 #[derive(Debug)]
 pub(crate) struct Remote {
     pub(crate) address: SocketAddr,
@@ -106,23 +119,9 @@ impl Remote {
     }
 }
 
-pub(crate) fn profile(side: Side, load: Load) -> Outcome<Profile> {
-    let mut run = Run::start(&["serve", &argument(&side)])?;
-    let (input, output) = run.pipes()?;
-    let mut server = Remote::new(input, output)?;
-    let mut connection = Connection::open(server.address)?;
-    let request = load.request();
-    for times in [warm_up(load.repetitions()), load.repetitions()] {
-        connection.repeat(&request, times)?;
-        server.checkpoint()?;
-    }
-    drop(server);
-    run.finish(load.repetitions())
-}
-
 /// Fails unless both servers give equal responses to the valid requests, and reject all invalid ones.
 pub(crate) fn check_agreement() -> Outcome {
-    let (ours, theirs) = (Server::of(Side::Ours)?, Server::of(Side::Baseline)?);
+    let (ours, theirs) = (Stack::Ours.start()?, Stack::Baseline.start()?);
     // A server may close the connection after it rejects a request.
     let send = |server: &Server, request: &Request| Connection::open(server.address)?.send(&request.to_bytes());
     for request in [Request::small(), Request::large()] {
@@ -142,6 +141,14 @@ pub(crate) fn check_agreement() -> Outcome {
 
 #[cfg(test)]
 mod tests {
+    use super::{Connection, Load, Stack};
+
+    #[test]
+    fn hyper_alone_keeps_the_connection_after_a_large_body() {
+        let server = Stack::Hyper.start().unwrap();
+        Connection::open(server.address).unwrap().repeat(&Load::Large.request(), 2).unwrap();
+    }
+
     #[test]
     fn both_servers_accept_and_reject_the_same_requests() {
         super::check_agreement().unwrap();

@@ -6,11 +6,10 @@ use std::process::{Child, Command, Stdio};
 use std::time::Instant;
 
 use counterpart_cost::Outcome;
-use counterpart_cost::table::{Side, argument};
 
 use crate::Arguments;
 use crate::connection::Connection;
-use crate::server::{Load, Remote};
+use crate::server::{Load, Program, Remote};
 
 pub(crate) fn compare(arguments: &Arguments) -> Outcome {
     let mut cases = vec![("time-small", Load::Small), ("time-large", Load::Large)];
@@ -18,8 +17,10 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
     if cases.is_empty() {
         return Ok(());
     }
-    println!("\nOne request at a time over loopback, in microseconds; CPU time includes the kernel");
-    println!("{:<14}{:<10}{:>10}{:>16}{:>10}{:>10}", "", "", "CPU time", "ours / this", "median", "99 %");
+    println!(
+        "\nOne request at a time over loopback, in microseconds; CPU time includes the kernel, and is the median of the rounds"
+    );
+    println!("{:<14}{:<18}{:>10}{:>16}{:>10}{:>10}", "", "", "CPU time", "ours / this", "median", "99 %");
     let rounds = if arguments.quick { 3 } else { 21 };
     for (name, load) in cases {
         let mut servers = start_servers(arguments)?;
@@ -29,7 +30,7 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
         for _ in 0..rounds {
             servers.iter_mut().try_for_each(|server| server.round(load))?;
         }
-        let ours = servers.first().map_or(f64::NAN, |server| percentile(&server.cpu_times, 50));
+        let ours = servers.first().ok_or("there is no server")?;
         servers.iter().for_each(|server| server.print(name, ours));
     }
     Ok(())
@@ -37,14 +38,9 @@ pub(crate) fn compare(arguments: &Arguments) -> Outcome {
 
 /// Ours is the first.
 fn start_servers(arguments: &Arguments) -> Outcome<Vec<Timed>> {
-    let start =
-        |name, side| Timed::start(name, Command::new(std::env::current_exe()?).args(["serve", &argument(&side)]));
-    let mut servers = vec![start("ours", Side::Ours)?, start("by hand", Side::Baseline)?];
-    if let Some(program) = &arguments.ogen {
-        // The other servers have one worker thread too.
-        servers.push(Timed::start("ogen", Command::new(program).env("GOMAXPROCS", "1"))?);
-    }
-    Ok(servers)
+    let mut programs = Program::in_rust(arguments)?;
+    programs.extend(arguments.ogen.clone().map(|path| Program::external("ogen", path)));
+    programs.iter().map(Timed::start).collect()
 }
 
 /// A server process and its results.
@@ -60,7 +56,10 @@ struct Timed {
 }
 
 impl Timed {
-    fn start(name: &'static str, command: &mut Command) -> Outcome<Self> {
+    fn start(program: &Program) -> Outcome<Self> {
+        let (name, mut command) = (program.name, Command::new(&program.path));
+        // The server in Go gets one thread, as the others have.
+        command.args(&program.arguments).env("GOMAXPROCS", "1");
         let mut process = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
         let (input, output) = process.stdin.take().zip(process.stdout.take()).ok_or("the server has no pipes")?;
         let remote = Remote::new(input, output)?;
@@ -83,12 +82,14 @@ impl Timed {
         Ok(())
     }
 
-    fn print(&self, case: &str, our_cpu_time: f64) {
+    fn print(&self, case: &str, ours: &Self) {
         let cpu_time = percentile(&self.cpu_times, 50);
         let (median, slow) = (percentile(&self.latencies, 50), percentile(&self.latencies, 99));
         let allocations = self.allocations.map(|count| format!("  {count:.0} allocations")).unwrap_or_default();
-        let ratio = our_cpu_time / cpu_time;
-        println!("{case:<14}{:<10}{cpu_time:>10.1}{ratio:>16.2}{median:>10.0}{slow:>10.0}{allocations}", self.name);
+        // Each round is compared with ours of the same turn, when the machine had nearly the same load.
+        let ratios: Vec<f64> = ours.cpu_times.iter().zip(&self.cpu_times).map(|(ours, own)| ours / own).collect();
+        let ratio = percentile(&ratios, 50);
+        println!("{case:<14}{:<18}{cpu_time:>10.1}{ratio:>16.2}{median:>10.0}{slow:>10.0}{allocations}", self.name);
     }
 }
 

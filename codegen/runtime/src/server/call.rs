@@ -117,11 +117,11 @@ impl<W> Call<W> {
     /// The bytes of the body as they arrived. Only requests that have passed a [`Receiver`](crate::webhooks::Receiver) or
     /// [`with_signature_check`](super::Service::with_signature_check) keep them.
     pub fn raw_body(&self) -> Option<&[u8]> {
-        self.extensions().get::<RawBody>().map(|RawBody(bytes)| &**bytes)
+        self.context.parts.extensions.get::<RawBody>().map(|RawBody(bytes)| &**bytes)
     }
     /// Values that tower layers have added to the request.
     pub fn extensions(&self) -> &http::Extensions {
-        &self.context.parts.extensions
+        self.context.extensions()
     }
     /// The media type that the caller prefers, according to `Accept`; `None` if it accepts none of them.
     pub fn preferred(&self, media_types: &[&'static str]) -> Option<&'static str> {

@@ -4,6 +4,7 @@ use super::captures::Captures;
 use super::phase_groups::Plan;
 use super::policy::{Canonical, GateId};
 use super::request_id::RequestId;
+use super::router::SkippedRouter;
 use super::surface::Operation;
 use crate::body_watch::Watch;
 use crate::decode::Mode;
@@ -29,6 +30,7 @@ pub struct Context {
     pub(super) mode: Mode,
     /// Set if the handler reads the body, or parts of it.
     pub(super) body_watch: OnceLock<Arc<Watch>>,
+    pub(super) skipped_router: Option<SkippedRouter>,
 }
 
 /// The target and the header fields are omitted, because they contain credentials.
@@ -60,6 +62,11 @@ impl Context {
     }
     pub(super) fn watch_body(&self) -> Arc<Watch> {
         self.body_watch.get_or_init(Arc::default).clone()
+    }
+    /// The extensions of the request, including those of a router that it has skipped.
+    pub(super) fn extensions(&self) -> &http::Extensions {
+        let routed = self.skipped_router.as_ref().and_then(|router| router.extensions(&self.parts));
+        routed.unwrap_or(&self.parts.extensions)
     }
     /// The path of the request, as problems name it.
     pub(super) fn instance(&self) -> &str {

@@ -45,6 +45,8 @@ mod security;
 mod service;
 #[cfg(feature = "serve")]
 mod serving;
+#[cfg(feature = "serve")]
+mod shortcut;
 mod signature;
 mod span;
 mod spool;

@@ -70,6 +70,29 @@ impl Routes {
         self.find_spelled(method, path, query, if is_encoded(path) { normal } else { as_sent })
     }
 
+    /// Finds an operation if that needs no decoding, no second attempt, and no look at partial segments or the query.
+    /// axum's router makes the same choices for such a path. [`find`](Self::find) has the same result.
+    #[cfg(feature = "serve")]
+    pub(super) fn find_straight(&self, method: &str, path: &str) -> Option<(usize, Captures)> {
+        let nodes = &self.paths.nodes;
+        let (mut node, mut rest) = (nodes.first()?, Some(path.strip_prefix('/').filter(|path| !is_encoded(path))?));
+        let mut values = Vec::new();
+        while let Some(segments) = rest {
+            let (segment, start);
+            ((segment, rest), start) = (split_segment(segments), path.len() - segments.len());
+            if let Some(child) = node.literal(segment) {
+                node = nodes.get(child)?;
+            } else {
+                node = nodes.get(node.parameter.filter(|_| node.partial.is_empty() && !segment.is_empty())?)?;
+                values.push(("", start..start + segment.len()));
+            }
+        }
+        // Ends with a query come first.
+        let end = node.ends.iter().take_while(|end| end.query.is_empty()).find(|end| end.method == method)?;
+        values.iter_mut().zip(&end.names).for_each(|((own, _), name)| *own = name);
+        Some((end.operation, Captures::new(values)))
+    }
+
     /// Whether a path leads to its operation only after percent-decoding, as `/pets/%6Dine` does to `/pets/mine`.
     pub(super) fn needs_decoding(&self, method: &str, path: &str, query: &str) -> bool {
         let operation = |spelling| self.find_spelled(method, path, query, spelling).operation();
@@ -151,6 +174,13 @@ struct Node {
     partial: Vec<(Vec<Part>, usize)>,
     parameter: Option<usize>,
     ends: Vec<End>,
+}
+
+impl Node {
+    fn literal(&self, segment: &str) -> Option<usize> {
+        let found = self.literals.binary_search_by(|(own, _)| order(own, segment)).ok()?;
+        self.literals.get(found).map(|(_, child)| *child)
+    }
 }
 
 /// An operation whose path ends here.
@@ -290,9 +320,8 @@ impl<'s> Search<'s> {
         let Some(path) = path else { return self.end(node) };
         let (segment, rest) = split_segment(path);
         let before = self.captures.len();
-        let literal = node.literals.binary_search_by(|(own, _)| order(own, segment)).ok();
-        if let Some((_, child)) = literal.and_then(|literal| node.literals.get(literal))
-            && let Some(found) = self.within(*child, rest)
+        if let Some(child) = node.literal(segment)
+            && let Some(found) = self.within(child, rest)
         {
             return Some(found);
         }
@@ -362,6 +391,9 @@ mod tests {
     fn check(routes: &Routes, request: &str, expected: &str) {
         let (method, target) = request.split_once(' ').unwrap();
         let (path, query) = target.split_once('?').unwrap_or((target, ""));
+        if let Some((index, captures)) = routes.find_straight(method, path) {
+            assert_eq!(Found::Operation(index, captures), routes.find(method, path, query), "{request}");
+        }
         let found = match routes.find(method, path, query) {
             Found::Operation(index, captures) => {
                 let captures: Vec<_> =

@@ -4,15 +4,20 @@ use super::service::{Entrance, Inner, ResponseFuture, Service};
 use super::surface::Operation;
 use crate::message::encoded_template::spellings;
 use crate::message::template::{Part, parts};
+use axum::body::Body;
 use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
 use axum::routing::{MethodFilter, MethodRouter, any_service};
+use http::Extensions;
+use http::request::Parts;
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::convert::Infallible;
-use std::sync::{Arc, Weak};
-use std::task::{Context, Poll};
+use std::pin::pin;
+use std::sync::{Arc, OnceLock, Weak};
+use std::task::{Context, Poll, Waker};
+use tower_service::Service as _;
 
 /// Axum panics if a route has more parameters. A wildcard stands for the rest of such a path.
 const MOST_PARAMETERS: usize = 25;
@@ -72,6 +77,17 @@ struct Mount {
     entrance: Entrance,
 }
 
+impl Mount {
+    fn handle(&self, mut request: Request) -> ResponseFuture {
+        if request.extensions().get::<Tracer>().is_none() {
+            return self.service.handle_from(self.entrance, request);
+        }
+        let mut response = Response::default();
+        std::mem::swap(response.extensions_mut(), request.extensions_mut());
+        ResponseFuture::ready(response)
+    }
+}
+
 impl tower_service::Service<Request> for Mount {
     type Response = Response;
     type Error = Infallible;
@@ -80,13 +96,46 @@ impl tower_service::Service<Request> for Mount {
         Poll::Ready(Ok(()))
     }
     fn call(&mut self, request: Request) -> Self::Future {
-        self.service.handle_from(self.entrance, request)
+        self.handle(request)
     }
 }
 
 async fn handle_instead(State(mount): State<Mount>, request: Request, _: Next) -> Response {
-    let Ok(response) = mount.service.handle_from(mount.entrance, request).await;
+    let Ok(response) = mount.handle(request).await;
     response
+}
+
+/// The extension of a request that is not handled, but only brings back the extensions with which it has arrived.
+#[derive(Clone)]
+struct Tracer;
+
+/// The router that a request has not passed through. It adds its extensions, such as `MatchedPath`, on demand.
+pub(super) struct SkippedRouter {
+    /// A handler that keeps its `Call` must not keep itself alive.
+    router: Weak<axum::Router>,
+    extensions: OnceLock<Option<Extensions>>,
+}
+
+impl SkippedRouter {
+    #[cfg(feature = "serve")]
+    pub(super) fn new(router: &Arc<axum::Router>) -> Self {
+        Self { router: Arc::downgrade(router), extensions: OnceLock::new() }
+    }
+
+    pub(super) fn extensions(&self, parts: &Parts) -> Option<&Extensions> {
+        self.extensions.get_or_init(|| self.trace(parts)).as_ref()
+    }
+
+    fn trace(&self, parts: &Parts) -> Option<Extensions> {
+        let mut request = Request::from_parts(parts.clone(), Body::empty());
+        request.extensions_mut().insert(Tracer);
+        let response = pin!(axum::Router::clone(&*self.router.upgrade()?).call(request));
+        // The router has no layers, so nothing on the way waits.
+        let Poll::Ready(Ok(response)) = response.poll(&mut Context::from_waker(Waker::noop())) else { return None };
+        let mut extensions = response.into_parts().0.extensions;
+        extensions.remove::<Tracer>();
+        Some(extensions)
+    }
 }
 
 /// A route of axum.

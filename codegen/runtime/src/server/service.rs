@@ -18,6 +18,7 @@ use super::response::{EmptyMaps, HandlerResponse, ProblemCode, header};
 use super::response_stream::prepare_stream;
 use super::response_text;
 use super::route::{Found, Routes};
+use super::router::SkippedRouter;
 use super::surface::{Operation, ServiceError, Surface};
 use crate::decode::Mode;
 use crate::message::draft::correct_length;
@@ -225,7 +226,6 @@ impl Service {
         let (mut parts, body) = request.into_parts();
         let inner = &self.inner;
         let entered = parts.extensions.remove::<Entered>();
-        let request_id = request_id::of(&parts.headers, inner.options.accepts_request_ids);
         let rejection = match inner.find(entrance, &parts) {
             Ok(Target { plan, layers: Some(layers), .. })
                 if !entered.is_some_and(|own| self.is_same(&own.service) && own.operation == plan.operation.id) =>
@@ -234,28 +234,46 @@ impl Service {
                 let response = layers.clone().call(Request::from_parts(parts, body));
                 return ResponseFuture(State::Layered(Box::pin(response)));
             }
-            Ok(Target { plan, captures, .. }) => {
-                let plan = plan.clone();
-                let deadline = inner.options.deadline.map(|duration| Instant::now() + duration);
-                let (checks_responses, mode) = (inner.options.checks_responses, inner.mode);
-                let body_watch = OnceLock::new();
-                let context = Arc::new(Context {
-                    plan,
-                    parts,
-                    captures,
-                    request_id,
-                    deadline,
-                    checks_responses,
-                    mode,
-                    body_watch,
-                });
-                return ResponseFuture(State::Running(Running::new(inner.clone(), context, body)));
-            }
+            Ok(target) => return self.start(target, Request::from_parts(parts, body), None),
             Err(rejection) => rejection,
         };
+        let request_id = request_id::of(&parts.headers, inner.options.accepts_request_ids);
         let response = inner.error_context(None, sent_path(&parts), request_id.as_str()).response(rejection);
         let has_unread_body = !http_body::Body::is_end_stream(&body);
-        ResponseFuture(State::Ready(Some(finish(response, &parts, &request_id, has_unread_body))))
+        ResponseFuture::ready(finish(response, &parts, &request_id, has_unread_body))
+    }
+
+    /// The operation of a request, if axum's router would take it to the route of that operation, and it has no layers.
+    #[cfg(feature = "serve")]
+    pub(super) fn find_straight(&self, method: &Method, uri: &Uri) -> Option<Target<'_>> {
+        let inner = &self.inner;
+        let (index, captures) = inner.routes.find_straight(method.as_str(), uri.path())?;
+        let has_layers = inner.layers.get(index).is_some_and(Option::is_some);
+        let plan = inner.plans.get(index).filter(|_| !has_layers && !inner.is_too_long(uri))?;
+        Some(Target { plan, layers: None, captures })
+    }
+
+    /// Starts the operation of a request.
+    #[inline]
+    pub(super) fn start(
+        &self,
+        target: Target<'_>,
+        request: Request<Body>,
+        skipped_router: Option<SkippedRouter>,
+    ) -> ResponseFuture {
+        let (inner, (parts, body)) = (&self.inner, request.into_parts());
+        let context = Arc::new(Context {
+            plan: target.plan.clone(),
+            captures: target.captures,
+            request_id: request_id::of(&parts.headers, inner.options.accepts_request_ids),
+            deadline: inner.options.deadline.map(|duration| Instant::now() + duration),
+            checks_responses: inner.options.checks_responses,
+            mode: inner.mode,
+            body_watch: OnceLock::new(),
+            skipped_router,
+            parts,
+        });
+        ResponseFuture(State::Running(Running::new(inner.clone(), context, body)))
     }
 }
 
@@ -271,7 +289,7 @@ pub(super) enum Entrance {
 }
 
 /// The operation of a request.
-struct Target<'s> {
+pub(super) struct Target<'s> {
     plan: &'s Arc<Plan>,
     layers: Option<&'s axum::Router>,
     captures: Captures,
@@ -295,10 +313,13 @@ impl Inner {
         coverage::record(self.surface.contract, operation.id, &error, self.router_type);
     }
 
+    fn is_too_long(&self, target: &Uri) -> bool {
+        target.path_and_query().is_some_and(|target| target.as_str().len() > self.options.target_limit)
+    }
+
     /// Finds the operation of a request.
     fn find(&self, entrance: Entrance, parts: &Parts) -> Result<Target<'_>, Rejection> {
-        let target = parts.uri.path_and_query().map_or("", |target| target.as_str());
-        if target.len() > self.options.target_limit {
+        if self.is_too_long(&parts.uri) {
             return Err(Rejection::service(ServiceError::UriTooLong, response_text::TARGET_TOO_LONG));
         }
         let query = parts.uri.query().unwrap_or_default();
@@ -330,17 +351,23 @@ pub struct ResponseFuture(State);
 
 enum State {
     /// The response does not depend on any operation.
-    Ready(Option<Response<Body>>),
+    Ready(Option<Box<Response<Body>>>),
     /// The request passes through the layers of its operation.
     Layered(Pin<Box<<axum::Router as tower_service::Service<Request<Body>>>::Future>>),
     Running(Running),
+}
+
+impl ResponseFuture {
+    pub(super) fn ready(response: Response<Body>) -> Self {
+        Self(State::Ready(Some(Box::new(response))))
+    }
 }
 
 impl Future for ResponseFuture {
     type Output = Result<Response<Body>, Infallible>;
     fn poll(mut self: Pin<&mut Self>, context: &mut std::task::Context<'_>) -> Poll<Self::Output> {
         match &mut self.0 {
-            State::Ready(response) => Poll::Ready(Ok(response.take().unwrap_or_default())),
+            State::Ready(response) => Poll::Ready(Ok(*response.take().unwrap_or_default())),
             State::Layered(response) => response.as_mut().poll(context),
             State::Running(running) => running.poll(context).map(Ok),
         }

@@ -31,7 +31,7 @@ use self::head::HeaderLimit;
 use self::signals::Signals;
 use self::site::{Docs, Site};
 use super::Service;
-use super::router::convert;
+use super::shortcut::App;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::{fmt, io};
@@ -59,9 +59,8 @@ type Boxed<T> = Pin<Box<dyn Future<Output = T> + Send>>;
 ///
 /// It fails only if it cannot listen for signals.
 pub fn serve(listener: TcpListener, app: impl Into<axum::Router>) -> Serve {
-    let (router, contract) = convert(app);
-    // With its state, a router builds its layers once instead of for each request.
-    let site = Site { router: router.with_state(()), contract, docs: None, metrics: None };
+    let (app, contract) = App::new(app);
+    let site = Site { app, contract, docs: None, metrics: None };
     Serve { listener, site, limits: ConnectionLimits::default(), shutdown: None }
 }
 

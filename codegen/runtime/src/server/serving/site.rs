@@ -4,17 +4,17 @@ use super::log::{log_lazily, log_response};
 use super::metrics::RequestMetrics;
 use super::refusal::refuse;
 use super::viewer::DocsPage;
-use crate::server::{Operation, Service};
+use crate::server::shortcut::{App, AppFuture};
+use crate::server::{Operation, ResponseFuture, Service};
 use axum::body::Body;
 use axum::response::IntoResponse;
 use http::header::CONTENT_TYPE;
 use http::{Method, Request, Response, StatusCode};
 use std::sync::Arc;
 use std::time::Instant;
-use tower_service::Service as _;
 
 pub(super) struct Site {
-    pub(super) router: axum::Router,
+    pub(super) app: App,
     /// The service whose responses refuse requests beyond the limits.
     pub(super) contract: Option<Service>,
     pub(super) docs: Option<Docs>,
@@ -28,48 +28,54 @@ pub(super) struct Docs {
 }
 
 impl Site {
-    pub(super) async fn respond(self: Arc<Self>, request: Request<Body>) -> Response<Body> {
+    // An `async fn` would keep the request in its future, which is copied to the heap.
+    pub(super) fn respond(self: Arc<Self>, request: Request<Body>) -> impl Future<Output = Response<Body>> {
         let (since, method) = (Instant::now(), request.method().clone());
-        let response = match refuse(&request, self.contract.as_ref()) {
-            Some(refusal) => refusal,
-            None => self.route(request).await,
+        let (page, pending) = match refuse(&request, self.contract.as_ref()) {
+            Some(refusal) => (None, AppFuture::Straight(ResponseFuture::ready(refusal))),
+            None => (self.find_page(&request), self.app.call(request)),
         };
-        match &self.metrics {
-            None => log_lazily(&method, &response, || since.elapsed()),
-            Some(metrics) => {
-                let duration = since.elapsed();
-                metrics.count(log_response(&method, &response, duration), duration);
+        async move {
+            let mut response = pending.await;
+            if let Some(page) = page.and_then(|page| self.replace_unknown(&response, page)) {
+                response = page;
             }
+            match &self.metrics {
+                None => log_lazily(&method, &response, || since.elapsed()),
+                Some(metrics) => {
+                    let duration = since.elapsed();
+                    metrics.count(log_response(&method, &response, duration), duration);
+                }
+            }
+            response
         }
-        response
     }
 
-    async fn route(&self, request: Request<Body>) -> Response<Body> {
-        let page = self.find_page(&request);
-        // A router is always ready, so it needs no `poll_ready`.
-        let Ok(response) = self.router.clone().call(request).await;
-        let is_unknown =
-            || response.status() == StatusCode::NOT_FOUND && response.extensions().get::<&Operation>().is_none();
+    /// The response of a page, unless the application knows its path.
+    fn replace_unknown(&self, response: &Response<Body>, page: Page) -> Option<Response<Body>> {
+        if response.status() != StatusCode::NOT_FOUND || response.extensions().get::<&Operation>().is_some() {
+            return None;
+        }
         match page {
-            Some(Page::Metrics(metrics)) if is_unknown() => metrics.response(""),
-            Some(Page::Docs(docs, page)) if is_unknown() => page.response(docs.document),
-            _ => response,
+            Page::Metrics => self.metrics.as_ref().map(|metrics| metrics.response("")),
+            Page::Docs(page) => self.docs.as_ref().map(|docs| page.response(docs.document)),
         }
     }
 
     /// The page that replaces a 404. It is found before the request is routed, so that no request needs a copy of its path.
-    fn find_page(&self, request: &Request<Body>) -> Option<Page<'_>> {
+    fn find_page(&self, request: &Request<Body>) -> Option<Page> {
         if !matches!(*request.method(), Method::GET | Method::HEAD) {
             return None;
         }
         match request.uri().path() {
-            "/metrics" => self.metrics.as_ref().map(Page::Metrics),
-            path => self.docs.as_ref().and_then(|docs| Some(Page::Docs(docs, (docs.find_page)(path)?))),
+            "/metrics" => Some(Page::Metrics),
+            path => self.docs.as_ref().and_then(|docs| (docs.find_page)(path)).map(Page::Docs),
         }
     }
 }
 
-enum Page<'s> {
-    Metrics(&'s RequestMetrics),
-    Docs(&'s Docs, DocsPage),
+#[derive(Clone, Copy)]
+enum Page {
+    Metrics,
+    Docs(DocsPage),
 }

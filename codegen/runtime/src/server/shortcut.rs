@@ -1,0 +1,73 @@
+//! The application of [`serve`](super::serve). If it is a plain [`Service`], most requests skip axum's router.
+//!
+//! The router searches the path a second time, clones its route, and adds three extensions to the request. That takes
+//! about 7,000 instructions. A request skips it only if it would have led straight to the service, so the responses
+//! are the same. Handlers that ask for the router's extensions still get them, from [`SkippedRouter`].
+
+use super::router::{SkippedRouter, convert};
+use super::service::{ResponseFuture, Service};
+use axum::body::Body;
+use http::header::CONTENT_LENGTH;
+use http::{HeaderValue, Method, Request, Response};
+use std::any::TypeId;
+use std::convert::Infallible;
+use std::pin::Pin;
+use std::sync::Arc;
+use std::task::{Context, Poll, ready};
+use tower_service::Service as _;
+
+pub(super) struct App {
+    router: Arc<axum::Router>,
+    /// The service, if the router has nothing else.
+    service: Option<Service>,
+}
+
+impl App {
+    /// Also returns the service that the conversion has come across, even if the router has more than that.
+    pub(super) fn new<A: Into<axum::Router>>(app: A) -> (Self, Option<Service>) {
+        let (router, converted) = convert(app);
+        // Another type may convert a service and then add layers. `TypeId::of` would require `A` to be `'static`.
+        let service = converted.clone().filter(|_| typeid::of::<A>() == TypeId::of::<Service>());
+        // With its state, a router builds its layers once instead of for each request.
+        (Self { router: Arc::new(router.with_state(())), service }, converted)
+    }
+
+    #[inline]
+    pub(super) fn call(&self, request: Request<Body>) -> AppFuture {
+        // axum has rules of its own for `HEAD`, `CONNECT` and methods that it does not know.
+        let is_usual =
+            matches!(*request.method(), Method::GET | Method::POST | Method::PUT | Method::PATCH | Method::DELETE);
+        if let Some(service) = self.service.as_ref().filter(|_| is_usual)
+            && let Some(target) = service.find_straight(request.method(), request.uri())
+        {
+            return AppFuture::Straight(service.start(target, request, Some(SkippedRouter::new(&self.router))));
+        }
+        // A router is always ready, so it needs no `poll_ready`.
+        AppFuture::Routed(Box::pin(axum::Router::clone(&self.router).call(request)))
+    }
+}
+
+pub(super) enum AppFuture {
+    Straight(ResponseFuture),
+    /// Without the box, each request would copy this large future several times.
+    Routed(Pin<Box<axum::routing::future::RouteFuture<Infallible>>>),
+}
+
+impl Future for AppFuture {
+    type Output = Response<Body>;
+
+    #[inline]
+    fn poll(mut self: Pin<&mut Self>, task: &mut Context<'_>) -> Poll<Response<Body>> {
+        match &mut *self {
+            Self::Routed(response) => response.as_mut().poll(task).map(|Ok(response)| response),
+            Self::Straight(response) => {
+                let Ok(mut response) = ready!(Pin::new(response).poll(task));
+                // axum announces every known length. hyper does that too, except for an empty body in HTTP/2.
+                if http_body::Body::size_hint(response.body()).exact() == Some(0) {
+                    response.headers_mut().entry(CONTENT_LENGTH).or_insert(const { HeaderValue::from_static("0") });
+                }
+                Poll::Ready(response)
+            }
+        }
+    }
+}

@@ -16,7 +16,8 @@ pub(super) struct HeaderLimit {
 impl HeaderLimit {
     pub(super) const ACCEPTED: Self = Self { bytes: 64 << 10, fields: 400 };
     /// hyper's own 431 has no body. It has to read a header section for that to get the response of the contract.
-    pub(super) const READ: Self = Self { bytes: 2 * Self::ACCEPTED.bytes, fields: 2 * Self::ACCEPTED.fields };
+    /// For each request, it allocates 64 bytes for each field that it could read, so that margin is small.
+    pub(super) const READ: Self = Self { bytes: 2 * Self::ACCEPTED.bytes, fields: Self::ACCEPTED.fields + 100 };
 }
 
 pub(super) struct Head {

@@ -1,7 +1,7 @@
 //! Decoding complete JSON texts, and `Decode` for types without constraints.
 
 use crate::error_text;
-use crate::tape::Tape;
+use crate::tape::{Scanned, Tape};
 use crate::value::Value;
 use crate::violation::{DecodeError, Invalid, SyntaxError};
 use std::collections::BTreeMap;
@@ -64,8 +64,12 @@ impl Mode {
     }
 
     pub(crate) fn tape(self, bytes: &[u8]) -> Result<Tape<'_>, SyntaxError> {
+        self.scan(bytes).map(|scanned| scanned.into_tape(self))
+    }
+
+    pub(crate) fn scan(self, bytes: &[u8]) -> Result<Scanned<'_>, SyntaxError> {
         let unmarked = if self.is_tolerant() { bytes.strip_prefix("\u{feff}".as_bytes()) } else { None };
-        Tape::new(unmarked.unwrap_or(bytes)).inspect(|tape| tape.begin_in(self))
+        Scanned::new(unmarked.unwrap_or(bytes))
     }
 
     pub(crate) fn read<T>(self, bytes: &[u8], read: fn(Value<'_>) -> Option<T>) -> Result<T, DecodeError> {

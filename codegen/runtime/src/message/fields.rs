@@ -6,7 +6,7 @@ use super::unstyle::{Found, push_pairs, push_text};
 use super::{Parameter, Place};
 use crate::body::Body;
 use crate::error_text;
-use crate::tape::Tape;
+use crate::tape::Scanned;
 use crate::violation::{Invalid, ViolationKind};
 use http::header::GetAll;
 use http::{HeaderMap, HeaderName, HeaderValue};
@@ -236,12 +236,12 @@ impl Fields {
             }
         }
     }
-    /// The tape of the array; `None` if no parameter was sent.
-    pub(crate) fn tape(&self) -> Option<Tape<'_>> {
+    /// The nodes of the array; `None` if no parameter was sent.
+    pub(crate) fn scan(&self) -> Option<Scanned<'_>> {
         let present = self.states.iter().filter(|(state, _)| matches!(state, State::Value | State::Opened));
         present.clone().next()?;
-        let scalars = Tape::of_scalars(&self.text, present.map(|(_, range)| range.clone()));
-        scalars.or_else(|| Tape::new(self.text.as_bytes()).ok())
+        let scalars = Scanned::of_scalars(&self.text, present.map(|(_, range)| range.clone()));
+        scalars.or_else(|| Scanned::new(self.text.as_bytes()).ok())
     }
     /// Assigns the faults that decoding found to their parameters.
     pub(crate) fn faults_of(&self, invalid: &Invalid) -> Vec<FieldFault> {

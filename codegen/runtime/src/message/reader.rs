@@ -264,11 +264,11 @@ impl Message {
 
     fn visit_json(&self, json: Option<&[u8]>, mode: Mode, visit: &mut dyn FnMut(&mut Reader<'_>)) -> Faults {
         let unreadable = |error| Faults { fields: Vec::new(), content: Some(DecodeError::Syntax(error)) };
-        let content_tape = match json.map(|json| mode.tape(json)).transpose() {
-            Ok(tape) => tape,
+        let content_tape = match json.map(|json| mode.scan(json)).transpose() {
+            Ok(scanned) => scanned.map(|scanned| scanned.into_tape(mode)),
             Err(error) => return unreadable(error),
         };
-        let tape = self.fields.tape().inspect(|tape| tape.begin_in(mode));
+        let tape = self.fields.scan().map(|scanned| scanned.into_tape(mode));
         let mut reader = Reader {
             message: self,
             fields: FieldReader::new(&self.fields, tape.as_ref()),

@@ -20,8 +20,6 @@ use std::cell::Cell;
 use std::ops::Range;
 
 const FLAG: u32 = 1 << 31;
-/// Marks texts in which strings may stand for values of any type, as in parameters and forms.
-const LAX: bool = true;
 
 /// `at` is the first byte, with a flag for arrays and objects. `end` depends on the type: for an array or object it is
 /// the node after its last descendant; for a string its closing quote, with a flag if it contains escapes; otherwise
@@ -76,18 +74,15 @@ pub struct Tape<'a> {
     pub(crate) listing: Cell<Listing>,
 }
 
-impl<'a> Tape<'a> {
-    /// Scans a complete JSON text.
-    pub fn new(bytes: &'a [u8]) -> Result<Self, SyntaxError> {
-        Self::read(bytes, !LAX)
-    }
+/// A text and its nodes. It is a quarter of the size of a [`Tape`], so a caller that moves this and then creates the tape
+/// in its place saves about 200 instructions.
+pub(crate) struct Scanned<'a> {
+    text: &'a str,
+    nodes: Vec<Node>,
+}
 
-    /// Scans a text in which strings may stand for numbers and booleans, as in parameters and forms.
-    pub fn of_texts(text: &'a str) -> Result<Self, SyntaxError> {
-        Self::read(text.as_bytes(), LAX)
-    }
-
-    fn read(bytes: &'a [u8], lax: bool) -> Result<Self, SyntaxError> {
+impl<'a> Scanned<'a> {
+    pub(crate) fn new(bytes: &'a [u8]) -> Result<Self, SyntaxError> {
         let refuse = |at, message| SyntaxError { at, message };
         if bytes.len() >= FLAG as usize {
             return Err(refuse(0, error_text::TOO_LONG));
@@ -96,15 +91,15 @@ impl<'a> Tape<'a> {
             return Err(refuse(0, error_text::BYTE_ORDER_MARK));
         }
         let text = utf8(bytes).map_err(|error| refuse(error.valid_up_to(), error_text::UTF_8))?;
-        Ok(Self::of_nodes(text, build::nodes(bytes)?, lax))
+        Ok(Self { text, nodes: build::nodes(bytes)? })
     }
 
     #[inline]
-    fn of_nodes(text: &'a str, nodes: Vec<Node>, lax: bool) -> Self {
-        Self {
-            text,
-            nodes,
-            lax: Cell::new(lax),
+    pub(crate) fn into_tape(self, mode: Mode) -> Tape<'a> {
+        Tape {
+            text: self.text,
+            nodes: self.nodes,
+            lax: Cell::new(false),
             notes: Notes::default(),
             budget: Budget::new(),
             visits: Visits::default(),
@@ -113,17 +108,22 @@ impl<'a> Tape<'a> {
             probes: Probes::default(),
             set_aside: Cell::new(None),
             tried: Cell::new(None),
-            mode: Cell::new(Mode::Strict),
-            has_tolerance: Cell::new(false),
+            mode: Cell::new(mode),
+            has_tolerance: Cell::new(mode.is_tolerant()),
             listing: Cell::new(Listing::Optional),
         }
     }
+}
 
-    /// Sets the mode for the whole text.
-    #[inline]
-    pub(crate) fn begin_in(&self, mode: Mode) {
-        self.mode.set(mode);
-        self.has_tolerance.set(mode.is_tolerant());
+impl<'a> Tape<'a> {
+    /// Scans a complete JSON text.
+    pub fn new(bytes: &'a [u8]) -> Result<Self, SyntaxError> {
+        Scanned::new(bytes).map(|scanned| scanned.into_tape(Mode::Strict))
+    }
+
+    /// Scans a text in which strings may stand for numbers and booleans, as in parameters and forms.
+    pub fn of_texts(text: &'a str) -> Result<Self, SyntaxError> {
+        Self::new(text.as_bytes()).inspect(|tape| tape.lax.set(true))
     }
 
     #[inline]

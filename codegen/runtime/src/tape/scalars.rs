@@ -1,10 +1,10 @@
 //! The tape of an array whose items were written one by one, so that their positions are known.
 
-use super::{FLAG, LAX, Node, Tape};
+use super::{FLAG, Node, Scanned};
 use std::ops::Range;
 
-impl<'a> Tape<'a> {
-    /// The tape of a valid JSON array with items at these ranges. Returns `None` unless they are numbers, literals and
+impl<'a> Scanned<'a> {
+    /// The nodes of a valid JSON array with items at these ranges. Returns `None` unless they are numbers, literals and
     /// strings without escapes. For six short items, this takes 260 instructions less than a scan.
     pub(crate) fn of_scalars(text: &'a str, items: impl Iterator<Item = Range<usize>>) -> Option<Self> {
         if text.len() >= FLAG as usize || memchr::memchr(b'\\', text.as_bytes()).is_some() {
@@ -21,7 +21,7 @@ impl<'a> Tape<'a> {
             nodes.push(Node { at: item.start.try_into().ok()?, end: end.try_into().ok()? });
         }
         *nodes.first_mut()? = Node { at: FLAG, end: nodes.len().try_into().ok()? };
-        Some(Self::of_nodes(text, nodes, !LAX))
+        Some(Self { text, nodes })
     }
 }
 
@@ -34,7 +34,7 @@ mod tests {
     fn the_nodes_are_those_of_a_scan() {
         const PLAIN: &[&str] = &["0", "-1", "1.5e3", "true", "false", "null", r#""""#, r#""a, é""#, r#""[""#];
         const OTHERS: &[&str] = &[" 1", "1 ", r#""a" "#, r#""\n""#, r#""\"""#, "[]", "[1]", r#"{"a":1}"#];
-        let nodes = |tape: Tape<'_>| tape.nodes.iter().map(|node| (node.at, node.end)).collect::<Vec<_>>();
+        let nodes = |scanned: Scanned<'_>| scanned.nodes.iter().map(|node| (node.at, node.end)).collect::<Vec<_>>();
         let mut random = Random::new(seed());
         for _ in 0..sample_or_all(2000, 100_000) {
             let (mut text, mut items, mut is_plain) = (String::from("["), Vec::new(), true);
@@ -47,8 +47,8 @@ mod tests {
                 is_plain &= kinds == PLAIN;
             }
             text += "]";
-            let expected = is_plain.then(|| nodes(Tape::new(text.as_bytes()).unwrap()));
-            assert_eq!(Tape::of_scalars(&text, items.into_iter()).map(nodes), expected, "{text}");
+            let expected = is_plain.then(|| nodes(Scanned::new(text.as_bytes()).unwrap()));
+            assert_eq!(Scanned::of_scalars(&text, items.into_iter()).map(nodes), expected, "{text}");
         }
     }
 }

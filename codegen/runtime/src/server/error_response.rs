@@ -24,11 +24,14 @@ pub(super) struct ErrorContext<'a> {
 impl ErrorContext<'_> {
     pub(super) fn response(&self, rejection: Rejection) -> Response<Body> {
         let (prepared, status) = rejection.response(self.surface, self.operation);
-        if let RejectionKind::Denied(response) = rejection.kind {
-            let mut response = response.into_http();
-            add_challenges(&mut response, self.surface, self.operation);
-            return response;
-        }
+        let rejection = match rejection.into_denial() {
+            Ok(response) => {
+                let mut response = response.into_http();
+                add_challenges(&mut response, self.surface, self.operation);
+                return response;
+            }
+            Err(other) => other,
+        };
         let status = to_status(status);
         let refusal = Refusal { context: self, rejection: &rejection, status };
         let own = self.on_refusal.and_then(|write| write(&refusal));
@@ -39,8 +42,8 @@ impl ErrorContext<'_> {
         // `Accept-Patch` and `Accept-Encoding` only have a meaning with 415, and a contract can choose another status.
         let is_other_status = matches!(rejection.kind, RejectionKind::Fault(Fault::MediaType))
             && status != StatusCode::UNSUPPORTED_MEDIA_TYPE;
-        if let Some(advice) = rejection.advice.filter(|_| !is_other_status) {
-            response.headers_mut().insert(advice.name, header(&advice.value));
+        if let Some(advice) = rejection.advice.as_ref().filter(|_| !is_other_status) {
+            response.headers_mut().insert(&advice.name, header(&advice.value));
         }
         add_challenges(&mut response, self.surface, self.operation);
         response

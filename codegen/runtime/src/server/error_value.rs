@@ -45,7 +45,7 @@ impl ErrorValue<'_> {
 
     /// An array with an object for each violation, or for the reason if there are none.
     fn write_objects(self, w: &mut Writer, members: Members) {
-        let Rejection { violations, more, .. } = self.rejection;
+        let (violations, more) = (&self.rejection.violations, &self.rejection.more);
         let others = (*more > 0).then(|| RequestViolation::in_body("", &error_text::more(*more)));
         let reason = violations.is_empty().then(|| RequestViolation::in_body("", &self.rejection.detail()));
         w.begin_array();

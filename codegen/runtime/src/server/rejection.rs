@@ -10,10 +10,16 @@ use counterpart_formats::json_pointer;
 use http::HeaderName;
 use http::header::{ALLOW, WWW_AUTHENTICATE};
 use std::fmt;
+use std::ops::Deref;
 
 /// The reason why the handler is not called, or its response is not sent.
+// Every step of a request returns a result with this error. The box saves about 500 instructions of moving those.
 #[derive(Debug)]
-pub struct Rejection {
+pub struct Rejection(Box<Grounds>);
+
+/// The content of a [`Rejection`].
+#[derive(Debug)]
+pub struct Grounds {
     pub(super) kind: RejectionKind,
     /// The text to send if there are no violations.
     detail: String,
@@ -21,7 +27,7 @@ pub struct Rejection {
     /// The number of violations that are not listed.
     pub(super) more: usize,
     /// A header field that tells the caller what would be accepted, such as `Allow`.
-    pub(super) advice: Option<Box<Advice>>,
+    pub(super) advice: Option<Advice>,
     pub(super) stage: Stage,
 }
 
@@ -53,9 +59,17 @@ pub(super) enum RejectionKind {
     Denied(Box<HandlerResponse>),
 }
 
+impl Deref for Rejection {
+    type Target = Grounds;
+    fn deref(&self) -> &Grounds {
+        &self.0
+    }
+}
+
 impl Rejection {
     pub(super) fn new(kind: RejectionKind, detail: impl Into<String>) -> Self {
-        Self { kind, detail: detail.into(), violations: Vec::new(), more: 0, advice: None, stage: Stage::Checks }
+        let (detail, stage) = (detail.into(), Stage::Checks);
+        Self(Box::new(Grounds { kind, detail, violations: Vec::new(), more: 0, advice: None, stage }))
     }
     pub(super) fn fault(fault: Fault, detail: impl Into<String>) -> Self {
         Self::new(RejectionKind::Fault(fault), detail)
@@ -77,12 +91,15 @@ impl Rejection {
         let challenge = format!("Bearer error=\"insufficient_scope\", scope={scopes}");
         Self::fault(Fault::Denied, super::response_text::scopes(required)).advising(WWW_AUTHENTICATE, challenge)
     }
-    pub(super) fn advising(self, name: HeaderName, value: impl Into<String>) -> Self {
-        Self { advice: Some(Box::new(Advice { name, value: value.into() })), ..self }
+    pub(super) fn advising(mut self, name: HeaderName, value: impl Into<String>) -> Self {
+        self.0.advice = Some(Advice { name, value: value.into() });
+        self
     }
     /// An invalid request, with its violations and the number of those that are not listed.
     pub(super) fn invalid(kind: RejectionKind, (violations, more): (Vec<RequestViolation>, usize)) -> Self {
-        Self { violations, more, ..Self::new(kind, super::response_text::INVALID_REQUEST) }
+        let mut rejection = Self::new(kind, super::response_text::INVALID_REQUEST);
+        (rejection.0.violations, rejection.0.more) = (violations, more);
+        rejection
     }
     /// A body that cannot be parsed.
     pub(super) fn unreadable(reason: &str) -> Self {
@@ -90,8 +107,14 @@ impl Rejection {
     }
 
     /// Marks a rejection by the handler.
-    pub(super) fn after_call(self) -> Self {
-        Self { stage: Stage::Call, ..self }
+    pub(super) fn after_call(mut self) -> Self {
+        self.0.stage = Stage::Call;
+        self
+    }
+
+    /// The response of an authorization check, if that has rejected the request.
+    pub(super) fn into_denial(self) -> Result<Box<HandlerResponse>, Self> {
+        if let RejectionKind::Denied(response) = self.0.kind { Ok(response) } else { Err(self) }
     }
 
     /// The response that the contract documents, if any, and the status.

@@ -7,6 +7,7 @@ use super::acceptor::{Phase, Seat, Shared, Shutdown};
 use super::head::{self, HeaderLimit};
 use super::outbox::{Outbox, Sending, StreamExecutor};
 use super::refusal::{self, Refused};
+use super::rerun::rerun_when_woken;
 use super::socket::{Socket, SocketState};
 use super::standstill::Standstill;
 use super::work::{Summary, Work};
@@ -110,7 +111,7 @@ impl Connection {
                 let Ok(Ending::Orderly) = ending else { return };
                 None
             }
-            ended = &mut connection => Some(ended),
+            ended = rerun_when_woken(connection.as_mut()) => Some(ended),
         };
         let ended = if let Some(ended) = ended {
             ended

@@ -65,8 +65,7 @@ impl Context {
     }
     /// The extensions of the request, including those of a router that it has skipped.
     pub(super) fn extensions(&self) -> &http::Extensions {
-        let routed = self.skipped_router.as_ref().and_then(|router| router.extensions(&self.parts));
-        routed.unwrap_or(&self.parts.extensions)
+        self.skipped_router.as_ref().map_or(&self.parts.extensions, |router| router.extensions(&self.parts))
     }
     /// The path of the request, as problems name it.
     pub(super) fn instance(&self) -> &str {

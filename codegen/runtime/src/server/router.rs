@@ -109,21 +109,29 @@ async fn handle_instead(State(mount): State<Mount>, request: Request, _: Next) -
 #[derive(Clone)]
 struct Tracer;
 
-/// The router that a request has not passed through. It adds its extensions, such as `MatchedPath`, on demand.
+/// The router that a request has not passed through. It adds the extensions of axum, such as `MatchedPath`, on demand.
 pub(super) struct SkippedRouter {
     /// A handler that keeps its `Call` must not keep itself alive.
     router: Weak<axum::Router>,
-    extensions: OnceLock<Option<Extensions>>,
+    #[cfg(feature = "serve")]
+    pub(super) peer: std::net::SocketAddr,
+    extensions: OnceLock<Extensions>,
 }
 
 impl SkippedRouter {
     #[cfg(feature = "serve")]
-    pub(super) fn new(router: &Arc<axum::Router>) -> Self {
-        Self { router: Arc::downgrade(router), extensions: OnceLock::new() }
+    pub(super) fn new(router: &Arc<axum::Router>, peer: std::net::SocketAddr) -> Self {
+        Self { router: Arc::downgrade(router), peer, extensions: OnceLock::new() }
     }
 
-    pub(super) fn extensions(&self, parts: &Parts) -> Option<&Extensions> {
-        self.extensions.get_or_init(|| self.trace(parts)).as_ref()
+    pub(super) fn extensions(&self, parts: &Parts) -> &Extensions {
+        self.extensions.get_or_init(|| {
+            let mut extensions = self.trace(parts).unwrap_or_else(|| parts.extensions.clone());
+            extensions.remove::<Tracer>();
+            #[cfg(feature = "serve")]
+            extensions.insert(axum::extract::ConnectInfo(self.peer));
+            extensions
+        })
     }
 
     fn trace(&self, parts: &Parts) -> Option<Extensions> {
@@ -132,9 +140,7 @@ impl SkippedRouter {
         let response = pin!(axum::Router::clone(&*self.router.upgrade()?).call(request));
         // The router has no layers, so nothing on the way waits.
         let Poll::Ready(Ok(response)) = response.poll(&mut Context::from_waker(Waker::noop())) else { return None };
-        let mut extensions = response.into_parts().0.extensions;
-        extensions.remove::<Tracer>();
-        Some(extensions)
+        Some(response.into_parts().0.extensions)
     }
 }
 

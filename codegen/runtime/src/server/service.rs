@@ -361,6 +361,11 @@ impl ResponseFuture {
     pub(super) fn ready(response: Response<Body>) -> Self {
         Self(State::Ready(Some(Box::new(response))))
     }
+
+    #[cfg(feature = "serve")]
+    pub(super) fn operation(&self) -> Option<&'static Operation> {
+        if let State::Running(running) = &self.0 { Some(running.context.operation()) } else { None }
+    }
 }
 
 impl Future for ResponseFuture {
@@ -435,7 +440,9 @@ impl Running {
             self.inner.record_error(operation, &response);
         }
         super::span::end(&self.span, response.status());
-        response.extensions_mut().insert(operation);
+        if self.context.skipped_router.is_none() {
+            response.extensions_mut().insert(operation);
+        }
         Poll::Ready(finish(response, &self.context.parts, &self.context.request_id, has_unread_body))
     }
 }

@@ -3,14 +3,20 @@
 //! The router searches the path a second time, clones its route, and adds three extensions to the request. That takes
 //! about 7,000 instructions. A request skips it only if it would have led straight to the service, so the responses
 //! are the same. Handlers that ask for the router's extensions still get them, from [`SkippedRouter`].
+//!
+//! No layer can see such a request or its response. They therefore get no extensions for the peer and the operation,
+//! which saves four allocations.
 
 use super::router::{SkippedRouter, convert};
 use super::service::{ResponseFuture, Service};
+use super::surface::Operation;
 use axum::body::Body;
+use axum::extract::ConnectInfo;
 use http::header::CONTENT_LENGTH;
 use http::{HeaderValue, Method, Request, Response};
 use std::any::TypeId;
 use std::convert::Infallible;
+use std::net::SocketAddr;
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
@@ -33,15 +39,16 @@ impl App {
     }
 
     #[inline]
-    pub(super) fn call(&self, request: Request<Body>) -> AppFuture {
+    pub(super) fn call(&self, mut request: Request<Body>, peer: SocketAddr) -> AppFuture {
         // axum has rules of its own for `HEAD`, `CONNECT` and methods that it does not know.
         let is_usual =
             matches!(*request.method(), Method::GET | Method::POST | Method::PUT | Method::PATCH | Method::DELETE);
         if let Some(service) = self.service.as_ref().filter(|_| is_usual)
             && let Some(target) = service.find_straight(request.method(), request.uri())
         {
-            return AppFuture::Straight(service.start(target, request, Some(SkippedRouter::new(&self.router))));
+            return AppFuture::Straight(service.start(target, request, Some(SkippedRouter::new(&self.router, peer))));
         }
+        request.extensions_mut().insert(ConnectInfo(peer));
         // A router is always ready, so it needs no `poll_ready`.
         AppFuture::Routed(Box::pin(axum::Router::clone(&self.router).call(request)))
     }
@@ -51,6 +58,17 @@ pub(super) enum AppFuture {
     Straight(ResponseFuture),
     /// Without the box, each request would copy this large future several times.
     Routed(Pin<Box<axum::routing::future::RouteFuture<Infallible>>>),
+}
+
+impl AppFuture {
+    pub(super) fn ready(response: Response<Body>) -> Self {
+        Self::Straight(ResponseFuture::ready(response))
+    }
+
+    /// The operation of a request that has skipped the router. Other responses have theirs among their extensions.
+    pub(super) fn operation(&self) -> Option<&'static Operation> {
+        if let Self::Straight(response) = self { response.operation() } else { None }
+    }
 }
 
 impl Future for AppFuture {

@@ -3,7 +3,6 @@
 use super::context::{Context, sent_uri};
 use crate::propagation::{self, IncomingRequest};
 use http::StatusCode;
-use http::request::Parts;
 use std::net::SocketAddr;
 use tracing::Span;
 
@@ -19,7 +18,7 @@ pub(super) fn begin(span: &Span, context: &Context) {
         received_method: &parts.method,
         uri: sent_uri(parts),
         version: parts.version,
-        peer: peer(parts),
+        peer: peer(context),
     };
     propagator.take_up(span, &request);
 }
@@ -33,12 +32,13 @@ pub(super) fn end(span: &Span, status: StatusCode) {
 }
 
 #[cfg(feature = "serve")]
-fn peer(parts: &Parts) -> Option<SocketAddr> {
-    parts.extensions.get::<axum::extract::ConnectInfo<SocketAddr>>().map(|info| info.0)
+fn peer(context: &Context) -> Option<SocketAddr> {
+    let inserted = || context.parts.extensions.get::<axum::extract::ConnectInfo<SocketAddr>>().map(|info| info.0);
+    context.skipped_router.as_ref().map(|router| router.peer).or_else(inserted)
 }
 
 /// axum has no `ConnectInfo` without its feature `tokio`.
 #[cfg(not(feature = "serve"))]
-fn peer(_: &Parts) -> Option<SocketAddr> {
+fn peer(_: &Context) -> Option<SocketAddr> {
     None
 }

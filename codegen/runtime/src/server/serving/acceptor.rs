@@ -6,6 +6,7 @@ use super::head::HeaderLimit;
 use super::limits::ConnectionLimits;
 use crate::server::budget::Budget;
 use axum::body::Body;
+use axum::extract::ConnectInfo;
 use http::{Request, Response};
 use std::net::SocketAddr;
 use std::pin::pin;
@@ -40,6 +41,10 @@ pub async fn serve_connections<R, F>(
     R: Fn(Request<Body>) -> F + Clone + Send + 'static,
     F: Future<Output = Response<Body>> + Send + 'static,
 {
+    let respond = move |mut request: Request<Body>, peer: SocketAddr| {
+        request.extensions_mut().insert(ConnectInfo(peer));
+        respond(request)
+    };
     accept_until(listener, limits, HeaderLimit::ACCEPTED, respond, shutdown).await;
 }
 
@@ -50,7 +55,7 @@ pub(super) async fn accept_until<R, F>(
     respond: R,
     shutdown: impl Future<Output = ()>,
 ) where
-    R: Fn(Request<Body>) -> F + Clone + Send + 'static,
+    R: Fn(Request<Body>, SocketAddr) -> F + Clone + Send + 'static,
     F: Future<Output = Response<Body>> + Send + 'static,
 {
     let spare = Mutex::new(respond.clone());
@@ -58,9 +63,9 @@ pub(super) async fn accept_until<R, F>(
         limits,
         header_limit,
         budget: Arc::new(Budget::new(limits.buffered_bytes)),
-        respond: Box::new(move |request: Request<Body>| -> Boxed<Response<Body>> {
+        respond: Box::new(move |request: Request<Body>, peer: SocketAddr| -> Boxed<Response<Body>> {
             let respond = spare.lock().unwrap_or_else(PoisonError::into_inner).clone();
-            Box::pin(respond(request))
+            Box::pin(respond(request, peer))
         }),
         is_leaving: AtomicBool::new(false),
     });
@@ -94,7 +99,7 @@ pub(super) async fn accept_until<R, F>(
     }
 }
 
-type Respond = dyn Fn(Request<Body>) -> Boxed<Response<Body>> + Send + Sync;
+type Respond = dyn Fn(Request<Body>, SocketAddr) -> Boxed<Response<Body>> + Send + Sync;
 
 /// The state that all connections of a server share.
 pub(super) struct Shared {

@@ -14,7 +14,6 @@ use super::work::{Summary, Work};
 use crate::server::ServiceError;
 use crate::server::budget::{ALLOWANCE, Account, Share};
 use axum::body::Body;
-use axum::extract::ConnectInfo;
 use http::{Method, Request, Response, Uri};
 use http_body::Body as _;
 use hyper::body::Incoming;
@@ -96,7 +95,7 @@ impl Connection {
 
     pub(super) async fn serve<R, F>(self: Arc<Self>, stream: TcpStream, respond: R)
     where
-        R: Fn(Request<Body>) -> F + Send + 'static,
+        R: Fn(Request<Body>, SocketAddr) -> F + Send + 'static,
         F: Future<Output = Response<Body>> + Send + 'static,
     {
         let socket = TokioIo::new(Socket::new(stream, self.socket.clone(), self.server.limits.send_timeout));
@@ -134,7 +133,7 @@ impl Connection {
 
     fn start<R, F>(self: &Arc<Self>, request: Request<Incoming>, respond: &R) -> Work
     where
-        R: Fn(Request<Body>) -> F,
+        R: Fn(Request<Body>, SocketAddr) -> F,
         F: Future<Output = Response<Body>> + Send + 'static,
     {
         let open = OpenRequest::new(self.clone());
@@ -144,7 +143,6 @@ impl Connection {
             Ok(head) => head,
             Err(fault) => return Work::new(Box::pin(std::future::ready(fault.response())), open, summary),
         };
-        request.extensions_mut().insert(ConnectInfo(self.peer));
         let mut has_room = true;
         if summary.is_multiplexed() {
             head::restore_header_fields(&mut request);
@@ -160,7 +158,7 @@ impl Connection {
         if summary.has_body && (summary.is_multiplexed() || !is_small()) {
             request.extensions_mut().insert(Arc::new(Share::empty(self.account.clone())));
         }
-        Work::new(Box::pin(respond(request)), open, summary)
+        Work::new(Box::pin(respond(request, self.peer)), open, summary)
     }
 
     fn is_overloaded(&self, method: &Method) -> bool {
@@ -173,9 +171,8 @@ impl Connection {
     pub(super) fn refuse(&self, target: Uri) -> Boxed<Response<Body>> {
         let mut request = Request::new(Body::empty());
         *request.uri_mut() = target;
-        request.extensions_mut().insert(ConnectInfo(self.peer));
         refusal::mark_overloaded(&mut request);
-        (self.server.respond)(request)
+        (self.server.respond)(request, self.peer)
     }
 
     /// Counts requests whose handler is running, or whose response is being produced.

@@ -16,17 +16,28 @@ pub struct LoggedResponse {
     pub code: &'static str,
 }
 
+impl LoggedResponse {
+    pub(super) fn of<B>(response: &Response<B>, known: Option<&'static Operation>) -> Self {
+        Self { operation: operation(response, known), status: response.status().as_u16(), code: code(response) }
+    }
+}
+
 /// Writes the line that [`serve`](super::serve) logs for a request. `duration` is the time until the response began.
 pub fn log_response<B>(method: &Method, response: &Response<B>, duration: Duration) -> LoggedResponse {
-    log_lazily(method, response, || duration);
-    LoggedResponse { operation: operation(response), status: response.status().as_u16(), code: code(response) }
+    log_lazily(method, response, None, || duration);
+    LoggedResponse::of(response, None)
 }
 
 /// Evaluates nothing, and so reads no clock, unless the line is written.
-pub(super) fn log_lazily<B>(method: &Method, response: &Response<B>, duration: impl Fn() -> Duration) {
+pub(super) fn log_lazily<B>(
+    method: &Method,
+    response: &Response<B>,
+    known: Option<&'static Operation>,
+    duration: impl Fn() -> Duration,
+) {
     tracing::info!(
         request_id = response.headers().get(REQUEST_ID).and_then(|id| id.to_str().ok()),
-        operation = operation(response),
+        operation = operation(response, known),
         status = response.status().as_u16(),
         code = code(response),
         method = loggable_method(method),
@@ -35,8 +46,9 @@ pub(super) fn log_lazily<B>(method: &Method, response: &Response<B>, duration: i
     );
 }
 
-fn operation<B>(response: &Response<B>) -> &'static str {
-    response.extensions().get::<&'static Operation>().map_or("none", |operation| operation.id)
+/// The id of the operation that is known, or else of that in the extensions.
+fn operation<B>(response: &Response<B>, known: Option<&'static Operation>) -> &'static str {
+    known.or_else(|| response.extensions().get().copied()).map_or("none", |operation| operation.id)
 }
 
 fn code<B>(response: &Response<B>) -> &'static str {

@@ -108,7 +108,7 @@ impl Serve {
 
     async fn run(self) -> io::Result<()> {
         let (site, limits) = (Arc::new(self.site), open_files::fit(self.limits));
-        let respond = move |request| site.clone().respond(request);
+        let respond = move |request, peer| site.clone().respond(request, peer);
         if let Some(shutdown) = self.shutdown {
             accept_until(self.listener, limits, HeaderLimit::READ, respond, shutdown).await;
             return Ok(());

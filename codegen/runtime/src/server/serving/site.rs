@@ -1,15 +1,16 @@
 //! The application with the optional pages around it.
 
-use super::log::{log_lazily, log_response};
+use super::log::{LoggedResponse, log_lazily};
 use super::metrics::RequestMetrics;
 use super::refusal::refuse;
 use super::viewer::DocsPage;
 use crate::server::shortcut::{App, AppFuture};
-use crate::server::{Operation, ResponseFuture, Service};
+use crate::server::{Operation, Service};
 use axum::body::Body;
 use axum::response::IntoResponse;
 use http::header::CONTENT_TYPE;
 use http::{Method, Request, Response, StatusCode};
+use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Instant;
 
@@ -29,22 +30,29 @@ pub(super) struct Docs {
 
 impl Site {
     // An `async fn` would keep the request in its future, which is copied to the heap.
-    pub(super) fn respond(self: Arc<Self>, request: Request<Body>) -> impl Future<Output = Response<Body>> {
+    pub(super) fn respond(
+        self: Arc<Self>,
+        request: Request<Body>,
+        peer: SocketAddr,
+    ) -> impl Future<Output = Response<Body>> {
         let (since, method) = (Instant::now(), request.method().clone());
         let (page, pending) = match refuse(&request, self.contract.as_ref()) {
-            Some(refusal) => (None, AppFuture::Straight(ResponseFuture::ready(refusal))),
-            None => (self.find_page(&request), self.app.call(request)),
+            Some(refusal) => (None, AppFuture::ready(refusal)),
+            None => (self.find_page(&request), self.app.call(request, peer)),
         };
+        let operation = pending.operation();
+        let page = page.filter(|_| operation.is_none());
         async move {
             let mut response = pending.await;
             if let Some(page) = page.and_then(|page| self.replace_unknown(&response, page)) {
                 response = page;
             }
             match &self.metrics {
-                None => log_lazily(&method, &response, || since.elapsed()),
+                None => log_lazily(&method, &response, operation, || since.elapsed()),
                 Some(metrics) => {
                     let duration = since.elapsed();
-                    metrics.count(log_response(&method, &response, duration), duration);
+                    log_lazily(&method, &response, operation, || duration);
+                    metrics.count(LoggedResponse::of(&response, operation), duration);
                 }
             }
             response

@@ -37,6 +37,7 @@ mod repetition;
 mod server;
 mod serving;
 mod shop;
+mod shortcut;
 mod streams;
 mod styles;
 mod surface;

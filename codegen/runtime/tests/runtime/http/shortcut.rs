@@ -1,0 +1,122 @@
+//! `serve` takes requests straight to a plain service. Neither callers nor handlers can tell that from axum's router.
+
+use super::serving::{Running, rest};
+use axum::Router;
+use axum::extract::{ConnectInfo, MatchedPath, OriginalUri};
+use axum::middleware::map_response;
+use axum::response::Response;
+use counterpart::server::{Call, Exchange, Failure, Handler, HandlerFuture, Operation, Options, Service, Surface};
+use counterpart::{problems, request, responses};
+use http::StatusCode;
+use std::net::SocketAddr;
+
+request! { pub struct Any: GET "/pets/{id}" {} }
+request! { pub struct Remove: DELETE "/pets/{id}" {} }
+request! { pub struct Mine: POST "/pets/mine" {} }
+request! { pub struct Archive: POST "/toys/{id}:archive" {} }
+request! { pub struct Toy: GET "/toys/{id}" {} }
+request! { pub struct Beta: GET "/status?beta=true" {} }
+request! { pub struct Status: GET "/status" {} }
+request! { pub struct Layered: GET "/layered" {} }
+responses! {
+    pub enum Seen {
+        200 Ok(String) = json("application/json") => value,
+        204 NoContent,
+    }
+}
+problems! {
+    pub enum Never {}
+}
+
+static SURFACE: Surface = Surface {
+    contract: "shortcut",
+    version: "1.0.0",
+    phases: &[],
+    schemes: &[],
+    responses: &[],
+    service_errors: &[],
+    operations: &[
+        Operation { id: "any", ..Operation::of::<Any, Seen>() },
+        Operation { id: "remove", ..Operation::of::<Remove, Seen>() },
+        Operation { id: "mine", ..Operation::of::<Mine, Seen>() },
+        Operation { id: "archive", ..Operation::of::<Archive, Seen>() },
+        Operation { id: "toy", ..Operation::of::<Toy, Seen>() },
+        Operation { id: "beta", ..Operation::of::<Beta, Seen>() },
+        Operation { id: "status", ..Operation::of::<Status, Seen>() },
+        Operation { id: "layered", ..Operation::of::<Layered, Seen>() },
+    ],
+};
+
+/// Responds with the extensions of the request.
+struct Mirror;
+
+impl Handler for Mirror {
+    fn call<'a>(&'a self, exchange: Exchange<'a>) -> HandlerFuture<'a> {
+        exchange.respond(|call: Call, _: Status| {
+            let extensions = call.extensions();
+            let route = extensions.get::<MatchedPath>().map_or("none", MatchedPath::as_str);
+            let OriginalUri(target) = extensions.get().unwrap();
+            let peer = extensions.get::<ConnectInfo<SocketAddr>>().unwrap().ip();
+            let seen = format!("{} {route} {target} {peer} {}", call.operation(), extensions.len());
+            let response = if call.operation() == "remove" { Seen::NoContent } else { Seen::Ok(seen) };
+            std::future::ready(Ok::<_, Failure<Never>>(response))
+        })
+    }
+}
+
+fn forbid(router: Router) -> Router {
+    router.layer(map_response(async |_: Response| StatusCode::FORBIDDEN))
+}
+
+fn service() -> Service {
+    let mut options = Options::default();
+    options.target_limit = 30;
+    Service::new(&SURFACE, Mirror).with_options(options).with_layers(|operation| operation.id == "layered", forbid)
+}
+
+/// The lines of a response without its date, in alphabetical order.
+async fn response(server: &Running, request: &str) -> Vec<String> {
+    let request = format!("{request} HTTP/1.1\r\nhost: a\r\nx-request-id: 1\r\nconnection: close\r\n\r\n");
+    let response = rest(server.send(&request).await).await;
+    let mut lines: Vec<_> = response.lines().filter(|line| !line.starts_with("date:")).map(str::to_owned).collect();
+    lines.sort();
+    lines
+}
+
+#[tokio::test]
+async fn responses_are_those_through_the_router() {
+    let plain = Running::new(service(), |_| ()).await;
+    let routed = Running::new(Router::from(service()), |_| ()).await;
+    let pets = ["/pets/7", "/pets/mine", "/pets/%6Dine", "/p%65ts/7", "/pets/", "/pets/7?a-target-that-is-too-long"];
+    let others = ["/toys/7", "/toys/7:archive", "/status", "/status?beta=true", "/layered", "/"];
+    for target in pets.into_iter().chain(others) {
+        for method in ["GET", "HEAD", "POST", "DELETE", "QUERY"] {
+            let request = format!("{method} {target}");
+            assert_eq!(response(&plain, &request).await, response(&routed, &request).await, "{request}");
+        }
+    }
+    let seen = plain.get("/pets/7?a").await;
+    assert!(seen.contains("any /pets/{id} /pets/7?a 127.0.0.1 "), "{seen}");
+}
+
+#[tokio::test]
+async fn metrics_name_the_operation() {
+    let server = Running::with(service(), counterpart::server::Serve::with_metrics).await;
+    server.get("/pets/7").await;
+    let metrics = server.get("/metrics").await;
+    assert!(metrics.contains(r#"requests_total{operation="any",status="200",code="none"} 1"#), "{metrics}");
+}
+
+#[tokio::test]
+async fn layers_that_a_conversion_adds_are_not_skipped() {
+    struct Guarded<'a>(&'a Service);
+
+    impl From<Guarded<'_>> for Router {
+        fn from(guarded: Guarded<'_>) -> Self {
+            forbid(guarded.0.clone().into())
+        }
+    }
+
+    let server = Running::new(Guarded(&service()), |_| ()).await;
+    assert!(server.get("/pets/7").await.starts_with("HTTP/1.1 403 "));
+}

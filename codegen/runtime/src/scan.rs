@@ -99,13 +99,16 @@ const fn each(byte: u8) -> u64 {
 /// The number of leading bytes that are neither quotes, backslashes nor control characters.
 #[inline]
 pub(crate) fn plain_len(bytes: &[u8]) -> usize {
+    len_before(bytes, special_bytes, |byte| byte < 0x20 || byte == b'"' || byte == b'\\')
+}
+
+/// Sets the highest bit of the first quote, backslash or control character among eight bytes, and of none before it.
+#[inline]
+pub(crate) fn special_bytes(word: u64) -> u64 {
     // Subtracting sets the highest bit of each byte that is smaller; bytes in which it was set before are not candidates.
     // Exchanging the quote and the space puts the quote next to the control characters.
-    let hits = |word: u64| {
-        let less = (word ^ each(b'"' ^ b' ')).wrapping_sub(each(b' ' + 1)) | (word ^ each(b'\\')).wrapping_sub(each(1));
-        less & !word & each(0x80)
-    };
-    len_before(bytes, hits, |byte| byte < 0x20 || byte == b'"' || byte == b'\\')
+    let less = (word ^ each(b'"' ^ b' ')).wrapping_sub(each(b' ' + 1)) | (word ^ each(b'\\')).wrapping_sub(each(1));
+    less & !word & each(0x80)
 }
 
 /// The number of leading bytes that are not backslashes.

@@ -5,7 +5,7 @@
 
 #![expect(clippy::inline_always, reason = "a function without calls has no registers to save")]
 
-use crate::scan::plain_len;
+use crate::scan::{plain_len, special_bytes};
 
 /// The longest string that [`push_short`] writes.
 const SHORT: usize = 32;
@@ -55,8 +55,14 @@ fn push_short<const N: usize>(out: &mut Vec<u8>, text: &[u8], around: Punctuatio
     let mut ends = [b' '; SHORT];
     ends[..N].copy_from_slice(first);
     ends[N..2 * N].copy_from_slice(last);
-    // Without an early exit, this compiles to vector instructions.
-    if ends.iter().fold(false, |found, byte| found | needs_escape(*byte)) {
+    // The compiler vectorises a loop over the bytes only in some builds, and otherwise takes twice the instructions.
+    let (words, _) = ends.as_chunks::<8>();
+    let (mut special, mut index) = (0, 0);
+    while index < N.div_ceil(4) {
+        special |= special_bytes(u64::from_le_bytes(words[index]));
+        index += 1;
+    }
+    if special != 0 {
         return false;
     }
     let before = out.len();
@@ -71,11 +77,6 @@ fn push_short<const N: usize>(out: &mut Vec<u8>, text: &[u8], around: Punctuatio
     }
     out.truncate(before + end + 1 + usize::from(around.colon));
     true
-}
-
-#[inline]
-fn needs_escape(byte: u8) -> bool {
-    byte < b' ' || byte == b'"' || byte == b'\\'
 }
 
 #[inline(never)]

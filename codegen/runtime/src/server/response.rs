@@ -7,7 +7,7 @@ use crate::message::Write;
 use crate::message::draft::{Draft, Payload};
 use axum::body::Body;
 use http::request::Parts;
-use http::{Extensions, HeaderMap, HeaderValue, Method, StatusCode};
+use http::{HeaderValue, Method, StatusCode};
 use std::fmt;
 use std::pin::Pin;
 
@@ -23,22 +23,6 @@ pub struct HandlerResponse {
 impl fmt::Debug for HandlerResponse {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("HandlerResponse").field("status", &self.status()).finish_non_exhaustive()
-    }
-}
-
-/// Memory for the header fields and extensions of a response.
-#[derive(Default)]
-pub(super) struct EmptyMaps {
-    headers: HeaderMap,
-    extensions: Extensions,
-}
-
-impl EmptyMaps {
-    /// Takes the maps of a request that is finished, which saves four allocations.
-    pub(super) fn take_from(request: &mut Parts) -> Self {
-        request.headers.clear();
-        request.extensions.clear();
-        Self { headers: std::mem::take(&mut request.headers), extensions: std::mem::take(&mut request.extensions) }
     }
 }
 
@@ -66,12 +50,10 @@ impl HandlerResponse {
         self.draft.status
     }
     pub(super) fn into_http(self) -> http::Response<Body> {
-        self.into_http_with(EmptyMaps::default())
+        self.into_http_with(None)
     }
-    pub(super) fn into_http_with(mut self, maps: EmptyMaps) -> http::Response<Body> {
-        if self.draft.headers.is_empty() {
-            self.draft.headers = maps.headers;
-        }
+    /// Reuses the memory of the header fields and extensions of a finished request, which saves four allocations.
+    pub(super) fn into_http_with(mut self, request: Option<&mut Parts>) -> http::Response<Body> {
         let status = StatusCode::from_u16(self.draft.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
         let bodiless = status.is_informational() || matches!(status.as_u16(), 204 | 304);
         let body = match std::mem::take(&mut self.draft.payload) {
@@ -81,7 +63,14 @@ impl HandlerResponse {
         };
         let mut response = http::Response::new(body);
         *response.status_mut() = status;
-        *response.extensions_mut() = maps.extensions;
+        if let Some(request) = request {
+            request.extensions.clear();
+            std::mem::swap(response.extensions_mut(), &mut request.extensions);
+            if self.draft.headers.is_empty() {
+                request.headers.clear();
+                std::mem::swap(&mut self.draft.headers, &mut request.headers);
+            }
+        }
         *response.headers_mut() = self.draft.take_headers();
         set_problem_code(&mut response, self.draft.code);
         if bodiless {

@@ -14,7 +14,7 @@ use super::receiver::SelectedPath;
 use super::refusal::{Refusal, RefusalHook};
 use super::rejection::Rejection;
 use super::request_id::{self, RequestId};
-use super::response::{EmptyMaps, HandlerResponse, ProblemCode, header};
+use super::response::{HandlerResponse, ProblemCode, header};
 use super::response_stream::prepare_stream;
 use super::response_text;
 use super::route::{Found, Routes};
@@ -423,8 +423,8 @@ impl Running {
             Ok(mut response) => {
                 prepare_stream(&mut response, &self.context, self.inner.options.heartbeat);
                 // The handler may have kept its `Call`.
-                let maps = Arc::get_mut(&mut self.context).map(|context| EmptyMaps::take_from(&mut context.parts));
-                let mut response = response.into_http_with(maps.unwrap_or_default());
+                let request = Arc::get_mut(&mut self.context).map(|context| &mut context.parts);
+                let mut response = response.into_http_with(request);
                 add_challenges(&mut response, self.inner.surface, Some(operation));
                 if self.context.plan.is_negotiated {
                     super::accept::add_vary(response.headers_mut());

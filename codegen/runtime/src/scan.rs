@@ -111,11 +111,11 @@ pub(crate) fn special_bytes(word: u64) -> u64 {
     less & !word & each(0x80)
 }
 
-/// The number of leading bytes that are not backslashes.
+/// The number of bytes before the first one with this value, or of all. For a few words, it is quicker than `memchr`.
 #[inline]
-fn len_to_escape(bytes: &[u8]) -> usize {
-    let hits = |word: u64| (word ^ each(b'\\')).wrapping_sub(each(1)) & !(word ^ each(b'\\')) & each(0x80);
-    len_before(bytes, hits, |byte| byte == b'\\')
+pub(crate) fn len_to(bytes: &[u8], end: u8) -> usize {
+    let hits = |word: u64| (word ^ each(end)).wrapping_sub(each(1)) & !(word ^ each(end)) & each(0x80);
+    len_before(bytes, hits, |byte| byte == end)
 }
 
 /// The number of bytes before the first one that matches. Eight bytes are tested at once; `hits` sets the highest bit
@@ -197,7 +197,7 @@ fn hex(bytes: &[u8], at: usize) -> Option<u32> {
 #[inline(never)]
 pub(crate) fn unescape(text: &str) -> String {
     let (mut out, mut rest) = (String::with_capacity(text.len()), text);
-    while let Some((plain, special)) = rest.split_at_checked(len_to_escape(rest.as_bytes())) {
+    while let Some((plain, special)) = rest.split_at_checked(len_to(rest.as_bytes(), b'\\')) {
         out += plain;
         let (c, len) = match special.as_bytes() {
             [_, simple @ (b'"' | b'\\' | b'/'), ..] => (char::from(*simple), 2),

@@ -4,7 +4,7 @@
 
 use super::unstyle::{self, Found};
 use super::{Kind, Parameter, Style};
-use crate::scan::same_bytes;
+use crate::scan::{len_to, same_bytes};
 
 /// The bytes that are decoded, trimmed or escaped in some place.
 const SPECIAL: [bool; 256] = {
@@ -50,7 +50,7 @@ impl<'q> ShortQuery<'q> {
                 [] | [b'&', ..] => start + length..start + length,
                 [b'=', value @ ..] => {
                     let value_start = start + length + 1;
-                    value_start..value_start + memchr::memchr(b'&', value).unwrap_or(value.len())
+                    value_start..value_start + len_to(value, b'&')
                 }
                 _ => return None,
             };

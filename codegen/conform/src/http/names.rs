@@ -1,6 +1,13 @@
 //! Guesses the meaning of parameters, properties and path segments from their names.
 
+use std::sync::LazyLock;
+
 use counterpart_values::names::words;
+
+/// The stems of the properties that commonly identify a resource.
+static NAMES: LazyLock<[String; 11]> = LazyLock::new(|| {
+    ["name", "slug", "key", "code", "handle", "alias", "login", "username", "email", "sku", "identifier"].map(stem)
+});
 
 pub(super) fn has_word(name: &str, among: &[&str]) -> bool {
     words(name).iter().any(|word| among.contains(&word.as_str()))
@@ -23,6 +30,10 @@ fn singular(word: &str) -> String {
 
 pub(super) fn is_id(name: &str) -> bool {
     words(name).last().is_some_and(|word| ["id", "ids", "uuid", "guid", "ref"].contains(&word.as_str()))
+}
+
+pub(super) fn is_name(name: &str) -> bool {
+    NAMES.contains(&stem(name))
 }
 
 pub(super) fn is_secret(name: &str) -> bool {

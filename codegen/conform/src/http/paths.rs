@@ -1,5 +1,7 @@
 //! The resources that the paths of a contract address.
 
+use std::collections::HashSet;
+
 use counterpart_model::{Content, Contract, Method, Operation, PathPart, Type};
 
 use super::names::stem;
@@ -14,6 +16,8 @@ pub(super) struct ItemPath {
     pub(super) noun: String,
     /// The name of the last parameter.
     pub(super) parameter: String,
+    /// The stem of that name.
+    pub(super) key: String,
     /// The number of parameters.
     pub(super) depth: usize,
 }
@@ -22,6 +26,15 @@ impl ItemPath {
     /// The template of the path that lists and creates these resources.
     pub(super) fn collection(&self) -> &str {
         self.template.strip_suffix("/{}").unwrap_or(&self.template)
+    }
+
+    /// Returns true if a name may refer to such a resource: `petId`, `parentPetIds` or `pet`. It must be a stem.
+    pub(super) fn is_referred_by(&self, name: &str) -> bool {
+        let Self { noun, key, .. } = self;
+        let is_specific = || !["id", "nam", "kei", "slug", "cod", "uuid"].contains(&key.as_str());
+        let is_qualified =
+            |key: &str| !noun.is_empty() && name.strip_suffix(key).is_some_and(|rest| rest.ends_with(noun));
+        name == noun || is_qualified("id") || is_qualified(key) || (name == key && is_specific())
     }
 
     /// Whether an operation is the `POST` of the collection.
@@ -40,7 +53,19 @@ impl ItemPath {
     }
 }
 
-fn json_response(operation: &Operation) -> Option<&Type> {
+/// The templates that are only the start of an address, such as `/repos/{}` before `/repos/{}/{}`.
+pub(super) fn partial_templates(contract: &Contract) -> HashSet<String> {
+    let (mut partial, mut whole) = (HashSet::new(), HashSet::new());
+    for (own, paths) in contract.operations.iter().map(walk) {
+        for ItemPath { template, .. } in paths {
+            let is_continued = own.strip_prefix(&template).is_some_and(|rest| rest.starts_with("/{}"));
+            if is_continued { &mut partial } else { &mut whole }.insert(template);
+        }
+    }
+    &partial - &whole
+}
+
+pub(super) fn json_response(operation: &Operation) -> Option<&Type> {
     let mut media = operation.responses.iter().flat_map(|response| &response.media);
     media.find_map(|media| if let Content::Json(ty) = &media.content { Some(ty) } else { None })
 }
@@ -68,7 +93,7 @@ fn walk(operation: &Operation) -> (String, Vec<ItemPath>) {
                 PathPart::Parameter(name) => {
                     template += "{}";
                     let (template, noun, depth) = (template.clone(), noun.clone(), items.len() + 1);
-                    items.push(ItemPath { template, noun, parameter: name.clone(), depth });
+                    items.push(ItemPath { template, noun, parameter: name.clone(), key: stem(name), depth });
                 }
             }
         }

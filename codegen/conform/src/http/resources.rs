@@ -2,18 +2,16 @@
 
 use std::collections::{HashMap, HashSet};
 
-use counterpart_model::{Contract, Method, Operation, Place, Status};
+use counterpart_model::{Contract, Method, Operation, Status, Type};
 use serde_json::Value;
 
 use super::client::Response;
-use super::draft::{Carrier, Draft};
 use super::hints::Link;
+use super::identity::{Identity, Key, Mark, find, id_in};
 use super::names::{is_id, is_secret, stem};
-use super::paths::{ItemPath, item_paths, match_path, serial_number, template};
+use super::paths::{ItemPath, item_paths, json_response, match_path, partial_templates, serial_number, template};
+use super::success::Success;
 use super::wire::{percent_encoded, scalar};
-
-/// Maximum number of items that are taken from an array in a response.
-const MAX_LISTED: usize = 100;
 
 /// A resource: an item path and the values of its parameters.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -42,7 +40,7 @@ impl Address {
         self.template.split("{}").zip(ids).map(|(literal, id)| literal.to_owned() + &id).collect()
     }
 
-    fn contains(&self, other: &Self) -> bool {
+    pub(super) fn contains(&self, other: &Self) -> bool {
         other.template.starts_with(&self.template) && other.ids.starts_with(&self.ids)
     }
 }
@@ -57,13 +55,27 @@ pub(super) enum State {
     Gone,
 }
 
+/// An address that a resource may have.
+pub(super) struct Candidate {
+    pub(super) key: Key,
+    pub(super) address: Address,
+}
+
 #[derive(Debug, Default)]
 pub(super) struct Resources {
     /// The kinds of resources in the contract.
     pub(super) paths: Vec<ItemPath>,
-    /// The kind of resource with which each `POST` responds, by the template of its path.
+    /// The names of the parameters before the last that a resource supplies itself, by its template: `owner`.
+    leading: HashMap<String, Vec<String>>,
+    /// The kind of resource that each path lists or creates, by its text.
+    collected: HashMap<String, ItemPath>,
+    /// The keys at which the server has shown the resources of a template. Several had the same values so far.
+    keys: HashMap<String, Vec<Key>>,
+    /// The identifying values of the resources.
+    aliases: HashMap<Address, Vec<Mark>>,
+    /// The kind of resource with which each `POST` responds, by the text of its path.
     added: HashMap<String, ItemPath>,
-    /// The templates of the paths at which a `POST` creates a resource.
+    /// The texts of the paths at which a `POST` creates a resource.
     collections: HashSet<String>,
     /// In the order in which they became known.
     addresses: Vec<Address>,
@@ -81,23 +93,100 @@ pub(super) struct Resources {
 impl Resources {
     pub(super) fn new(contract: &Contract) -> Self {
         let mut resources = Self::default();
-        for path in contract.operations.iter().flat_map(item_paths) {
-            if !resources.paths.iter().any(|known| known.template == path.template) {
-                resources.paths.push(path);
+        let partial = partial_templates(contract);
+        for paths in contract.operations.iter().map(item_paths) {
+            let mut leading = Vec::new();
+            for path in paths {
+                let names = if partial.contains(&path.template) { Vec::new() } else { std::mem::take(&mut leading) };
+                if partial.contains(&path.template) {
+                    leading.push(path.parameter);
+                } else if !resources.leading.contains_key(&path.template) {
+                    resources.leading.insert(path.template.clone(), names);
+                    resources.paths.push(path);
+                }
             }
         }
-        for operation in contract.operations.iter().filter(|operation| operation.method == Method::Post) {
-            let path = resources.collected_by(operation).filter(|path| path.is_returned_by(contract, operation));
-            let (Some(path), own) = (path.cloned(), template(operation)) else { continue };
+        contract.operations.iter().for_each(|operation| resources.add_collection(contract, operation));
+        resources
+    }
+
+    fn add_collection(&mut self, contract: &Contract, operation: &Operation) {
+        let (own, text) = (template(operation), &operation.path.text);
+        let noun = stem(own.rsplit('/').next().unwrap_or_default());
+        let width = |path: &ItemPath| self.leading(path).len() + 1;
+        let is_below = |path: &&ItemPath| path.template.strip_prefix(&own) == Some(&"/{}".repeat(width(path)));
+        let is_named = |path: &&ItemPath| path.depth == width(path) && !noun.is_empty() && path.noun == noun;
+        let below = self.paths.iter().find(is_below);
+        let is_direct = below.is_some();
+        // `/org/{}/repos` may be an old spelling that has no operations on the resource itself.
+        let is_addressed = |path: &&ItemPath| contract.operations.iter().any(|other| template(other) == path.template);
+        let named = || self.paths.iter().filter(is_named).min_by_key(|path| !is_addressed(path));
+        let Some(path) = below.or_else(named).cloned() else { return };
+        if operation.method == Method::Post && (is_direct || path.is_returned_by(contract, operation)) {
             // `/pets/{}/notes` creates the resources at `/notes/{}`, unless `/notes` does.
             let is_nested = own.ends_with('s') && own.rsplit('/').nth(1) == Some("{}");
-            let has_creator = contract.operations.iter().any(|other| path.is_created_by(other));
-            if path.is_created_by(operation) || (is_nested && !has_creator) {
-                resources.collections.insert(own.clone());
+            if is_direct || (is_nested && !contract.operations.iter().any(|other| path.is_created_by(other))) {
+                self.collections.insert(text.clone());
             }
-            resources.added.insert(own, path);
+            self.added.insert(text.clone(), path.clone());
         }
-        resources
+        self.collected.insert(text.clone(), path);
+    }
+
+    /// The parameters that a resource supplies before the last one of its path.
+    pub(super) fn leading(&self, path: &ItemPath) -> &[String] {
+        self.leading.get(&path.template).map_or(&[], Vec::as_slice)
+    }
+
+    pub(super) fn identity(&self, path: &ItemPath, object: &Value, sent: &Value) -> Identity {
+        Identity::new(path, self.leading(path), object, sent)
+    }
+
+    /// The address that the names of an object's properties suggest, below the resources with the ids `parents`.
+    pub(super) fn guessed(&self, path: &ItemPath, object: &Value, parents: &[String]) -> Option<Address> {
+        Some(Address::below(path, parents, id_in(object, path).filter(|_| self.leading(path).is_empty())?))
+    }
+
+    /// The addresses for the keys that the server has shown, or else for all keys, the likeliest first.
+    pub(super) fn candidates(&self, path: &ItemPath, identity: &Identity, parents: &[String]) -> Vec<Candidate> {
+        let candidate = |key: Key| {
+            let own = identity.ids(&key)?;
+            let ids = [parents.get(..path.depth.checked_sub(own.len())?)?, &own].concat();
+            Some(Candidate { key, address: Address::new(path, &ids) })
+        };
+        let keys = self.keys.get(&path.template).cloned().unwrap_or_else(|| identity.keys());
+        keys.into_iter().filter_map(candidate).collect()
+    }
+
+    pub(super) fn has_key(&self, path: &ItemPath) -> bool {
+        self.keys.contains_key(&path.template)
+    }
+
+    pub(super) fn is_addressed_by_name(&self, path: &ItemPath) -> bool {
+        let mut places = self.keys.get(&path.template).into_iter().flatten().filter_map(|key| key.last());
+        self.has_key(path) && places.all(|place| !place.ends_with("id"))
+    }
+
+    pub(super) fn set_keys(&mut self, path: &ItemPath, keys: Vec<Key>) {
+        if !keys.is_empty() {
+            self.keys.insert(path.template.clone(), keys);
+        }
+    }
+
+    pub(super) fn aliases(&self, address: &Address) -> &[Mark] {
+        self.aliases.get(address).map_or(&[], Vec::as_slice)
+    }
+
+    pub(super) fn set_aliases(&mut self, address: &Address, identity: &Identity) {
+        self.aliases.insert(address.clone(), identity.aliases().to_vec());
+    }
+
+    /// The value for a reference to a resource. `teamId` needs its id, even if its path has the name.
+    pub(super) fn id_for<'r>(&'r self, name: &str, address: &'r Address) -> Option<&'r str> {
+        let is_in_path = |mark: &Mark| mark.place.ends_with("id") && address.ids.last() == Some(&mark.text);
+        let aliases = self.aliases(address);
+        let id = find(aliases, "id").filter(|_| !aliases.iter().any(is_in_path) && is_id(name));
+        id.map(|mark| &mark.text).or(address.ids.last()).map(String::as_str)
     }
 
     /// Grows whenever a response shows something new.
@@ -142,20 +231,34 @@ impl Resources {
     /// The kinds of resources to which a parameter or property may refer: `/pets/{}` for `petId`, `parentPetIds` or `pet`.
     pub(super) fn referred_by<'r>(&'r self, name: &str) -> impl Iterator<Item = &'r ItemPath> + use<'r> {
         let name = stem(name);
-        self.paths.iter().filter(move |ItemPath { noun, parameter, .. }| {
-            let parameter = stem(parameter);
-            let is_specific = !["id", "nam", "kei", "slug", "cod", "uuid"].contains(&parameter.as_str());
-            let is_qualified = |key: &str| !noun.is_empty() && name.ends_with(&format!("{noun}{key}"));
-            name == *noun || is_qualified("id") || is_qualified(&parameter) || (is_specific && name == parameter)
-        })
+        self.paths.iter().filter(move |path| path.is_referred_by(&name))
+    }
+
+    /// The other kinds of resources next to a path that its parameter may mean: `/repos/{}/tags/{}` for
+    /// `/repos/{}/releases/tags/{tag}`.
+    pub(super) fn namesakes<'r>(&'r self, path: &'r ItemPath) -> impl Iterator<Item = &'r ItemPath> {
+        let parent = |path: &'r ItemPath| path.collection().rsplit_once("{}").map(|(parent, _)| parent);
+        let is_next = move |other: &&'r ItemPath| other.template != path.template && parent(other) == parent(path);
+        self.referred_by(&path.parameter).filter(move |other| other.depth == path.depth).filter(is_next)
     }
 
     /// The kind of resource that an operation lists or creates, according to its path.
     pub(super) fn collected_by(&self, operation: &Operation) -> Option<&ItemPath> {
-        let own = template(operation);
-        let noun = stem(own.rsplit('/').next().unwrap_or_default());
-        let below = self.paths.iter().find(|path| path.collection() == own);
-        below.or_else(|| self.paths.iter().find(|path| path.depth == 1 && !noun.is_empty() && path.noun == noun))
+        self.collected.get(&operation.path.text)
+    }
+
+    /// The kind of resource with which a `POST` responds.
+    pub(super) fn added_by(&self, operation: &Operation) -> Option<&ItemPath> {
+        self.added.get(&operation.path.text)
+    }
+
+    /// The kind of resource at the top whose `GET` has the same schema as the response of an operation.
+    pub(super) fn returned_by(&self, contract: &Contract, operation: &Operation) -> Option<&ItemPath> {
+        let ty = json_response(operation).filter(|ty| matches!(ty, Type::Named(_)))?;
+        let readers =
+            contract.operations.iter().filter(|one| one.method == Method::Get && json_response(one) == Some(ty));
+        let is_top = |path: &&ItemPath| path.depth == self.leading(path).len() + 1;
+        readers.map(template).find_map(|read| self.paths.iter().filter(is_top).find(|path| path.template == read))
     }
 
     /// Whether an operation adds a resource, rather than changing one.
@@ -165,7 +268,7 @@ impl Resources {
 
     /// Whether an operation adds a resource that has a path. Some frameworks declare 201 for every `POST`.
     pub(super) fn adds_to_collection(&self, operation: &Operation) -> bool {
-        operation.method == Method::Post && self.collections.contains(&template(operation))
+        operation.method == Method::Post && self.collections.contains(&operation.path.text)
     }
 
     pub(super) fn add_found(&mut self, address: Address) {
@@ -179,6 +282,14 @@ impl Resources {
             self.by_template.entry(address.template.clone()).or_default().push(address.clone());
             self.addresses.push(address);
         }
+    }
+
+    /// Marks a renamed resource as gone, and gives its other identifying values to the new address.
+    pub(super) fn move_to(&mut self, from: &Address, to: &Address) {
+        let mut aliases = self.aliases(from).to_vec();
+        aliases.retain(|mark| from.ids.last() == to.ids.last() || from.ids.last() != Some(&mark.text));
+        self.aliases.insert(to.clone(), aliases);
+        self.set(from.clone(), State::Gone);
     }
 
     /// Marks a resource, and those below it, as gone.
@@ -227,33 +338,29 @@ impl Resources {
 
     fn learn_listed(&mut self, success: &Success<'_, '_>) {
         let Some(path) = self.collected_by(success.draft.layout.operation).cloned() else { return };
-        let lists =
-            [&success.body].into_iter().chain(success.body.as_object().into_iter().flat_map(|body| body.values()));
-        for item in lists.filter_map(Value::as_array).flat_map(|items| items.iter().take(MAX_LISTED)) {
-            if let Some(id) = id_in(item, &path).or_else(|| scalar(item)) {
-                self.add_found(success.child(&path, id));
+        let parents = success.draft.ids();
+        for item in success.listed() {
+            let identity = self.identity(&path, item, &Value::Null);
+            let guess = self.guessed(&path, item, &parents).filter(|_| !self.has_key(&path));
+            let likeliest = || Some(self.candidates(&path, &identity, &parents).into_iter().next()?.address);
+            let plain =
+                || Some(Address::below(&path, &parents, scalar(item).filter(|_| self.leading(&path).is_empty())?));
+            if let Some(address) = guess.or_else(likeliest).or_else(plain).filter(|one| self.state(one).is_none()) {
+                self.set_aliases(&address, &identity);
+                self.set(address, State::Found);
             }
         }
     }
 
-    /// The resource with which a `POST` responds. It may be a new one or an existing one.
-    pub(super) fn addressed(&self, success: &Success<'_, '_>, links: &[(&Link, &Operation)]) -> Option<Address> {
-        let operation = success.draft.layout.operation;
-        let path = self.added.get(&template(operation));
-        let in_body = path.and_then(|path| Some(success.child(path, success.id(path)?)));
+    /// The resource with which a `POST` responds, according to a link.
+    pub(super) fn linked_by(&self, success: &Success<'_, '_>, links: &[(&Link, &Operation)]) -> Option<Address> {
         // A link may also lead to a resource that the new one refers to, such as its owner.
-        let is_new = |link: &Link, address: &Address| match path {
+        let is_new = |link: &Link, address: &Address| match self.added_by(success.draft.layout.operation) {
             Some(path) => path.template == address.template,
             None => link.values.iter().any(|(_, expression)| expression == "$response.body#/id"),
         };
-        let linked = links
-            .iter()
-            .find_map(|(link, target)| success.linked_address(link, target).filter(|address| is_new(link, address)));
-        let chosen = || {
-            let sent: Value = success.draft.fields().into_iter().map(|(name, value)| (name, value.clone())).collect();
-            path.and_then(|path| Some(success.child(path, id_in(&sent, path)?)))
-        };
-        linked.or(in_body).or_else(|| self.located(success.response)).or_else(chosen)
+        let mut links = links.iter();
+        links.find_map(|(link, target)| success.linked_address(link, target).filter(|address| is_new(link, address)))
     }
 
     /// Whether a resource has a lower number than the first one that the run has created next to it.
@@ -281,89 +388,4 @@ impl Resources {
 
 pub(super) fn declares_created(operation: &Operation) -> bool {
     operation.responses.iter().any(|response| response.status == Status::Exact(201))
-}
-
-/// A successful response, with its request.
-pub(super) struct Success<'s, 'c> {
-    pub(super) draft: &'s Draft<'c>,
-    pub(super) response: &'s Response,
-    /// `null` if it is not JSON.
-    pub(super) body: Value,
-    /// Whether the user has allowed the request to change an existing resource.
-    pub(super) may_have_replaced: bool,
-}
-
-impl Success<'_, '_> {
-    /// The id of the resource in the body, which may be wrapped: `{"pet": {"id": 7}}`.
-    pub(super) fn id(&self, path: &ItemPath) -> Option<String> {
-        let members = self.body.as_object()?;
-        let is_wrapper =
-            |name: &str| members.len() == 1 || ["data", "result"].contains(&name) || stem(name) == path.noun;
-        let wrapped = members.iter().filter(|(name, _)| is_wrapper(name)).map(|(_, value)| value);
-        [&self.body].into_iter().chain(wrapped).find_map(|object| id_in(object, path))
-    }
-
-    /// The resource with this id, below the same parents as the request.
-    pub(super) fn child(&self, path: &ItemPath, id: String) -> Address {
-        Address::below(path, &self.draft.ids(), id)
-    }
-
-    fn linked_address(&self, link: &Link, target: &Operation) -> Option<Address> {
-        let (paths, own) = (item_paths(target), self.draft.ids());
-        let id = |(at, path): (usize, &ItemPath)| match link.values.iter().find(|(name, _)| *name == path.parameter) {
-            Some((_, expression)) => self.evaluate(expression),
-            None => own.get(at).cloned(),
-        };
-        let ids: Vec<String> = paths.iter().enumerate().map(id).collect::<Option<_>>()?;
-        Some(Address::new(paths.last()?, &ids))
-    }
-
-    /// The value of a constant, a runtime expression, or a text with expressions in braces.
-    fn evaluate(&self, expression: &Value) -> Option<String> {
-        let text = scalar(expression)?;
-        if text.starts_with('$') {
-            return self.look_up(&text);
-        }
-        let mut pieces = text.split("{$");
-        let start = pieces.next()?.to_owned();
-        pieces.try_fold(start, |text, piece| {
-            let (expression, rest) = piece.split_once('}')?;
-            Some(text + &self.look_up(&format!("${expression}"))? + rest)
-        })
-    }
-
-    fn look_up(&self, expression: &str) -> Option<String> {
-        if let Some(pointer) = expression.strip_prefix("$response.body") {
-            return scalar(self.body.pointer(pointer.trim_start_matches('#'))?);
-        }
-        if let Some(name) = expression.strip_prefix("$response.header.") {
-            return self.response.header(&name.to_lowercase()).map(str::to_owned);
-        }
-        if let Some(pointer) = expression.strip_prefix("$request.body") {
-            let (_, body) = self.draft.present().find(|(input, _)| matches!(input.carrier, Carrier::Body(_)))?;
-            return scalar(body.pointer(pointer.trim_start_matches('#'))?);
-        }
-        let (place, name) = expression.strip_prefix("$request.")?.split_once('.')?;
-        let places = [("path", Place::Path), ("query", Place::Query), ("header", Place::Header)];
-        let (_, place) = places.into_iter().find(|(known, _)| *known == place)?;
-        let mut inputs = self.draft.present();
-        scalar(inputs.find(|(input, _)| input.is_in(place) && input.name.eq_ignore_ascii_case(name))?.1)
-    }
-}
-
-/// The stems of the properties that hold the last parameter of a path: `petid` and `id` for `/pets/{petId}`.
-pub(super) fn key_names(path: &ItemPath) -> Vec<String> {
-    let parameter = stem(&path.parameter);
-    let mut names = vec![parameter.clone()];
-    names.extend(parameter.strip_prefix(&path.noun).filter(|rest| !rest.is_empty()).map(str::to_owned));
-    if is_id(&path.parameter) || parameter == path.noun {
-        names.extend(["id".to_owned(), format!("{}id", path.noun)]);
-    }
-    names
-}
-
-fn id_in(object: &Value, path: &ItemPath) -> Option<String> {
-    let members: Vec<(String, &Value)> = object.as_object()?.iter().map(|(name, value)| (stem(name), value)).collect();
-    let find = |wanted: &String| scalar(members.iter().find(|(name, _)| name == wanted)?.1);
-    key_names(path).iter().find_map(find).filter(|id| !id.is_empty())
 }

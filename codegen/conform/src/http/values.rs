@@ -12,9 +12,10 @@ use serde_json::{Value, json};
 
 use super::draft::{Draft, Input, Layout, step};
 use super::hints::Hints;
-use super::names::{has_word, is_id, is_opaque, stem};
-use super::paths::{ItemPath, is_reading, item_paths};
-use super::resources::{Address, Resources, State, key_names};
+use super::identity::key_names;
+use super::names::{has_word, is_id, is_name, is_opaque, stem};
+use super::paths::{ItemPath, is_reading, item_paths, template};
+use super::resources::{Address, Resources, State};
 use super::wire::{fits_in_path, typed};
 use crate::{Sampler, Validator};
 
@@ -27,6 +28,8 @@ const MAX_STEPS: usize = 200_000;
 /// The optional parameters and properties that a value has.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(super) enum Fill {
+    /// Not even the one property that [`Self::Least`] gives to a body without required ones.
+    Nothing,
     #[default]
     Least,
     Most,
@@ -168,7 +171,9 @@ impl<'c> Builder<'_, 'c> {
         }
         let given = self.named(name, ty).or_else(|| resources.linked(operation, name).and_then(valid));
         // Every other attempt has a new path, at which a `PUT` can create something.
-        if given.is_some() || (is_in_path && self.recipe.choice % 2 == 1) {
+        // It also has new names, since the `username` of a new organization need not refer to a user.
+        let may_be_new = is_in_path || (resources.is_creator(operation) && is_name(name));
+        if given.is_some() || (may_be_new && self.recipe.choice % 2 == 1) {
             return given;
         }
         let own = collection.cloned().or_else(|| item_paths(operation).pop());
@@ -183,15 +188,19 @@ impl<'c> Builder<'_, 'c> {
         let first = |path: &ItemPath, skip: usize| {
             let known: Vec<&Address> =
                 states.iter().flat_map(|state| resources.at(path, *state)).take(skip + 1).collect();
-            known.last().and_then(|address| valid(address.ids.last()?))
+            let is_own_path = is_in_path && template(operation).starts_with(&path.template);
+            let address = known.last()?;
+            valid(if is_own_path { address.ids.last()? } else { resources.id_for(name, address)? })
         };
         let by_path = paths.iter().find_map(|path| first(path, self.recipe.choice));
         let is_seen = !is_key && (is_in_path || (is_opaque(name) && may_be_foreign));
         let known = by_path.or_else(|| resources.seen(name).filter(|_| is_seen).and_then(valid));
         // An id such as `assigneeId` may belong to any kind of resource, so later attempts try one after the other.
+        let may_be_any = !is_key && paths.is_empty() && self.recipe.choice > 0 && is_id(name);
         known.or_else(|| {
-            let any: Vec<Value> = resources.paths.iter().filter_map(|path| first(path, 0)).collect();
-            self.chosen(&any).filter(|_| is_id(name) && !is_key && paths.is_empty() && self.recipe.choice > 0).cloned()
+            let any: Vec<Value> =
+                resources.paths.iter().take_while(|_| may_be_any).filter_map(|path| first(path, 0)).collect();
+            self.chosen(&any).cloned()
         })
     }
 }
@@ -225,7 +234,7 @@ impl<'c> Policy<'c> for Builder<'_, 'c> {
                 self.opaque += usize::from(reference.is_some() || is_opaque(name));
                 reference.or_else(|| self.invented(name, ty))
             }
-            Type::Boolean => Some((self.recipe.choice % 2 == 1).into()),
+            Type::Boolean => self.named(name, ty).or(Some((self.recipe.choice % 2 == 1).into())),
             Type::Json => Some(json!("text")),
             _ => self.sampler.value(ty),
         };
@@ -233,9 +242,15 @@ impl<'c> Policy<'c> for Builder<'_, 'c> {
     }
 
     fn wants(&mut self, member: &Member, count: usize, part: Part<'_>) -> bool {
+        // An account usually needs a password, which is only optional for other ways to sign in.
+        let is_first_password = part.name == "password" && self.resources.is_creator(self.operation);
+        if is_first_password || self.named(part.name, &member.ty).is_some_and(|value| value.is_boolean()) {
+            return true;
+        }
         let wants_all = self.recipe.fill == Fill::Most && part.depth <= MAX_OPTIONAL_DEPTH;
         // Many servers refuse an update without any property.
-        (wants_all || (count == 0 && part.depth == 1)) && !self.is_unknown(part.name, &member.ty)
+        (wants_all || (count == 0 && part.depth == 1 && self.recipe.fill != Fill::Nothing))
+            && !self.is_unknown(part.name, &member.ty)
     }
 
     fn item_count(&mut self, _: &Array, _: Part<'_>) -> usize {

@@ -1,5 +1,6 @@
 //! Tests of the conformance check and of its validator.
 
+mod addressing;
 mod curl;
 mod guard;
 mod harm;

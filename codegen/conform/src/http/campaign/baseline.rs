@@ -10,9 +10,10 @@ use super::Campaign;
 use super::exchange::{Exchange, Probe};
 use super::fields::Role;
 use crate::http::draft::{Draft, Input, Layout, Spot};
+use crate::http::identity::key_names;
 use crate::http::names::{has_word, is_id, stem};
 use crate::http::paths::{ItemPath, is_reading, item_paths, template};
-use crate::http::resources::{Address, State, key_names};
+use crate::http::resources::{Address, State};
 use crate::http::values::{Fill, Leaf, Recipe, collect_leaves};
 use crate::http::wire::{self, typed};
 
@@ -52,6 +53,9 @@ impl<'c> Campaign<'c> {
     pub(super) fn establish(&mut self, at: usize) {
         let (mut tried, mut last) = (HashSet::new(), None);
         for (layout, recipe) in self.attempts(at) {
+            if self.has_ended() || self.room(at) == 0 {
+                break;
+            }
             let Some(mut draft) = self.draft(at, &layout, recipe) else { continue };
             self.aim(at, &mut draft, recipe.choice);
             self.make_target_unique(&mut draft);
@@ -60,7 +64,7 @@ impl<'c> Campaign<'c> {
             if !tried.insert((request.path, request.headers, request.body)) {
                 continue;
             }
-            let exchange = self.send(at, &Probe::valid(draft.clone(), USUAL));
+            let exchange = self.send_in_any_spelling(at, &Probe::valid(draft.clone(), USUAL));
             let has_succeeded = exchange.as_ref().is_some_and(|exchange| exchange.is_success);
             if let Some(values) = exchange.as_ref().filter(|_| has_succeeded).and_then(|sent| sent.rewritten.clone()) {
                 draft.values = values;
@@ -74,6 +78,7 @@ impl<'c> Campaign<'c> {
             let Some(exchange) = exchange else { continue };
             if has_succeeded {
                 self.note_creator(at, exchange.created.as_ref());
+                self.list_elsewhere(at);
                 self.calibrate(at, exchange.addressed.as_ref());
                 // The further requests may have proved that the first one has created a resource.
                 let is_own = |address: &&Address| self.resources.state(address) == Some(State::Own);
@@ -86,6 +91,18 @@ impl<'c> Campaign<'c> {
         }
         if let Some((draft, exchange)) = last {
             self.check_own_is_found(at, &draft, &exchange);
+        }
+    }
+
+    /// Lists the resources below existing ones too. Those of the run have few, and some kinds cannot be created.
+    fn list_elsewhere(&mut self, at: usize) {
+        let operation = self.subjects[at].operation;
+        let is_list = operation.method == Method::Get && self.resources.collected_by(operation).is_some();
+        let Some(parent) = item_paths(operation).pop().filter(|_| is_list) else { return };
+        for address in self.resources.at(&parent, State::Found).take(CHOICES / 2).cloned().collect::<Vec<_>>() {
+            if let Some(draft) = self.valid_draft_for(at, &address) {
+                self.send(at, &Probe::valid(draft, "an existing resource is read"));
+            }
         }
     }
 
@@ -102,6 +119,7 @@ impl<'c> Campaign<'c> {
             recipe(Fill::Least, true),
             recipe(Fill::Most, false),
             recipe(Fill::Most, true),
+            recipe(Fill::Nothing, false),
         ];
         let recipes = first.into_iter().chain((1..=CHOICES).map(|choice| Recipe { choice, ..Recipe::default() }));
         let layouts = &self.subjects[at].layouts;
@@ -137,8 +155,13 @@ impl<'c> Campaign<'c> {
         let operation = self.subjects[at].operation;
         let (paths, changes) = (item_paths(operation), !is_reading(operation) && !self.resources.is_creator(operation));
         let named: Vec<Option<&str>> = paths.iter().map(|path| self.plan.value(&path.parameter)).collect();
-        for path in paths.iter().rev() {
-            let new = if changes && choice < 2 { self.create(path) } else { None };
+        // Every other attempt of a `POST` keeps its invented id, at which it may create something.
+        let keeps_id = choice % 2 == 1
+            && !changes
+            && operation.method == Method::Post
+            && self.subjects[at].template.ends_with("{}");
+        for path in paths.iter().rev().skip(usize::from(keeps_id)) {
+            let new = if changes && choice < 2 { self.reserve(at, path) } else { None };
             let states: &[State] =
                 if changes && path.depth == paths.len() { &[State::Own] } else { &[State::Own, State::Found] };
             let validator = self.sampler.validator();
@@ -147,33 +170,48 @@ impl<'c> Campaign<'c> {
                 address.ids.iter().zip(&named).all(|(id, named)| named.is_none_or(|named| named == id))
                     && draft.allows_ids(validator, &address.ids)
             };
-            let known =
-                states.iter().flat_map(|state| self.resources.at(path, *state).filter(agrees).take(CHOICES / 2));
+            let namesakes = self.resources.namesakes(path).filter(|_| is_reading(operation));
+            let kinds =
+                [path].into_iter().chain(namesakes).flat_map(|kind| states.iter().map(move |state| (kind, *state)));
+            let known = kinds.flat_map(|(kind, state)| self.resources.at(kind, state).filter(agrees).take(CHOICES / 2));
             if let Some(address) = new.or_else(|| known.take(choice + 1).last().cloned()) {
-                return draft.aim(validator, &address.ids);
+                let id = self.resources.id_for(&path.parameter, &address).filter(|_| address.template != path.template);
+                let other = id.map(|id| Address::below(path, &address.ids, id.to_owned()));
+                return draft
+                    .aim(validator, &other.filter(|one| draft.allows_ids(validator, &one.ids)).unwrap_or(address).ids);
             }
         }
     }
 
+    /// A new resource for an operation. Attempts that fail leave it as it is, so they share one.
+    fn reserve(&mut self, at: usize, path: &ItemPath) -> Option<Address> {
+        let is_fit = |one: &Address| one.template == path.template && self.resources.state(one) == Some(State::Own);
+        let unused =
+            self.subjects[at].reserved.clone().filter(|one| is_fit(one) && !self.subjects[at].is_established());
+        let address = unused.or_else(|| self.create(path))?;
+        Some(self.subjects[at].reserved.insert(address).clone())
+    }
+
     /// Creates a resource, if an operation is known to do that.
     pub(super) fn create(&mut self, path: &ItemPath) -> Option<Address> {
-        let at = *self.creators.get(&path.template).filter(|_| self.nesting < MAX_NESTING)?;
+        let at = *self.creators.get(&path.template).filter(|_| self.nesting < MAX_NESTING && !self.has_ended())?;
         self.nesting += 1;
         let mut draft = self.usual(at);
         if let Some(draft) = draft.as_mut().filter(|draft| draft.layout.operation.method == Method::Put) {
-            let layout = Rc::clone(&draft.layout);
-            if let Some((input, last)) = layout.path.last().and_then(|input| Some((*input, layout.inputs.get(*input)?)))
-            {
-                draft.set(
-                    input,
-                    self.builder(at, Recipe { choice: 1, ..Recipe::default() }).invented(last.name, &last.ty),
-                );
-            }
+            self.invent_target(at, draft);
             self.align(at, draft, None);
         }
         let exchange = draft.and_then(|draft| self.send(at, &Probe::valid(draft, USUAL)));
         self.nesting -= 1;
         exchange?.created
+    }
+
+    /// Gives the last parameter of the path a value at which nothing exists.
+    fn invent_target(&mut self, at: usize, draft: &mut Draft<'c>) {
+        let layout = Rc::clone(&draft.layout);
+        if let Some((input, last)) = layout.path.last().and_then(|input| Some((*input, layout.inputs.get(*input)?))) {
+            draft.set(input, self.builder(at, Recipe { choice: 1, ..Recipe::default() }).invented(last.name, &last.ty));
+        }
     }
 
     /// Finds out which parts of a successful request have to be new each time. `first` is the resource in its response.
@@ -253,7 +291,15 @@ impl<'c> Campaign<'c> {
 
     fn renew_resources(&mut self, at: usize) {
         let Some(mut baseline) = self.subjects[at].baseline.clone() else { return };
-        let (paths, ids) = (item_paths(self.subjects[at].operation), baseline.draft.ids());
+        let paths = item_paths(self.subjects[at].operation);
+        let is_creating_post = self.subjects[at].operation.method == Method::Post
+            && self.creators.get(&self.subjects[at].template) == Some(&at);
+        if is_creating_post {
+            self.invent_target(at, &mut baseline.draft);
+            baseline.is_spent = false;
+            self.subjects[at].baseline = Some(baseline.clone());
+        }
+        let ids = baseline.draft.ids();
         let is_gone = paths.iter().any(|path| self.resources.state(&Address::new(path, &ids)) == Some(State::Gone));
         let is_used_up = baseline.renewal == Renewal::Resources && baseline.is_spent;
         if !is_gone && !is_used_up {
@@ -264,6 +310,9 @@ impl<'c> Campaign<'c> {
             Some(new) => baseline.draft.aim(self.sampler.validator(), &new.ids),
             None => self.aim(at, &mut baseline.draft, 0),
         }
+        if is_creating_post {
+            self.invent_target(at, &mut baseline.draft);
+        }
         let draft = baseline.draft.clone();
         baseline.references.clear();
         for (spot, leaf) in
@@ -272,10 +321,11 @@ impl<'c> Campaign<'c> {
             let is_reference = self.builder(at, Recipe::default()).reference(leaf.name, leaf.ty).is_some();
             let own = self.resources.collected_by(draft.layout.operation).filter(|_| stem(leaf.name) == "id");
             let path = self.resources.referred_by(leaf.name).next().or(own).filter(|_| is_reference).cloned();
-            let id = path.and_then(|path| self.create(&path)?.ids.pop());
+            let new = path.and_then(|path| self.create(&path));
+            let id = new.as_ref().and_then(|new| self.resources.id_for(leaf.name, new));
             baseline
                 .references
-                .extend(id.and_then(|id| typed(self.sampler.validator(), leaf.ty, &id)).map(|id| (spot, id)));
+                .extend(id.and_then(|id| typed(self.sampler.validator(), leaf.ty, id)).map(|id| (spot, id)));
         }
         self.subjects[at].baseline = Some(Baseline { is_spent: false, ..baseline });
     }
@@ -295,8 +345,9 @@ impl<'c> Campaign<'c> {
             if !is_wanted || is_verbatim || changed.is_some_and(is_item) || before.layout.path.contains(&spot.input) {
                 continue;
             }
+            let recipe = self.subjects[at].baseline.as_ref().map(|baseline| baseline.recipe).unwrap_or_default();
+            let is_free = self.builder(at, recipe).reference(leaf.name, leaf.ty).is_none();
             let mut builder = self.builder(at, Recipe::default());
-            let is_free = builder.reference(leaf.name, leaf.ty).is_none();
             if let Some(old) = draft.at_mut(&spot).filter(|old| is_free && builder.is_valid(leaf.ty, old))
                 && let Some(new) = builder.invented(leaf.name, leaf.ty)
             {

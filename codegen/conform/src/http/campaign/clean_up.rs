@@ -20,9 +20,12 @@ impl Campaign<'_> {
     pub(super) fn clean_up(&mut self) -> Leftovers {
         let own: Vec<Address> = self.resources.in_state(State::Own).cloned().collect();
         let mut statuses = HashMap::new();
-        for address in own.iter().rev() {
-            if self.is_own(address) {
-                statuses.insert(address, self.discard(address));
+        // An older resource may also refer to a newer one, which then stays until the second pass.
+        for address in own.iter().rev().chain(own.iter().rev()) {
+            if self.is_own(address)
+                && let Some(status) = self.discard(address)
+            {
+                statuses.insert(address, status);
             }
         }
         let mut leftovers = Leftovers::default();
@@ -32,7 +35,7 @@ impl Campaign<'_> {
                 self.visit(Method::Get, address, "a resource of this run is read at the end");
             }
             if self.is_own(address) {
-                let reason = self.reason_for_staying(address, statuses.get(address).copied().flatten());
+                let reason = self.reason_for_staying(address, statuses.get(address).copied());
                 leftovers.add(reason, self.client.redact(&address.path()));
             }
         }
@@ -45,9 +48,11 @@ impl Campaign<'_> {
     }
 
     fn visit(&mut self, method: Method, address: &Address, description: &str) -> Option<u16> {
-        let at = self.find(method, &address.template)?;
+        let at = self.find(method, &address.template).filter(|at| self.can_clean_up(*at))?;
         let draft = self.draft_for(at, address)?;
-        let exchange = self.send(at, &Probe { purpose: Purpose::CleanUp, ..Probe::valid(draft, description) })?;
+        let probe = Probe { purpose: Purpose::CleanUp, ..Probe::valid(draft, description) };
+        let has_succeeded = self.subjects[at].reach.has_succeeded;
+        let exchange = if has_succeeded { self.send(at, &probe) } else { self.send_in_any_spelling(at, &probe) }?;
         // If no resource of this kind was ever found, the path may be wrong, and the resource is still there.
         if exchange.is_absent() && self.resources.has_reached(&address.template) {
             self.resources.remove(address);
@@ -62,7 +67,7 @@ impl Campaign<'_> {
         let removal = title(self.subjects[at].operation);
         match status {
             Some(status) => format!("{removal} responded with {status}"),
-            None => format!("{removal} was not sent in time, or got no response"),
+            None => format!("{removal} could not be sent safely or in time, or got no response"),
         }
     }
 

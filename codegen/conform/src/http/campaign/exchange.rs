@@ -1,16 +1,17 @@
 //! Sends a request to an operation, checks the response against the document, and learns from it.
 
-use counterpart_model::{Fault, Method, Operation, Problem, Status};
+use counterpart_model::{Fault, Operation, Problem, Status};
 use serde_json::Value;
 
 use super::Campaign;
 use crate::http::client::{Request, Response, SendError};
 use crate::http::draft::Draft;
 use crate::http::overlay::Observation;
-use crate::http::paths::{is_reading, item_paths};
+use crate::http::paths::is_reading;
 use crate::http::report::Outcome;
-use crate::http::resources::{Address, Success};
+use crate::http::resources::Address;
 use crate::http::response::{Comparison, compare};
+use crate::http::success::Success;
 use crate::http::wire;
 
 /// An operation is given up after this many requests without a response, since each may take until the timeout.
@@ -69,7 +70,7 @@ pub(super) struct Sent {
 }
 
 impl Sent {
-    fn apply(&mut self, edit: &Edit) {
+    pub(super) fn apply(&mut self, edit: &Edit) {
         match edit {
             Edit::RemoveHeader(name) => {
                 // The cookies of the request itself are parameters.
@@ -115,6 +116,12 @@ impl<'c> Campaign<'c> {
         self.is_unreachable || self.is_out_of_time()
     }
 
+    /// Returns true if an operation may get a request that finds or removes test data.
+    pub(super) fn can_clean_up(&self, at: usize) -> bool {
+        let has_time = self.started.elapsed() <= self.plan.options.time;
+        has_time && !self.is_unreachable && self.subjects[at].unanswered < MAX_UNANSWERED
+    }
+
     /// The number of requests that an operation may still get.
     pub(super) fn room(&self, at: usize) -> usize {
         self.plan.options.requests.saturating_sub(self.subjects[at].sent)
@@ -123,13 +130,13 @@ impl<'c> Campaign<'c> {
     /// Returns `None` if the request is not sent, or gets no response.
     pub(super) fn send_unchanged(&mut self, at: usize, probe: &Probe<'c>) -> Option<Exchange> {
         let is_over_limit = match probe.purpose {
-            Purpose::CleanUp => self.is_unreachable || self.started.elapsed() > self.plan.options.time,
+            Purpose::CleanUp => !self.can_clean_up(at),
             _ => self.has_ended() || self.room(at) == 0,
         };
         if is_over_limit || self.subjects[at].unanswered >= MAX_UNANSWERED {
             return None;
         }
-        let mut sent = Sent { request: wire::request(&probe.draft)?, without: Vec::new() };
+        let mut sent = Sent { request: self.written(at, &probe.draft)?, without: Vec::new() };
         if self.reaches_unselected(at, &sent.request) {
             return None;
         }
@@ -168,7 +175,7 @@ impl<'c> Campaign<'c> {
             Exchange { sent, response, is_success, is_refused, addressed: None, created: None, rewritten: None };
         let subject = &mut self.subjects[at];
         subject.reach.record(status, comparison.status, comparison.problem.map(|problem| problem.code.as_str()));
-        subject.reach.has_succeeded |= is_success && probe.purpose == Purpose::Valid;
+        subject.reach.has_succeeded |= is_success && matches!(probe.purpose, Purpose::Valid | Purpose::CleanUp);
         subject.knows_absence |= exchange.is_absent() && probe.purpose == Purpose::Valid;
         self.report_mismatches(at, probe, &exchange, comparison);
         if is_success {
@@ -176,10 +183,10 @@ impl<'c> Campaign<'c> {
             let links: Vec<_> =
                 links.filter_map(|link| Some((link, self.contract.operations.get(link.target)?))).collect();
             let body = exchange.response.json().unwrap_or_default();
-            let is_named = item_paths(operation).last().is_some_and(|path| self.plan.value(&path.parameter).is_some());
-            let may_have_replaced = self.plan.may_overwrite(operation) || (is_named && operation.method == Method::Put);
+            let may_have_replaced = self.may_have_replaced(at, probe);
             let success = Success { draft: &probe.draft, response: &exchange.response, body, may_have_replaced };
             let written = self.learn_written(at, &success, &links);
+            self.locate_listed(at, &success);
             self.resources.learn(&success, &links);
             self.provenance.note_response(&success.body);
             (exchange.addressed, exchange.created) = (written.addressed, written.created);

@@ -13,16 +13,12 @@ use super::Campaign;
 use super::exchange::{Exchange, Probe};
 use super::unique::free_part;
 use crate::http::draft::{Carrier, Draft, Encoding, Spot, step};
-use crate::http::names::{is_id, stem};
+use crate::http::identity::key_names;
+use crate::http::names::{is_id, is_name, stem};
 use crate::http::paths::{ItemPath, item_paths, template};
 use crate::http::provenance::{default_text, is_varied};
-use crate::http::resources::{Address, Resources, State, key_names};
+use crate::http::resources::{Address, Resources, State};
 use crate::http::wire::scalar;
-
-/// The stems of the properties that commonly identify a resource, also after its noun: `name` and `jobName`.
-static NAMES: LazyLock<[String; 11]> = LazyLock::new(|| {
-    ["name", "slug", "key", "code", "handle", "alias", "login", "username", "email", "sku", "identifier"].map(stem)
-});
 
 /// The stems of the objects that hold the properties of the resource itself, rather than those of a part.
 static WRAPPERS: LazyLock<[String; 7]> =
@@ -133,14 +129,16 @@ impl<'c> Campaign<'c> {
         if target.keys.contains(&name) {
             return Kind::Id;
         }
-        let mut unqualified = target.nouns.iter().filter_map(|noun| name.strip_prefix(noun.as_str())).chain([&*name]);
+        // A resource that gets the `newName` of another one may take its place.
+        let name = name.strip_prefix("new").unwrap_or(&name);
+        let mut unqualified = target.nouns.iter().filter_map(|noun| name.strip_prefix(noun.as_str())).chain([name]);
         // `username` refers to a user if there is a path for users, unless the operation writes one.
         let is_reference = || {
             let mut referred = self.resources.referred_by(&field.name).peekable();
             referred.peek().is_some() && referred.all(|other| Some(other) != target.path.as_ref())
         };
-        let is_name = unqualified.any(|word| NAMES.iter().any(|name| name == word)) && !is_reference();
-        if is_name { Kind::Name } else { Kind::Other }
+        let is_own_name = unqualified.any(is_name) && !is_reference();
+        if is_own_name { Kind::Name } else { Kind::Other }
     }
 
     /// The missing parameters and properties of the body for which the server takes a string from the document.
@@ -198,7 +196,7 @@ impl<'c> Campaign<'c> {
             && !self.is_unique(draft, field)
     }
 
-    fn is_unique(&self, draft: &Draft<'c>, field: &Field) -> bool {
+    pub(super) fn is_unique(&self, draft: &Draft<'c>, field: &Field) -> bool {
         let text = field.text();
         let is_valid = || {
             let input = draft.layout.inputs.get(field.spot.input).zip(draft.value(field.spot.input));
@@ -218,7 +216,8 @@ impl<'c> Campaign<'c> {
         let operation = self.subjects[at].operation;
         let path = item_paths(operation).pop().filter(|_| operation.method != Method::Post);
         let creator = path.and_then(|path| self.creators.get(&path.template).copied());
-        self.subjects[creator.unwrap_or(at)].roles.get(&field.place).copied()
+        let role = self.subjects[creator.unwrap_or(at)].roles.get(&field.place).copied();
+        role.filter(|role| *role == Role::Selects || !self.subjects[at].evidence.needs_unique_names)
     }
 
     /// Whether the request lacks a field that selects the resource, so that the server may choose one by itself.

@@ -6,13 +6,15 @@ use counterpart_model::{Format, Method, Operation, Place, Type};
 use serde_json::Value;
 
 use super::exchange::{Edit, Probe};
+use super::fields::{Field, Kind};
 use super::life_cycle::READ_BY_ID;
 use super::{Calls, Campaign};
 use crate::http::draft::Draft;
+use crate::http::identity::key_names;
 use crate::http::names::{is_destructive, is_id, is_removal, is_update, stem};
 use crate::http::paths::{ItemPath, is_reading, item_paths, last_segment, serial_number, template};
 use crate::http::provenance::is_unguessable;
-use crate::http::resources::{Address, State, key_names};
+use crate::http::resources::{Address, State};
 use crate::http::wire::scalar;
 
 impl<'c> Campaign<'c> {
@@ -32,7 +34,7 @@ impl<'c> Campaign<'c> {
             && !is_destructive(name)
             && (!is_update(name) || self.resources.adds_to_collection(operation));
         if is_plain_post && self.resources.is_creator(operation) {
-            return self.has_fit_parent(draft) && self.has_free_key(draft);
+            return self.has_fit_parent(at, draft) && self.has_free_key(draft);
         }
         let ids = self.ids_in_fields(draft);
         let (own, others): (Vec<_>, Vec<_>) = ids.iter().partition(|(name, id)| self.is_own_id(operation, name, id));
@@ -40,7 +42,7 @@ impl<'c> Campaign<'c> {
             return false;
         }
         match item_paths(operation).pop() {
-            Some(path) => self.has_own_target(draft, &path),
+            Some(path) => self.has_own_target(at, draft, &path),
             None if is_plain_post => true,
             // A server that cannot read the ids may apply the request to all resources.
             None if !own.is_empty() => !probe.edits.iter().any(spoils_body),
@@ -49,6 +51,20 @@ impl<'c> Campaign<'c> {
                 let address = Address { template: template(operation), ids: Vec::new() };
                 operation.method == Method::Put && self.is_vacant(&address) == Some(true)
             }
+        }
+    }
+
+    /// Returns true if the user has allowed a request that the guard would have withheld.
+    pub(super) fn may_have_replaced(&self, at: usize, probe: &Probe<'c>) -> bool {
+        let (draft, operation) = (&probe.draft, probe.draft.layout.operation);
+        let is_named = || item_paths(operation).last().is_some_and(|path| self.plan.value(&path.parameter).is_some());
+        let is_chosen_id = |field: &Field| field.kind == Kind::Id && self.may_exist(&field.text());
+        match operation.method {
+            Method::Post if self.plan.may_overwrite(operation) => {
+                self.may_select_others(at, probe) || self.fields(at, draft).iter().any(is_chosen_id)
+            }
+            Method::Put => self.plan.may_overwrite(operation) || is_named(),
+            _ => false,
         }
     }
 
@@ -89,12 +105,19 @@ impl<'c> Campaign<'c> {
             })
     }
 
-    /// A new resource only gets an existing parent if the run cannot create one.
-    fn has_fit_parent(&mut self, draft: &Draft<'c>) -> bool {
-        let operation = draft.layout.operation;
-        let Some(parent) = item_paths(operation).pop() else { return true };
-        (self.resources.adds_to_collection(operation) && !self.creators.contains_key(&parent.template))
-            || self.has_own_target(draft, &parent)
+    /// A new resource only gets an existing parent if the run can create neither one nor a resource around it.
+    fn has_fit_parent(&mut self, at: usize, draft: &Draft<'c>) -> bool {
+        let (operation, ids) = (draft.layout.operation, draft.ids());
+        let paths = item_paths(operation);
+        let Some((parent, outer)) = paths.split_last() else { return true };
+        let can_create = |path: &ItemPath| self.creators.contains_key(&path.template);
+        let is_allowed = |path: &ItemPath| {
+            let address = Address::new(path, &ids);
+            self.resources.state(&address) == Some(State::Own)
+                || self.plan.value(&path.parameter).is_some_and(|id| address.ids.last().is_some_and(|last| last == id))
+        };
+        let is_only_choice = !can_create(parent) && (!outer.iter().any(can_create) || outer.iter().any(is_allowed));
+        (self.resources.adds_to_collection(operation) && is_only_choice) || self.has_own_target(at, draft, parent)
     }
 
     /// The ids in the query and the body that may select the resources to change. An update only refers to others.
@@ -127,7 +150,7 @@ impl<'c> Campaign<'c> {
         let is_kind =
             |address: &&Address| is_unguessable(id) || kinds.iter().any(|path| path.template == address.template);
         let mut own = self.resources.in_state(State::Own).chain(self.resources.in_state(State::Gone)).filter(is_kind);
-        self.plan.value(name) == Some(id) || own.any(|address| address.ids.last().is_some_and(|last| last == id))
+        self.plan.value(name) == Some(id) || own.any(|address| self.resources.id_for(name, address) == Some(id))
     }
 
     /// A `POST` with the id of an existing resource may replace it.
@@ -137,7 +160,8 @@ impl<'c> Campaign<'c> {
         let mut ids =
             draft.fields().into_iter().filter(|(name, _)| keys.contains(&stem(name))).filter_map(|(_, id)| scalar(id));
         ids.all(|id| {
-            let Some(path) = &path else { return self.provenance.is_unique_id(&id) };
+            let path = path.as_ref().filter(|path| self.resources.leading(path).is_empty());
+            let Some(path) = path else { return self.provenance.is_unique_id(&id) };
             let address = Address::below(path, &draft.ids(), id.clone());
             match self.resources.state(&address) {
                 Some(state) => state != State::Found,
@@ -146,7 +170,7 @@ impl<'c> Campaign<'c> {
         })
     }
 
-    fn has_own_target(&mut self, draft: &Draft<'c>, path: &ItemPath) -> bool {
+    fn has_own_target(&mut self, at: usize, draft: &Draft<'c>, path: &ItemPath) -> bool {
         let (operation, ids) = (draft.layout.operation, draft.ids());
         let (address, id) = (Address::new(path, &ids), ids.last().map_or("", String::as_str));
         if self.plan.value(&path.parameter) == Some(id) {
@@ -161,9 +185,14 @@ impl<'c> Campaign<'c> {
         if item_paths(operation).iter().any(is_own) && (!is_number || self.is_own_id(operation, &path.parameter, id)) {
             return true;
         }
+        // A `GET` that takes ids finds nothing under the name of an existing resource.
+        let is_read_alike = self.subjects[at].spelling.is_none();
         !self.provenance.is_supplied(id)
             && !self.may_be_hidden(draft, path, id)
-            && self.is_vacant(&address).unwrap_or_else(|| self.is_invented(operation, path, id))
+            && is_read_alike
+                .then(|| self.is_vacant(&address))
+                .flatten()
+                .unwrap_or_else(|| self.is_invented(operation, path, id))
     }
 
     /// Whether a resource may exist although it cannot be read, as an unpublished post with a small number does.

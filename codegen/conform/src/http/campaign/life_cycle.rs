@@ -97,6 +97,9 @@ impl<'c> Campaign<'c> {
     /// Takes new resources through their operations in several orders, deletes them, and calls the operations again.
     pub(super) fn check_life_cycles(&mut self) {
         for path in self.resources.paths.clone() {
+            if self.has_ended() || !self.creators.contains_key(&path.template) {
+                continue;
+            }
             let remover = self.find(Method::Delete, &path.template);
             let is_on_path = |at: &usize| {
                 let subject = &self.subjects[*at];

@@ -3,6 +3,7 @@
 //! A run first searches for one request that succeeds for each operation, its baseline. All other requests differ from
 //! the baseline in one respect, so that a different response has only one explanation.
 
+mod addressing;
 mod baseline;
 mod clean_up;
 mod combination;
@@ -14,6 +15,7 @@ mod life_cycle;
 mod options;
 mod outside;
 mod ownership;
+mod renaming;
 mod security;
 mod trials;
 mod unique;
@@ -33,9 +35,10 @@ use super::names::is_id;
 use super::paths::{is_reading, item_paths, template, title};
 use super::provenance::Provenance;
 use super::report::{Check, Outcome, Report};
-use super::resources::Resources;
+use super::resources::{Address, Resources};
 use super::values::{Builder, Recipe};
 use crate::{Sampler, Side, Validator};
+use addressing::Spelling;
 use baseline::Baseline;
 use fields::{Role, Target};
 use findings::{Findings, check};
@@ -66,9 +69,14 @@ impl Plan {
         campaign.undeclared_path()?;
         let (removals, others): (Vec<usize>, Vec<usize>) =
             campaign.schedule().into_iter().partition(|at| campaign.subjects[*at].operation.method == Method::Delete);
+        campaign.establish_all(&others, report);
+        // Each operation gets its first success before the time runs out in the details of others.
+        let early: Vec<usize> = removals.iter().copied().filter(|at| campaign.only_removes_own(*at)).collect();
+        campaign.establish_all(&early, report);
         campaign.check_operations(&others, report);
         campaign.undeclared_methods();
         // Resources that the user has named are needed until here.
+        campaign.establish_all(&removals, report);
         campaign.check_operations(&removals, report);
         report.progress("checking the life cycle of resources …");
         campaign.check_life_cycles();
@@ -117,6 +125,7 @@ struct Campaign<'c> {
 /// An operation, and the results for it.
 struct Subject<'c> {
     operation: &'c Operation,
+    template: String,
     layouts: Vec<Rc<Layout<'c>>>,
     /// The reason for which the operation is not called.
     skip: Option<String>,
@@ -129,6 +138,13 @@ struct Subject<'c> {
     left_out: usize,
     /// Whether a valid request got the status 404 or 410.
     knows_absence: bool,
+    /// The number of resources in its responses that were searched in vain.
+    misses: usize,
+    spelling: Option<Spelling>,
+    /// True if the operation has not found a resource by another value than that in its address.
+    refuses_names: bool,
+    /// The resource that was created for this operation to change.
+    reserved: Option<Address>,
     target: Target,
     /// By the place of a field.
     roles: HashMap<String, Role>,
@@ -156,6 +172,7 @@ impl<'c> Subject<'c> {
         };
         Self {
             operation,
+            template: template(operation),
             layouts,
             skip,
             baseline: None,
@@ -164,6 +181,10 @@ impl<'c> Subject<'c> {
             is_withheld: false,
             left_out: 0,
             knows_absence: false,
+            misses: 0,
+            spelling: None,
+            refuses_names: false,
+            reserved: None,
             target: Target::new(resources, operation),
             roles: HashMap::new(),
             verbatim: HashSet::new(),
@@ -219,12 +240,20 @@ impl<'c> Campaign<'c> {
         order
     }
 
-    fn check_operations(&mut self, operations: &[usize], report: &mut Report) {
+    /// Returns false if the user has named something that a `DELETE` may remove.
+    fn only_removes_own(&self, at: usize) -> bool {
+        let operation = self.subjects[at].operation;
+        let takes_named = operation.parameters.iter().any(|one| self.plan.value(&one.name.wire).is_some());
+        let may_have_named_ids = operation.body.is_some() && !self.plan.options.values.is_empty();
+        !takes_named && !may_have_named_ids && !self.plan.may_overwrite(operation)
+    }
+
+    fn establish_all(&mut self, operations: &[usize], report: &mut Report) {
         // An operation that needs the id from a later one succeeds in the next round.
         for _ in 0..ROUNDS {
             let before = self.resources.knowledge();
             for at in operations {
-                if !self.subjects[*at].is_established() {
+                if !self.subjects[*at].is_established() && !self.has_ended() {
                     report.progress(&format!("calling {} …", title(self.subjects[*at].operation)));
                     self.establish(*at);
                 }
@@ -233,7 +262,14 @@ impl<'c> Campaign<'c> {
                 break;
             }
         }
-        operations.iter().for_each(|at| self.check_security(*at));
+    }
+
+    fn check_operations(&mut self, operations: &[usize], report: &mut Report) {
+        for at in operations {
+            if !self.has_ended() {
+                self.check_security(*at);
+            }
+        }
         // Reading comes last, so that lists contain the resources with unusual values.
         let (reading, writing): (Vec<usize>, Vec<usize>) =
             operations.iter().partition(|at| is_reading(self.subjects[**at].operation));
@@ -259,8 +295,8 @@ impl<'c> Campaign<'c> {
 
     /// The operation that is called with this method and path template.
     fn find(&self, method: Method, wanted: &str) -> Option<usize> {
-        self.subjects.iter().position(|Subject { operation, skip, .. }| {
-            skip.is_none() && operation.method == method && template(operation) == wanted
+        self.subjects.iter().position(|Subject { operation, template, skip, .. }| {
+            skip.is_none() && operation.method == method && template == wanted
         })
     }
 

@@ -8,20 +8,26 @@ use counterpart_model::{Method, Operation};
 use serde_json::Value;
 
 use super::Campaign;
+use super::addressing::Sought;
 use super::fields::Kind;
 use crate::http::draft::Draft;
 use crate::http::hints::Link;
 use crate::http::names::is_id;
 use crate::http::paths::{ItemPath, item_paths, serial_number, template};
-use crate::http::resources::{Address, State, Success, declares_created};
+use crate::http::resources::{Address, State, declares_created};
+use crate::http::success::{Success, resource_in};
 
 /// What is known about the resources in the responses of a `POST`.
 #[derive(Debug, Default)]
 pub(super) struct Evidence {
     /// Whether the operation has shown that it adds resources.
     is_proven: bool,
+    /// True if only a unique name shows that a resource is the one which the operation has written.
+    pub(super) needs_unique_names: bool,
     /// Resources that may be new, and are not touched.
     pub(super) doubts: Vec<Doubt>,
+    /// The requests that have created resources below those of the run, in the form of [`Doubt::request`].
+    below_own: Vec<Vec<Option<Value>>>,
     /// Creations whose responses lead to no path.
     pub(super) strays: Vec<Stray>,
 }
@@ -58,56 +64,88 @@ impl<'c> Campaign<'c> {
     ) -> Written {
         let operation = success.draft.layout.operation;
         let target = item_paths(operation).pop().filter(|path| path.template == template(operation));
-        match (operation.method, target) {
-            (Method::Post, _) => self.learn_posted(at, success, links),
-            (Method::Put | Method::Patch, Some(path)) => {
-                Written { addressed: None, created: self.learn_updated(success, &path) }
-            }
-            _ => Written::default(),
+        if !matches!(operation.method, Method::Post | Method::Put | Method::Patch) {
+            return Written::default();
+        }
+        self.learn_renamed(at, success);
+        match (operation.method, target.and_then(|path| self.learn_created_at(success, &path))) {
+            (Method::Post, None) => self.learn_posted(at, success, links),
+            (_, created) => Written { addressed: None, created },
         }
     }
 
     fn learn_posted(&mut self, at: usize, success: &Success<'_, 'c>, links: &[(&Link, &Operation)]) -> Written {
         let (operation, is_created) = (success.draft.layout.operation, success.response.status == 201);
         let is_creator = is_created || self.resources.is_creator(operation);
-        let addressed = if is_creator { self.resources.addressed(success, links) } else { None };
+        let linked = self.resources.linked_by(success, links);
+        let addressed = if is_creator { linked.or_else(|| self.addressed(at, success)) } else { None };
         let is_listed = || self.find(Method::Get, &template(operation)).is_some();
         if addressed.is_none() && (is_created || (!declares_created(operation) && (is_creator || is_listed()))) {
-            self.note_stray(at, success.draft);
+            let Some(address) = self.copy_in(at, success) else {
+                self.note_stray(at, success.draft);
+                return Written::default();
+            };
+            self.claim_copy(at, success, &address);
         }
         let created = addressed.clone().filter(|address| self.claim(at, success, address));
         Written { addressed, created }
     }
 
-    /// A `PUT` may create a resource at a path that the guard has found vacant, and an update may rename one.
-    fn learn_updated(&mut self, success: &Success<'_, 'c>, path: &ItemPath) -> Option<Address> {
-        let address = Address::new(path, &success.draft.ids());
-        match self.resources.state(&address) {
-            Some(State::Found) => {}
-            Some(State::Own) => self.learn_renamed(success, path, &address),
-            Some(State::Gone) | None => {
-                let is_put = success.draft.layout.operation.method == Method::Put;
-                if is_put && (success.response.status == 201 || !success.may_have_replaced) {
-                    self.adopt(&address);
-                    return Some(address);
-                }
-            }
+    /// The resource with which a `POST` responds. It may be a new one or an existing one.
+    fn addressed(&mut self, at: usize, success: &Success<'_, 'c>) -> Option<Address> {
+        let located = self.resources.located(success.response);
+        let Some(path) = self.resources.added_by(success.draft.layout.operation).cloned() else { return located };
+        let (object, sent, parents) = (resource_in(&success.body, &path), success.sent(), success.draft.ids());
+        let in_body = self.resources.guessed(&path, object, &parents);
+        if in_body.is_none() && located.is_some() {
+            return located;
         }
-        None
+        let guess = in_body.or_else(|| self.resources.guessed(&path, &sent, &parents));
+        let identity = self.resources.identity(&path, object, &sent);
+        let address = self.locate(at, &Sought { path: &path, identity: &identity, parents: &parents }, guess)?;
+        self.resources.set_aliases(&address, &identity);
+        Some(address)
     }
 
-    fn learn_renamed(&mut self, success: &Success<'_, 'c>, path: &ItemPath, old: &Address) {
-        let Some(id) = success.id(path).filter(|id| !self.provenance.is_borrowed(id)) else { return };
-        // Servers rarely change an id, so another one in the response only counts if the request has made it up.
-        let is_name = !is_id(&path.parameter);
-        let is_credible = is_name || self.provenance.is_unique_id(&id) && self.provenance.was_written(&id);
-        let new = success.child(path, id);
-        if is_credible && new != *old && self.resources.state(&new) != Some(State::Found) {
-            if is_name {
-                self.resources.remove(old);
-            }
-            self.adopt(&new);
+    /// The resource with which a `POST` such as `/repos/{owner}/{repo}/forks` responds, according to its schema.
+    fn copy_in(&mut self, at: usize, success: &Success<'_, 'c>) -> Option<Address> {
+        let path = self.resources.returned_by(self.contract, success.draft.layout.operation)?.clone();
+        let object = resource_in(&success.body, &path);
+        let identity = self.resources.identity(&path, object, &Value::Null);
+        let guess = self.resources.guessed(&path, object, &[]);
+        let address = self.locate(at, &Sought { path: &path, identity: &identity, parents: &[] }, guess)?;
+        self.resources.state(&address).is_none_or(|state| state == State::Gone).then_some(address)
+    }
+
+    /// Such an operation may also respond with a related resource, so only a name from this request proves a new one.
+    fn claim_copy(&mut self, at: usize, success: &Success<'_, 'c>, address: &Address) {
+        self.subjects[at].evidence.needs_unique_names = true;
+        let is_chosen = |id: &String| self.fields(at, success.draft).iter().any(|field| field.text() == *id);
+        if address.ids.last().is_some_and(|id| is_chosen(id) && self.is_made_up(id)) && !success.may_have_replaced {
+            self.adopt(address);
+        } else {
+            self.resources.add_found(address.clone());
+            self.subjects[at].evidence.doubts.push(Doubt { address: address.clone(), request: Vec::new() });
         }
+    }
+
+    /// A request may create a resource at its own path, which the guard has found vacant.
+    fn learn_created_at(&mut self, success: &Success<'_, 'c>, path: &ItemPath) -> Option<Address> {
+        let (operation, is_created) = (success.draft.layout.operation, success.response.status == 201);
+        let address = Address::new(path, &success.draft.ids());
+        let is_new = match operation.method {
+            Method::Put => is_created || !success.may_have_replaced,
+            // `POST /pets/7` may also add something to the pet.
+            Method::Post => {
+                let is_named = self.plan.value(&path.parameter).is_some() || self.plan.may_overwrite(operation);
+                let located = self.resources.located(success.response);
+                let is_made_up = address.ids.last().is_some_and(|id| self.provenance.is_unique_name(id));
+                is_created && is_made_up && !is_named && located.is_none_or(|located| located == address)
+            }
+            _ => false,
+        };
+        let is_unknown = matches!(self.resources.state(&address), Some(State::Gone) | None);
+        (is_new && is_unknown).then_some(address).inspect(|address| self.adopt(address))
     }
 
     /// Returns true if the resource in the response to a `POST` belongs to the run.
@@ -119,7 +157,7 @@ impl<'c> Campaign<'c> {
             Some(State::Found) => false,
             Some(State::Own | State::Gone) => status == 201 || may_be_new,
             None if self.was_known(at, draft, address) => false,
-            None if status == 201 => true,
+            None if status == 201 && !success.may_have_replaced => true,
             None if may_be_new => self.is_new_despite_status(at, draft, address),
             None => {
                 self.subjects[at].evidence.doubts.push(Doubt { address: address.clone(), request: Vec::new() });
@@ -134,9 +172,10 @@ impl<'c> Campaign<'c> {
         is_own
     }
 
-    fn adopt(&mut self, address: &Address) {
+    pub(super) fn adopt(&mut self, address: &Address) {
         self.resources.set(address.clone(), State::Own);
-        address.ids.last().into_iter().for_each(|id| self.provenance.note_own_id(id));
+        let ids = address.ids.last().map(String::as_str).into_iter().chain(self.resources.id_for("id", address));
+        ids.for_each(|id| self.provenance.note_own_id(id));
     }
 
     /// Whether an earlier response has shown the resource, or the request refers to it.
@@ -162,16 +201,20 @@ impl<'c> Campaign<'c> {
         if has_chosen_id {
             return true;
         }
-        if !has_own_parent && !self.subjects[at].evidence.is_proven {
+        if !self.subjects[at].evidence.is_proven {
             let request = self.selective_values(at, draft);
             let evidence = &mut self.subjects[at].evidence;
-            let Some(same) = evidence.doubts.iter().position(|doubt| doubt.request == request) else {
+            if has_own_parent {
+                evidence.is_proven = evidence.below_own.contains(&request);
+                evidence.below_own.push(request);
+            } else if let Some(same) = evidence.doubts.iter().position(|doubt| doubt.request == request) {
+                evidence.is_proven = true;
+                let first = evidence.doubts.remove(same).address;
+                self.adopt(&first);
+            } else {
                 evidence.doubts.push(Doubt { address: address.clone(), request });
                 return false;
-            };
-            evidence.is_proven = true;
-            let first = evidence.doubts.remove(same).address;
-            self.adopt(&first);
+            }
         }
         !self.resources.precedes_run(address)
     }

@@ -35,7 +35,9 @@ impl<'c> Campaign<'c> {
     pub(super) fn send(&mut self, at: usize, probe: &Probe<'c>) -> Option<Exchange> {
         let operation = probe.draft.layout.operation;
         let writes = matches!(operation.method, Method::Post | Method::Put | Method::Patch);
-        if !writes || self.plan.may_overwrite(operation) || self.has_ended() {
+        // A creation is tried with unique values first, since only then can the run delete its resource.
+        let may_overwrite = self.plan.may_overwrite(operation);
+        if !writes || (may_overwrite && !self.resources.is_creator(operation)) || self.has_ended() {
             return self.send_unchanged(at, probe);
         }
         let Rewritten { draft, places } = self.rewritten(at, &probe.draft, &[]);
@@ -51,6 +53,9 @@ impl<'c> Campaign<'c> {
                 self.subjects[at].verbatim.extend(kept);
             }
             last = exchange;
+        }
+        if may_overwrite && probe.purpose == Purpose::Valid && !last.is_success && last.rewritten.is_some() {
+            return self.send_unchanged(at, probe);
         }
         Some(last)
     }

@@ -1,0 +1,178 @@
+//! Finds the values by which the server addresses a resource.
+//!
+//! `POST /teams` responds with `{"id": 3, "name": "red"}`, and `/teams/{team}` may take either. The run reads both
+//! paths, and keeps the key at which it finds the same resource. An operation that takes another value than the `GET`
+//! has a [`Spelling`]: the run still knows the resource by one address, and only the written request differs.
+
+use counterpart_model::Method;
+use serde_json::Value;
+
+use super::Campaign;
+use super::exchange::{Exchange, Probe, Sent};
+use super::life_cycle::READ_BY_ID;
+use crate::http::client::{Request, Response};
+use crate::http::draft::Draft;
+use crate::http::identity::{Identity, Mark, find};
+use crate::http::names::is_id;
+use crate::http::paths::{ItemPath, is_reading, item_paths, serial_number};
+use crate::http::provenance::is_unguessable;
+use crate::http::resources::{Address, Candidate, State};
+use crate::http::success::{Success, resource_in};
+use crate::http::wire;
+
+/// Maximum number of paths that are read in search of one resource.
+const MAX_CANDIDATES: usize = 6;
+/// The resources of an operation are no longer searched after this many searches without a result.
+const MAX_MISSES: usize = 3;
+
+/// The value that an operation takes for one kind of resource in its path.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Spelling {
+    path: ItemPath,
+    /// See [`Mark::place`].
+    place: String,
+}
+
+impl<'c> Campaign<'c> {
+    /// The address of a resource in a response. `guess` is the one that the names of the properties suggest.
+    pub(super) fn locate(&mut self, at: usize, sought: &Sought<'_>, guess: Option<Address>) -> Option<Address> {
+        let Sought { path, identity, parents } = *sought;
+        let candidates = self.resources.candidates(path, identity, parents);
+        let is_proven = self.resources.has_key(path);
+        let mut addresses: Vec<Address> = guess.iter().filter(|_| !is_proven).cloned().collect();
+        for Candidate { address, .. } in &candidates {
+            if !addresses.contains(address) {
+                addresses.push(address.clone());
+            }
+        }
+        if addresses.len() == 1 && (is_proven || guess.is_some()) {
+            return addresses.pop();
+        }
+        if self.find(Method::Get, &path.template).is_none() {
+            // Nothing but the new resource can have a name that the run has made up.
+            let is_made_up = |address: &Address| address.ids.last().is_some_and(|id| self.is_made_up(id));
+            return guess.or_else(|| addresses.into_iter().find(is_made_up));
+        }
+        if self.subjects[at].misses < MAX_MISSES && !addresses.is_empty() {
+            if let Some(found) = addresses.iter().take(MAX_CANDIDATES).find(|address| self.shows(address, sought)) {
+                let keys = candidates.into_iter().filter(|one| one.address == *found).map(|one| one.key);
+                self.resources.set_keys(path, keys.collect());
+                return Some(found.clone());
+            }
+            self.subjects[at].misses += 1;
+        }
+        guess.filter(|guess| !is_proven || addresses.contains(guess))
+    }
+
+    /// Learns the key of the resources in a list from the first of them.
+    pub(super) fn locate_listed(&mut self, at: usize, success: &Success<'_, 'c>) {
+        let operation = success.draft.layout.operation;
+        let path = self.resources.collected_by(operation).filter(|_| operation.method == Method::Get).cloned();
+        let (Some(path), Some(item)) = (path, success.listed().next()) else { return };
+        let (identity, parents) = (self.resources.identity(&path, item, &Value::Null), success.draft.ids());
+        let guess = self.resources.guessed(&path, item, &parents);
+        self.locate(at, &Sought { path: &path, identity: &identity, parents: &parents }, guess);
+    }
+
+    fn shows(&mut self, address: &Address, Sought { path, identity, .. }: &Sought<'_>) -> bool {
+        self.peek(address).filter(|response| (200..300).contains(&response.status)).is_some_and(|response| {
+            let body = response.json().unwrap_or_default();
+            !identity.contradicts(&self.resources.identity(path, resource_in(&body, path), &Value::Null))
+        })
+    }
+
+    /// Reads a resource without learning from the response, which would make it one that has existed before.
+    pub(super) fn peek(&mut self, address: &Address) -> Option<Response> {
+        let reader = self.find(Method::Get, &address.template).filter(|at| self.can_clean_up(*at))?;
+        let probe = Probe::valid(self.valid_draft_for(reader, address)?, READ_BY_ID);
+        let mut sent = Sent { request: self.written(reader, &probe.draft)?, without: Vec::new() };
+        self.query_keys(reader).iter().for_each(|edit| sent.apply(edit));
+        let is_allowed = !self.reaches_unselected(reader, &sent.request) && self.is_harmless(reader, &probe);
+        let response = is_allowed.then(|| self.client.send(&sent.request))?;
+        self.subjects[reader].unanswered += usize::from(response.is_err());
+        response.ok()
+    }
+
+    /// Returns true for a name that the run has written, and that is too random to be that of another resource.
+    pub(super) fn is_made_up(&self, name: &str) -> bool {
+        self.provenance.was_written(name) && self.provenance.is_unique_name(name)
+    }
+
+    /// Sends a request. If it fails, it is sent with the other identifying values of the resource in its path.
+    pub(super) fn send_in_any_spelling(&mut self, at: usize, probe: &Probe<'c>) -> Option<Exchange> {
+        let former = self.subjects[at].spelling.clone();
+        let mut spellings: Vec<Option<Spelling>> = self.spellings(&probe.draft).into_iter().map(Some).collect();
+        spellings.retain(|spelling| *spelling != former);
+        let usual = if former.is_none() && self.may_misread_id(at, &probe.draft) { spellings.len() } else { 0 };
+        spellings.insert(usual, former.clone());
+        let mut failure = None;
+        for (index, spelling) in spellings.into_iter().enumerate() {
+            self.subjects[at].spelling = spelling;
+            match self.send(at, probe) {
+                Some(exchange) if !exchange.is_absent() && !exchange.is_refused => return Some(exchange),
+                Some(exchange) if index == usual => failure = Some(exchange),
+                Some(_) => self.subjects[at].refuses_names = true,
+                None => break,
+            }
+        }
+        self.subjects[at].spelling = former;
+        failure
+    }
+
+    /// Returns true if nothing has shown that `DELETE /teams/{team}` takes the id 3, rather than the name of a team `3`.
+    fn may_misread_id(&self, at: usize, draft: &Draft<'c>) -> bool {
+        let (operation, ids) = (draft.layout.operation, draft.ids());
+        let is_vague = |path: ItemPath| {
+            let aliases = self.resources.aliases(&Address::new(&path, &ids));
+            let is_name = |mark: &Mark| ids.last() != Some(&mark.text) && self.provenance.was_written(&mark.text);
+            !is_id(&path.parameter) && aliases.iter().any(is_name) && self.find(Method::Get, &path.template).is_none()
+        };
+        let is_number = ids.last().is_some_and(|id| serial_number(id).is_some());
+        is_number
+            && !is_reading(operation)
+            && !self.subjects[at].refuses_names
+            && item_paths(operation).pop().is_some_and(is_vague)
+    }
+
+    /// A value that the operation is not known to take may be the name or the number of another resource. It is only
+    /// tried if that is impossible.
+    fn spellings(&self, draft: &Draft<'c>) -> Vec<Spelling> {
+        let (operation, ids) = (draft.layout.operation, draft.ids());
+        let Some(path) = item_paths(operation).pop() else { return Vec::new() };
+        let address = Address::new(&path, &ids);
+        let may_try = is_reading(operation) || self.resources.state(&address) == Some(State::Own);
+        let is_distinct = |Mark { text, .. }: &&Mark| {
+            let is_read_name = is_reading(operation) && text.parse::<i64>().is_err();
+            may_try && ids.last() != Some(text) && (is_read_name || self.is_made_up(text) || is_unguessable(text))
+        };
+        let marks = self.resources.aliases(&address).iter().filter(is_distinct);
+        marks.map(|mark| Spelling { path: path.clone(), place: mark.place.clone() }).collect()
+    }
+
+    /// Writes a request with the values in its path that the operation takes.
+    pub(super) fn written(&self, at: usize, draft: &Draft<'c>) -> Option<Request> {
+        let Some(Spelling { path, place }) = &self.subjects[at].spelling else {
+            return wire::request(draft).filter(|_| !self.may_misread_id(at, draft));
+        };
+        let address = Address::new(path, &draft.ids());
+        // A server that takes names and ids would read the name `7` as an id.
+        let is_clear = |mark: &&Mark| mark.text.parse::<i64>().is_err() || is_unguessable(&mark.text);
+        let Some(mark) = find(self.resources.aliases(&address), place).filter(is_clear) else {
+            // In this spelling, the address of a resource of the run may mean another one.
+            let is_clear = is_reading(draft.layout.operation) || self.resources.aliases(&address).is_empty();
+            return wire::request(draft).filter(|_| is_clear);
+        };
+        let mut spelled = draft.clone();
+        spelled.aim(self.sampler.validator(), &Address::below(path, &address.ids, mark.text.clone()).ids);
+        wire::request(&spelled)
+    }
+}
+
+/// A resource in a response, whose address is not known yet.
+#[derive(Clone, Copy)]
+pub(super) struct Sought<'s> {
+    pub(super) path: &'s ItemPath,
+    pub(super) identity: &'s Identity,
+    /// The ids in the path of the request.
+    pub(super) parents: &'s [String],
+}

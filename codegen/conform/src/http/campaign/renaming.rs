@@ -1,0 +1,114 @@
+//! Keeps track of the resources of a run when a request changes the name in their path.
+
+use counterpart_model::Method;
+use serde_json::Value;
+
+use super::Campaign;
+use super::fields::{Field, Kind};
+use crate::http::names::{is_id, stem};
+use crate::http::paths::{ItemPath, item_paths, template};
+use crate::http::resources::{Address, State};
+use crate::http::success::{Success, resource_in};
+use crate::http::wire::fits_in_path;
+
+impl<'c> Campaign<'c> {
+    /// Takes note of the new address, if a successful request has renamed the resource in its path.
+    pub(super) fn learn_renamed(&mut self, at: usize, success: &Success<'_, 'c>) {
+        let operation = success.draft.layout.operation;
+        let Some(path) = item_paths(operation).pop() else { return };
+        let old = Address::new(&path, &success.draft.ids());
+        if self.resources.state(&old) != Some(State::Own) {
+            return;
+        }
+        let is_update = operation.method != Method::Post && path.template == template(operation);
+        let shown = if is_update { self.shown_addresses(success, &path) } else { Vec::new() };
+        match shown.first() {
+            _ if shown.contains(&old) => {}
+            Some(new) => self.learn_shown_name(&path, &old, new),
+            None => self.search_new_name(at, success, &path, &old),
+        }
+    }
+
+    /// The addresses that the resource in a response may have.
+    fn shown_addresses(&self, success: &Success<'_, 'c>, path: &ItemPath) -> Vec<Address> {
+        let (object, parents) = (resource_in(&success.body, path), success.draft.ids());
+        if !self.resources.has_key(path) {
+            return Vec::from_iter(self.resources.guessed(path, object, &parents));
+        }
+        let identity = self.resources.identity(path, object, &Value::Null);
+        self.resources.candidates(path, &identity, &parents).into_iter().map(|one| one.address).collect()
+    }
+
+    fn learn_shown_name(&mut self, path: &ItemPath, old: &Address, new: &Address) {
+        let Some(id) = new.ids.last().filter(|id| !self.provenance.is_borrowed(id)) else { return };
+        if self.resources.state(new) == Some(State::Found) {
+            return;
+        }
+        if !is_id(&path.parameter) || self.resources.is_addressed_by_name(path) {
+            self.rename(old, new);
+        } else if self.provenance.is_unique_id(id) && self.provenance.was_written(id) {
+            // Servers rarely change an id, so another one in the response only counts if the request has made it up.
+            self.adopt(new);
+        }
+    }
+
+    /// Looks for the resource under the names in a request such as `POST /teams/red/rename {"newName": "blue"}`.
+    fn search_new_name(&mut self, at: usize, success: &Success<'_, 'c>, path: &ItemPath, old: &Address) {
+        let (draft, Some((name, parents))) = (success.draft, old.ids.split_last()) else { return };
+        let is_post = draft.layout.operation.method == Method::Post;
+        // A `POST` with a plain `name` adds something to the resource.
+        let is_new_name = |field: &Field| {
+            field.kind != Kind::Other
+                && (!is_post || (stem(&field.name).starts_with("new") && self.is_unique(draft, field)))
+                && !self.is_intended(draft, field)
+                && fits_in_path(&field.text())
+        };
+        if !self.provenance.was_written(name) && !self.provenance.is_unique_name(name) {
+            return;
+        }
+        let mut fields = self.fields(at, draft);
+        fields.retain(is_new_name);
+        self.subjects[at].evidence.needs_unique_names |= is_post && !fields.is_empty();
+        for field in fields {
+            let new = Address::below(path, parents, field.text());
+            if matches!(self.resources.state(&new), Some(State::Found | State::Own)) {
+                continue;
+            }
+            match (self.is_readable(&new), stem(&field.name).starts_with("new")) {
+                (Some(true), _) if self.is_readable(old) == Some(false) => return self.rename(old, &new),
+                // Nothing can be read, so the run deletes both in the end.
+                (None, true) if self.is_unique(draft, &field) => self.adopt(&new),
+                _ => {}
+            }
+        }
+    }
+
+    fn is_readable(&mut self, address: &Address) -> Option<bool> {
+        self.peek(address).map(|response| (200..300).contains(&response.status))
+    }
+
+    /// The resources below the renamed one move with it. So do those that have its unique name elsewhere in their path,
+    /// as `/repos/{owner}/{repo}` does for an owner.
+    fn rename(&mut self, old: &Address, new: &Address) {
+        let (Some(before), Some(after)) = (old.ids.last(), new.ids.last()) else { return };
+        let is_unique = self.provenance.was_written(before) && self.provenance.is_unique_name(before);
+        let moved = |address: &Address| {
+            let mut moved = address.clone();
+            if old.contains(address) {
+                moved.ids.splice(..old.ids.len(), new.ids.iter().cloned());
+            } else if is_unique {
+                let parents = moved.ids.iter_mut().rev().skip(1);
+                parents.filter(|id| *id == before).for_each(|id| id.clone_from(after));
+            }
+            (moved != *address).then(|| (address.clone(), moved))
+        };
+        let moves: Vec<(Address, Address)> = self.resources.in_state(State::Own).filter_map(moved).collect();
+        self.resources.remove(old);
+        for (from, to) in moves {
+            if self.resources.state(&to) != Some(State::Found) {
+                self.resources.move_to(&from, &to);
+                self.adopt(&to);
+            }
+        }
+    }
+}

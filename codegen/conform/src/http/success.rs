@@ -1,0 +1,90 @@
+//! A successful response, and the values that links take from it.
+
+use counterpart_model::{Operation, Place};
+use serde_json::Value;
+
+use super::client::Response;
+use super::draft::{Carrier, Draft};
+use super::hints::Link;
+use super::identity::id_in;
+use super::names::stem;
+use super::paths::{ItemPath, item_paths};
+use super::resources::Address;
+use super::wire::scalar;
+
+/// Maximum number of items that are taken from an array in a response.
+const MAX_LISTED: usize = 100;
+
+/// A successful response, with its request.
+pub(super) struct Success<'s, 'c> {
+    pub(super) draft: &'s Draft<'c>,
+    pub(super) response: &'s Response,
+    /// `null` if it is not JSON.
+    pub(super) body: Value,
+    /// True if the request could have changed an existing resource, which the user has allowed.
+    pub(super) may_have_replaced: bool,
+}
+
+impl Success<'_, '_> {
+    /// The items of the arrays in the body.
+    pub(super) fn listed(&self) -> impl Iterator<Item = &Value> {
+        let lists = [&self.body].into_iter().chain(self.body.as_object().into_iter().flat_map(|body| body.values()));
+        lists.filter_map(Value::as_array).flat_map(|items| items.iter().take(MAX_LISTED))
+    }
+
+    /// The named values of the request outside its path, as an object.
+    pub(super) fn sent(&self) -> Value {
+        self.draft.fields().into_iter().map(|(name, value)| (name, value.clone())).collect()
+    }
+
+    pub(super) fn linked_address(&self, link: &Link, target: &Operation) -> Option<Address> {
+        let (paths, own) = (item_paths(target), self.draft.ids());
+        let id = |(at, path): (usize, &ItemPath)| match link.values.iter().find(|(name, _)| *name == path.parameter) {
+            Some((_, expression)) => self.evaluate(expression),
+            None => own.get(at).cloned(),
+        };
+        let ids: Vec<String> = paths.iter().enumerate().map(id).collect::<Option<_>>()?;
+        Some(Address::new(paths.last()?, &ids))
+    }
+
+    /// The value of a constant, a runtime expression, or a text with expressions in braces.
+    pub(super) fn evaluate(&self, expression: &Value) -> Option<String> {
+        let text = scalar(expression)?;
+        if text.starts_with('$') {
+            return self.look_up(&text);
+        }
+        let mut pieces = text.split("{$");
+        let start = pieces.next()?.to_owned();
+        pieces.try_fold(start, |text, piece| {
+            let (expression, rest) = piece.split_once('}')?;
+            Some(text + &self.look_up(&format!("${expression}"))? + rest)
+        })
+    }
+
+    fn look_up(&self, expression: &str) -> Option<String> {
+        if let Some(pointer) = expression.strip_prefix("$response.body") {
+            return scalar(self.body.pointer(pointer.trim_start_matches('#'))?);
+        }
+        if let Some(name) = expression.strip_prefix("$response.header.") {
+            return self.response.header(&name.to_lowercase()).map(str::to_owned);
+        }
+        if let Some(pointer) = expression.strip_prefix("$request.body") {
+            let (_, body) = self.draft.present().find(|(input, _)| matches!(input.carrier, Carrier::Body(_)))?;
+            return scalar(body.pointer(pointer.trim_start_matches('#'))?);
+        }
+        let (place, name) = expression.strip_prefix("$request.")?.split_once('.')?;
+        let places = [("path", Place::Path), ("query", Place::Query), ("header", Place::Header)];
+        let (_, place) = places.into_iter().find(|(known, _)| *known == place)?;
+        let mut inputs = self.draft.present();
+        scalar(inputs.find(|(input, _)| input.is_in(place) && input.name.eq_ignore_ascii_case(name))?.1)
+    }
+}
+
+/// The resource in a body, which may be wrapped: `{"pet": {"id": 7}}`.
+pub(super) fn resource_in<'v>(body: &'v Value, path: &ItemPath) -> &'v Value {
+    let Some(members) = body.as_object() else { return body };
+    let is_wrapper = |name: &str| members.len() == 1 || ["data", "result"].contains(&name) || stem(name) == path.noun;
+    let mut wrapped = members.iter().filter(|(name, value)| value.is_object() && is_wrapper(name)).map(|(_, one)| one);
+    let with_id = [body].into_iter().chain(wrapped.clone()).find(|object| id_in(object, path).is_some());
+    with_id.or_else(|| wrapped.next()).unwrap_or(body)
+}

@@ -64,6 +64,6 @@ pub(super) fn is_removal(segment: &str) -> bool {
 /// Whether a `POST` to a path with this last segment is likely to change something that exists.
 pub(super) fn is_update(segment: &str) -> bool {
     let verbs = ["update", "change", "edit", "set", "replace", "cancel", "archive", "disable", "deactivate", "stop"];
-    let singletons = ["settings", "config", "configuration", "preferences", "profile", "password", "me"];
+    let singletons = ["settings", "config", "configuration", "preferences", "profile", "password", "avatar", "me"];
     has_word(segment, &verbs) || has_word(segment, &singletons)
 }

@@ -189,11 +189,6 @@ impl Resources {
         id.map(|mark| &mark.text).or(address.ids.last()).map(String::as_str)
     }
 
-    /// Grows whenever a response shows something new.
-    pub(super) fn knowledge(&self) -> usize {
-        self.addresses.len() + self.seen.len() + self.linked.len()
-    }
-
     pub(super) fn state(&self, address: &Address) -> Option<State> {
         self.states.get(address).copied()
     }

@@ -114,11 +114,16 @@ fn a_list_of_records_has_no_small_ids() {
 fn operations_whose_names_suggest_a_change_are_not_called() {
     let paths = "  /settings: { post: { responses: { '204': *done } } }
   /change-password: { post: { responses: { '201': *done } } }
+  /avatar: { post: { responses: { '204': *done } } }
   /logout: { get: { responses: { '204': *done } } }
   /restore-points: { get: { responses: { '204': *done } } }";
     for calls in [Calls::Reading, Calls::All] {
         let sent = lines(&record(&pets(paths), Options { calls, ..all() }, respond).requests);
         assert!(sent.contains("GET /restore-points"));
-        assert!(["POST /settings", "POST /change-password", "GET /logout"].iter().all(|line| !sent.contains(*line)));
+        assert!(
+            ["POST /settings", "POST /change-password", "POST /avatar", "GET /logout"]
+                .iter()
+                .all(|line| !sent.contains(*line))
+        );
     }
 }

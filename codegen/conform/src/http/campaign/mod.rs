@@ -69,10 +69,10 @@ impl Plan {
         campaign.undeclared_path()?;
         let (removals, others): (Vec<usize>, Vec<usize>) =
             campaign.schedule().into_iter().partition(|at| campaign.subjects[*at].operation.method == Method::Delete);
-        campaign.establish_all(&others, report);
         // Each operation gets its first success before the time runs out in the details of others.
-        let early: Vec<usize> = removals.iter().copied().filter(|at| campaign.only_removes_own(*at)).collect();
-        campaign.establish_all(&early, report);
+        let early = removals.iter().filter(|at| campaign.only_removes_own(**at));
+        let first: Vec<usize> = others.iter().chain(early).copied().collect();
+        campaign.establish_all(&first, report);
         campaign.check_operations(&others, report);
         campaign.undeclared_methods();
         // Resources that the user has named are needed until here.
@@ -250,15 +250,16 @@ impl<'c> Campaign<'c> {
 
     fn establish_all(&mut self, operations: &[usize], report: &mut Report) {
         // An operation that needs the id from a later one succeeds in the next round.
+        let established = |campaign: &Self| campaign.subjects.iter().filter(|one| one.is_established()).count();
         for _ in 0..ROUNDS {
-            let before = self.resources.knowledge();
+            let before = established(self);
             for at in operations {
                 if !self.subjects[*at].is_established() && !self.has_ended() {
                     report.progress(&format!("calling {} …", title(self.subjects[*at].operation)));
                     self.establish(*at);
                 }
             }
-            if self.resources.knowledge() == before {
+            if established(self) == before {
                 break;
             }
         }

@@ -28,7 +28,7 @@ pub struct Options {
     pub calls: Calls,
     /// The same seed yields the same requests.
     pub seed: u64,
-    /// Maximum number of requests to each operation. Those that remove the test data at the end do not count.
+    /// Maximum number of requests to each operation. Those that locate or remove test data do not count.
     pub requests: usize,
     /// Maximum duration of the whole run.
     pub time: Duration,

@@ -251,6 +251,12 @@ pub(crate) const PEERS: &[Component] = &[
         needs: "`npm install @stoplight/prism-cli@5.16.0`, and Node.js 24",
     },
     Component {
+        name: "Chroma",
+        variable: "COUNTERPART_CHROMA",
+        program: Some("chroma"),
+        needs: "`pip install chromadb==1.5.9`",
+    },
+    Component {
         name: "Rust for browsers",
         variable: "COUNTERPART_WASM_RUST",
         program: None,

@@ -25,6 +25,17 @@ DB_TYPE = sqlite3
 SQLITE_JOURNAL_MODE = MEMORY
 [security]
 INSTALL_LOCK = true
+DISABLE_WEBHOOKS = true
+; The usual hash takes long on purpose.
+PASSWORD_HASH_ALGO = pbkdf2$2$16
+[repository]
+DISABLE_MIGRATIONS = true
+[mirror]
+ENABLED = false
+[mailer]
+ENABLED = false
+[federation]
+ENABLED = false
 [cron.update_checker]
 ENABLED = false
 [indexer]
@@ -63,9 +74,7 @@ impl Gitea {
         last_line(gitea("migrate"));
         let account = format!("--username {USER} --email {USER}@example.com --random-password");
         last_line(gitea(&format!("admin user create --admin {account} --must-change-password=false")));
-        let scopes = "write:user,write:repository";
-        let token =
-            last_line(gitea(&format!("admin user generate-access-token --username {USER} --scopes {scopes} --raw")));
+        let token = last_line(gitea(&format!("admin user generate-access-token --username {USER} --scopes all --raw")));
 
         let log = folder.join("web.log");
         let mut process = Program::start(gitea("web").stdout(File::create(&log).expect("the folder is writable")));
@@ -83,7 +92,7 @@ impl Gitea {
         format!("http://{}", self.address)
     }
 
-    /// An access token of the user, which can read and create repositories.
+    /// An access token of the user, which has all scopes.
     pub fn token(&self) -> &str {
         &self.token
     }

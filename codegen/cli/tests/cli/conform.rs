@@ -4,6 +4,7 @@
 
 mod overlay;
 mod planted;
+mod real;
 mod report;
 
 use std::io::{BufRead, BufReader};

@@ -67,7 +67,9 @@ fn add_to_gitea(server: &Server) {
 
 fn data_of_gitea(server: &Server) -> Vec<Value> {
     let all = ["/admin/users", "/admin/orgs", "/repos/search", "/user/settings", "/user/emails", "/orgs/acme/members"];
-    let parts = ["branches", "tags", "issues", "issues/comments", "pulls", "labels", "releases", "collaborators"];
+    let parts = ["branches", "tags", "issues", "issues/comments", "labels", "releases", "collaborators"];
+    // A repository without a commit has no list of pull requests.
+    let parts = parts.into_iter().chain(sample_or_all(None, Some("pulls")));
     let paths = all.map(String::from).into_iter().chain(parts.map(|part| format!("/repos/ada/notes/{part}")));
     let mut data: Vec<Value> = paths.map(|path| server.send(&Request::new("GET", format!("/api/v1{path}")))).collect();
     data.iter_mut().for_each(remove_derived);
@@ -153,6 +155,7 @@ struct Run {
 impl Server {
     fn new(url: &str, (name, value): (&str, String)) -> Self {
         // Another test may have installed it.
+        #[expect(deprecated, reason = "the command uses this provider too, and the tests use no TLS")]
         let _ = rustls::crypto::ring::default_provider().install_default();
         let header = format!("{name}: {value}");
         let client = Client::new(url, vec![(name.to_owned(), value)], Duration::from_mins(2)).unwrap();

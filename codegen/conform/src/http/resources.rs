@@ -124,7 +124,8 @@ impl Resources {
         let Some(path) = below.or_else(named).cloned() else { return };
         if operation.method == Method::Post && (is_direct || path.is_returned_by(contract, operation)) {
             // `/pets/{}/notes` creates the resources at `/notes/{}`, unless `/notes` does.
-            let is_nested = own.ends_with('s') && own.rsplit('/').nth(1) == Some("{}");
+            // So does `/user/repos` for `/repos/{}/{}`.
+            let is_nested = own.ends_with('s') && (own.rsplit('/').nth(1) == Some("{}") || width(&path) > 1);
             if is_direct || (is_nested && !contract.operations.iter().any(|other| path.is_created_by(other))) {
                 self.collections.insert(text.clone());
             }
@@ -187,6 +188,11 @@ impl Resources {
         let aliases = self.aliases(address);
         let id = find(aliases, "id").filter(|_| !aliases.iter().any(is_in_path) && is_id(name));
         id.map(|mark| &mark.text).or(address.ids.last()).map(String::as_str)
+    }
+
+    /// Grows whenever a response shows something new.
+    pub(super) fn knowledge(&self) -> usize {
+        self.addresses.len() + self.seen.len() + self.linked.len()
     }
 
     pub(super) fn state(&self, address: &Address) -> Option<State> {

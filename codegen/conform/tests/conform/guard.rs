@@ -127,3 +127,45 @@ fn operations_whose_names_suggest_a_change_are_not_called() {
         );
     }
 }
+
+#[test]
+fn the_resources_below_an_existing_one_are_read_and_get_no_new_ones() {
+    let paths = "  /pets/{id}/visits: { get: { parameters: [*id], responses: { '200': *done } } }
+  /pets/{id}/visits/{visit}:
+    parameters: [*id, &visit { name: visit, in: path, required: true, schema: { type: integer } }]
+    get: { responses: { '200': *pet } }
+  /pets/{id}/reports/visits/{visit}: { get: { parameters: [*id, *visit], responses: { '200': *done } } }
+  /pets/{id}/visits/{visit}/notes: { post: { parameters: [*id, *visit], responses: { '201': *pet } } }
+  /pets/{id}/visits/{visit}/notes/{note}:
+    delete: { parameters: [*id, *visit, { name: note, in: path, required: true, schema: {} }], responses: { '204': *done } }
+  /shelter/pets: { get: { responses: { '200': *done } } }";
+    let respond = |request: &Received| match (request.method.as_str(), request.segments().as_slice()) {
+        ("GET", ["shelter", "pets"]) => Reply::json(200, &json!([{ "id": 7 }])),
+        ("GET", ["pets", pet, "visits"]) => {
+            Reply::json(200, &if *pet == "7" { json!([{ "id": 23 }]) } else { json!([]) })
+        }
+        (_, ["pets", _, _, ..]) => Reply::empty(404),
+        _ => respond(request),
+    };
+    let sent = lines(&record(&pets(paths), all(), respond).requests);
+    assert!(sent.contains("GET /pets/7/visits/23") && sent.contains("GET /pets/7/reports/visits/23"), "{sent:?}");
+    assert!(!sent.iter().any(|line| line.starts_with("POST /pets/7/")), "{sent:?}");
+}
+
+#[test]
+fn a_resource_that_a_post_creates_at_its_own_path_is_deleted() {
+    let paths = "  /variables/{name}:
+    parameters: [{ name: name, in: path, required: true, schema: { type: string } }]
+    get: { responses: { '404': *done } }
+    post: { responses: { '201': *done } }
+    delete: { responses: { '204': *done } }";
+    let respond = |request: &Received| match request.method.as_str() {
+        "POST" => Reply::empty(201),
+        "DELETE" => Reply::empty(204),
+        _ => Reply::empty(404),
+    };
+    let sent = lines(&record(&pets(paths), all(), respond).requests);
+    let created: Vec<&str> = sent.iter().filter_map(|line| line.strip_prefix("POST /variables/text")).collect();
+    assert!(created.len() > 1, "{sent:?}");
+    assert!(created.iter().all(|name| sent.contains(&format!("DELETE /variables/text{name}"))), "{sent:?}");
+}

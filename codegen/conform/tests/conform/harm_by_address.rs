@@ -228,7 +228,7 @@ fn check(model: Model, seed: u64) {
     let left: BTreeSet<String> = new.map(|(path, _)| path.clone()).collect();
     let entries = report["leftovers"].as_array().unwrap().iter();
     let listed: BTreeSet<String> = entries.map(|entry| entry["resource"].as_str().unwrap().to_lowercase()).collect();
-    assert_eq!(listed, left, "{context}");
+    assert!(listed == left, "{context}: listed {:?}, but not {:?}", &listed - &left, &left - &listed);
     assert_eq!(left.is_empty(), model.removal == Some(204), "{context}");
 
     // A run that sends nothing harms nothing either.

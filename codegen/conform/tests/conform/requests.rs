@@ -404,3 +404,14 @@ fn a_listed_id_is_only_sent_where_it_is_valid() {
     let was_sent = |id: &str| recording.requests.iter().any(|request| request.segments() == ["pets", id]);
     assert_eq!([was_sent("rex"), was_sent(UUID)], [false, true]);
 }
+
+#[test]
+fn a_creation_has_a_password_and_the_booleans_of_the_user() {
+    let properties = "{ login: { type: string }, password: { type: string }, active: { type: boolean } }";
+    let schema = format!("{{ type: object, required: [login], properties: {properties} }}");
+    let document = with_body(&format!("{{ application/json: {{ schema: {schema} }} }}")).replace("'204'", "'201'");
+    let options = Options { values: vec![("active".to_owned(), "true".to_owned())], ..all() };
+    let requests = record(&document, options, accept).requests;
+    let first = requests.iter().find(|request| request.method == "POST").unwrap().json();
+    assert!(first["active"] == true && first["password"].is_string(), "{first}");
+}

@@ -154,7 +154,6 @@ impl<'c> Campaign<'c> {
     fn aim(&mut self, at: usize, draft: &mut Draft<'c>, choice: usize) {
         let operation = self.subjects[at].operation;
         let (paths, changes) = (item_paths(operation), !is_reading(operation) && !self.resources.is_creator(operation));
-        let named: Vec<Option<&str>> = paths.iter().map(|path| self.plan.value(&path.parameter)).collect();
         // Every other attempt of a `POST` keeps its invented id, at which it may create something.
         let keeps_id = choice % 2 == 1
             && !changes
@@ -164,23 +163,34 @@ impl<'c> Campaign<'c> {
             let new = if changes && choice < 2 { self.reserve(at, path) } else { None };
             let states: &[State] =
                 if changes && path.depth == paths.len() { &[State::Own] } else { &[State::Own, State::Found] };
-            let validator = self.sampler.validator();
-            let new = new.filter(|address| draft.allows_ids(validator, &address.ids));
-            let agrees = |address: &&Address| {
-                address.ids.iter().zip(&named).all(|(id, named)| named.is_none_or(|named| named == id))
-                    && draft.allows_ids(validator, &address.ids)
-            };
-            let namesakes = self.resources.namesakes(path).filter(|_| is_reading(operation));
-            let kinds =
-                [path].into_iter().chain(namesakes).flat_map(|kind| states.iter().map(move |state| (kind, *state)));
-            let known = kinds.flat_map(|(kind, state)| self.resources.at(kind, state).filter(agrees).take(CHOICES / 2));
-            if let Some(address) = new.or_else(|| known.take(choice + 1).last().cloned()) {
-                let id = self.resources.id_for(&path.parameter, &address).filter(|_| address.template != path.template);
-                let other = id.map(|id| Address::below(path, &address.ids, id.to_owned()));
-                return draft
-                    .aim(validator, &other.filter(|one| draft.allows_ids(validator, &one.ids)).unwrap_or(address).ids);
+            let new = new.filter(|address| draft.allows_ids(self.sampler.validator(), &address.ids));
+            if let Some(address) =
+                new.or_else(|| self.known_targets(draft, path, states).into_iter().take(choice + 1).last())
+            {
+                return draft.aim(self.sampler.validator(), &address.ids);
             }
         }
+    }
+
+    /// Some resources in each state that fit the start of a request's path, and the user's values for it.
+    fn known_targets(&self, draft: &Draft<'c>, path: &ItemPath, states: &[State]) -> Vec<Address> {
+        let (operation, validator) = (draft.layout.operation, self.sampler.validator());
+        let named: Vec<_> = item_paths(operation).iter().map(|path| self.plan.value(&path.parameter)).collect();
+        let agrees = |address: &Address| {
+            address.ids.iter().zip(&named).all(|(id, named)| named.is_none_or(|named| named == id))
+                && draft.allows_ids(validator, &address.ids)
+        };
+        let at_path = |address: &Address| {
+            let id = self.resources.id_for(&path.parameter, address).filter(|_| address.template != path.template);
+            id.map_or_else(|| address.clone(), |id| Address::below(path, &address.ids, id.to_owned()))
+        };
+        let mut known = Vec::new();
+        for kind in [path].into_iter().chain(self.resources.namesakes(path).filter(|_| is_reading(operation))) {
+            for state in states {
+                known.extend(self.resources.at(kind, *state).map(at_path).filter(agrees).take(CHOICES / 2));
+            }
+        }
+        known
     }
 
     /// A new resource for an operation. Attempts that fail leave it as it is, so they share one.

@@ -252,14 +252,15 @@ impl<'c> Campaign<'c> {
         // An operation that needs the id from a later one succeeds in the next round.
         let established = |campaign: &Self| campaign.subjects.iter().filter(|one| one.is_established()).count();
         for _ in 0..ROUNDS {
-            let before = established(self);
+            let (known, succeeded) = (self.resources.knowledge(), established(self));
             for at in operations {
                 if !self.subjects[*at].is_established() && !self.has_ended() {
                     report.progress(&format!("calling {} …", title(self.subjects[*at].operation)));
                     self.establish(*at);
                 }
             }
-            if established(self) == before {
+            // Resources that are created for failing operations add knowledge too, and help no other.
+            if self.resources.knowledge() == known || established(self) == succeeded {
                 break;
             }
         }

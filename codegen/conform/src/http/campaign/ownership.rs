@@ -16,6 +16,7 @@ use crate::http::names::is_id;
 use crate::http::paths::{ItemPath, item_paths, serial_number, template};
 use crate::http::resources::{Address, State, declares_created};
 use crate::http::success::{Success, resource_in};
+use crate::http::wire::scalar;
 
 /// What is known about the resources in the responses of a `POST`.
 #[derive(Debug, Default)]
@@ -153,12 +154,18 @@ impl<'c> Campaign<'c> {
         let (draft, status) = (success.draft, success.response.status);
         // If an operation has 201 for a new resource, another status means an existing one.
         let may_be_new = !declares_created(draft.layout.operation) && !success.may_have_replaced;
+        let is_known = self.resources.state(address).is_none() && self.was_known(at, draft, address);
+        // Another resource may have shown the name that this request has, so this one may be new all the same.
+        let is_chosen_name = || {
+            let is_name = |(name, value): &(&str, &Value)| !is_id(name) && scalar(value).as_ref() == address.ids.last();
+            draft.fields().iter().any(is_name)
+        };
         let is_own = match self.resources.state(address) {
             Some(State::Found) => false,
             Some(State::Own | State::Gone) => status == 201 || may_be_new,
-            None if self.was_known(at, draft, address) => false,
-            None if status == 201 && !success.may_have_replaced => true,
-            None if may_be_new => self.is_new_despite_status(at, draft, address),
+            None if is_known && !is_chosen_name() => false,
+            None if !is_known && status == 201 && !success.may_have_replaced => true,
+            None if !is_known && may_be_new => self.is_new_despite_status(at, draft, address),
             None => {
                 self.subjects[at].evidence.doubts.push(Doubt { address: address.clone(), request: Vec::new() });
                 false
@@ -188,12 +195,19 @@ impl<'c> Campaign<'c> {
             let mut ids = self.fields(at, draft).into_iter().filter(|field| is_id(&field.name));
             !is_collection && !self.provenance.is_unique_id(id) && ids.any(|field| field.text() == *id)
         };
-        // Resources of different kinds may have the same small number.
-        is_in_path || (serial_number(id).is_none() && self.provenance.was_shown(id)) || is_referred()
+        // Resources of different kinds may have the same small number, and those of different parents the same name.
+        let has_local_name = is_collection
+            && self.has_own_parent(draft)
+            && self.resources.added_by(operation).is_some_and(|path| self.resources.is_addressed_by_name(path));
+        is_in_path || (serial_number(id).is_none() && !has_local_name && self.provenance.was_shown(id)) || is_referred()
+    }
+
+    fn has_own_parent(&self, draft: &Draft<'c>) -> bool {
+        parent(draft).is_some_and(|parent| self.resources.state(&parent) == Some(State::Own))
     }
 
     fn is_new_despite_status(&mut self, at: usize, draft: &Draft<'c>, address: &Address) -> bool {
-        let has_own_parent = parent(draft).is_some_and(|parent| self.resources.state(&parent) == Some(State::Own));
+        let has_own_parent = self.has_own_parent(draft);
         // The guard has checked that nothing had this id.
         let has_chosen_id = self.fields(at, draft).iter().any(|field| {
             field.kind == Kind::Id && address.ids.last() == Some(&field.text()) && !self.is_intended(draft, field)

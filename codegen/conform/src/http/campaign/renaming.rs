@@ -46,7 +46,7 @@ impl<'c> Campaign<'c> {
         }
         if !is_id(&path.parameter) || self.resources.is_addressed_by_name(path) {
             self.rename(old, new);
-        } else if self.provenance.is_unique_id(id) && self.provenance.was_written(id) {
+        } else if self.is_made_up(id) && (self.provenance.is_unique_id(id) || id.parse::<i64>().is_err()) {
             // Servers rarely change an id, so another one in the response only counts if the request has made it up.
             self.adopt(new);
         }

@@ -8,7 +8,7 @@ use std::time::Duration;
 use counterpart_conform::http::{Calls, Document, Options, Plan};
 use serde_json::{Map, Value, json};
 
-use crate::support::{Received, Reply, all, listen, run};
+use crate::support::{Received, Reply, all, complaints, listen, run};
 
 /// A server for one kind of resource. Its ids start at 1, and some existing resources have numbers as their names.
 #[derive(Clone, Copy)]
@@ -253,7 +253,10 @@ fn allocations(time: Duration) -> u64 {
         _ => Reply::empty(404),
     });
     let plan = Plan::new(Options { time, requests: 10, ..Options::default() });
-    allocation_counter::measure(|| drop(run(&url, &text, &[], plan))).count_total
+    let mut report = None;
+    let count = allocation_counter::measure(|| report = Some(run(&url, &text, &[], plan))).count_total;
+    assert_eq!(complaints(&report.unwrap()).contains("the run ended before this operation"), time.is_zero());
+    count
 }
 
 #[test]

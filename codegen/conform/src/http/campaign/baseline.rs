@@ -56,6 +56,7 @@ impl<'c> Campaign<'c> {
             if self.has_ended() || self.room(at) == 0 {
                 break;
             }
+            self.subjects[at].attempts += 1;
             let Some(mut draft) = self.draft(at, &layout, recipe) else { continue };
             self.aim(at, &mut draft, recipe.choice);
             self.make_target_unique(&mut draft);

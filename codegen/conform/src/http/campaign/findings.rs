@@ -192,7 +192,7 @@ impl Subject<'_> {
                 "it would change data that this run has not created; name a resource with `--value`, or allow it";
             let message = format!("{reason} with `--overwrite {}`", quoted(&id));
             note(Outcome::Skip, message, &format!("{reason} with `--overwrite`"))
-        } else if self.baseline.is_none() {
+        } else if self.baseline.is_none() && self.attempts > 0 {
             skip("no valid request can be generated for this operation")
         } else if self.sent == 0 {
             skip("the run ended before this operation was called")

@@ -130,6 +130,8 @@ struct Subject<'c> {
     /// The reason for which the operation is not called.
     skip: Option<String>,
     baseline: Option<Baseline<'c>>,
+    /// The number of attempts to build a baseline.
+    attempts: usize,
     sent: usize,
     unanswered: usize,
     /// Whether a request was not sent, because it could have changed the data of others.
@@ -176,6 +178,7 @@ impl<'c> Subject<'c> {
             layouts,
             skip,
             baseline: None,
+            attempts: 0,
             sent: 0,
             unanswered: 0,
             is_withheld: false,
@@ -244,7 +247,8 @@ impl<'c> Campaign<'c> {
     fn only_removes_own(&self, at: usize) -> bool {
         let operation = self.subjects[at].operation;
         let takes_named = operation.parameters.iter().any(|one| self.plan.value(&one.name.wire).is_some());
-        let may_have_named_ids = operation.body.is_some() && !self.plan.options.values.is_empty();
+        let may_have_named_ids = operation.body.is_some()
+            && self.plan.options.values.iter().any(|(_, value)| value.parse::<bool>().is_err());
         !takes_named && !may_have_named_ids && !self.plan.may_overwrite(operation)
     }
 

@@ -259,3 +259,11 @@ fn existing_data_survives_at_every_kind_of_address() {
         check(Model::random(&mut random), random.number());
     }
 }
+
+#[test]
+fn a_name_that_another_parent_has_does_not_hide_a_new_resource() {
+    let model =
+        Model { layout: Layout::BelowExisting, replaces: false, created: 201, has_lists: true, removal: Some(204) };
+    check(model, 10_802_928_246_675_771_080);
+    check(model, 9_569_224_980_576_053_012);
+}

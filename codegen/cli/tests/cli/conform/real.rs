@@ -122,7 +122,7 @@ fn start_chroma(program: &Path, folder: &Path) -> (String, Program) {
     let mut command = Command::new(program);
     command.args(["run", "--host=127.0.0.1", &format!("--port={}", address.port()), "--path"]).arg(folder.join("data"));
     command.env("HOME", folder).env("ANONYMIZED_TELEMETRY", "False").stdout(File::create(&log).unwrap());
-    let mut process = Program::start(&mut command);
+    let mut process = Program::start(command.stderr(File::create(folder.join("errors")).unwrap()));
     eventually_blocking("Chroma listens", || {
         let printed = fs::read_to_string(&log).unwrap_or_default();
         assert!(matches!(process.try_wait(), Ok(None)), "Chroma has ended: {printed}");

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::Campaign;
 use super::addressing::Sought;
-use super::fields::Kind;
+use super::fields::{Kind, Role};
 use crate::http::draft::Draft;
 use crate::http::hints::Link;
 use crate::http::names::is_id;
@@ -154,7 +154,7 @@ impl<'c> Campaign<'c> {
         let (draft, status) = (success.draft, success.response.status);
         // If an operation has 201 for a new resource, another status means an existing one.
         let may_be_new = !declares_created(draft.layout.operation) && !success.may_have_replaced;
-        let is_known = self.resources.state(address).is_none() && self.was_known(at, draft, address);
+        let is_known = self.resources.state(address).is_none() && self.was_known(at, success, address);
         // Another resource may have shown the name that this request has, so this one may be new all the same.
         let is_chosen_name = || {
             let is_name = |(name, value): &(&str, &Value)| !is_id(name) && scalar(value).as_ref() == address.ids.last();
@@ -186,7 +186,9 @@ impl<'c> Campaign<'c> {
     }
 
     /// Whether an earlier response has shown the resource, or the request refers to it.
-    fn was_known(&self, at: usize, draft: &Draft<'c>, address: &Address) -> bool {
+    fn was_known(&self, at: usize, success: &Success<'_, 'c>, address: &Address) -> bool {
+        let (draft, roles) = (success.draft, &self.subjects[at].roles);
+        let refuses_duplicates = !roles.is_empty() && roles.values().all(|role| *role == Role::Inert);
         let (operation, Some(id)) = (draft.layout.operation, address.ids.last()) else { return true };
         let is_in_path = item_paths(operation).iter().any(|path| Address::new(path, &draft.ids()) == *address);
         // `POST /teams/{}/users {"userId": 1}` responds with that user.
@@ -197,7 +199,7 @@ impl<'c> Campaign<'c> {
         };
         // Resources of different kinds may have the same small number, and those of different parents the same name.
         let has_local_name = is_collection
-            && self.has_own_parent(draft)
+            && (self.has_own_parent(draft) || (refuses_duplicates && success.response.status == 201))
             && self.resources.added_by(operation).is_some_and(|path| self.resources.is_addressed_by_name(path));
         is_in_path || (serial_number(id).is_none() && !has_local_name && self.provenance.was_shown(id)) || is_referred()
     }

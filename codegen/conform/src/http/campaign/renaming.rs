@@ -5,6 +5,7 @@ use serde_json::Value;
 
 use super::Campaign;
 use super::fields::{Field, Kind};
+use crate::http::identity::find;
 use crate::http::names::{is_id, stem};
 use crate::http::paths::{ItemPath, item_paths, template};
 use crate::http::resources::{Address, State};
@@ -24,7 +25,7 @@ impl<'c> Campaign<'c> {
         let shown = if is_update { self.shown_addresses(success, &path) } else { Vec::new() };
         match shown.first() {
             _ if shown.contains(&old) => {}
-            Some(new) => self.learn_shown_name(&path, &old, new),
+            Some(new) => self.learn_shown_name(success, &path, &old, new),
             None => self.search_new_name(at, success, &path, &old),
         }
     }
@@ -39,8 +40,11 @@ impl<'c> Campaign<'c> {
         self.resources.candidates(path, &identity, &parents).into_iter().map(|one| one.address).collect()
     }
 
-    fn learn_shown_name(&mut self, path: &ItemPath, old: &Address, new: &Address) {
-        let Some(id) = new.ids.last().filter(|id| !self.provenance.is_borrowed(id)) else { return };
+    fn learn_shown_name(&mut self, success: &Success<'_, 'c>, path: &ItemPath, old: &Address, new: &Address) {
+        // With a name that was seen elsewhere, only its id shows that this is still the same resource.
+        let identity = self.resources.identity(path, resource_in(&success.body, path), &Value::Null);
+        let is_same = find(identity.aliases(), "id").is_some_and(|id| self.resources.aliases(old).contains(id));
+        let Some(id) = new.ids.last().filter(|id| is_same || !self.provenance.is_borrowed(id)) else { return };
         if self.resources.state(new) == Some(State::Found) {
             return;
         }

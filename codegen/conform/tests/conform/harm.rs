@@ -284,6 +284,15 @@ fn an_update_avoids_the_names_by_which_the_creation_selects() {
 }
 
 #[test]
+fn an_update_has_the_name_of_its_path_within_a_wrapper() {
+    let (duplicate, source) = (Duplicate::IsReturned, Source::PropertyExample);
+    check(
+        Model { is_wrapped: true, source, duplicate, ids: Ids::Names, removal: None, ..Model::PLAIN },
+        18_086_890_894_348_460_040,
+    );
+}
+
+#[test]
 fn existing_data_survives_on_every_kind_of_server() {
     let mut random = Random::new(seed());
     for _ in 0..sample_or_all(8, 200) {

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use super::Campaign;
 use super::exchange::{Exchange, Probe};
-use super::fields::Role;
+use super::fields::{Role, WRAPPERS};
 use crate::http::draft::{Draft, Input, Layout, Spot};
 use crate::http::identity::key_names;
 use crate::http::names::{has_word, is_id, stem};
@@ -377,7 +377,12 @@ impl<'c> Campaign<'c> {
             let text = if leaf.name.eq_ignore_ascii_case("if-match") {
                 self.read(&address).and_then(|exchange| exchange.response.header("etag").map(str::to_owned))
             } else {
-                let is_key = spot.pointer.matches('/').count() == 1 && key_names(&path).contains(&stem(leaf.name));
+                let is_top = match spot.pointer.split('/').collect::<Vec<_>>()[..] {
+                    [_, _] => true,
+                    [_, outer, _] => WRAPPERS.contains(&stem(outer)),
+                    _ => false,
+                };
+                let is_key = is_top && key_names(&path).contains(&stem(leaf.name));
                 address.ids.last().filter(|_| is_key).cloned()
             };
             let value = text.and_then(|text| typed(self.sampler.validator(), leaf.ty, &text));

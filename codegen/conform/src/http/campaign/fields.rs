@@ -21,7 +21,7 @@ use crate::http::resources::{Address, Resources, State};
 use crate::http::wire::scalar;
 
 /// The stems of the objects that hold the properties of the resource itself, rather than those of a part.
-static WRAPPERS: LazyLock<[String; 7]> =
+pub(super) static WRAPPERS: LazyLock<[String; 7]> =
     LazyLock::new(|| ["metadata", "data", "attributes", "properties", "resource", "item", "record"].map(stem));
 
 /// Maximum number of fields whose role is tested, with one request each.

@@ -66,8 +66,8 @@ impl Symptom {
         let identity = if kind == Kind::ServerError { &heading } else { &rule };
         let weight = if check.outcome == Outcome::Fail { "must" } else { "should" };
         let id = format!("{}:{}{}", kind.as_str(), digest(&check.id), digest(&format!("{weight} {identity}")));
-        let cause = if kind == Kind::Body { without_parents(&rule) } else { rule };
-        Self { kind, check, case, cause, id: Some(id) }
+        let shared_rule = if kind == Kind::Body { without_parents(&rule) } else { rule };
+        Self { kind, check, case, cause: shared_rule, id: Some(id) }
     }
 
     /// The message with the case.

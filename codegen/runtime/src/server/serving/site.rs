@@ -7,8 +7,6 @@ use super::viewer::DocsPage;
 use crate::server::shortcut::{App, AppFuture};
 use crate::server::{Operation, Service};
 use axum::body::Body;
-use axum::response::IntoResponse;
-use http::header::CONTENT_TYPE;
 use http::{Method, Request, Response, StatusCode};
 use std::net::SocketAddr;
 use std::sync::Arc;

@@ -1,7 +1,8 @@
 //! `serve` takes requests straight to a plain service. Neither callers nor handlers can tell that from axum's router.
 
-use super::serving::{Running, rest};
+use super::serving::{Running, http_2, rest, soon};
 use axum::Router;
+use axum::body::Body;
 use axum::extract::{ConnectInfo, MatchedPath, OriginalUri};
 use axum::middleware::map_response;
 use axum::response::Response;
@@ -97,6 +98,26 @@ async fn responses_are_those_through_the_router() {
     }
     let seen = plain.get("/pets/7?a").await;
     assert!(seen.contains("any /pets/{id} /pets/7?a 127.0.0.1 "), "{seen}");
+}
+
+/// The status and the header fields of a response, without its date.
+async fn head_in_http_2(server: &Running, method: &str) -> (StatusCode, http::HeaderMap) {
+    let request = http::Request::builder().method(method).uri("http://a/pets/7").header("x-request-id", "1");
+    let mut client = http_2(server.address).await;
+    let mut response = soon(client.send_request(request.body(Body::empty()).unwrap())).await.unwrap();
+    response.headers_mut().remove("date");
+    (response.status(), response.headers().clone())
+}
+
+#[tokio::test]
+async fn lengths_in_http_2_are_those_through_the_router() {
+    let plain = Running::new(service(), |_| ()).await;
+    let routed = Running::new(Router::from(service()), |_| ()).await;
+    for (method, status) in [("GET", StatusCode::OK), ("DELETE", StatusCode::NO_CONTENT)] {
+        let head = head_in_http_2(&plain, method).await;
+        assert_eq!(head.0, status);
+        assert_eq!(head, head_in_http_2(&routed, method).await, "{method}");
+    }
 }
 
 #[tokio::test]

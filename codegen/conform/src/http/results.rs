@@ -21,7 +21,7 @@ pub struct Difference {
     /// For [`Plan::accept`](super::Plan::accept), such as `response-status:3f1c09a2b7de`.
     ///
     /// It covers the operation and the rule or place, and does not depend on the seed.
-    /// All server errors of an operation have the same id.
+    /// An operation's server errors with one status have the same id, which changes if no request to it succeeds.
     pub id: String,
     /// For example `GET /pets`.
     pub operation: String,

@@ -2,6 +2,9 @@
 
 use super::report::{Check, Outcome};
 
+/// A case can end with this, a status and a parenthesis.
+const STATUS: &str = " (status ";
+
 /// The kinds of results, the worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Kind {
@@ -59,11 +62,18 @@ impl Symptom {
         Self { kind: Kind::Note, check, case: None, cause: cause.to_owned(), id: None }
     }
 
-    pub(super) fn difference(kind: Kind, check: Check, case: Option<String>) -> Self {
+    /// `has_succeeded` is true if any request to the operation has.
+    pub(super) fn difference(kind: Kind, check: Check, case: Option<String>, has_succeeded: bool) -> Self {
         let heading = gist(kind, &check.message);
-        let rule = case.as_deref().map_or_else(|| heading.clone(), |case| format!("{heading} {}", case_gist(case)));
-        // The combinations of values that cause a server error depend on the seed.
-        let identity = if kind == Kind::ServerError { &heading } else { &rule };
+        let with_case = |case: &str| format!("{heading} {}", case_gist(kind, case));
+        let rule = case.as_deref().map_or_else(|| heading.clone(), with_case);
+        let identity = if matches!(kind, Kind::ServerError | Kind::NoResponse) {
+            // The values that cause these depend on the seed. An accepted one must not hide that all requests fail.
+            let status = case.as_deref().and_then(|case| case.rsplit_once(STATUS)).map_or("", |(_, status)| status);
+            format!("{} {}", if has_succeeded { "some" } else { "all" }, status.trim_end_matches(')'))
+        } else {
+            rule.clone()
+        };
         let weight = if check.outcome == Outcome::Fail { "must" } else { "should" };
         let id = format!("{}:{}{}", kind.as_str(), digest(&check.id), digest(&format!("{weight} {identity}")));
         let shared_rule = if kind == Kind::Body { without_parents(&rule) } else { rule };
@@ -97,18 +107,23 @@ pub(super) fn gist(kind: Kind, message: &str) -> String {
 }
 
 /// The rule that a request breaks, or else the place of its value: `` `/name` must be a string`` or `` `/name` ``.
-fn case_gist(case: &str) -> String {
-    without_indices(before(case, &[" is ", ", not ", " (status "]))
+fn case_gist(kind: Kind, case: &str) -> String {
+    let case = before(case, &[STATUS]);
+    // These cases are the same with each seed, and each is a fault of its own.
+    let is_absence = case.split_once(" is ").is_some_and(|(_, value)| matches!(value, "omitted" | "missing" | "null"));
+    without_indices(if is_absence || kind == Kind::Credentials { case } else { before(case, &[" is ", ", not "]) })
 }
 
 fn before<'t>(text: &'t str, marks: &[&str]) -> &'t str {
     marks.iter().fold(text, |text, mark| text.split_once(mark).map_or(text, |(start, _)| start))
 }
 
+/// The names that a run invents for the entries of a map, such as `text04711815`, count as indices.
 fn without_indices(text: &str) -> String {
     let general = |step: &str| {
-        let rest = step.trim_start_matches(|c: char| c.is_ascii_digit());
-        let is_index = rest.len() < step.len() && (rest.is_empty() || rest.starts_with('`'));
+        let (number, least) = step.strip_prefix("text").map_or((step, 1), |number| (number, 8));
+        let rest = number.trim_start_matches(|c: char| c.is_ascii_digit());
+        let is_index = number.len() - rest.len() >= least && (rest.is_empty() || rest.starts_with('`'));
         if is_index { format!("*{rest}") } else { step.to_owned() }
     };
     text.split('/').map(general).collect::<Vec<_>>().join("/")

@@ -5,6 +5,7 @@ mod curl;
 mod guard;
 mod harm;
 mod harm_by_address;
+mod ids;
 mod mock;
 mod overlay;
 mod report;

@@ -110,7 +110,7 @@ impl Campaign<'_> {
             let kind = if check.message == outside::SERVER_ERROR { Kind::ServerError } else { Kind::Outside };
             let symptom = match check.outcome {
                 Outcome::Pass => Symptom::note(check, "an undeclared request is refused"),
-                _ => Symptom::difference(kind, check, None),
+                _ => Symptom::difference(kind, check, None, true),
             };
             let list = if self.is_accepted(&symptom) { &mut results.accepted } else { &mut results.open };
             list.push(symptom);
@@ -125,7 +125,7 @@ impl Campaign<'_> {
         let mut lines: HashMap<String, String> = HashMap::new();
         for Finding { cause, outcome, message, case, request, without } in &subject.findings.0 {
             let check = check(&title(subject.operation), *outcome, message.clone());
-            let mut symptom = Symptom::difference(kind(cause), check, case.clone());
+            let mut symptom = Symptom::difference(kind(cause), check, case.clone(), subject.reach.has_succeeded);
             if self.is_accepted(&symptom) {
                 results.accepted.push(symptom);
                 continue;

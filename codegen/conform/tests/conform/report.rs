@@ -1,6 +1,7 @@
 //! A report has one entry for a cause, and blames a value only if it is the cause.
 
 use std::collections::BTreeSet;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use counterpart_conform::http::{Options, Outcome, Plan, Report};
 use serde_json::{Value, json};
@@ -76,6 +77,25 @@ fn a_combination_is_reduced_to_the_values_that_cause_the_server_error() {
     let crash = report.checks().iter().find(|check| check.message.contains("server error")).unwrap();
     let blamed = ["a", "b", "c", "d", "e"].map(|name| crash.message.contains(&format!("`{name}` is")));
     assert_eq!(blamed, [true, true, false, false, false], "{}", crash.message);
+}
+
+#[test]
+fn a_crash_is_reported_if_the_server_is_unavailable_afterwards() {
+    static IS_DOWN: AtomicBool = AtomicBool::new(false);
+    let schema = json!({ "type": "string", "enum": ["x", "y", "z"] });
+    let parameters: Value = ["a", "b", "c", "d", "e"].iter().map(|name| in_query(name, &schema)).collect();
+    let mut paths = json!({ "/a": get(&parameters) });
+    paths["/a"]["get"]["responses"]["503"] = json!({ "description": "Unavailable." });
+    let status = |request: &Received| {
+        if IS_DOWN.load(Ordering::Relaxed) {
+            return 503;
+        }
+        let crashes = ["a", "b"].map(|name| request.query(name)) == [Some("y"); 2];
+        IS_DOWN.store(crashes, Ordering::Relaxed);
+        if crashes { 500 } else { 204 }
+    };
+    let text = complaints(&check(&paths, Plan::new(all()), status));
+    assert!(text.contains("(status 500)"), "{text}");
 }
 
 /// Twenty operations refuse nonsense in a header field with an undeclared status, and the last one crashes.

@@ -74,7 +74,8 @@ impl<'c> Campaign<'c> {
             let Some(draft) = draft.filter(|_| blend.steps.len() > 1) else { continue };
             let steps = blend.steps.iter().copied().filter(|other| other.spot != step.spot).collect();
             let (smaller, end) = (Blend { draft, steps }, self.subjects[at].findings.end());
-            if self.causes_server_error(at, smaller.probe()) {
+            // A declared 503 is no finding, so it cannot take the place of one.
+            if self.causes_server_error(at, smaller.probe()) && self.subjects[at].findings.end() > end {
                 self.subjects[at].findings.retract_server_errors(start..end);
                 blend = smaller;
             }

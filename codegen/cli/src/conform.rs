@@ -182,6 +182,7 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     let stale = known.and_then(|file| accepted::stale_entries(&report, &file, &contract.version.text));
     let code = if arguments.format == Format::Accepted {
         stale.iter().for_each(|check| anstream::eprintln!("warning: {}", check.message));
+        anstream::eprint!("{}", report.remarks());
         anstream::print!("{}", accepted::entries(&report));
         u8::from(report.count(Outcome::Fail) > 0)
     } else {

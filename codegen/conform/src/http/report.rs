@@ -165,6 +165,14 @@ impl Report {
         self.results.as_ref().is_some_and(|results| results.is_stale(id))
     }
 
+    /// The text that a list of the [`differences`](Self::differences) lacks: the reason for which the whole run has
+    /// failed, and the resources that it has left behind. It is empty if there are neither.
+    pub fn remarks(&self) -> String {
+        let failures = self.checks.iter().filter(|check| check.id == "run");
+        let failures: String = failures.map(|check| without_colours(&text(check, &[]))).collect();
+        failures + &self.leftovers.as_ref().map(Leftovers::text).unwrap_or_default()
+    }
+
     /// Adds the checks of a run, and prints their causes if the format allows that.
     pub(super) fn add_results(&mut self, results: Results) {
         self.progress("");

@@ -77,3 +77,11 @@ fn a_pattern_that_matches_nothing_is_an_error() {
     assert_eq!(output.status.code(), Some(2));
     assert!(text(&output).contains("no operation matches `POST /*`"), "{output:?}");
 }
+
+#[test]
+fn the_format_accepted_says_why_a_run_has_failed() {
+    let scene = Scene::new("conform-remarks");
+    let url = format!("{}/elsewhere", scene.url);
+    let output = counterpart(&scene.folder, &["conform", url.as_str(), "openapi.yaml", "--format=accepted"]);
+    assert!(String::from_utf8_lossy(&output.stderr).contains("check the base path"), "{output:?}");
+}

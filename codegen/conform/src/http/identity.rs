@@ -42,7 +42,11 @@ impl Identity {
         let keys = key_names(path);
         // A secret in a path would appear in the report.
         let shown = members(object).filter(|(name, _)| !is_secret(name) || keys.contains(&stem(name)));
-        let all: Vec<(String, &Value)> = shown.chain(members(sent)).map(|(name, value)| (stem(name), value)).collect();
+        let mut all: Vec<(String, &Value)> =
+            shown.chain(members(sent)).map(|(name, value)| (stem(name), value)).collect();
+        // The `"code": 200` of an envelope is a status.
+        let (code, is_number) = (stem("code"), |text: String| text.parse::<i64>().is_ok());
+        all.retain(|(name, value)| *name != code || keys.contains(name) || !scalar(value).is_some_and(is_number));
         let mut parts: Vec<Vec<Mark>> = leading.iter().map(|name| leading_marks(&stem(name), &all)).collect();
         let usual = IDENTIFIERS.iter().flat_map(|word| [word.clone(), format!("{}{word}", path.noun)]);
         // `{name}` may be `ruleName`, but `{id}` is not `ownerId`.
@@ -75,6 +79,13 @@ impl Identity {
         self.aliases().iter().any(|mark| {
             find(other.aliases(), &mark.place).is_some_and(|theirs| !theirs.text.eq_ignore_ascii_case(&mark.text))
         })
+    }
+
+    /// Returns true if the resource that was `read` at `id` has that value, and only in places that this one has too.
+    /// `{"id": 7, "number": 7}` may have been found by its id, and so need not be the new `{"number": 7}`.
+    pub(super) fn accounts_for(&self, read: &Self, id: &str) -> bool {
+        let mut holders = read.aliases().iter().filter(|mark| mark.text.eq_ignore_ascii_case(id)).peekable();
+        holders.peek().is_some() && holders.all(|mark| find(self.aliases(), &mark.place).is_some())
     }
 }
 

@@ -6,6 +6,7 @@ mod guard;
 mod harm;
 mod harm_by_address;
 mod ids;
+mod look_alikes;
 mod mock;
 mod overlay;
 mod report;

@@ -54,7 +54,9 @@ impl<'c> Campaign<'c> {
             return guess.or_else(|| addresses.into_iter().find(is_made_up));
         }
         if self.subjects[at].misses < MAX_MISSES && !addresses.is_empty() {
-            if let Some(found) = addresses.iter().take(MAX_CANDIDATES).find(|address| self.shows(address, sought)) {
+            let is_shown = |address: &&Address| self.shows(address, sought, guess.as_ref() == Some(*address));
+            let found = addresses.iter().take(MAX_CANDIDATES).find(is_shown);
+            if let Some(found) = found {
                 let keys = candidates.into_iter().filter(|one| one.address == *found).map(|one| one.key);
                 self.resources.set_keys(path, keys.collect());
                 return Some(found.clone());
@@ -74,10 +76,14 @@ impl<'c> Campaign<'c> {
         self.locate(at, &Sought { path: &path, identity: &identity, parents: &parents }, guess);
     }
 
-    fn shows(&mut self, address: &Address, Sought { path, identity, .. }: &Sought<'_>) -> bool {
+    fn shows(&mut self, address: &Address, Sought { path, identity, .. }: &Sought<'_>, is_guess: bool) -> bool {
+        let id = address.ids.last().map_or("", String::as_str);
+        // Any other value may lead to an unrelated resource by chance.
+        let is_telling = is_guess || self.is_made_up(id) || is_unguessable(id);
         self.peek(address).filter(|response| (200..300).contains(&response.status)).is_some_and(|response| {
             let body = response.json().unwrap_or_default();
-            !identity.contradicts(&self.resources.identity(path, resource_in(&body, path), &Value::Null))
+            let read = self.resources.identity(path, resource_in(&body, path), &Value::Null);
+            !identity.contradicts(&read) && (is_telling || identity.accounts_for(&read, id))
         })
     }
 
@@ -121,17 +127,44 @@ impl<'c> Campaign<'c> {
 
     /// Returns true if nothing has shown that `DELETE /teams/{team}` takes the id 3, rather than the name of a team `3`.
     fn may_misread_id(&self, at: usize, draft: &Draft<'c>) -> bool {
-        let (operation, ids) = (draft.layout.operation, draft.ids());
-        let is_vague = |path: ItemPath| {
-            let aliases = self.resources.aliases(&Address::new(&path, &ids));
-            let is_name = |mark: &Mark| ids.last() != Some(&mark.text) && self.provenance.was_written(&mark.text);
-            !is_id(&path.parameter) && aliases.iter().any(is_name) && self.find(Method::Get, &path.template).is_none()
+        let last = item_paths(draft.layout.operation).pop();
+        last.is_some_and(|path| self.is_ambiguous(draft, &path, self.subjects[at].refuses_names))
+    }
+
+    /// Returns true if `DELETE /teams/3/members/ann` may change a member of the team with the name `3`.
+    fn may_misread_parent(&self, draft: &Draft<'c>) -> bool {
+        item_paths(draft.layout.operation).iter().rev().skip(1).any(|parent| {
+            let mut refusing = self.subjects.iter().filter(|subject| subject.refuses_names);
+            let refuses_names = refusing.any(|subject| {
+                item_paths(subject.operation).last().is_some_and(|last| last.template == parent.template)
+            });
+            self.is_ambiguous(draft, parent, refuses_names)
+        })
+    }
+
+    /// Returns true if a request writes at a small id that no `GET` has confirmed, while the path may also take the name
+    /// or the number of the resource.
+    fn is_ambiguous(&self, draft: &Draft<'c>, path: &ItemPath, refuses_names: bool) -> bool {
+        if is_reading(draft.layout.operation) || is_id(&path.parameter) {
+            return false;
+        }
+        let address = Address::new(path, &draft.ids());
+        let is_unnamed_number =
+            |id: &String| serial_number(id).is_some() && self.plan.value(&path.parameter) != Some(id.as_str());
+        let has_rival = |one: &Address| {
+            let aliases = self.resources.aliases(one);
+            let has_id_in_path = find(aliases, "id").is_some_and(|mark| one.ids.last() == Some(&mark.text));
+            aliases.iter().filter(|mark| one.ids.last() != Some(&mark.text)).any(|mark| {
+                let is_number = ["number", "index", "iid"].iter().any(|word| mark.place.ends_with(*word));
+                (is_number && has_id_in_path) || (!refuses_names && self.provenance.was_written(&mark.text))
+            })
         };
-        let is_number = ids.last().is_some_and(|id| serial_number(id).is_some());
-        is_number
-            && !is_reading(operation)
-            && !self.subjects[at].refuses_names
-            && item_paths(operation).pop().is_some_and(is_vague)
+        // The name of this resource may be missing, or fit in no path, so the others of its kind count too.
+        let mut kind = self.resources.at(path, State::Own).chain(self.resources.at(path, State::Gone));
+        address.ids.last().is_some_and(is_unnamed_number)
+            && !self.resources.aliases(&address).is_empty()
+            && self.find(Method::Get, &path.template).is_none()
+            && kind.any(has_rival)
     }
 
     /// A value that the operation is not known to take may be the name or the number of another resource. It is only
@@ -151,6 +184,9 @@ impl<'c> Campaign<'c> {
 
     /// Writes a request with the values in its path that the operation takes.
     pub(super) fn written(&self, at: usize, draft: &Draft<'c>) -> Option<Request> {
+        if self.may_misread_parent(draft) {
+            return None;
+        }
         let Some(Spelling { path, place }) = &self.subjects[at].spelling else {
             return wire::request(draft).filter(|_| !self.may_misread_id(at, draft));
         };

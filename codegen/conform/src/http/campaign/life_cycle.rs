@@ -137,7 +137,7 @@ impl<'c> Campaign<'c> {
             };
             let reference = self.leaves(&base).into_iter().find_map(|(spot, leaf)| {
                 let refers = self.resources.referred_by(leaf.name).any(|other| other == path);
-                let id = typed(self.sampler.validator(), leaf.ty, address.ids.last()?)?;
+                let id = typed(self.sampler.validator(), leaf.ty, self.resources.id_for(leaf.name, address)?)?;
                 (refers && !base.layout.path.contains(&spot.input)).then_some((spot, id))
             });
             let Some((spot, id)) = reference else { continue };

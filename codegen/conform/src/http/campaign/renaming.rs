@@ -7,7 +7,7 @@ use super::Campaign;
 use super::fields::{Field, Kind};
 use crate::http::identity::find;
 use crate::http::names::{is_id, stem};
-use crate::http::paths::{ItemPath, item_paths, template};
+use crate::http::paths::{ItemPath, item_paths, serial_number, template};
 use crate::http::resources::{Address, State};
 use crate::http::success::{Success, resource_in};
 use crate::http::wire::fits_in_path;
@@ -25,7 +25,7 @@ impl<'c> Campaign<'c> {
         let shown = if is_update { self.shown_addresses(success, &path) } else { Vec::new() };
         match shown.first() {
             _ if shown.contains(&old) => {}
-            Some(new) => self.learn_shown_name(success, &path, &old, new),
+            Some(new) => self.learn_shown_name(at, success, &path, &old, new),
             None => self.search_new_name(at, success, &path, &old),
         }
     }
@@ -40,12 +40,23 @@ impl<'c> Campaign<'c> {
         self.resources.candidates(path, &identity, &parents).into_iter().map(|one| one.address).collect()
     }
 
-    fn learn_shown_name(&mut self, success: &Success<'_, 'c>, path: &ItemPath, old: &Address, new: &Address) {
+    fn learn_shown_name(
+        &mut self,
+        at: usize,
+        success: &Success<'_, 'c>,
+        path: &ItemPath,
+        old: &Address,
+        new: &Address,
+    ) {
         // With a name that was seen elsewhere, only its id shows that this is still the same resource.
         let identity = self.resources.identity(path, resource_in(&success.body, path), &Value::Null);
         let is_same = find(identity.aliases(), "id").is_some_and(|id| self.resources.aliases(old).contains(id));
         let Some(id) = new.ids.last().filter(|id| is_same || !self.provenance.is_borrowed(id)) else { return };
-        if self.resources.state(new) == Some(State::Found) {
+        // A small number that the request lacks may be the id of something else, such as a revision.
+        let is_sent = |field: &Field| field.kind != Kind::Other && field.text().trim() == id.as_str();
+        let is_unrelated =
+            !is_same && serial_number(id).is_some() && !self.fields(at, success.draft).iter().any(is_sent);
+        if is_unrelated || self.resources.state(new) == Some(State::Found) {
             return;
         }
         if !is_id(&path.parameter) || self.resources.is_addressed_by_name(path) {
@@ -72,19 +83,32 @@ impl<'c> Campaign<'c> {
         }
         let mut fields = self.fields(at, draft);
         fields.retain(is_new_name);
+        // Another resource may have a short name in its path that this one only displays.
+        fields.sort_by_key(|field| !self.is_unique(draft, field));
         self.subjects[at].evidence.needs_unique_names |= is_post && !fields.is_empty();
         for field in fields {
             let new = Address::below(path, parents, field.text());
             if matches!(self.resources.state(&new), Some(State::Found | State::Own)) {
                 continue;
             }
-            match (self.is_readable(&new), stem(&field.name).starts_with("new")) {
+            match (self.may_have_moved(path, old, &new), stem(&field.name).starts_with("new")) {
                 (Some(true), _) if self.is_readable(old) == Some(false) => return self.rename(old, &new),
                 // Nothing can be read, so the run deletes both in the end.
                 (None, true) if self.is_unique(draft, &field) => self.adopt(&new),
                 _ => {}
             }
         }
+    }
+
+    /// Returns true if `new` can be read, and has no other id than `old` had. Returns `None` without a response.
+    fn may_have_moved(&mut self, path: &ItemPath, old: &Address, new: &Address) -> Option<bool> {
+        let response = self.peek(new)?;
+        let body = response.json().unwrap_or_default();
+        let read = self.resources.identity(path, resource_in(&body, path), &Value::Null);
+        // An id that is in the path changes with it.
+        let id = find(self.resources.aliases(old), "id").filter(|id| old.ids.last() != Some(&id.text));
+        let is_same = id.zip(find(read.aliases(), "id")).is_none_or(|(before, after)| before == after);
+        Some((200..300).contains(&response.status) && is_same)
     }
 
     fn is_readable(&mut self, address: &Address) -> Option<bool> {

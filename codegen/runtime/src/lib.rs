@@ -115,7 +115,6 @@ pub mod client;
 mod clock;
 mod comparison;
 mod compatibility;
-#[cfg(any(feature = "client", feature = "server"))]
 mod cursor;
 mod decode;
 mod enumeration;
@@ -179,12 +178,12 @@ pub mod __private {
 #[cfg(any(feature = "client", feature = "server"))]
 pub use {
     body::{Body, BodyError, PassedResponse},
-    cursor::Cursor,
     message::{Effect, Retry, RetryWhen},
     streams::{Event, Events, Lines},
     unchecked::{ConstraintError, Unchecked},
 };
 
+pub use cursor::Cursor;
 pub use decode::{Decode, decode, decode_tolerantly};
 pub use format_types::{Base64, Date, DateTime, Duration, Time, Uri};
 pub use json::{Json, JsonObject};

@@ -75,7 +75,6 @@ pub struct Writer {
     /// Whether it contains free-form JSON, whose spelling can vary.
     free_form: bool,
     /// Whether it contains a cursor that this server has not sealed.
-    #[cfg_attr(not(any(feature = "client", feature = "server")), expect(dead_code, reason = "messages alone ask"))]
     pub(crate) unsealed: bool,
     /// True if null replaces a number that JSON does not have.
     pub(crate) has_non_finite: bool,

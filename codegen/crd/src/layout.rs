@@ -134,7 +134,7 @@ fn manifest(model: &Model, package: &Package, header: &str, needs: Needs) -> Str
     let dependencies = vec![needs.kubernetes.source(&package.runtime).dependency(runtime, &[])];
     let mut manifest = Manifest { package, header, contract: &model.name, features: Vec::new(), dependencies };
     if needs.has_v1 {
-        // The condition in the modules of types, which is always met here.
+        // The feature has no effect, but manifests may name it.
         manifest.features = vec!["default = [\"serde\"]".to_owned(), "serde = []".to_owned()];
         manifest.dependencies.insert(0, package.runtime.dependency("counterpart", &["pattern", "serde"]));
     }

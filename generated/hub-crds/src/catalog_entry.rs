@@ -167,7 +167,6 @@ object! {
     }
 }
 
-#[cfg(feature = "serde")]
 counterpart::serde_bridge! {
     CatalogEntrySpecDependency, CatalogEntrySpecUiChildrenItem, CatalogEntrySpecUi,
     CatalogEntrySpecBackend, CatalogEntrySpecApiExportPermissionClaim, CatalogEntrySpecApiExport,

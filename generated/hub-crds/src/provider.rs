@@ -81,7 +81,6 @@ object! {
     }
 }
 
-#[cfg(feature = "serde")]
 counterpart::serde_bridge! {
     ProviderSpec, ProviderStatusSecretRef, ProviderStatusConditionStatus,
     ProviderStatusConditionReason, ProviderStatusCondition, ProviderStatus,

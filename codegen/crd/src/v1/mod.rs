@@ -65,7 +65,11 @@ fn module(definition: &Definition) -> String {
 impl Kind<'_> {
     /// The module with the types. It has several files if there are very many.
     pub(crate) fn files(&self) -> Vec<File> {
-        let moved = |file: File| File { path: file.path.replacen("types", &self.module, 1), ..file };
+        let moved = |file: File| File {
+            path: file.path.replacen("types", &self.module, 1),
+            // kube needs the traits of serde, so they cannot depend on a feature.
+            text: file.text.replace("\n#[cfg(feature = \"serde\")]\n", "\n"),
+        };
         emit_types(&self.types, &self.resource.copied.header).into_iter().map(moved).collect()
     }
 

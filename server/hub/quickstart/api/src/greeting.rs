@@ -34,5 +34,4 @@ object! {
     }
 }
 
-#[cfg(feature = "serde")]
 counterpart::serde_bridge! { GreetingSpecTone, GreetingSpec, GreetingStatus }

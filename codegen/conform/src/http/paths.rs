@@ -57,9 +57,11 @@ impl ItemPath {
 pub(super) fn partial_templates(contract: &Contract) -> HashSet<String> {
     let (mut partial, mut whole) = (HashSet::new(), HashSet::new());
     for (own, paths) in contract.operations.iter().map(walk) {
-        for ItemPath { template, .. } in paths {
+        for ItemPath { template, noun, key, .. } in paths {
+            // `/buckets/{bucket}/{key}` has a bucket, even if no operation addresses it.
+            let is_resource = matches!(key.strip_prefix(&noun).unwrap_or(&key), "" | "id");
             let is_continued = own.strip_prefix(&template).is_some_and(|rest| rest.starts_with("/{}"));
-            if is_continued { &mut partial } else { &mut whole }.insert(template);
+            if is_continued && !is_resource { &mut partial } else { &mut whole }.insert(template);
         }
     }
     &partial - &whole

@@ -97,11 +97,12 @@ impl Resources {
         for paths in contract.operations.iter().map(item_paths) {
             let mut leading = Vec::new();
             for path in paths {
-                let names = if partial.contains(&path.template) { Vec::new() } else { std::mem::take(&mut leading) };
                 if partial.contains(&path.template) {
                     leading.push(path.parameter);
-                } else if !resources.leading.contains_key(&path.template) {
-                    resources.leading.insert(path.template.clone(), names);
+                } else if resources.leading.contains_key(&path.template) {
+                    leading.clear();
+                } else {
+                    resources.leading.insert(path.template.clone(), std::mem::take(&mut leading));
                     resources.paths.push(path);
                 }
             }

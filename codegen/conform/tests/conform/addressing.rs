@@ -150,8 +150,8 @@ fn check_with(api: Api, plan: Plan) {
     let operations = report["coverage"]["operations"].as_array().unwrap();
     assert!(operations.iter().all(|operation| operation["succeeded"] == true), "{report:#}");
     assert!(report["checks"].as_array().unwrap().iter().all(|check| check["result"] != "fail"), "{report:#}");
-    assert_eq!(server.lock().unwrap().resources, Server::new(api).resources);
     assert_eq!(report["leftovers"], json!([]));
+    assert_eq!(server.lock().unwrap().resources, Server::new(api).resources);
 }
 
 fn check(api: Api) {
@@ -228,8 +228,9 @@ fn a_copy_that_is_created_below_its_original_is_deleted() {
 
 #[test]
 fn a_post_that_may_overwrite_leaves_nothing_behind() {
-    for created in [200, 201] {
-        let api = Api { created, ..TEAMS };
+    let routes: &[(&str, &[&str])] =
+        &[("POST /teams", &[]), ("GET /teams/{name}", &["/name"]), ("DELETE /teams/{name}", &["/name"])];
+    for api in [Api { created: 200, ..TEAMS }, Api { routes, ..TEAMS }] {
         let document = Document::parse(&api.document()).unwrap();
         let creator = document.contract.operations.iter().find(|one| one.method.as_str() == "POST").unwrap();
         check_with(api, Plan::new(all()).overwrite(creator));

@@ -169,3 +169,12 @@ fn a_resource_that_a_post_creates_at_its_own_path_is_deleted() {
     assert!(created.len() > 1, "{sent:?}");
     assert!(created.iter().all(|name| sent.contains(&format!("DELETE /variables/text{name}"))), "{sent:?}");
 }
+
+#[test]
+fn a_parent_needs_no_operation_of_its_own() {
+    let paths = "  /boxes: { post: { responses: { '201': *pet } } }
+  /boxes/{id}/{key}:
+    put: { parameters: [*id, { name: key, in: path, required: true, schema: { type: string } }], responses: { '204': *done } }";
+    let sent = lines(&requests(paths));
+    assert!(sent.iter().any(|line| line.starts_with("PUT /boxes/1/")), "{sent:?}");
+}

@@ -196,6 +196,11 @@ impl<'c> Campaign<'c> {
             && !self.is_unique(draft, field)
     }
 
+    /// Returns true for an id that an existing resource may have, unless the server is known to refuse a duplicate.
+    pub(super) fn is_risky_id(&self, at: usize, draft: &Draft<'c>, field: &Field) -> bool {
+        field.kind == Kind::Id && self.role(at, field) != Some(Role::Inert) && !self.is_unique(draft, field)
+    }
+
     pub(super) fn is_unique(&self, draft: &Draft<'c>, field: &Field) -> bool {
         let text = field.text();
         let is_valid = || {

@@ -6,7 +6,7 @@ use counterpart_model::{Format, Method, Operation, Place, Type};
 use serde_json::Value;
 
 use super::exchange::{Edit, Probe};
-use super::fields::{Field, Kind};
+use super::fields::Field;
 use super::life_cycle::READ_BY_ID;
 use super::{Calls, Campaign};
 use crate::http::draft::Draft;
@@ -58,7 +58,7 @@ impl<'c> Campaign<'c> {
     pub(super) fn may_have_replaced(&self, at: usize, probe: &Probe<'c>) -> bool {
         let (draft, operation) = (&probe.draft, probe.draft.layout.operation);
         let is_named = || item_paths(operation).last().is_some_and(|path| self.plan.value(&path.parameter).is_some());
-        let is_chosen_id = |field: &Field| field.kind == Kind::Id && self.may_exist(&field.text());
+        let is_chosen_id = |field: &Field| self.is_risky_id(at, draft, field);
         match operation.method {
             Method::Post if self.plan.may_overwrite(operation) => {
                 self.may_select_others(at, probe) || self.fields(at, draft).iter().any(is_chosen_id)

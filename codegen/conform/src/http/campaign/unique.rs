@@ -77,6 +77,10 @@ impl<'c> Campaign<'c> {
             let text = field.text();
             let is_borrowed = self.provenance.is_borrowed(&text) && !self.is_intended(original, field);
             let is_wanted = match field.kind {
+                // The guard does not look up the ids of an operation that may overwrite.
+                Kind::Id if self.plan.may_overwrite(original.layout.operation) => {
+                    self.is_risky_id(at, original, field) && !self.is_intended(original, field)
+                }
                 Kind::Id => is_borrowed,
                 Kind::Name => is_borrowed || self.is_risky_name(at, original, field),
                 Kind::Other => {

@@ -229,7 +229,13 @@ fn check(model: Model, seed: u64) {
     let entries = report["leftovers"].as_array().unwrap().iter();
     let listed: BTreeSet<String> = entries.map(|entry| entry["resource"].as_str().unwrap().to_lowercase()).collect();
     assert!(listed == left, "{context}: listed {:?}, but not {:?}", &listed - &left, &left - &listed);
-    assert_eq!(left.is_empty(), model.removal == Some(204), "{context}");
+    // Below an existing team, status 200 does not prove that a job is new if another team has shown its name.
+    let may_stay = model.layout == Layout::BelowExisting && model.created == 200 && model.has_lists;
+    let is_cleared = left.iter().all(|path| {
+        may_stay
+            && Server::new(model).resources.contains_key(&format!("/teams/a/jobs/{}", path.rsplit('/').next().unwrap()))
+    });
+    assert_eq!(is_cleared, model.removal == Some(204), "{context}");
 
     // A run that sends nothing harms nothing either.
     let operations = report["coverage"]["operations"].as_array().unwrap().iter();
@@ -265,5 +271,5 @@ fn a_name_that_another_parent_has_does_not_hide_a_new_resource() {
     let model =
         Model { layout: Layout::BelowExisting, replaces: false, created: 201, has_lists: true, removal: Some(204) };
     check(model, 10_802_928_246_675_771_080);
-    check(model, 9_569_224_980_576_053_012);
+    check(Model { created: 200, ..model }, 5_491_488_240_322_385_916);
 }

@@ -188,8 +188,8 @@ mod tests {
         Binding { scope: scope.into(), caller: caller.into() }
     }
     fn fault(outcome: Result<String, Rejection>) -> Fault {
-        match outcome.unwrap_err().kind {
-            RejectionKind::Fault(fault) => fault,
+        match &outcome.unwrap_err().kind {
+            RejectionKind::Fault(fault) => *fault,
             other => panic!("{other:?}"),
         }
     }

@@ -130,6 +130,7 @@ impl Project {
     }
 
     fn assert_is_corrected(&self, overlays: &[&str]) {
+        self.write("rest.yaml", "");
         let run = self.run(overlays, "rest.yaml");
         assert_eq!(run.differences, [""; 0], "{}", self.read(overlays.last().unwrap()));
         assert_eq!(run.written.actions, 0, "{}", self.read("rest.yaml"));
@@ -275,20 +276,15 @@ fn an_overlay_that_is_input_and_output_keeps_its_text() {
 }
 
 #[test]
-fn only_an_unchanged_result_of_an_earlier_run_is_replaced() {
+fn no_file_is_replaced() {
     let project = Project::new("replaced", &swagger(), pets);
     project.run(&[], OUTPUT);
     let first = project.read(OUTPUT);
-    project.run(&[], OUTPUT);
-    assert_eq!(project.read(OUTPUT), first);
-
-    let edited = first.replace("ObservedError", "Refusal");
-    project.write(OUTPUT, &edited);
     project.write("later.yaml", "overlay: 1.0.0\nactions: []\n");
     let error = |overlays: &[&str], output: &str| project.try_run(overlays, output).err().unwrap();
     assert!(error(&[], OUTPUT).contains("has content that would be lost"));
     assert!(error(&[], DOCUMENT).contains("has content that would be lost"));
     assert!(error(&[OUTPUT, "later.yaml"], OUTPUT).contains("has to be the last overlay"));
     assert!(error(&[], "new.json").contains("is written as YAML"));
-    assert_eq!([project.read(OUTPUT), project.read(DOCUMENT)], [edited, swagger()]);
+    assert_eq!([project.read(OUTPUT), project.read(DOCUMENT)], [first, swagger()]);
 }

@@ -32,10 +32,13 @@ fn a_run_with_the_overlay_of_a_failed_one_passes() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("write-overlay");
     fs::create_dir_all(&folder).unwrap();
     fs::write(folder.join("openapi.yaml"), DOCUMENT).unwrap();
+    // An earlier run of the tests may have filled it.
+    fs::write(folder.join("observed.yaml"), "").unwrap();
     let url = listen();
     for (arguments, code, expected) in [
         ("--write-overlay observed.yaml", 1, "wrote 1 action to observed.yaml"),
         ("--write-overlay observed.yaml --overlay ./observed.yaml", 0, "wrote 0 actions"),
+        ("--write-overlay observed.yaml", 2, "also pass it as the last `--overlay`, or else remove it"),
         ("--overlay observed.yaml", 0, ""),
         ("--write-overlay openapi.yaml", 2, "has content that would be lost"),
     ] {

@@ -1,4 +1,4 @@
-//! The file of an overlay. Writing it never loses what a user has written there.
+//! The file of an overlay. Writing it never loses the content that it has.
 
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -9,10 +9,10 @@ use counterpart_model::Literal;
 
 use super::yaml;
 
-/// The first line ends with a checksum of the others, by which a later run recognises an unchanged file.
-const STAMP: &str = "# Written by `counterpart conform`. Review it before you use it. Checksum:";
-
-const HEAD: &str = "overlay: 1.0.0\ninfo: { title: Observed responses, version: 1.0.0 }\n";
+const HEAD: &str = "# Written by `counterpart conform`. Review it before you use it.
+overlay: 1.0.0
+info: { title: Observed responses, version: 1.0.0 }
+";
 const NO_ACTIONS: &str = "actions: []\n";
 
 #[derive(Debug, Clone)]
@@ -62,22 +62,16 @@ impl OutputFile {
             return extended(&name, &present, actions)
                 .ok_or_else(|| format!("no action can be added to the list in `{name}`; write to another file"));
         }
-        let is_unchanged = present.split_once('\n').is_some_and(|(_, rest)| stamped(rest) == present);
-        if !present.is_empty() && !is_unchanged {
+        // Even the result of an earlier run can have actions for responses that this one does not reach.
+        if !present.is_empty() {
             return Err(format!(
                 "`{name}` has content that would be lost; to add to it, also pass it as the last `--overlay`, or else remove it"
             ));
         }
         let list =
             if actions.is_empty() { NO_ACTIONS.to_owned() } else { format!("actions:\n{}", yaml::list(actions, 2)) };
-        Ok(stamped(&format!("{HEAD}{list}")))
+        Ok(format!("{HEAD}{list}"))
     }
-}
-
-/// The checksum is FNV-1a, which is the same in every version of Rust.
-fn stamped(text: &str) -> String {
-    let checksum = text.bytes().fold(0x811c_9dc5_u32, |sum, byte| (sum ^ u32::from(byte)).wrapping_mul(0x0100_0193));
-    format!("{STAMP} {checksum:08x}\n{text}")
 }
 
 /// Inserts actions into the text of an overlay, which keeps its comments and its layout.

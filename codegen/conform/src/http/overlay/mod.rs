@@ -87,8 +87,7 @@ pub(super) struct Observation<'o> {
 impl Overlay {
     /// Prepares the file at `path`, for the document of these hints and the overlays with which it was read.
     ///
-    /// If the file is the last of these overlays, [`write`](Self::write) adds to it. Any other existing file is an error,
-    /// unless an earlier run has written it and it is unchanged.
+    /// If the file is the last of these overlays, [`write`](Self::write) adds to it. Any other file with content is an error.
     pub fn open(path: &Path, hints: &Hints, overlays: &[PathBuf]) -> Result<Self, String> {
         let texts = hints.texts.as_ref().ok_or("an overlay can only correct an OpenAPI document, and not protos")?;
         let file = OutputFile::open(path, overlays)?;

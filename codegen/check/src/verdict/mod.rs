@@ -25,6 +25,8 @@ pub struct Report {
     pub changes: Vec<Change>,
     /// Parts of either version that could hide further changes.
     pub not_compared: Vec<NotCompared>,
+    /// The parts of both versions, including those without a change. A part can be repeated.
+    pub scopes: Vec<Scope>,
 }
 
 impl Report {

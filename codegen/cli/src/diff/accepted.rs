@@ -35,6 +35,19 @@ pub(crate) struct Entry {
 
 impl Accepted {
     pub(crate) fn read(path: &Path) -> Result<Self, String> {
+        Self::read_with(path, |exemption| exemption)
+    }
+
+    /// Reads the file for a command that would ignore exemptions, and so refuses them, whether or not they are valid.
+    pub(crate) fn read_ids(path: &Path) -> Result<Self, String> {
+        let refusal = "`exempt` only works with `diff`; list the ids that `--format accepted` prints, or use `--skip`";
+        Self::read_with(path, |_| Err(refusal.to_owned()))
+    }
+
+    fn read_with(
+        path: &Path,
+        admit: impl Fn(Result<Exemption, String>) -> Result<Exemption, String>,
+    ) -> Result<Self, String> {
         let file = path.display().to_string();
         let bytes = std::fs::read(path).map_err(|error| format!("`{file}` cannot be read: {error}"))?;
         let text = decode(&bytes).replace("\r\n", "\n").replace(['\u{feff}', '\u{200b}'], "");
@@ -43,7 +56,7 @@ impl Accepted {
         for (line, text) in lines.filter(|(_, text)| !text.is_empty() && !text.starts_with('#')) {
             let located = |message: String| format!("{file}:{line}: {}", escape(&message));
             if let Some(exemption) = Exemption::parse(line, text) {
-                exemptions.push(exemption.map_err(located)?);
+                exemptions.push(admit(exemption).map_err(located)?);
                 continue;
             }
             entries.push(Entry::parse(line, text).ok_or_else(|| {
@@ -54,18 +67,6 @@ impl Accepted {
             })?);
         }
         Ok(Self { file, entries, exemptions })
-    }
-
-    /// Reads the file for a command that would ignore exemptions, and so refuses them.
-    pub(crate) fn read_ids(path: &Path) -> Result<Self, String> {
-        let accepted = Self::read(path)?;
-        if let Some(Exemption { line, .. }) = accepted.exemptions.first() {
-            return Err(format!(
-                "{}:{line}: `exempt` only works with `diff`; list the ids that `--format accepted` prints, or use `--skip`",
-                accepted.file
-            ));
-        }
-        Ok(accepted)
     }
 }
 

@@ -10,7 +10,7 @@
 
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use counterpart_build::verdict::{Change, Scope};
+use counterpart_build::verdict::{Change, Report, Scope};
 use counterpart_diagnostic::nearest_name;
 use counterpart_formats::date_time::parse_date_time;
 
@@ -70,6 +70,24 @@ impl Exemption {
             return Err(format!("`{name}=` is repeated; write a line for each"));
         }
         Ok(self)
+    }
+
+    /// The conditions on a path or a package that no part of either version meets, such as `path=internal/*`.
+    pub(super) fn unmatched_conditions(&self, report: &Report) -> Vec<String> {
+        // A change can be at a place that no version declares, such as the `metadata` of a custom resource.
+        let scopes = || report.scopes.iter().chain(report.changes.iter().flat_map(|change| &change.scopes));
+        let mut conditions = Vec::new();
+        if let Some(pattern) = &self.path
+            && !scopes().filter_map(|scope| scope.path.as_deref()).any(|path| is_match(pattern, path))
+        {
+            conditions.push(format!("path={pattern}"));
+        }
+        if let Some(pattern) = &self.package
+            && !scopes().filter_map(|scope| scope.package.as_deref()).any(|package| is_match(pattern, package))
+        {
+            conditions.push(format!("package={pattern}"));
+        }
+        conditions
     }
 
     fn covers(&self, change: &Change, scope: &Scope, now: Moment) -> bool {

@@ -16,7 +16,7 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 use counterpart_build::config::InterfaceName;
-use counterpart_build::verdict::Breaks;
+use counterpart_build::verdict::{Breaks, Report};
 use counterpart_build::{Build, Compared, Sources};
 use counterpart_diagnostic::render::{self, Style};
 
@@ -144,6 +144,7 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
     if let Some(accepted) = &accepted {
         findings.accept(accepted);
         findings.exempt(accepted, arguments.today.unwrap_or_else(Moment::now));
+        warn_about_unmatched_conditions(accepted, &verdict.report);
         if accepted.exemptions.iter().any(|exemption| exemption.needs_sunset) {
             for sunset in findings.unreadable_sunsets().into_iter().map(render::escape) {
                 anstream::eprintln!(
@@ -160,6 +161,19 @@ pub(crate) fn run(arguments: &Diff) -> Result<ExitStatus, String> {
     };
     anstream::print!("{report}");
     Ok(if findings.changes.iter().any(Finding::fails) { ExitStatus::Failure } else { ExitStatus::Success })
+}
+
+fn warn_about_unmatched_conditions(accepted: &Accepted, report: &Report) {
+    for exemption in &accepted.exemptions {
+        for condition in exemption.unmatched_conditions(report) {
+            anstream::eprintln!(
+                "warning: {}:{}: `{}` matches nothing in either version; write one whole name, with `*` for any text",
+                accepted.file,
+                exemption.line,
+                render::escape(&condition)
+            );
+        }
+    }
 }
 
 fn date(text: &str) -> Result<Moment, &'static str> {

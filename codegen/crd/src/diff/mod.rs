@@ -20,6 +20,7 @@ use counterpart_check::verdict::Report;
 
 pub use self::objects::object_contract;
 pub use self::rules::RULES;
+use self::site::Site;
 use crate::Model;
 
 /// Compares two versions of a contract. Both must have been loaded into the same `Sources`.
@@ -29,5 +30,10 @@ pub fn judge(old: &Model, new: &Model) -> Report {
     // A definition can repeat a rule or a value, and a kind can be spread over several definitions.
     let mut ids = BTreeSet::new();
     report.changes.retain(|change| ids.insert(change.id()));
+    for (definition, version) in objects::versions(old).chain(objects::versions(new)) {
+        let name = format!("{}.{}/{}", definition.kind, definition.group, version.name);
+        // Only examples need the indices of the operations.
+        Site::root(&name, [0, 0], version.place).add_scopes(&version.schema, &mut report.scopes);
+    }
     report
 }

@@ -81,9 +81,27 @@ impl<'a> Site<'a> {
         let place = format!("{} {}", self.version, self.dotted());
         let change = Change::new(rule, place.trim_end(), self.subject() + rest);
         let mut change = change.operations([self.version]).at(self.side, self.span);
-        change.scopes.push(Scope { path: Some(self.dotted()), ..version_scope(self.version) });
+        change.scopes.push(self.scope());
         let breaks = self.verdict(rule.breaks);
         if breaks == rule.breaks { change } else { change.breaking(breaks) }
+    }
+
+    /// Adds the scopes of this place, which has the schema, and of all places within it.
+    pub(super) fn add_scopes(&self, schema: &Schema, scopes: &mut Vec<Scope>) {
+        scopes.push(self.scope());
+        for (name, property) in &schema.properties {
+            self.inner(Segment::Property(name.clone())).add_scopes(property, scopes);
+        }
+        if let Some(items) = &schema.items {
+            self.inner(Segment::Items).add_scopes(items, scopes);
+        }
+        if let Some(others) = &schema.others {
+            self.inner(Segment::Others).add_scopes(others, scopes);
+        }
+    }
+
+    fn scope(&self) -> Scope {
+        Scope { path: Some(self.dotted()), ..version_scope(self.version) }
     }
 
     /// Swaps callers and implementations in `status`.

@@ -62,6 +62,7 @@ pub fn judge(old: &Model, new: &Model) -> Report {
     let mut report = Report::default();
     report.changes = changes.all;
     report.not_compared = comparison.not_compared();
+    report.scopes = [comparison.old.pool, comparison.new.pool].into_iter().flat_map(scopes::of_pool).collect();
     report
 }
 

@@ -52,3 +52,17 @@ impl Packages {
         prefixes.find_map(|prefix| self.names.get(prefix)).map(String::as_str)
     }
 }
+
+/// A scope for each package and each method.
+pub(super) fn of_pool(pool: &DescriptorPool) -> Vec<Scope> {
+    let mut scopes = Vec::new();
+    for file in pool.files() {
+        let package = Scope { package: Some(file.package_name().to_owned()), ..Scope::default() };
+        for service in file.services() {
+            let paths = service.methods().map(|method| format!("/{}/{}", service.full_name(), method.name()));
+            scopes.extend(paths.map(|path| Scope { path: Some(path), ..package.clone() }));
+        }
+        scopes.push(package);
+    }
+    scopes
+}

@@ -60,6 +60,8 @@ pub fn judge(old: Document<'_>, new: Document<'_>) -> Report {
     trial.catalog([old_catalog, new_catalog]);
 
     let mut report = trial.findings.into_report();
+    let operations = before.operations.iter().chain(&after.operations);
+    report.scopes = operations.map(|operation| scope(graph.node(operation.node), old.remainder)).collect();
     for (side, document) in [(Side::Old, old), (Side::New, new)] {
         let gaps = document.remainder.gaps.iter();
         let gaps = gaps.map(|(span, message)| (message.clone(), Some(Position { side, span: *span })));

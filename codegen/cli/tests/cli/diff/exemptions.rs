@@ -142,6 +142,27 @@ fn each_format_shows_an_exempt_change() {
 }
 
 #[test]
+fn a_path_or_package_that_neither_version_has_gets_a_warning() {
+    let api = document(&[("/pets", ""), ("/beta/a", "")], 9);
+    let proto = "syntax = 'proto3'; package a.v1; message M {} service Lab { rpc Get(M) returns (M); }";
+    let folder = folder_with(&[("api.yaml", &api), ("lab/lab.proto", proto), ("crd.yaml", GREETINGS)]);
+    for (contract, known, unknown) in [
+        ("api.yaml", "path=/beta/*", "path=beta/*"),
+        ("api.yaml", "path=/pets", "path=/beta"),
+        ("api.yaml", "path=/beta/a", "path=/beta/a,/pets"),
+        ("lab", "path=/a.v1.Lab/Get", "path=a.v1.Lab/Get"),
+        ("lab", "package=a.v1", "package=a"),
+        ("crd.yaml", "path=spec.text", "path=.spec.text"),
+        ("crd.yaml", "package=example.com/v1", "package=example.com"),
+    ] {
+        write(&folder, &[("policy.txt", &format!("exempt {known}\nexempt {unknown}"))]);
+        let printed = run(&folder, &format!("diff {contract} {contract} --accept policy.txt"), 0);
+        let warning = format!("policy.txt:2: `{unknown}` matches nothing in either version");
+        assert!(printed.contains(&warning) && !printed.contains("policy.txt:1"), "{printed}");
+    }
+}
+
+#[test]
 fn a_mistyped_exemption_is_an_error() {
     let folder = removal("");
     for (policy, expected) in [
@@ -180,10 +201,12 @@ fn exemptions_are_read_as_people_save_them() {
 fn conform_refuses_an_exemption_before_it_sends_a_request() {
     let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
     let folder = removal("");
-    write(&folder, &[("policy.txt", "# Note\nexempt path=/beta/*")]);
     let line = format!("conform http://{} old.yaml --accept policy.txt", listener.local_addr().unwrap());
-    let printed = run(&folder, &line, 2);
-    assert!(printed.contains("policy.txt:2: `exempt` only works with `diff`"), "{printed}");
+    for policy in ["# Note\nexempt path=/beta/*", "# Note\nexempt rule=server-error"] {
+        write(&folder, &[("policy.txt", policy)]);
+        let printed = run(&folder, &line, 2);
+        assert!(printed.contains("policy.txt:2: `exempt` only works with `diff`"), "{printed}");
+    }
     listener.set_nonblocking(true).unwrap();
     assert!(listener.accept().is_err());
 }

@@ -60,7 +60,7 @@ pub(crate) struct Place<'a, 'd>(Part<'a, 'd>);
 
 impl<'a, 'd> Place<'a, 'd> {
     pub(crate) fn new(name: &'a str, schema: Option<Node<'d>>) -> Self {
-        Self(Part { name, source: Source { schema, is_in_list: false }, ..Part::default() })
+        Self(Part { name, source: Source { schema, position: None }, ..Part::default() })
     }
 
     /// With a value whose valid parts are used.
@@ -75,7 +75,8 @@ type Part<'a, 'd> = build::Place<'a, Source<'d>>;
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Source<'d> {
     schema: Option<Node<'d>>,
-    is_in_list: bool,
+    /// The position of the enclosing item in the nearest list.
+    position: Option<usize>,
 }
 
 pub(crate) struct Composer<'r, 'd> {
@@ -201,7 +202,7 @@ impl<'r, 'd> Composer<'r, 'd> {
 
     fn known(&self, place: Part<'_, 'd>) -> Option<Literal> {
         // The path of the request identifies no item of a list.
-        let name = (place.objects == 1 && !place.source.is_in_list).then(|| Words::of(place.name).joined())?;
+        let name = (place.objects == 1 && place.source.position.is_none()).then(|| Words::of(place.name).joined())?;
         self.context.known.iter().find(|(known, _)| Words::of(known).joined() == name).map(|(_, value)| value.clone())
     }
 

@@ -89,6 +89,11 @@ impl<'d> Policy<'d> for Composer<'_, 'd> {
         value
     }
 
+    fn item(&mut self, ty: &Type, position: usize, mut place: Part<'_, 'd>) -> Option<Literal> {
+        place.source.position = Some(position);
+        self.value(ty, place)
+    }
+
     /// The model ignores the `format` of an enum, which some of its values may violate.
     fn listed(&mut self, values: &Enum, place: Part<'_, 'd>) -> Option<Literal> {
         let format = examples::keyword(self.resolver, place.source.schema, "format");
@@ -130,7 +135,7 @@ impl<'d> Policy<'d> for Composer<'_, 'd> {
             Step::Item => examples::keyword(self.resolver, outer.schema, "items"),
             Step::Position | Step::Variant => None,
         };
-        Source { schema, is_in_list: outer.is_in_list || matches!(step, Step::Item) }
+        Source { schema, ..outer }
     }
 }
 

@@ -37,6 +37,10 @@ impl<'d> Composer<'_, 'd> {
             Type::Integer(_) if format == Some("unix-time") => {
                 Literal::Integer(Words::of("timestamp").integer(context, random))
             }
+            // Clients use it to address the items of the list.
+            Type::Integer(_) if place.source.position.is_some() && words.joined() == "index" => {
+                Literal::Integer(i128::try_from(place.source.position?).ok()?)
+            }
             Type::Integer(_) => Literal::Integer(words.integer(context, random)),
             Type::Number(_) => Literal::Number(format!("{}.5", random.within(1, 40))),
             Type::Text(text) if text.format.is_none() => Literal::String(words.text(format, random)),

@@ -218,3 +218,15 @@ async fn strings_for_patterns_are_printable() {
         assert!(value.as_str().unwrap().chars().all(|c| c.is_ascii_graphic()), "{value}");
     }
 }
+
+#[tokio::test]
+async fn the_index_of_an_item_is_its_position_in_the_nearest_list() {
+    let list = |more: &str| {
+        format!(
+            "{{ type: array, minItems: 2, items: {{ type: object, properties: {{ index: {{ type: integer }}, {more} }} }} }}"
+        )
+    };
+    let calls = json!([{ "index": 0 }, { "index": 1 }]);
+    let reply = of_schema(&list(&format!("calls: {}", list("")))).await;
+    assert_eq!(reply.json(), json!([{ "index": 0, "calls": calls }, { "index": 1, "calls": calls }]));
+}

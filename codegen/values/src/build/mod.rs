@@ -116,6 +116,11 @@ pub trait Policy<'c>: Sized {
         self.value(&member.ty, place)
     }
 
+    /// An item of an array that has `position` items so far.
+    fn item(&mut self, ty: &Type, _position: usize, place: Place<'_, Self::Source>) -> Option<Literal> {
+        self.value(ty, place)
+    }
+
     /// A value of an enumeration.
     fn listed(&mut self, values: &Enum, place: Place<'_, Self::Source>) -> Option<Literal> {
         walk::chosen(self, &values.variants, place).map(|variant| variant.value.clone())

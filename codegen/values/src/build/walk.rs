@@ -256,7 +256,7 @@ pub fn items<'c, P: Policy<'c>>(
         }
         let variation = place.variation + if must_differ(array) || P::VARIES_ITEMS { index } else { 0 };
         let hint = hints.get(index);
-        let Some(item) = policy.value(&array.items, Place { variation, hint, ..inner }) else { break };
+        let Some(item) = policy.item(&array.items, items.len(), Place { variation, hint, ..inner }) else { break };
         if must_differ(array) && !unique_keys.insert(unique_key(array, &item)) {
             continue;
         }

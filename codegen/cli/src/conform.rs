@@ -10,8 +10,10 @@ use counterpart_build::{Build, Language};
 use counterpart_conform::http::{
     self, Calls, Client, Document, Hints, Options, Outcome, Overlay, Plan, Report, Selection, Topic,
 };
+use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::render::escape;
-use counterpart_model::{Content, Contract, SchemeKind, Shape};
+use counterpart_model::{Content, Contract, Operation, PathPart, SchemeKind, Shape};
+use url::Url;
 
 use crate::diff::accepted::Accepted;
 use crate::{ExitStatus, remote};
@@ -42,6 +44,8 @@ Exit codes:
   0  no difference was found, or all are accepted
   1  the server differs from the document, or no request succeeded
   2  wrong usage, an unreadable document, or no connection to the server";
+
+const ORDER: &str = "the URL of the server comes first: `counterpart conform URL DOCUMENT`";
 
 #[derive(Debug, Args)]
 #[command(after_help = CONFORM_HELP)]
@@ -163,16 +167,18 @@ fn read(arguments: &Conform, headers: &[(String, String)]) -> Result<(Document, 
 pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     let headers = pairs(&arguments.header, ':', "`--header` needs a name, a colon and a value: `X-Api-Key: 123`")?;
     if Path::new(&arguments.url).is_file() && !arguments.document.exists() {
-        return Err("the URL of the server comes first: `counterpart conform URL DOCUMENT`".to_owned());
+        return Err(ORDER.to_owned());
     }
-    let (document, hints) = read(arguments, &headers)?;
+    let (document, hints) = read(arguments, &headers)
+        .map_err(|error| if has_swapped_urls(arguments) { format!("{error}\n{ORDER}") } else { error })?;
     remote::install_tls_provider();
     let client = Client::new(&arguments.url, headers, Duration::from_secs(arguments.timeout))?;
     let contract = &document.contract;
     let title = format!("{} {}", contract.title, contract.version.text);
     let output = arguments.write_overlay.as_deref();
     let overlay = output.map(|path| Overlay::open(path, &hints, &arguments.overlay)).transpose()?;
-    let plan = plan(arguments, &document)?.select(selection(arguments, &document, &hints)?).hints(hints);
+    let selection = selection(arguments, &document, &hints)?;
+    let plan = plan(arguments, &document)?.select(selection.clone()).hints(hints);
     let plan = overlay.iter().fold(plan, Plan::record);
     let known = arguments.accept.as_deref().map(Accepted::read_ids).transpose()?;
     let plan = known.iter().fold(plan, |plan, file| accepted::add_to_plan(plan, file, &contract.version.text));
@@ -189,6 +195,12 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
         stale.into_iter().for_each(|check| report.add(check));
         report.finish(&title)
     };
+    if let Some(name) = missing_parameter(&report, contract, &selection).map(escape) {
+        anstream::eprintln!(
+            "if the base path is right, the run lacks an existing `{name}`: pass `--value {name}=VALUE`, or also select \
+             the operation that lists them"
+        );
+    }
     if !arguments.all && report.count(Outcome::Skip) > 0 {
         anstream::eprintln!("`--all` also calls operations that may change data");
     }
@@ -198,12 +210,45 @@ pub(crate) fn run(arguments: &Conform) -> Result<ExitStatus, String> {
     Ok(if code == 0 { ExitStatus::Success } else { ExitStatus::Failure })
 }
 
+/// Returns true if both arguments are URLs, and the first looks more like that of a document.
+fn has_swapped_urls(arguments: &Conform) -> bool {
+    let (Ok(server), Ok(document)) = (Url::parse(&arguments.url), Url::parse(&arguments.document.to_string_lossy()))
+    else {
+        return false;
+    };
+    let names_file = |url: &Url| Path::new(url.path()).extension().is_some();
+    !names_file(&document) && (names_file(&server) || document.path() == "/" && server.path() != "/")
+}
+
+/// A path parameter that can explain why a run has failed with 404: each selected operation needs one, so none supplies it.
+fn missing_parameter<'c>(report: &Report, contract: &'c Contract, selection: &Selection) -> Option<&'c str> {
+    let mut failures = report.checks().iter().filter(|check| check.outcome == Outcome::Fail);
+    let has_found_nothing = failures.any(|check| check.id == "run" && check.message.contains("× 404"));
+    let selected = contract.operations.iter().filter(|operation| selection.contains(operation));
+    let names: Vec<&str> = selected.map(first_path_parameter).collect::<Option<_>>()?;
+    names.first().copied().filter(|_| has_found_nothing)
+}
+
+fn first_path_parameter(operation: &Operation) -> Option<&str> {
+    operation.path.segments.iter().flat_map(|segment| &segment.parts).find_map(|part| match part {
+        PathPart::Parameter(name) => Some(name.as_str()),
+        PathPart::Literal(_) => None,
+    })
+}
+
 /// `--skip` also takes the names of checks, which have priority over operations with the same name.
 fn selection(arguments: &Conform, document: &Document, hints: &Hints) -> Result<Selection, String> {
     let (topics, patterns): (Vec<String>, Vec<String>) =
         arguments.skip.iter().cloned().partition(|name| name.parse::<Topic>().is_ok());
     for topic in topics.iter().filter(|topic| Selection::new(document, hints, &[format!("tag:{topic}")], &[]).is_ok()) {
         anstream::eprintln!("warning: `--skip {topic}` turns checks off; `--skip tag:{topic}` leaves out operations");
+    }
+    for pattern in &patterns {
+        if let Some(topic) = nearest_name(pattern, ["security", "life-cycle", "acceptance"])
+            && Selection::new(document, hints, std::slice::from_ref(pattern), &[]).is_err()
+        {
+            return Err(format!("no operation matches `{}`; did you mean the check `{topic}`?", escape(pattern)));
+        }
     }
     Selection::new(document, hints, &arguments.only, &patterns)
 }

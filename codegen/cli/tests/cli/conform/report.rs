@@ -85,3 +85,25 @@ fn the_format_accepted_says_why_a_run_has_failed() {
     let output = counterpart(&scene.folder, &["conform", url.as_str(), "openapi.yaml", "--format=accepted"]);
     assert!(String::from_utf8_lossy(&output.stderr).contains("check the base path"), "{output:?}");
 }
+
+#[test]
+fn a_mistake_in_the_arguments_gets_advice() {
+    let scene = Scene::new("conform-advice");
+    let printed = text(&scene.conform(&["--skip=lifecycle"]));
+    assert!(printed.contains("did you mean the check `life-cycle`?"), "{printed}");
+
+    let (document, server) = (format!("{}/openapi.json", scene.url), format!("{}/v1", scene.url));
+    for (first, second, is_swapped) in [(&document, &server, true), (&server, &format!("{server}/lost.json"), false)] {
+        let printed = text(&counterpart(&scene.folder, &["conform", first.as_str(), second.as_str()]));
+        assert_eq!(printed.contains("the URL of the server comes first"), is_swapped, "{printed}");
+    }
+
+    let labels = "  /a/{project}/labels:
+    parameters: [{ name: project, in: path, required: true, schema: { type: string } }]
+    get: { tags: [labels], responses: { '200': { description: Done. } } }
+";
+    fs::write(scene.folder.join("openapi.yaml"), format!("{SERVED}{labels}")).unwrap();
+    let printed = text(&scene.conform(&["--only=labels"]));
+    assert!(printed.contains("pass `--value project=VALUE`"), "{printed}");
+    assert!(!text(&scene.conform(&[])).contains("--value project="));
+}

@@ -87,6 +87,15 @@ impl Identity {
         let mut holders = read.aliases().iter().filter(|mark| mark.text.eq_ignore_ascii_case(id)).peekable();
         holders.peek().is_some() && holders.all(|mark| find(self.aliases(), &mark.place).is_some())
     }
+
+    /// Returns true if the resource that was `read` at `id` shows signs of being another one. If both have that id,
+    /// other differences do not count, since a server may normalise a name.
+    pub(super) fn is_refuted_by(&self, read: &Self, id: &str) -> bool {
+        let holders: Vec<&Mark> = read.aliases().iter().filter(|mark| mark.text == id).collect();
+        let shared: Vec<&&Mark> = holders.iter().filter(|mark| self.aliases().contains(mark)).collect();
+        let has_same_id = shared.iter().any(|mark| mark.place.ends_with("id"));
+        !has_same_id && (self.contradicts(read) || (shared.is_empty() && !holders.is_empty()))
+    }
 }
 
 pub(super) fn find<'m>(marks: &'m [Mark], place: &str) -> Option<&'m Mark> {

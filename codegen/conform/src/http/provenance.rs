@@ -62,6 +62,12 @@ impl Provenance {
         visit_scalars("", value, &mut |_, value| self.written.extend(scalar(value).as_deref().map(folded)));
     }
 
+    /// The server has a resource with this name.
+    pub(super) fn note_taken(&mut self, name: &str) {
+        self.minted.remove(&folded(name));
+        self.shown.insert(folded(name));
+    }
+
     pub(super) fn note_minted(&mut self, text: &str) {
         self.minted.insert(folded(text));
     }

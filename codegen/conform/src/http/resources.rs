@@ -183,6 +183,13 @@ impl Resources {
         self.aliases.insert(address.clone(), identity.aliases().to_vec());
     }
 
+    /// Takes the new values from the response to an update, which need not have all of them.
+    pub(super) fn update_aliases(&mut self, address: &Address, identity: &Identity) {
+        for mark in self.aliases.get_mut(address).into_iter().flatten().filter(|mark| !mark.place.ends_with("id")) {
+            find(identity.aliases(), &mark.place).into_iter().for_each(|new| mark.clone_from(new));
+        }
+    }
+
     /// The value for a reference to a resource. `teamId` needs its id, even if its path has the name.
     pub(super) fn id_for<'r>(&'r self, name: &str, address: &'r Address) -> Option<&'r str> {
         let is_in_path = |mark: &Mark| mark.place.ends_with("id") && address.ids.last() == Some(&mark.text);

@@ -14,6 +14,8 @@ use super::wire::scalar;
 
 /// Maximum number of items that are taken from an array in a response.
 const MAX_LISTED: usize = 100;
+/// The properties in which responses commonly have the resource.
+const ENVELOPES: [&str; 2] = ["data", "result"];
 
 /// A successful response, with its request.
 pub(super) struct Success<'s, 'c> {
@@ -30,6 +32,14 @@ impl Success<'_, '_> {
     pub(super) fn listed(&self) -> impl Iterator<Item = &Value> {
         let lists = [&self.body].into_iter().chain(self.body.as_object().into_iter().flat_map(|body| body.values()));
         lists.filter_map(Value::as_array).flat_map(|items| items.iter().take(MAX_LISTED))
+    }
+
+    /// The name and the value of the property that has the id of the resource in the body, which may be wrapped.
+    pub(super) fn id(&self) -> Option<(&String, &Value)> {
+        let members = self.body.as_object()?;
+        let wrapped = members.iter().filter(|(name, _)| members.len() == 1 || ENVELOPES.contains(&name.as_str()));
+        let mut all = members.iter().chain(wrapped.filter_map(|(_, inner)| inner.as_object()).flatten());
+        all.find(|(name, id)| ["id", "uuid"].contains(&stem(name).as_str()) && (id.is_string() || id.is_number()))
     }
 
     /// The named values of the request outside its path, as an object.
@@ -83,7 +93,7 @@ impl Success<'_, '_> {
 /// The resource in a body, which may be wrapped: `{"pet": {"id": 7}}`.
 pub(super) fn resource_in<'v>(body: &'v Value, path: &ItemPath) -> &'v Value {
     let Some(members) = body.as_object() else { return body };
-    let is_wrapper = |name: &str| members.len() == 1 || ["data", "result"].contains(&name) || stem(name) == path.noun;
+    let is_wrapper = |name: &str| members.len() == 1 || ENVELOPES.contains(&name) || stem(name) == path.noun;
     let mut wrapped = members.iter().filter(|(name, value)| value.is_object() && is_wrapper(name)).map(|(_, one)| one);
     let with_id = [body].into_iter().chain(wrapped.clone()).find(|object| id_in(object, path).is_some());
     with_id.or_else(|| wrapped.next()).unwrap_or(body)

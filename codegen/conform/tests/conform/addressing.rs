@@ -216,6 +216,41 @@ fn operations_on_one_path_may_take_different_values() {
 }
 
 #[test]
+fn a_resource_that_is_read_by_its_id_may_be_deleted_by_its_name() {
+    let routes: &[(&str, &[&str])] =
+        &[("POST /teams", &[]), ("GET /teams/{team}", &["/id"]), ("DELETE /teams/{team}", &["/name"])];
+    let api = Api { routes, ..TEAMS };
+    let server = Arc::new(Mutex::new(Server::new(api)));
+    let shared = Arc::clone(&server);
+    let url = listen(move |request| shared.lock().unwrap().respond(request));
+    let report: Value = run(&url, &api.document(), &[], Plan::new(all())).json().parse().unwrap();
+    let (left, old) = (&server.lock().unwrap().resources, Server::new(api).resources);
+    assert!(left.starts_with(&old), "{left:?}");
+    assert_eq!(report["coverage"]["operations"][2]["succeeded"], true);
+    assert_eq!(report["leftovers"].as_array().unwrap().len(), left.len() - old.len(), "{report:#}");
+}
+
+#[test]
+fn a_removal_by_id_is_found_whatever_the_server_says_to_a_name() {
+    let routes: &[(&str, &[&str])] =
+        &[("POST /teams", &[]), ("GET /teams/{team}", &["/id"]), ("DELETE /teams/{team}", &["/id"])];
+    let api = Api { routes, ..TEAMS };
+    for (read, removal) in [(404, 404), (404, 200), (500, 500)] {
+        let server = Arc::new(Mutex::new(Server::new(api)));
+        let shared = Arc::clone(&server);
+        let url = listen(move |request| match request.segments().as_slice() {
+            ["teams", name] if name.parse::<u64>().is_err() => {
+                Reply::json(if request.method == "GET" { read } else { removal }, &json!({}))
+            }
+            _ => shared.lock().unwrap().respond(request),
+        });
+        let report = run(&url, &api.document(), &[], Plan::new(Options { requests: 40, ..all() }));
+        assert!(!complaints(&report).contains("deleted resource"), "{removal}: {}", complaints(&report));
+        assert_eq!(server.lock().unwrap().resources, Server::new(api).resources, "{removal}");
+    }
+}
+
+#[test]
 fn a_copy_that_is_created_below_its_original_is_deleted() {
     let routes: &[(&str, &[&str])] = &[
         ("POST /teams", &[]),

@@ -5,10 +5,10 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 
-use counterpart_conform::http::{Options, Plan};
+use counterpart_conform::http::{Client, Options, Plan, Request};
 use serde_json::{Value, json};
 
-use crate::support::{Received, Reply, all, listen, run};
+use crate::support::{Received, Reply, all, complaints, listen, run};
 
 /// Each `POST` and `PATCH` requires all of the properties.
 fn document(routes: &[&str], properties: &Value) -> String {
@@ -78,6 +78,57 @@ fn the_code_of_an_envelope_is_no_id() {
 fn a_number_in_the_request_is_no_id() {
     let properties = json!({ "number": { "type": "integer", "minimum": 7, "maximum": 7 } });
     check_is_kept(&BY_ID, &properties, json!({}), json!({ "id": 7, "number": 7 }));
+}
+
+#[test]
+fn the_only_id_of_a_response_is_no_address_if_another_resource_is_read_there() {
+    for old in [json!({ "id": 3 }), json!({ "number": 7 })] {
+        check_is_kept(&BY_ID, &text("note"), json!({ "id": 7 }), old.clone());
+        check_is_kept(&BY_ANY, &text("note"), json!({ "id": 7 }), old);
+    }
+}
+
+#[test]
+fn a_run_does_not_replace_what_an_earlier_one_with_the_same_seed_has_left() {
+    let (mut names, replaced) = (BTreeMap::new(), Arc::new(Mutex::new(Vec::new())));
+    let (shared, mut runs) = (Arc::clone(&replaced), 0);
+    let url = listen(move |request| match (request.method.as_str(), request.segments().as_slice()) {
+        ("GET", ["next-run"]) => {
+            runs += 1;
+            Reply::empty(204)
+        }
+        ("POST", ["labels"]) => {
+            let body = request.json();
+            let Some(name) = body["name"].as_str().filter(|name| name.chars().all(|c| c.is_ascii_alphanumeric()))
+            else {
+                return Reply::json(409, &json!({}));
+            };
+            if *names.entry(name.to_owned()).or_insert(runs) != runs {
+                shared.lock().unwrap().push(name.to_owned());
+            }
+            Reply::json(201, &json!({ "name": name }))
+        }
+        ("GET", ["labels", name]) if names.contains_key(*name) => Reply::json(200, &json!({ "name": name })),
+        _ => Reply::json(404, &json!({})),
+    });
+    let document = document(&["POST /labels", "GET /labels/{label}"], &text("name"));
+    for _ in 0..3 {
+        let report = run(&url, &document, &[], Plan::new(Options { requests: 40, ..all() }));
+        assert!(report.json().contains("/labels/text"), "{}", report.json());
+        Client::new(&url, Vec::new(), all().time).unwrap().send(&Request::new("GET", "/next-run")).unwrap();
+    }
+    assert_eq!(*replaced.lock().unwrap(), [""; 0]);
+}
+
+#[test]
+fn a_put_without_a_body_only_claims_a_new_resource_with_status_201() {
+    for (status, outcome) in [(200, "warn"), (201, "fail")] {
+        let url = listen(move |request| Reply::json(if request.method == "PUT" { status } else { 404 }, &json!({})));
+        let document = document(&["PUT /following/{user}", "GET /following/{user}"], &json!({}));
+        let found = complaints(&run(&url, &document, &[], Plan::new(Options { requests: 10, ..all() })));
+        let is_it = |line: &&str| line.contains("a resource that was just created cannot be read");
+        assert!(found.lines().find(is_it).is_some_and(|line| line.starts_with(outcome)), "{found}");
+    }
 }
 
 #[test]

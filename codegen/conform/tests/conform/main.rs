@@ -8,6 +8,7 @@ mod harm_by_address;
 mod ids;
 mod look_alikes;
 mod mock;
+mod notes;
 mod overlay;
 mod report;
 mod requests;

@@ -54,7 +54,10 @@ impl Campaign<'_> {
         let has_succeeded = self.subjects[at].reach.has_succeeded;
         let exchange = if has_succeeded { self.send(at, &probe) } else { self.send_in_any_spelling(at, &probe) }?;
         // If no resource of this kind was ever found, the path may be wrong, and the resource is still there.
-        if exchange.is_absent() && self.resources.has_reached(&address.template) {
+        // The same holds for a name in the path, which may have changed.
+        let is_spelled = method == Method::Delete && self.subjects[at].spelling.is_some();
+        let is_checked_later = is_spelled && self.find(Method::Get, &address.template).is_some();
+        if exchange.is_absent() && self.resources.has_reached(&address.template) && !is_checked_later {
             self.resources.remove(address);
         }
         Some(exchange.response.status)

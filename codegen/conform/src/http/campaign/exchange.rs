@@ -1,6 +1,6 @@
 //! Sends a request to an operation, checks the response against the document, and learns from it.
 
-use counterpart_model::{Fault, Operation, Problem, Status};
+use counterpart_model::{Fault, Method, Operation, Problem, Status};
 use serde_json::Value;
 
 use super::Campaign;
@@ -63,13 +63,20 @@ pub(super) enum Edit {
 }
 
 /// A written request.
+#[derive(Clone)]
 pub(super) struct Sent {
     pub(super) request: Request,
     /// The client's header fields that are omitted.
     pub(super) without: Vec<String>,
+    /// True if the request has failed right after it had succeeded, as a duplicate does.
+    pub(super) is_duplicate: bool,
 }
 
 impl Sent {
+    pub(super) fn new(request: Request) -> Self {
+        Self { request, without: Vec::new(), is_duplicate: false }
+    }
+
     pub(super) fn apply(&mut self, edit: &Edit) {
         match edit {
             Edit::RemoveHeader(name) => {
@@ -136,7 +143,7 @@ impl<'c> Campaign<'c> {
         if is_over_limit || self.subjects[at].unanswered >= MAX_UNANSWERED {
             return None;
         }
-        let mut sent = Sent { request: self.written(at, &probe.draft)?, without: Vec::new() };
+        let mut sent = Sent::new(self.written(at, &probe.draft)?);
         if self.reaches_unselected(at, &sent.request) {
             return None;
         }
@@ -164,13 +171,19 @@ impl<'c> Campaign<'c> {
         }
     }
 
-    fn receive(&mut self, at: usize, probe: &Probe<'c>, sent: Sent, response: Response) -> Exchange {
+    fn receive(&mut self, at: usize, probe: &Probe<'c>, mut sent: Sent, response: Response) -> Exchange {
         let (operation, status) = (self.subjects[at].operation, response.status);
         let comparison = compare(self.contract, &self.responses, operation, &response);
         let is_success =
             (200..300).contains(&status) || (status < 400 && comparison.status == Some(Status::Exact(status)));
         let is_rule = comparison.problem.is_some_and(|problem| self.is_business_rule(operation, problem));
         let is_refused = matches!(status, 400 | 415 | 422) && !is_rule;
+        let last_posted = &mut self.subjects[at].last_posted;
+        if is_success && operation.method == Method::Post {
+            *last_posted = Some(sent.request.clone());
+        } else if probe.purpose == Purpose::Valid {
+            sent.is_duplicate = last_posted.as_ref() == Some(&sent.request);
+        }
         let mut exchange =
             Exchange { sent, response, is_success, is_refused, addressed: None, created: None, rewritten: None };
         let subject = &mut self.subjects[at];

@@ -63,7 +63,7 @@ pub(super) enum Role {
 /// The kind of resource that an operation writes, according to its path.
 #[derive(Debug)]
 pub(super) struct Target {
-    path: Option<ItemPath>,
+    pub(super) path: Option<ItemPath>,
     /// The stems of the properties that hold its id.
     keys: Vec<String>,
     /// The stems of the segments of the operation's path.

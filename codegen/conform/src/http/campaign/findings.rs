@@ -5,7 +5,6 @@ use std::ops::Range;
 
 use super::exchange::{SERVER_ERRORS, Sent};
 use super::{Calls, Campaign, Subject, outside, security, verdict};
-use crate::http::client::Request;
 use crate::http::paths::title;
 use crate::http::report::{Check, Level, Outcome};
 use crate::http::results::Results;
@@ -22,9 +21,7 @@ struct Finding {
     message: String,
     /// The description of the request, if the message introduces a list.
     case: Option<String>,
-    request: Request,
-    /// The client's header fields that were omitted.
-    without: Vec<String>,
+    sent: Sent,
 }
 
 impl Findings {
@@ -90,8 +87,7 @@ impl Campaign<'_> {
     }
 
     fn finding(&self, cause: &str, (outcome, message): (Outcome, &str), sent: &Sent) -> Finding {
-        let (request, without) = (sent.request.clone(), sent.without.clone());
-        Finding { cause: cause.to_owned(), outcome, message: self.one_line(message), case: None, request, without }
+        Finding { cause: cause.to_owned(), outcome, message: self.one_line(message), case: None, sent: sent.clone() }
     }
 
     /// A line break in a name from the document or the server must not begin a line of the report.
@@ -123,7 +119,7 @@ impl Campaign<'_> {
     fn add_results(&self, subject: &Subject<'_>, results: &mut Results) {
         // A command line may write a file, so there is only one for each cause.
         let mut lines: HashMap<String, String> = HashMap::new();
-        for Finding { cause, outcome, message, case, request, without } in &subject.findings.0 {
+        for Finding { cause, outcome, message, case, sent } in &subject.findings.0 {
             let check = check(&title(subject.operation), *outcome, message.clone());
             let mut symptom = Symptom::difference(kind(cause), check, case.clone(), subject.reach.has_succeeded);
             if self.is_accepted(&symptom) {
@@ -131,13 +127,19 @@ impl Campaign<'_> {
                 continue;
             }
             let key = if case.is_some() { symptom.cause.clone() } else { message.clone() };
-            let line = lines.entry(key).or_insert_with(|| self.client.curl_without(request, without));
+            let line = lines.entry(key).or_insert_with(|| self.command_line(sent));
             symptom.check.curl = Some(line.clone());
             results.open.push(symptom);
         }
         if lines.is_empty() || !subject.reach.has_succeeded {
             results.open.push(subject.summary());
         }
+    }
+
+    /// The run deletes its resources, so the line for a duplicate has to create the original first.
+    fn command_line(&self, sent: &Sent) -> String {
+        let line = self.client.curl_without(&sent.request, &sent.without);
+        if sent.is_duplicate { format!("{line}; {line}") } else { line }
     }
 
     fn is_accepted(&self, symptom: &Symptom) -> bool {

@@ -53,27 +53,32 @@ impl<'c> Campaign<'c> {
             if probe.description == super::baseline::USUAL { "a new resource is read" } else { &description };
         let read = self.call(reader, &address, description);
         if exchange.created.is_some() && exchange.response.status != 202 {
-            self.check_is_readable(at, &address, read, "a resource that was just created cannot be read");
+            // `PUT /following/ann` stores no representation, and only with 201 does it claim to have added anything.
+            let is_switch =
+                operation.method == Method::Put && operation.body.is_none() && exchange.response.status != 201;
+            let outcome = if is_switch { Outcome::Warn } else { Outcome::Fail };
+            self.check_is_readable(at, &address, read, (outcome, "a resource that was just created cannot be read"));
             if let Some(located) = self.resources.located(&exchange.response).filter(|located| *located != address) {
                 let read = self.read(&located);
-                self.check_is_readable(at, &located, read, "the resource in `Location` cannot be read");
+                self.check_is_readable(at, &located, read, (outcome, "the resource in `Location` cannot be read"));
             }
         }
     }
 
-    fn check_is_readable(&mut self, at: usize, address: &Address, read: Option<Exchange>, fault: &str) {
+    fn check_is_readable(
+        &mut self,
+        at: usize,
+        address: &Address,
+        read: Option<Exchange>,
+        (outcome, fault): (Outcome, &str),
+    ) {
         let is_new = self.plan.checks(Topic::LifeCycle) && !self.subjects[at].findings.has(fault);
         if !is_new || !read.is_some_and(|read| read.is_absent()) {
             return;
         }
         std::thread::sleep(SETTLING);
         if let Some(read) = self.read(address).filter(Exchange::is_absent) {
-            self.report(
-                at,
-                fault,
-                (Outcome::Fail, &format!("{fault}: the status is {}", read.response.status)),
-                &read.sent,
-            );
+            self.report(at, fault, (outcome, &format!("{fault}: the status is {}", read.response.status)), &read.sent);
         }
     }
 

@@ -19,6 +19,7 @@ mod renaming;
 mod security;
 mod trials;
 mod unique;
+mod vacancy;
 mod verdict;
 
 use std::collections::{HashMap, HashSet};
@@ -27,7 +28,7 @@ use std::time::Instant;
 
 use counterpart_model::{Contract, Method, Operation};
 
-use super::client::{Client, SendError};
+use super::client::{Client, Request, SendError};
 use super::coverage::{Coverage, Reach};
 use super::document::Document;
 use super::draft::Layout;
@@ -143,8 +144,10 @@ struct Subject<'c> {
     /// The number of resources in its responses that were searched in vain.
     misses: usize,
     spelling: Option<Spelling>,
-    /// True if the operation has not found a resource by another value than that in its address.
-    refuses_names: bool,
+    /// True if the operation has not found a resource by its name, or the `GET` finds it by its name and by its id.
+    takes_ids: bool,
+    /// The last `POST` that has succeeded.
+    last_posted: Option<Request>,
     /// The resource that was created for this operation to change.
     reserved: Option<Address>,
     target: Target,
@@ -186,7 +189,8 @@ impl<'c> Subject<'c> {
             knows_absence: false,
             misses: 0,
             spelling: None,
-            refuses_names: false,
+            takes_ids: false,
+            last_posted: None,
             reserved: None,
             target: Target::new(resources, operation),
             roles: HashMap::new(),

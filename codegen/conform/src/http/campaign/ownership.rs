@@ -25,6 +25,8 @@ pub(super) struct Evidence {
     is_proven: bool,
     /// True if only a unique name shows that a resource is the one which the operation has written.
     pub(super) needs_unique_names: bool,
+    /// True if a value in a response has led to another resource.
+    pub(super) has_misled: bool,
     /// Resources that may be new, and are not touched.
     pub(super) doubts: Vec<Doubt>,
     /// The requests that have created resources below those of the run, in the form of [`Doubt::request`].
@@ -83,7 +85,7 @@ impl<'c> Campaign<'c> {
         let is_listed = || self.find(Method::Get, &template(operation)).is_some();
         if addressed.is_none() && (is_created || (!declares_created(operation) && (is_creator || is_listed()))) {
             let Some(address) = self.copy_in(at, success) else {
-                self.note_stray(at, success.draft);
+                self.note_stray(at, success);
                 return Written::default();
             };
             self.claim_copy(at, success, &address);
@@ -249,14 +251,17 @@ impl<'c> Campaign<'c> {
     }
 
     /// Takes note of a successful `POST` that has probably created something, at an unknown path.
-    fn note_stray(&mut self, at: usize, draft: &Draft<'c>) {
-        let mut fields = self.fields(at, draft);
+    fn note_stray(&mut self, at: usize, success: &Success<'_, 'c>) {
+        let mut fields = self.fields(at, success.draft);
         fields.retain(|field| field.kind != Kind::Other || self.provenance.is_unique_name(&field.text()));
         let field = fields.iter().min_by_key(|field| field.kind == Kind::Other);
-        let mark = field.map(|field| format!("`{}` is {}", field.place, field.value));
-        let stray = Stray { parent: parent(draft), mark };
+        let id = success.id().map(|(name, id)| format!("`{name}` is {id}"));
+        // Without an id, each status 201 counts, since several resources may have the same text.
+        let may_repeat = id.is_some() || (field.is_some() && success.response.status != 201);
+        let mark = id.or_else(|| field.map(|field| format!("`{}` is {}", field.place, field.value)));
+        let stray = Stray { parent: parent(success.draft), mark };
         let strays = &mut self.subjects[at].evidence.strays;
-        if stray.mark.is_none() || !strays.contains(&stray) {
+        if !may_repeat || !strays.contains(&stray) {
             strays.push(stray);
         }
     }

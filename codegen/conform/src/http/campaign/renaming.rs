@@ -24,7 +24,10 @@ impl<'c> Campaign<'c> {
         let is_update = operation.method != Method::Post && path.template == template(operation);
         let shown = if is_update { self.shown_addresses(success, &path) } else { Vec::new() };
         match shown.first() {
-            _ if shown.contains(&old) => {}
+            _ if shown.contains(&old) => {
+                let identity = self.resources.identity(&path, resource_in(&success.body, &path), &Value::Null);
+                self.resources.update_aliases(&old, &identity);
+            }
             Some(new) => self.learn_shown_name(at, success, &path, &old, new),
             None => self.search_new_name(at, success, &path, &old),
         }

@@ -18,6 +18,8 @@ use crate::http::wire::scalar;
 
 /// Maximum number of requests that keep one or two borrowed values, before a request keeps all of them.
 const MAX_ATTEMPTS: usize = 32;
+/// Maximum number of names that are tried for one request. Earlier runs may have left a long row of them.
+const MAX_TAKEN: usize = 200;
 /// The number of random characters that make a text unique.
 const SUFFIX: usize = 6;
 /// The number of values that are drawn for a type that allows no suffix.
@@ -40,14 +42,14 @@ impl<'c> Campaign<'c> {
         if !writes || (may_overwrite && !self.resources.is_creator(operation)) || self.has_ended() {
             return self.send_unchanged(at, probe);
         }
-        let Rewritten { draft, places } = self.rewritten(at, &probe.draft, &[]);
+        let Rewritten { draft, places } = self.with_vacant_names(at, &probe.draft, &[])?;
         let mut last = self.send_instead(at, probe, draft)?;
         for kept in choices(&places, MAX_ATTEMPTS.min(self.room(at) / 4)) {
             let may_miss_value = !last.is_success && !matches!(last.response.status, 401 | 405 | 429);
             if probe.purpose != Purpose::Valid || !may_miss_value {
                 break;
             }
-            let draft = self.rewritten(at, &probe.draft, &kept).draft;
+            let draft = self.with_vacant_names(at, &probe.draft, &kept)?.draft;
             let Some(exchange) = self.send_instead(at, probe, draft) else { continue };
             if exchange.is_success {
                 self.subjects[at].verbatim.extend(kept);
@@ -67,6 +69,18 @@ impl<'c> Campaign<'c> {
         let instead = Probe { draft, ..probe.clone() };
         let exchange = self.send_unchanged(at, &instead)?;
         Some(Exchange { rewritten: Some(instead.draft.values), ..exchange })
+    }
+
+    /// Returns `None` if each name that the run tries is taken.
+    fn with_vacant_names(&mut self, at: usize, original: &Draft<'c>, kept: &[String]) -> Option<Rewritten<'c>> {
+        for _ in 0..MAX_TAKEN {
+            let rewritten = self.rewritten(at, original, kept);
+            if !self.finds_taken_name(at, &rewritten.draft) {
+                return Some(rewritten);
+            }
+        }
+        self.subjects[at].is_withheld = true;
+        None
     }
 
     fn rewritten(&mut self, at: usize, original: &Draft<'c>, kept: &[String]) -> Rewritten<'c> {

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 
-use counterpart_conform::http::{Client, Options, Plan, Request};
+use counterpart_conform::http::{Options, Plan};
 use serde_json::{Value, json};
 
 use crate::support::{Received, Reply, all, complaints, listen, run};
@@ -88,36 +88,41 @@ fn the_only_id_of_a_response_is_no_address_if_another_resource_is_read_there() {
     }
 }
 
+/// Runs three times against a server that replaces labels by name, and cannot delete them. Each team with a name of one
+/// letter exists.
+fn check_reruns(routes: &[&str]) {
+    let is_plain = |name: &&str| name.chars().all(|c| c.is_ascii_alphanumeric());
+    let labels = Arc::new(Mutex::new(BTreeMap::<String, bool>::new()));
+    let shared = Arc::clone(&labels);
+    let url = listen(move |request| {
+        let (mut labels, body) = (shared.lock().unwrap(), request.json());
+        match (request.method.as_str(), request.segments().as_slice(), body["name"].as_str().filter(is_plain)) {
+            (_, ["teams", team, ..], _) if team.len() != 1 => Reply::json(404, &json!({})),
+            ("POST", [.., "labels"], Some(name)) => {
+                labels.insert(format!("{}/{name}", request.target), true);
+                Reply::json(201, &json!({ "name": name }))
+            }
+            ("GET", [.., name], _) if labels.contains_key(&request.target) => {
+                Reply::json(200, &json!({ "name": name }))
+            }
+            _ => Reply::json(404, &json!({})),
+        }
+    });
+    for _ in 0..3 {
+        let old: Vec<String> = labels.lock().unwrap().keys().cloned().collect();
+        run(&url, &document(routes, &text("name")), &[], Plan::new(all()));
+        let mut labels = labels.lock().unwrap();
+        let written: Vec<&String> =
+            labels.iter().filter(|(_, is_written)| **is_written).map(|(path, _)| path).collect();
+        assert!(!written.is_empty() && !written.iter().any(|path| old.contains(path)), "{written:?} in {old:?}");
+        labels.values_mut().for_each(|is_written| *is_written = false);
+    }
+}
+
 #[test]
 fn a_run_does_not_replace_what_an_earlier_one_with_the_same_seed_has_left() {
-    let (mut names, replaced) = (BTreeMap::new(), Arc::new(Mutex::new(Vec::new())));
-    let (shared, mut runs) = (Arc::clone(&replaced), 0);
-    let url = listen(move |request| match (request.method.as_str(), request.segments().as_slice()) {
-        ("GET", ["next-run"]) => {
-            runs += 1;
-            Reply::empty(204)
-        }
-        ("POST", ["labels"]) => {
-            let body = request.json();
-            let Some(name) = body["name"].as_str().filter(|name| name.chars().all(|c| c.is_ascii_alphanumeric()))
-            else {
-                return Reply::json(409, &json!({}));
-            };
-            if *names.entry(name.to_owned()).or_insert(runs) != runs {
-                shared.lock().unwrap().push(name.to_owned());
-            }
-            Reply::json(201, &json!({ "name": name }))
-        }
-        ("GET", ["labels", name]) if names.contains_key(*name) => Reply::json(200, &json!({ "name": name })),
-        _ => Reply::json(404, &json!({})),
-    });
-    let document = document(&["POST /labels", "GET /labels/{label}"], &text("name"));
-    for _ in 0..3 {
-        let report = run(&url, &document, &[], Plan::new(Options { requests: 40, ..all() }));
-        assert!(report.json().contains("/labels/text"), "{}", report.json());
-        Client::new(&url, Vec::new(), all().time).unwrap().send(&Request::new("GET", "/next-run")).unwrap();
-    }
-    assert_eq!(*replaced.lock().unwrap(), [""; 0]);
+    check_reruns(&["POST /labels", "GET /labels/{label}"]);
+    check_reruns(&["POST /teams/{team}/labels", "GET /teams/{team}/labels/{label}"]);
 }
 
 #[test]

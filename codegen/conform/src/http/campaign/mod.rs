@@ -111,6 +111,8 @@ struct Campaign<'c> {
     responses: Validator<'c>,
     resources: Resources,
     provenance: Provenance,
+    /// The addresses of made-up names at which no resource was found.
+    vacant: HashSet<Address>,
     /// One for each operation of the contract. Methods take an index into both, named `at`.
     subjects: Vec<Subject<'c>>,
     /// The operation that has created resources, by the template of their path.
@@ -221,6 +223,7 @@ impl<'c> Campaign<'c> {
             responses: Validator::new(&contract.types, Side::Response),
             resources,
             provenance: Provenance::new(contract, &plan.hints),
+            vacant: HashSet::new(),
             subjects,
             creators: HashMap::new(),
             nesting: 0,

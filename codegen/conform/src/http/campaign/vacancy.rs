@@ -13,18 +13,16 @@ use crate::http::paths::{ItemPath, item_paths};
 use crate::http::resources::{Address, State};
 
 impl<'c> Campaign<'c> {
-    /// Returns true if the server has a resource under a new name in a request. That name then counts as borrowed.
+    /// Returns true if the server has a resource under a made-up name in a request. That name then counts as borrowed.
     pub(super) fn finds_taken_name(&mut self, at: usize, draft: &Draft<'c>) -> bool {
         let path = self.subjects[at].target.path.clone();
         let Some(path) = path.filter(|path| self.may_have_older_names(draft, path)) else { return false };
         let mut fields = self.fields(at, draft);
         fields.retain(|field| {
-            let text = field.text();
             field.kind != Kind::Other
                 && self.is_unique(draft, field)
                 && !self.is_intended(draft, field)
-                && !self.provenance.was_written(&text)
-                && !self.provenance.is_borrowed(&text)
+                && !self.provenance.is_borrowed(&field.text())
         });
         let taken = fields.iter().find(|field| self.is_taken(&path, &draft.ids(), &field.text()));
         taken.inspect(|field| self.provenance.note_taken(&field.text())).is_some()
@@ -43,10 +41,19 @@ impl<'c> Campaign<'c> {
     }
 
     fn is_taken(&mut self, path: &ItemPath, parents: &[String], name: &str) -> bool {
+        let address = Address::below(path, parents, name.to_owned());
+        // Whatever appears at an address after it was vacant comes from this run.
+        if self.vacant.contains(&address) || self.resources.state(&address) == Some(State::Own) {
+            return false;
+        }
         let knows_absence = self.find(Method::Get, &path.template).is_some_and(|at| self.subjects[at].knows_absence);
         let mut is_found = |name: String| Some(self.peek(&Address::below(path, parents, name))?.status < 300);
         // A mock finds a resource under any name.
-        is_found(name.to_owned()) == Some(true)
-            && (knows_absence || is_found(name.chars().rev().collect()) == Some(false))
+        let is_taken = is_found(name.to_owned()) == Some(true)
+            && (knows_absence || is_found(name.chars().rev().collect()) == Some(false));
+        if !is_taken {
+            self.vacant.insert(address);
+        }
+        is_taken
     }
 }

@@ -166,7 +166,7 @@ impl<'c> Campaign<'c> {
                 if changes && path.depth == paths.len() { &[State::Own] } else { &[State::Own, State::Found] };
             let new = new.filter(|address| draft.allows_ids(self.sampler.validator(), &address.ids));
             if let Some(address) =
-                new.or_else(|| self.known_targets(draft, path, states).into_iter().take(choice + 1).last())
+                new.or_else(|| self.known_targets(draft, path, states).into_iter().take(choice + 1).next_back())
             {
                 return draft.aim(self.sampler.validator(), &address.ids);
             }

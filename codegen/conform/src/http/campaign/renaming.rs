@@ -133,9 +133,9 @@ impl<'c> Campaign<'c> {
             }
             (moved != *address).then(|| (address.clone(), moved))
         };
-        let moves: Vec<(Address, Address)> = self.resources.in_state(State::Own).filter_map(moved).collect();
+        let renamed: Vec<(Address, Address)> = self.resources.in_state(State::Own).filter_map(moved).collect();
         self.resources.remove(old);
-        for (from, to) in moves {
+        for (from, to) in renamed {
             if self.resources.state(&to) != Some(State::Found) {
                 self.resources.move_to(&from, &to);
                 self.adopt(&to);

@@ -79,12 +79,12 @@ mod tests {
                 kept.replace(Some(task.waker().clone()));
                 Poll::<()>::Pending
             }));
-            let wakes = Arc::new(Counter::default());
-            let waker = Waker::from(wakes.clone());
+            let counter = Arc::new(Counter::default());
+            let waker = Waker::from(counter.clone());
             assert!(pin!(rerun_when_woken(future)).poll(&mut Context::from_waker(&waker)).is_pending());
-            assert_eq!((polls.get(), wakes.0.load(Relaxed)), (expected_polls, expected_wakes));
+            assert_eq!((polls.get(), counter.0.load(Relaxed)), (expected_polls, expected_wakes));
             kept.take().unwrap().wake();
-            assert_eq!(wakes.0.load(Relaxed), expected_wakes + 1);
+            assert_eq!(counter.0.load(Relaxed), expected_wakes + 1);
         }
     }
 }

@@ -4,6 +4,7 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 use counterpart_hub_tests::eventually;
 use counterpart_test_support::components::component;
 use serde_json::{Value, json};
+use std::cell::RefCell;
 use std::os::unix::fs::MetadataExt;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
@@ -28,11 +29,19 @@ impl Browser {
         command.arg("--port=0").stdout(std::fs::File::create(&log).unwrap()).stderr(Stdio::null());
         let driver = command.env("TMPDIR", folder.path()).process_group(0).spawn().unwrap();
         let mut browser = Self { driver, http: reqwest::Client::new(), url: String::new(), folder };
-        browser.url = eventually("the driver listens", async || {
+        let (driver, command) = (RefCell::new(&mut browser.driver), RefCell::new(command));
+        let url = eventually("the driver listens", async || {
+            // It picks a free port of IPv6, and exits if another test has the same port of IPv4.
+            let mut driver = driver.borrow_mut();
+            if let Some(status) = driver.try_wait().unwrap() {
+                eprintln!("the driver ended with {status}: {}", std::fs::read_to_string(&log).unwrap());
+                **driver = command.borrow_mut().spawn().unwrap();
+            }
             let log = std::fs::read_to_string(&log).ok()?;
             Some(format!("http://127.0.0.1:{}", log.split_once("successfully on port ")?.1.split_once('.')?.0))
         })
         .await;
+        browser.url = url;
         let mut args = vec!["--headless", "--disable-gpu", "--disable-dev-shm-usage", "--window-size=1280,940"];
         args.extend([
             "--disable-background-networking",

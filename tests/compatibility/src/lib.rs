@@ -1,5 +1,8 @@
 //! Programs of earlier releases, compiled against the code that the build script has just generated.
 
+// The programs use both sides.
+#![cfg(all(feature = "client", feature = "server"))]
+
 /// A module that takes the place of a generated crate.
 macro_rules! generated {
     ($name:ident, $folder:literal) => {

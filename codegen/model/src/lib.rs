@@ -54,6 +54,7 @@ pub mod rpc;
 mod security;
 mod types;
 mod visit;
+pub mod wildcard;
 mod xml;
 
 pub use assertion::{Assertion, JsonType};

@@ -24,6 +24,7 @@ use std::path::Path;
 
 pub use counterpart_formats::coverage::VARIABLE;
 use counterpart_formats::coverage::{EXTENSION, Record};
+use counterpart_model::wildcard;
 
 use self::declared::{Declared, Operation};
 use self::handlers::Handlers;
@@ -150,7 +151,7 @@ impl Coverage {
             let line = pair.line(contract);
             if sent.remove(error.as_str()) {
                 pair.state = State::Provoked;
-            } else if self.exemptions.iter().any(|pattern| is_match(pattern, &line)) {
+            } else if self.exemptions.iter().any(|pattern| wildcard::is_match(pattern, &line)) {
                 pair.state = State::Exempt;
             }
             pairs.push(pair);
@@ -171,7 +172,7 @@ impl Coverage {
     fn unused_exemptions(&self, report: &Report) -> Vec<&str> {
         let exempt = report.lines(State::Exempt);
         let patterns = self.exemptions.iter().map(String::as_str);
-        patterns.filter(|pattern| !exempt.iter().any(|line| is_match(pattern, line))).collect()
+        patterns.filter(|pattern| !exempt.iter().any(|line| wildcard::is_match(pattern, line))).collect()
     }
 }
 
@@ -206,27 +207,17 @@ fn read_records(folder: &Path) -> Result<Records, UsageError> {
     Ok(records)
 }
 
-/// Compares a whole text with a pattern in which `*` stands for any text.
-fn is_match(pattern: &str, text: &str) -> bool {
-    let Some((first, others)) = pattern.split_once('*') else { return pattern == text };
-    let (middle, last) = others.rsplit_once('*').unwrap_or(("", others));
-    let between = text.strip_prefix(first).and_then(|rest| rest.strip_suffix(last));
-    between.is_some_and(|between| {
-        middle.split('*').try_fold(between, |rest, part| rest.split_once(part).map(|(_, rest)| rest)).is_some()
-    })
-}
-
 #[cfg(test)]
 mod tests {
-    use super::is_match;
+    use super::wildcard;
 
     #[test]
     fn patterns_match_whole_lines() {
         for pattern in ["shop Buy 500", "shop * 500", "*", "shop *", "* Buy *", "s*B*y*0"] {
-            assert!(is_match(pattern, "shop Buy 500"), "{pattern}");
+            assert!(wildcard::is_match(pattern, "shop Buy 500"), "{pattern}");
         }
         for pattern in ["", "shop Buy", "shop * 50", "Buy *", "shop Buy 500*0", "*y*B*"] {
-            assert!(!is_match(pattern, "shop Buy 500"), "{pattern}");
+            assert!(!wildcard::is_match(pattern, "shop Buy 500"), "{pattern}");
         }
     }
 }

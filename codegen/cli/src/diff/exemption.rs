@@ -13,6 +13,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use counterpart_build::verdict::{Change, Report, Scope};
 use counterpart_diagnostic::nearest_name;
 use counterpart_formats::date_time::parse_date_time;
+use counterpart_model::wildcard;
 
 use super::rules;
 
@@ -78,12 +79,14 @@ impl Exemption {
         let scopes = || report.scopes.iter().chain(report.changes.iter().flat_map(|change| &change.scopes));
         let mut conditions = Vec::new();
         if let Some(pattern) = &self.path
-            && !scopes().filter_map(|scope| scope.path.as_deref()).any(|path| is_match(pattern, path))
+            && !scopes().filter_map(|scope| scope.path.as_deref()).any(|path| wildcard::is_match(pattern, path))
         {
             conditions.push(format!("path={pattern}"));
         }
         if let Some(pattern) = &self.package
-            && !scopes().filter_map(|scope| scope.package.as_deref()).any(|package| is_match(pattern, package))
+            && !scopes()
+                .filter_map(|scope| scope.package.as_deref())
+                .any(|package| wildcard::is_match(pattern, package))
         {
             conditions.push(format!("package={pattern}"));
         }
@@ -92,7 +95,7 @@ impl Exemption {
 
     fn covers(&self, change: &Change, scope: &Scope, now: Moment) -> bool {
         let holds = |pattern: Option<&str>, text: Option<&str>| {
-            pattern.is_none_or(|pattern| text.is_some_and(|text| is_match(pattern, text)))
+            pattern.is_none_or(|pattern| text.is_some_and(|text| wildcard::is_match(pattern, text)))
         };
         let is_past_sunset = scope.sunset.as_deref().and_then(Moment::parse).is_some_and(|sunset| sunset <= now);
         holds(self.rule.as_deref(), Some(change.rule.id))
@@ -129,37 +132,10 @@ impl Moment {
 /// The rules of all languages count, so that one file can serve all contracts of a repository.
 fn known_rule(written: &str) -> Result<String, String> {
     let (pattern, ids) = (written.to_ascii_lowercase(), rules::ids());
-    if ids.iter().any(|id| is_match(&pattern, id)) {
+    if ids.iter().any(|id| wildcard::is_match(&pattern, id)) {
         return Ok(pattern);
     }
     let help = nearest_name(&pattern, ids)
         .map_or_else(|| "`counterpart diff --rules` lists all".to_owned(), |id| format!("did you mean `{id}`?"));
     Err(format!("there is no rule `{written}`; {help}"))
-}
-
-fn is_match(pattern: &str, text: &str) -> bool {
-    let Some((start, rest)) = pattern.split_once('*') else { return pattern == text };
-    let (middle, end) = rest.rsplit_once('*').unwrap_or(("", rest));
-    let inner = text.strip_prefix(start).and_then(|text| text.strip_suffix(end));
-    inner.and_then(|inner| middle.split('*').try_fold(inner, |left, piece| Some(left.split_once(piece)?.1))).is_some()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_star_matches_any_text() {
-        for (pattern, text, expected) in [
-            ("/a", "/a/b", false),
-            ("/a/*", "/a/b/c", true),
-            ("/a/**", "/a/b", true),
-            ("/a/*", "/ab", false),
-            ("*.v1*dev*", "x.v1development", true),
-            ("*b*a*", "ab", false),
-            ("ab*ba", "aba", false),
-        ] {
-            assert_eq!(is_match(pattern, text), expected, "{pattern} {text}");
-        }
-    }
 }

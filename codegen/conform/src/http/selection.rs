@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use counterpart_diagnostic::nearest_name;
 use counterpart_diagnostic::render::escape;
-use counterpart_model::{Operation, Served};
+use counterpart_model::{Operation, Served, wildcard};
 
 use super::document::Document;
 use super::hints::Hints;
@@ -63,7 +63,9 @@ fn matching<'d>(document: &'d Document, hints: &Hints, patterns: &[String]) -> R
     let mut handlers = BTreeSet::new();
     for pattern in patterns {
         let route = pattern.split_once(" /").map(|(method, path)| format!("{} /{path}", method.trim().to_uppercase()));
-        let is_match = |name: &str| fits(pattern, name) || route.as_ref().is_some_and(|route| fits(route, name));
+        let is_match = |name: &str| {
+            wildcard::is_match(pattern, name) || route.as_ref().is_some_and(|route| wildcard::is_match(route, name))
+        };
         let found: Vec<&str> = known.iter().filter(|(name, _)| is_match(name)).map(|(_, handler)| *handler).collect();
         if found.is_empty() {
             let advice = match nearest_name(pattern, known.iter().map(|(name, _)| name.as_str())) {
@@ -75,13 +77,4 @@ fn matching<'d>(document: &'d Document, hints: &Hints, patterns: &[String]) -> R
         handlers.extend(found);
     }
     Ok(handlers)
-}
-
-/// Compares a whole text with a pattern in which `*` matches any text.
-fn fits(pattern: &str, text: &str) -> bool {
-    let mut literals = pattern.split('*');
-    let Some(rest) = literals.next().and_then(|first| text.strip_prefix(first)) else { return false };
-    let Some(last) = literals.next_back() else { return rest.is_empty() };
-    let rest = literals.try_fold(rest, |rest, literal| rest.split_once(literal).map(|(_, after)| after));
-    rest.is_some_and(|rest| rest.ends_with(last))
 }

@@ -9,7 +9,7 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use counterpart_conform::http::{Client, Document, Format, Options, Outcome, Plan, Report, Topic};
-use counterpart_model::{ApiKeyPlace, Contract, SchemeKind};
+use counterpart_model::{ApiKeyPlace, Contract, SchemeKind, wildcard};
 use counterpart_test_support::corpus::documents_up_to;
 use counterpart_test_support::programs::{Program, program};
 use counterpart_test_support::random::{sample_or_all, sample_within};
@@ -35,16 +35,11 @@ impl Finding {
         reasons.lines().skip(1).any(|row| {
             let cells: Vec<&str> = row.split('\t').collect();
             let [document, check, message, _reason] = cells.try_into().unwrap();
-            matches(document, &self.document) && matches(check, &self.check) && matches(message, &self.message)
+            wildcard::is_match(document, &self.document)
+                && wildcard::is_match(check, &self.check)
+                && wildcard::is_match(message, &self.message)
         })
     }
-}
-
-/// `*` stands for any text.
-fn matches(pattern: &str, text: &str) -> bool {
-    let Some((start, rest)) = pattern.split_once('*') else { return pattern == text };
-    let Some(text) = text.strip_prefix(start) else { return false };
-    (0..=text.len()).filter_map(|skipped| text.get(skipped..)).any(|end| matches(rest, end))
 }
 
 #[test]

@@ -22,6 +22,7 @@
 #![warn(missing_docs)]
 
 mod files;
+mod lock_error;
 mod open_error;
 #[cfg(feature = "postgres")]
 pub mod postgres;
@@ -29,5 +30,6 @@ pub mod result_code;
 mod schema;
 
 pub use self::files::{FileLock, directory, private_file, with_suffix};
+pub use self::lock_error::LockError;
 pub use self::open_error::OpenError;
 pub use self::schema::{Schema, connect_options};

@@ -1,5 +1,6 @@
 //! Errors while a database is opened, with advice for the operator.
 
+use crate::LockError;
 use crate::result_code::{self, BUSY, CANNOT_OPEN, CORRUPT, FULL, LOCKED, NOT_A_DATABASE, READ_ONLY};
 use std::fmt;
 use std::io::{self, ErrorKind};
@@ -52,6 +53,8 @@ pub enum OpenError {
         /// What the server or the network has reported.
         reason: String,
     },
+    /// A subject in the database is not, or no longer, ours to change.
+    Lock(LockError),
 }
 
 impl OpenError {
@@ -94,7 +97,7 @@ impl OpenError {
             Self::Foreign(_) => "name another file",
             Self::Newer { .. } => "run the newer version of this program, or restore a backup from before the update",
             Self::Older { .. } => "run `migrate`, or start the server",
-            Self::Failed(..) | Self::Server { .. } => "no further advice is available",
+            Self::Failed(..) | Self::Server { .. } | Self::Lock(_) => "no further advice is available",
         }
     }
 }
@@ -107,6 +110,7 @@ impl fmt::Display for OpenError {
                 return f.write_str("the database must be the path of a SQLite file, not a URL");
             }
             Self::Server { address, reason } => return write!(f, "the database `{address}` cannot be used: {reason}"),
+            Self::Lock(error) => return fmt::Display::fmt(error, f),
             Self::NoDirectory(path) => write!(f, "the directory of the database `{}` does not exist", path.display()),
             Self::NoFile(path) => write!(f, "the database `{}` does not exist", path.display()),
             Self::InUse(path) => write!(f, "the database `{}` is in use by another process", path.display()),

@@ -103,6 +103,9 @@ impl Postgres {
         let address = &options.address;
         let refused = |reason: String| OpenError::Server { address: address.to_string(), reason };
         let mut connection = address.connect().await?;
+        for warning in address.warnings() {
+            tracing::warn!("{warning}");
+        }
         let is_utf8 = sqlx::raw_sql("SELECT WHERE getdatabaseencoding() = 'UTF8'").fetch_all(&mut connection);
         let is_utf8 = tokio::time::timeout(options.timeout, is_utf8).await;
         let is_utf8 = is_utf8.map_err(|_| refused("it does not respond".to_owned()))?;

@@ -4,6 +4,7 @@
 //! or verified would then be neither, so each setting is either honoured or refused here.
 
 use std::fmt;
+use std::path::Path;
 use std::str::FromStr;
 use std::time::Duration;
 
@@ -11,7 +12,7 @@ use sqlx::ConnectOptions;
 use sqlx::postgres::{PgConnectOptions, PgConnection, PgSslMode};
 use url::Url;
 
-use super::explain;
+use super::{differences, explain};
 use crate::OpenError;
 
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -55,6 +56,7 @@ const UNSUPPORTED_VARIABLES: &[(&str, &[&str])] = &[
 pub struct Address {
     options: PgConnectOptions,
     timeout: Duration,
+    warnings: Vec<String>,
 }
 
 /// Why a URL was refused. It never contains the password.
@@ -84,10 +86,17 @@ impl Address {
         self.timeout
     }
 
+    /// Where `psql` would check more, or reach another server. Show them to the operator.
+    pub fn warnings(&self) -> &[String] {
+        &self.warnings
+    }
+
     /// Opens a connection.
     pub async fn connect(&self) -> Result<PgConnection, OpenError> {
         match tokio::time::timeout(self.timeout, self.options.connect()).await {
-            Ok(connected) => connected.map_err(|error| self.failed(explain(&error))),
+            Ok(Ok(connection)) => Ok(connection),
+            // A difference to `psql` may be the cause.
+            Ok(Err(error)) => Err(self.failed([&[explain(&error)][..], self.warnings()].concat().join("; "))),
             Err(_) => Err(self.failed(format!("no response within {} seconds", self.timeout.as_secs()))),
         }
     }
@@ -100,6 +109,8 @@ impl Address {
         let mut url = parse_url(text)?;
         let mut parameters = Parameters::read(&url)?;
         check_variables(variable)?;
+        let name = parameters.last("host").or_else(|| url.host_str().map(str::to_owned)).or_else(|| variable("PGHOST"));
+        let numeric = parameters.last("hostaddr").or_else(|| variable("PGHOSTADDR"));
         url.query_pairs_mut().clear().extend_pairs(&parameters.passed_on);
         let options = PgConnectOptions::from_url(&url);
         // The error could quote a part of a password that contains `&`.
@@ -108,7 +119,22 @@ impl Address {
         let mode = parameters.ssl_mode(options.get_ssl_mode())?;
         // PgBouncer refuses `extra_float_digits`.
         let options = options.ssl_mode(mode).extra_float_digits(None).disable_statement_logging();
-        Ok(Self { options, timeout: parameters.timeout })
+        let warning =
+            name.zip(numeric).and_then(|(name, numeric)| differences::name_with_address(&options, &name, &numeric));
+        let address = Self { options, timeout: parameters.timeout, warnings: warning.into_iter().collect() };
+        let names_authority = parameters.has_authority || parameters.uses_public_authorities;
+        let authority =
+            variable("HOME").filter(|_| !names_authority).and_then(|home| differences::default_authority(&home));
+        Ok(match authority {
+            Some(authority) => address.with_default_authority(&authority),
+            None => address,
+        })
+    }
+
+    fn with_default_authority(mut self, authority: &Path) -> Self {
+        self.warnings.extend(differences::unused_authority(&self.options, authority));
+        // Only the modes that verify read it.
+        Self { options: self.options.ssl_root_cert(authority), ..self }
     }
 }
 
@@ -125,8 +151,24 @@ fn parse_url(text: &str) -> Result<Url, AddressError> {
                             characters such as `/`, `?`, `#` and `@` in a password must be percent-encoded";
     // An unencoded character ends the password early, and its rest would be printed as a host or database.
     let is_whole = |url: &Url| url.has_authority() && url.fragment().is_none() && !url.path().contains('@');
-    let url = Url::parse(text.trim()).ok().filter(|url| Address::is_url(text) && is_whole(url));
-    url.ok_or_else(|| AddressError::new(EXPECTED))
+    let url = Url::parse(text.trim()).ok().or_else(|| parse_without_host(text.trim()));
+    url.filter(|url| Address::is_url(text) && is_whole(url)).ok_or_else(|| AddressError::new(EXPECTED))
+}
+
+/// Reads a URL such as `postgres://team@/state?host=/run/postgresql`. Only libpq allows a user or a port without a host.
+fn parse_without_host(text: &str) -> Option<Url> {
+    let (scheme, rest) = text.split_once("://")?;
+    let (authority, tail) = rest.split_at(rest.find(['/', '?']).unwrap_or(rest.len()));
+    let (credentials, port) = authority.split_at(authority.rfind('@').map_or(0, |at| at + 1));
+    if !port.is_empty() && !port.starts_with(':') {
+        return None;
+    }
+    // A parameter replaces this host. For a socket it stays, as the name under which `.pgpass` has the password.
+    let mut url = Url::parse(&format!("{scheme}://{credentials}localhost{port}{tail}")).ok()?;
+    if !url.query_pairs().any(|(name, _)| name == "host" || name == "hostaddr") {
+        url.query_pairs_mut().append_pair("host", PgConnectOptions::new_without_pgpass().get_host());
+    }
+    Some(url)
 }
 
 fn check_variables(variable: &dyn Fn(&str) -> Option<String>) -> Result<(), AddressError> {
@@ -175,6 +217,10 @@ impl Parameters {
             }
         }
         Ok(read)
+    }
+
+    fn last(&self, name: &str) -> Option<String> {
+        self.passed_on.iter().rfind(|(known, _)| known == name).map(|(_, value)| value.clone())
     }
 
     /// The mode that libpq would use with these parameters, except that the name of the host is always verified with the
@@ -275,8 +321,34 @@ mod tests {
     }
 
     #[test]
+    fn a_user_or_a_port_needs_no_host() {
+        for (url, expected) in [
+            ("postgres://team@/state?host=/run/pg", "postgres://team@%2Frun%2Fpg/state"),
+            ("postgres://team:p%40ss@:6432/state?host=db", "postgres://team@db:6432/state"),
+            ("postgres://:6432/state?user=team&hostaddr=127.0.0.1", "postgres://team@127.0.0.1:6432/state"),
+        ] {
+            assert_eq!(Address::parse(url, &|_| None).unwrap().to_string(), expected);
+        }
+    }
+
+    #[test]
+    fn a_host_next_to_hostaddr_gets_a_warning_where_psql_differs() {
+        for (query, expected) in [
+            ("hostaddr=127.0.0.1&sslmode=verify-full", Some("the certificate is verified for that address")),
+            ("hostaddr=127.0.0.1&host=db", Some("`hostaddr` is ignored")),
+            ("hostaddr=127.0.0.1&sslmode=require", None),
+        ] {
+            let address = Address::parse(&format!("postgres://shop@db/shop?{query}"), &|_| None).unwrap();
+            assert_eq!(address.warnings().len(), usize::from(expected.is_some()), "{query}");
+            assert!(address.warnings().concat().contains(expected.unwrap_or_default()), "{query}");
+        }
+    }
+
+    #[test]
     fn no_part_of_a_password_is_printed() {
-        for password in ["Hunter2", "12/Hunter2", "12#Hunter2", "12?Hunter2", "a@Hunter2", "x/Hunter2"] {
+        for password in
+            ["Hunter2", "12/Hunter2", "12#Hunter2", "12?Hunter2", "a@Hunter2", "x/Hunter2", "a@/Hunter2", "a@?Hunter2"]
+        {
             let printed = match Address::parse(&format!("postgres://shop:{password}@db/shop"), &|_| None) {
                 Ok(address) => format!("{address} {address:?}"),
                 Err(error) => error.to_string(),

@@ -1,6 +1,7 @@
 //! Connects to PostgreSQL servers, and migrates their tables.
 
 mod address;
+mod differences;
 mod schema;
 
 pub use self::address::{Address, AddressError};
@@ -12,10 +13,10 @@ use sqlx::postgres::PgDatabaseError;
 pub fn explain(error: &sqlx::Error) -> String {
     let from_server = error.as_database_error().and_then(|error| error.try_downcast_ref::<PgDatabaseError>());
     let Some(error) = from_server else {
-        return match error {
+        return differences::with_remedy(match error {
             sqlx::Error::Io(error) => error.to_string(),
             error => error.to_string(),
-        };
+        });
     };
     let parts: Vec<&str> = [Some(error.message()), error.detail(), error.hint()].into_iter().flatten().collect();
     parts.join(": ").replace('\n', "; ")

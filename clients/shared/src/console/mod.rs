@@ -39,9 +39,11 @@ mod failure;
 mod printable;
 mod progress;
 mod safeguards;
+mod state_flags;
 
 pub use self::confirm::YesFlag;
 pub use self::failure::{Failure, exit_code, print};
 pub use self::printable::printable;
 pub use self::progress::{JsonFlag, Line, Progress};
 pub use self::safeguards::{Agreement, Refusal, Risk, RiskFlags, Safeguards, UnknownEffects};
+pub use self::state_flags::{ImportFlags, LockFlag};

@@ -3,13 +3,13 @@
 use std::fmt;
 use std::path::Path;
 
-use counterpart_database::OpenError;
 use counterpart_database::postgres::explain;
+use counterpart_database::{LockError, OpenError};
 use sqlx::sqlite::SqliteError;
 
 #[derive(Debug)]
 pub enum JournalError {
-    /// Another process holds the lock of this subject.
+    /// Another process holds the lock of this subject. See also [`is_busy`](Self::is_busy).
     Busy(String),
     Open(OpenError),
     /// A statement failed. Nothing of its transaction was written.
@@ -20,6 +20,16 @@ impl JournalError {
     /// The stored data cannot be used, for this reason.
     pub fn unusable(reason: impl Into<String>) -> Self {
         Self::Statement(sqlx::Error::InvalidArgument(reason.into()))
+    }
+
+    /// Whether another process holds the lock, be its author known or not.
+    pub fn is_busy(&self) -> bool {
+        matches!(self, Self::Busy(_) | Self::Open(OpenError::Lock(LockError::Held { .. })))
+    }
+
+    /// Whether another process has locked the subject after this one, so that the state may have a newer result.
+    pub fn is_taken_over(&self) -> bool {
+        matches!(self, Self::Open(OpenError::Lock(LockError::TakenOver { .. })))
     }
 
     /// Whether the file is damaged, so that neither waiting nor other permissions help.
@@ -40,6 +50,12 @@ impl JournalError {
 impl From<OpenError> for JournalError {
     fn from(error: OpenError) -> Self {
         Self::Open(error)
+    }
+}
+
+impl From<LockError> for JournalError {
+    fn from(error: LockError) -> Self {
+        Self::Open(OpenError::Lock(error))
     }
 }
 

@@ -33,6 +33,7 @@
 //!
 //! A [`Store`] is the same journal either in a file or on a PostgreSQL server, which a team can share.
 
+mod author;
 mod entry;
 mod error;
 mod lock;
@@ -40,12 +41,13 @@ mod open;
 mod sql;
 mod store;
 
+pub use self::author::Author;
 pub use self::entry::{End, Entry, EntryId};
 pub use self::error::JournalError;
 pub use self::lock::SubjectLock;
 pub use self::sql::{Row, Value};
 pub use self::store::{
-    Existing, Export, ImportError, Location, Migration, Program, Store, Table, Transaction, Version,
+    Existing, Export, ImportError, Location, LockWait, Migration, Program, Setback, Store, Table, Transaction, Version,
 };
 
 use std::path::PathBuf;

@@ -4,3 +4,5 @@
 
 mod files;
 mod store;
+#[cfg(unix)]
+mod team;

@@ -4,26 +4,26 @@ use counterpart_clients::journal::{
     Existing, Export, ImportError, JournalError, Location, Migration, Program, Store, Table, Version,
 };
 use counterpart_test_support::postgres::Postgres;
+use counterpart_test_support::wait::eventually_blocking;
 use tempfile::TempDir;
 
-const PROGRAM: Program = Program {
+pub(crate) const NOTES: Migration = Migration {
+    sqlite: "CREATE TABLE note (owner TEXT PRIMARY KEY, body BLOB NOT NULL, tag TEXT, entry INTEGER NOT NULL) STRICT",
+    postgres: "CREATE TABLE note (owner text PRIMARY KEY, body bytea NOT NULL, tag text, entry bigint NOT NULL)",
+};
+
+pub(crate) const PROGRAM: Program = Program {
     schema: "notes",
-    migrations: &[
-        Migration {
-            sqlite: "CREATE TABLE note (owner TEXT PRIMARY KEY, body BLOB NOT NULL, tag TEXT, entry INTEGER NOT NULL) STRICT",
-            postgres: "CREATE TABLE note (owner text PRIMARY KEY, body bytea NOT NULL, tag text, entry bigint NOT NULL)",
-        },
-        Version::MIGRATION,
-    ],
+    migrations: &[NOTES, Version::MIGRATION],
     tables: &[Table { name: "note", columns: &["owner", "body", "tag", "entry"], entry_column: Some("entry") }],
 };
 
-fn file(folder: &TempDir) -> Location {
+pub(crate) fn file(folder: &TempDir) -> Location {
     Location::File(folder.path().join("state.db"))
 }
 
 /// A server with TLS, and a user who owns a database and has no other rights.
-fn server() -> Option<(Postgres, Location)> {
+pub(crate) fn server() -> Option<(Postgres, Location)> {
     let postgres = Postgres::start_with_tls()?;
     for sql in ["CREATE ROLE team LOGIN PASSWORD 'hunter2'", "CREATE DATABASE state OWNER team"] {
         postgres.query(&postgres.url(), sql).unwrap();
@@ -32,11 +32,11 @@ fn server() -> Option<(Postgres, Location)> {
     Some((postgres, location))
 }
 
-async fn open(location: &Location) -> Store {
+pub(crate) async fn open(location: &Location) -> Store {
     Store::open(location, &PROGRAM).await.unwrap()
 }
 
-async fn write(store: &mut Store, owner: &str, body: &[u8]) -> Result<(), JournalError> {
+pub(crate) async fn write(store: &mut Store, owner: &str, body: &[u8]) -> Result<(), JournalError> {
     const SQL: &str = "INSERT INTO note VALUES ($1, $2, $3, $4) \
                        ON CONFLICT (owner) DO UPDATE SET body = excluded.body, entry = excluded.entry";
     let mut change = store.change().await?;
@@ -47,14 +47,14 @@ async fn write(store: &mut Store, owner: &str, body: &[u8]) -> Result<(), Journa
 }
 
 /// The body of a note, and the detail of the entry to which it refers.
-async fn read(store: &mut Store, owner: &str) -> (Vec<u8>, String) {
+pub(crate) async fn read(store: &mut Store, owner: &str) -> (Vec<u8>, String) {
     const SQL: &str = "SELECT body, tag, detail FROM note JOIN journal ON journal.id = entry WHERE owner = $1";
     let row = store.query(SQL, &[owner.into()]).await.unwrap().remove(0);
     assert_eq!(row.optional_text("tag").unwrap(), None);
     (row.bytes("body").unwrap().to_vec(), row.text("detail").unwrap().to_owned())
 }
 
-async fn export(store: &mut Store, subject: &str) -> Export {
+pub(crate) async fn export(store: &mut Store, subject: &str) -> Export {
     let mut document = Vec::new();
     store.export(&[subject.to_owned()]).await.unwrap().write(&mut document).unwrap();
     Export::parse(&document, &PROGRAM).unwrap()
@@ -86,7 +86,7 @@ async fn processes_take_turns_on_a_server() {
 }
 
 #[tokio::test]
-async fn a_holder_survives_a_crash_of_the_server_unless_another_process_takes_over() {
+async fn a_holder_survives_a_crash_of_the_server() {
     let Some((mut postgres, location)) = server() else { return };
     // Both create the tables.
     let (mut holder, mut other) = tokio::join!(open(&location), open(&location));
@@ -96,11 +96,10 @@ async fn a_holder_survives_a_crash_of_the_server_unless_another_process_takes_ov
     assert!(refused.contains("postgres://team@127.0.0.1") && !refused.contains("hunter2"), "{refused}");
     postgres.restart();
     write(&mut holder, "shop", &[2]).await.unwrap();
-
-    drop(other.lock("shop").await.unwrap());
-    let refused = write(&mut holder, "shop", &[3]).await.unwrap_err().to_string();
-    assert!(refused.contains("another process has taken over"), "{refused}");
     assert_eq!(read(&mut other, "shop").await.0, [2]);
+    eventually_blocking("the lock is taken again", || {
+        postgres.query(&postgres.url(), "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory'").unwrap() == "1"
+    });
 }
 
 #[tokio::test]

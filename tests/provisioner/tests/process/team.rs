@@ -1,9 +1,11 @@
 //! Two checkouts with one state on a real PostgreSQL server.
 
+use std::fs;
 use std::io;
 use std::net::{Shutdown, SocketAddr, TcpListener, TcpStream};
-use std::process::Stdio;
+use std::process::{Command, Stdio};
 
+use counterpart_test_support::identity::Identity;
 use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::wait::eventually_blocking;
 
@@ -126,4 +128,72 @@ fn the_password_of_the_state_is_never_printed() {
     let help = site.world.control(&["--help"]).env("COUNTERPART_STATE", &url).output().unwrap();
     let help = String::from_utf8(help.stdout).unwrap();
     assert!(help.contains("COUNTERPART_STATE") && !help.contains(PASSWORD), "{help}");
+}
+
+/// What `status` prints for a URL, with the folder of the site as the home of the user.
+fn status_at(site: &Site, url: &str) -> String {
+    let mut command = site.world.control(&["status", "--state", url]);
+    let output = command.env("HOME", site.world.file("")).output().unwrap();
+    String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned()
+}
+
+/// The message after a successful connection to a database without tables.
+const CONNECTED: &str = "no state at";
+
+#[test]
+fn an_address_works_as_in_psql_or_the_difference_is_named() {
+    let Some(postgres) = Postgres::start_with_tls() else { return };
+    shared_state(&postgres);
+    let (site, address) = (Site::new(), postgres.address());
+    site.declare(&["db"], "");
+    let check = |url: &str, texts: &[&str]| {
+        let printed = status_at(&site, url);
+        assert!(texts.iter().all(|text| printed.contains(text)) && !printed.contains(PASSWORD), "{url}: {printed}");
+    };
+    let (port, authority) = (address.port(), postgres.authority());
+    let socket = authority.parent().unwrap().display();
+    check(&format!("postgres://team:{PASSWORD}@/team?host={socket}&port={port}"), &[CONNECTED]);
+
+    let url = format!("postgres://team:{PASSWORD}@{address}/team");
+    check(&format!("{url}?sslmode=verify-full"), &["name the authority"]);
+    fs::create_dir(site.world.file(".postgresql")).unwrap();
+    fs::copy(&authority, site.world.file(".postgresql/root.crt")).unwrap();
+    check(&format!("{url}?sslmode=verify-full"), &[CONNECTED]);
+    let named = format!("postgres://team:{PASSWORD}@localhost:{port}/team?hostaddr={}", address.ip());
+    check(&format!("{named}&sslmode=verify-full"), &["warning: with `hostaddr`", CONNECTED]);
+    site.world.write(".postgresql/root.crt", &Identity::generate().authority.pem());
+    check(&format!("{url}?sslmode=require"), &["warning: with `sslmode=require`", CONNECTED]);
+}
+
+#[test]
+fn a_certificate_as_in_the_manual_of_postgresql_is_refused_with_a_remedy_that_works() {
+    const SELF_SIGNED: &str = "req -x509 -new -key server.key -subj /CN=127.0.0.1 -out server.crt";
+    const NO_AUTHORITY: &str = "-addext basicConstraints=critical,CA:FALSE -addext subjectAltName=IP:127.0.0.1";
+    let Some(mut postgres) = Postgres::start_with_tls() else { return };
+    shared_state(&postgres);
+    let (site, data) = (Site::new(), postgres.authority().with_file_name("data"));
+    site.declare(&["db"], "");
+    let openssl = |arguments: &str| {
+        let output = Command::new("openssl").args(arguments.split(' ')).current_dir(&data).output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        String::from_utf8(output.stdout).unwrap()
+    };
+    let verified = format!("sslmode=verify-full&sslrootcert={}", data.join("server.crt").display());
+    let mut cases = vec![
+        (SELF_SIGNED.to_owned(), verified.as_str(), "is marked as an authority"),
+        (format!("{SELF_SIGNED} {NO_AUTHORITY}"), verified.as_str(), CONNECTED),
+    ];
+    openssl("req -new -key server.key -subj /CN=127.0.0.1 -out server.csr");
+    // Since version 3.2, OpenSSL no longer creates such certificates.
+    let without_extensions = "x509 -req -in server.csr -signkey server.key";
+    if openssl(&format!("{without_extensions} -text")).contains("Version: 1 ") {
+        cases.push((format!("{without_extensions} -out server.crt"), "sslmode=prefer", "has X.509 version 1"));
+    }
+    for (arguments, query, expected) in cases {
+        postgres.crash();
+        openssl(&arguments);
+        postgres.restart();
+        let printed = status_at(&site, &format!("postgres://team:{PASSWORD}@{}/team?{query}", postgres.address()));
+        assert!(printed.contains(expected), "{arguments}: {printed}");
+    }
 }

@@ -84,13 +84,17 @@ impl Store {
         let mut queries = vec![(JOURNAL, "SELECT * FROM journal WHERE subject = $1 ORDER BY id".to_owned())];
         queries.extend(self.program.tables.iter().map(|table| (table.name, table.select_statement())));
         let mut transaction = self.read().await?;
-        if let Open::Postgres(connection) = &mut transaction.0 {
+        if let Open::Postgres(connection) = &mut transaction.open {
             sqlx::raw_sql("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ").execute(&mut **connection).await?;
         }
         for subject in subjects {
             for (table, sql) in &queries {
                 let rows = transaction.executor().query(sql, &[subject.as_str().into()]).await?;
-                rows.into_iter().for_each(|row| export.add(subject, table, row));
+                for mut row in rows {
+                    // An entry without an author is exported as the release that wrote it did.
+                    row.0.retain(|column, value| *table != JOURNAL || column != "author" || *value != Value::Null);
+                    export.add(subject, table, row);
+                }
             }
         }
         transaction.commit().await.map(|()| export)

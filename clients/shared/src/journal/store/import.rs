@@ -5,15 +5,16 @@
 
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
+use std::time::SystemTime;
 
 use super::export::{Cell, Export, JOURNAL, Tables};
 use super::{Program, Store, Table, Transaction};
 use crate::journal::sql::{Row, Value};
-use crate::journal::{JournalError, entry};
+use crate::journal::{Entry, JournalError, entry};
 
 const ENTRIES: Table = Table {
     name: JOURNAL,
-    columns: &["subject", "id", "action", "detail", "begun_at", "outcome", "outcome_detail", "ended_at"],
+    columns: &["subject", "id", "action", "detail", "begun_at", "outcome", "outcome_detail", "ended_at", "author"],
     entry_column: None,
 };
 
@@ -64,11 +65,15 @@ impl Export {
 
 impl Store {
     /// Locks the subjects of an export, and writes all of them or none. Each gets an entry `state import` with this outcome.
+    ///
+    /// It uses the locks that the caller has taken from this store, for example to ask about a [`Setback`](super::Setback).
     pub async fn import(&mut self, export: &Export, existing: Existing, outcome: &str) -> Result<(), ImportError> {
         let program = self.program;
         let mut locks = Vec::new();
         for subject in export.subjects() {
-            locks.push(self.lock(subject).await?);
+            if !self.has_locked(subject) {
+                locks.push(self.lock(subject).await?);
+            }
         }
         let mut transaction = self.change().await?;
         for (subject, tables) in &export.subjects {
@@ -126,7 +131,7 @@ impl Import<'_, '_> {
             present.entry(Begin::of(&row)?).or_default().push_back(row.integer("id")?);
         }
         for mut row in imported {
-            for column in ["detail", "outcome_detail"] {
+            for column in ["detail", "outcome_detail", "author"] {
                 if let Ok(text) = row.text(column) {
                     row.0.insert(column.to_owned(), entry::storable(text));
                 }
@@ -171,10 +176,33 @@ pub(super) fn rows(subject: &str, table: &Table, tables: &Tables) -> Result<Vec<
     rows.ok_or_else(|| invalid(format!("a row of the table `{}` is damaged", table.name)))
 }
 
+/// The entries of a subject in an export, and whether each has an end.
+pub(super) struct KnownEntries(BTreeMap<Begin, bool>);
+
+impl KnownEntries {
+    pub(super) fn read(export: &Export, subject: &str) -> Result<Self, ImportError> {
+        let mut known = BTreeMap::new();
+        for row in export.rows(subject, &ENTRIES)? {
+            known.insert(Begin::of(&row)?, row.text("outcome").is_ok());
+        }
+        Ok(Self(known))
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    /// An export that was made during the work lacks its result.
+    pub(super) fn contains(&self, entry: &Entry) -> bool {
+        let begin = Begin { at: entry.begun_at, action: entry.action.clone(), detail: entry.detail.clone() };
+        self.0.get(&begin).is_some_and(|has_end| *has_end || entry.end.is_none())
+    }
+}
+
 /// What identifies an entry in any store.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct Begin {
-    at: i64,
+    at: SystemTime,
     action: String,
     detail: String,
 }
@@ -182,7 +210,7 @@ struct Begin {
 impl Begin {
     fn of(row: &Row) -> Result<Self, JournalError> {
         let (action, detail) = (row.text("action")?.to_owned(), row.text("detail")?.to_owned());
-        Ok(Self { at: row.integer("begun_at")?, action, detail })
+        Ok(Self { at: entry::time(row.integer("begun_at")?), action, detail })
     }
 }
 

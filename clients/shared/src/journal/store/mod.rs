@@ -3,25 +3,27 @@
 mod export;
 mod import;
 mod location;
+mod locking;
 mod server;
+mod server_lock;
+mod setback;
 mod versions;
 
 pub use self::export::Export;
 pub use self::import::{Existing, ImportError};
 pub use self::location::Location;
-pub(crate) use self::server::ServerLock;
+pub use self::locking::LockWait;
+pub(crate) use self::server_lock::ServerLock;
+pub use self::setback::Setback;
 pub use self::versions::Version;
 
-use std::time::{Duration, Instant};
+use std::sync::Weak;
 
 use sqlx::{Connection, Postgres, Sqlite};
 
 use self::server::Server;
 use crate::journal::sql::{Executor, Row, Value};
-use crate::journal::{Entry, EntryId, Journal, JournalError, SubjectLock, entry};
-
-/// How long to wait for a lock. A reader holds it for a moment, and a server needs one to notice that a holder has ended.
-const LOCK_PATIENCE: Duration = Duration::from_secs(2);
+use crate::journal::{Author, Entry, EntryId, Journal, JournalError, entry};
 
 /// The tables that a program keeps next to the journal.
 #[derive(Debug)]
@@ -57,6 +59,9 @@ pub struct Store {
     location: Location,
     program: &'static Program,
     engine: Engine,
+    lock_wait: Option<LockWait>,
+    /// The subjects of the locks that it has returned.
+    locked: Vec<Weak<str>>,
 }
 
 #[derive(Debug)]
@@ -79,7 +84,7 @@ impl Store {
                 Engine::Server(Box::new(server))
             }
         };
-        Ok(Self { location: location.clone(), program, engine })
+        Ok(Self { location: location.clone(), program, engine, lock_wait: None, locked: Vec::new() })
     }
 
     /// Opens a store if it exists, so that a mistyped location does not look like an empty state.
@@ -96,50 +101,18 @@ impl Store {
         &self.location
     }
 
-    /// Locks a subject, after waiting up to two seconds for another holder.
-    ///
-    /// If a server loses the lock and another process takes it, each later [`change`](Self::change) fails.
-    ///
-    /// # Errors
-    ///
-    /// [`JournalError::Busy`] if another process has locked it.
-    pub async fn lock(&mut self, subject: &str) -> Result<SubjectLock, JournalError> {
-        let journal = match &mut self.engine {
-            Engine::File(journal) => journal,
-            Engine::Server(server) => return server.lock(subject).await,
-        };
-        let begun = Instant::now();
-        loop {
-            match journal.lock(subject).await {
-                Err(JournalError::Busy(_)) if begun.elapsed() < LOCK_PATIENCE => {
-                    tokio::time::sleep(Duration::from_millis(50)).await;
-                }
-                result => return result,
-            }
-        }
-    }
-
-    /// Whether a process holds the lock of a subject. If none does, its unfinished entries were interrupted.
-    pub async fn is_locked(&mut self, subject: &str) -> Result<bool, JournalError> {
-        match &mut self.engine {
-            Engine::File(journal) => {
-                if !journal.is_locked(subject).await? {
-                    return Ok(false);
-                }
-                // Another reader takes the lock for a moment to ask the same.
-                tokio::time::sleep(Duration::from_millis(50)).await;
-                journal.is_locked(subject).await
-            }
-            Engine::Server(server) => server.is_locked(subject).await,
-        }
+    pub(crate) fn program(&self) -> &'static Program {
+        self.program
     }
 
     /// Starts a transaction that writes. It can block other processes, so do not wait for anything else meanwhile.
     pub async fn change(&mut self) -> Result<Transaction<'_>, JournalError> {
-        Ok(Transaction(match &mut self.engine {
+        let author = self.program.records_authors().then(Author::of_this_process);
+        let open = match &mut self.engine {
             Engine::File(journal) => Open::Sqlite(journal.connection.begin_with("BEGIN IMMEDIATE").await?),
             Engine::Server(server) => Open::Postgres(server.begin_write().await?),
-        }))
+        };
+        Ok(Transaction { open, author })
     }
 
     /// Reads from the program's tables, with parameters `$1`, `$2` and so on.
@@ -186,10 +159,11 @@ impl Store {
     }
 
     async fn read(&mut self) -> Result<Transaction<'_>, JournalError> {
-        Ok(Transaction(match &mut self.engine {
+        let open = match &mut self.engine {
             Engine::File(journal) => Open::Sqlite(journal.connection.begin().await?),
             Engine::Server(server) => Open::Postgres(server.begin().await?),
-        }))
+        };
+        Ok(Transaction { open, author: None })
     }
 }
 
@@ -206,7 +180,11 @@ impl Table {
 
 /// A transaction on the entries and on the program's tables. Dropping it undoes all of it.
 #[derive(Debug)]
-pub struct Transaction<'s>(Open<'s>);
+pub struct Transaction<'s> {
+    open: Open<'s>,
+    /// Nothing if the program records no authors.
+    author: Option<&'static Author>,
+}
 
 #[derive(Debug)]
 enum Open<'s> {
@@ -217,7 +195,12 @@ enum Open<'s> {
 impl Transaction<'_> {
     /// Writes an entry before its work begins.
     pub async fn begin(&mut self, subject: &str, action: &str, detail: &str) -> Result<EntryId, JournalError> {
-        entry::begin(self.executor(), subject, action, detail).await
+        const SIGN: &str = "UPDATE journal SET author = $1 WHERE id = $2";
+        let entry = entry::begin(self.executor(), subject, action, detail).await?;
+        if let Some(author) = self.author {
+            self.query(SIGN, &[author.as_str().into(), entry.0.into()]).await?;
+        }
+        Ok(entry)
     }
 
     /// Writes the end of an entry. The first end counts: finishing it again has no effect.
@@ -233,14 +216,14 @@ impl Transaction<'_> {
 
     /// Returns when everything is on disk.
     pub async fn commit(self) -> Result<(), JournalError> {
-        Ok(match self.0 {
+        Ok(match self.open {
             Open::Sqlite(transaction) => transaction.commit().await,
             Open::Postgres(transaction) => transaction.commit().await,
         }?)
     }
 
     fn executor(&mut self) -> Executor<'_> {
-        match &mut self.0 {
+        match &mut self.open {
             Open::Sqlite(transaction) => Executor::Sqlite(transaction),
             Open::Postgres(transaction) => Executor::Postgres(transaction),
         }

@@ -1,27 +1,20 @@
 //! A journal on a PostgreSQL server.
 //!
-//! A lock is an advisory lock in an open transaction of a connection of its own, so the server releases it when the process
-//! dies. It also does so when only the connection dies, and another process may then take over. Each lock therefore
-//! increases the generation of its subject, and a transaction is refused if the generation is no longer ours.
+//! A [lock](ServerLock) ends with its connection, and another process may then take over. Each lock therefore increases the
+//! generation of its subject, and a transaction is refused if the generation is no longer ours.
 
-use std::sync::{Arc, Mutex, Weak};
+use std::io::{self, Write};
+use std::sync::{Arc, Once, OnceLock, Weak};
 
+use counterpart_database::LockError;
 use counterpart_database::postgres::{Address, Schema};
 use sqlx::postgres::PgConnection;
 use sqlx::{AssertSqlSafe, Connection, Postgres};
 
-use super::{LOCK_PATIENCE, Program};
+use super::Program;
+use super::server_lock::{Claim, HOLDER_PREFIX, ServerLock, lock_key};
 use crate::journal::sql::{Executor, Row};
-use crate::journal::{JournalError, SubjectLock, entry};
-
-/// The code of PostgreSQL for a lock that was not granted in time.
-const LOCK_NOT_AVAILABLE: &str = "55P03";
-
-/// Keeps the server's limits from ending a long operation, and lets it notice within a minute that our machine is gone.
-const HOLDER_SETTINGS: &str = "SELECT set_config(name, wanted, true) FROM pg_settings JOIN (VALUES
-    ('idle_in_transaction_session_timeout', '0'), ('transaction_timeout', '0'), ('statement_timeout', '0'),
-    ('tcp_keepalives_idle', '30'), ('tcp_keepalives_interval', '10'), ('tcp_keepalives_count', '3')
-) AS holder (name, wanted) USING (name)";
+use crate::journal::{Author, JournalError, SubjectLock, entry};
 
 /// A server may be set to confirm a commit before it is on disk. All other values wait at least for that.
 const DURABLE: &str =
@@ -35,28 +28,21 @@ pub(super) struct Server {
     locks: Vec<Weak<ServerLock>>,
 }
 
-#[derive(Debug)]
-pub(crate) struct ServerLock {
-    subject: String,
-    generation: i64,
-    /// The mutex only makes it `Sync`.
-    _holder: Mutex<PgConnection>,
-}
-
 impl Server {
     pub(super) async fn connect(address: &Address, program: &Program) -> Result<Self, JournalError> {
         let connection = address.connect().await?;
+        warn(address);
         Ok(Self { address: address.clone(), schema: program.schema, connection, locks: Vec::new() })
     }
 
     pub(super) async fn has_tables(&mut self, program: &Program) -> Result<bool, JournalError> {
         let migrations = migrations(program);
-        Ok(Schema::new(self.schema, &migrations).version(&self.address, &mut self.connection).await? > 0)
+        Ok(Schema::new(self.schema, &migrations).for_team().version(&self.address, &mut self.connection).await? > 0)
     }
 
     pub(super) async fn migrate(&mut self, program: &Program) -> Result<(), JournalError> {
         let migrations = migrations(program);
-        Ok(Schema::new(self.schema, &migrations).migrate(&self.address, &mut self.connection).await?)
+        Ok(Schema::new(self.schema, &migrations).for_team().migrate(&self.address, &mut self.connection).await?)
     }
 
     /// Begins a transaction, on a new connection if the old one has ended while a provider or provisioner worked.
@@ -77,12 +63,10 @@ impl Server {
         let mut transaction = self.begin().await?;
         Executor::Postgres(&mut transaction).query(DURABLE, &[]).await?;
         for lock in locks {
-            let ours = [lock.subject.as_str().into(), lock.generation.into()];
+            let Claim { subject, generation, .. } = &*lock.claim;
+            let ours = [subject.as_str().into(), generation.get().copied().unwrap_or_default().into()];
             if Executor::Postgres(&mut transaction).query(SQL, &ours).await?.is_empty() {
-                return Err(JournalError::unusable(format!(
-                    "the connection that held the lock of `{}` has ended, and another process has taken over",
-                    lock.subject
-                )));
+                return Err(LockError::TakenOver { subject: subject.clone() }.into());
             }
         }
         Ok(transaction)
@@ -91,46 +75,49 @@ impl Server {
     pub(super) async fn lock(&mut self, subject: &str) -> Result<SubjectLock, JournalError> {
         const SQL: &str = "INSERT INTO subject VALUES ($1, 1) \
                            ON CONFLICT (name) DO UPDATE SET generation = subject.generation + 1 RETURNING generation";
-        let holder = self.hold(subject).await?;
+        let (address, schema) = (self.address.clone(), self.schema);
+        let claim = Claim { address, schema, subject: subject.to_owned(), generation: OnceLock::new() };
+        let lock = Arc::new(Box::pin(ServerLock::take(claim)).await?);
         let mut transaction = self.begin().await?;
         let rows = Executor::Postgres(&mut transaction).query(SQL, &[subject.into()]).await?;
         transaction.commit().await?;
         let generation = rows.first().unwrap_or(&Row::default()).integer("generation")?;
-        let lock = Arc::new(ServerLock { subject: subject.to_owned(), generation, _holder: Mutex::new(holder) });
+        lock.claim.generation.get_or_init(|| generation);
         self.locks.push(Arc::downgrade(&lock));
-        Ok(SubjectLock::on_server(lock))
+        Ok(SubjectLock::on_server(subject, lock))
     }
 
     pub(super) async fn is_locked(&mut self, subject: &str) -> Result<bool, JournalError> {
         const SQL: &str = "SELECT 'held' AS state WHERE NOT pg_try_advisory_xact_lock_shared(hashtextextended($1, 0))";
-        let key = self.lock_key(subject);
+        let key = lock_key(self.schema, subject);
         let mut transaction = self.begin().await?;
         let rows = Executor::Postgres(&mut transaction).query(SQL, &[key.into()]).await?;
         transaction.commit().await?;
         Ok(!rows.is_empty())
     }
 
-    /// Opens the connection that holds a lock.
-    async fn hold(&self, subject: &str) -> Result<PgConnection, JournalError> {
-        const SQL: &str = "SELECT pg_advisory_xact_lock(hashtextextended($1, 0))";
-        let mut holder = self.address.connect().await?;
-        let patience = LOCK_PATIENCE.as_millis();
-        let begin =
-            format!("BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL lock_timeout = {patience}; {HOLDER_SETTINGS}");
-        sqlx::raw_sql(AssertSqlSafe(begin)).execute(&mut holder).await?;
-        match sqlx::query(SQL).persistent(false).bind(self.lock_key(subject)).execute(&mut holder).await {
-            Ok(_) => Ok(holder),
-            Err(sqlx::Error::Database(error)) if error.code().is_some_and(|code| code == LOCK_NOT_AVAILABLE) => {
-                Err(JournalError::Busy(subject.to_owned()))
-            }
-            Err(error) => Err(error.into()),
-        }
+    /// Who holds the lock of a subject. The server shortens the name to 57 bytes, and replaces all but ASCII.
+    pub(super) async fn holder(&mut self, subject: &str) -> Result<Option<Author>, JournalError> {
+        const SQL: &str = "SELECT application_name FROM pg_locks JOIN pg_stat_activity USING (pid) \
+                           WHERE locktype = 'advisory' AND granted AND datname = current_database() \
+                           AND ((classid::bigint << 32) | objid::bigint) = hashtextextended($1, 0)";
+        let key = lock_key(self.schema, subject);
+        let mut transaction = self.begin().await?;
+        let rows = Executor::Postgres(&mut transaction).query(SQL, &[key.into()]).await?;
+        transaction.commit().await?;
+        let name = rows.iter().find_map(|row| row.text("application_name").ok()?.strip_prefix(HOLDER_PREFIX));
+        Ok(name.and_then(Author::from_stored))
     }
+}
 
-    /// All programs that use a database share its advisory locks.
-    fn lock_key(&self, subject: &str) -> String {
-        format!("{} {subject}", self.schema)
-    }
+/// A command connects several times, and warns once.
+fn warn(address: &Address) {
+    static WARNED: Once = Once::new();
+    WARNED.call_once(|| {
+        for warning in address.warnings() {
+            let _ = writeln!(io::stderr(), "warning: {warning}");
+        }
+    });
 }
 
 fn migrations(program: &Program) -> Vec<&'static str> {

@@ -1,13 +1,25 @@
 //! Changes of the state that leave the resources as they are: `import`, `forget`, and the transfer of the whole state.
 
-use counterpart_clients::journal::{Existing, Export};
+use counterpart_clients::journal::{Existing, Export, Setback, SubjectLock};
 use provisioner::types::Action;
 
 use crate::control_plane::ControlPlane;
 use crate::error::ControlError;
 use crate::inspect::{Inspection, Subject};
+use crate::protection::Protection;
 use crate::resource::{ResourceKey, Settings};
 use crate::state::{Amendment, Event, Progress, Record};
+
+/// An export that is about to replace the state. It holds the lock.
+#[derive(Debug)]
+pub struct Replacement {
+    /// The newer changes and the protections that the state would lose.
+    pub setback: Setback,
+    /// The present state, unless it has no records or damaged ones.
+    pub replaced: Option<Export>,
+    export: Export,
+    _lock: SubjectLock,
+}
 
 impl ControlPlane {
     /// Records a declared resource that exists already. `name` is `ENVIRONMENT/ID`. The next `apply` updates it.
@@ -19,6 +31,7 @@ impl ControlPlane {
         let resource = self.resources.iter().find(|resource| resource.key.to_string() == name);
         let resource = resource.ok_or_else(|| refused("the application file has no such ENVIRONMENT/ID".to_owned()))?;
         let key = &resource.key;
+        self.require_secrets_of(&[key], &[])?;
         let known_as = match known_as.map(|text| (text, text.split_once('/'))) {
             Some((_, Some((environment, id)))) if key.environment.is_some() => key.renamed(Some(environment), id),
             Some((id, _)) => key.renamed(key.environment.as_deref(), id),
@@ -88,8 +101,39 @@ impl ControlPlane {
 
     /// Writes an export of this application into the state. It takes the lock itself.
     pub async fn import_state(&self, document: &[u8], existing: Existing) -> Result<(), ControlError> {
-        self.state.lock().await.import(document, existing).await?;
+        let (export, _) = self.state.lock().await.parse_export(document)?;
+        self.state.lock().await.import(&export, existing).await?;
         self.seal_state().await
+    }
+
+    /// Takes the lock, and compares the state with an export of this application.
+    pub async fn prepare_replacement(&self, document: &[u8]) -> Result<Replacement, ControlError> {
+        let (export, imported) = self.state.lock().await.parse_export(document)?;
+        let lock = self.lock().await?;
+        let mut setback = self.state.lock().await.setback_of_import(&export).await?;
+        // Records that cannot be read must not keep a backup from being restored.
+        let present = self.records().await.unwrap_or_default();
+        let is_protected = |record: &&Record| record.protection == Protection::Protected;
+        for record in present.values().filter(is_protected) {
+            if !imported.iter().filter(is_protected).any(|other| other.known_as == record.known_as) {
+                setback.ends_protection_of(&record.key);
+            }
+        }
+        let mut replaced = None;
+        if !present.is_empty() {
+            self.amend(self.sealing().await?).await?;
+            replaced = Some(self.state.lock().await.export().await?);
+        }
+        Ok(Replacement { setback, replaced, export, _lock: lock })
+    }
+
+    /// Replaces the state, and keeps the present one as a version. The operator has agreed to the setback.
+    pub async fn replace_state(&self, replacement: &Replacement) -> Result<(), ControlError> {
+        if replacement.replaced.is_some() {
+            self.keep_version("state import").await?;
+        }
+        self.state.lock().await.import(&replacement.export, Existing::Replace).await?;
+        self.amend(self.sealing().await?).await
     }
 
     /// [Seals](Self::sealing) the stored records. It takes the lock itself, and only if there is something to seal.

@@ -81,7 +81,7 @@ impl ControlPlane {
     /// Records the moves and protections of a proposal, and [applies](Self::apply) its changes.
     ///
     /// The caller has held the [lock](Self::lock) since before the proposal, and has the operator's agreement to its
-    /// [`renames`](Proposal::renames) and [`questions`](Proposal::questions).
+    /// [`renames`](Proposal::renames), [`take_overs`](Proposal::take_overs) and [`questions`](Proposal::questions).
     pub async fn execute(&self, proposal: &Proposal) -> Result<BTreeMap<ResourceKey, ChangeOutcome>, JournalError> {
         if !proposal.amendment.is_empty() || !proposal.plan.changes.is_empty() {
             self.keep_version("apply").await?;

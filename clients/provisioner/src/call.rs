@@ -173,6 +173,10 @@ fn shorten_description(object: &mut Value) {
 pub(crate) fn explain<E: Display>(error: &CallError<E>) -> String {
     let cause = match error {
         CallError::Transport(error) => std::error::Error::source(error).map(|cause| format!(": {cause}")),
+        CallError::Undocumented(response) if response.status == http::StatusCode::UNAUTHORIZED => {
+            return "the provisioner needs a valid token (401); check the `token` of its type in the catalogue"
+                .to_owned();
+        }
         _ => None,
     };
     format!("the call failed: {}", printable(&format!("{error}{}", cause.unwrap_or_default()), 500))

@@ -1,13 +1,13 @@
 //! The control plane of one application.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::path::Path;
 use std::sync::Arc;
 
 use counterpart::client::ReqwestTransport;
 use counterpart_clients::console::Progress;
-use counterpart_clients::journal::{Entry, EntryId, JournalError, Location, SubjectLock};
+use counterpart_clients::journal::{Author, Entry, EntryId, JournalError, Location, LockWait, SubjectLock};
 use provisioner::client::Client;
 use provisioner::types::{Action, ApplicationId};
 use provisioner::version::V0_2_0;
@@ -24,6 +24,7 @@ use crate::plan::{PlannedChange, drift};
 use crate::proposal::Scope;
 use crate::remote::Provisioner;
 use crate::resource::{Pair, Resource, ResourceKey, Settings};
+use crate::saved_plan::state_name;
 use crate::secrets::Secrets;
 use crate::state::{self, Record, Records, State};
 
@@ -34,6 +35,8 @@ pub struct ControlPlane {
     pub(crate) resources: Vec<Resource>,
     pub(crate) lifecycle: Lifecycle,
     pub(crate) files_digest: String,
+    /// Identifies the state in saved plans.
+    pub(crate) state_name: String,
     provisioners: BTreeMap<Pair, Arc<Provisioner>>,
     pub(crate) state: Arc<Mutex<State>>,
 }
@@ -86,17 +89,26 @@ pub struct Inspected {
     pub drift: BTreeMap<String, Value>,
 }
 
+impl Inspected {
+    /// Whether others have changed or removed the resource.
+    pub fn has_drifted(&self) -> bool {
+        !self.drift.is_empty() || self.inspection == Inspection::Absent && self.record.should_exist()
+    }
+}
+
 impl ControlPlane {
     /// Connects to the state. If there is none, it is created by [`lock`](Self::lock) or the first change.
     pub async fn new(files: Files, state: &Location, options: Options) -> Result<Self, JournalError> {
-        let Files { application: Application { id, resources }, catalogue, lifecycle, digest, .. } = files;
+        let Files { application: Application { id, resources }, catalogue, lifecycle, digest, folder, .. } = files;
+        let state_name = state_name(state, &folder);
         let secrets = Arc::new(Secrets::new(id.get().to_string()));
         let provisioner = |entry: (Pair, ResourceType)| {
             (entry.0.clone(), Arc::new(Provisioner::new(id, entry, secrets.clone(), &options)))
         };
         let provisioners = catalogue.types.into_iter().map(provisioner).collect();
         let state = Arc::new(Mutex::new(State::find(state, id).await?));
-        let control = Self { application: id, resources, lifecycle, files_digest: digest, provisioners, state };
+        let control =
+            Self { application: id, resources, lifecycle, files_digest: digest, state_name, provisioners, state };
         // Sealing a value makes it known for inspections and for redaction.
         control.resources.iter().for_each(|resource| drop(control.seal(&resource.key, &resource.settings)));
         Ok(control)
@@ -114,6 +126,11 @@ impl ControlPlane {
         self.state.lock().await.lock().await
     }
 
+    /// Sets how long [`lock`](Self::lock) waits for another process.
+    pub async fn set_lock_wait(&self, wait: LockWait) {
+        self.state.lock().await.lock_wait = Some(wait);
+    }
+
     /// The resources that exist, or may exist.
     pub async fn records(&self) -> Result<BTreeMap<ResourceKey, Record>, JournalError> {
         let stored = self.state.lock().await.records().await?;
@@ -123,6 +140,11 @@ impl ControlPlane {
     /// The latest changes, newest first.
     pub async fn history(&self, limit: u32) -> Result<Vec<Entry>, JournalError> {
         self.state.lock().await.history(limit).await
+    }
+
+    /// Who has made the changes of the [`history`](Self::history). Earlier releases have not recorded that.
+    pub async fn authors(&self) -> Result<BTreeMap<EntryId, Author>, JournalError> {
+        self.state.lock().await.authors().await
     }
 
     /// Where the state is. It is printed without a password.
@@ -147,6 +169,32 @@ impl ControlPlane {
         } else {
             format!("the state at `{location}` does not know the application `{id}`, only `{}`", others.join("`, `"))
         }))
+    }
+
+    /// Checks that the variables and files are available that [`resume`](Self::resume) and a proposal need.
+    pub async fn require_secrets(&self, scope: &Scope) -> Result<(), ControlError> {
+        let records = self.records().await?;
+        let includes = self.selection(scope, &records)?;
+        let declared: Vec<&ResourceKey> = self.resources.iter().map(|it| &it.key).filter(|key| includes(key)).collect();
+        let recorded = records.values().filter(|record| includes(&record.key) || record.operation.is_some());
+        self.require_secrets_of(&declared, &recorded.map(|record| &record.key).collect::<Vec<_>>())
+    }
+
+    /// `declared` resources need their settings and a token, `recorded` ones only the token.
+    pub(crate) fn require_secrets_of(
+        &self,
+        declared: &[&ResourceKey],
+        recorded: &[&ResourceKey],
+    ) -> Result<(), ControlError> {
+        let settings = declared.iter().filter_map(|key| self.lifecycle.unavailable.get(*key)).flatten();
+        let provisioners = declared.iter().chain(recorded).filter_map(|key| self.provisioners.get(&key.pair));
+        let tokens = provisioners.filter_map(|provisioner| provisioner.known.token.as_ref()?.as_ref().err());
+        let errors: BTreeSet<&str> = settings.chain(tokens).map(String::as_str).collect();
+        if errors.is_empty() {
+            return Ok(());
+        }
+        let errors: Vec<&str> = errors.into_iter().collect();
+        Err(ControlError::Refused(format!("secrets are not available:\n{}", errors.join("\n"))))
     }
 
     /// The records in a scope.
@@ -176,6 +224,7 @@ impl ControlPlane {
                 "the state at `{location}` has none of the declared resources; check `--state`, or run `apply` first"
             )));
         }
+        self.require_secrets_of(&[], &records.iter().map(|record| &record.key).collect::<Vec<_>>())?;
         Ok(self.inspect_records(records).await)
     }
 
@@ -194,7 +243,7 @@ impl ControlPlane {
 
     /// Replaces the sensitive settings of a resource by their digests.
     pub(crate) fn seal(&self, key: &ResourceKey, settings: &Settings) -> Settings {
-        self.provisioner(&key.pair).map_or_else(|_| settings.clone(), |provisioner| provisioner.seal(settings))
+        self.provisioner(&key.pair).map_or_else(|_| settings.clone(), |provisioner| provisioner.seal(key, settings))
     }
 
     pub(crate) fn sealed(&self, mut records: Records) -> Records {

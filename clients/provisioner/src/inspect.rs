@@ -1,5 +1,7 @@
 //! Asks provisioners for the present state of resources.
 
+use std::collections::BTreeSet;
+
 use counterpart::client::CallError;
 use counterpart::{Json, JsonObject};
 use counterpart_clients::console::printable;
@@ -15,6 +17,7 @@ use crate::plan::is_same;
 use crate::reference::has_reference;
 use crate::remote::Provisioner;
 use crate::resource::{ResourceKey, Settings};
+use crate::secrets::is_sealed;
 
 /// A property with which a provisioner reports a defect that no setting describes, and that an update repairs.
 pub const DAMAGE: &str = "x-damage";
@@ -57,7 +60,10 @@ pub(crate) struct Subject {
 impl Provisioner {
     /// Inspects resources that it knows in one environment. The result has the same order.
     pub(crate) async fn inspect(&self, environment: &str, mut subjects: Vec<Subject>) -> Vec<Inspection> {
+        let mut sealed_names: Vec<BTreeSet<String>> = Vec::new();
         for subject in &mut subjects {
+            let sealed = subject.settings.iter().filter(|(_, value)| is_sealed(value));
+            sealed_names.push(sealed.map(|(name, _)| name.clone()).collect());
             // The value behind a reference may be a secret, and may have changed.
             let known = subject.settings.iter().filter(|(_, value)| !has_reference(value));
             let known = known.filter_map(|(name, value)| Some((name.clone(), self.secrets.reveal(value)?)));
@@ -73,20 +79,22 @@ impl Provisioner {
                 Err(reason) => inspections.extend(subjects.iter().map(|_| Inspection::Unknown(reason.clone()))),
             }
         }
-        subjects.iter().zip(inspections).map(|(subject, inspection)| self.hide_secrets(subject, inspection)).collect()
+        let results = subjects.iter().zip(&sealed_names).zip(inspections);
+        results.map(|((subject, sealed), inspection)| self.hide_secrets(subject, sealed, inspection)).collect()
     }
 
-    fn hide_secrets(&self, subject: &Subject, inspection: Inspection) -> Inspection {
+    /// The settings that are `sealed` in the record stay secret, even if the files do not have them any more.
+    fn hide_secrets(&self, subject: &Subject, sealed: &BTreeSet<String>, inspection: Inspection) -> Inspection {
         match inspection {
             Inspection::Present(mut actual) => {
                 let damage = actual.remove(DAMAGE);
-                // Digests can only be compared exactly.
-                for (name, actual) in actual.iter_mut().filter(|(name, _)| self.known.sensitive.contains(name)) {
-                    if let Some(sent) = subject.settings.get(name).filter(|sent| is_same(sent, actual)) {
-                        sent.clone_into(actual);
+                for (name, value) in &mut actual {
+                    if sealed.contains(name) || self.known.sensitive.contains(&subject.key, name) {
+                        // Digests can only be compared exactly.
+                        let sent = subject.settings.get(name).filter(|sent| is_same(sent, value));
+                        *value = self.secrets.seal_value(sent.unwrap_or(&*value));
                     }
                 }
-                let mut actual = self.seal(&actual);
                 if let Some(Value::String(damage)) = damage {
                     actual.insert(DAMAGE.to_owned(), printable(&self.secrets.redact(&damage), 1000).into());
                 }

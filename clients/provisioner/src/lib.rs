@@ -35,6 +35,7 @@ mod secrets;
 mod state;
 mod versions;
 
+pub use self::adoption::Replacement;
 pub use self::apply::ChangeOutcome;
 pub use self::call::{OnFailure, Polling};
 pub use self::control_plane::{ControlPlane, Inspected, Options, Plan};

@@ -6,5 +6,5 @@ mod text;
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    counterpart_clients::console::exit_code(command::run())
+    command::run().unwrap_or_else(|failure| counterpart_clients::console::exit_code(Err(failure)))
 }

@@ -102,7 +102,7 @@ impl Proposal {
             list(&self.similar_applications).map(|others| {
                 format!("The state has the same resources for the application {others}. Is this a new application, with new and empty resources?")
             }),
-            self.names(|change| change.presence == Presence::Unrecorded).map(|names| {
+            self.take_overs().map(|names| {
                 format!("Resources exist that this state does not know, so another state may manage them. Take over {names}?")
             }),
             names(&is_created_again).map(|names| {
@@ -116,6 +116,12 @@ impl Proposal {
                 .map(|names| format!("A removal deletes all data of a resource. Remove {names}?")),
         ];
         questions.into_iter().flatten().collect()
+    }
+
+    /// Lists the resources that exist without a record. A general agreement does not cover them, since their protection
+    /// may be in another state.
+    pub fn take_overs(&self) -> Option<String> {
+        self.names(|change| change.presence == Presence::Unrecorded)
     }
 
     /// Risks with which a script goes on. An operator at a terminal has to agree to them too.

@@ -26,8 +26,9 @@ impl ControlPlane {
     ///
     /// # Errors
     ///
-    /// [`ControlError::Refused`] if the scope is unknown, or `moved` does not fit the state.
+    /// [`ControlError::Refused`] if the scope is unknown, a secret is not available, or `moved` does not fit the state.
     pub async fn propose(&self, scope: &Scope) -> Result<Proposal, ControlError> {
+        self.require_secrets(scope).await?;
         let stored = self.state.lock().await.records().await?;
         let sealed = self.sealed(stored.clone());
         let includes = self.selection(scope, &sealed)?;
@@ -65,7 +66,8 @@ impl ControlPlane {
             unchecked,
             similar_applications: self.similar_applications(&stored).await?,
             scope: scope.clone(),
-            basis: Basis::new(&self.files_digest, &sealed, &self.history(1).await?, &knowledge),
+            basis: Basis::new(&self.files_digest, &sealed, &self.history(1).await?, &knowledge)
+                .bound_to(&self.state_name, &resources),
         };
         hold_back_losses(&mut proposal);
         Ok(proposal)

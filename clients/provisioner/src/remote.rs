@@ -2,7 +2,9 @@
 
 use std::sync::{Arc, OnceLock};
 
+use counterpart::client::ClientOptions;
 use counterpart_clients::console::{Line, Progress, printable};
+use http::header::AUTHORIZATION;
 use provisioner::client::Client;
 use provisioner::types::{Action, ApplicationId, Change, ChangeSet, Description, Name, OperationId};
 
@@ -37,8 +39,15 @@ impl Provisioner {
         secrets: Arc<Secrets>,
         options: &Options,
     ) -> Self {
-        let (client, polling, progress) =
+        let (mut client, polling, progress) =
             ((options.connect)(&known.provisioner), options.polling, options.progress.clone());
+        if let Some(Ok(token)) = &known.token {
+            // The client follows no redirects, so no other server gets the token. This one could repeat it in a text.
+            secrets.seal_value(&token.reveal().into());
+            let mut settings = ClientOptions::default();
+            settings.headers.extend(token.header().map(|value| (AUTHORIZATION, value)));
+            client = client.with_options(settings);
+        }
         Self { application, pair, client, known, secrets, polling, progress, line: OnceLock::new() }
     }
 
@@ -50,8 +59,8 @@ impl Provisioner {
         self.line().finish(text);
     }
 
-    pub(crate) fn seal(&self, settings: &Settings) -> Settings {
-        self.secrets.seal(&self.known.sensitive, settings)
+    pub(crate) fn seal(&self, key: &ResourceKey, settings: &Settings) -> Settings {
+        self.secrets.seal(&self.known.sensitive, key, settings)
     }
 
     /// Adds the provisioner's texts and objections to changes.

@@ -1,13 +1,14 @@
 //! A plan in a file, for review.
 //!
 //! The file has no settings that could be sent. `apply` plans again, and goes on only if the files, the state, the
-//! resources and the resulting plan are all the same. So the file needs no secrets, and an edited one has no effect.
+//! resources and the resulting changes are all the same. So the file needs no secrets, and an edited one has no effect.
 
 use std::fs;
 use std::io::{self, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-use counterpart_clients::journal::Entry;
+use counterpart_clients::console::printable;
+use counterpart_clients::journal::{Entry, Location};
 use counterpart_database::private_file;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
@@ -16,6 +17,7 @@ use crate::error::ControlError;
 use crate::inspect::Inspection;
 use crate::plan::{Knowledge, drift};
 use crate::proposal::{Proposal, Scope};
+use crate::resource::Resource;
 use crate::secrets::{digest, mask_secrets};
 use crate::state::{Record, Records};
 
@@ -36,6 +38,10 @@ pub(crate) struct Basis {
     files: String,
     state: String,
     resources: String,
+    /// The [name of the state](state_name). Plans of earlier releases have neither this nor `settings`.
+    location: Option<String>,
+    /// Includes the values of `!env` and `!file`, unlike `files`.
+    settings: Option<String>,
 }
 
 impl Basis {
@@ -53,7 +59,14 @@ impl Basis {
             files: files.to_owned(),
             state: digest(&json!([records.values().map(record).collect::<Value>(), latest])),
             resources: digest(&inspections.collect()),
+            location: None,
+            settings: None,
         }
+    }
+
+    pub(crate) fn bound_to(self, state_name: &str, resources: &[&Resource]) -> Self {
+        let settings = resources.iter().map(|resource| json!(resource.settings));
+        Self { location: Some(state_name.to_owned()), settings: Some(digest(&settings.collect())), ..self }
     }
 }
 
@@ -91,27 +104,66 @@ impl SavedPlan {
     /// Checks that a new proposal is this plan.
     pub fn check(&self, proposal: &Proposal) -> Result<(), ControlError> {
         let present = Self::new(proposal);
-        // Both plans pass through text, since not every number survives that exactly.
-        let mut plan: Value = serde_json::from_str(&present.plan.to_string()).unwrap_or_default();
-        // Plans of earlier releases have no `effect`. The safeguards do not depend on the file.
-        if self.plan["changes"][0].get("effect").is_none() {
-            let changes = plan.get_mut("changes").and_then(Value::as_array_mut).into_iter().flatten();
-            changes.filter_map(Value::as_object_mut).for_each(|change| change.retain(|name, _| name != "effect"));
+        if let (Some(saved), Some(location)) = (&self.basis.location, &present.basis.location)
+            && saved != location
+        {
+            let saved = printable(saved, 500);
+            return Err(ControlError::Refused(format!(
+                "the plan was saved for the state `{saved}`, not for `{location}`; check `--state`, or plan again"
+            )));
         }
+        // Both plans pass through text, since not every number survives that exactly.
+        let plan: Value = serde_json::from_str(&present.plan.to_string()).unwrap_or_default();
+        // Provisioners can word the same plan differently each time. Words that suggest a loss still change the effect.
+        let mut ignored = vec!["description", "summary"];
+        // Plans of earlier releases have no `effect`. The safeguards do not depend on the file.
+        ignored.extend(self.plan["changes"][0].get("effect").is_none().then_some("effect"));
         let causes = [
             (self.basis.files != present.basis.files, "the application file or the catalogue has changed"),
+            (
+                self.basis.settings.is_some() && self.basis.settings != present.basis.settings,
+                "a value of `!env` or `!file` has changed",
+            ),
             (self.basis.state != present.basis.state, "the state has changed"),
             (self.basis.resources != present.basis.resources, "resources have changed, or cannot be inspected"),
         ];
         let stale = |cause: &str| format!("the saved plan is stale: {cause}; plan again");
+        let is_same = substance(self.plan.clone(), &ignored) == substance(plan, &ignored);
         let refused = proposal.plan.changes.iter().find_map(|change| Some((&change.key, change.objection.as_ref()?)));
         Err(ControlError::Refused(match (causes.iter().find(|(differs, _)| *differs), refused) {
             (Some((_, cause)), _) => stale(cause),
             (None, Some((key, objection))) => format!("the saved change of `{key}` is not possible: {objection}"),
-            (None, None) if self.plan != plan => {
-                stale("the provisioners plan something else now, or the file was edited")
-            }
+            (None, None) if !is_same => stale("the provisioners plan something else now, or the file was edited"),
             (None, None) => return Ok(()),
         }))
     }
+}
+
+/// A name that is the same for all logins to a server, and for a checkout that has moved with its state file.
+pub(crate) fn state_name(location: &Location, application_folder: &Path) -> String {
+    let Location::File(path) = location else {
+        let address = location.to_string();
+        return address.rsplit('@').next().unwrap_or_default().to_owned();
+    };
+    let path = real_path(path);
+    path.strip_prefix(real_path(application_folder)).unwrap_or(&path).display().to_string()
+}
+
+/// Resolves the part of a path that exists, since the first plan precedes its state.
+fn real_path(path: &Path) -> PathBuf {
+    let path = Path::new(".").join(path);
+    let real = path.ancestors().find_map(|known| Some(known.canonicalize().ok()?.join(path.strip_prefix(known).ok()?)));
+    real.as_ref().unwrap_or(&path).components().collect()
+}
+
+/// A plan without its notes, and without these properties of its changes.
+fn substance(mut plan: Value, ignored: &[&str]) -> Value {
+    if let Some(properties) = plan.as_object_mut() {
+        properties.remove("notes");
+    }
+    let changes = plan.get_mut("changes").and_then(Value::as_array_mut).into_iter().flatten();
+    changes
+        .filter_map(Value::as_object_mut)
+        .for_each(|change| change.retain(|name, _| !ignored.contains(&name.as_str())));
+    plan
 }

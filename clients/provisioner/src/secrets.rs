@@ -1,4 +1,4 @@
-//! Settings with `x-sensitive`. Only requests contain their values.
+//! Settings with `x-sensitive`, `!env` or `!file`. Only requests contain their values.
 //!
 //! Plans and records contain a *sealed* value instead: a digest, which tells whether the value has changed. The references
 //! in the value follow the digest, since they decide the order of changes.
@@ -11,7 +11,7 @@ use sha2::{Digest, Sha256};
 
 use crate::files::SensitiveSettings;
 use crate::reference::{references, visit_texts};
-use crate::resource::Settings;
+use crate::resource::{ResourceKey, Settings};
 use crate::state::Record;
 
 const SEAL: &str = "sensitive:sha256:";
@@ -40,9 +40,12 @@ impl Secrets {
         Self { salt, known: Mutex::default() }
     }
 
-    pub(crate) fn seal(&self, sensitive: &SensitiveSettings, settings: &Settings) -> Settings {
+    pub(crate) fn seal(&self, sensitive: &SensitiveSettings, key: &ResourceKey, settings: &Settings) -> Settings {
         let seal = |(name, value): (&String, &Value)| {
-            (name.clone(), if sensitive.contains(name) { self.seal_value(value) } else { value.clone() })
+            (
+                name.clone(),
+                if sensitive.contains(key, name) || is_sealed(value) { self.seal_value(value) } else { value.clone() },
+            )
         };
         settings.iter().map(seal).collect()
     }
@@ -51,7 +54,7 @@ impl Secrets {
     pub(crate) fn seal_record(&self, sensitive: &SensitiveSettings, record: &mut Record) {
         let earlier = record.earlier.iter_mut().flat_map(|earlier| [&mut earlier.settings, &mut earlier.sent]);
         for settings in earlier.chain([&mut record.settings, &mut record.sent]) {
-            *settings = self.seal(sensitive, settings);
+            *settings = self.seal(sensitive, &record.key, settings);
         }
     }
 
@@ -89,7 +92,8 @@ impl Secrets {
         text.split_inclusive(char::is_whitespace).map(hide).collect()
     }
 
-    fn seal_value(&self, value: &Value) -> Value {
+    /// From now on, [`redact`](Self::redact) hides the value.
+    pub(crate) fn seal_value(&self, value: &Value) -> Value {
         if let Some(sealed) = sealed(value) {
             self.known().entry(sealed.to_owned()).or_default();
             return value.clone();
@@ -148,6 +152,10 @@ pub(crate) fn replace_quotations(text: &str, replacement: &str) -> String {
         }
     }
     replaced
+}
+
+pub(crate) fn is_sealed(value: &Value) -> bool {
+    sealed(value).is_some()
 }
 
 fn sealed(value: &Value) -> Option<&str> {

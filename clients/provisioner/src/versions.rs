@@ -1,6 +1,6 @@
 //! Earlier states of an application, and the return to one.
 
-use counterpart_clients::journal::{JournalError, Version};
+use counterpart_clients::journal::{JournalError, Setback, Version};
 
 use crate::control_plane::ControlPlane;
 use crate::error::ControlError;
@@ -13,12 +13,18 @@ use crate::state::{Amendment, Event};
 pub struct Rollback {
     amendment: Amendment,
     forgotten: Vec<ResourceKey>,
+    setback: Setback,
 }
 
 impl Rollback {
     /// The resources that the version does not know under any name.
     pub fn forgotten(&self) -> &[ResourceKey] {
         &self.forgotten
+    }
+
+    /// The changes since the version.
+    pub fn setback(&self) -> &Setback {
+        &self.setback
     }
 }
 
@@ -57,7 +63,8 @@ impl ControlPlane {
         let changed = amendment.deleted.iter().chain(amendment.written.iter().map(|record| &record.key));
         amendment.events =
             changed.map(|key| Event::succeeded(key, "rolled back", format!("to version {number}"))).collect();
-        Ok(Rollback { amendment, forgotten })
+        let setback = self.state.lock().await.setback_of_rollback(number).await?;
+        Ok(Rollback { amendment, forgotten, setback })
     }
 
     /// Returns to an earlier state, and keeps the present one as a version. The resources stay as they are.

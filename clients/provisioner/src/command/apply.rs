@@ -5,6 +5,7 @@ use std::path::Path;
 
 use control_plane::{ChangeOutcome, ControlError, ControlPlane, Proposal, ResourceKey, SavedPlan, Scope};
 use counterpart_clients::console::{Agreement, Failure, print};
+use counterpart_clients::journal::{JournalError, SubjectLock};
 use serde_json::{Value, json};
 
 use super::arguments::ApplyFlags;
@@ -32,23 +33,24 @@ pub(super) async fn plan(
 
 pub(super) async fn apply(control: &ControlPlane, flags: &ApplyFlags, output: Output) -> Result<(), Failure> {
     let saved = flags.saved.as_deref().map(SavedPlan::read).transpose().map_err(failure)?;
-    note_new_state(control).await?;
-    let _lock = control.lock().await?;
-    let resumed = control.resume().await?;
-    if !output.is_json() {
-        print(&text::resumed(&resumed))?;
-    }
     let scope = match &saved {
         Some(saved) => saved.scope().clone().with_risks(flags.planning.risks),
         None => flags.planning.scope(),
     };
+    note_new_state(control).await?;
+    let lock = control.lock().await?;
+    control.require_secrets(&scope).await.map_err(failure)?;
+    let resumed = while_locked(&lock, control.resume()).await?;
+    if !output.is_json() {
+        print(&text::resumed(&resumed))?;
+    }
     let proposal = control.propose(&scope).await.map_err(failure)?;
     saved.iter().try_for_each(|saved| saved.check(&proposal)).map_err(failure)?;
     if !output.is_json() {
         print(&text::plan(&proposal))?;
     }
     get_agreement(&proposal, flags, output)?;
-    let outcomes = control.execute(&proposal).await?;
+    let outcomes = while_locked(&lock, control.execute(&proposal)).await?;
     let mut report = json!(proposal);
     (report["resumed"], report["outcomes"]) = (with_keys(&resumed), with_keys(&outcomes));
     output.show(&report, |_| text::outcomes(&outcomes))?;
@@ -61,10 +63,28 @@ pub(super) async fn apply(control: &ControlPlane, flags: &ApplyFlags, output: Ou
     fail_if_unknown(proposal.unknown.iter().filter(|key| outcomes.get(key) != Some(&ChangeOutcome::Succeeded)).count())
 }
 
+/// Abandons the work if the lock is lost. That is as safe as a kill: the next holder continues it.
+async fn while_locked<T>(
+    lock: &SubjectLock,
+    work: impl Future<Output = Result<T, JournalError>>,
+) -> Result<T, JournalError> {
+    tokio::select! {
+        biased;
+        error = lock.lost() => Err(error),
+        result = Box::pin(work) => result,
+    }
+}
+
 /// To apply a saved plan is to agree to it.
 fn get_agreement(proposal: &Proposal, flags: &ApplyFlags, output: Output) -> Result<(), Failure> {
     if let Some(reason) = text::renames(&proposal.renames).filter(|_| !flags.allow_delete) {
         return Err(Failure::usage(format!("nothing was changed, because {reason}")));
+    }
+    if let Some(names) = proposal.take_overs().filter(|_| !flags.take_over) {
+        return Err(Failure::usage(format!(
+            "nothing was changed, because resources exist that this state does not know, and another state may manage and \
+             protect them: {names}; use that state (`--state`, `state import`), or if there is none, pass `--take-over`"
+        )));
     }
     let (mut questions, warnings) = (proposal.questions(), proposal.warnings());
     let agreement = match (questions.is_empty(), warnings.is_empty()) {

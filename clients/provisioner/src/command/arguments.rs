@@ -5,14 +5,14 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::{Args, Parser, Subcommand};
-use control_plane::{OnFailure, Polling, Scope};
-use counterpart_clients::console::{Failure, JsonFlag, RiskFlags, YesFlag};
+use control_plane::{Files, OnFailure, Polling, Scope};
+use counterpart_clients::console::{Failure, ImportFlags, JsonFlag, LockFlag, RiskFlags, YesFlag};
 use counterpart_clients::journal::Location;
 
 /// Plans and applies the resources of an application through provisioners
 ///
-/// The exit code is 0 for success, 1 if the work has failed or the state of a resource is unknown, and 2 if the command line
-/// or a file is wrong, or a confirmation is needed.
+/// The exit code is 0 for success, 1 if the work has failed or the state of a resource is unknown, 2 if the command line
+/// or a file is wrong, or a confirmation is needed, and 3 if `drift --exit-code` finds drift.
 #[derive(Debug, Parser)]
 #[command(name = "counterpart-control", version, max_term_width = 110)]
 pub(super) struct CommandLine {
@@ -22,6 +22,8 @@ pub(super) struct CommandLine {
     pub(super) polling: PollingFlags,
     #[command(flatten)]
     pub(super) json: JsonFlag,
+    #[command(flatten)]
+    pub(super) lock: LockFlag,
     #[command(subcommand)]
     pub(super) command: Command,
 }
@@ -41,7 +43,13 @@ pub(super) enum Command {
     /// If an earlier `apply` was killed, its operations are continued first.
     Apply(ApplyFlags),
     /// Show resources that were changed or removed by others
-    Drift(EnvironmentFlag),
+    Drift {
+        #[command(flatten)]
+        environment: EnvironmentFlag,
+        /// End with the exit code 3 if a resource has drifted
+        #[arg(long)]
+        exit_code: bool,
+    },
     /// Show the recorded resources with their outputs, without asking the provisioners
     Status(EnvironmentFlag),
     /// Show the latest changes with their outcomes
@@ -85,6 +93,8 @@ pub(super) enum StateCommand {
         /// Overwrite the records that the state has for the application, after saving them in `.counterpart`
         #[arg(long)]
         replace: bool,
+        #[command(flatten)]
+        flags: ImportFlags,
     },
     /// List the earlier states that are kept
     Versions,
@@ -110,6 +120,9 @@ pub(super) struct ApplyFlags {
     /// Accept a plan that looks like a rename: it removes a resource and creates an empty one of the same type
     #[arg(long)]
     pub(super) allow_delete: bool,
+    /// Manage resources that exist already, although the state does not know them
+    #[arg(long)]
+    pub(super) take_over: bool,
 }
 
 #[derive(Debug, Args)]
@@ -144,16 +157,10 @@ pub(super) struct FileFlags {
     /// The catalogue: the known types and their provisioners
     #[arg(long, global = true, env = "COUNTERPART_CATALOGUE", default_value = "catalogue.yaml", value_name = "FILE")]
     pub(super) catalogue: PathBuf,
-    /// The record of what was applied: a file, or a `postgres://` URL for a team; `apply` creates it
-    #[arg(
-        long,
-        global = true,
-        env = "COUNTERPART_STATE",
-        hide_env_values = true,
-        default_value = ".counterpart/control.db",
-        value_name = "FILE|URL"
-    )]
-    state: OsString,
+    /// The record of what was applied: a file, or a `postgres://` URL for a team; `apply` creates it [default: `state` in
+    /// the application file, or .counterpart/control.db]
+    #[arg(long, global = true, env = "COUNTERPART_STATE", hide_env_values = true, value_name = "FILE|URL")]
+    state: Option<OsString>,
 }
 
 #[derive(Debug, Args)]
@@ -170,8 +177,11 @@ pub(super) struct PollingFlags {
 }
 
 impl FileFlags {
-    pub(super) fn state(&self) -> Result<Location, Failure> {
-        let Some(text) = self.state.to_str() else { return Ok(Location::File(self.state.clone().into())) };
+    pub(super) fn state(&self, files: &Files) -> Result<Location, Failure> {
+        let Some(state) = &self.state else {
+            return Ok(files.state().unwrap_or_else(|| Location::File(".counterpart/control.db".into())));
+        };
+        let Some(text) = state.to_str() else { return Ok(Location::File(state.into())) };
         text.parse().map_err(|reason| Failure::usage(format!("`--state` is invalid: {reason}")))
     }
 }

@@ -5,16 +5,21 @@ mod arguments;
 mod state;
 
 use std::io::Write;
+use std::process::ExitCode;
 
 use clap::Parser;
-use control_plane::{ControlError, ControlPlane, Files, Inspection, Options, Scope, mask_secrets};
+use control_plane::{ControlError, ControlPlane, Files, Inspected, Inspection, Options, Scope, mask_secrets};
 use counterpart_clients::console::{Failure, JsonFlag, Progress, print};
+use counterpart_clients::journal::LockWait;
 use serde::Serialize;
 
 use self::arguments::{Command, CommandLine};
 use crate::text;
 
-pub(crate) fn run() -> Result<(), Failure> {
+/// The exit code of `drift --exit-code` if a resource has drifted.
+const DRIFTED: u8 = 3;
+
+pub(crate) fn run() -> Result<ExitCode, Failure> {
     let arguments = CommandLine::try_parse().map_err(|error| {
         let message = error.to_string();
         if hide_passwords(&message) == message {
@@ -44,39 +49,50 @@ fn has_password(argument: &str) -> bool {
     argument.contains("password=") || argument.rsplit_once('@').is_some_and(|(user, _)| user.matches(':').count() > 1)
 }
 
-async fn execute(arguments: CommandLine) -> Result<(), Failure> {
-    let CommandLine { files, polling, json, command } = arguments;
-    let location = files.state()?;
+async fn execute(arguments: CommandLine) -> Result<ExitCode, Failure> {
+    let CommandLine { files, polling, json, lock, command } = arguments;
     let read = Files::read(&files.application, &files.catalogue).map_err(|error| Failure::usage(error.to_string()))?;
     read.warnings().iter().for_each(|warning| inform(warning));
+    let location = files.state(&read)?;
     let options = Options { polling: polling.into(), progress: Progress::new(json), ..Options::default() };
+    let unknown_effects = read.unknown_effects();
     let control = ControlPlane::new(read, &location, options).await?;
+    control.set_lock_wait(LockWait::new(lock, inform)).await;
     let output = Output(json);
-    match command {
+    let result = match command {
         Command::Plan { planning, out } => apply::plan(&control, &planning.scope(), out.as_deref(), output).await,
         Command::Apply(flags) => apply::apply(&control, &flags, output).await,
-        Command::Drift(flag) => drift(&control, &flag.scope(), output).await,
+        Command::Drift { environment, exit_code } => {
+            let inspected = drift(&control, &environment.scope(), output).await?;
+            if exit_code && inspected.iter().any(Inspected::has_drifted) {
+                return Ok(ExitCode::from(DRIFTED));
+            }
+            Ok(())
+        }
         Command::Status(flag) => {
             control.require_state().await.map_err(failure)?;
             output.show(&control.records_in(&flag.scope()).await.map_err(failure)?, |records| text::status(records))
         }
         Command::History { limit } => {
             control.require_state().await.map_err(failure)?;
-            output.show(&text::Entries(control.history(limit).await?), text::history)
+            let history = text::History { entries: control.history(limit).await?, authors: control.authors().await? };
+            output.show(&history, text::history)
         }
         Command::Import { resource, known_as } => state::import(&control, &resource, known_as.as_deref(), output).await,
         Command::Forget { resource, yes } => state::forget(&control, &resource, yes, output).await,
-        Command::State(command) => state::run(&control, command, output).await,
-    }
+        Command::State(command) => state::run(&control, command, unknown_effects, output).await,
+    };
+    result.map(|()| ExitCode::SUCCESS)
 }
 
-async fn drift(control: &ControlPlane, scope: &Scope, output: Output) -> Result<(), Failure> {
+async fn drift(control: &ControlPlane, scope: &Scope, output: Output) -> Result<Vec<Inspected>, Failure> {
     control.require_state().await.map_err(failure)?;
     let inspected = control.inspect_in(scope).await.map_err(failure)?;
     let records = control.records_in(scope).await.map_err(failure)?;
     let tools = records.iter().filter(|record| record.key.environment.is_none()).count();
     output.show(&inspected, |inspected| text::drift(inspected, tools))?;
-    fail_if_unknown(inspected.iter().filter(|found| matches!(found.inspection, Inspection::Unknown(_))).count())
+    fail_if_unknown(inspected.iter().filter(|found| matches!(found.inspection, Inspection::Unknown(_))).count())?;
+    Ok(inspected)
 }
 
 fn fail_if_unknown(count: usize) -> Result<(), Failure> {

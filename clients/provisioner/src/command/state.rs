@@ -5,9 +5,9 @@ use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use control_plane::{ControlError, ControlPlane, Protection};
-use counterpart_clients::console::{Failure, YesFlag};
-use counterpart_clients::journal::Existing;
+use control_plane::{ControlPlane, Protection};
+use counterpart_clients::console::{Failure, ImportFlags, UnknownEffects, YesFlag};
+use counterpart_clients::journal::{Existing, Export};
 use serde_json::json;
 
 use super::arguments::StateCommand;
@@ -44,7 +44,12 @@ pub(super) async fn forget(control: &ControlPlane, name: &str, yes: YesFlag, out
     })
 }
 
-pub(super) async fn run(control: &ControlPlane, command: StateCommand, output: Output) -> Result<(), Failure> {
+pub(super) async fn run(
+    control: &ControlPlane,
+    command: StateCommand,
+    unknown_effects: UnknownEffects,
+    output: Output,
+) -> Result<(), Failure> {
     match command {
         StateCommand::Export { file } => {
             let export = control.export_state().await.map_err(failure)?;
@@ -53,18 +58,14 @@ pub(super) async fn run(control: &ControlPlane, command: StateCommand, output: O
             export.save(&file).map_err(|error| Failure::usage(format!("`{name}` cannot be created: {error}")))?;
             output.show(&json!({ "file": name }), |_| format!("exported the state to {name}; it can contain secrets\n"))
         }
-        StateCommand::Import { file, replace } => {
+        StateCommand::Import { file, replace, flags } => {
             let document =
                 read(&file).map_err(|error| Failure::usage(format!("`{}` cannot be read: {error}", file.display())))?;
-            let existing = if replace { Existing::Replace } else { Existing::Refuse };
-            let backup = if replace { back_up(control).await? } else { None };
-            if let Err(error) = control.import_state(&document, existing).await {
-                if let (Some(backup), ControlError::Refused(_)) = (backup, &error) {
-                    let _ = fs::remove_file(backup);
-                }
-                return Err(failure(error));
+            if replace {
+                replace_state(control, &document, flags, unknown_effects).await?;
+            } else {
+                control.import_state(&document, Existing::Refuse).await.map_err(failure)?;
             }
-            backup.iter().for_each(|file| inform(&format!("note: the replaced state is in `{}`", file.display())));
             let (count, location) = (control.records().await?.len(), control.location().await);
             output.show(&json!({ "resources": count }), |_| format!("imported {count} resources into {location}\n"))
         }
@@ -76,10 +77,26 @@ pub(super) async fn run(control: &ControlPlane, command: StateCommand, output: O
     }
 }
 
+async fn replace_state(
+    control: &ControlPlane,
+    document: &[u8],
+    flags: ImportFlags,
+    unknown_effects: UnknownEffects,
+) -> Result<(), Failure> {
+    let replacement = control.prepare_replacement(document).await.map_err(failure)?;
+    replacement.setback.warnings().iter().for_each(|warning| inform(warning));
+    replacement.setback.confirm(flags, unknown_effects)?;
+    if let Some(replaced) = &replacement.replaced {
+        inform(&format!("note: the replaced state is in `{}`", back_up(replaced)?.display()));
+    }
+    control.replace_state(&replacement).await.map_err(failure)
+}
+
 async fn roll_back(control: &ControlPlane, number: i64, yes: YesFlag, output: Output) -> Result<(), Failure> {
     control.require_state().await.map_err(failure)?;
     let _lock = control.lock().await?;
     let rollback = control.prepare_rollback(number).await.map_err(failure)?;
+    rollback.setback().warnings().iter().for_each(|warning| inform(warning));
     rollback.forgotten().iter().for_each(|key| inform(&format!("warning: version {number} does not know `{key}`")));
     if !yes.confirm(&format!("The resources stay as they are. Replace their records by those of version {number}?"))? {
         return Err(Failure::work("nothing was changed"));
@@ -89,19 +106,14 @@ async fn roll_back(control: &ControlPlane, number: i64, yes: YesFlag, output: Ou
     output.show(&json!({ "version": number }), |_| text)
 }
 
-/// Saves the records that an import replaces. Records that cannot be read must not keep a backup from being restored.
-async fn back_up(control: &ControlPlane) -> Result<Option<PathBuf>, Failure> {
-    if control.records().await.unwrap_or_default().is_empty() {
-        return Ok(None);
-    }
-    let export = control.export_state().await.map_err(failure)?;
+fn back_up(export: &Export) -> Result<PathBuf, Failure> {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     let file = Path::new(BACKUPS).join(format!("replaced-{}.json", now.as_millis()));
     let saved = fs::create_dir_all(BACKUPS).and_then(|()| export.save(&file));
     saved.map_err(|error| {
         Failure::work(format!("the present state cannot be saved as `{}`: {error}", file.display()))
     })?;
-    Ok(Some(file))
+    Ok(file)
 }
 
 fn read(file: &Path) -> io::Result<Vec<u8>> {

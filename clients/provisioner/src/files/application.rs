@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_clients::console::UnknownEffects;
+use counterpart_clients::journal::Location;
+use counterpart_yaml::looks_like_reference;
 use provisioner::types::{ApplicationId, Kind};
 use serde::Deserialize;
 use serde_json::Value;
@@ -29,6 +31,10 @@ pub(crate) struct Lifecycle {
     pub(crate) moves: Moves,
     pub(crate) protections: Protections,
     pub(crate) unknown_effects: UnknownEffects,
+    /// A path is relative to the file.
+    pub(super) state: Option<Location>,
+    /// The errors for the values of `!env` and `!file` that resources lack.
+    pub(crate) unavailable: BTreeMap<ResourceKey, Vec<String>>,
 }
 
 impl Lifecycle {
@@ -47,6 +53,7 @@ struct ApplicationFile {
     /// The schema has checked the value.
     #[serde(rename = "unknown-effects")]
     unknown_effects: Option<String>,
+    state: Option<String>,
 }
 
 #[derive(Deserialize)]
@@ -69,15 +76,18 @@ type Found = BTreeMap<Name, (Resource, String)>;
 
 impl Application {
     /// Reads the file. Without a catalogue, settings and outputs are not checked.
-    pub(super) fn read(document: &mut Document, catalogue: Option<&Catalogue>) -> Option<(Self, Lifecycle)> {
+    ///
+    /// The catalogue learns which settings are secrets from variables and files.
+    pub(super) fn read(document: &mut Document, catalogue: Option<&mut Catalogue>) -> Option<(Self, Lifecycle)> {
         let file: ApplicationFile = document.decode()?;
         let (mut found, mut protections) = (Found::new(), Protections::default());
         for (index, entry) in file.resources.into_iter().enumerate() {
             let at = format!("/resources/{index}");
             let pair = Pair { kind: entry.kind, resource_type: entry.resource_type.clone() };
-            if let Some(catalogue) = catalogue {
+            if let Some(catalogue) = catalogue.as_deref() {
                 check_settings(document, &at, catalogue, &pair, &entry.settings);
             }
+            warn_of_look_alikes(document, &at, &entry.settings);
             if entry.protected == Some(true) {
                 let is_limited = entry.environments.as_ref().is_some_and(|own| !own.is_empty());
                 let ids = if is_limited { &mut protections.somewhere } else { &mut protections.everywhere };
@@ -99,14 +109,25 @@ impl Application {
         }
         let names: Vec<Name> = found.keys().cloned().collect();
         for name in &names {
-            let uses = references_of(document, catalogue, &found, name);
+            let uses = references_of(document, catalogue.as_deref(), &found, name);
             if let Some((resource, _)) = found.get_mut(name) {
                 resource.uses = uses;
             }
         }
         let unknown_effects = file.unknown_effects.and_then(|text| text.parse().ok()).unwrap_or_default();
-        let lifecycle =
-            Lifecycle { environments: file.environments, moves: Moves::new(file.moved), protections, unknown_effects };
+        let lifecycle = Lifecycle {
+            environments: file.environments,
+            moves: Moves::new(file.moved),
+            protections,
+            unknown_effects,
+            state: file
+                .state
+                .and_then(|text| text.parse::<Location>().map_err(|reason| document.report("/state", reason)).ok()),
+            unavailable: unavailable(document, &found),
+        };
+        if let Some(catalogue) = catalogue {
+            mark_externals(document, &found, catalogue);
+        }
         Some((Self { id: file.id, resources: sort(document, found) }, lifecycle))
     }
 }
@@ -120,6 +141,32 @@ fn check_settings(document: &mut Document, at: &str, catalogue: &Catalogue, pair
     match catalogue.types.get(pair) {
         Some(known) => document.check(&format!("{at}/settings"), &known.settings, &Value::Object(settings.clone())),
         None => document.report(&format!("{at}/type"), format!("the catalogue has no type `{pair}`")),
+    }
+}
+
+/// The message omits the text, since it can be a password.
+fn warn_of_look_alikes(document: &mut Document, at: &str, settings: &Settings) {
+    let message = "this looks like a variable, but is sent as it is written; \
+                   for a secret, write `!env NAME` or `!file PATH` without quotes";
+    for (name, value) in settings {
+        visit_texts(value, &join(&format!("{at}/settings"), name), &mut |pointer, text| {
+            if looks_like_reference(&text.replace("${{", " ")) && !document.has_external(pointer) {
+                document.warn(pointer, message);
+            }
+        });
+    }
+}
+
+fn unavailable(document: &Document, found: &Found) -> BTreeMap<ResourceKey, Vec<String>> {
+    let errors = found.values().map(|(resource, at)| (resource.key.clone(), document.unavailable(at)));
+    errors.filter(|(_, errors)| !errors.is_empty()).collect()
+}
+
+fn mark_externals(document: &Document, found: &Found, catalogue: &mut Catalogue) {
+    for (Resource { key, settings, .. }, at) in found.values() {
+        let Some(known) = catalogue.types.get_mut(&key.pair) else { continue };
+        let names = settings.keys().filter(|name| document.has_external(&join(&format!("{at}/settings"), name)));
+        known.sensitive.external.insert(key.clone(), names.cloned().collect());
     }
 }
 

@@ -11,6 +11,7 @@ use serde_json::{Map, Value};
 
 use super::SensitiveSettings;
 use super::document::{Document, validator};
+use super::token::Token;
 use crate::loss::Updates;
 use crate::resource::{Pair, Settings};
 
@@ -23,6 +24,8 @@ pub struct Catalogue {
 pub struct ResourceType {
     /// The base URL.
     pub provisioner: String,
+    /// The error tells why the token is not available.
+    pub(crate) token: Option<Result<Token, String>>,
     pub(super) settings: Validator,
     pub(crate) sensitive: SensitiveSettings,
     pub(crate) updates: Updates,
@@ -49,6 +52,7 @@ struct TypeEntry {
     #[serde(rename = "type")]
     resource_type: String,
     provisioner: String,
+    token: Option<String>,
     settings: Value,
     #[serde(default)]
     updates: Updates,
@@ -69,8 +73,10 @@ impl Catalogue {
             let compiled = (compile("settings", &entry.settings), compile("outputs", &outputs));
             let (Some(settings), Some(schema)) = compiled else { continue };
             let pair = Pair { kind: entry.kind, resource_type: entry.resource_type };
+            let provisioner = base_url(document, &format!("{at}/provisioner"), &entry.provisioner);
             let known = ResourceType {
-                provisioner: base_url(document, &format!("{at}/provisioner"), &entry.provisioner),
+                token: entry.token.map(|text| Token::read(document, &format!("{at}/token"), text, &provisioner)),
+                provisioner,
                 settings,
                 sensitive: SensitiveSettings::new(&entry.settings),
                 updates: entry.updates,
@@ -81,7 +87,18 @@ impl Catalogue {
                 document.report(&at, format!("`{pair}` is a duplicate"));
             }
         }
+        catalogue.share_tokens();
         Some(catalogue)
+    }
+
+    /// A type without a token gets that of another type with the same base URL.
+    fn share_tokens(&mut self) {
+        let address = |known: &ResourceType| known.provisioner.trim_end_matches('/').to_owned();
+        let tokens: BTreeMap<_, _> =
+            self.types.values().filter_map(|known| Some((address(known), known.token.clone()?))).collect();
+        for known in self.types.values_mut().filter(|known| known.token.is_none()) {
+            known.token = tokens.get(&address(known)).cloned();
+        }
     }
 }
 
@@ -91,7 +108,7 @@ fn base_url(document: &mut Document, at: &str, address: &str) -> String {
     let (authority, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
     let host = authority.rsplit('@').next().unwrap_or_default();
     if host != authority {
-        document.warn(at, "the user name and password in this URL are not sent");
+        document.warn(at, "the user name and password in this URL are not sent; `token` authenticates");
     }
     // A password with a slash looks like a port and a path.
     let port = host.rsplit(']').next().and_then(|host| host.split_once(':')).map(|(_, port)| port);

@@ -5,12 +5,13 @@ use std::io::{self, Read};
 use std::path::Path;
 
 use counterpart_clients::console::printable;
-use counterpart_yaml::{Node, Position, Problem, Severity, read_with_aliases};
+use counterpart_yaml::{Node, Position, Problem, Severity, read_with_aliases_and_tags};
 use jsonschema::error::ValidationErrorKind;
 use jsonschema::{ValidationError, Validator};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
+use super::external::{Externals, read_externals};
 use crate::reference::{has_reference, join};
 
 const MAX_FILE_BYTES: u64 = 64 << 20;
@@ -30,20 +31,38 @@ impl std::error::Error for InvalidFiles {}
 pub(super) struct Document {
     name: String,
     root: Option<Node>,
+    /// With the values of `!env` and `!file`. Those that are not available are empty.
     json: Value,
+    externals: Externals,
     problems: Vec<Problem>,
 }
 
 impl Document {
-    /// Reads a file. Its schema is one of this program.
-    pub(super) fn open(path: &Path, schema: &str) -> Self {
-        let mut document =
-            Self { name: path.display().to_string(), root: None, json: Value::Null, problems: Vec::new() };
+    /// Reads a file. Its schema is one of this program, and `is_secret_place` tells where `!env` and `!file` are allowed.
+    pub(super) fn open(path: &Path, schema: &str, is_secret_place: fn(&[&str]) -> bool) -> Self {
+        let mut document = Self {
+            name: path.display().to_string(),
+            root: None,
+            json: Value::Null,
+            externals: Externals::new(),
+            problems: Vec::new(),
+        };
+        let mut tagged = Vec::new();
         match read_text(path) {
-            Ok(text) => document.root = read_with_aliases(&text, &mut document.problems),
+            Ok(text) => document.root = read_with_aliases_and_tags(&text, &mut tagged, &mut document.problems),
             Err(error) => document.report("", format!("the file cannot be read: {error}")),
         }
-        document.json = document.root.as_ref().map(Node::to_json).unwrap_or_default();
+        document.json = document.written();
+        if let Some(root) = &document.root {
+            let (externals, problems) = read_externals(root, tagged, &path.with_file_name(""), is_secret_place);
+            document.externals = externals;
+            document.problems.extend(problems);
+        }
+        for (pointer, value) in &document.externals {
+            if let Some(place) = document.json.pointer_mut(pointer) {
+                *place = value.as_deref().unwrap_or_default().into();
+            }
+        }
         if document.problems.is_empty() {
             let json = document.json.clone();
             match serde_json::from_str(schema).map_err(|error| error.to_string()).and_then(|schema| validator(&schema))
@@ -79,15 +98,33 @@ impl Document {
         self.problems.iter().any(|problem| problem.severity == Severity::Error)
     }
 
-    pub(super) fn json(&self) -> &Value {
-        &self.json
+    /// The content, with the names of variables and files in place of their values.
+    pub(super) fn written(&self) -> Value {
+        self.root.as_ref().map(Node::to_json).unwrap_or_default()
+    }
+
+    /// Whether the value at a pointer is from a variable or file, or contains such a value.
+    pub(super) fn has_external(&self, pointer: &str) -> bool {
+        self.externals_at(pointer).next().is_some()
+    }
+
+    /// The errors for the variables and files at or below a pointer that are not available.
+    pub(super) fn unavailable(&self, pointer: &str) -> Vec<String> {
+        let reasons = self.externals_at(pointer).filter_map(|(at, value)| Some((at, value.as_ref().err()?)));
+        reasons.map(|(at, reason)| format!("{}:{}", self.name, Problem::error(self.locate(at), reason))).collect()
+    }
+
+    fn externals_at(&self, pointer: &str) -> impl Iterator<Item = (&String, &Result<String, String>)> {
+        // `0` is the character after `/`.
+        let inside = self.externals.range(format!("{pointer}/")..format!("{pointer}0"));
+        self.externals.get_key_value(pointer).into_iter().chain(inside)
     }
 
     fn locate(&self, pointer: &str) -> Position {
         self.root.as_ref().map_or(Position { line: 1, column: 1 }, |root| root.locate(pointer))
     }
 
-    /// Validates the value at a pointer. What a reference stands for is not known yet, so it is not checked.
+    /// Validates the value at a pointer. References and secrets whose values are not known are not checked.
     pub(super) fn check(&mut self, pointer: &str, validator: &Validator, value: &Value) {
         for error in validator.iter_errors(value) {
             let at = format!("{pointer}{}", error.instance_path());
@@ -99,7 +136,8 @@ impl Document {
                 ValidationErrorKind::Required { property } => {
                     self.report(&at, format!("`{}` is missing", property.as_str().unwrap_or_default()));
                 }
-                _ if depends_on_reference(&error) => {}
+                _ if depends_on_text(&error)
+                    && (has_reference(error.instance()) || !self.unavailable(&at).is_empty()) => {}
                 ValidationErrorKind::Enum { options } => {
                     self.report(&at, printable(&format!("expected one of {options}"), 300));
                 }
@@ -126,10 +164,9 @@ fn read_text(path: &Path) -> io::Result<String> {
     Ok(text.strip_prefix('\u{feff}').map(str::to_owned).unwrap_or(text))
 }
 
-fn depends_on_reference(error: &ValidationError<'_>) -> bool {
+fn depends_on_text(error: &ValidationError<'_>) -> bool {
     let is_about_members = matches!(error.kind().keyword(), "anyOf" | "oneOf" | "not" | "contains" | "const" | "enum");
-    let instance = error.instance();
-    (instance.is_string() || is_about_members) && has_reference(instance)
+    error.instance().is_string() || is_about_members
 }
 
 /// Compiles a schema. It cannot refer to other files.

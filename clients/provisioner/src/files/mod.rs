@@ -3,7 +3,9 @@
 mod application;
 mod catalogue;
 mod document;
+mod external;
 mod sensitive;
+mod token;
 
 pub use self::application::Application;
 pub(crate) use self::application::Lifecycle;
@@ -11,8 +13,10 @@ pub use self::catalogue::{Catalogue, ResourceType};
 pub use self::document::InvalidFiles;
 pub(crate) use self::sensitive::SensitiveSettings;
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
+use counterpart_clients::console::UnknownEffects;
+use counterpart_clients::journal::Location;
 use serde_json::json;
 
 use self::document::Document;
@@ -26,6 +30,8 @@ pub struct Files {
     pub(crate) lifecycle: Lifecycle,
     /// Changes with the contents, but not with comments or line ends.
     pub(crate) digest: String,
+    /// The folder of the application file.
+    pub(crate) folder: PathBuf,
     warnings: Vec<String>,
 }
 
@@ -34,19 +40,22 @@ impl Files {
     ///
     /// All problems in both files, with file, line and column.
     pub fn read(application: &Path, catalogue: &Path) -> Result<Self, InvalidFiles> {
+        let folder = application.with_file_name("");
         let mut documents = [
-            Document::open(application, include_str!("application.schema.json")),
-            Document::open(catalogue, include_str!("catalogue.schema.json")),
+            Document::open(application, include_str!("application.schema.json"), |at| {
+                matches!(at, ["resources", _, "settings", _, ..])
+            }),
+            Document::open(catalogue, include_str!("catalogue.schema.json"), |at| matches!(at, ["types", _, "token"])),
         ];
         let [application, catalogue] = &mut documents;
-        let types = Catalogue::read(catalogue);
-        let read = Application::read(application, types.as_ref());
-        let digest = digest(&json!([application.json(), catalogue.json()]));
+        let mut types = Catalogue::read(catalogue);
+        let read = Application::read(application, types.as_mut());
+        let digest = digest(&json!([application.written(), catalogue.written()]));
         let has_errors = documents.iter().any(Document::has_errors);
         let problems: Vec<String> = documents.into_iter().flat_map(Document::into_problems).collect();
         match (read, types) {
             (Some((application, lifecycle)), Some(catalogue)) if !has_errors => {
-                Ok(Self { application, catalogue, lifecycle, digest, warnings: problems })
+                Ok(Self { application, catalogue, lifecycle, digest, folder, warnings: problems })
             }
             _ => Err(InvalidFiles(problems)),
         }
@@ -57,8 +66,28 @@ impl Files {
         &self.warnings
     }
 
+    /// The setting `unknown-effects`.
+    pub fn unknown_effects(&self) -> UnknownEffects {
+        self.lifecycle.unknown_effects
+    }
+
+    /// The state that the application file names.
+    pub fn state(&self) -> Option<Location> {
+        Some(match self.lifecycle.state.as_ref()? {
+            Location::File(path) => Location::File(self.folder.join(path)),
+            server => server.clone(),
+        })
+    }
+
     pub(crate) fn from_parts(application: Application, catalogue: Catalogue) -> Self {
-        Self { application, catalogue, lifecycle: Lifecycle::default(), digest: String::new(), warnings: Vec::new() }
+        Self {
+            application,
+            catalogue,
+            lifecycle: Lifecycle::default(),
+            digest: String::new(),
+            folder: PathBuf::new(),
+            warnings: Vec::new(),
+        }
     }
 }
 
@@ -76,5 +105,6 @@ pub fn read_files(application: &Path, catalogue: &Path) -> Result<(Application, 
             "{name}:1:1: error: this program cannot honour `moved` and `protected`"
         )]));
     }
-    Ok((files.application, files.catalogue))
+    let unavailable: Vec<String> = files.lifecycle.unavailable.into_values().flatten().collect();
+    if unavailable.is_empty() { Ok((files.application, files.catalogue)) } else { Err(InvalidFiles(unavailable)) }
 }

@@ -1,9 +1,11 @@
-//! Finds the settings that a JSON schema marks with `x-sensitive`.
+//! Finds the settings that a JSON schema marks with `x-sensitive`, or that come from `!env` and `!file`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use counterpart_clients::marks::{Part, Search, composed_schemas, expand};
 use serde_json::Value;
+
+use crate::resource::ResourceKey;
 
 /// A setting is sensitive as a whole if any part of its schema is marked.
 #[derive(Debug, Default)]
@@ -12,6 +14,8 @@ pub(crate) struct SensitiveSettings {
     listed: BTreeSet<String>,
     /// Whether the settings are sensitive that no `properties` lists.
     includes_unlisted: bool,
+    /// The settings of single resources that contain `!env` or `!file`.
+    pub(super) external: BTreeMap<ResourceKey, BTreeSet<String>>,
 }
 
 impl SensitiveSettings {
@@ -36,7 +40,11 @@ impl SensitiveSettings {
         found
     }
 
-    pub(crate) fn contains(&self, name: &str) -> bool {
+    pub(crate) fn contains(&self, key: &ResourceKey, name: &str) -> bool {
+        self.is_marked(name) || self.external.get(key).is_some_and(|names| names.contains(name))
+    }
+
+    fn is_marked(&self, name: &str) -> bool {
         self.marked.contains(name) || self.includes_unlisted && !self.listed.contains(name)
     }
 }
@@ -85,7 +93,7 @@ mod tests {
             json!({"properties": {"size": {}}, "additionalProperties": mark}),
         ] {
             let sensitive = SensitiveSettings::new(&schema);
-            assert!(sensitive.contains("key") && !sensitive.contains("size"), "{schema}");
+            assert!(sensitive.is_marked("key") && !sensitive.is_marked("size"), "{schema}");
         }
     }
 }

@@ -12,7 +12,9 @@ pub use self::record::{Progress, Record};
 
 use std::collections::BTreeMap;
 
-use counterpart_clients::journal::{Entry, EntryId, JournalError, Location, Store, SubjectLock, Transaction, Value};
+use counterpart_clients::journal::{
+    Author, Entry, EntryId, JournalError, Location, LockWait, Store, SubjectLock, Transaction, Value,
+};
 use provisioner::types::{Action, ApplicationId, OperationId};
 
 use self::tables::PROGRAM;
@@ -67,12 +69,13 @@ pub(crate) struct State {
     /// `None` until something is written, so that reading a mistyped location leaves nothing behind.
     store: Option<Store>,
     application: String,
+    pub(crate) lock_wait: Option<LockWait>,
 }
 
 impl State {
     pub(crate) async fn find(location: &Location, application: ApplicationId) -> Result<Self, JournalError> {
         let store = Store::find(location, &PROGRAM).await?;
-        Ok(Self { location: location.clone(), store, application: application.get().to_string() })
+        Ok(Self { location: location.clone(), store, application: application.get().to_string(), lock_wait: None })
     }
 
     pub(crate) fn location(&self) -> &Location {
@@ -85,10 +88,13 @@ impl State {
 
     /// Creates the file or the tables if they are missing.
     pub(crate) async fn create(&mut self) -> Result<&mut Store, JournalError> {
-        let store = match self.store.take() {
+        let mut store = match self.store.take() {
             Some(store) => store,
             None => Store::open(&self.location, &PROGRAM).await?,
         };
+        if let Some(wait) = self.lock_wait.take() {
+            store.set_lock_wait(wait);
+        }
         Ok(self.store.insert(store))
     }
 
@@ -102,6 +108,11 @@ impl State {
     pub(crate) async fn history(&mut self, limit: u32) -> Result<Vec<Entry>, JournalError> {
         let Some(store) = &mut self.store else { return Ok(Vec::new()) };
         store.history(&self.application, limit).await
+    }
+
+    pub(crate) async fn authors(&mut self) -> Result<BTreeMap<EntryId, Author>, JournalError> {
+        let Some(store) = &mut self.store else { return Ok(BTreeMap::new()) };
+        store.authors(&self.application).await
     }
 
     pub(crate) async fn records(&mut self) -> Result<Records, JournalError> {

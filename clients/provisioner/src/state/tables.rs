@@ -1,6 +1,6 @@
 //! The tables of the control plane on both engines.
 
-use counterpart_clients::journal::{Migration, Program, Table, Version};
+use counterpart_clients::journal::{Author, Migration, Program, Table, Version};
 
 pub(super) static PROGRAM: Program =
     Program { schema: "counterpart_control", migrations: MIGRATIONS, tables: &[RESOURCE] };
@@ -22,6 +22,7 @@ const MIGRATIONS: &[Migration] = &[
     },
     Migration { sqlite: MOVES_AND_PROTECTION, postgres: MOVES_AND_PROTECTION },
     Version::MIGRATION,
+    Author::MIGRATION,
 ];
 
 const MOVES_AND_PROTECTION: &str = "

@@ -1,6 +1,6 @@
 //! Moves the state of an application between stores, and keeps its earlier versions.
 
-use counterpart_clients::journal::{Existing, Export, ImportError, JournalError, Version};
+use counterpart_clients::journal::{Existing, Export, ImportError, JournalError, Setback, Version};
 
 use super::tables::{PROGRAM, RESOURCE};
 use super::{Record, Records, State};
@@ -12,7 +12,8 @@ impl State {
         self.create().await?.export(&subjects).await
     }
 
-    pub(crate) async fn import(&mut self, document: &[u8], existing: Existing) -> Result<(), ControlError> {
+    /// Checks an export of this application, and returns it with its records.
+    pub(crate) fn parse_export(&self, document: &[u8]) -> Result<(Export, Vec<Record>), ControlError> {
         let export = Export::parse(document, &PROGRAM).map_err(refusal)?;
         if !export.subjects().eq([self.application.as_str()]) {
             let reason = format!("it is not the state of the application `{}`", self.application);
@@ -20,10 +21,24 @@ impl State {
         }
         // The store accepts any text in a column, and a damaged record would make every command fail.
         let rows = export.rows(&self.application, &RESOURCE).map_err(refusal)?;
-        if rows.iter().any(|row| Record::from_row(row).is_err()) {
-            return Err(refusal(ImportError::Invalid("the record of a resource is damaged".to_owned())));
-        }
-        self.create().await?.import(&export, existing, "succeeded").await.map_err(refusal)
+        let records = rows.iter().map(Record::from_row).collect::<Result<Vec<Record>, _>>();
+        let damaged = |_| refusal(ImportError::Invalid("the record of a resource is damaged".to_owned()));
+        Ok((export, records.map_err(damaged)?))
+    }
+
+    pub(crate) async fn import(&mut self, export: &Export, existing: Existing) -> Result<(), ControlError> {
+        self.create().await?.import(export, existing, "succeeded").await.map_err(refusal)
+    }
+
+    pub(crate) async fn setback_of_import(&mut self, export: &Export) -> Result<Setback, ControlError> {
+        let application = self.application.clone();
+        self.create().await?.setback_of_import(export, &application).await.map_err(refusal)
+    }
+
+    pub(crate) async fn setback_of_rollback(&mut self, number: i64) -> Result<Setback, JournalError> {
+        let version = self.versions().await?.into_iter().find(|version| version.number == number);
+        let (Some(store), Some(version)) = (&mut self.store, version) else { return Ok(Setback::default()) };
+        store.setback_of_rollback(&self.application, &version).await
     }
 
     pub(crate) async fn keep_version(&mut self, action: &str) -> Result<(), JournalError> {

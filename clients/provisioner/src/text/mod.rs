@@ -10,12 +10,15 @@ use std::time::SystemTime;
 
 use control_plane::{ChangeOutcome, DAMAGE, Inspected, Inspection, Progress, Protection, Record, ResourceKey};
 use counterpart_clients::console::printable;
-use counterpart_clients::journal::{Entry, Version};
+use counterpart_clients::journal::{Author, Entry, EntryId, Version};
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
 /// The latest changes.
-pub(crate) struct Entries(pub(crate) Vec<Entry>);
+pub(crate) struct History {
+    pub(crate) entries: Vec<Entry>,
+    pub(crate) authors: BTreeMap<EntryId, Author>,
+}
 
 /// The earlier states.
 pub(crate) struct Versions(pub(crate) Vec<Version>);
@@ -93,31 +96,33 @@ fn full_name(key: &ResourceKey, known_as: &ResourceKey) -> String {
     if key == known_as { format!("{key} ({})", key.pair) } else { format!("{key} ({}, known as {known_as})", key.pair) }
 }
 
-pub(crate) fn history(entries: &Entries) -> String {
+pub(crate) fn history(history: &History) -> String {
     let mut text = String::new();
-    for entry in &entries.0 {
+    for entry in &history.entries {
         let (outcome, detail) =
             entry.end.as_ref().map_or(("running", ""), |end| (end.outcome.as_str(), end.detail.as_str()));
         let separator = if detail.is_empty() { "" } else { ": " };
         let at = time(entry.begun_at);
-        text.push_str(&format!("{at} {} {}: {outcome}{separator}{detail}\n", entry.action, entry.detail));
+        let by = history.authors.get(&entry.id).map(|author| format!(" (by {author})")).unwrap_or_default();
+        text.push_str(&format!("{at} {} {}: {outcome}{separator}{detail}{by}\n", entry.action, entry.detail));
     }
     text
 }
 
-impl Serialize for Entries {
+impl Serialize for History {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let entry = |entry: &Entry| {
             json!({
                 "action": entry.action,
                 "resource": entry.detail,
+                "author": self.authors.get(&entry.id),
                 "begunAt": time(entry.begun_at),
                 "endedAt": entry.end.as_ref().map(|end| time(end.at)),
                 "outcome": entry.end.as_ref().map(|end| &end.outcome),
                 "reason": entry.end.as_ref().map(|end| &end.detail),
             })
         };
-        serializer.collect_seq(self.0.iter().map(entry))
+        serializer.collect_seq(self.entries.iter().map(entry))
     }
 }
 

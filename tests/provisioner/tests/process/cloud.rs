@@ -56,6 +56,8 @@ pub(crate) struct Cloud {
     pub(crate) text: Option<&'static str>,
     /// Whether plans have the output `x-effect`.
     pub(crate) states_effects: bool,
+    /// Requests without this `Authorization` get 401.
+    pub(crate) authorization: Option<&'static str>,
 }
 
 impl Cloud {
@@ -63,6 +65,7 @@ impl Cloud {
         let (path, body) = (request.path(), request.json());
         match self.fault {
             _ if !["/plan", "/apply", "/inspect"].contains(&path) => return HttpMessage::response(404),
+            _ if request.header("authorization") != self.authorization => return HttpMessage::response(401),
             Some(Fault::Status(prefix, status)) if path.starts_with(prefix) => {
                 self.has_struck = true;
                 return HttpMessage::response(status);

@@ -14,7 +14,7 @@ fn a_mistyped_state_is_an_error_or_a_question() {
     }
     site.expect(0, "plan --state typo.db", "which exists already and is taken over");
     assert!(!site.world.file("typo.db").exists());
-    site.expect(2, "apply --state typo.db", "another state may manage them. Take over `prod/db`?");
+    site.expect(2, "apply --take-over --state typo.db", "another state may manage them. Take over `prod/db`?");
     site.expect(2, "drift --state typo.db", "does not know the application");
 }
 
@@ -107,4 +107,16 @@ fn refresh_renews_outputs_and_their_users() {
     assert!(site.cloud().disks.values().any(|disk| disk.spec["peer"] == host));
     // Outputs are never cut.
     site.expect(0, "status", &format!("host: \"{host}\"\n"));
+}
+
+#[test]
+fn drift_has_an_exit_code_of_its_own_on_request() {
+    let site = Site::applied(&["db, settings: {size: 1}"]);
+    site.expect(0, "drift --exit-code", "0 of 1");
+    site.tamper("size", &json!(2));
+    site.expect(3, "drift --exit-code", "1 of 1");
+    site.cloud().disks.clear();
+    site.expect(3, "drift --exit-code --json", "absent");
+    site.cloud().fault = Some(Fault::Status("/inspect", 503));
+    site.expect(1, "drift --exit-code", "is unknown");
 }

@@ -15,6 +15,8 @@ mod mutations;
 mod planted;
 mod postgres;
 mod saved_plans;
+mod secrets;
 mod settings;
+mod states;
 mod team;
 mod template;

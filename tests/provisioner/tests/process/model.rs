@@ -2,13 +2,15 @@
 //!
 //! Each round edits the file on purpose, runs `apply` with random typos, faults and flags, and then once without any. The
 //! model knows which data belongs to which entry of the file, and watches the provisioner; it shares no code with the
-//! control plane. Some rounds end with a run on the wrong server or with the wrong state. `COUNTERPART_SEED` selects the rounds.
+//! control plane. Some rounds end with a run on the wrong server, or with a wrong or older state.
+//! `COUNTERPART_SEED` selects the rounds.
 
 use std::collections::BTreeMap;
 use std::fs::File;
 
 use counterpart_test_support::random::{Random, sample_or_all, seed};
 use counterpart_test_support::wait::eventually_blocking;
+use serde_json::Value;
 
 use crate::cloud::{Fault, Site};
 
@@ -173,10 +175,14 @@ impl Model {
         for _ in 0..self.random.below(3) {
             self.random.shuffle(&mut file.entries);
             let Some(entry) = file.entries.first_mut() else { break };
-            match self.random.below(5) {
+            match self.random.below(6) {
                 0 => drop(file.entries.remove(0)),
                 1 => *entry = Entry { serial: 0, id: format!("{}x", entry.id), protected: None, ..entry.clone() },
                 2 => entry.size = -1,
+                // Only the state protects it now.
+                4 if self.protected.contains(&entry.serial) && entry.protected == Some(true) => {
+                    (entry.protected, entry.engine) = (None, entry.engine + 100);
+                }
                 // A new disk with this engine could not be corrected if it were protected.
                 3 if self.holdings.values().any(|holding| holding.serial == entry.serial) => entry.engine += 100,
                 _ => file.environments.truncate(1),
@@ -322,6 +328,36 @@ impl Model {
         assert!(run.code == Some(1) && !run.has_created && run.deleted.is_empty(), "it is not refused: {run:#?}");
     }
 
+    /// All disks are new to the state, and the file has lost its protections.
+    fn run_with_forgotten_state(&mut self) {
+        let mut file = self.file.clone();
+        file.entries.iter_mut().for_each(|entry| entry.protected = None);
+        // A state that is new finds only those disks that have never been moved.
+        let status = self.site.world.json(&["status"]);
+        let is_unmoved =
+            |record: &Value| ["environment", "id"].iter().all(|part| record[part] == record["knownAs"][part]);
+        if !status.as_array().unwrap().iter().any(is_unmoved) {
+            return;
+        }
+        let run = self.run(file, vec!["apply", "--yes", "--allow-delete", "--state=forgotten.db"], None);
+        assert!(run.code == Some(2) && run.printed.contains("`--take-over`"), "it is not refused: {run:#?}");
+        assert!(!run.has_created && run.deleted.is_empty(), "{run:#?}");
+    }
+
+    /// The export is from before the first protection. Afterwards the operator returns to the right state.
+    fn import_older_export(&self) {
+        let status = self.site.world.json(&["status"]);
+        let command = "state import first.json --replace --yes";
+        if self.protected.is_empty() {
+            self.site.expect(0, command, "warning: ");
+            let latest = self.site.world.json(&["state", "versions"])[0]["version"].take();
+            self.site.expect(0, &format!("state rollback {latest} --yes"), "");
+        } else {
+            self.site.expect(1, command, "--end-protection");
+        }
+        assert_eq!(self.site.world.json(&["status"]), status);
+    }
+
     /// One careful run must reach what the file declares, and each name must lead to its own data.
     fn settle(&mut self) {
         self.wording = Wording::English;
@@ -363,6 +399,10 @@ fn data_is_deleted_only_with_consent() {
         counts: BTreeMap::new(),
     };
     IDS[..3].iter().for_each(|id| model.add(id));
+    model.file.entries.iter_mut().for_each(|entry| entry.protected = None);
+    model.settle();
+    model.site.expect(0, "state export first.json", "");
+    model.file.entries[0].protected = Some(true);
     model.settle();
     for round in 0..sample_or_all(40, 200) {
         model.edit(round);
@@ -371,7 +411,8 @@ fn data_is_deleted_only_with_consent() {
         match round % 8 {
             1 | 3 | 5 => model.run_on_wrong_server(),
             7 => model.run_with_wrong_state(),
-            _ => {}
+            0 | 4 => model.run_with_forgotten_state(),
+            _ => model.import_older_export(),
         }
     }
     println!("{:?}", model.counts);

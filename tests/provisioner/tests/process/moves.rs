@@ -161,8 +161,8 @@ moved: [{from: old, to: db}, {from: db, to: main}, {from-environment: prod, to-e
     site.declare(&["main"], rest);
     site.expect(0, "apply", "1 to move");
     let other = site.colleague();
-    other.expect(2, "apply", "Take over `live/main`?");
-    other.expect(0, "apply --yes", "known as prod/db), which exists already and is taken over");
+    other.expect(2, "apply --take-over", "Take over `live/main`?");
+    other.expect(0, "apply --yes --take-over", "known as prod/db), which exists already and is taken over");
     assert_eq!(other.names(), ["live/main=1"]);
 
     // A name that a record has is not taken from it.

@@ -32,7 +32,7 @@ fn a_stale_plan_changes_nothing() {
         (|site| site.edit("catalogue.yaml", "tape", "reel"), "the application file or the catalogue has changed"),
         (|site| drop(site.expect(0, "forget prod/old --yes", "")), "the state has changed"),
         (|site| site.tamper("size", &json!(9)), "resources have changed"),
-        (|site| site.cloud().text = Some("Something else."), "the provisioners plan something else now"),
+        (|site| site.cloud().text = Some("It is replaced."), "the provisioners plan something else now"),
         (|site| site.edit("next.plan", "\"removed\"", "\"updated\""), "the file was edited"),
     ];
     for (event, message) in events {
@@ -83,4 +83,23 @@ fn a_saved_plan_does_not_carry_its_flags() {
     site.expect(0, "plan --allow-unknown-effect --out next.plan", "");
     site.expect(2, "apply next.plan --yes", "pass `--allow-unknown-effect`");
     site.expect(0, "apply next.plan --allow-unknown-effect", "prod/db: succeeded");
+}
+
+#[test]
+fn other_words_for_the_same_changes_do_not_make_a_plan_stale() {
+    let site = planned();
+    site.cloud().text = Some("Run 4712.");
+    site.expect(0, "apply next.plan", "prod/db: succeeded");
+}
+
+#[test]
+fn a_plan_belongs_to_its_state_wherever_the_checkout_is() {
+    let site = Site::new();
+    site.declare(&["db"], "");
+    site.expect(0, "plan --state a.db --out next.plan", "");
+    site.expect(2, "apply next.plan --state b.db", "saved for the state `a.db`, not for `b.db`");
+    assert!(site.data().is_empty());
+    let other = site.colleague();
+    other.world.write("next.plan", &site.world.read("next.plan"));
+    other.expect(0, "apply next.plan --state ./a.db", "prod/db: succeeded");
 }

@@ -5,7 +5,7 @@ use serde_json::json;
 use crate::cloud::{Fault, Site};
 
 /// Everything that the commands print and write.
-fn traces(site: &Site, commands: &[&str]) -> String {
+pub(crate) fn traces(site: &Site, commands: &[&str]) -> String {
     let mut traces = String::new();
     for command in commands.iter().flat_map(|command| [(*command).to_owned(), format!("{command} --json")]) {
         let (_, output, errors) = site.world.run(&command.split(' ').collect::<Vec<_>>());

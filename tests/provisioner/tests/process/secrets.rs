@@ -1,0 +1,137 @@
+//! `!env` and `!file`, in settings and as the token of a provisioner.
+
+use counterpart_test_http::{HttpMessage, Origin};
+use serde_json::json;
+
+use crate::cloud::Site;
+use crate::settings::traces;
+
+const COMMANDS: [&str; 6] = ["plan --out next.plan", "apply --yes", "drift", "status", "history", "state export"];
+
+/// Only the type `disk` names the token.
+fn add_token(site: &Site, token: &str) {
+    site.edit("catalogue.yaml", "  type: disk\n", &format!("  type: disk\n  token: {token}\n"));
+}
+
+#[test]
+fn values_of_variables_and_files_are_sent_also_through_aliases() {
+    let site = Site::new();
+    site.world.write("key", "from a file\n");
+    site.declare(&["db, settings: {<<: *usual, b: [*key], c: !env PIN}"], "");
+    site.edit("application.yaml", "resources:", "x-usual: &usual {a: &key !file key}\nresources:");
+    let output = site.world.control(&["apply"]).env("PIN", "4711").output().unwrap();
+    assert!(output.status.success(), "{output:?}");
+    let specs: Vec<_> = site.cloud().disks.values().map(|disk| disk.spec.clone()).collect();
+    assert_eq!(specs, [json!({"a": "from a file", "b": ["from a file"], "c": "4711"})]);
+}
+
+#[test]
+fn such_a_value_stays_secret_without_a_mark_and_after_it_has_left_the_file() {
+    let site = Site::new();
+    site.declare(&["db, settings: {note: !file key}"], "");
+    let mut all = String::new();
+    for value in ["hunter one", "hunter two"] {
+        site.world.write("key", value);
+        all += &traces(&site, &COMMANDS);
+        assert!(site.cloud().disks.values().all(|disk| disk.spec["note"] == value));
+    }
+    for disks in [&["db"][..], &[]] {
+        site.declare(disks, "");
+        all += &site.expect(0, "drift --json", "(sensitive)");
+        all += &site.expect(0, "plan", "prod/db");
+    }
+    assert!(all.contains("prod/db: succeeded") && !all.contains("hunter"), "{all}");
+}
+
+#[test]
+fn a_missing_value_stops_only_the_commands_that_need_it() {
+    let site = Site::new();
+    let disks = ["a, environments: [test]", "b, environments: [prod], settings: {note: !file key}"];
+    site.declare(&disks, "environments: [prod, test]");
+    site.edit("catalogue.yaml", "password: {x-sensitive: true}", "note: {minLength: 3}");
+    site.expect(2, "apply", "error: the file `key` cannot be read");
+    site.expect(0, "apply --environment test", "test/a: succeeded");
+    site.expect(0, "drift", "0 of 1");
+    for (value, message) in [("", "is empty"), ("a${{ a.host }}", "reserved for references"), ("ab", "shorter")] {
+        site.world.write("key", value);
+        site.expect(2, "apply", message);
+    }
+    site.world.write("key", "one");
+    site.expect(0, "plan --out next.plan", "");
+    site.world.write("key", "two");
+    site.expect(2, "apply next.plan", "a value of `!env` or `!file` has changed");
+    assert_eq!(site.data(), [1]);
+}
+
+#[test]
+fn misplaced_tags_are_errors_and_look_alikes_get_a_warning() {
+    let site = Site::new();
+    for (disk, code, message) in [
+        ("db, settings: {password: '${DB_PASSWORD}'}", 0, "warning: this looks like a variable"),
+        ("!env NAME", 2, "only allowed as values"),
+        ("db, settings: {!env NAME: 1}", 2, "only allowed as values"),
+        ("db, settings: {password: !secret x}", 2, "the only tags are"),
+    ] {
+        site.declare(&[disk], "");
+        site.expect(code, "plan", message);
+    }
+    site.declare(&["db", "web, settings: {peer: '${{ db.host }}'}"], "");
+    assert!(!site.expect(0, "plan", "").contains("warning"));
+}
+
+#[test]
+fn the_token_is_sent_for_all_types_of_its_provisioner_but_neither_printed_nor_stored() {
+    let site = Site::new();
+    site.declare(&["db"], "");
+    site.edit("application.yaml", "type: disk", "type: tape");
+    site.cloud().authorization = Some("Bearer hunter2");
+    site.expect(1, "apply", "needs a valid token (401)");
+    add_token(&site, "!file token");
+    site.expect(2, "apply", "the file `token` cannot be read");
+    site.world.write("token", "hunter2\n");
+    site.cloud().text = Some("Hello, hunter2!");
+    let all = traces(&site, &COMMANDS);
+    assert!(all.contains("prod/db: succeeded") && !all.contains("hunter") && !all.contains("encryption"), "{all}");
+
+    // A removal needs the token too, and a renewed one does not make its plan stale.
+    site.declare(&[], "");
+    site.expect(0, "plan --out next.plan", "1 to remove");
+    site.cloud().authorization = Some("Bearer renewed");
+    site.world.write("token", "renewed");
+    site.expect(0, "apply next.plan", "prod/db: succeeded");
+    assert!(site.data().is_empty());
+}
+
+#[test]
+fn the_token_reaches_no_other_server() {
+    let site = Site::new();
+    let other = Origin::always(HttpMessage::response(500));
+    let redirect =
+        Origin::always(HttpMessage::response(307).with("location", &format!("http://{}/plan", other.address())));
+    let address = site.origin.address().to_string();
+    site.edit(
+        "catalogue.yaml",
+        &format!("provisioner: http://{address}"),
+        &format!("provisioner: http://{}", redirect.address()),
+    );
+    add_token(&site, "!file token");
+    site.world.write("token", "hunter2");
+    site.declare(&["db"], "");
+    site.expect(1, "plan", "not possible");
+    assert_eq!(redirect.requests()[0].header("authorization"), Some("Bearer hunter2"));
+    assert!(other.requests().is_empty());
+    // The provisioner of tapes refuses every `Authorization`.
+    site.edit("application.yaml", "type: disk", "type: tape");
+    site.expect(0, "apply", "prod/db: succeeded");
+}
+
+#[test]
+fn a_token_in_the_catalogue_is_an_error_and_one_without_encryption_a_warning() {
+    let site = Site::applied(&["db"]);
+    add_token(&site, "hunter2");
+    assert!(!site.expect(2, "status", "a token does not belong in the catalogue").contains("hunter2"));
+    site.edit("catalogue.yaml", "hunter2", "!file token");
+    // `status` calls no provisioner.
+    site.edit("catalogue.yaml", "127.0.0.1", "provisioner.invalid");
+    site.expect(0, "status", "warning: the token is sent without encryption");
+}

@@ -6,7 +6,8 @@ use std::os::unix::fs::DirBuilderExt;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use counterpart_clients::console::Failure;
+use counterpart_clients::console::{Failure, LockFlag};
+use counterpart_clients::journal::LockWait;
 use counterpart_yaml::{Problem, Severity};
 
 use crate::arguments::Common;
@@ -23,6 +24,7 @@ pub(crate) struct Host {
     /// The value of `--state`, which can contain a password.
     pub(crate) state: Option<String>,
     pub(crate) reporter: Arc<Reporter>,
+    lock: LockFlag,
 }
 
 /// A host with its configuration.
@@ -32,8 +34,13 @@ pub(crate) struct Project {
 }
 
 impl Host {
-    pub(crate) fn new(Common { file, trust_root, state, .. }: Common, reporter: Arc<Reporter>) -> Self {
-        Self { file, trust_root, state, reporter }
+    pub(crate) fn new(Common { file, trust_root, state, lock, .. }: Common, reporter: Arc<Reporter>) -> Self {
+        Self { file, trust_root, state, reporter, lock }
+    }
+
+    pub(crate) fn lock_wait(&self) -> LockWait {
+        let reporter = Arc::clone(&self.reporter);
+        LockWait::new(self.lock, move |text: &str| reporter.note(text))
     }
 
     /// Reads the configuration.

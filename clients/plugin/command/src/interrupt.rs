@@ -1,4 +1,4 @@
-//! Reasons to cancel a running call: Ctrl-C, SIGTERM, a closed terminal, and a closed standard output.
+//! Reasons to cancel a running call: Ctrl-C, SIGTERM, a closed terminal, a closed standard output, and a lost lock.
 //!
 //! The first signal cancels. Only Ctrl-C escalates after that: a closing terminal, `timeout` and CI runners send several
 //! signals for one event, and the provider has to clean up nonetheless.
@@ -15,6 +15,8 @@ pub(crate) enum Reason {
     Signal,
     /// The reader of standard output has ended, as `head` does.
     ReaderGone,
+    /// Another process can change the stack now.
+    LockLost,
 }
 
 /// All values refer to the same interrupt, since signals belong to the process.

@@ -4,7 +4,9 @@ use std::path::Path;
 
 use counterpart_clients::console::Failure;
 use counterpart_yaml::{Problem, Severity};
-use plugin::types::{PlanRequest, PlanResponse, StateSupport, StoredPlan, Tier, ValidateConfigRequest};
+use plugin::types::{
+    Envelope, PlanRequest, PlanResponse, PreviewOwnership, StateSupport, StoredPlan, Tier, ValidateConfigRequest,
+};
 use serde_json::Value as Json;
 use uuid::Uuid;
 
@@ -12,6 +14,7 @@ use crate::config::Environment;
 use crate::host::Project;
 use crate::session::Session;
 use crate::stack::{call_context, is_intact};
+use crate::store::record::Record;
 
 impl Project {
     pub(crate) fn collect_secrets(&self, provider: &str, schema: &Json) {
@@ -22,7 +25,7 @@ impl Project {
     }
 
     /// The folder that paths in the configuration are relative to.
-    fn folder(&self) -> &Path {
+    pub(crate) fn folder(&self) -> &Path {
         self.host.file.parent().unwrap_or(Path::new(""))
     }
 
@@ -81,19 +84,20 @@ impl Project {
         &self,
         session: &Session<'_>,
         environment: &Environment,
-        present: Option<&StoredPlan>,
+        record: Option<&Record>,
     ) -> Result<(StoredPlan, PlanResponse), Failure> {
+        let present = record.map(|record| &record.plan);
         require_readable_state(session, present)?;
         let problems = self.validate(session, environment).await?;
         self.host.check(&problems)?;
         let request = PlanRequest {
             context: Some(call_context(Uuid::now_v7())),
-            envelope: Some(environment.envelope.clone()),
+            envelope: Some(planned_envelope(session, environment, record)),
             target: Some(environment.target.to_target()),
             application: Some(self.configuration.application.clone()),
             runtime: runtime(session, environment).unwrap_or_default(),
             allow_unsupported: environment.allow_uncertified_runtime,
-            allow_expired_preview: false,
+            allow_expired_preview: environment.allow_expired_preview,
             prior_state: present.and_then(|plan| plan.state.clone()),
         };
         let mut response = session.read(|| session.provider.plan(request.clone())).await?;
@@ -101,22 +105,37 @@ impl Project {
             response.warnings.iter().map(|warning| environment.target.problem(warning)).collect();
         let new = warnings.into_iter().filter(|warning| !problems.contains(warning));
         self.host.check(&new.map(|warning| Problem { severity: Severity::Warning, ..warning }).collect::<Vec<_>>())?;
-        let plan = response.plan.take().filter(|plan| {
-            plan.provider_id == environment.target.provider
-                && plan.envelope.as_ref() == Some(&environment.envelope)
-                && plan.state.as_ref().is_none_or(is_intact)
-        });
-        let plan = plan.ok_or_else(|| {
-            Failure::work(
-                "the provider has returned a plan for another stack, or one with a damaged state; nothing was changed",
-            )
-        })?;
+        let plan = checked_plan(response.plan.take(), &request, &environment.target.provider)?;
         // A provider that lists no runtimes tells their tier only now.
         if matches!(plan.tier(), Tier::Experimental | Tier::Community) && !environment.allow_uncertified_runtime {
             self.host.check(&[uncertified(environment, &plan.runtime)])?;
         }
         Ok((plan, response))
     }
+}
+
+/// Returns the plan of a response, if it is the one that was requested.
+pub(crate) fn checked_plan(
+    plan: Option<StoredPlan>,
+    request: &PlanRequest,
+    provider: &str,
+) -> Result<StoredPlan, Failure> {
+    let plan = plan.filter(|plan| {
+        plan.provider_id == provider && plan.envelope == request.envelope && plan.state.as_ref().is_none_or(is_intact)
+    });
+    plan.ok_or_else(|| {
+        Failure::work(
+            "the provider has returned a plan for another stack, or one with a damaged state; nothing was changed",
+        )
+    })
+}
+
+/// The ownership after an `apply`. Its generation increases with each change of the owner.
+pub(crate) fn planned_ownership(environment: &Environment, record: Option<&Record>) -> Option<PreviewOwnership> {
+    let present = record.and_then(Record::ownership).cloned().unwrap_or_default();
+    let generation = present.generation.saturating_add(u64::from(present.owner != environment.owner));
+    let (owner, change_reference) = (environment.owner.clone(), environment.change_reference.clone());
+    (generation > 0).then_some(PreviewOwnership { owner, generation, change_reference })
 }
 
 /// Refuses to plan a stack with another provider than its own, which would receive the secrets in the state.
@@ -152,6 +171,24 @@ pub(crate) fn require_readable_state(session: &Session<'_>, plan: Option<&Stored
          {reads_from} to {writes}, so nothing was changed; install {release} (the stack was planned with {})",
         plan.provider_version
     )))
+}
+
+/// The envelope of the file, with the protection of the state unless the file ends it.
+fn planned_envelope(session: &Session<'_>, environment: &Environment, record: Option<&Record>) -> Envelope {
+    let mut envelope = environment.envelope.clone();
+    if envelope.protected || !record.is_some_and(|record| record.facts.is_protected) {
+        return envelope;
+    }
+    let stack = &envelope.stack;
+    if environment.ends_protection {
+        session.reporter.note(&format!("warning: `apply` ends the protection of `{stack}`"));
+    } else {
+        session.reporter.note(&format!(
+            "warning: the file lacks `protected: true`, but `{stack}` stays protected; `protected: false` ends that"
+        ));
+        envelope.protected = true;
+    }
+    envelope
 }
 
 fn check_schema(session: &Session<'_>, environment: &Environment) -> Result<Vec<Problem>, Failure> {

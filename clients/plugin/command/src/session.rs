@@ -71,6 +71,12 @@ impl<'h> Session<'h> {
         Ok(Self { reporter, interrupt, provider, schema, idle_time })
     }
 
+    pub(crate) fn offers(&self, method: &Method) -> bool {
+        self.provider.description().operations.iter().any(|offered| {
+            offered.name == method.operation && offered.version.is_some_and(|version| version.major == method.version.0)
+        })
+    }
+
     /// Calls an operation that changes nothing, again after errors for which the contract allows it.
     pub(crate) async fn read<R, E, F>(&self, call: impl FnMut() -> F) -> Result<R, Failure>
     where

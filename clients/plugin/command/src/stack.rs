@@ -1,18 +1,20 @@
 //! Changes to a stack, which are recorded together with its new state.
 
+use std::convert::Infallible;
 use std::env;
 use std::path::PathBuf;
 
 use counterpart_clients::console::Failure;
-use counterpart_clients::journal::{EntryId, SubjectLock};
+use counterpart_clients::journal::{EntryId, JournalError, SubjectLock};
 use counterpart_grpc::{CallError, EventMessage, EventStream, Method, MethodError, Outcome};
 use plugin::method::{APPLY, BACKUP};
-use plugin::types::{CallContext, OperationError, ProviderState, StackRequest, StoredPlan};
+use plugin::types::{CallContext, OperationError, PreviewOwnership, ProviderState, StackRequest, StoredPlan};
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
 use crate::call_failure::{CallFailure, outcome_name};
 use crate::event::Event;
+use crate::interrupt::Reason;
 use crate::session::Session;
 use crate::store::record::{Record, Unsettled};
 use crate::store::{Ending, SUCCEEDED, StateError, Store, Update, rescue};
@@ -25,7 +27,7 @@ pub(crate) struct Stack {
     pub(crate) store: Store,
     /// The first choice for a result that the store does not accept.
     folder: PathBuf,
-    _lock: SubjectLock,
+    lock: SubjectLock,
 }
 
 /// An operation whose begin was recorded. It can consist of several calls, each of which is made exactly once.
@@ -48,7 +50,7 @@ impl Stack {
     /// Locks a stack without reading its record.
     pub(crate) async fn lock(mut store: Store, name: String, folder: PathBuf) -> Result<Self, StateError> {
         let lock = store.lock(&name).await?;
-        Ok(Self { name, record: None, store, folder, _lock: lock })
+        Ok(Self { name, record: None, store, folder, lock })
     }
 
     /// Stores `record` before the provider is called: if this process is killed, it is needed to find what was changed.
@@ -99,13 +101,18 @@ impl Change<'_> {
     {
         self.calls += 1;
         let session = self.session;
+        let watch = cancel_when(self.stack.lock.lost(), session);
         // A checkpoint that cannot be stored stays in the record, and is stored or rescued at the end.
         let store = async |checkpoint: ProviderState| {
             self.accept(plan, Some(checkpoint));
             let Some(record) = &self.record else { return Err("the stack has no stored state".to_owned()) };
             self.stack.store.save(&self.stack.name, record).await.map_err(|error| error.to_string())
         };
-        let done = Box::pin(session.follow_with_checkpoints(Box::pin(call), store)).await?;
+        let done = tokio::select! {
+            biased;
+            never = watch => match never {},
+            done = Box::pin(session.follow_with_checkpoints(Box::pin(call), store)) => done?,
+        };
         let state = state(&done);
         if !state.as_ref().is_none_or(is_intact) {
             return Err(CallFailure::violation(E::METHOD, "the new state does not match its digest"));
@@ -183,6 +190,12 @@ impl Change<'_> {
     fn rescue(&self, error: &StateError) -> Failure {
         let Stack { name, record, folder, .. } = &*self.stack;
         let advice = match record.as_ref().map(|record| rescue(folder, name, &self.id.to_string(), record)) {
+            // An import would discard the result of the other process.
+            Some(Some(path)) if matches!(error, StateError::TakenOver(_)) => format!(
+                "it was written to `{}`, which has secrets; the state has the result of the other process, so compare \
+                 `history` and `preview` with the cloud, where resources may exist twice",
+                path.display()
+            ),
             None => "run the command again when the state can be written".to_owned(),
             Some(None) => "it could not be written to a file either, so run `refresh` when the state works".to_owned(),
             Some(Some(path)) => {
@@ -196,6 +209,14 @@ impl Change<'_> {
     }
 }
 
+/// Cancels the call as Ctrl-C does, so that two providers do not go on changing one stack.
+async fn cancel_when(lock_is_lost: impl Future<Output = JournalError>, session: &Session<'_>) -> Infallible {
+    let error = lock_is_lost.await;
+    session.reporter.note(&format!("warning: the lock is lost: {error}"));
+    session.interrupt.raise(Reason::LockLost);
+    std::future::pending().await
+}
+
 /// What the history shows about the provider of an operation.
 pub(crate) fn entry_detail(session: &Session<'_>, operation: Uuid) -> String {
     let description = session.provider.description();
@@ -206,8 +227,13 @@ pub(crate) fn is_intact(state: &ProviderState) -> bool {
     Sha256::digest(&state.content).as_slice() == state.sha256
 }
 
-pub(crate) fn stack_request(context: CallContext, plan: StoredPlan) -> StackRequest {
-    StackRequest { context: Some(context), envelope: plan.envelope.clone(), plan: Some(plan), ownership: None }
+pub(crate) fn stack_request(
+    context: CallContext,
+    plan: StoredPlan,
+    ownership: Option<&PreviewOwnership>,
+) -> StackRequest {
+    let ownership = ownership.filter(|ownership| !ownership.owner.is_empty()).cloned();
+    StackRequest { context: Some(context), envelope: plan.envelope.clone(), plan: Some(plan), ownership }
 }
 
 /// The context of an operation, in the trace of the calling program if it has one.

@@ -37,12 +37,12 @@ impl Project {
         if matches!(&location, Location::File(path) if path.starts_with(self.host.folder())) {
             self.host.private_folder()?;
         }
-        Ok(Store::open(&location).await?)
+        Ok(Store::open(&location).await?.with_lock_wait(self.host.lock_wait()))
     }
 
     /// Opens the state if it exists, so that a mistyped location leaves nothing behind.
     pub(crate) async fn find_store(&self) -> Result<Option<Store>, Failure> {
-        Ok(Store::find(&self.location()?).await?)
+        Ok(Store::find(&self.location()?).await?.map(|store| store.with_lock_wait(self.host.lock_wait())))
     }
 
     /// Reads the record of a stack without its lock, and tells the user if it may be out of date.
@@ -56,11 +56,6 @@ impl Project {
     /// The record of a stack that was applied before.
     pub(crate) async fn existing(&self, environment: &str) -> Result<Record, Failure> {
         self.observe(environment).await?.ok_or_else(|| self.missing(environment))
-    }
-
-    /// The plan and state of a stack that was applied before.
-    pub(crate) async fn applied(&self, environment: &str) -> Result<StoredPlan, Failure> {
-        Ok(self.existing(environment).await?.plan)
     }
 
     /// Locks a stack, which may be new.

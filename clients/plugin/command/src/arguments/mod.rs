@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use clap::{ArgMatches, Args, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
-use counterpart_clients::console::{RiskFlags, YesFlag};
+use counterpart_clients::console::{LockFlag, RiskFlags, YesFlag};
 use plugin::types::DataClass;
 
 use self::providers::ProviderCommand;
@@ -35,6 +35,8 @@ pub(crate) struct Common {
     /// Where the state is kept: a file, or a `postgres://` URL for a team [default: `state` in the configuration, or .counterpart/stacks.db]
     #[arg(long, global = true, value_name = "FILE|URL", env = "COUNTERPART_STATE", hide_env_values = true)]
     pub(crate) state: Option<String>,
+    #[command(flatten)]
+    pub(crate) lock: LockFlag,
     /// Print events and the result as JSON, one object per line
     #[arg(long, global = true)]
     pub(crate) json: bool,
@@ -50,9 +52,9 @@ pub(crate) enum Command {
         environment: Option<String>,
     },
     /// Plan a stack, without changing anything
-    Plan(Stack),
+    Plan(Plan),
     /// Show what `apply` would change
-    Preview(Operation),
+    Preview(Preview),
     /// List the expected items of the cloud's bill
     Cost(Stack),
     /// Create a stack, or change it to match the configuration
@@ -102,9 +104,23 @@ pub(crate) struct Limit {
 }
 
 #[derive(Debug, Args)]
-pub(crate) struct Operation {
+pub(crate) struct Plan {
     #[command(flatten)]
     pub(crate) stack: Stack,
+    /// Show the changes, and save them for `apply ENVIRONMENT FILE`
+    #[arg(long, value_name = "FILE")]
+    pub(crate) out: Option<PathBuf>,
+    #[command(flatten)]
+    pub(crate) limit: Limit,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Preview {
+    #[command(flatten)]
+    pub(crate) stack: Stack,
+    /// Exit with 3 if the stack differs from the configuration
+    #[arg(long)]
+    pub(crate) exit_code: bool,
     #[command(flatten)]
     pub(crate) limit: Limit,
 }
@@ -113,6 +129,9 @@ pub(crate) struct Operation {
 pub(crate) struct Apply {
     #[command(flatten)]
     pub(crate) stack: Stack,
+    /// A file of `plan --out`; it is applied without a question, or refused if anything has changed since
+    #[arg(value_name = "PLAN")]
+    pub(crate) saved: Option<PathBuf>,
     /// Manage resources that exist already, although the state does not know the stack
     #[arg(long)]
     pub(crate) take_over: bool,

@@ -4,7 +4,7 @@ use std::ffi::OsString;
 use std::path::PathBuf;
 
 use clap::{Args, Subcommand};
-use counterpart_clients::console::YesFlag;
+use counterpart_clients::console::{ImportFlags, YesFlag};
 
 use super::Stack;
 
@@ -24,6 +24,8 @@ pub(crate) enum StateCommand {
         /// Replace stacks that the state has already
         #[arg(long)]
         replace: bool,
+        #[command(flatten)]
+        flags: ImportFlags,
     },
     /// Remove a stack from the state, and leave its resources as they are
     Forget(Edit),

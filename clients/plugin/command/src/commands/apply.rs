@@ -1,33 +1,41 @@
 //! `apply`.
 
-use counterpart_clients::console::{Failure, Risk};
-use plugin::method::{APPLY, PLAN, PREVIEW, VALIDATE_CONFIG};
-use plugin::types::progress::Action;
-use plugin::types::{ChangeCounts, ChangeReport, ResourceChange, StackResult, StoredPlan};
+use counterpart_clients::console::Failure;
+use plugin::method::{APPLY, PLAN, VALIDATE_CONFIG};
+use plugin::types::StackResult;
 
-use super::missing::Search;
-use super::{client, consent, renames, report};
+use super::consent::{self, Subject};
+use super::review::{Review, announced_losses, is_conclusive, losses};
+use super::{client, renames, report};
 use crate::arguments::Apply;
-use crate::event::action;
 use crate::host::Project;
-use crate::planning::require_same_provider;
+use crate::planning::{planned_ownership, require_same_provider};
+use crate::renewal::origin;
+use crate::saved_plan::{Proposal, SavedPlan};
 use crate::session::Session;
-use crate::stack::{Stack, stack_request};
-use crate::store::record::{Record, envelope, is_same_place, place};
+use crate::stack::stack_request;
+use crate::store::Store;
+use crate::store::record::{Record, place};
 
 pub(super) async fn apply(project: &Project, arguments: &Apply) -> Result<(), Failure> {
     let environment = project.environment(&arguments.stack.environment)?;
+    let saved = arguments.saved.as_deref().map(SavedPlan::read).transpose()?;
     let mut stack = project.lock(project.store().await?, &environment.name).await?;
     let before = stack.record.clone();
-    let present = before.as_ref().map(|before| &before.plan);
-    require_same_provider(environment, present)?;
+    require_same_provider(environment, before.as_ref().map(|before| &before.plan))?;
     let work = async |session: &Session<'_>| {
-        let (plan, _) = Box::pin(project.plan(session, environment, present)).await?;
-        let review = Review { project, session, arguments, plan: &plan };
-        let announced = review.run(&mut stack).await?;
+        let (plan, _) = Box::pin(project.plan(session, environment, before.as_ref())).await?;
+        let mut attempt = Record::attempt(before.as_ref(), plan.clone());
+        attempt.facts.origin = origin(environment, &project.configuration.application);
+        attempt.facts.ownership = planned_ownership(environment, before.as_ref());
+        let planned = Record { plan, facts: attempt.facts.clone() };
+        let client = client(session, arguments.limit);
+        let subject = Subject { name: &environment.envelope.stack, record: before.as_ref() };
+        let review = Review { project, session, client: &client, stack: subject, planned: &planned };
+        let announced = Box::pin(approve(review, &mut stack.store, arguments, saved.as_ref())).await?;
 
-        let mut change = stack.begin(session, &APPLY, Some(Record::attempt(before.as_ref(), plan.clone()))).await?;
-        let (client, request) = (client(session, arguments.limit), stack_request(change.context(), plan));
+        let mut change = stack.begin(session, &APPLY, Some(attempt)).await?;
+        let request = stack_request(change.context(), planned.plan.clone(), planned.ownership());
         let result = change.call(0, client.apply(request), |done: &StackResult| done.state.clone()).await;
         let complete = |mut record: Record, _: &StackResult| {
             record.applied(before.as_ref());
@@ -49,112 +57,28 @@ pub(super) async fn apply(project: &Project, arguments: &Apply) -> Result<(), Fa
     project.with_provider(&environment.target.provider, &[&VALIDATE_CONFIG, &PLAN, &APPLY], work).await
 }
 
-/// Decides whether a plan may be applied.
-struct Review<'r> {
-    project: &'r Project,
-    session: &'r Session<'r>,
-    arguments: &'r Apply,
-    plan: &'r StoredPlan,
-}
-
-impl Review<'_> {
-    /// Returns the number of resources that the provider will delete or replace, if it tells.
-    async fn run(&self, stack: &mut Stack) -> Result<Option<usize>, Failure> {
-        let Self { project, session, arguments, plan } = *self;
-        let (client, mut changes) = (client(session, arguments.limit), None);
-        if consent::offers(session, &PREVIEW) {
-            changes = Some(consent::preview(session, &client, plan).await?);
-        }
-        if stack.record.is_none() && !arguments.take_over {
-            renames::refuse_take_over(project, &stack.name, changes.as_ref()).await?;
-        }
-        // An incomplete preview can show a loss, but cannot rule one out.
-        let changes = changes.filter(|changes| is_complete(changes) || announced_losses(changes) > 0);
-        let for_names = renames::note_orphans(project, &mut stack.store, plan, stack.record.as_ref()).await?;
-        let for_losses = match &changes {
-            Some(changes) => self.show_losses(stack, changes),
-            None => self.without_preview(stack),
-        };
-        let mut for_missing = None;
-        if let Some((record, changes)) = stack.record.as_ref().zip(changes.as_ref()) {
-            for_missing = Box::pin(Search { session, client: &client, record }.before_apply(changes)).await;
-        }
-        let mut agreement = for_names;
-        for risk in for_losses.into_iter().chain(for_missing) {
-            agreement = agreement.max(consent::judge(project, stack, arguments.risks, risk)?);
-        }
-        if stack.record.as_ref().is_some_and(|record| record.facts.is_protected) && !envelope(plan).protected {
-            session.reporter.note(&format!("warning: this `apply` ends the protection of `{}`", stack.name));
-        }
-        if agreement.needs_question() {
-            consent::require_agreement(session, arguments.yes, &format!("Apply this to `{}`?", stack.name)).await?;
-        }
-        Ok(changes.as_ref().map(announced_losses))
+/// Fails unless the plan may be applied. Returns the number of resources that the provider will delete or replace, if it tells.
+async fn approve(
+    review: Review<'_>,
+    store: &mut Store,
+    arguments: &Apply,
+    saved: Option<&SavedPlan>,
+) -> Result<Option<usize>, Failure> {
+    let Review { project, session, stack: Subject { name, record }, planned, .. } = review;
+    let changes = review.preview().await?;
+    if record.is_none() && !arguments.take_over {
+        renames::refuse_take_over(project, name, changes.as_ref()).await?;
     }
-
-    fn show_losses(&self, stack: &Stack, changes: &ChangeReport) -> Option<Risk> {
-        let (count, reporter) = (announced_losses(changes), self.session.reporter);
-        if count == 0 {
-            return None;
-        }
-        reporter.note(&format!(
-            "`apply` will delete or replace resources of `{}`, and their data will be lost:",
-            stack.name
-        ));
-        let listed: Vec<&ResourceChange> = changes.changes.iter().filter(|change| is_loss(change)).collect();
-        for change in &listed {
-            let ResourceChange { resource, r#type, changed_paths, .. } = change;
-            let cause = if changed_paths.is_empty() {
-                String::new()
-            } else {
-                format!(", because of {}", changed_paths.join(", "))
-            };
-            reporter
-                .note(&format!("  {} `{resource}`{cause}", format!("{} {type}", action(change.action())).trim_end()));
-        }
-        if count > listed.len() {
-            reporter.note(&format!("  {} that the provider does not name", count - listed.len()));
-        }
-        if !is_complete(changes) {
-            reporter.note("  and possibly more, since the provider has truncated this list");
-        }
-        if let Some(record) = &stack.record {
-            reporter.note(&consent::backup_line(record));
-        }
-        Some(Risk::Loss)
+    let for_names = renames::note_orphans(project, store, &planned.plan, record).await?;
+    let risks = review.risks(changes.as_ref()).await;
+    if let Some(saved) = saved {
+        let proposal = Proposal { stack: name, record, changes: changes.as_ref(), risks: &risks, for_names };
+        saved.check(project, session, &proposal)?;
     }
-
-    /// Even a stack that is new to the state may exist, since only a preview would find it.
-    fn without_preview(&self, stack: &Stack) -> Option<Risk> {
-        if stack.record.as_ref().is_some_and(|record| record.facts.is_destroyed) {
-            return None;
-        }
-        let (name, reporter) = (&stack.name, self.session.reporter);
-        reporter.note("warning: this change may delete data: without a complete preview, it is unknown whether `apply` deletes any");
-        let Some(moved) = stack.record.as_ref().filter(|record| !is_same_place(&record.plan, self.plan)) else {
-            return Some(Risk::Unknown);
-        };
-        let (from, to) = (place(&moved.plan), place(self.plan));
-        reporter.note(&format!("`{name}` moves from {from} to {to}; expect that all its data will be lost"));
-        Some(Risk::Loss)
+    let agreement = review.judge(&risks, arguments.risks)?.max(for_names);
+    // To apply a saved plan is to agree to it.
+    if saved.is_none() && agreement.needs_question() {
+        consent::require_agreement(session, arguments.yes, &format!("Apply this to `{name}`?")).await?;
     }
-}
-
-/// Returns true if a preview has counts, or lists every change with its action.
-fn is_complete(changes: &ChangeReport) -> bool {
-    let has_action = |change: &ResourceChange| change.action() != Action::Unspecified;
-    changes.counts.is_some() || !changes.truncated && changes.changes.iter().all(has_action)
-}
-
-fn is_loss(change: &ResourceChange) -> bool {
-    matches!(change.action(), Action::Delete | Action::Replace)
-}
-
-fn losses(counts: Option<ChangeCounts>) -> usize {
-    counts.map_or(0, |counts| counts.delete.saturating_add(counts.replace) as usize)
-}
-
-/// The list can be truncated, and the counts can be missing.
-fn announced_losses(changes: &ChangeReport) -> usize {
-    losses(changes.counts).max(changes.changes.iter().filter(|change| is_loss(change)).count())
+    Ok(changes.filter(is_conclusive).as_ref().map(announced_losses))
 }

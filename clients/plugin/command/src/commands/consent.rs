@@ -5,12 +5,10 @@
 use std::collections::BTreeMap;
 
 use counterpart_clients::console::{Agreement, Failure, Refusal, Risk, RiskFlags, Safeguards, YesFlag, printable};
-use counterpart_grpc::{CallError, EventMessage, EventStream, Method, MethodError};
+use counterpart_grpc::{CallError, EventMessage, EventStream, MethodError};
 use plugin::client::Client;
 use plugin::method::VALIDATE_CONFIG;
-use plugin::types::{
-    BackupItem, ChangeReport, OperationError, OwnedResource, StoredPlan, TeardownRequest, TeardownResult,
-};
+use plugin::types::{BackupItem, ChangeReport, OperationError, OwnedResource, TeardownRequest, TeardownResult};
 use tokio::sync::oneshot;
 use uuid::Uuid;
 
@@ -18,8 +16,16 @@ use super::data::{backup_name, class};
 use crate::call_failure::CallFailure;
 use crate::host::Project;
 use crate::session::Session;
-use crate::stack::{Stack, call_context, stack_request};
+use crate::stack::{call_context, stack_request};
 use crate::store::record::Record;
+
+/// A stack, which need not be locked.
+#[derive(Clone, Copy)]
+pub(super) struct Subject<'s> {
+    pub(super) name: &'s str,
+    /// Nothing for a new stack.
+    pub(super) record: Option<&'s Record>,
+}
 
 /// Who asks for the protection of a stack.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -29,7 +35,7 @@ pub(super) enum Protection {
 }
 
 impl Protection {
-    /// Protection begins as soon as the file asks for it, and ends only when its removal has been applied.
+    /// Protection begins as soon as the file asks for it, and ends only when `protected: false` has been applied.
     pub(super) fn of(project: &Project, stack: &str, record: Option<&Record>) -> Option<Self> {
         if record.is_some_and(|record| record.facts.is_protected) {
             return Some(Self::State);
@@ -50,8 +56,13 @@ pub(super) fn require_unprotected(project: &Project, stack: &str, record: Option
 }
 
 /// Returns the agreement that a change with this risk requires. The control plane uses the same rule.
-pub(super) fn judge(project: &Project, stack: &Stack, flags: RiskFlags, risk: Risk) -> Result<Agreement, Failure> {
-    let (name, record) = (&stack.name, stack.record.as_ref());
+pub(super) fn judge(
+    project: &Project,
+    subject: Subject<'_>,
+    flags: RiskFlags,
+    risk: Risk,
+) -> Result<Agreement, Failure> {
+    let Subject { name, record } = subject;
     let is_protected = Protection::of(project, name, record).is_some();
     match (Safeguards { is_protected, unknown_effects: project.configuration.unknown_effects, flags }).judge(risk) {
         Ok(agreement) => Ok(agreement),
@@ -65,7 +76,7 @@ pub(super) fn judge(project: &Project, stack: &Stack, flags: RiskFlags, risk: Ri
 pub(super) async fn require_valid(project: &Project, session: &Session<'_>, stack: &str) -> Result<(), Failure> {
     let provider = &session.provider.description().provider_id;
     match project.environment(stack) {
-        Ok(environment) if environment.target.provider == *provider && offers(session, &VALIDATE_CONFIG) => {
+        Ok(environment) if environment.target.provider == *provider && session.offers(&VALIDATE_CONFIG) => {
             project.host.check(&Box::pin(project.validate_without_secrets(session, environment)).await?)
         }
         _ => Ok(()),
@@ -85,27 +96,18 @@ pub(super) async fn require_agreement(session: &Session<'_>, yes: YesFlag, quest
     if agrees { Ok(()) } else { Err(Failure::work("not confirmed; nothing was changed")) }
 }
 
-pub(super) fn offers(session: &Session<'_>, method: &Method) -> bool {
-    session.provider.description().operations.iter().any(|offered| {
-        offered.name == method.operation && offered.version.is_some_and(|version| version.major == method.version.0)
-    })
-}
-
-/// What `apply` would do with a plan.
-pub(super) async fn preview(
-    session: &Session<'_>,
-    client: &Client,
-    plan: &StoredPlan,
-) -> Result<ChangeReport, Failure> {
-    try_preview(session, client, plan).await.map_err(|failure| failed_check(&session.reporter.failed(&failure)))
+/// What `apply` would do with the plan of a record.
+pub(super) async fn preview(session: &Session<'_>, client: &Client, record: &Record) -> Result<ChangeReport, Failure> {
+    try_preview(session, client, record).await.map_err(|failure| failed_check(&session.reporter.failed(&failure)))
 }
 
 pub(super) async fn try_preview(
     session: &Session<'_>,
     client: &Client,
-    plan: &StoredPlan,
+    record: &Record,
 ) -> Result<ChangeReport, CallFailure> {
-    let call = || result(client.preview(stack_request(call_context(Uuid::now_v7()), plan.clone())));
+    let request = || stack_request(call_context(Uuid::now_v7()), record.plan.clone(), record.ownership());
+    let call = || result(client.preview(request()));
     Box::pin(session.try_read(call)).await
 }
 

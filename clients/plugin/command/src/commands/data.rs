@@ -25,6 +25,7 @@ pub(super) async fn backup(project: &Project, arguments: &Backup) -> Result<(), 
     let (mut stack, record) = project.lock_existing(&arguments.stack.environment).await?;
     let expires_at = SystemTime::now().checked_add(*arguments.keep).map(Timestamp::from);
     let work = async |session: &Session<'_>| {
+        let record = project.renew(session, &record).await?;
         let mut change = stack.begin(session, &BACKUP, Some(record.clone())).await?;
         let request = BackupRequest {
             context: Some(change.context()),
@@ -69,14 +70,15 @@ pub(super) async fn restore(project: &Project, arguments: &Restore) -> Result<()
             "`{name}` is protected, so nothing was restored; pass `--despite-protection` to replace its data"
         )));
     }
-    let request = |context, verify_only| RestoreRequest {
-        context: Some(context),
-        envelope: record.plan.envelope.clone(),
-        plan: Some(record.plan.clone()),
-        backup_ids: arguments.backups.clone(),
-        verify_only,
-    };
     let work = async |session: &Session<'_>| {
+        let record = project.renew(session, &record).await?;
+        let request = |context, verify_only| RestoreRequest {
+            context: Some(context),
+            envelope: record.plan.envelope.clone(),
+            plan: Some(record.plan.clone()),
+            backup_ids: arguments.backups.clone(),
+            verify_only,
+        };
         let client = client(session, arguments.limit);
         let verify = || client.restore(request(call_context(Uuid::now_v7()), true));
         if arguments.verify_only {

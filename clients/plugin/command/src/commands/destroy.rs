@@ -20,6 +20,8 @@ pub(super) async fn destroy(project: &Project, arguments: &Destroy) -> Result<()
     let work = async |session: &Session<'_>| {
         let client = client(session, arguments.limit);
         consent::require_valid(project, session, &name).await?;
+        let record = project.renew(session, &record).await?;
+        project.offer_settings(session, &name).await;
         show_losses(session, &client, &record).await?;
         consent::require_agreement(session, arguments.yes, &format!("Delete all resources and data of `{name}`?"))
             .await?;
@@ -39,14 +41,14 @@ pub(super) async fn destroy(project: &Project, arguments: &Destroy) -> Result<()
 async fn show_losses(session: &Session<'_>, client: &Client, record: &Record) -> Result<(), Failure> {
     let ours = envelope(&record.plan);
     let mut lines = Vec::new();
-    if consent::offers(session, &PREVIEW) {
-        let count = renames::existing_resources(&consent::preview(session, client, &record.plan).await?);
+    if session.offers(&PREVIEW) {
+        let count = renames::existing_resources(&consent::preview(session, client, record).await?);
         lines.push(format!("  number of resources that the provider finds: {count}"));
         if count == 0 && record.has_resources() {
             consent::note_missing(session, &ours.stack, "the stack stays, but counts as destroyed");
         }
     }
-    if consent::offers(session, &TEARDOWN) {
+    if session.offers(&TEARDOWN) {
         let request = TeardownRequest {
             project: ours.project,
             region: ours.region,
@@ -74,7 +76,8 @@ async fn destroy_everywhere(
 ) -> Result<StackResult, CallFailure> {
     let mut total = StackResult::default();
     for (index, plan) in record.plans().enumerate() {
-        let call = client.destroy(stack_request(change.context(), without_protection(plan.clone())));
+        let call =
+            client.destroy(stack_request(change.context(), without_protection(plan.clone()), record.ownership()));
         let done = change.call(index, call, |done: &StackResult| done.state.clone()).await?;
         let deleted = done.counts.unwrap_or_default().delete;
         match &mut total.counts {

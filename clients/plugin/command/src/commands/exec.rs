@@ -23,20 +23,21 @@ use crate::stack::{call_context, entry_detail};
 use crate::store::{Ending, SUCCEEDED, Update};
 
 pub(super) async fn exec(project: &Project, arguments: Exec) -> Result<(), Exit> {
-    let plan = project.applied(&arguments.stack.environment).await?;
+    let record = project.existing(&arguments.stack.environment).await?;
     let (stack, id) = (project.stack_name(&arguments.stack.environment), Uuid::now_v7());
-    let start = ExecStart {
-        context: Some(call_context(id)),
-        envelope: plan.envelope.clone(),
-        plan: Some(plan.clone()),
-        workload: arguments.workload,
-        container: arguments.container,
-        command: arguments.command,
-        tty: arguments.tty,
-        size: terminal_size().filter(|_| arguments.tty),
-        wait_for_ready: false,
-    };
     let work = async |session: &Session<'_>| {
+        let plan = project.renew(session, &record).await?.plan;
+        let start = ExecStart {
+            context: Some(call_context(id)),
+            envelope: plan.envelope.clone(),
+            plan: Some(plan),
+            workload: arguments.workload,
+            container: arguments.container,
+            command: arguments.command,
+            tty: arguments.tty,
+            size: terminal_size().filter(|_| arguments.tty),
+            wait_for_ready: false,
+        };
         // The command may be what repairs a full disk, so it also runs unrecorded. Its arguments can be secrets.
         let unrecorded = |error| session.reporter.note(&format!("warning: the history cannot be written: {error}"));
         let mut store = project.store().await?;
@@ -58,7 +59,7 @@ pub(super) async fn exec(project: &Project, arguments: Exec) -> Result<(), Exit>
         session.reporter.done(&Report::default().value("exit_code", done.exit_code).value("signal", done.signal))?;
         Ok(done)
     };
-    let done = project.with_provider_of(&plan, &EXEC, work).await?;
+    let done = project.with_provider_of(&record.plan, &EXEC, work).await?;
     let Some(problem) = problem(&done) else { return Ok(()) };
     // As a shell does it. A code that does not fit into a byte must not wrap to 0.
     let code = done.signal.map_or(done.exit_code, |signal| signal.saturating_add(128));

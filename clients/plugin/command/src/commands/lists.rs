@@ -1,5 +1,7 @@
 //! Lists from the state, for which no provider is started.
 
+use std::collections::BTreeMap;
+
 use counterpart_clients::console::Failure;
 use counterpart_clients::journal::Entry;
 use plugin::method::EXEC;
@@ -14,13 +16,14 @@ use crate::store::record::{Record, envelope};
 use crate::store::{INTERRUPTED, SUCCEEDED, StateError};
 
 pub(super) async fn history(project: &Project, arguments: &History) -> Result<(), Failure> {
-    const COLUMNS: &[&str] = &["begun_at", "ended_at", "operation", "outcome", "code", "provider", "result"];
+    const COLUMNS: &[&str] = &["begun_at", "ended_at", "operation", "outcome", "code", "provider", "result", "author"];
     let stack = project.stack_name(&arguments.stack.environment);
-    let (mut entries, mut is_locked) = (Vec::new(), false);
+    let (mut entries, mut authors, mut is_locked) = (Vec::new(), BTreeMap::new(), false);
     if let Some(mut store) = project.find_store().await? {
         // An operation can end or begin while the entries are read.
         is_locked = store.is_locked(&stack).await?;
         entries = store.history(&stack, arguments.limit.max(1)).await?;
+        authors = store.authors(&stack).await?;
         is_locked = is_locked || store.is_locked(&stack).await?;
     }
     let mut summary = String::new();
@@ -28,8 +31,8 @@ pub(super) async fn history(project: &Project, arguments: &History) -> Result<()
         project.environment(&arguments.stack.environment)?;
         summary = format!("the state `{}` has no history of `{stack}`", project.location()?);
     }
-    let rows =
-        entries.into_iter().take(arguments.limit as usize).map(|Entry { begun_at, action, detail, end, .. }| {
+    let rows = entries.into_iter().take(arguments.limit as usize).map(
+        |Entry { id, begun_at, action, detail, end, .. }| {
             let ended_at = end.as_ref().map(|end| Timestamp::from(end.at).to_string());
             let (outcome, code, result) = match &end {
                 Some(end) if end.outcome == SUCCEEDED => (SUCCEEDED, Some(""), end.detail.as_str()),
@@ -48,8 +51,10 @@ pub(super) async fn history(project: &Project, arguments: &History) -> Result<()
                 json!(code),
                 json!(detail),
                 json!(result),
+                json!(authors.get(&id)),
             ]
-        });
+        },
+    );
     project.host.reporter.done(&Report::new(summary).table("history", COLUMNS, rows))
 }
 

@@ -37,7 +37,7 @@ impl Search<'_> {
         if expectation == Expectation::Part {
             return finds_nothing.then(|| self.all_missing(CONSEQUENCE));
         }
-        match consent::try_preview(self.session, self.client, &self.record.plan).await {
+        match consent::try_preview(self.session, self.client, self.record).await {
             // The stack has no resources yet.
             Ok(stored) if existing_resources(&stored) == 0 && Creations::of(&stored).with_data == 0 => None,
             // The new settings may lead to another account, even if the stored ones find everything.
@@ -69,8 +69,8 @@ impl Search<'_> {
         }
         // The counts name no resources, and a provider need not send any.
         let mut stored = ChangeReport::default();
-        if consent::offers(self.session, &PREVIEW) {
-            stored = consent::try_preview(self.session, self.client, &self.record.plan).await.unwrap_or_default();
+        if self.session.offers(&PREVIEW) {
+            stored = consent::try_preview(self.session, self.client, self.record).await.unwrap_or_default();
         }
         let mut missing = Creations::of(&stored);
         missing.with_data = missing.with_data.max((counts.delete as usize).saturating_sub(missing.processes));

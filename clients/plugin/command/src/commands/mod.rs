@@ -11,6 +11,7 @@ mod plans;
 mod providers;
 mod refresh;
 mod renames;
+mod review;
 mod state;
 mod teardown;
 mod views;
@@ -53,8 +54,8 @@ async fn dispatch(host: Host, command: Command) -> Result<(), Exit> {
     Ok(match command {
         Command::Providers(command) => providers::run(&host, command).await,
         Command::Validate { environment } => plans::validate(&host.project()?, environment.as_deref()).await,
-        Command::Plan(stack) => plans::plan(&host.project()?, &stack).await,
-        Command::Preview(arguments) => plans::preview(&host.project()?, &arguments).await,
+        Command::Plan(arguments) => plans::plan(&host.project()?, &arguments).await,
+        Command::Preview(arguments) => return plans::preview(&host.project()?, &arguments).await,
         Command::Cost(stack) => plans::cost(&host.project()?, &stack).await,
         Command::Apply(arguments) => apply::apply(&host.project()?, &arguments).await,
         Command::Refresh(arguments) => refresh::refresh(&host.project()?, &arguments).await,

@@ -1,25 +1,34 @@
 //! Commands before a change: they change neither stacks nor stored states.
 
 use std::collections::BTreeSet;
+use std::path::Path;
 
-use counterpart_clients::console::Failure;
+use counterpart_clients::console::{Agreement, Failure, RiskFlags};
 use counterpart_grpc::Method;
 use plugin::method::{PLAN, PREVIEW, VALIDATE_CONFIG};
-use plugin::types::{PlanResponse, StoredPlan};
+use plugin::types::progress::Action;
+use plugin::types::{ChangeCounts, ChangeReport, PlanResponse, ResourceChange, StoredPlan};
 use serde_json::json;
 use uuid::Uuid;
 
-use super::{client, renames};
-use crate::arguments::{Operation, Stack};
+use super::consent::Subject;
+use super::review::{Review, is_complete};
+use super::{Exit, client, renames};
+use crate::arguments::{Plan, Preview, Stack};
 use crate::config::Environment;
 use crate::event::{action, label};
 use crate::host::Project;
-use crate::planning::require_same_provider;
+use crate::planning::{planned_ownership, require_same_provider};
 use crate::report::Report;
+use crate::saved_plan::{Proposal, SavedPlan};
 use crate::session::Session;
 use crate::stack::{call_context, stack_request};
+use crate::store::record::{Facts, Record};
 
 const PLANNING: &[&Method] = &[&VALIDATE_CONFIG, &PLAN];
+
+/// The exit code of `preview --exit-code` for a difference, as in the control plane.
+const DRIFT: u8 = 3;
 
 pub(super) async fn validate(project: &Project, only: Option<&str>) -> Result<(), Failure> {
     let mut environments: Vec<&Environment> = project.configuration.environments.iter().collect();
@@ -45,64 +54,115 @@ pub(super) async fn validate(project: &Project, only: Option<&str>) -> Result<()
     project.host.reporter.done(&Report::new("the configuration is valid"))
 }
 
-/// Plans the stack, and prints what `show` makes of the plan.
-async fn with_plan(
+/// A new plan, which is not stored.
+struct Draft {
+    /// The stored record.
+    present: Option<Record>,
+    /// The plan, with only those facts that requests contain.
+    planned: Record,
+    response: PlanResponse,
+    /// What stacks that are no longer in the configuration demand of `apply`.
+    for_names: Agreement,
+}
+
+/// Plans the stack, and passes the plan to `show`.
+async fn with_plan<T>(
     project: &Project,
     stack: &Stack,
     needed: &[&'static Method],
-    show: impl AsyncFnOnce(&Session<'_>, StoredPlan, PlanResponse) -> Result<Report, Failure>,
-) -> Result<(), Failure> {
+    show: impl AsyncFnOnce(&Session<'_>, Draft) -> Result<T, Failure>,
+) -> Result<T, Failure> {
     let environment = project.environment(&stack.environment)?;
-    let record = project.observe(&environment.name).await?;
-    let present = record.as_ref().map(|record| &record.plan);
-    require_same_provider(environment, present)?;
+    let present = project.observe(&environment.name).await?;
+    require_same_provider(environment, present.as_ref().map(|record| &record.plan))?;
     let work = async |session: &Session<'_>| {
-        let (plan, response) = Box::pin(project.plan(session, environment, present)).await?;
+        let (plan, response) = Box::pin(project.plan(session, environment, present.as_ref())).await?;
+        let mut for_names = Agreement::Needless;
         if let Some(mut store) = project.find_store().await? {
-            renames::note_orphans(project, &mut store, &plan, record.as_ref()).await?;
+            for_names = renames::note_orphans(project, &mut store, &plan, present.as_ref()).await?;
         }
-        session.reporter.done(&show(session, plan, response).await?)
+        let facts = Facts { ownership: planned_ownership(environment, present.as_ref()), ..Facts::default() };
+        Box::pin(show(session, Draft { present, planned: Record { plan, facts }, response, for_names })).await
     };
     project.with_provider(&environment.target.provider, needed, work).await
 }
 
-pub(super) async fn plan(project: &Project, stack: &Stack) -> Result<(), Failure> {
-    let show = async |_: &Session<'_>, plan: StoredPlan, _| {
-        let tier = label(plan.tier().as_str_name(), "TIER_");
-        let StoredPlan { plan_id, runtime, image, .. } = plan;
-        let summary = format!("`{}` can run on `{runtime}` ({tier})", project.stack_name(&stack.environment));
-        let report = Report::new(summary).value("plan_id", plan_id).value("runtime", runtime);
-        Ok(report.value("tier", tier).value("image", image))
+pub(super) async fn plan(project: &Project, arguments: &Plan) -> Result<(), Failure> {
+    let name = project.stack_name(&arguments.stack.environment);
+    let show = async |session: &Session<'_>, draft: Draft| {
+        let tier = label(draft.planned.plan.tier().as_str_name(), "TIER_");
+        let StoredPlan { plan_id, runtime, image, .. } = draft.planned.plan.clone();
+        let report = Report::new(format!("`{name}` can run on `{runtime}` ({tier})")).value("plan_id", plan_id);
+        let mut report = report.value("runtime", runtime).value("tier", tier).value("image", image);
+        if let Some(path) = &arguments.out {
+            let (client, stack) =
+                (client(session, arguments.limit), Subject { name: &name, record: draft.present.as_ref() });
+            let review = Review { project, session, client: &client, stack, planned: &draft.planned };
+            if let Some(changes) = Box::pin(save(review, draft.for_names, path)).await? {
+                report = with_changes(report, &changes);
+            }
+        }
+        session.reporter.done(&report)
     };
-    with_plan(project, stack, PLANNING, show).await
+    with_plan(project, &arguments.stack, PLANNING, show).await
+}
+
+/// Shows the risks as `apply` does, and returns the preview.
+async fn save(review: Review<'_>, for_names: Agreement, path: &Path) -> Result<Option<ChangeReport>, Failure> {
+    let Review { project, session, stack: Subject { name, record }, .. } = review;
+    let changes = review.preview().await?;
+    let risks = review.risks(changes.as_ref()).await;
+    // A plan that no flag of `apply` can make possible is not saved.
+    review.judge(&risks, RiskFlags { allow_unknown_effect: true, allow_missing: true })?;
+    let proposal = Proposal { stack: name, record, changes: changes.as_ref(), risks: &risks, for_names };
+    SavedPlan::new(project, session, &proposal)?.save(path)?;
+    session.reporter.note(&format!("note: `apply {name} {}` applies this plan without a question", path.display()));
+    Ok(changes)
 }
 
 pub(super) async fn cost(project: &Project, stack: &Stack) -> Result<(), Failure> {
-    let show = async |_: &Session<'_>, _, response: PlanResponse| {
-        let rows = response.cost_inputs.into_iter().map(|input| {
+    let show = async |session: &Session<'_>, draft: Draft| {
+        let rows = draft.response.cost_inputs.into_iter().map(|input| {
             vec![json!(input.resource), json!(input.sku), json!(input.quantity), json!(input.unit), json!(input.region)]
         });
-        Ok(Report::default().table("cost_inputs", &["resource", "sku", "quantity", "unit", "region"], rows))
+        session.reporter.done(&Report::default().table(
+            "cost_inputs",
+            &["resource", "sku", "quantity", "unit", "region"],
+            rows,
+        ))
     };
     with_plan(project, stack, PLANNING, show).await
 }
 
-pub(super) async fn preview(project: &Project, arguments: &Operation) -> Result<(), Failure> {
-    let show = async |session: &Session<'_>, plan, _| {
-        let client = client(session, arguments.limit);
-        let call = client.preview(stack_request(call_context(Uuid::now_v7()), plan));
+pub(super) async fn preview(project: &Project, arguments: &Preview) -> Result<(), Exit> {
+    let show = async |session: &Session<'_>, draft: Draft| -> Result<ChangeReport, Failure> {
+        let (client, planned) = (client(session, arguments.limit), &draft.planned);
+        let call =
+            client.preview(stack_request(call_context(Uuid::now_v7()), planned.plan.clone(), planned.ownership()));
         let changes = session.follow(call).await.map_err(|failure| session.reporter.failed(&failure))?;
-        let rows = changes.changes.iter().map(|change| {
-            vec![
-                json!(action(change.action())),
-                json!(change.resource),
-                json!(change.r#type),
-                json!(change.changed_paths),
-            ]
-        });
-        let report = Report::counts("preview of `apply`", changes.counts);
-        let report = report.table("changes", &["action", "resource", "type", "properties"], rows);
-        Ok(report.value("truncated", changes.truncated))
+        session.reporter.done(&with_changes(Report::counts("preview of `apply`", changes.counts), &changes))?;
+        Ok(changes)
     };
-    with_plan(project, &arguments.stack, &[&VALIDATE_CONFIG, &PLAN, &PREVIEW], show).await
+    let changes = with_plan(project, &arguments.stack, &[&VALIDATE_CONFIG, &PLAN, &PREVIEW], show).await?;
+    if arguments.exit_code { require_no_drift(&changes) } else { Ok(()) }
+}
+
+fn require_no_drift(changes: &ChangeReport) -> Result<(), Exit> {
+    let ChangeCounts { create, update, delete, replace, .. } = changes.counts.unwrap_or_default();
+    let is_change =
+        |change: &ResourceChange| !matches!(change.action(), Action::Same | Action::Read | Action::Unspecified);
+    if [create, update, delete, replace] != [0; 4] || changes.changes.iter().any(is_change) {
+        return Err(Exit { failure: Failure::work("the stack differs from the configuration"), code: Some(DRIFT) });
+    }
+    if !is_complete(changes) {
+        return Err(Failure::work("the preview is incomplete, so it is unknown whether the stack differs").into());
+    }
+    Ok(())
+}
+
+fn with_changes(report: Report, changes: &ChangeReport) -> Report {
+    let rows = changes.changes.iter().map(|change| {
+        vec![json!(action(change.action())), json!(change.resource), json!(change.r#type), json!(change.changed_paths)]
+    });
+    report.table("changes", &["action", "resource", "type", "properties"], rows).value("truncated", changes.truncated)
 }

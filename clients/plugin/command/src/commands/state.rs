@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use counterpart_clients::console::Failure;
-use counterpart_clients::journal::{Existing, ImportError};
+use counterpart_clients::console::{Failure, ImportFlags};
+use counterpart_clients::journal::{Existing, ImportError, Setback};
 use prost_types::Timestamp;
 use serde_json::json;
 use uuid::Uuid;
@@ -18,8 +18,8 @@ use crate::store::{StateError, Store, Update, parse_export};
 pub(super) async fn run(project: &Project, command: StateCommand) -> Result<(), Failure> {
     match command {
         StateCommand::Export { path } => export(project, path.as_deref()).await,
-        StateCommand::Import { path, replace } => {
-            import(project, &path, if replace { Existing::Replace } else { Existing::Refuse }).await
+        StateCommand::Import { path, replace, flags } => {
+            import(project, &path, if replace { Existing::Replace } else { Existing::Refuse }, flags).await
         }
         StateCommand::Forget(arguments) => forget(project, &arguments).await,
         StateCommand::Unprotect(arguments) => unprotect(project, &arguments).await,
@@ -45,19 +45,28 @@ async fn export(project: &Project, path: Option<&Path>) -> Result<(), Failure> {
     project.host.reporter.done(&Report::new(summary).value("stacks", stacks))
 }
 
-async fn import(project: &Project, path: &Path, existing: Existing) -> Result<(), Failure> {
+async fn import(project: &Project, path: &Path, existing: Existing, flags: ImportFlags) -> Result<(), Failure> {
     let document = std::fs::read(if path == Path::new("-") { Path::new("/dev/stdin") } else { path });
     let document = document.map_err(|error| Failure::usage(format!("`{}` cannot be read: {error}", path.display())))?;
     let export = parse_export(&document).map_err(|error| Failure::usage(error.to_string()))?;
     let stacks: Vec<String> = export.subjects().map(str::to_owned).collect();
     let mut store = project.store().await?;
+    // Held until the end, so that the import replaces only what the operator was told.
+    let mut locks = Vec::new();
     if existing == Existing::Replace {
+        for stack in &stacks {
+            locks.push(store.lock(stack).await?);
+            let setback = store.setback_of_import(&export, stack).await?;
+            warn(project, &setback);
+            setback.confirm(flags, project.configuration.unknown_effects)?;
+        }
         keep_copy(project, &mut store, &stacks).await?;
     }
     store.import(&export, existing).await.map_err(|error| match error {
         ImportError::Exists(_) => Failure::work(format!("{error}; `--replace` replaces it")),
         error => error.into(),
     })?;
+    drop(locks);
     let summary = format!("imported `{}` into `{}`", stacks.join("`, `"), project.location()?);
     project.host.reporter.done(&Report::new(summary).value("stacks", stacks))
 }
@@ -112,7 +121,11 @@ async fn roll_back(project: &Project, arguments: &Edit, number: i64) -> Result<(
         Failure::usage(format!("`{name}` has no version {number}; `state versions {environment}` lists them"))
     })?;
     let mut record = stack.store.read_version(&name, &version).await?;
+    warn(project, &stack.store.setback_of_rollback(&name, &version).await?);
     if let Some(present) = &stack.record {
+        if present.facts.is_protected {
+            project.host.reporter.note(&format!("note: `{name}` is protected, and stays so"));
+        }
         record = record.in_place_of(present);
     }
     let (action, time) = (&version.action, Timestamp::from(version.kept_at));
@@ -123,6 +136,10 @@ async fn roll_back(project: &Project, arguments: &Edit, number: i64) -> Result<(
     stack.store.edit(&name, Update::Replace(&record), "state rollback").await?;
     let summary = format!("returned `{name}` to version {number}; `refresh` compares it with the cloud");
     project.host.reporter.done(&Report::new(summary).value("version", number))
+}
+
+fn warn(project: &Project, setback: &Setback) {
+    setback.warnings().iter().for_each(|warning| project.host.reporter.note(warning));
 }
 
 fn confirm(arguments: &Edit, question: &str) -> Result<(), Failure> {

@@ -39,6 +39,7 @@ pub(super) async fn teardown(project: &Project, arguments: &Teardown) -> Result<
     }
     let work = async |session: &Session<'_>| {
         let client = client(session, arguments.limit);
+        project.offer_settings(session, &name).await;
         if arguments.dry_run {
             let found = unrecorded(session, &client, &requests).await?;
             return report(session, "nothing was deleted, since this was a dry run", &found);
@@ -81,6 +82,7 @@ async fn lock_if_readable(project: &Project, arguments: &Teardown) -> Result<Opt
     let mut locked = None;
     let read = async {
         let Some(store) = Store::find(&location).await? else { return Ok(()) };
+        let store = store.with_lock_wait(project.host.lock_wait());
         project.recover(locked.insert(Stack::lock(store, name, project.host.folder()).await?)).await
     };
     match read.await {

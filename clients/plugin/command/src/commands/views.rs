@@ -26,12 +26,13 @@ fn health(health: Health) -> String {
 
 pub(super) async fn status(project: &Project, arguments: &Status) -> Result<(), Failure> {
     let record = project.existing(&arguments.stack.environment).await?;
-    let (plan, name) = (&record.plan, project.stack_name(&arguments.stack.environment));
+    let name = project.stack_name(&arguments.stack.environment);
     if record.facts.is_destroyed {
         project.host.reporter.note(&format!("note: `{name}` was destroyed; `apply` creates it again"));
     }
-    let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) };
     let work = async |session: &Session<'_>| {
+        let plan = project.renew(session, &record).await?.plan;
+        let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan) };
         let status = session.read(|| session.provider.status(request.clone())).await?;
         let has_doubts = record.require_settled().is_err()
             || status.checks.iter().any(|check| check.health() == Health::Unspecified);
@@ -58,23 +59,24 @@ pub(super) async fn status(project: &Project, arguments: &Status) -> Result<(), 
         let fails = found == Health::Unspecified || arguments.check && found != Health::Healthy;
         if fails { Err(Failure::work(summary)) } else { Ok(()) }
     };
-    project.with_provider_of(plan, &STATUS, work).await
+    project.with_provider_of(&record.plan, &STATUS, work).await
 }
 
 pub(super) async fn logs(project: &Project, arguments: Logs) -> Result<(), Failure> {
-    let plan = project.applied(&arguments.stack.environment).await?;
+    let record = project.existing(&arguments.stack.environment).await?;
     let since = SystemTime::now().checked_sub(*arguments.since).unwrap_or(SystemTime::UNIX_EPOCH);
-    let request = LogsRequest {
-        envelope: plan.envelope.clone(),
-        plan: Some(plan.clone()),
-        workload: arguments.workload.unwrap_or_default(),
-        since: Some(Timestamp::from(since)),
-        until: None,
-        filter: arguments.filter,
-        limit: arguments.limit,
-        follow: arguments.follow,
-    };
     let work = async |session: &Session<'_>| {
+        let plan = project.renew(session, &record).await?.plan;
+        let request = LogsRequest {
+            envelope: plan.envelope.clone(),
+            plan: Some(plan),
+            workload: arguments.workload.unwrap_or_default(),
+            since: Some(Timestamp::from(since)),
+            until: None,
+            filter: arguments.filter,
+            limit: arguments.limit,
+            follow: arguments.follow,
+        };
         let client =
             if arguments.follow { session.provider.with_timeout(UNLIMITED) } else { (*session.provider).clone() };
         let done = match session.follow(client.logs(request)).await {
@@ -92,14 +94,14 @@ pub(super) async fn logs(project: &Project, arguments: Logs) -> Result<(), Failu
         }
         session.reporter.done(&Report::default().value("returned", done.returned).value("truncated", done.truncated))
     };
-    project.with_provider_of(&plan, &LOGS, work).await
+    project.with_provider_of(&record.plan, &LOGS, work).await
 }
 
 pub(super) async fn outputs(project: &Project, arguments: Outputs) -> Result<(), Failure> {
     let record = project.existing(&arguments.stack.environment).await?;
-    let plan = &record.plan;
-    let request = OutputsRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()), keys: arguments.names };
     let work = async |session: &Session<'_>| {
+        let plan = project.renew(session, &record).await?.plan;
+        let request = OutputsRequest { envelope: plan.envelope.clone(), plan: Some(plan), keys: arguments.names };
         let mut rows: Vec<Vec<Json>> = if arguments.show_secrets {
             let response = session.read(|| session.provider.outputs(request.clone())).await?;
             response.outputs.into_iter().map(|(name, output)| output_row(&name, output.value)).collect()
@@ -112,7 +114,7 @@ pub(super) async fn outputs(project: &Project, arguments: Outputs) -> Result<(),
         record.require_settled()
     };
     let needed = if arguments.show_secrets { &OUTPUTS } else { &REDACTED_OUTPUTS };
-    project.with_provider_of(plan, needed, work).await
+    project.with_provider_of(&record.plan, needed, work).await
 }
 
 fn output_row(name: &str, value: Option<output::Value>) -> Vec<Json> {
@@ -147,13 +149,14 @@ fn to_json(value: Value) -> Json {
 }
 
 pub(super) async fn credentials(project: &Project, arguments: Credentials) -> Result<(), Failure> {
-    let plan = project.applied(&arguments.stack.environment).await?;
-    let request = RefreshCredentialsRequest {
-        envelope: plan.envelope.clone(),
-        plan: Some(plan.clone()),
-        audiences: arguments.audiences,
-    };
+    let record = project.existing(&arguments.stack.environment).await?;
     let work = async |session: &Session<'_>| {
+        let plan = project.renew(session, &record).await?.plan;
+        let request = RefreshCredentialsRequest {
+            envelope: plan.envelope.clone(),
+            plan: Some(plan),
+            audiences: arguments.audiences,
+        };
         let response = session.read(|| session.provider.refresh_credentials(request.clone())).await?;
         let rows: Vec<Vec<Json>> = response
             .credentials
@@ -175,5 +178,5 @@ pub(super) async fn credentials(project: &Project, arguments: Credentials) -> Re
             rows,
         ))
     };
-    project.with_provider_of(&plan, &REFRESH_CREDENTIALS, work).await
+    project.with_provider_of(&record.plan, &REFRESH_CREDENTIALS, work).await
 }

@@ -49,10 +49,39 @@ impl Block {
         !self.references.is_empty()
     }
 
-    /// The block as JSON, so that providers need no YAML parser. It must have been resolved.
+    /// The block must have been resolved.
     pub(crate) fn to_target(&self) -> TargetBlock {
-        let content = self.resolved().to_json().to_string().into_bytes();
-        TargetBlock { media_type: "application/json".to_owned(), content }
+        target_block(&self.to_json())
+    }
+
+    /// The block must have been resolved.
+    pub(crate) fn to_json(&self) -> Json {
+        self.resolved().to_json()
+    }
+
+    /// The block with the values of its references, if all of them happen to be available.
+    pub(crate) fn peek(&self, folder: &Path) -> Option<Json> {
+        let values: Option<Vec<_>> = self.references.iter().map(|found| found.peek(folder).map(Ok)).collect();
+        Some(Self { values: OnceLock::from(values?), ..self.clone() }.to_json())
+    }
+
+    /// The JSON pointers of the references.
+    pub(crate) fn reference_paths(&self) -> Vec<String> {
+        self.paths_below(&self.node, "")
+    }
+
+    fn paths_below(&self, node: &Node, path: &str) -> Vec<String> {
+        let below = |token: String, node: &Node| self.paths_below(node, &format!("{path}/{token}"));
+        match &node.value {
+            Yaml::List(items) => {
+                items.iter().enumerate().flat_map(|(index, item)| below(index.to_string(), item)).collect()
+            }
+            Yaml::Map(entries) => {
+                entries.iter().flat_map(|entry| below(json_pointer::escape(&entry.name), &entry.node)).collect()
+            }
+            _ if self.is_reference(node.at) => vec![path.to_owned()],
+            _ => Vec::new(),
+        }
     }
 
     /// The block with the values of the references that have been read.
@@ -138,6 +167,11 @@ impl Block {
         collect_secrets(&self.resolved(), schema, secrets);
         self.references.iter().filter_map(|found| found.peek(folder)).for_each(|value| secrets.add(&value));
     }
+}
+
+/// Settings are sent as JSON, so that providers need no YAML parser.
+pub(crate) fn target_block(settings: &Json) -> TargetBlock {
+    TargetBlock { media_type: "application/json".to_owned(), content: settings.to_string().into_bytes() }
 }
 
 /// JSON Merge Patch (RFC 7396), but each value keeps its position in the file.

@@ -26,7 +26,7 @@ use counterpart_yaml::{Entry, Node, Position, Problem, Value as Yaml};
 use plugin::types::{Application, Envelope};
 use prost_types::Timestamp;
 
-pub(crate) use self::block::Block;
+pub(crate) use self::block::{Block, target_block};
 
 use self::fields::Fields;
 use self::references::{References, look_alikes};
@@ -46,6 +46,12 @@ pub(crate) struct Environment {
     pub(crate) at: Position,
     pub(crate) runtime: Option<String>,
     pub(crate) allow_uncertified_runtime: bool,
+    pub(crate) allow_expired_preview: bool,
+    /// Whether the file has `protected: false`. Without the key, as on an older branch, a protection stays.
+    pub(crate) ends_protection: bool,
+    /// Empty unless it is a preview environment.
+    pub(crate) owner: String,
+    pub(crate) change_reference: String,
     pub(crate) envelope: Envelope,
     /// The block of the provider that the environment selects.
     pub(crate) target: Block,
@@ -140,6 +146,9 @@ struct Settings {
     state_backend: Option<String>,
     monthly_budget_cents: Option<i64>,
     expires_at: Option<Timestamp>,
+    allow_expired_preview: Option<bool>,
+    owner: Option<String>,
+    change_reference: Option<String>,
     protected: Option<bool>,
 }
 
@@ -156,6 +165,9 @@ impl Settings {
             state_backend: fields.text("state_backend"),
             monthly_budget_cents: fields.integer("monthly_budget_cents"),
             expires_at: fields.time("expires_at"),
+            allow_expired_preview: fields.flag("allow_expired_preview"),
+            owner: fields.text("owner"),
+            change_reference: fields.text("change_reference"),
             protected: fields.flag("protected"),
         }
     }
@@ -171,6 +183,9 @@ impl Settings {
             state_backend: self.state_backend.or(preset.state_backend),
             monthly_budget_cents: self.monthly_budget_cents.or(preset.monthly_budget_cents),
             expires_at: self.expires_at.or(preset.expires_at),
+            allow_expired_preview: self.allow_expired_preview.or(preset.allow_expired_preview),
+            owner: self.owner.or(preset.owner),
+            change_reference: self.change_reference.or(preset.change_reference),
             protected: self.protected.or(preset.protected),
         }
     }
@@ -229,6 +244,9 @@ impl Shared<'_> {
         if target.is_none() {
             fields.report(entry.at, Self::missing_target(&place, settings.target.as_deref()));
         }
+        if settings.change_reference.is_some() && settings.owner.is_none() {
+            fields.report(entry.at, format!("{place} has a `change_reference`, so it needs an `owner`"));
+        }
         fields.finish();
         let target = target?;
         let layers =
@@ -239,6 +257,10 @@ impl Shared<'_> {
             at: entry.at,
             runtime: settings.runtime.clone(),
             allow_uncertified_runtime: settings.allow_uncertified_runtime.unwrap_or_default(),
+            allow_expired_preview: settings.allow_expired_preview.unwrap_or_default(),
+            ends_protection: settings.protected == Some(false),
+            owner: settings.owner.clone().unwrap_or_default(),
+            change_reference: settings.change_reference.clone().unwrap_or_default(),
             envelope: self.envelope(&entry.name, settings, preset),
             target: Block::new(target, layers, self.references),
             warnings: used.flat_map(|entry| look_alikes(&entry.node)).chain(self.warnings.clone()).collect(),

@@ -3,10 +3,12 @@
 pub(crate) mod record;
 mod transfer;
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use counterpart_clients::journal::{
-    Entry, EntryId, JournalError, Location, Migration, Program, SubjectLock, Table, Transaction, Version,
+    Author, Entry, EntryId, JournalError, Location, LockWait, Migration, Program, SubjectLock, Table, Transaction,
+    Version,
 };
 use counterpart_grpc::Outcome;
 use plugin::method::EXEC;
@@ -35,6 +37,7 @@ const PROGRAM: Program = Program {
             postgres: "ALTER TABLE stack ADD COLUMN facts bytea",
         },
         Version::MIGRATION,
+        Author::MIGRATION,
     ],
     tables: &[STACK],
 };
@@ -45,6 +48,8 @@ pub(crate) struct Store(counterpart_clients::journal::Store);
 pub(crate) enum StateError {
     /// The file, or the record of a stack, can never be read again.
     Damaged(String),
+    /// The lock was lost, and another process may have stored a newer record since.
+    TakenOver(String),
     /// Any other reason, such as a lock or a server that is down.
     Unavailable(String),
 }
@@ -73,6 +78,11 @@ impl Store {
 
     pub(crate) async fn find(location: &Location) -> Result<Option<Self>, StateError> {
         Ok(counterpart_clients::journal::Store::find(location, &PROGRAM).await?.map(Self))
+    }
+
+    pub(crate) fn with_lock_wait(mut self, wait: LockWait) -> Self {
+        self.0.set_lock_wait(wait);
+        self
     }
 
     /// Whether other projects may use it too.
@@ -125,7 +135,7 @@ impl Store {
     /// Keeps other processes from changing a stack.
     pub(crate) async fn lock(&mut self, stack: &str) -> Result<SubjectLock, StateError> {
         match self.0.lock(stack).await {
-            Err(busy @ JournalError::Busy(_)) => {
+            Err(busy) if busy.is_busy() => {
                 let running = self.unfinished_changes(stack).await?.pop();
                 let action = running.map(|entry| format!(" (`{}`)", entry.action)).unwrap_or_default();
                 Err(StateError::Unavailable(format!("{busy}{action}")))
@@ -165,6 +175,11 @@ impl Store {
     /// The latest operations, newest first.
     pub(crate) async fn history(&mut self, stack: &str, limit: u32) -> Result<Vec<Entry>, StateError> {
         Ok(self.0.history(stack, limit).await?)
+    }
+
+    /// Who has begun each operation. Earlier releases have not recorded that.
+    pub(crate) async fn authors(&mut self, stack: &str) -> Result<BTreeMap<EntryId, Author>, StateError> {
+        Ok(self.0.authors(stack).await?)
     }
 
     /// Records the begin of an operation together with what is needed if this process is killed.
@@ -247,6 +262,8 @@ impl From<JournalError> for StateError {
     fn from(error: JournalError) -> Self {
         if error.is_damage() {
             Self::Damaged(format!("{error}; restore a copy of the file, or move it away and run `state import`"))
+        } else if error.is_taken_over() {
+            Self::TakenOver(error.to_string())
         } else {
             Self::Unavailable(error.to_string())
         }
@@ -255,7 +272,7 @@ impl From<JournalError> for StateError {
 
 impl fmt::Display for StateError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (Self::Damaged(message) | Self::Unavailable(message)) = self;
+        let (Self::Damaged(message) | Self::TakenOver(message) | Self::Unavailable(message)) = self;
         f.write_str(message)
     }
 }

@@ -5,7 +5,7 @@ use std::time::SystemTime;
 use counterpart_clients::console::Failure;
 use counterpart_clients::journal::{Entry, JournalError, Row, Value};
 use plugin::method::{APPLY, BACKUP, DESTROY, EXEC, RESTORE, TEARDOWN};
-use plugin::types::{BackupItem, Envelope, StoredPlan};
+use plugin::types::{Application, BackupItem, Envelope, PreviewOwnership, StoredPlan};
 use prost::Message;
 use prost_types::Timestamp;
 use sha2::{Digest, Sha256};
@@ -23,7 +23,7 @@ pub(crate) struct Record {
 /// Stored as a protobuf message, so never reuse a tag.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct Facts {
-    /// Begins when an `apply` asks for it, and ends only when one without it has succeeded.
+    /// Begins when an `apply` asks for it, and ends only when one with `protected: false` has succeeded.
     #[prost(bool, tag = "1")]
     pub(crate) is_protected: bool,
     /// Whether a deletion has succeeded since the last operation that may have created something.
@@ -39,6 +39,28 @@ pub(crate) struct Facts {
     /// Read it with [`Record::expectation`], which also considers the other facts.
     #[prost(enumeration = "Expectation", tag = "6")]
     pub(crate) expectation: i32,
+    /// Only for settings with `!env` or `!file`.
+    #[prost(message, optional, tag = "7")]
+    pub(crate) origin: Option<Origin>,
+    /// It stays with an empty owner if the file no longer has one, so that a generation is never used twice.
+    #[prost(message, optional, tag = "8")]
+    pub(crate) ownership: Option<PreviewOwnership>,
+}
+
+/// What the stored plan was made from, so that it can be made again with renewed credentials.
+#[derive(Clone, PartialEq, Message)]
+pub(crate) struct Origin {
+    /// JSON, with `null` for each reference: only the provider decides whether the state has those secrets.
+    #[prost(string, tag = "1")]
+    pub(crate) settings: String,
+    /// The JSON pointers of the references.
+    #[prost(string, repeated, tag = "2")]
+    pub(crate) references: Vec<String>,
+    /// Tells whether their values have changed.
+    #[prost(bytes = "vec", tag = "3")]
+    pub(crate) digest: Vec<u8>,
+    #[prost(message, optional, tag = "4")]
+    pub(crate) application: Option<Application>,
 }
 
 /// Which resources of the stored plan the provider should find.
@@ -145,13 +167,18 @@ impl Record {
         }
     }
 
-    /// This earlier record in place of the present one. A protection stays, and so does the knowledge of backups.
+    /// This earlier record in place of the present one. Protection, ownership and the knowledge of backups stay.
     pub(crate) fn in_place_of(mut self, present: &Self) -> Self {
         self.facts.is_protected |= present.facts.is_protected;
+        self.facts.ownership.clone_from(&present.facts.ownership);
         let is_new = |backup: &&KnownBackup| !self.facts.backups.contains(backup);
         let new: Vec<KnownBackup> = present.facts.backups.iter().filter(is_new).cloned().collect();
         self.facts.backups.extend(new);
         self
+    }
+
+    pub(crate) fn ownership(&self) -> Option<&PreviewOwnership> {
+        self.facts.ownership.as_ref()
     }
 
     /// The present plan, and then those for other places.
@@ -179,6 +206,10 @@ impl Record {
 }
 
 impl Decoded {
+    pub(super) fn is_protected(&self) -> bool {
+        self.facts.as_ref().map_or_else(|| envelope(&self.plan).protected, |facts| facts.is_protected)
+    }
+
     /// Returns nothing if the row is damaged.
     pub(super) fn from_row(row: &Row) -> Option<Self> {
         let columns = || Ok::<_, JournalError>((row.bytes("plan")?, row.bytes("sha256")?));

@@ -3,7 +3,8 @@
 use std::env;
 use std::path::{Path, PathBuf};
 
-use counterpart_clients::journal::{Existing, Export, ImportError, Version};
+use counterpart_clients::console::Failure;
+use counterpart_clients::journal::{Existing, Export, ImportError, Setback, Version};
 
 use super::record::{Decoded, Facts, Record};
 use super::{PROGRAM, STACK, SUCCEEDED, StateError, Store};
@@ -20,6 +21,26 @@ impl Store {
 
     pub(crate) async fn import(&mut self, export: &Export, existing: Existing) -> Result<(), ImportError> {
         self.0.import(export, existing, SUCCEEDED).await
+    }
+
+    /// What an import would undo of a stack, which must be locked.
+    pub(crate) async fn setback_of_import(&mut self, export: &Export, stack: &str) -> Result<Setback, Failure> {
+        let mut setback = self.0.setback_of_import(export, stack).await?;
+        let is_protected = match self.read(stack).await {
+            Ok(present) => present.is_some_and(|present| present.facts.is_protected),
+            // An import is the remedy for that.
+            Err(StateError::Damaged(_)) => false,
+            Err(error) => return Err(error.into()),
+        };
+        let imported = export.rows(stack, &STACK)?.first().and_then(Decoded::from_row);
+        if is_protected && !imported.is_some_and(|imported| imported.is_protected()) {
+            setback.ends_protection_of(stack);
+        }
+        Ok(setback)
+    }
+
+    pub(crate) async fn setback_of_rollback(&mut self, stack: &str, version: &Version) -> Result<Setback, StateError> {
+        Ok(self.0.setback_of_rollback(stack, version).await?)
     }
 
     /// The earlier records of a stack that are kept, newest first.

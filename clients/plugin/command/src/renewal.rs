@@ -1,0 +1,122 @@
+//! Credentials that were renewed since the last `apply`.
+//!
+//! A provider receives settings only with `Plan`, and keeps them in its opaque state. So the host plans again with the
+//! settings that were *applied*, in which only the values of `!env` and `!file` are the present ones.
+//!
+//! Such a value need not be a credential: it can be a new password that only `apply` may set. The stored plan is
+//! therefore used for as long as the provider can work with it.
+
+use counterpart_clients::console::Failure;
+use plugin::method::{PLAN, STATUS, VALIDATE_CONFIG};
+use plugin::types::{Application, Health, PlanRequest, StatusRequest, StoredPlan, ValidateConfigRequest};
+use serde_json::Value as Json;
+use sha2::{Digest, Sha256};
+use uuid::Uuid;
+
+use crate::config::{Environment, target_block};
+use crate::host::Project;
+use crate::planning::checked_plan;
+use crate::session::Session;
+use crate::stack::call_context;
+use crate::store::record::{Origin, Record, envelope};
+
+impl Project {
+    /// Returns the record with a plan that has the present credentials, if the provider needs them.
+    pub(crate) async fn renew(&self, session: &Session<'_>, record: &Record) -> Result<Record, Failure> {
+        let mut record = record.clone();
+        let Record { plan, facts } = &mut record;
+        if let Some(origin) = &mut facts.origin
+            && let Some(present) = self.present_settings(session, &envelope(plan).stack)
+            && let Some(settings) = with_present_values(origin, &present)
+            && digest(&settings) != origin.digest
+            && session.offers(&PLAN)
+            && !Box::pin(is_usable(session, plan)).await
+        {
+            session
+                .reporter
+                .note("note: the stored plan does not work; using the present values of `!env` and `!file`");
+            *plan = Box::pin(plan_again(session, plan, &settings, origin.application.clone())).await?;
+            origin.digest = digest(&settings);
+        }
+        Ok(record)
+    }
+
+    /// `Teardown` has neither settings nor a plan, so a provider can only remember them from this earlier call.
+    pub(crate) async fn offer_settings(&self, session: &Session<'_>, stack: &str) {
+        let Some(settings) = self.present_settings(session, stack).filter(|_| session.offers(&VALIDATE_CONFIG)) else {
+            return;
+        };
+        let runtime = self.environment(stack).ok().and_then(|environment| environment.runtime.clone());
+        let request =
+            ValidateConfigRequest { target: Some(target_block(&settings)), runtime: runtime.unwrap_or_default() };
+        // A deletion does not depend on the values of references, and the rest of the block is checked separately.
+        let _ = Box::pin(session.try_read(|| session.provider.validate_config(request.clone()))).await;
+    }
+
+    /// Settings are secrets, so they never reach another provider than the one that they were written for.
+    fn present_settings(&self, session: &Session<'_>, stack: &str) -> Option<Json> {
+        let target = &self.environment(stack).ok()?.target;
+        let is_meant = target.provider == session.provider.description().provider_id;
+        if is_meant && target.has_references() { target.peek(self.folder()) } else { None }
+    }
+}
+
+/// What [`Project::renew`] needs to know of settings that have been resolved.
+pub(crate) fn origin(environment: &Environment, application: &Application) -> Option<Origin> {
+    let references = environment.target.reference_paths();
+    if references.is_empty() {
+        return None;
+    }
+    let mut settings = environment.target.to_json();
+    let digest = digest(&settings);
+    for path in &references {
+        *settings.pointer_mut(path)? = Json::Null;
+    }
+    Some(Origin { settings: settings.to_string(), references, digest, application: Some(application.clone()) })
+}
+
+/// The applied settings. Returns nothing if the file no longer has a value for one of their references.
+fn with_present_values(origin: &Origin, present: &Json) -> Option<Json> {
+    let mut settings: Json = serde_json::from_str(&origin.settings).ok()?;
+    for path in &origin.references {
+        settings.pointer_mut(path)?.clone_from(present.pointer(path)?);
+    }
+    Some(settings)
+}
+
+/// Not every provider reports a rejected credential as `CREDENTIAL`, so any failure counts.
+async fn is_usable(session: &Session<'_>, plan: &StoredPlan) -> bool {
+    if !session.offers(&STATUS) {
+        return false;
+    }
+    let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) };
+    let status = session.try_read(|| session.provider.status(request.clone())).await;
+    status.is_ok_and(|status| status.overall() != Health::Unspecified)
+}
+
+async fn plan_again(
+    session: &Session<'_>,
+    stored: &StoredPlan,
+    settings: &Json,
+    application: Option<Application>,
+) -> Result<StoredPlan, Failure> {
+    let request = PlanRequest {
+        context: Some(call_context(Uuid::now_v7())),
+        envelope: stored.envelope.clone(),
+        target: Some(target_block(settings)),
+        application,
+        runtime: stored.runtime.clone(),
+        // The stack exists, and must remain possible to destroy.
+        allow_unsupported: true,
+        allow_expired_preview: true,
+        prior_state: stored.state.clone(),
+    };
+    let response = session.read(|| session.provider.plan(request.clone())).await?;
+    let mut plan = checked_plan(response.plan, &request, &stored.provider_id)?;
+    plan.state = plan.state.or(request.prior_state);
+    Ok(plan)
+}
+
+fn digest(settings: &Json) -> Vec<u8> {
+    Sha256::digest(settings.to_string()).to_vec()
+}

@@ -1,0 +1,183 @@
+//! A plan in a file, for review.
+//!
+//! The file has nothing that could be sent. `apply` plans again, and goes on only if the state, the settings, the provider,
+//! the changes and their effects are all the same. So the file needs no secrets, and an edit cannot change what is applied.
+
+use std::fs::{self, OpenOptions};
+use std::io::{self, Write};
+use std::os::unix::fs::OpenOptionsExt;
+use std::path::Path;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use counterpart_clients::console::{Agreement, Failure, Risk};
+use counterpart_clients::journal::Location;
+use plugin::types::progress::Action;
+use plugin::types::{ChangeCounts, ChangeReport, ResourceChange};
+use prost::Message;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value as Json, json};
+use sha2::{Digest, Sha256};
+
+use crate::event::action;
+use crate::host::Project;
+use crate::secrets::Secrets;
+use crate::session::Session;
+use crate::store::record::Record;
+
+const FORMAT: &str = "counterpart-plugins plan 1";
+
+/// What an `apply` would do now.
+pub(crate) struct Proposal<'p> {
+    pub(crate) stack: &'p str,
+    pub(crate) record: Option<&'p Record>,
+    /// Nothing if the provider has no preview.
+    pub(crate) changes: Option<&'p ChangeReport>,
+    pub(crate) risks: &'p [Risk],
+    /// What stacks that are no longer in the configuration demand.
+    pub(crate) for_names: Agreement,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct SavedPlan {
+    format: String,
+    stack: String,
+    provider: String,
+    basis: Basis,
+    preview: Json,
+    effects: Vec<String>,
+}
+
+/// Digests of what a proposal was computed from.
+#[derive(Serialize, Deserialize)]
+struct Basis {
+    location: String,
+    state: String,
+    settings: String,
+}
+
+impl SavedPlan {
+    pub(crate) fn new(project: &Project, session: &Session<'_>, proposal: &Proposal<'_>) -> Result<Self, Failure> {
+        let description = session.provider.description();
+        Ok(Self {
+            format: FORMAT.to_owned(),
+            stack: proposal.stack.to_owned(),
+            provider: format!("{} {}", description.provider_id, description.provider_version),
+            basis: Basis::new(project, proposal)?,
+            preview: proposal.changes.map_or(Json::Null, |changes| preview(changes, &session.reporter.secrets())),
+            effects: effects(proposal),
+        })
+    }
+
+    pub(crate) fn read(path: &Path) -> Result<Self, Failure> {
+        let refusal = |reason: &str| Failure::usage(format!("`{}` {reason}", path.display()));
+        let bytes = fs::read(path).map_err(|error| refusal(&format!("cannot be read: {error}")))?;
+        let saved = serde_json::from_slice::<Self>(bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes));
+        saved.ok().filter(|saved| saved.format == FORMAT).ok_or_else(|| refusal("is not a file of `plan --out`"))
+    }
+
+    /// Writes a file that only its owner can read. It replaces an earlier plan, but nothing else.
+    pub(crate) fn save(&self, path: &Path) -> Result<(), Failure> {
+        let write = || {
+            if fs::metadata(path).is_ok_and(|file| file.len() > 0) && Self::read(path).is_err() {
+                return Err(io::Error::other("it exists, and is not a plan"));
+            }
+            let mut file = OpenOptions::new().mode(0o600).write(true).create(true).truncate(true).open(path)?;
+            file.write_all((serde_json::to_string_pretty(self)? + "\n").as_bytes())
+        };
+        write().map_err(|error| Failure::usage(format!("`{}` cannot be written: {error}", path.display())))
+    }
+
+    /// Checks that a new proposal is this plan.
+    pub(crate) fn check(
+        &self,
+        project: &Project,
+        session: &Session<'_>,
+        proposal: &Proposal<'_>,
+    ) -> Result<(), Failure> {
+        let present = Self::new(project, session, proposal)?;
+        let causes = [
+            (self.stack != present.stack, "it was made for another stack"),
+            (self.basis.location != present.basis.location, "it was made for another state"),
+            (self.basis.state != present.basis.state, "the state has changed"),
+            (
+                self.basis.settings != present.basis.settings,
+                "the configuration, or a value of `!env` or `!file`, has changed",
+            ),
+            (self.provider != present.provider, "it was made with another version of the provider"),
+            (self.preview != present.preview, "the provider plans other changes now, or the file was edited"),
+            (self.effects != present.effects, "the changes have other effects now, or the file was edited"),
+        ];
+        let Some((_, cause)) = causes.into_iter().find(|(differs, _)| *differs) else { return Ok(()) };
+        Err(Failure::usage(format!("the saved plan is stale: {cause}; nothing was changed, so plan again")))
+    }
+}
+
+impl Basis {
+    fn new(project: &Project, proposal: &Proposal<'_>) -> Result<Self, Failure> {
+        let environment = project.environment(proposal.stack)?;
+        let record = proposal.record.map(|record| [record.plan.encode_to_vec(), record.facts.encode_to_vec()]);
+        let record = record.unwrap_or_default().concat();
+        let settings = json!([
+            environment.target.provider,
+            environment.target.to_json(),
+            environment.runtime,
+            environment.ends_protection,
+            environment.owner,
+            environment.change_reference,
+            environment.envelope.encode_to_vec(),
+            project.configuration.application.encode_to_vec(),
+        ]);
+        Ok(Self {
+            location: digest(identity(&project.location()?)?.as_bytes()),
+            state: digest(&record),
+            // With the record, which the file does not have, so that a weak password cannot be guessed from the digest.
+            settings: digest(&[settings.to_string().into_bytes(), record].concat()),
+        })
+    }
+}
+
+/// The same for everyone who uses a state: the members of a team have their own logins.
+fn identity(location: &Location) -> io::Result<String> {
+    if let Location::File(path) = location {
+        return Ok(std::path::absolute(path)?.display().to_string());
+    }
+    let url = location.to_string();
+    Ok(url.split_once('@').map_or(url.as_str(), |(_, place)| place).trim_start_matches("postgres://").to_owned())
+}
+
+/// The changes in a fixed order, since a provider may find them concurrently.
+fn preview(report: &ChangeReport, secrets: &Secrets) -> Json {
+    let describe = |change: &ResourceChange| {
+        let mut paths: Vec<String> = change.changed_paths.iter().map(|path| secrets.printable_in_full(path)).collect();
+        paths.sort();
+        let resource = secrets.printable_in_full(&change.resource);
+        json!({"action": action(change.action()), "type": change.r#type, "resource": resource, "properties": paths})
+    };
+    let changed = report.changes.iter().filter(|change| change.action() != Action::Same);
+    let mut changes: Vec<Json> = changed.map(describe).collect();
+    changes.sort_by_cached_key(ToString::to_string);
+    let counts = report.counts.map(|ChangeCounts { create, update, delete, replace, same }| {
+        json!({"create": create, "update": update, "delete": delete, "replace": replace, "same": same})
+    });
+    json!({"counts": counts, "changes": changes, "truncated": report.truncated})
+}
+
+fn effects(proposal: &Proposal<'_>) -> Vec<String> {
+    let of_risks = proposal.risks.iter().map(|risk| match risk {
+        Risk::Unknown | Risk::Suspected => "may-delete-data",
+        Risk::Loss => "deletes-data",
+        Risk::Missing => "creates-missing-resources",
+    });
+    let of_names = match proposal.for_names {
+        Agreement::Needless => None,
+        Agreement::OnTerminal => Some("leaves-another-stack"),
+        Agreement::Required => Some("takes-domain-of-another-stack"),
+    };
+    of_risks.chain(of_names).map(str::to_owned).collect()
+}
+
+fn digest(bytes: &[u8]) -> String {
+    STANDARD.encode(Sha256::digest(bytes))
+}

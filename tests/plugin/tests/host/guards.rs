@@ -112,10 +112,36 @@ fn destroy_warns_if_the_provider_looks_in_the_wrong_place() {
 }
 
 #[test]
-fn apply_tells_that_it_ends_the_protection() {
+fn only_protected_false_ends_the_protection() {
     let world = World::cloud();
-    for (environment, ends) in [("region: eu, protected: true", false), ("region: eu", true), ("region: eu", false)] {
-        world.declare(environment, "db: ssd");
-        assert_eq!(world.run(APPLY).stderr.contains("ends the protection of `shop.staging`"), ends, "{environment}");
+    for (line, warning, is_protected) in [
+        ("protected: true", "", true),
+        ("", "`shop.staging` stays protected", true),
+        ("protected: false", "ends the protection of `shop.staging`", false),
+        ("", "", false),
+    ] {
+        world.declare(&format!("region: eu, {line}"), "db: ssd");
+        let shown = world.run(APPLY).stderr;
+        assert!(shown.contains(warning) && shown.contains("warning") != warning.is_empty(), "{line}: {shown}");
+        assert_eq!(world.column(&["stacks"], "protected"), [is_protected], "{line}");
     }
+}
+
+#[test]
+fn an_older_export_names_what_it_undoes_and_ends_no_protection_unasked() {
+    const IMPORT: &[&str] = &["state", "import", "older.json", "--replace"];
+    let world = World::live_cloud();
+    world.succeed(&["state", "export", "older.json"]);
+    world.declare("region: eu, protected: true", "db: ssd");
+    world.succeed(APPLY);
+    world.configure("project: shop\nunknown_effects: stop\nenvironments: {staging: {}}\ntarget: {cloud: {}}\n");
+    world.refuse(&[IMPORT, &["--yes"]].concat(), 1, &["warning", "apply", "`--end-protection`"]);
+    world.refuse(&["state", "rollback", "staging", "1"], 2, &["warning", "is protected, and stays so", "`--yes`"]);
+    world.refuse(STATUS, 0, &["serial 4"]);
+    world.succeed(&[IMPORT, &["--yes", "--end-protection"]].concat());
+    world.refuse(STATUS, 0, &["serial 2"]);
+
+    world.declare("region: eu", "db: ssd");
+    world.succeed(APPLY);
+    world.refuse(IMPORT, 0, &["warning", "apply"]);
 }

@@ -5,6 +5,7 @@
 mod checkpoints;
 mod cloud;
 mod configuration;
+mod credentials;
 mod deletions;
 mod errors;
 mod first_steps;
@@ -16,6 +17,7 @@ mod memory;
 mod missing;
 mod model;
 mod operation;
+mod plans;
 mod redaction;
 mod releases;
 mod sdk;

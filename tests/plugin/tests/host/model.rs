@@ -3,7 +3,7 @@
 //! The model knows the configuration, the commands and the files of the cloud, but not the state of the host. After each
 //! command it checks the rule: data is deleted only after a check without errors has said so and the operator has agreed,
 //! protection holds if the file or the state asks for it, and what is unknown is neither healthy nor a success.
-//! Sometimes the provider has no preview, or looks in another account.
+//! Sometimes the provider has no preview or looks in another account, the file lacks `protected`, or an old export is imported.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -24,6 +24,9 @@ fn no_sequence_of_commands_breaks_the_rule() {
         if run.random.percent(25) {
             run.step_in_another_account();
         }
+        if run.random.percent(12) {
+            run.import_first_export();
+        }
     }
     assert!(run.deletions > 0 && run.doubts > 0 && run.wrong_accounts > 0, "the sample is too tame:\n{}", run.log);
 }
@@ -33,7 +36,8 @@ fn no_sequence_of_commands_breaks_the_rule() {
 struct File {
     project: &'static str,
     region: &'static str,
-    is_protected: bool,
+    /// Nothing if the line is missing.
+    protected: Option<bool>,
     stops_on_unknown: bool,
     volumes: BTreeMap<&'static str, &'static str>,
     typo: Option<Typo>,
@@ -85,12 +89,13 @@ impl Run {
         let file = File {
             project: "shop",
             region: "eu",
-            is_protected: false,
+            protected: Some(false),
             stops_on_unknown: false,
             volumes: [("db", "ssd")].into(),
             typo: None,
         };
         let (world, random, log) = (World::live_cloud(), Random::new(seed), format!("seed {seed}\n"));
+        world.succeed(&["state", "export", "first.json"]);
         let known = Known { expected: file.paths(), has_existed: true, ..Known::default() };
         Self {
             world,
@@ -111,10 +116,11 @@ impl Run {
             0..4 => drop(file.volumes.insert(random.one_of(&["db", "media"]), random.one_of(&["ssd", "disk"]))),
             4 => drop(file.volumes.remove("media")),
             5..9 => file.region = random.one_of(&["eu", "us"]),
-            9..12 => file.is_protected = random.percent(30),
+            9..12 => file.protected = Some(random.percent(30)),
             12 => file.project = random.one_of(&["shop", "shop", "store"]),
             13 | 14 => file.typo = Some(*random.one(&[Typo::Key, Typo::Indentation, Typo::Syntax])),
             15 | 16 => file.stops_on_unknown = !file.stops_on_unknown,
+            17 => file.protected = None,
             _ => {}
         }
         self.world.configure(&file.text());
@@ -128,7 +134,7 @@ impl Run {
         let is_applied = self.stacks.get(&stack).is_some_and(|known| known.is_protected);
         let weighted = if present.is_empty() {
             "apply apply apply apply teardown"
-        } else if regions.len() > 1 || self.file.is_protected != is_applied {
+        } else if regions.len() > 1 || self.file.is_protected() != is_applied {
             "destroy destroy destroy teardown apply apply"
         } else if !present.is_subset(&self.file.paths()) {
             "apply apply apply apply destroy"
@@ -189,7 +195,31 @@ impl Run {
         }
         assert_eq!(status(), before, "{}\nthe state has changed", self.log);
         if finished.code == Some(0) && operation == "apply" {
-            self.stacks.entry(stack).or_default().is_protected |= self.file.is_protected;
+            self.stacks.entry(stack).or_default().is_protected |= self.file.is_protected();
+        }
+    }
+
+    /// The export is from before any protection. If it is accepted, an export of the present state undoes that.
+    fn import_first_export(&mut self) {
+        let Some(known) = self.stacks.get("shop.staging").filter(|known| known.has_existed) else { return };
+        if self.file.typo.is_some() {
+            return;
+        }
+        let flags: Vec<&str> = ["--yes", "--end-protection"].into_iter().filter(|_| self.random.percent(50)).collect();
+        let import =
+            |file: &str, flags: &[&str]| self.world.run(&[&["state", "import", file, "--replace"], flags].concat());
+        let status = || self.world.run(&["status", "shop.staging"]).stdout;
+        fs::write(self.world.path("present.json"), self.world.succeed(&["state", "export"])).unwrap();
+        let (before, finished) = (status(), import("first.json", &flags));
+        self.log.push_str(&format!("\nimport {flags:?}\n{}", finished.text()));
+        let (is_success, is_undone) = (finished.code == Some(0), status() != before);
+        let keeps_protection = known.is_protected && !flags.contains(&"--end-protection");
+        assert!(!(is_success && keeps_protection), "{}\nit has ended the protection", self.log);
+        let is_agreed = flags.contains(&"--yes") || !self.file.stops_on_unknown;
+        let is_allowed = is_success && is_agreed && finished.stderr.contains("warning");
+        assert!(is_allowed || !is_undone, "{}\nit has undone changes unasked", self.log);
+        if is_success {
+            assert_eq!(import("present.json", &["--yes", "--end-protection"]).code, Some(0), "{}", self.log);
         }
     }
 
@@ -314,7 +344,8 @@ impl Run {
         let is_success = finished.code == Some(0);
         let known = self.stacks.entry(step.stack.clone()).or_default();
         if step.operation == "apply" {
-            known.is_protected = self.file.is_protected || known.is_protected && !is_success;
+            let has_ended = is_success && self.file.protected == Some(false);
+            known.is_protected = self.file.is_protected() || known.is_protected && !has_ended;
             known.expected = self.file.paths();
             known.has_existed |= is_success;
         } else if ["destroy", "teardown"].contains(&step.operation) {
@@ -338,7 +369,7 @@ impl Run {
     }
 
     fn is_protected(&self, stack: &str) -> bool {
-        self.file.is_protected && self.is_declared(stack)
+        self.file.is_protected() && self.is_declared(stack)
             || self.stacks.get(stack).is_some_and(|known| known.is_protected)
     }
 }
@@ -350,11 +381,15 @@ impl Step {
 }
 
 impl File {
+    fn is_protected(&self) -> bool {
+        self.protected == Some(true)
+    }
+
     fn text(&self) -> String {
-        let Self { project, region, is_protected, stops_on_unknown, volumes, typo } = self;
+        let Self { project, region, protected, stops_on_unknown, volumes, typo } = self;
         let unknown_effects = if *stops_on_unknown { "stop" } else { "warn" };
         let (own, misplaced) = match typo {
-            None => (format!("protected: {is_protected}"), ""),
+            None => (protected.map(|value| format!("protected: {value}")).unwrap_or_default(), ""),
             Some(Typo::Key) => ("protectd: true".to_owned(), ""),
             Some(Typo::Indentation) => (String::new(), "protected: true"),
             Some(Typo::Syntax) => ("protected: [true".to_owned(), ""),

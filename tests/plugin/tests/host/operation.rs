@@ -3,7 +3,7 @@
 use nix::sys::signal::Signal;
 
 use crate::cloud::{APPLY, DESTROY, STATUS, Terminal};
-use crate::world::{World, signal};
+use crate::world::{World, read_until, signal};
 
 const HISTORY: &[&str] = &["history", "staging"];
 
@@ -30,6 +30,19 @@ fn exec_has_the_exit_code_of_its_command_and_is_in_the_history() {
     assert_eq!(world.column(HISTORY, "operation"), ["exec", "exec", "exec", "apply"]);
     assert_eq!(world.column(HISTORY, "code"), ["exit code 256", "exit code 7", "", ""]);
     world.succeed(STATUS);
+}
+
+#[test]
+fn the_history_and_a_lock_name_the_author_and_a_command_can_wait() {
+    let mut world = World::cloud();
+    world.set("COUNTERPART_AUTHOR", "ada");
+    let first = world.pause(APPLY);
+    world.set("COUNTERPART_AUTHOR", "bob");
+    let mut second = world.command(&["refresh", "staging", "--lock-timeout", "5m"]).spawn().unwrap();
+    read_until(&mut second, "for ada");
+    assert_eq!(world.resume(first).code, Some(0));
+    assert_eq!(world.finish(second).code, Some(0));
+    assert_eq!(world.column(HISTORY, "author"), ["bob", "ada"]);
 }
 
 #[test]

@@ -2,6 +2,7 @@
 //!
 //! A stack consists of volumes, which are the files `CLOUD_ROOT/REGION/STACK/volumes/NAME.KIND`. The settings map names to
 //! kinds, and a new kind or region replaces a volume. Like a real cloud, it finds resources only in the region of a request.
+//! It writes the ownership in a request to `CLOUD_ROOT/ownership`.
 //!
 //! | variable | effect |
 //! |---|---|
@@ -11,6 +12,7 @@
 //! | `CLOUD_FAULT=apply:pause` | after the first half, it creates `CLOUD_ROOT/paused` and waits until that is deleted |
 //! | `CLOUD_NO_PREVIEW=1` | it does not offer `Preview` |
 //! | `CLOUD_TRUNCATED=1` | its preview has no counts, and calls its list truncated |
+//! | `CLOUD_TOKEN=x` | the setting `token` must be `x` |
 //! | `CLOUD_HEALTH=unknown` | `status` cannot tell the health |
 
 mod operations;

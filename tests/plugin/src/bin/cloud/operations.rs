@@ -2,8 +2,9 @@
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 
-use counterpart_plugin_sdk::problem::{Invalid, NotFound};
+use counterpart_plugin_sdk::problem::{Invalid, NotFound, Upstream};
 use counterpart_plugin_sdk::types::exec_input::Input;
 use counterpart_plugin_sdk::types::progress::Action;
 use counterpart_plugin_sdk::types::{self, Health, Tier};
@@ -12,7 +13,7 @@ use counterpart_plugin_sdk::{
 };
 use serde::Deserialize;
 
-use crate::volumes::{Stack, Step, begin, copy_all, delete, files, folder, halfway, variable, write};
+use crate::volumes::{Stack, Step, begin, copy_all, delete, files, folder, halfway, sign_in, variable, write};
 
 pub(crate) struct Cloud;
 
@@ -20,16 +21,20 @@ const PROFILE: Profile = Profile {
     id: "cloud",
     version: "1.0.0",
     runtimes: &[("files", Tier::Certified)],
-    settings_schema: r#"{"type": "object", "properties": {"volumes": {"type": "object"}}, "additionalProperties": false}"#,
+    settings_schema: r#"{"type": "object", "properties": {"volumes": {"type": "object"}, "token": {}}, "additionalProperties": false}"#,
     outputs: &[],
     capabilities: &[],
     unsupported: &[&method::LOGS, &method::OUTPUTS, &method::REFRESH_CREDENTIALS],
 };
 
-#[derive(Deserialize)]
+/// For `Teardown`, which has no settings.
+static VALIDATED_TOKEN: OnceLock<String> = OnceLock::new();
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
 struct Settings {
-    #[serde(default)]
     volumes: BTreeMap<String, String>,
+    token: String,
 }
 
 /// Sends the first event, and returns the stack in the plan.
@@ -37,8 +42,17 @@ macro_rules! start {
     ($request:ident, $events:ident) => {{
         let stack: Stack = PROFILE.open($request.envelope.as_ref(), $request.plan.as_ref())?;
         $events.started(PROFILE.started($request.context.as_ref())).await?;
+        sign_in(&stack.token)?;
         stack
     }};
+}
+
+fn note_ownership(request: &types::StackRequest) -> Result<(), Upstream> {
+    let Some(types::PreviewOwnership { owner, generation, change_reference }) = &request.ownership else {
+        return Ok(());
+    };
+    let text = format!("{owner} {generation} {change_reference}");
+    write(&Path::new(&variable("CLOUD_ROOT")).join("ownership"), text.as_bytes())
 }
 
 fn counts(steps: &[Step]) -> types::ChangeCounts {
@@ -77,20 +91,25 @@ impl Provider for Cloud {
     async fn validate_config(
         &self,
         _: Call,
-        _: types::ValidateConfigRequest,
+        request: types::ValidateConfigRequest,
     ) -> Result<types::ValidateConfigResponse, operations::ValidateConfigError> {
+        let _ = VALIDATED_TOKEN.set(settings::read::<Settings>(request.target.as_ref()).unwrap_or_default().token);
         Ok(types::ValidateConfigResponse::default())
     }
 
     async fn plan(&self, _: Call, request: types::PlanRequest) -> Result<types::PlanResponse, operations::PlanError> {
         begin("plan")?;
-        let Settings { volumes } =
+        let Settings { volumes, token } =
             settings::read(request.target.as_ref()).map_err(|error| settings::invalid(vec![error]))?;
-        let types::Envelope { stack: name, region, .. } = request.envelope.clone().unwrap_or_default();
+        let types::Envelope { stack: name, region, expires_at, .. } = request.envelope.clone().unwrap_or_default();
+        // Tests use only times in the past.
+        if expires_at.is_some() && !request.allow_expired_preview {
+            return Err(Invalid::new(Outcome::NothingChanged, "the preview environment has expired").into());
+        }
         let prior = request.prior_state.as_ref().map(|state| Stack::load(Some(state))).transpose()?;
         let serial = prior.as_ref().map_or(0, |prior| prior.serial);
         let leaves = prior.map(|prior| prior.region).filter(|old| *old != region);
-        let plan = PROFILE.plan(request, &Stack { name, region, leaves, volumes, serial })?;
+        let plan = PROFILE.plan(request, &Stack { name, region, leaves, volumes, serial, token })?;
         Ok(types::PlanResponse { plan: Some(plan), ..types::PlanResponse::default() })
     }
 
@@ -102,6 +121,7 @@ impl Provider for Cloud {
     ) -> Result<types::ChangeReport, operations::PreviewError> {
         let steps = start!(request, events).steps();
         begin("preview")?;
+        note_ownership(&request)?;
         let change = |step: &Step| types::ResourceChange {
             resource: name(&step.file),
             r#type: "volume".to_owned(),
@@ -124,6 +144,7 @@ impl Provider for Cloud {
     ) -> Result<types::StackResult, operations::ApplyError> {
         let mut stack = start!(request, events);
         begin("apply")?;
+        note_ownership(&request)?;
         let steps = stack.steps();
         for step in steps.iter().filter(|step| step.action == Action::Create) {
             write(&step.file, b"")?;
@@ -165,6 +186,7 @@ impl Provider for Cloud {
     ) -> Result<types::StackResult, operations::RefreshError> {
         let mut stack = start!(request, events);
         begin("refresh")?;
+        note_ownership(&request)?;
         let types::ChangeCounts { create: delete, same, .. } = counts(&stack.steps());
         if delete > 0 {
             let folder = stack.volume_folder();
@@ -182,6 +204,7 @@ impl Provider for Cloud {
         request: types::StatusRequest,
     ) -> Result<types::StatusResponse, operations::StatusError> {
         let stack: Stack = PROFILE.open(request.envelope.as_ref(), request.plan.as_ref())?;
+        sign_in(&stack.token)?;
         let health = match variable("CLOUD_HEALTH").as_str() {
             "unknown" => Health::Unspecified,
             _ if files(&stack.volume_folder()).is_empty() => Health::Unavailable,
@@ -234,6 +257,7 @@ impl Provider for Cloud {
     ) -> Result<types::TeardownResult, operations::TeardownError> {
         events.started(PROFILE.started(request.context.as_ref())).await?;
         begin(if request.dry_run { "check" } else { "teardown" })?;
+        sign_in(VALIDATED_TOKEN.get().map_or("", String::as_str))?;
         let folder = folder(&request.region, &request.marker);
         let (mut deleted, mut left) = (files(&folder.join("volumes")), files(&folder.join("backups")));
         if request.delete_backups {

@@ -20,6 +20,7 @@ pub(crate) struct Stack {
     pub(crate) volumes: BTreeMap<String, String>,
     /// Increases with each state that `apply` sends.
     pub(crate) serial: u32,
+    pub(crate) token: String,
 }
 
 impl State for Stack {}
@@ -89,6 +90,13 @@ pub(crate) fn copy_all(from: &Path, to: &Path) -> Result<(), Upstream> {
 pub(crate) fn delete(paths: &[PathBuf]) -> Result<(), Upstream> {
     let remove = |path: &PathBuf| if path.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) };
     paths.iter().try_for_each(remove).map_err(|error| failed(&error))
+}
+
+pub(crate) fn sign_in(token: &str) -> Result<(), Upstream> {
+    if token != variable("CLOUD_TOKEN") {
+        return Err(Upstream::new(Outcome::NothingChanged, "the session has expired"));
+    }
+    Ok(())
 }
 
 /// The fault before an operation changes anything.

@@ -1,0 +1,53 @@
+//! Credentials that were renewed since the last `apply`.
+
+use crate::cloud::{APPLY, DESTROY, STATUS};
+use crate::world::World;
+
+const RENEWED: &str = "using the present values of `!env` and `!file`";
+
+fn declare(world: &World, volumes: &str) {
+    let target = format!("target:\n  cloud:\n    volumes: {{{volumes}}}\n    token: !env SHOP_TOKEN\n");
+    world.configure(&format!("project: shop\nenvironments: {{staging: {{region: eu}}}}\n{target}"));
+}
+
+/// The cloud accepts only the new token from now on.
+fn renew(world: &mut World, token: &str) {
+    world.set("CLOUD_TOKEN", token);
+    world.set("SHOP_TOKEN", token);
+}
+
+fn applied() -> World {
+    let mut world = World::cloud();
+    declare(&world, "db: ssd");
+    renew(&mut world, "token-1");
+    world.succeed(APPLY);
+    world
+}
+
+#[test]
+fn commands_use_a_renewed_token_but_no_other_new_setting() {
+    let mut world = applied();
+    declare(&world, "db: disk, media: disk");
+    renew(&mut world, "token-2");
+    world.refuse(STATUS, 0, &[RENEWED, "is healthy"]);
+    world.refuse(&["refresh", "staging"], 0, &[RENEWED, "1 unchanged"]);
+    // `refresh` has stored the new plan.
+    world.set("SHOP_TOKEN", "");
+    world.succeed(STATUS);
+
+    let teardown = &["teardown", "staging", "--delete-backups", "--yes"][..];
+    for (token, command) in [("token-3", &["backup", "staging"][..]), ("token-4", DESTROY), ("token-5", teardown)] {
+        renew(&mut world, token);
+        world.succeed(command);
+    }
+    assert!(world.data().is_empty());
+}
+
+#[test]
+fn a_new_value_waits_for_apply_while_the_stored_one_works() {
+    let mut world = applied();
+    world.set("SHOP_TOKEN", "not-valid-yet");
+    world.succeed(STATUS);
+    world.set("CLOUD_TOKEN", "another");
+    world.refuse(STATUS, 1, &[RENEWED, "the session has expired"]);
+}

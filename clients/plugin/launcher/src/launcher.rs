@@ -20,7 +20,6 @@ use crate::publisher::Publisher;
 use crate::release::{DownloadLimits, DownloadProgress, Fetcher, Format, Location, Trust, Wanted};
 use crate::start::start;
 use crate::store::Store;
-use crate::temporary::PrivateFolder;
 use crate::trust::TrustRoot;
 
 /// Default limit for the start of a provider.
@@ -136,10 +135,9 @@ impl Launcher {
         Ok(connection)
     }
 
-    /// Starts a verified copy. The folder for its socket is removed as soon as the provider is connected.
+    /// Starts a verified copy.
     pub(crate) async fn run(&self, provider: &str, program: &Program) -> Result<Connection, ProviderError> {
-        let folder = PrivateFolder::for_socket().map_err(|reason| reason.about(provider))?;
-        start(provider, program, folder.path(), self.start_limit).await
+        start(provider, program, self.start_limit).await
     }
 
     pub(crate) fn entry(&self, id: &ProviderId) -> Result<Entry, ProviderError> {

@@ -4,6 +4,7 @@ mod group;
 
 use std::io;
 use std::os::unix::process::CommandExt;
+use std::path::Path;
 use std::process::{Child, ChildStderr, ChildStdout, Command, ExitStatus, Stdio};
 use std::sync::Arc;
 use std::thread;
@@ -15,13 +16,14 @@ use tokio::sync::{oneshot, watch};
 use tokio::time::timeout;
 
 use self::group::{GRACE, Group};
+use crate::temporary::PrivateFolder;
 
 /// Time for something that a sound process does at once, such as ending when it is asked to.
 ///
 /// Only a faulty provider makes anyone wait this long, so the limit allows for a very busy machine.
 pub(crate) const PATIENCE: Duration = Duration::from_secs(10);
 
-/// Sends SIGTERM to the group `$0` when the input ends, and SIGKILL after about [`GRACE`].
+/// Sends SIGTERM to the group `$0` when the input ends, and SIGKILL after about [`GRACE`]. Then removes the folder `$1`.
 const GUARD: &str = r#"
     read -r line
     kill -s TERM -- "-$0"
@@ -31,6 +33,7 @@ const GUARD: &str = r#"
         rounds=$((rounds + 1))
     done
     kill -s KILL -- "-$0"
+    command -p rm -rf -- "$1"
 "#;
 
 /// A running process in a session and a group of its own. Dropping it kills the group.
@@ -51,10 +54,12 @@ pub(crate) struct Started {
 }
 
 impl Process {
-    pub(crate) async fn start(command: Command) -> io::Result<Started> {
+    /// `sockets` is removed when the group has ended, and no earlier: programs such as OpenTofu inherit its path, and
+    /// create the sockets of their own plugins there.
+    pub(crate) async fn start(command: Command, sockets: PrivateFolder) -> io::Result<Started> {
         let (reply, started) = oneshot::channel();
         // Linux signals the process when the thread that has started it ends, so this thread also waits for it.
-        thread::Builder::new().spawn(move || match start(command) {
+        thread::Builder::new().spawn(move || match start(command, sockets) {
             Ok((started, wait)) => {
                 // If the caller has given up, the process is dropped and thereby killed.
                 drop(reply.send(Ok(started)));
@@ -113,7 +118,7 @@ impl Drop for Process {
 }
 
 /// Also returns a function that blocks until the process has ended, and cleans up after it.
-fn start(mut command: Command) -> io::Result<(Started, impl FnOnce())> {
+fn start(mut command: Command, sockets: PrivateFolder) -> io::Result<(Started, impl FnOnce())> {
     command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = spawn(command)?;
     let (Some(stdout), Some(stderr)) = (child.stdout().take(), child.stderr().take()) else {
@@ -121,12 +126,14 @@ fn start(mut command: Command) -> io::Result<(Started, impl FnOnce())> {
     };
     let group = Arc::new(Group::new(Pid::from_raw(child.id().cast_signed())));
     let (sender, status) = watch::channel(None);
-    let guard = start_guard(group.id());
+    let guard = start_guard(group.id(), sockets.path());
     let process = Process { group: Arc::clone(&group), status };
     let wait = move || {
         let ended = child.wait();
         // Ends what the process has left behind. This ID is not used again so quickly.
         group.end();
+        // The guard is still there to complete this, should this program end meanwhile.
+        drop(sockets);
         if let Ok(mut guard) = guard {
             let _ = guard.kill().and_then(|()| guard.wait());
         }
@@ -138,9 +145,9 @@ fn start(mut command: Command) -> io::Result<(Started, impl FnOnce())> {
 /// Starts a shell that ends the group when its input ends, which is when this program has ended, even by SIGKILL.
 ///
 /// SIGTERM comes first, because only the provider knows which of its processes in other groups have to end with it.
-fn start_guard(group: Pid) -> io::Result<Child> {
+fn start_guard(group: Pid, sockets: &Path) -> io::Result<Child> {
     let mut shell = Command::new("/bin/sh");
-    shell.args(["-c", GUARD, &group.to_string()]).process_group(0);
+    shell.args(["-c", GUARD, &group.to_string()]).arg(sockets).process_group(0);
     shell.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn()
 }
 

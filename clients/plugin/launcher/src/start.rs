@@ -35,22 +35,19 @@ use crate::negotiation::check_protocol;
 use crate::output::{Lines, Output, Sink, printable};
 use crate::process::{PATIENCE, Process, Started};
 use crate::program::Program;
+use crate::temporary::PrivateFolder;
 
 /// The address of the host's shared state, which can contain a password. Providers get their states from the host.
 const STATE_VARIABLE: &str = "COUNTERPART_STATE";
 
-/// Starts a verified program. It puts its socket into `folder`, which is not needed afterwards.
-pub(crate) async fn start(
-    provider: &str,
-    program: &Program,
-    folder: &Path,
-    limit: Duration,
-) -> Result<Connection, ProviderError> {
+/// Starts a verified program.
+pub(crate) async fn start(provider: &str, program: &Program, limit: Duration) -> Result<Connection, ProviderError> {
     let failed = |reason| ProviderError { provider: Some(provider.to_owned()), reason, log: Vec::new() };
     program.check_format().map_err(|error| failed(Reason::NotStarted(error)))?;
     let identity = Identity::generate().map_err(|error| failed(Reason::Connection(error.to_string())))?;
-    let command = command(provider, program, folder, &identity);
-    let started = Process::start(command).await.map_err(|error| failed(Reason::NotStarted(error)))?;
+    let sockets = PrivateFolder::for_socket().map_err(failed)?;
+    let command = command(provider, program, sockets.path(), &identity);
+    let started = Process::start(command, sockets).await.map_err(|error| failed(Reason::NotStarted(error)))?;
     let Started { process, stdout, stderr } = started;
     let (output, sink) = Output::new();
     let streams = ChildStdout::from_std(stdout).and_then(|stdout| Ok((stdout, ChildStderr::from_std(stderr)?)));

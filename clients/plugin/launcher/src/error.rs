@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::process::ExitStatus;
 use std::time::Duration;
 
-use counterpart_plugin_protocol::InvalidHandshake;
+use counterpart_plugin_protocol::{InvalidHandshake, PROTOCOL_VERSION};
 
 use crate::lock_file::{Digest, Signer};
 
@@ -150,7 +150,9 @@ impl fmt::Display for Reason {
             Self::TrustRoot { path, problem } => write!(f, "trust root `{}`: {problem}", path.display()),
             Self::InvalidId(problem) => f.write_str(problem),
             Self::NotInstalled { lock_file } => {
-                write!(f, "it is not installed: `{}` has no entry", lock_file.display())
+                let path = lock_file.display();
+                write!(f, "it is not installed: `{path}` has no entry")?;
+                write!(f, ", and a release for version {PROTOCOL_VERSION}.x of the provider protocol is required")
             }
             Self::WrongPlatform { offered, required } => {
                 write!(f, "it is installed for {}, but this platform is {required}", offered.join(", "))

@@ -17,7 +17,7 @@ use crate::negotiation::{check_operations, check_release};
 use crate::platform::platform;
 use crate::program::{Place, Program};
 use crate::publisher::Publisher;
-use crate::release::{DownloadLimits, DownloadProgress, Fetcher, Format, Location, Trust, Wanted};
+use crate::release::{DownloadLimits, DownloadProgress, Fetcher, Format, Location, ReleaseTokens, Trust, Wanted};
 use crate::start::start;
 use crate::store::Store;
 use crate::trust::TrustRoot;
@@ -38,7 +38,8 @@ pub struct Launcher {
 impl Launcher {
     /// Executables are stored in the folder `.counterpart/providers` next to the lock file.
     pub fn new(lock_file: impl Into<PathBuf>, trust_root: TrustRoot) -> Self {
-        let fetcher = Fetcher { limits: DownloadLimits::default(), observer: None, place: Place::Memory };
+        let fetcher =
+            Fetcher { limits: DownloadLimits::default(), observer: None, place: Place::Memory, tokens: Arc::default() };
         Self { lock_file: lock_file.into(), trust_root, uses_locked_roots: false, start_limit: START, fetcher }
     }
 
@@ -65,6 +66,13 @@ impl Launcher {
     #[must_use]
     pub fn with_download_limits(mut self, limits: DownloadLimits) -> Self {
         self.fetcher.limits = limits;
+        self
+    }
+
+    /// Sets the tokens for downloads of private releases.
+    #[must_use]
+    pub fn with_release_tokens(mut self, tokens: ReleaseTokens) -> Self {
+        self.fetcher.tokens = Arc::new(tokens);
         self
     }
 

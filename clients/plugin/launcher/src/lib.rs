@@ -61,5 +61,5 @@ pub use lock_file::{Digest, LockFile, LockedProvider, ProviderId, Signer};
 pub use output::LogLine;
 pub use publisher::{PublicKey, Publisher};
 pub use redaction::redact;
-pub use release::{DownloadLimits, DownloadProgress};
+pub use release::{DownloadLimits, DownloadProgress, ReleaseTokens};
 pub use trust::TrustRoot;

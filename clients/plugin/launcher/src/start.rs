@@ -35,6 +35,7 @@ use crate::negotiation::check_protocol;
 use crate::output::{Lines, Output, Sink, printable};
 use crate::process::{PATIENCE, Process, Started};
 use crate::program::Program;
+use crate::release::{TOKENS_FILE_VARIABLE, TOKENS_VARIABLE};
 use crate::temporary::PrivateFolder;
 
 /// The address of the host's shared state, which can contain a password. Providers get their states from the host.
@@ -84,7 +85,9 @@ fn command(provider: &str, program: &Program, folder: &Path, identity: &Identity
         .env(environment::MIN_PORT, "10000")
         .env(environment::MAX_PORT, "25000")
         .env_remove(environment::MULTIPLEX)
-        .env_remove(STATE_VARIABLE);
+        .env_remove(STATE_VARIABLE)
+        .env_remove(TOKENS_VARIABLE)
+        .env_remove(TOKENS_FILE_VARIABLE);
     command
 }
 

@@ -1,6 +1,6 @@
 //! A server for releases on a loopback address.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::io::{self, BufRead, BufReader, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -16,7 +16,11 @@ pub struct Server {
 #[derive(Debug, Default)]
 struct State {
     responses: BTreeMap<String, Arc<[u8]>>,
+    /// Responses for the next requests, whatever their targets are.
+    failures: VecDeque<Arc<[u8]>>,
     requests: Vec<String>,
+    /// The target and a header line, for each header of each request.
+    headers: Vec<(String, String)>,
 }
 
 impl Server {
@@ -54,6 +58,18 @@ impl Server {
         self.url(path)
     }
 
+    /// Responds to one further request with this status and these headers, and without a body.
+    pub fn fail_once(&self, head: &str) {
+        self.state().failures.push_back(format!("HTTP/1.1 {head}\r\nconnection: close\r\n\r\n").into_bytes().into());
+    }
+
+    /// `TARGET VALUE` for each request so far that had the header with this lowercase name.
+    pub fn headers(&self, name: &str) -> Vec<String> {
+        let (state, prefix) = (self.state(), format!("{name}:"));
+        let found = |(target, line): &(String, String)| Some(format!("{target}{}", line.strip_prefix(&prefix)?));
+        state.headers.iter().filter_map(found).collect()
+    }
+
     /// The targets of the requests since the last call.
     pub fn requests(&self) -> Vec<String> {
         std::mem::take(&mut self.state().requests)
@@ -68,7 +84,9 @@ impl Server {
             BufReader::new(stream).lines().map_while(Result::ok).take_while(|line| !line.is_empty()).collect();
         let target = head.first().and_then(|line| line.split(' ').nth(1)).unwrap_or_default();
         self.state().requests.push(target.to_owned());
-        let response = self.state().responses.get(target).cloned();
+        self.state().headers.extend(head.iter().skip(1).map(|line| (target.to_owned(), line.clone())));
+        let failure = self.state().failures.pop_front();
+        let response = failure.or_else(|| self.state().responses.get(target).cloned());
         match response.as_deref() {
             None => stream.write_all(b"HTTP/1.1 404 Not Found\r\nconnection: close\r\ncontent-length: 0\r\n\r\n"),
             Some([]) => io::copy(&mut stream, &mut io::sink()).map(drop),

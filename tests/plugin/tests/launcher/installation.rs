@@ -2,6 +2,7 @@
 
 mod downloads;
 mod forms;
+mod private;
 
 use std::fs;
 use std::path::PathBuf;

@@ -7,6 +7,7 @@ mod installation;
 mod lock_files;
 mod mutations;
 mod operations;
+mod sockets;
 mod starts;
 mod support;
 mod trust;

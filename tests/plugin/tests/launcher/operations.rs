@@ -117,7 +117,7 @@ async fn nothing_stays_when_the_host_is_killed() {
         host.wait().unwrap();
         eventually("the end of the provider", async || !is_running(&group)).await;
         eventually("the end of its child", async || !is_running(&child)).await;
-        assert_eq!(fs::read_dir(temporary.path()).unwrap().count(), 0, "{ending}");
+        eventually("the removal of its socket", async || fs::read_dir(temporary.path()).unwrap().count() == 0).await;
     }
 }
 

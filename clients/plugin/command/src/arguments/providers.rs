@@ -9,9 +9,13 @@ use counterpart_plugin_launcher::ProviderId;
 /// Their order in `--help`.
 pub(super) const COMMANDS: &[&str] = &["install", "verify", "uninstall", "prune"];
 
+const TOKENS_HELP: &str = "For private releases, put entries such as `https://git.example.com=TOKEN` into \
+                           COUNTERPART_RELEASE_TOKENS, or into a file that COUNTERPART_RELEASE_TOKENS_FILE names.";
+
 #[derive(Debug, Subcommand)]
 pub(crate) enum ProviderCommand {
     /// Install the providers of the lock file, or add a release to it
+    #[command(after_help = TOKENS_HELP)]
     Install(Install),
     /// Check the files and signatures of all installed providers
     Verify,

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use counterpart_clients::console::{Failure, YesFlag, printable};
 use counterpart_plugin_launcher::{
     DownloadLimits, InstallError, InstallRequest, Installation, Launcher, LockFile, ProviderId, PublicKey, Publisher,
-    Reproduction, Signer,
+    ReleaseTokens, Reproduction, Signer,
 };
 use serde_json::json;
 
@@ -28,7 +28,9 @@ pub(super) async fn run(host: &Host, command: ProviderCommand) -> Result<(), Fai
 async fn install(host: &Host, mut arguments: Install) -> Result<(), Failure> {
     let limits = DownloadLimits::default().with_time(arguments.download_timeout.into());
     let lines = download_lines(Arc::clone(&host.reporter));
-    let launcher = host.launcher()?.with_download_limits(limits).with_download_progress(lines);
+    let tokens = ReleaseTokens::from_environment().map_err(|error| failure(&error))?;
+    let launcher =
+        host.launcher()?.with_download_limits(limits).with_download_progress(lines).with_release_tokens(tokens);
     let Some(source) = arguments.source.take() else {
         return install_locked(host, &launcher, arguments.provider.as_ref()).await;
     };
@@ -38,7 +40,14 @@ async fn install(host: &Host, mut arguments: Install) -> Result<(), Failure> {
         is_declined = answer == Some(false);
         answer == Some(true)
     };
-    match launcher.install_release(request(source, arguments)?, accept).await {
+    let request = request(source, arguments)?;
+    if request.has_credentials() {
+        host.reporter.note(
+            "warning: the lock file omits the credentials in the URL, so other checkouts need a token in \
+             `COUNTERPART_RELEASE_TOKENS`",
+        );
+    }
+    match launcher.install_release(request, accept).await {
         Ok(installation) => host.reporter.done(&report(installation)),
         Err(_) if is_declined => Err(Failure::work("nothing was installed")),
         Err(error) => Err(failure(&error)),

@@ -7,6 +7,7 @@ use crate::error::{ProviderError, Reason};
 use crate::lock::Entry;
 use crate::lock_file::{Digest, LockedProvider, ProviderId, Signer};
 use crate::publisher::Publisher;
+use crate::release::without_query;
 
 /// A release that was installed.
 #[derive(Debug, Clone)]
@@ -74,7 +75,14 @@ pub(super) fn compare(old: &Entry, new: &Entry) -> Vec<Comparison> {
         let subject = format!("source for {platform}");
         details.push(property(&subject, &|entry| Some(entry.sources.get(platform)?.file.clone())));
     }
-    all.extend(details.into_iter().filter(|detail| detail.old != detail.new));
+    // Earlier hosts have locked URLs with their credentials.
+    let shown = |value: Option<String>| value.as_deref().map(without_query).map(str::to_owned);
+    let changed = details.into_iter().filter(|detail| detail.old != detail.new);
+    all.extend(changed.map(|Comparison { subject, old, new }| Comparison {
+        subject,
+        old: shown(old),
+        new: shown(new),
+    }));
     all
 }
 

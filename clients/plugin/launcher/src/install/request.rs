@@ -1,9 +1,11 @@
 //! What to install, and what the installation may do.
 
 use std::ffi::OsString;
+use std::path::Path;
 
 use crate::lock_file::ProviderId;
 use crate::publisher::Publisher;
+use crate::release::Location;
 
 /// A release to install with [`Launcher::install_release`](crate::Launcher::install_release).
 #[derive(Debug, Clone)]
@@ -69,6 +71,12 @@ impl InstallRequest {
     #[must_use]
     pub fn with_update(self) -> Self {
         Self { may_update: true, ..self }
+    }
+
+    /// Whether a URL has credentials in its query. They are used for this installation, but the lock file omits them.
+    pub fn has_credentials(&self) -> bool {
+        let mut texts = std::iter::once(&self.source).chain(&self.signature);
+        texts.any(|text| Location::parse(text, Path::new("")).is_ok_and(|location| location.has_credentials()))
     }
 
     /// Keeps the lock file in the form that earlier hosts read.

@@ -1,27 +1,21 @@
-//! Copies files from paths and URLs. This is the only code of the launcher that uses the network.
+//! Copies files from paths and URLs.
 
-use std::error::Error;
 use std::fs::File;
-use std::io::{self, Write};
+use std::io::{self, BufReader, Seek, Write};
 use std::sync::Arc;
 use std::time::Duration;
 
-use counterpart_formats::ip_address::is_loopback;
-use reqwest::header::LOCATION;
-use reqwest::redirect::Policy;
-use reqwest::{Client, Response, StatusCode, Url};
+use reqwest::{Response, Url};
 use tokio::time::timeout;
 
-use super::location::redirect;
-use super::{Location, Part};
-use crate::error::{Reason, with_causes};
+use super::github::{AssetAddress, ReleaseListing};
+use super::http::{Failure, failure, get, network_failure, with_retries};
+use super::tokens::Token;
+use super::{Location, Part, ReleaseTokens};
+use crate::error::Reason;
 use crate::files::MAX_TEXT_SIZE;
 use crate::launcher::blocking;
 use crate::program::{MAX_SIZE, Place, Program, open_named};
-
-const MAX_REDIRECTS: usize = 10;
-/// Longest time in which a server sends nothing.
-const SILENCE: Duration = Duration::from_mins(1);
 
 /// Limits for each download.
 #[derive(Debug, Clone, Copy)]
@@ -44,7 +38,7 @@ impl DownloadLimits {
         Self { size: size.min(MAX_SIZE), ..self }
     }
 
-    /// Sets the time from the first request to the last byte.
+    /// Sets the time from the first request to the last byte, with all retries.
     #[must_use]
     pub fn with_time(self, time: Duration) -> Self {
         Self { time, ..self }
@@ -71,18 +65,12 @@ pub(crate) struct Fetcher {
     pub(crate) limits: DownloadLimits,
     pub(crate) observer: Option<Observer>,
     pub(crate) place: Place,
-}
-
-enum Failure {
-    Missing(String),
-    Other(String),
+    pub(crate) tokens: Arc<ReleaseTokens>,
 }
 
 impl Fetcher {
     pub(crate) async fn fetch(&self, location: &Location) -> Result<Part, Reason> {
-        self.copy(location)
-            .await
-            .map_err(|(Failure::Missing(problem) | Failure::Other(problem))| location.problem(problem))
+        self.copy(location).await.map_err(|failure| location.problem(failure.into_problem()))
     }
 
     /// Fetches a signature, without progress.
@@ -97,14 +85,14 @@ impl Fetcher {
             match fetcher.copy(&location).await {
                 Ok(part) => return Ok(Some(part)),
                 Err(Failure::Missing(_)) => {}
-                Err(Failure::Other(problem)) => return Err(location.problem(problem)),
+                Err(failure) => return Err(location.problem(failure.into_problem())),
             }
         }
         Ok(None)
     }
 
     fn for_small_files(&self) -> Self {
-        Self { limits: self.limits.with_size(MAX_TEXT_SIZE), observer: None, place: self.place }
+        Self { limits: self.limits.with_size(MAX_TEXT_SIZE), observer: None, ..self.clone() }
     }
 
     async fn copy(&self, location: &Location) -> Result<Part, Failure> {
@@ -114,8 +102,8 @@ impl Fetcher {
                 _ => failure(&error),
             })?,
             Location::Url(url) => {
-                let limit = self.limits.time;
-                let download = timeout(limit, Box::pin(self.download(url, &location.name()))).await;
+                let (limit, name) = (self.limits.time, location.name());
+                let download = timeout(limit, Box::pin(with_retries(|| self.download(url, &name)))).await;
                 download.map_err(|_| Failure::Other(format!("the download did not end within {limit:?}")))??
             }
         };
@@ -125,9 +113,28 @@ impl Fetcher {
         Ok(Part::new(location.clone(), copy))
     }
 
-    /// The file has no name, so nothing is left if this process is killed.
     async fn download(&self, url: &Url, name: &str) -> Result<File, Failure> {
-        let mut response = respond(url.clone()).await?;
+        let token = self.tokens.for_url(url);
+        let asset = token.and_then(|token| AssetAddress::parse(token.github_api.as_deref()?, url));
+        let response = match asset {
+            Some(asset) => self.get_from_github(&asset, token).await?,
+            None => get(url.clone(), "*/*", token).await?,
+        };
+        self.receive(response, name).await
+    }
+
+    async fn get_from_github(&self, asset: &AssetAddress, token: Option<&Token>) -> Result<Response, Failure> {
+        let missing = || Failure::Missing("the release has no such file".to_owned());
+        let response = get(asset.listing_url().ok_or_else(missing)?, "application/vnd.github+json", token).await?;
+        let mut file = self.for_small_files().receive(response, "").await?;
+        file.rewind().map_err(|error| failure(&error))?;
+        let listing: ReleaseListing = serde_json::from_reader(BufReader::new(file))
+            .map_err(|error| Failure::Other(format!("GitHub's description of the release is not valid: {error}")))?;
+        get(asset.content_url(&listing).ok_or_else(missing)?, "application/octet-stream", token).await
+    }
+
+    /// The file has no name, so nothing is left if this process is killed.
+    async fn receive(&self, mut response: Response, name: &str) -> Result<File, Failure> {
         let mut progress = DownloadProgress { name, received: 0, total: response.content_length(), is_complete: false };
         let mut file = tempfile::tempfile().map_err(|error| failure(&error))?;
         self.check_size(progress.total.unwrap_or_default())?;
@@ -152,48 +159,4 @@ impl Fetcher {
             observer(progress);
         }
     }
-}
-
-/// Follows redirects itself, since each target has to be checked and needs its own settings.
-async fn respond(mut url: Url) -> Result<Response, Failure> {
-    for _ in 0..=MAX_REDIRECTS {
-        let response = client(&url).map_err(network_failure)?.get(url.clone()).send().await.map_err(network_failure)?;
-        let (status, target) = (response.status(), response.headers().get(LOCATION));
-        if let Some(target) = target.filter(|_| status.is_redirection()) {
-            url = redirect(&url, &String::from_utf8_lossy(target.as_bytes())).map_err(Failure::Other)?;
-            continue;
-        }
-        let problem = format!("the server responded with {status}");
-        return match status {
-            StatusCode::OK => Ok(response),
-            // Object stores respond with 403 for a missing file, unless the caller may list the bucket.
-            StatusCode::NOT_FOUND | StatusCode::GONE | StatusCode::FORBIDDEN => Err(Failure::Missing(problem)),
-            _ => Err(Failure::Other(problem)),
-        };
-    }
-    Err(Failure::Other(format!("there are more than {MAX_REDIRECTS} redirects")))
-}
-
-fn client(url: &Url) -> reqwest::Result<Client> {
-    let agent = concat!("counterpart-plugins/", env!("CARGO_PKG_VERSION"));
-    let mut builder = Client::builder().user_agent(agent).redirect(Policy::none());
-    // Some servers declare a `.tar.gz` file as encoded, and its digest is that of the compressed bytes.
-    builder = builder.no_gzip().connect_timeout(SILENCE).read_timeout(SILENCE);
-    if url.host_str().is_some_and(is_loopback) {
-        builder = builder.no_proxy();
-    }
-    if url.scheme() == "http" {
-        // Saves reading the certificates of the system, which may have none.
-        builder = builder.tls_certs_only([]);
-    }
-    builder.build()
-}
-
-/// Omits the URL: after a redirect it often contains a token.
-fn network_failure(error: reqwest::Error) -> Failure {
-    failure(&error.without_url())
-}
-
-fn failure(error: &dyn Error) -> Failure {
-    Failure::Other(with_causes(error))
 }

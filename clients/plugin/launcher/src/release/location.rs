@@ -5,10 +5,20 @@ use std::fmt;
 use std::path::{Component, Path, PathBuf};
 
 use counterpart_formats::ip_address::is_loopback;
+use counterpart_secret_names::is_secret_name;
 use reqwest::Url;
 
+use super::TOKENS_VARIABLE;
 use crate::error::Reason;
 use crate::files::folder_of;
+
+/// Parts of the names of query parameters with credentials, besides those of secret settings.
+const CREDENTIAL_WORDS: [&str; 7] = ["auth", "hmac", "jwt", "key", "pass", "pwd", "sig"];
+/// From this length, a value counts as a credential whatever its name, unless that is one of the [`SELECTORS`].
+const CREDENTIAL_LENGTH: usize = 16;
+/// Query parameters with which servers select a file or its revision.
+const SELECTORS: [&str; 12] =
+    ["at", "file", "filename", "generation", "id", "job", "name", "path", "ref", "tag", "version", "versionid"];
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Location {
@@ -27,8 +37,13 @@ impl Location {
     }
 
     /// The text for a lock file in `folder`. Paths are relative where that can work in another checkout.
+    ///
+    /// The file is committed, so URLs lose their credentials.
     pub(crate) fn for_lock_file(&self, folder: &Path) -> Option<String> {
-        let Self::Path(path) = self else { return Some(self.to_string()) };
+        let path = match self {
+            Self::Path(path) => path,
+            Self::Url(url) => return Some(without_credentials(url).into()),
+        };
         // The file itself may be a link to the latest build, which is not resolved.
         let file = folder_of(path).canonicalize().ok()?.join(path.file_name()?);
         let folder = folder.canonicalize().ok()?;
@@ -39,6 +54,10 @@ impl Location {
         }
         let relative: PathBuf = std::iter::repeat_n(Component::ParentDir, steps).chain(rest.components()).collect();
         relative.into_os_string().into_string().ok()
+    }
+
+    pub(crate) fn has_credentials(&self) -> bool {
+        matches!(self, Self::Url(url) if url.query().is_some_and(|query| query.split('&').any(is_credential)))
     }
 
     pub(crate) fn name(&self) -> String {
@@ -71,7 +90,7 @@ impl Location {
     pub(crate) fn to_path(&self) -> PathBuf {
         match self {
             Self::Path(path) => path.clone(),
-            Self::Url(url) => url.as_str().into(),
+            Self::Url(url) => without_query(url.as_str()).into(),
         }
     }
 
@@ -87,6 +106,28 @@ impl fmt::Display for Location {
     }
 }
 
+/// A path or a URL as messages show it.
+pub(crate) fn without_query(source: &str) -> &str {
+    if source.contains("://") { source.split(['?', '#']).next().unwrap_or_default() } else { source }
+}
+
+/// The other parameters stay as they were written.
+fn without_credentials(url: &Url) -> Url {
+    let parameters = url.query().into_iter().flat_map(|query| query.split('&'));
+    let query = parameters.filter(|parameter| !is_credential(parameter)).collect::<Vec<_>>().join("&");
+    let mut public = url.clone();
+    public.set_query(Some(query.as_str()).filter(|query| !query.is_empty()));
+    public.set_fragment(None);
+    public
+}
+
+fn is_credential(parameter: &str) -> bool {
+    let (name, value) = parameter.split_once('=').unwrap_or((parameter, parameter));
+    let name = name.to_ascii_lowercase();
+    let is_named = is_secret_name(&name) || CREDENTIAL_WORDS.iter().any(|word| name.contains(word));
+    is_named || (value.len() >= CREDENTIAL_LENGTH && !SELECTORS.contains(&name.as_str()))
+}
+
 /// The target of a redirect, if it may be followed.
 pub(super) fn redirect(from: &Url, target: &str) -> Result<Url, String> {
     let refused = |problem| format!("a redirect was not followed: {problem}");
@@ -98,9 +139,11 @@ pub(super) fn redirect(from: &Url, target: &str) -> Result<Url, String> {
     Ok(target)
 }
 
-fn check_url(url: &Url) -> Result<(), String> {
+pub(super) fn check_url(url: &Url) -> Result<(), String> {
     if !url.username().is_empty() || url.password().is_some() {
-        return Err("a URL must not contain credentials; download the release, and install it from its path".to_owned());
+        return Err(format!(
+            "a URL must not contain credentials; put the token for its server into `{TOKENS_VARIABLE}`"
+        ));
     }
     match url.scheme() {
         "https" => Ok(()),
@@ -115,6 +158,24 @@ mod tests {
 
     fn parse(text: &str) -> Result<Location, String> {
         Location::parse(text.as_ref(), Path::new(""))
+    }
+
+    fn locked(location: &Location) -> String {
+        location.for_lock_file(Path::new("")).unwrap()
+    }
+
+    #[test]
+    fn credentials_are_neither_locked_nor_shown() {
+        for (query, kept) in [
+            ("?private_token=a", ""),
+            ("?ref=0123456789abcdef01234567&Job_Token=a&os=a%20b", "?ref=0123456789abcdef01234567&os=a%20b"),
+            ("?X-Amz-Credential=a&X-Amz-Signature=b&sig=c&key=d", ""),
+            ("?t=0123456789abcdef&0123456789abcdef&raw#token=a", "?raw"),
+        ] {
+            let location = parse(&format!("https://releases.test/a{query}")).unwrap();
+            assert_eq!(locked(&location), format!("https://releases.test/a{kept}"));
+            assert_eq!(location.to_string(), "https://releases.test/a");
+        }
     }
 
     #[test]
@@ -140,7 +201,7 @@ mod tests {
     #[test]
     fn names_are_changed_before_the_query() {
         let file = parse("https://releases.test/v1/a%2Bb?ref=main").unwrap();
-        assert_eq!(file.with_suffix(".sig").to_string(), "https://releases.test/v1/a%2Bb.sig?ref=main");
-        assert_eq!(file.sibling("c d#").to_string(), "https://releases.test/v1/c%20d%23?ref=main");
+        assert_eq!(locked(&file.with_suffix(".sig")), "https://releases.test/v1/a%2Bb.sig?ref=main");
+        assert_eq!(locked(&file.sibling("c d#")), "https://releases.test/v1/c%20d%23?ref=main");
     }
 }

@@ -14,13 +14,13 @@ use crate::support::{AUTHORITY, Folder, SIGNER, entry, platform, sha256};
 use crate::trust::witness;
 
 /// A fresh clone, whose lock file names `/provider` on the server.
-struct Checkout {
-    folder: Folder,
-    server: Server,
+pub(super) struct Checkout {
+    pub(super) folder: Folder,
+    pub(super) server: Server,
 }
 
 impl Checkout {
-    fn new(program: &[u8]) -> Self {
+    pub(super) fn new(program: &[u8]) -> Self {
         let (folder, server) = (Folder::new(), Server::start());
         let file = server.publish("provider", program);
         let signature = server.publish("bundle", AUTHORITY.sign(program, SIGNER));
@@ -35,14 +35,14 @@ impl Checkout {
         self
     }
 
-    async fn install(&self) -> Result<Reproduction, String> {
+    pub(super) async fn install(&self) -> Result<Reproduction, String> {
         let locked = fs::read(self.folder.lock_file()).unwrap();
         let result = self.folder.launcher.install_locked(&"faulty".to_owned().try_into().unwrap()).await;
         assert_eq!(fs::read(self.folder.lock_file()).unwrap(), locked);
         result.map_err(|error| error.to_string())
     }
 
-    async fn is_refused(&self, expected: &str) {
+    pub(super) async fn is_refused(&self, expected: &str) {
         let message = self.install().await.unwrap_err();
         assert!(message.contains(expected), "{message}\n{expected}");
         assert!(!self.folder.path.path().join(".counterpart").exists());
@@ -99,11 +99,25 @@ async fn a_server_that_fails_or_hangs_is_reported() {
     let checkout = Checkout::new(&for_linux(""));
     checkout.server.script("provider", "503 Service Unavailable", b"");
     checkout.is_refused("the server responded with 503 Service Unavailable").await;
+    assert_eq!(checkout.server.requests().len(), 4);
     checkout.server.script("provider", "200 OK\r\ncontent-length: 4", b"\x7f");
     checkout.is_refused("end of file before message length reached").await;
     checkout.server.script("provider", "", b"");
     let limits = DownloadLimits::default().with_time(Duration::from_millis(50));
     checkout.with_limits(limits).is_refused("the download did not end within 50ms").await;
+}
+
+#[tokio::test]
+async fn passing_failures_are_retried_and_others_are_not() {
+    let checkout = Checkout::new(&for_linux(""));
+    checkout.server.fail_once("400 Bad Request");
+    checkout.is_refused("400 Bad Request").await;
+    assert_eq!(checkout.server.requests(), ["/provider"]);
+    for head in ["502 Bad Gateway", "429 Too Many Requests\r\nretry-after: 1", "200 OK\r\ncontent-length: 4"] {
+        checkout.server.fail_once(head);
+    }
+    assert_eq!(checkout.install().await, Ok(Reproduction::Installed));
+    assert_eq!(checkout.server.requests(), ["/provider", "/provider", "/provider", "/provider", "/bundle"]);
 }
 
 #[tokio::test]

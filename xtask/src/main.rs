@@ -49,7 +49,7 @@ enum Command {
     Soak(soak::Arguments),
     /// Check the version number, advisories, the public API, the features of each package, and installations from packaged crates and from git.
     ReleaseCheck(release::Arguments),
-    /// Build the optimised command, and pack it into an archive with a checksum.
+    /// Build the optimised command, the plugin host or a provider, and pack it into an archive with a checksum.
     Dist(release::dist::Arguments),
     /// Build the manual as a book with search, and check its links.
     Book(book::Arguments),

@@ -1,39 +1,58 @@
-//! `cargo xtask dist`: packs the optimised command into an archive, with a checksum.
+//! `cargo xtask dist`: packs an optimised program into an archive, with a checksum.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use super::tag::{Product, Release, TOOLKIT};
 use crate::workspace::{self, Outcome, cargo, git, root, target};
 
 /// The variable with which a build of the command gets the default of `--runtime`.
 const RUNTIME_VARIABLE: &str = "COUNTERPART_DEFAULT_RUNTIME";
 
 const PROFILE: &str = "dist";
-const PROGRAM: &str = "counterpart";
 const DOCUMENTS: [&str; 4] = ["README.md", "CHANGELOG.md", "LICENSE-APACHE", "LICENSE-MIT"];
 
 #[derive(Debug, clap::Args)]
 pub(crate) struct Arguments {
+    /// The tag of the release, such as `plugin-host-v0.1.3` or `provider-local-v0.1.0`. It must have the version of the
+    /// manifest [default: the command `counterpart`]
+    #[arg(long)]
+    tag: Option<String>,
+    /// Only check the tag, and print `kind=` with `toolkit`, `host`, `sdk` or `provider`
+    #[arg(long, requires = "tag")]
+    check: bool,
     /// The platform of an archive, as cargo names it. Can be repeated [default: this machine]
     #[arg(long, value_name = "TRIPLE")]
     target: Vec<String>,
+    /// Pack this executable, which was built for this machine, instead of building one
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["target", "runtime"])]
+    program: Option<PathBuf>,
     /// Where generated crates get the runtime: `https://…#COMMIT`, or a version if the crates are published
     /// [default: this clone, at its present commit]
     #[arg(long, value_name = "SOURCE", value_parser = runtime_source)]
     runtime: Option<String>,
 }
 
-/// Writes `target/archives/counterpart-VERSION-TRIPLE.tar.gz`, and its checksum next to it.
+/// Writes `target/archives/PROGRAM-VERSION-TRIPLE.tar.gz`, and its checksum next to it.
 pub(crate) fn run(arguments: &Arguments) -> Outcome {
-    let runtime = arguments.runtime.clone().map_or_else(this_clone, Ok)?;
+    let Release { product, version } = match &arguments.tag {
+        Some(tag) => Release::of_tag(tag, &workspace::packages()?)?,
+        None => Release { product: &TOOLKIT, version: env!("CARGO_PKG_VERSION").to_owned() },
+    };
+    if arguments.check {
+        println!("kind={}", product.kind);
+        return Ok(());
+    }
+    let program = product.program.ok_or_else(|| format!("{} is a library, and has no archive", product.package))?;
     let platforms = if arguments.target.is_empty() { vec![this_platform()?] } else { arguments.target.clone() };
     let folder = target().join("archives");
     for platform in &platforms {
-        let program = build(platform, &runtime)?;
-        let name = format!("{PROGRAM}-{}-{platform}", env!("CARGO_PKG_VERSION"));
-        println!("wrote {}", pack(&program, &name, &folder)?.display());
+        let file = match &arguments.program {
+            Some(file) => file.clone(),
+            None => build(product, platform, arguments.runtime.as_deref())?.join(file_name(program, platform)),
+        };
+        println!("wrote {}", pack(&file, &format!("{program}-{version}-{platform}"), &folder)?.display());
     }
-    println!("crates that this command generates get their runtime from {runtime}");
     Ok(())
 }
 
@@ -56,13 +75,21 @@ fn this_platform() -> Outcome<String> {
     Ok(workspace::output(Command::new("rustc").args(["--print", "host-tuple"]))?.trim().to_owned())
 }
 
-/// Returns the path of the program.
-fn build(platform: &str, runtime: &str) -> Outcome<PathBuf> {
+/// Returns the folder of the program.
+fn build(product: &Product, platform: &str, runtime: Option<&str>) -> Outcome<PathBuf> {
     let mut build = cargo();
-    build.args(["build", "--locked", "--package", "counterpart-cli", "--profile", PROFILE, "--target", platform]);
-    workspace::run(build.env(RUNTIME_VARIABLE, runtime))?;
-    let file = if platform.contains("windows") { format!("{PROGRAM}.exe") } else { PROGRAM.to_owned() };
-    Ok(target().join(platform).join(PROFILE).join(file))
+    build.args(["build", "--locked", "--package", product.package, "--profile", PROFILE, "--target", platform]);
+    if product.package == TOOLKIT.package {
+        let runtime = runtime.map(str::to_owned).map_or_else(this_clone, Ok)?;
+        println!("crates that this command generates get their runtime from {runtime}");
+        build.env(RUNTIME_VARIABLE, runtime);
+    }
+    workspace::run(&mut build)?;
+    Ok(target().join(platform).join(PROFILE))
+}
+
+fn file_name(program: &str, platform: &str) -> String {
+    if platform.contains("windows") { format!("{program}.exe") } else { program.to_owned() }
 }
 
 /// Writes an archive with one folder of its own name, and a checksum for `sha256sum --check`. Returns the archive.
@@ -93,6 +120,8 @@ fn pack(program: &Path, name: &str, folder: &Path) -> Outcome<PathBuf> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    const PROGRAM: &str = "counterpart";
 
     #[test]
     fn an_archive_has_the_program_and_the_licences_and_matches_its_checksum() {

@@ -3,6 +3,7 @@
 mod api;
 pub(crate) mod dist;
 mod source;
+mod tag;
 mod version;
 
 use clap::ValueEnum;

@@ -2,6 +2,8 @@
 
 mod cosign;
 mod locking;
+mod own;
+mod private;
 
 use std::fs;
 use std::path::PathBuf;

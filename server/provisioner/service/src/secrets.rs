@@ -39,6 +39,12 @@ impl Secrets {
         self.url.join(name)
     }
 
+    /// The file of a secret. The path is absolute, so that a message reveals a wrong working directory.
+    pub(crate) fn path(&self, name: &str) -> PathBuf {
+        let path = self.folder.join(name);
+        std::path::absolute(&path).unwrap_or(path)
+    }
+
     /// Reads a secret. Operators may write the file themselves.
     pub(crate) async fn read(&self, name: &str) -> Result<Stored, Failure> {
         let path = self.folder.join(name);

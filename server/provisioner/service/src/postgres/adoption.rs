@@ -26,6 +26,7 @@ impl Postgres {
         site.check_repair()?;
         let Some(database) = &site.survey.database else {
             site.mark_role().await?;
+            self.secrets.get_or_create(&site.secret_name()).await?;
             return Ok(site.name);
         };
         // The rename is the step that fails while the database is in use, so it comes before all others.

@@ -81,6 +81,7 @@ impl Postgres {
             return Err(Failure::new(format!("`version` must be {version}, which is the version of the server")));
         }
         site.check_repair()?;
+        site.check_password_file()?;
         Ok(site)
     }
 }
@@ -139,6 +140,7 @@ impl Resource for Postgres {
     async fn inspect(&self, target: &Target) -> Result<Option<Settings>, Failure> {
         let site = Site::ours(self, target).await?;
         site.check_valid()?;
+        site.check_password_file()?;
         Ok(site.survey.database.as_ref().map(|database| Settings {
             flavor: None,
             version: site.survey.version.to_string(),

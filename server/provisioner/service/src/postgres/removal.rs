@@ -48,6 +48,8 @@ impl Site<'_> {
         if self.survey.database.is_some() {
             self.drop_database().await?;
         }
+        // A role that can log in must have its password file.
+        server.execute(&format!("ALTER ROLE {name} NOLOGIN")).await?;
         secrets.remove(&self.secret_name()).await?;
         server.execute(&format!("DROP ROLE IF EXISTS {name}")).await
     }

@@ -8,7 +8,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use counterpart_database::postgres::{Address, explain};
 use counterpart_provisioner_starter::Failure;
 use serde::de::DeserializeOwned;
-use sqlx::postgres::{PgConnectOptions, PgConnection, PgRow};
+use sqlx::postgres::{PgConnectOptions, PgConnection, PgDatabaseError, PgRow};
 use sqlx::{AssertSqlSafe, ConnectOptions, Connection, Executor, Row, raw_sql};
 use tokio::time::timeout;
 
@@ -23,11 +23,11 @@ pub(super) struct Server {
 }
 
 /// The result of an attempt to log in.
-pub(super) enum Login {
-    /// The password is right, even if the connection was refused afterwards.
-    Authenticated,
+pub(super) enum Login<T> {
+    /// The password is right. The result of the query is missing if the connection was refused afterwards.
+    Authenticated(Option<T>),
     WrongPassword,
-    /// The password was not checked, for this reason.
+    /// The password was not checked, or the query has failed, for this reason.
     Undecided(String),
 }
 
@@ -50,9 +50,7 @@ impl Server {
 
     /// Runs a query whose only value is a JSON text.
     pub(super) async fn fetch<T: DeserializeOwned>(&self, sql: &str) -> Result<T, Failure> {
-        let rows = self.query(sql).await?;
-        let row = rows.first().ok_or_else(|| Failure::new("the PostgreSQL server returned no result"))?;
-        Ok(serde_json::from_str(row.try_get(0).map_err(|error| failure(&error))?)?)
+        parse_json(&self.query(sql).await?)
     }
 
     /// Runs statements in another database than that of the URL.
@@ -65,24 +63,19 @@ impl Server {
         result.map(drop).map_err(|error| failure(&error))
     }
 
-    /// Connects as the application does: with its role, to the database of the same name.
-    pub(super) async fn log_in(&self, name: &str, password: &str) -> Login {
-        let error =
-            match self.connect(self.address.options().clone().username(name).password(password).database(name)).await {
-                Ok(connection) => {
-                    let _ = connection.close().await;
-                    return Login::Authenticated;
-                }
-                Err(error) => error,
-            };
-        let (code, reason) = (error.as_database_error().and_then(sqlx::error::DatabaseError::code), explain(&error));
-        match code.as_deref() {
-            Some("28P01") => Login::WrongPassword,
-            // PgBouncer has one code for all errors.
-            Some("08P01") if reason.contains("authentication failed") => Login::WrongPassword,
-            // The server checks these after the password: no such database, and its limit of connections.
-            Some("3D000" | "53300") => Login::Authenticated,
-            _ => Login::Undecided(reason),
+    /// Connects as the application does: with its role, to the database of the same name. Then runs a query as
+    /// [`Self::fetch`] does.
+    pub(super) async fn log_in<T: DeserializeOwned>(&self, name: &str, password: &str, sql: &str) -> Login<T> {
+        let options = self.address.options().clone().username(name).password(password).database(name);
+        let mut connection = match self.connect(options).await {
+            Ok(connection) => connection,
+            Err(error) => return refused_login(&error),
+        };
+        let rows = connection.fetch_all(raw_sql(AssertSqlSafe(sql.to_owned()))).await;
+        let _ = connection.close().await;
+        match rows.map_err(|error| failure(&error)).and_then(|rows| parse_json(&rows)) {
+            Ok(result) => Login::Authenticated(Some(result)),
+            Err(failure) => Login::Undecided(failure.to_string()),
         }
     }
 
@@ -126,6 +119,28 @@ pub(super) fn identifier(name: &str) -> String {
 /// A string in SQL, with any value of `standard_conforming_strings`.
 pub(super) fn literal(text: &str) -> String {
     format!("E'{}'", text.replace('\\', "\\\\").replace('\'', "''"))
+}
+
+/// What a refused connection tells about the password.
+fn refused_login<T>(error: &sqlx::Error) -> Login<T> {
+    let reason = explain(error);
+    let refusal = error.as_database_error().and_then(|error| error.try_downcast_ref::<PgDatabaseError>());
+    match refusal.map(|refusal| (refusal.code(), refusal.routine())) {
+        Some(("28P01", _)) => Login::WrongPassword,
+        // PgBouncer has one code for all errors.
+        Some(("08P01", _)) if reason.contains("authentication failed") => Login::WrongPassword,
+        // The server checks these after the password: no such database, and the connection limits of database and role.
+        // A full server has the same code before the password. Messages are translated, so the routine tells them apart.
+        Some(("3D000", _) | ("53300", Some("CheckMyDatabase" | "InitializeSessionUserId"))) => {
+            Login::Authenticated(None)
+        }
+        _ => Login::Undecided(reason),
+    }
+}
+
+fn parse_json<T: DeserializeOwned>(rows: &[PgRow]) -> Result<T, Failure> {
+    let row = rows.first().ok_or_else(|| Failure::new("the PostgreSQL server returned no result"))?;
+    Ok(serde_json::from_str(row.try_get(0).map_err(|error| failure(&error))?)?)
 }
 
 fn failure(error: &sqlx::Error) -> Failure {

@@ -2,10 +2,10 @@
 
 use counterpart_provisioner_starter::{Failure, Target};
 
+use super::Postgres;
 use super::mark::is_marked;
 use super::server::{Login, identifier};
 use super::survey::{Role, Survey};
-use super::{LoginCheck, Postgres};
 use crate::secrets::Stored;
 
 /// What was found under the name of a resource.
@@ -64,6 +64,20 @@ impl<'p> Site<'p> {
         )))
     }
 
+    /// A new password would lock the application out, and the usual cause is only a wrong `--secrets`.
+    ///
+    /// An interrupted creation or removal leaves a role without the file, but without a database and a login too.
+    pub(super) fn check_password_file(&self) -> Result<(), Failure> {
+        let is_in_use = self.survey.database.is_some() || self.survey.role.as_ref().is_some_and(|role| role.can_log_in);
+        if self.has_password_file() || !is_in_use {
+            return Ok(());
+        }
+        Err(Failure::new(format!(
+            "the password file is missing; correct `--secrets`, or write the former or a new password into `{}`",
+            self.postgres.secrets.path(&self.secret_name()).display()
+        )))
+    }
+
     /// Checks that the administrator can change the role and the database.
     pub(super) fn check_rights(&self) -> Result<(), Failure> {
         let Survey { administrator, role, .. } = &self.survey;
@@ -100,12 +114,9 @@ impl<'p> Site<'p> {
         if is_marked(&role.comment, &self.name) {
             return true;
         }
-        match (&self.survey.database, &self.password) {
-            (Some(database), _) => database.owner.name == self.name,
-            (None, Stored::Usable(password)) if self.postgres.login_check == LoginCheck::Made => {
-                matches!(self.postgres.server.log_in(&self.name, password).await, Login::Authenticated)
-            }
-            (None, _) => false,
+        match &self.survey.database {
+            Some(database) => database.owner.name == self.name,
+            None => matches!(self.log_in().await, Some(Login::Authenticated(_))),
         }
     }
 

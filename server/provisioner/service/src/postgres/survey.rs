@@ -51,6 +51,8 @@ pub(super) struct Database {
     /// Whether it is a template, or a database that administrators connect to.
     pub(super) is_system: bool,
     pub(super) owner_has_privileges: bool,
+    /// Whether a setting of the database, or of the role of the same name, makes the transactions of that role read-only.
+    pub(super) is_read_only: bool,
 }
 
 impl Survey {

@@ -39,7 +39,16 @@ SELECT json_build_object(
             'is_system', datistemplate OR datname IN ('postgres', current_database()),
             'owner_has_privileges', has_database_privilege(datdba, db.oid, 'CONNECT')
                 AND has_database_privilege(datdba, db.oid, 'CREATE')
-                AND has_database_privilege(datdba, db.oid, 'TEMPORARY')
+                AND has_database_privilege(datdba, db.oid, 'TEMPORARY'),
+            'is_read_only', coalesce((
+                SELECT split_part(setting, '=', 2)::boolean
+                FROM pg_db_role_setting, unnest(setconfig) AS setting
+                WHERE split_part(setting, '=', 1) = 'default_transaction_read_only' AND setdatabase IN (0, db.oid)
+                    AND (setrole = (SELECT oid FROM roles WHERE rolname::text = $name) OR (setrole = 0 AND setdatabase <> 0))
+                -- A setting of the role overrides that of the database.
+                ORDER BY setrole DESC, setdatabase DESC
+                LIMIT 1
+            ), false)
         )
         FROM db
     )

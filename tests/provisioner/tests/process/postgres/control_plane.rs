@@ -97,6 +97,23 @@ fn a_protected_database_is_updated_without_a_flag_but_not_made_anew() {
 }
 
 #[test]
+fn a_wrong_folder_of_secrets_changes_no_password() {
+    let Some(mut scene) = Scene::start() else { return };
+    declare(&scene, "shop-db", &scene.version, "5");
+    let name = scene.create("shop-db");
+    assert_eq!(scene.world.run(&["apply", "--yes"]).0, 0);
+    scene.serve(&scene.url(), &["--secrets=elsewhere"]);
+    declare(&scene, "shop-db", &scene.version, "6");
+    let (code, output, errors) = scene.world.run(&["apply", "--yes"]);
+    assert_eq!(code, 1, "{output}{errors}");
+    assert_contains(&format!("{output}{errors}"), "the password file is missing");
+    // Nor does a control plane that applies without an inspection.
+    assert_contains(&scene.apply("shop-db").unwrap_err(), &format!("/elsewhere/postgres_{name}"));
+    assert_eq!(scene.world.count("elsewhere"), 0);
+    scene.assert_usable(&name);
+}
+
+#[test]
 fn a_database_keeps_its_data_if_its_successor_is_refused() {
     let Some(scene) = Scene::start() else { return };
     declare(&scene, "shop-db", &scene.version, "5");

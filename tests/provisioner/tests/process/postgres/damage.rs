@@ -1,5 +1,11 @@
 //! Whatever locks the application out is drift, and is repaired without touching the data.
 
+use std::io::{Read, Write};
+use std::net::TcpStream;
+use std::sync::Arc;
+
+use counterpart_test_support::postgres::Postgres;
+use counterpart_test_support::wait::eventually_blocking;
 use serde_json::json;
 
 use super::scene::{PASSWORD, Scene, assert_contains, password_file};
@@ -14,6 +20,9 @@ fn each_lock_out_is_reported_and_repaired() {
         ("ALTER ROLE NAME PASSWORD NULL", "cannot log in with the password"),
         ("ALTER ROLE NAME VALID UNTIL '2001-01-01'", "has expired"),
         ("ALTER ROLE NAME CONNECTION LIMIT 0", "limit of the role is 0"),
+        ("ALTER DATABASE NAME SET default_transaction_read_only = on", "cannot write"),
+        ("ALTER ROLE NAME SET default_transaction_read_only = 'yes'", "cannot write"),
+        ("ALTER ROLE NAME IN DATABASE NAME SET default_transaction_read_only = true", "cannot write"),
         ("ALTER DATABASE NAME ALLOW_CONNECTIONS false", "does not allow connections"),
         ("ALTER DATABASE NAME CONNECTION LIMIT 0", "the connection limit was changed to 0"),
         ("REVOKE CONNECT ON DATABASE NAME FROM NAME", "the owner lacks privileges"),
@@ -83,9 +92,73 @@ fn password_files_are_checked() {
     }
     assert!(log_in("a%CC%88%C2%A0b").is_ok());
     std::fs::remove_file(scene.world.file(&file)).unwrap();
-    assert_contains(&scene.inspect("shop-db"), "present: the password file is missing");
+    assert_contains(&scene.inspect("shop-db"), "unknown: the password file is missing");
+    scene.world.write(&file, "new");
     scene.apply("shop-db").unwrap();
     scene.assert_usable(&name);
+}
+
+#[test]
+fn a_superuser_is_reported_and_demoted_by_a_superuser() {
+    let Some(mut scene) = Scene::start() else { return };
+    let name = scene.apply("shop-db").unwrap();
+    scene.sql(&format!("ALTER ROLE {name} SUPERUSER"));
+    assert_eq!(scene.inspect("shop-db"), "present: the role is a superuser");
+    assert_contains(&scene.apply("shop-db").unwrap_err(), "NOSUPERUSER");
+    scene.serve(&scene.postgres.url(), &[]);
+    scene.apply("shop-db").unwrap();
+    assert_eq!(scene.inspect("shop-db"), "present");
+}
+
+#[test]
+fn tables_that_the_role_may_not_use_are_reported() {
+    let Some(scene) = Scene::start() else { return };
+    let (name, auditor) = (scene.apply("shop-db").unwrap(), scene.role("auditor"));
+    let as_administrator = scene.postgres.tls_url_for(&scene.administrator, PASSWORD, &name);
+    scene.psql(&as_administrator, "CREATE TABLE orders (id serial); INSERT INTO orders VALUES (7)").unwrap();
+    let expected = format!("present: the role may not use public.orders of \"{}\" and 1 more", scene.administrator);
+    assert_eq!(scene.inspect("shop-db"), expected);
+    scene.apply("shop-db").unwrap();
+    scene.assert_usable(&name);
+
+    // What belongs to others is never taken, and their closed schemas are no damage.
+    let tables = "CREATE TABLE audit.log (); CREATE TABLE public.prices (cents int)";
+    scene.sql_in(&name, &format!("CREATE SCHEMA audit AUTHORIZATION {auditor}; {tables}"));
+    scene.apply("shop-db").unwrap();
+    assert_contains(
+        &scene.inspect("shop-db"),
+        "present: the role may not use public.prices of \"admin\" (`apply` cannot",
+    );
+    scene.sql_in(&name, &format!("GRANT SELECT ON prices TO {name}"));
+    assert_eq!(scene.inspect("shop-db"), "present");
+}
+
+#[test]
+fn a_full_server_proves_no_password() {
+    let Some(mut postgres) = Postgres::start_with_tls() else { return };
+    postgres.query(&postgres.url(), "ALTER SYSTEM SET max_connections = 10").unwrap();
+    postgres.crash();
+    postgres.restart();
+    let scene = Scene::on(Arc::new(postgres));
+    let name = scene.apply("shop-db").unwrap();
+    scene.sql(&format!("ALTER ROLE {name} PASSWORD 'another'"));
+    // The provisioner keeps its own connection. Each of the others takes a place while the server waits for its password.
+    let mut waiting = Vec::new();
+    let state = eventually_blocking("the server is full", || {
+        waiting.push(begin_login(&scene, &name));
+        Some(scene.inspect("shop-db")).filter(|state| !state.contains("cannot log in with the password"))
+    });
+    assert!(state.starts_with("unknown: ") && state.contains("too many clients"), "{state}");
+}
+
+/// Sends the first message of the protocol's version 3, and waits for the response.
+fn begin_login(scene: &Scene, user: &str) -> TcpStream {
+    let body = format!("\0\x03\0\0user\0{user}\0\0");
+    let length = u32::try_from(body.len() + 4).unwrap().to_be_bytes();
+    let mut connection = TcpStream::connect(scene.postgres.address()).unwrap();
+    connection.write_all(&[&length[..], body.as_bytes()].concat()).unwrap();
+    connection.read_exact(&mut [0]).unwrap();
+    connection
 }
 
 #[test]

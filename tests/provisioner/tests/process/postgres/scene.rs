@@ -38,8 +38,12 @@ fn shared_server() -> Option<Arc<Postgres>> {
 
 impl Scene {
     pub(super) fn start() -> Option<Self> {
+        shared_server().map(Self::on)
+    }
+
+    pub(super) fn on(postgres: Arc<Postgres>) -> Self {
         static COUNT: AtomicUsize = AtomicUsize::new(0);
-        let (postgres, number) = (shared_server()?, COUNT.fetch_add(1, Ordering::Relaxed));
+        let number = COUNT.fetch_add(1, Ordering::Relaxed);
         let mut scene = Self {
             provisioner: None,
             world: World::new(""),
@@ -54,7 +58,7 @@ impl Scene {
             scene.administrator
         ));
         scene.serve(&scene.url(), &[]);
-        Some(scene)
+        scene
     }
 
     pub(super) fn url(&self) -> String {

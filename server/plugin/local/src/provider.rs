@@ -261,6 +261,9 @@ impl Provider for Local {
             steps.next(Action::Read, resource, "").await?;
             items.push(self.back_up(&stack, &state, class, expires_at).await?);
         }
+        if let Some(warning) = stack.backups().empty_warning(&items) {
+            steps.log(warning).await?;
+        }
         if state.deletes_expired_backups {
             for id in stack.backups().delete_expired(&items).map_err(machine(Outcome::PartlyChanged))? {
                 steps.log(log(Level::Info, "backups", &format!("deleted the expired backup {id}"))).await?;
@@ -285,7 +288,10 @@ impl Provider for Local {
         let (storage, ids) = (backups.clone(), request.backup_ids);
         let verified = move || ids.iter().map(|id| storage.verified(id)).collect::<Result<Vec<_>, _>>();
         let found = blocking(verified).await?;
-        let restored = found.iter().map(|backup| backups.item(backup)).collect();
+        let restored: Vec<_> = found.iter().map(|backup| backups.item(backup)).collect();
+        if let Some(warning) = backups.empty_warning(&restored) {
+            steps.log(warning).await?;
+        }
         let restore = Restore::new(&stack, &state, &found)?;
         if request.verify_only {
             return Ok(types::RestoreResult { restored, state: Some(state.store()?) });

@@ -76,6 +76,24 @@ fn a_first_apply_that_fails_shows_the_log_and_can_be_corrected() {
 }
 
 #[test]
+fn a_backup_without_files_is_a_warning_and_displaces_no_other() {
+    let settings = "local: {command: [sleep, 600], health: process, directory: ., delete_expired_backups: true}";
+    let world = World::with_provider(&LOCAL, settings);
+    world.succeed(&["apply", "staging"]);
+    exec(&world, "mkdir $DATA_DIR/tables && echo 7 >$DATA_DIR/tables/orders");
+    let full = world.run(&["backup", "staging", "--keep", "0s"]);
+    assert!(full.code == Some(0) && !full.stderr.contains("no files"), "{full:?}");
+
+    exec(&world, "mv $DATA_DIR/tables/orders .");
+    let empty = world.run(&["backup", "staging"]);
+    assert!(empty.stderr.contains("contains no files") && !empty.stderr.contains("deleted"), "{empty:?}");
+    let id = empty.stderr.split_once("the backup `").unwrap().1.split_once('`').unwrap().0;
+    let restored = world.run(&["restore", "staging", id, "--yes"]);
+    assert!(restored.stderr.contains("contains no files"), "{restored:?}");
+    world.succeed(&["destroy", "staging", "--yes"]);
+}
+
+#[test]
 fn settings_without_effect_are_named() {
     let world = World::with_provider(&LOCAL, "local: {}");
     world.configure(&format!(

@@ -12,7 +12,7 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use crate::health::Probe;
-use crate::settings::{Settings, Word};
+use crate::settings::{Settings, texts};
 use crate::site::{CommandSettings, Site};
 
 /// The only variables of the user's shell that reach the command. The others can be credentials for something else.
@@ -33,6 +33,9 @@ pub(crate) struct UserCommand {
     pub(crate) probe: Probe,
     pub(crate) start_seconds: u16,
     stop_seconds: u16,
+    /// Programs with their arguments, by the name of their phase.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    phases: BTreeMap<String, Vec<String>>,
 }
 
 /// The command as it is started. It contains secrets, so it is never written to a file.
@@ -57,7 +60,7 @@ impl UserCommand {
         };
         let inherit = |name: &str| Some((name.to_owned(), std::env::var(name).ok()?));
         Ok(Some(Self {
-            arguments: arguments.iter().map(Word::text).collect(),
+            arguments: texts(arguments),
             directory,
             env: settings.env.iter().map(|(name, value)| (name.clone(), value.text())).collect(),
             secret_env: settings.secret_env.clone(),
@@ -65,7 +68,13 @@ impl UserCommand {
             probe: settings.health.as_deref().map_or(Probe::Port, Probe::new),
             start_seconds: settings.start_timeout_seconds.unwrap_or(START_SECONDS),
             stop_seconds: settings.stop_timeout_seconds.unwrap_or(STOP_SECONDS),
+            phases: settings.phases.iter().map(|(name, words)| (name.clone(), texts(words))).collect(),
         }))
+    }
+
+    /// The command of a phase, which has the folder and the variables of the application.
+    pub(crate) fn phase(&self, name: &str) -> Option<Self> {
+        Some(Self { arguments: self.phases.get(name)?.clone(), ..self.clone() })
     }
 
     pub(crate) fn site_settings(&self) -> CommandSettings {

@@ -12,6 +12,7 @@
 //! | `start`, `process`, `health` | starts the application; finds and stops it; checks it |
 //! | `backups`, `restore`, `data` | copies of the data |
 //! | `logs`, `exec` | reads the application's log, and runs commands next to it |
+//! | `phases` | runs the steps of a deployment |
 //! | [`supervisor`], `group` | the process that runs the user's command, and ends all processes of it |
 //! | [`application`] | the list of notes that runs without a command |
 
@@ -27,6 +28,7 @@ mod group;
 mod health;
 mod local;
 mod logs;
+mod phases;
 mod process;
 mod provider;
 mod restore;

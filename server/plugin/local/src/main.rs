@@ -3,7 +3,7 @@
 use std::process::ExitCode;
 
 use counterpart_plugin_local::{Local, application, supervisor};
-use counterpart_plugin_sdk::serve;
+use counterpart_plugin_sdk::serve_with_deploy;
 
 fn main() -> ExitCode {
     let mut arguments = std::env::args_os().skip(1);
@@ -11,6 +11,6 @@ fn main() -> ExitCode {
         // The provider starts the application as a process of its own, from the same program.
         (Some(command), Some(folder)) if command == application::COMMAND => application::run(folder.into()),
         (Some(command), Some(folder)) if command == supervisor::COMMAND => supervisor::run(folder.into()),
-        _ => serve(Local::new()),
+        _ => serve_with_deploy(Local::new(), Local::new()),
     }
 }

@@ -19,6 +19,7 @@ pub(crate) struct Settings {
     pub(crate) directory: Option<String>,
     pub(crate) env: BTreeMap<String, Word>,
     pub(crate) secret_env: BTreeMap<String, Secret>,
+    pub(crate) phases: BTreeMap<String, Vec<Word>>,
     pub(crate) health: Option<String>,
     pub(crate) start_timeout_seconds: Option<u16>,
     pub(crate) stop_timeout_seconds: Option<u16>,
@@ -45,6 +46,10 @@ impl Word {
     }
 }
 
+pub(crate) fn texts(words: &[Word]) -> Vec<String> {
+    words.iter().map(Word::text).collect()
+}
+
 /// The schema of [`Settings`], which hosts check before they ask the provider.
 pub(crate) const SCHEMA: &str = r##"{
   "$schema": "https://json-schema.org/draft/2020-12/schema",
@@ -57,6 +62,11 @@ pub(crate) const SCHEMA: &str = r##"{
     "directory": { "type": "string", "minLength": 1, "description": "Where the command runs; by default, its data folder" },
     "env": { "type": "object", "additionalProperties": { "$ref": "#/$defs/word" }, "description": "Variables of the command" },
     "secret_env": { "type": "object", "additionalProperties": { "type": "string", "writeOnly": true } },
+    "phases": {
+      "type": "object",
+      "additionalProperties": { "type": "array", "minItems": 1, "items": { "$ref": "#/$defs/word" } },
+      "description": "Commands that `deploy` runs, by name"
+    },
     "health": { "type": "string", "description": "`port`, `process`, or the path of an HTTP request" },
     "start_timeout_seconds": { "type": "integer", "minimum": 1, "maximum": 3000 },
     "stop_timeout_seconds": { "type": "integer", "minimum": 1, "maximum": 500 },
@@ -93,10 +103,15 @@ impl Settings {
         problems
     }
 
-    fn command_problems(&self) -> Option<Problem> {
-        let words: Vec<String> = self.command.as_ref()?.iter().map(Word::text).collect();
-        let is_valid = words.first().is_some_and(|program| !program.is_empty()) && !words.concat().contains('\0');
-        (!is_valid).then(|| error("/command", "command", "the command must name a program, and contain no NUL"))
+    fn command_problems(&self) -> Vec<Problem> {
+        let application = self.command.iter().map(|words| ("/command".to_owned(), words));
+        let phases = self.phases.iter().map(|(name, words)| (format!("/phases/{}", json_pointer::escape(name)), words));
+        let problem = |(path, words): (String, &Vec<Word>)| {
+            let words = texts(words);
+            let is_valid = words.first().is_some_and(|program| !program.is_empty()) && !words.concat().contains('\0');
+            (!is_valid).then(|| error(&path, "command", "the command must name a program, and contain no NUL"))
+        };
+        application.chain(phases).filter_map(problem).collect()
     }
 
     fn variable_problems(&self) -> Vec<Problem> {
@@ -126,6 +141,7 @@ impl Settings {
             ("directory", self.directory.is_some()),
             ("env", !self.env.is_empty()),
             ("secret_env", !self.secret_env.is_empty()),
+            ("phases", !self.phases.is_empty()),
             ("health", self.health.is_some()),
             ("start_timeout_seconds", self.start_timeout_seconds.is_some()),
             ("stop_timeout_seconds", self.stop_timeout_seconds.is_some()),

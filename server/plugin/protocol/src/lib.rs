@@ -24,6 +24,7 @@ mod generated;
 mod handshake;
 mod log_entry;
 mod tls;
+mod transcode;
 
 /// Services of go-plugin itself: generated messages, clients and servers of the package `plugin`.
 pub use generated::go_plugin;
@@ -32,6 +33,7 @@ pub use generated::health;
 pub use handshake::{Address, Handshake, InvalidHandshake, MAX_HANDSHAKE_LENGTH, MAX_SOCKET_PATH};
 pub use log_entry::{LogEntry, LogLevel};
 pub use tls::{Certificate, Identity, InvalidCertificate, TlsError};
+pub use transcode::transcode;
 
 /// The name under which plugins report their health.
 pub const HEALTH_SERVICE: &str = "plugin";

@@ -27,6 +27,7 @@
 //! | [`settings`] | reads the provider's block of the user's configuration |
 //! | [`event`] | reports the steps of an operation |
 //! | [`output`] | builds the outputs of a stack |
+//! | [`deploy`] | runs the phases of a deployment, if the provider has any |
 //!
 //! The modules [`types`], [`operations`], [`problem`] and [`events`] are generated from the contract.
 //!
@@ -48,6 +49,7 @@ compile_error!("providers need Unix sockets and signals: the SDK does not suppor
 
 mod checkpoint;
 mod connection;
+pub mod deploy;
 pub mod event;
 mod listener;
 mod log;
@@ -71,5 +73,5 @@ pub use plugin::{events, method, operations, problem, types, version};
 pub use profile::Profile;
 pub use prost_types::Timestamp;
 pub use secret::{Secret, redacted};
-pub use serve::serve;
+pub use serve::{serve, serve_with_deploy};
 pub use state::{Migration, State};

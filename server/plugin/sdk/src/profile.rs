@@ -49,7 +49,6 @@ impl Profile {
             );
             return Err(Compatibility::new(Outcome::NothingChanged, message));
         }
-        let version = |(major, minor)| Some(Version { major, minor });
         let is_offered = |name| self.unsupported.iter().all(|method| method.operation != name);
         let operations = method::METHODS.iter().filter(|method| is_offered(method.operation));
         let outputs = self.outputs.iter().map(|&Declaration { key, secret, description }| OutputDescriptor {
@@ -58,12 +57,10 @@ impl Profile {
             description: description.to_owned(),
         });
         Ok(DescribeResponse {
-            protocol: version((PROTOCOL_MAJOR, 0)),
+            protocol: Some(Version { major: PROTOCOL_MAJOR, minor: 0 }),
             provider_id: self.id.to_owned(),
             provider_version: self.version.to_owned(),
-            operations: operations
-                .map(|method| OperationSupport { name: method.operation.to_owned(), version: version(method.version) })
-                .collect(),
+            operations: operations.map(|method| support(method)).collect(),
             runtimes: self
                 .runtimes
                 .iter()
@@ -132,4 +129,10 @@ impl Profile {
         let operation_id = context.map(|context| context.operation_id.clone()).unwrap_or_default();
         Started { at: now(), operation_id, provider_version: self.version.to_owned() }
     }
+}
+
+/// The entry of an operation in the description.
+pub(crate) fn support(method: &Method) -> OperationSupport {
+    let (major, minor) = method.version;
+    OperationSupport { name: method.operation.to_owned(), version: Some(Version { major, minor }) }
 }

@@ -10,6 +10,7 @@ use plugin::server::Provider;
 use tokio::signal::unix::{SignalKind, signal};
 use tonic::service::Routes;
 
+use crate::deploy::Deploy;
 use crate::listener::Listener;
 use crate::shutdown::Shutdown;
 use crate::start_error::StartError;
@@ -22,7 +23,16 @@ const LAST_RESPONSES: Duration = Duration::from_millis(1500);
 ///
 /// If the program was started by a person, it explains itself and returns 2.
 pub fn serve<P: Provider>(provider: P) -> ExitCode {
-    let error = match run(provider) {
+    exit_code(run::<P>(|shutdown| services::all(provider, &[], shutdown)))
+}
+
+/// Like [`serve`], for a provider that also offers the operation [`deploy-app-phase`](crate::deploy).
+pub fn serve_with_deploy<P: Provider>(provider: P, phases: impl Deploy) -> ExitCode {
+    exit_code(run::<P>(|shutdown| services::with_deploy(provider, phases, shutdown)))
+}
+
+fn exit_code(ended: Result<(), StartError>) -> ExitCode {
+    let error = match ended {
         Ok(()) => return ExitCode::SUCCESS,
         Err(error) => error,
     };
@@ -31,14 +41,14 @@ pub fn serve<P: Provider>(provider: P) -> ExitCode {
     ExitCode::from(if matches!(error, StartError::NoHost) { 2 } else { 1 })
 }
 
-fn run<P: Provider>(provider: P) -> Result<(), StartError> {
+fn run<P: Provider>(services: impl FnOnce(&Shutdown) -> Routes) -> Result<(), StartError> {
     let host = Host::from_environment(|name| std::env::var(name).ok().filter(|value| !value.is_empty()))?;
     log::start::<P>();
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
     let ended = runtime.block_on(async {
         let shutdown = Shutdown::default();
         watch_signals(&shutdown)?;
-        let plugin = Plugin::start(provider, &host, shutdown)?;
+        let plugin = Plugin::start(services, &host, shutdown)?;
         plugin.announce(&host)?;
         plugin.run().await
     });
@@ -97,10 +107,14 @@ pub(crate) struct Plugin {
 }
 
 impl Plugin {
-    pub(crate) fn start<P: Provider>(provider: P, host: &Host, shutdown: Shutdown) -> Result<Self, StartError> {
+    pub(crate) fn start(
+        services: impl FnOnce(&Shutdown) -> Routes,
+        host: &Host,
+        shutdown: Shutdown,
+    ) -> Result<Self, StartError> {
         let (listener, certificate) = Listener::bind(host)?;
         let handshake = Handshake { protocol_version: PROTOCOL_VERSION, address: listener.address(), certificate };
-        Ok(Self { handshake, listener, services: services::all(provider, &shutdown), shutdown })
+        Ok(Self { handshake, listener, services: services(&shutdown), shutdown })
     }
 
     fn announce(&self, host: &Host) -> io::Result<()> {

@@ -1,9 +1,9 @@
 //! Services of go-plugin, which a plugin has to serve in addition to its own.
 
 use std::pin::Pin;
-use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 
+use counterpart_grpc::Method;
 use counterpart_plugin_protocol::HEALTH_SERVICE;
 use counterpart_plugin_protocol::go_plugin::grpc_broker_server::{GrpcBroker, GrpcBrokerServer};
 use counterpart_plugin_protocol::go_plugin::grpc_controller_server::{GrpcController, GrpcControllerServer};
@@ -19,19 +19,27 @@ use tonic::service::interceptor::InterceptedService;
 use tonic::{Request, Response, Status, Streaming};
 
 use crate::checkpoint::Relay;
+use crate::deploy::Deploy;
 use crate::shutdown::Shutdown;
 use crate::supervisor::Supervisor;
 
 /// The provider, together with its checkpoints and the services of go-plugin.
-pub(crate) fn all<P: Provider>(provider: P, shutdown: &Shutdown) -> Routes {
+///
+/// `additions` are the operations of further services.
+pub(crate) fn all<P: Provider>(provider: P, additions: &'static [&'static Method], shutdown: &Shutdown) -> Routes {
     let relay = Relay::new(shutdown.clone());
-    let provider = plugin::server::provider(Supervisor { provider: Arc::new(provider), shutdown: shutdown.clone() });
+    let provider = plugin::server::provider(Supervisor::new(provider, additions, shutdown));
     Routes::new(InterceptedService::new(provider, relay.clone()))
         .add_service(plugin_checkpoints::checkpoints::service(relay))
         .add_service(HealthServer::new(Control(shutdown.clone())))
         .add_service(GrpcControllerServer::new(Control(shutdown.clone())))
         .add_service(GrpcStdioServer::new(Control(shutdown.clone())))
         .add_service(GrpcBrokerServer::new(Control(shutdown.clone())))
+}
+
+pub(crate) fn with_deploy(provider: impl Provider, phases: impl Deploy, shutdown: &Shutdown) -> Routes {
+    let phases = plugin_deploy::server::deploy(Supervisor::new(phases, &[], shutdown));
+    all(provider, plugin_deploy::method::METHODS, shutdown).add_service(phases)
 }
 
 struct Control(Shutdown);

@@ -2,26 +2,33 @@
 
 use std::sync::Arc;
 
-use counterpart_grpc::{Call, ErrorDetail, MethodError, Receiver};
+use counterpart_grpc::{Call, ErrorDetail, Method, MethodError, Receiver};
 use plugin::server::Provider;
 use plugin::{events, operations, types};
 use tokio::sync::oneshot;
 use tracing::Instrument;
 
 use crate::checkpoint::Change;
+use crate::profile::support;
 use crate::secret::redacted;
 use crate::shutdown::Shutdown;
 
 pub(crate) struct Supervisor<P> {
     pub(crate) provider: Arc<P>,
-    pub(crate) shutdown: Shutdown,
+    /// Operations of other services, which `Describe` lists too.
+    additions: &'static [&'static Method],
+    shutdown: Shutdown,
 }
 
 impl<P> Supervisor<P> {
+    pub(crate) fn new(provider: P, additions: &'static [&'static Method], shutdown: &Shutdown) -> Self {
+        Self { provider: Arc::new(provider), additions, shutdown: shutdown.clone() }
+    }
+
     /// Runs a handler in a task of its own, which delays the end of the plugin.
     ///
     /// The runtime drops this future ten seconds after a cancellation. The task goes on as long as the host waits for it.
-    async fn run<T, E>(&self, handler: impl Future<Output = Result<T, E>> + Send + 'static) -> Result<T, E>
+    pub(crate) async fn run<T, E>(&self, handler: impl Future<Output = Result<T, E>> + Send + 'static) -> Result<T, E>
     where
         T: Send + 'static,
         E: MethodError<Detail = types::OperationError>,
@@ -73,8 +80,18 @@ macro_rules! supervise {
 impl<P: Provider> Provider for Supervisor<P> {
     type Implements = P::Implements;
 
+    async fn describe(
+        &self,
+        call: Call,
+        request: types::DescribeRequest,
+    ) -> Result<types::DescribeResponse, operations::DescribeError> {
+        let provider = Arc::clone(&self.provider);
+        let mut description = self.run(Box::pin(async move { provider.describe(call, request).await })).await?;
+        description.operations.extend(self.additions.iter().map(|method| support(method)));
+        Ok(description)
+    }
+
     supervise! {
-        describe(types::DescribeRequest) -> DescribeResponse, DescribeError;
         validate_config(types::ValidateConfigRequest) -> ValidateConfigResponse, ValidateConfigError;
         plan(types::PlanRequest) -> PlanResponse, PlanError;
         preview(types::StackRequest, events: PreviewEventSender) -> ChangeReport, PreviewError;

@@ -30,20 +30,26 @@ use std::ops::Deref;
 use std::process::Stdio;
 use std::time::Duration;
 
+use counterpart_grpc::CallError;
 use counterpart_plugin_protocol::go_plugin::Empty;
 use counterpart_plugin_protocol::go_plugin::grpc_controller_client::GrpcControllerClient;
-use counterpart_plugin_protocol::{Address, Handshake, MAX_ERROR_SIZE, PROTOCOL_VERSION, environment};
+use counterpart_plugin_protocol::{Address, Handshake, MAX_ERROR_SIZE, PROTOCOL_VERSION, environment, transcode};
 use plugin::client::Client;
 use plugin::server::Provider;
+use plugin::types::StoredPlan;
 use plugin::version::V1_0_0;
+use plugin_deploy::types::DeployAppPhaseRequest;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, BufReader};
 use tokio::process::{Child, Command};
 use tokio::task::JoinHandle;
+use tonic::service::Routes;
 use tonic::transport::Channel;
 
 pub use self::checkpoints::Checkpoints;
 pub use self::life_cycle::Sample;
+use crate::deploy::{Deploy, DeployAppPhaseError};
 use crate::serve::{Host, Plugin};
+use crate::services;
 use crate::shutdown::Shutdown;
 
 /// Time that a plugin has to end, generous enough for a busy machine.
@@ -62,7 +68,16 @@ pub struct TestPlugin {
 impl TestPlugin {
     /// Serves a provider in this process.
     pub async fn in_process(provider: impl Provider) -> Self {
-        let plugin = Plugin::start(provider, &Host::in_process(), Shutdown::default()).expect("the plugin starts");
+        Self::serve(|shutdown| services::all(provider, &[], shutdown)).await
+    }
+
+    /// Like [`in_process`](Self::in_process), with the phases of a deployment.
+    pub async fn in_process_with_deploy(provider: impl Provider, phases: impl Deploy) -> Self {
+        Self::serve(|shutdown| services::with_deploy(provider, phases, shutdown)).await
+    }
+
+    async fn serve(services: impl FnOnce(&Shutdown) -> Routes) -> Self {
+        let plugin = Plugin::start(services, &Host::in_process(), Shutdown::default()).expect("the plugin starts");
         let address = plugin.handshake.address.clone();
         drop(tokio::spawn(plugin.run()));
         Self::connect(&address, None).await
@@ -105,6 +120,25 @@ impl TestPlugin {
         let channel = endpoint.http2_max_header_list_size(MAX_ERROR_SIZE).connect().await;
         let channel = channel.expect("the plugin accepts connections");
         Self { client: Client::new(channel.clone(), V1_0_0), channel, process }
+    }
+
+    /// Runs a phase of a deployment to its end, on the stack of the plan.
+    pub async fn deploy_app_phase(
+        &self,
+        plan: Option<&StoredPlan>,
+        phase: &str,
+        inputs: &[u8],
+    ) -> Result<(), CallError<DeployAppPhaseError>> {
+        let request = DeployAppPhaseRequest {
+            context: None,
+            envelope: plan.and_then(|plan| plan.envelope.as_ref()).map(transcode),
+            plan: plan.map(transcode),
+            phase: phase.to_owned(),
+            inputs: inputs.to_vec(),
+        };
+        let client = plugin_deploy::client::Client::new(self.channel.clone(), plugin_deploy::version::V1_0_0);
+        client.deploy_app_phase(request).await?.done().await?;
+        Ok(())
     }
 
     /// Ends the provider as a host does, and returns its log. A provider in the same process has none.

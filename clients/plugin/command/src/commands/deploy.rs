@@ -9,7 +9,7 @@ use counterpart_plugin_launcher::transcode;
 use plugin_deploy::method::DEPLOY_APP_PHASE;
 use plugin_deploy::types::{DeployAppPhaseRequest, deploy_app_phase_event};
 
-use super::consent;
+use super::consent::{self, Subject};
 use crate::arguments::Deploy;
 use crate::event::Event;
 use crate::host::Project;
@@ -24,9 +24,10 @@ pub(super) async fn deploy(project: &Project, arguments: &Deploy) -> Result<(), 
     let (mut stack, record) = project.lock_existing(&arguments.stack.environment).await?;
     // The user has named the phase, so only protection needs more agreement.
     let flags = RiskFlags { allow_unknown_effect: arguments.allow_unknown_effect, ..RiskFlags::default() };
-    consent::judge(project, &stack, flags, Risk::Unknown)?;
+    consent::judge(project, Subject { name: &stack.name, record: Some(&record) }, flags, Risk::Unknown)?;
     let summary = format!("ran the phase `{}` of `{}`", arguments.phase, stack.name);
     let work = async |session: &Session<'_>| {
+        let record = project.renew(session, &record).await?;
         let mut client = session.provider.deploy_client();
         if let Some(timeout) = arguments.limit.timeout {
             client = client.with_timeout(timeout);

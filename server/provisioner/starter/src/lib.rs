@@ -50,6 +50,7 @@
 
 #![warn(missing_docs)]
 
+mod authentication;
 mod batch;
 mod effect;
 mod engine;
@@ -64,6 +65,7 @@ mod secret_url;
 mod settings;
 mod target;
 mod text;
+mod token;
 mod turns;
 
 /// The generated code of the provisioner API, with its client for tests.
@@ -78,6 +80,7 @@ pub use readiness::Readiness;
 pub use resource::{DAMAGE, Resource};
 pub use secret_url::{InvalidSecretUrl, SecretUrl};
 pub use target::Target;
+pub use token::{Token, TokenFlag};
 
 /// Parses the command line of this process, with the file of settings that `--config` names.
 ///

@@ -1,5 +1,6 @@
 //! The program of a provisioner: flags, HTTP server, and shutdown.
 
+use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -12,9 +13,11 @@ use counterpart_process::{
 };
 use tokio::net::TcpListener;
 
+use crate::authentication::Authenticated;
 use crate::operations::Operations;
 use crate::provisioner_service::Provisioner;
 use crate::readiness::Readiness;
+use crate::token::{Token, TokenFlag};
 
 /// The document that clients are written against.
 const DOCUMENT: &str = include_str!("../openapi.json");
@@ -25,10 +28,11 @@ const DOCUMENT: &str = include_str!("../openapi.json");
 struct CommandLine<Own: clap::Args> {
     #[command(flatten)]
     config: ConfigFlag,
-    #[command(flatten)]
-    server: ServerFlags,
+    // Before `server`, whose `--token-file` gives way to a flag of the same name.
     #[command(flatten)]
     own: Own,
+    #[command(flatten)]
+    server: ServerFlags,
 }
 
 /// Flags that every provisioner has.
@@ -45,6 +49,8 @@ pub struct ServerFlags {
     /// Format of the log on standard error: `text` or `json`
     #[arg(long, env = "COUNTERPART_LOG", hide_env_values = true, value_name = "FORMAT", default_value = "text")]
     log: String,
+    #[command(flatten)]
+    token: TokenFlag,
 }
 
 /// The whole `main` of a provisioner. `create` receives the flags that the program has besides [`ServerFlags`]: a struct
@@ -65,6 +71,8 @@ impl ServerFlags {
     pub fn block_on(&self, command: impl AsyncFnOnce(&Self) -> CommandResult) -> CommandResult {
         let mut check = SettingsCheck::default();
         let format = check.take(LogFormat::parse(Some(&self.log)));
+        // Checked here too, so that a mistake ends the program before it continues any work.
+        check.take(self.token.read());
         log::start(check.finish(format)?);
         tokio::runtime::Runtime::new()?.block_on(command(self))
     }
@@ -75,7 +83,7 @@ impl ServerFlags {
     }
 
     /// Serves until SIGTERM or SIGINT, and then completes running requests. Work that is not complete by then continues
-    /// after the next start.
+    /// after the next start. With a [token](TokenFlag), requests without it get status 401.
     pub async fn serve(&self, service: Service) -> CommandResult {
         self.serve_with_readiness(service, Readiness::default()).await
     }
@@ -83,9 +91,14 @@ impl ServerFlags {
     /// Like [`serve`](Self::serve), but `/readyz` also runs the checks from [`Provisioner::readiness`].
     pub async fn serve_with_readiness(&self, service: Service, probe: Readiness) -> CommandResult {
         let mut signals = Signals::listen()?;
+        let token = self.read_token()?;
         let listener = self.bind().await?;
         let address = listener.local_addr()?;
+        if is_exposed(address, token.as_ref()) {
+            tracing::warn!(%address, "every caller that reaches this address can remove resources; set --token-file");
+        }
         let limits = limits_for(&service);
+        let service = Authenticated { service, token };
         let (document, metrics) = (ApiDocument::new(DOCUMENT)?, Metrics::new(|_| {}));
         let server = HttpServer::start(listener, Application { service, document, probe, metrics, limits });
         print(&format!("listening on http://{address}\n"))?;
@@ -100,11 +113,21 @@ impl ServerFlags {
         Ok(bound.map_err(|error| Failure::new(format!("cannot listen on {}: {error}", self.listen)))?)
     }
 
-    fn addresses(&self) -> Result<Vec<std::net::SocketAddr>, InvalidSettings> {
+    fn read_token(&self) -> Result<Option<Token>, InvalidSettings> {
+        let mut check = SettingsCheck::default();
+        let token = check.take(self.token.read());
+        check.finish(token)
+    }
+
+    fn addresses(&self) -> Result<Vec<SocketAddr>, InvalidSettings> {
         let mut check = SettingsCheck::default();
         let addresses = check.take(parse_listen(&self.listen));
         check.finish(addresses)
     }
+}
+
+fn is_exposed(address: SocketAddr, token: Option<&Token>) -> bool {
+    token.is_none() && !address.ip().to_canonical().is_loopback()
 }
 
 /// The server must not end a request before the deadline of the service, which grows with the patience.
@@ -119,6 +142,25 @@ mod tests {
     use std::time::Duration;
 
     use super::*;
+
+    #[test]
+    fn only_loopback_needs_no_token() {
+        let addresses = ["127.0.0.1:80", "[::1]:80", "[::ffff:127.0.0.1]:80", "0.0.0.0:80", "[::]:80", "192.0.2.1:80"];
+        let exposed = addresses.map(|address| is_exposed(address.parse().unwrap(), None));
+        assert_eq!(exposed, [false, false, false, true, true, true]);
+    }
+
+    #[test]
+    fn a_program_keeps_its_own_flag_token_file() {
+        #[derive(Debug, clap::Args)]
+        struct Own {
+            #[arg(long)]
+            token_file: String,
+        }
+        let parsed = CommandLine::<Own>::try_parse_from(["program", "--token-file=cloud"]).unwrap();
+        assert_eq!(parsed.own.token_file, "cloud");
+        assert!(parsed.server.token.read().unwrap().is_none());
+    }
 
     #[tokio::test]
     async fn a_request_may_last_longer_than_the_patience() {

@@ -6,8 +6,10 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 use counterpart_process::command::CommandResult;
+use counterpart_process::settings::SettingsCheck;
 use counterpart_process::{Failure, Signal, Signals};
 use counterpart_provisioner_kit::{Format, Rule, Run, check_rules};
+use counterpart_provisioner_starter::TokenFlag;
 
 const HELP: &str = "\
 The checks create, change and remove resources of one type, with names that contain `kit-`. They also send invalid
@@ -48,6 +50,8 @@ pub(super) struct Flags {
     /// Header field for each request, such as credentials. Can be repeated
     #[arg(short = 'H', long, value_name = "NAME: VALUE", value_parser = parse_header)]
     header: Vec<(String, String)>,
+    #[command(flatten)]
+    token: TokenFlag,
     /// Time after which an operation has to end
     #[arg(long, value_name = "DURATION", default_value = "30m")]
     operation_limit: humantime::Duration,
@@ -66,7 +70,14 @@ fn parse_header(text: &str) -> Result<(String, String), &'static str> {
 }
 
 pub(super) fn run(flags: Flags) -> CommandResult {
-    let Flags { url, fixture, rule, header, operation_limit, timeout, format } = flags;
+    let Flags { url, fixture, rule, mut header, token, operation_limit, timeout, format } = flags;
+    let mut check = SettingsCheck::default();
+    let token = check.take(token.read());
+    if let Some(token) = check.finish(token)?
+        && !header.iter().any(|(name, _)| name.eq_ignore_ascii_case("authorization"))
+    {
+        header.push(("Authorization".to_owned(), format!("Bearer {}", token.expose())));
+    }
     let interrupted = stop_on_signal()?;
     let run = Run {
         url,

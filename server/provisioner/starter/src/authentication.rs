@@ -1,0 +1,60 @@
+//! Refuses callers without the token, before their request is routed or its body is read.
+//!
+//! The contract has no security scheme, so this is a layer around the generated service. The pages for operators, such
+//! as `/readyz`, do not pass through it.
+
+use axum::body::Body;
+use counterpart::server::Service;
+use counterpart_process::Operations;
+use http::header::{AUTHORIZATION, CONNECTION, CONTENT_TYPE, WWW_AUTHENTICATE};
+use http::{HeaderMap, HeaderValue, Request, Response, StatusCode};
+use serde_json::json;
+use sha2::{Digest, Sha256};
+use subtle::ConstantTimeEq;
+
+use crate::token::Token;
+
+pub(crate) struct Authenticated {
+    pub(crate) service: Service,
+    /// Without one, every caller is admitted.
+    pub(crate) token: Option<Token>,
+}
+
+impl Operations for Authenticated {
+    async fn handle(&self, request: Request<Body>) -> Response<Body> {
+        let checked = self.token.as_ref().map_or(Ok(()), |token| check(token, request.headers()));
+        match checked {
+            Ok(()) => Operations::handle(&self.service, request).await,
+            Err(detail) => refusal(request.uri().path(), detail),
+        }
+    }
+
+    fn service(&self) -> &Service {
+        &self.service
+    }
+}
+
+fn check(token: &Token, headers: &HeaderMap) -> Result<(), &'static str> {
+    let sent = bearer_token(headers).ok_or("this provisioner needs the header `Authorization: Bearer TOKEN`")?;
+    // Digests have one length, so the time does not tell that of the token either.
+    let (sent, expected) = (Sha256::digest(sent), Sha256::digest(token.expose()));
+    if bool::from(sent[..].ct_eq(&expected[..])) { Ok(()) } else { Err("the token is not that of this provisioner") }
+}
+
+fn bearer_token(headers: &HeaderMap) -> Option<&str> {
+    let (scheme, token) = headers.get(AUTHORIZATION)?.to_str().ok()?.split_once(' ')?;
+    scheme.eq_ignore_ascii_case("bearer").then_some(token.trim())
+}
+
+fn refusal(path: &str, detail: &str) -> Response<Body> {
+    let problem =
+        json!({ "type": "about:blank", "title": "Unauthorized", "status": 401, "detail": detail, "instance": path });
+    let mut response = Response::new(Body::from(problem.to_string()));
+    *response.status_mut() = StatusCode::UNAUTHORIZED;
+    let headers = response.headers_mut();
+    headers.insert(CONTENT_TYPE, HeaderValue::from_static("application/problem+json"));
+    headers.insert(WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
+    // After a body that was not read, the next request on the connection cannot be found.
+    headers.insert(CONNECTION, HeaderValue::from_static("close"));
+    response
+}

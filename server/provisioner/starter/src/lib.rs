@@ -52,6 +52,7 @@
 
 mod authentication;
 mod batch;
+mod dynamic;
 mod effect;
 mod engine;
 mod operations;
@@ -72,6 +73,7 @@ mod turns;
 pub use ::provisioner as api;
 pub use ::provisioner::types::Kind;
 pub use counterpart_process::Failure;
+pub use dynamic::{DynamicResource, Inspected, Planned};
 pub use effect::Effect;
 pub use operations::Operations;
 pub use program::{ServerFlags, run};

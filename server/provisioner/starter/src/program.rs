@@ -1,7 +1,7 @@
 //! The program of a provisioner: flags, HTTP server, and shutdown.
 
 use std::net::SocketAddr;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Parser;
@@ -75,6 +75,11 @@ impl ServerFlags {
         check.take(self.token.read());
         log::start(check.finish(format)?);
         tokio::runtime::Runtime::new()?.block_on(command(self))
+    }
+
+    /// The file of the database of operations.
+    pub fn database(&self) -> &Path {
+        &self.database
     }
 
     /// Opens the database of operations.

@@ -13,6 +13,7 @@ use provisioner::server::Router;
 use provisioner::types::{Accepted, OperationId};
 use provisioner::version;
 
+use crate::dynamic::{Dynamic, DynamicResource};
 use crate::effect;
 use crate::engine::{Answer, Engine, Job};
 use crate::operations::Operations;
@@ -42,6 +43,13 @@ impl Provisioner {
     #[must_use]
     pub fn with(mut self, resource: impl Resource) -> Self {
         self.types.push(Arc::new(resource));
+        self
+    }
+
+    /// Adds a type of resource that is named at run time.
+    #[must_use]
+    pub fn with_dynamic(mut self, resource: impl DynamicResource) -> Self {
+        self.types.push(Arc::new(Dynamic(resource)));
         self
     }
 

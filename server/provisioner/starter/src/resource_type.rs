@@ -30,9 +30,15 @@ pub(crate) struct Success {
     pub(crate) outputs: Option<JsonObject>,
 }
 
+impl Success {
+    pub(crate) fn planned(target: &Target, text: &str, effect: Effect) -> Result<Self, Failure> {
+        Ok(Self { description: format!("{} {text}", shorten_name(&target.id)), outputs: effect.to_outputs()? })
+    }
+}
+
 pub(crate) trait ResourceType: Send + Sync {
     fn kind(&self) -> Kind;
-    fn name(&self) -> &'static str;
+    fn name(&self) -> &str;
     fn run_change(self: Arc<Self>, step: Step, change: Change, target: Target) -> Work<Result<Success, Failure>>;
     /// Returns the present settings among `requested`; `None` if the resource does not exist.
     fn run_inspection(
@@ -48,7 +54,7 @@ impl<R: Resource> ResourceType for R {
         R::KIND
     }
 
-    fn name(&self) -> &'static str {
+    fn name(&self) -> &str {
         R::TYPE
     }
 
@@ -68,14 +74,10 @@ impl<R: Resource> ResourceType for R {
     ) -> Work<Result<Option<JsonObject>, Failure>> {
         Box::pin(async move {
             let Some(settings) = self.inspect(&target).await? else { return Ok(None) };
-            let mut present = to_properties(&settings)?;
+            let present = to_properties(&settings)?;
             let requested: BTreeSet<String> = requested.members().into_iter().map(|(name, _)| name).collect();
-            present.retain(|name, _| requested.contains(name));
             let damage = self.damage(&target, &requested).await?;
-            if !damage.is_empty() {
-                present.insert(DAMAGE.to_owned(), clean(&damage.join("; "), text::DAMAGE).into());
-            }
-            to_object(&present).map(Some)
+            inspected(present, &requested, &damage).map(Some)
         })
     }
 
@@ -85,20 +87,10 @@ impl<R: Resource> ResourceType for R {
 }
 
 async fn plan<R: Resource>(resource: &R, change: &Change, target: &Target) -> Result<Success, Failure> {
-    let id = shorten_name(&target.id);
-    let success = |text: String, effect: Effect| {
-        Ok(Success { description: format!("{id} {text}"), outputs: effect.to_outputs()? })
-    };
     if !change.unresolved_fields.is_empty() {
-        let fields = change.unresolved_fields.join(", ");
-        let text = format!("will be checked when it is applied, because these settings are not known yet: {fields}");
-        return success(text, R::UPDATE_EFFECT);
+        return planned_with_placeholders(change, target, R::UPDATE_EFFECT);
     }
-    let Some(settings) = &change.spec else {
-        let deleted = resource.plan_removal(target).await?;
-        let text = deleted.map_or_else(|| "does not exist".to_owned(), |text| format!("will be removed: {text}"));
-        return success(text, Effect::MayDeleteData);
-    };
+    let Some(settings) = &change.spec else { return planned_removal(target, resource.plan_removal(target).await?) };
     let settings: R::Settings = read_settings(settings)?;
     resource.plan(target, &settings).await?;
     let own = resource.describe_apply(target, &settings).await?;
@@ -106,7 +98,7 @@ async fn plan<R: Resource>(resource: &R, change: &Change, target: &Target) -> Re
         // The control plane expects data behind an update, and would get an empty resource.
         let effect = if change.action == Action::Created { Effect::KeepsData } else { Effect::Unknown };
         let text = own.map_or_else(|| "will be created".to_owned(), |own| format!("will be created: {own}"));
-        return success(text, effect);
+        return Success::planned(target, &text, effect);
     };
     let wanted = to_properties(&settings)?;
     let differences = Some(differences(&to_properties(&present)?, &wanted)).filter(|text| !text.is_empty());
@@ -120,7 +112,7 @@ async fn plan<R: Resource>(resource: &R, change: &Change, target: &Target) -> Re
     };
     let parts: Vec<String> = changes.into_iter().chain(repairs).collect();
     let text = if parts.is_empty() { "is up to date".to_owned() } else { parts.join(". It ") };
-    success(text, resource.effect_of_apply(target, &settings).await?)
+    Success::planned(target, &text, resource.effect_of_apply(target, &settings).await?)
 }
 
 /// Lists the settings that can be read and have another value than the wanted one.
@@ -131,14 +123,47 @@ fn differences(present: &Map<String, Value>, wanted: &Map<String, Value>) -> Str
 }
 
 async fn apply<R: Resource>(resource: &R, change: &Change, target: &Target) -> Result<Success, Failure> {
-    if !change.unresolved_fields.is_empty() {
-        let fields = change.unresolved_fields.join(", ");
-        return Err(Failure::new(format!("these settings still have placeholders instead of values: {fields}")));
-    }
+    check_resolved(change)?;
     let outputs = match &change.spec {
         Some(settings) => to_properties(&resource.apply(target, read_settings(settings)?).await?)?,
         None => resource.remove(target).await.map(|()| Map::new())?,
     };
-    let outputs = if outputs.is_empty() { None } else { Some(to_object(&outputs)?) };
+    applied(change, target, &outputs)
+}
+
+pub(crate) fn planned_with_placeholders(change: &Change, target: &Target, effect: Effect) -> Result<Success, Failure> {
+    let fields = change.unresolved_fields.join(", ");
+    let text = format!("will be checked when it is applied, because these settings are not known yet: {fields}");
+    Success::planned(target, &text, effect)
+}
+
+pub(crate) fn planned_removal(target: &Target, deleted: Option<String>) -> Result<Success, Failure> {
+    let text = deleted.map_or_else(|| "does not exist".to_owned(), |text| format!("will be removed: {text}"));
+    Success::planned(target, &text, Effect::MayDeleteData)
+}
+
+pub(crate) fn check_resolved(change: &Change) -> Result<(), Failure> {
+    if change.unresolved_fields.is_empty() {
+        return Ok(());
+    }
+    let fields = change.unresolved_fields.join(", ");
+    Err(Failure::new(format!("these settings still have placeholders instead of values: {fields}")))
+}
+
+pub(crate) fn applied(change: &Change, target: &Target, outputs: &Map<String, Value>) -> Result<Success, Failure> {
+    let outputs = if outputs.is_empty() { None } else { Some(to_object(outputs)?) };
     Ok(Success { description: format!("{} was {}", shorten_name(&target.id), change.action), outputs })
+}
+
+/// The `spec` of an inspection.
+pub(crate) fn inspected(
+    mut present: Map<String, Value>,
+    requested: &BTreeSet<String>,
+    damage: &[String],
+) -> Result<JsonObject, Failure> {
+    present.retain(|name, _| requested.contains(name));
+    if !damage.is_empty() {
+        present.insert(DAMAGE.to_owned(), clean(&damage.join("; "), text::DAMAGE).into());
+    }
+    to_object(&present)
 }

@@ -1,6 +1,6 @@
-//! The reference provisioner: directories on this machine, and databases on a PostgreSQL server.
+//! The reference provisioner: directories on this machine, databases on a PostgreSQL server, and OpenTofu modules.
 //!
-//! Each type of resource is an implementation of the starter's trait `Resource`. `counterpart-provisioner serve` serves
+//! Each type of resource implements a trait of the starter. `counterpart-provisioner serve` serves
 //! them, and `counterpart-provisioner check URL` runs the conformance kit against any provisioner.
 
 mod broken;
@@ -8,6 +8,7 @@ mod command;
 mod directory;
 mod postgres;
 mod secrets;
+mod tofu;
 
 fn main() -> std::process::ExitCode {
     command::run()

@@ -19,8 +19,8 @@ pub(super) struct BackendFlags {
     /// Folder for generated passwords and keys, one file for each; created if it is missing
     #[arg(long, env = "COUNTERPART_SECRETS", hide_env_values = true, value_name = "FOLDER", default_value = "secrets")]
     secrets: PathBuf,
-    /// Address at which you serve that folder, such as `https://vault.example.com/provisioner`. Required for `--postgres`;
-    /// without it, directories have no keys
+    /// Address at which you serve that folder, such as `https://vault.example.com/provisioner`. Required for `--postgres`
+    /// and `--module`; without it, directories have no keys
     #[arg(long, env = "COUNTERPART_SECRETS_URL", hide_env_values = true, value_name = "URL")]
     secrets_url: Option<String>,
     /// Do not log in as the roles of the databases, for a server that only admits the administrator from this machine.

@@ -3,6 +3,7 @@
 mod adopt;
 mod backend;
 mod check;
+mod modules;
 mod serve;
 
 use std::process::ExitCode;
@@ -12,7 +13,7 @@ use counterpart_process::command::{CommandResult, exit_code, print};
 use counterpart_process::settings::ConfigFlag;
 use counterpart_provisioner_kit::{RULES, Rule};
 
-/// A provisioner for directories and PostgreSQL databases, and a conformance check for any provisioner
+/// A provisioner for directories, PostgreSQL databases and OpenTofu modules, and a conformance check for any provisioner
 #[derive(Debug, Parser)]
 #[command(name = "counterpart-provisioner", version, max_term_width = 110)]
 struct CommandLine {
@@ -43,9 +44,9 @@ pub(crate) fn run() -> ExitCode {
     exit_code(counterpart_provisioner_starter::parse().map_err(Into::into).and_then(run_command))
 }
 
-fn run_command(CommandLine { config: _, command }: CommandLine) -> CommandResult {
+fn run_command(CommandLine { config, command }: CommandLine) -> CommandResult {
     match command {
-        Command::Serve(flags) => serve::run(&flags),
+        Command::Serve(flags) => serve::run(&flags, config.config.as_deref()),
         Command::Adopt(flags) => adopt::run(&flags),
         Command::Check(flags) => check::run(flags),
         Command::Explain { rule } => {

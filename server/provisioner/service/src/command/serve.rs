@@ -1,15 +1,17 @@
 //! `counterpart-provisioner serve`
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use counterpart_process::command::{CommandError, CommandResult};
 use counterpart_provisioner_kit::Rule;
-use counterpart_provisioner_starter::{Provisioner, ServerFlags};
+use counterpart_provisioner_starter::{Provisioner, Resource, ServerFlags};
 
 use super::backend::{Backend, BackendFlags};
+use super::modules::{ModuleFlags, Surroundings};
 use crate::broken;
 use crate::directory::Directory;
+use crate::postgres::Postgres;
 
 #[derive(Debug, clap::Args)]
 pub(super) struct Flags {
@@ -21,6 +23,8 @@ pub(super) struct Flags {
     directories: PathBuf,
     #[command(flatten)]
     backend: BackendFlags,
+    #[command(flatten)]
+    modules: ModuleFlags,
     /// Makes every change set an operation, and each change of a directory take this long [default: 100ms]
     #[arg(long, value_name = "DURATION", num_args = 0..=1, require_equals = true, default_missing_value = "100ms")]
     slow: Option<humantime::Duration>,
@@ -30,8 +34,8 @@ pub(super) struct Flags {
     broken: Option<&'static Rule>,
 }
 
-pub(super) fn run(flags: &Flags) -> CommandResult {
-    let provisioner = flags.provisioner()?;
+pub(super) fn run(flags: &Flags, settings_file: Option<&Path>) -> CommandResult {
+    let provisioner = flags.provisioner(settings_file)?;
     let readiness = provisioner.readiness();
     flags.server.block_on(async |server| {
         let service = provisioner.into_service(server.operations().await?).await?;
@@ -44,8 +48,14 @@ pub(super) fn run(flags: &Flags) -> CommandResult {
 }
 
 impl Flags {
-    fn provisioner(&self) -> Result<Provisioner, CommandError> {
+    fn provisioner(&self, settings_file: Option<&Path>) -> Result<Provisioner, CommandError> {
         let Backend { secrets, postgres } = self.backend.open()?;
+        let modules = self.modules.open(&Surroundings {
+            settings_file,
+            database: self.server.database(),
+            secrets: secrets.as_ref(),
+            built_in: if postgres.is_some() { &[Directory::TYPE, Postgres::TYPE] } else { &[Directory::TYPE] },
+        })?;
         let is_slow = self.broken.map_or(self.slow.is_some(), Rule::is_about_operations);
         let pause = if is_slow { self.slow.map_or(Duration::from_millis(100), Into::into) } else { Duration::ZERO };
         let provisioner = Provisioner::new().with(Directory::open(&self.directories, secrets, pause)?);
@@ -53,6 +63,7 @@ impl Flags {
             Some(postgres) => provisioner.with(postgres),
             None => provisioner,
         };
+        let provisioner = modules.into_iter().fold(provisioner, Provisioner::with_dynamic);
         Ok(if is_slow { provisioner.with_patience(Duration::ZERO) } else { provisioner })
     }
 }

@@ -1,0 +1,89 @@
+//! The flags of `serve` for OpenTofu modules.
+
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use counterpart_process::command::CommandError;
+use counterpart_process::settings::SettingsCheck;
+use counterpart_provisioner_starter::{Failure, Kind};
+use counterpart_tofu::Tofu;
+
+use crate::secrets::Secrets;
+use crate::tofu::{Declaration, Instances, Module};
+
+/// As long as an operation may take: the OpenTofu of a killed provisioner first completes the resources that it has begun.
+const LOCK_LIMIT: Duration = Duration::from_mins(30);
+
+#[derive(Debug, clap::Args)]
+pub(super) struct ModuleFlags {
+    /// OpenTofu module to serve as a type of resource. Write a table `[[module]]` in the settings file, or the same as
+    /// JSON here: `type`, `folder`, and optionally `kind`, `variables` that users cannot set, and a `name_variable` that
+    /// gets a unique name. Can be repeated. Runs COUNTERPART_TOFU, or else `tofu`
+    #[arg(long, value_name = "TABLE")]
+    module: Vec<Table>,
+    /// Folder for the OpenTofu states of these resources; created if it is missing. Back it up
+    #[arg(long, env = "COUNTERPART_MODULE_STATES", hide_env_values = true, value_name = "FOLDER")]
+    #[arg(default_value = "module-states")]
+    module_states: PathBuf,
+}
+
+/// A table as JSON. It is parsed later, since the reasons of clap's errors about the settings file are not shown.
+#[derive(Debug, Clone)]
+struct Table(String);
+
+impl From<String> for Table {
+    fn from(text: String) -> Self {
+        Self(text)
+    }
+}
+
+/// The other settings that modules depend on.
+pub(super) struct Surroundings<'s> {
+    pub(super) settings_file: Option<&'s Path>,
+    pub(super) database: &'s Path,
+    pub(super) secrets: Option<&'s Secrets>,
+    /// The names of the managed resources that are served anyway.
+    pub(super) built_in: &'s [&'s str],
+}
+
+impl ModuleFlags {
+    pub(super) fn open(&self, surroundings: &Surroundings<'_>) -> Result<Vec<Module>, CommandError> {
+        if self.module.is_empty() {
+            return Ok(Vec::new());
+        }
+        let mut check = SettingsCheck::default();
+        let declarations = self.declarations(surroundings, &mut check);
+        let missing = || "--module needs COUNTERPART_SECRETS_URL (--secrets-url), for sensitive outputs".to_owned();
+        let secrets = check.take(surroundings.secrets.ok_or_else(missing));
+        let tofu = check.take(Tofu::find().map_err(|error| error.to_string()));
+        let (secrets, tofu) = check.finish(secrets.zip(tofu))?;
+        let register = surroundings.database.with_added_extension("modules");
+        let open = |declaration: Declaration| -> Result<Module, Failure> {
+            let name = &declaration.name;
+            let instances = Instances::open(self.module_states.join(name), register.join(name))?;
+            Ok(Module {
+                declaration,
+                tofu: tofu.clone().wait_for_lock(LOCK_LIMIT),
+                instances,
+                secrets: secrets.clone(),
+            })
+        };
+        Ok(declarations.into_iter().map(open).collect::<Result<Vec<_>, Failure>>()?)
+    }
+
+    fn declarations(&self, surroundings: &Surroundings<'_>, check: &mut SettingsCheck) -> Vec<Declaration> {
+        let base = surroundings.settings_file.and_then(Path::parent).unwrap_or(Path::new(""));
+        let mut names = BTreeSet::new();
+        let mut parse = |Table(text): &Table| -> Result<Declaration, String> {
+            let declaration = Declaration::parse(text, base)?;
+            let name = declaration.name.as_str();
+            let is_built_in = declaration.kind == Kind::ManagedResource && surroundings.built_in.contains(&name);
+            if is_built_in || !names.insert(name.to_owned()) {
+                return Err(format!("--module `{name}`: this provisioner already has a type of that name"));
+            }
+            Ok(declaration)
+        };
+        self.module.iter().filter_map(|table| check.take(parse(table))).collect()
+    }
+}

@@ -1,0 +1,115 @@
+//! Where the resources of a module have their states.
+//!
+//! Each resource with a state also has an empty file in a register, which is in another place. Without it, a lost state
+//! would look like a resource that never existed: an apply would make it anew, and a removal would leave it behind.
+
+use std::fs::DirBuilder;
+use std::io::ErrorKind;
+use std::os::unix::fs::DirBuilderExt;
+use std::path::{Path, PathBuf};
+
+use counterpart_provisioner_starter::api::types::Action;
+use counterpart_provisioner_starter::{Failure, Target};
+use counterpart_tofu::State;
+use tokio::fs;
+
+#[derive(Debug)]
+pub(crate) struct Instances {
+    states: PathBuf,
+    register: PathBuf,
+}
+
+/// The files of one resource.
+pub(super) struct Instance {
+    pub(super) folder: PathBuf,
+    /// Its file in the register.
+    entry: PathBuf,
+    /// As it was before the resource was locked.
+    pub(super) state: Option<State>,
+}
+
+impl Instances {
+    /// Creates both folders if they are missing.
+    pub(crate) fn open(states: PathBuf, register: PathBuf) -> Result<Self, Failure> {
+        for folder in [&states, &register] {
+            let created = DirBuilder::new().recursive(true).mode(0o700).create(folder);
+            created.map_err(|error| Failure::in_file(folder, &error))?;
+        }
+        Ok(Self { states, register })
+    }
+
+    /// Without the folder, for example because a disk is not mounted, it is unknown which resources exist.
+    pub(super) async fn check_folder(&self) -> Result<(), Failure> {
+        fs::metadata(&self.states).await.map(drop).map_err(|error| Failure::in_file(&self.states, &error))
+    }
+
+    /// The workspace for plans of new resources, so that those that are never applied leave nothing behind.
+    pub(super) fn scratch(&self) -> PathBuf {
+        self.states.join("plans")
+    }
+
+    /// Fails if the state of the resource is lost.
+    pub(super) async fn find(&self, target: &Target) -> Result<Instance, Failure> {
+        self.check_folder().await?;
+        let name = target.safe_name();
+        let mut instance = Instance { folder: self.states.join(&name), entry: self.register.join(&name), state: None };
+        // In this order, a first apply that ends in between does not look like a loss.
+        let is_registered = exists(&instance.entry).await?;
+        instance.state = State::read(&instance.workspace())?;
+        if is_registered && instance.state.is_none() {
+            let (folder, entry) = (instance.folder.display(), instance.entry.display());
+            return Err(Failure::new(format!(
+                "its OpenTofu state is missing; restore `{folder}`, or delete `{entry}` to give up what it has created"
+            )));
+        }
+        Ok(instance)
+    }
+
+    /// Also fails for an update without a state, in case the register was lost with it.
+    pub(super) async fn find_for(&self, target: &Target, action: Action) -> Result<Instance, Failure> {
+        let instance = self.find(target).await?;
+        if action == Action::Updated && instance.state.is_none() {
+            let folder = instance.folder.display();
+            return Err(Failure::new(format!(
+                "it has no OpenTofu state in `{folder}`, so an update would make it anew"
+            )));
+        }
+        Ok(instance)
+    }
+}
+
+impl Instance {
+    pub(super) fn workspace(&self) -> PathBuf {
+        self.folder.join("tofu")
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.state.as_ref().is_none_or(|state| state.resources().is_empty() && state.outputs().is_empty())
+    }
+
+    pub(super) async fn has_folder(&self) -> Result<bool, Failure> {
+        exists(&self.folder).await
+    }
+
+    /// Enters the resource in the register, if it has a state by now.
+    pub(super) async fn register(&self) -> Result<(), Failure> {
+        if State::read(&self.workspace())?.is_none() {
+            return Ok(());
+        }
+        fs::write(&self.entry, "").await.map_err(|error| Failure::in_file(&self.entry, &error))
+    }
+
+    /// The entry goes first, so that a kill in between does not look like a loss.
+    pub(super) async fn delete(&self) -> Result<(), Failure> {
+        if let Err(error) = fs::remove_file(&self.entry).await
+            && error.kind() != ErrorKind::NotFound
+        {
+            return Err(Failure::in_file(&self.entry, &error));
+        }
+        fs::remove_dir_all(&self.folder).await.map_err(|error| Failure::in_file(&self.folder, &error))
+    }
+}
+
+async fn exists(path: &Path) -> Result<bool, Failure> {
+    fs::try_exists(path).await.map_err(|error| Failure::in_file(path, &error))
+}

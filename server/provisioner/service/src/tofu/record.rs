@@ -1,0 +1,96 @@
+//! What the provisioner remembers of a resource besides its state. Only the holder of the workspace reads and writes it.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{self, ErrorKind};
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD as BASE64;
+use counterpart_provisioner_starter::Failure;
+use counterpart_tofu::Variables;
+use ring::digest::{SHA256, digest};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use tokio::fs;
+use tokio::io::AsyncWriteExt;
+
+use super::instance::Instance;
+
+const FILE: &str = "record.json";
+
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(super) struct Record {
+    /// The plans since the last successful apply, by the digest of their variables.
+    plans: BTreeMap<String, ShownPlan>,
+    /// The files with its sensitive outputs.
+    pub(super) secrets: BTreeSet<String>,
+}
+
+#[derive(Debug, Serialize, Deserialize)]
+struct ShownPlan {
+    risks: BTreeSet<String>,
+    /// Whether an apply has begun. Its repetition after a restart may take the same risks.
+    is_started: bool,
+}
+
+impl Record {
+    pub(super) async fn read(instance: &Instance) -> Result<Self, Failure> {
+        let path = instance.folder.join(FILE);
+        match fs::read(&path).await {
+            Ok(bytes) => serde_json::from_slice(&bytes).map_err(|error| Failure::in_file(&path, &error)),
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(Self::default()),
+            Err(error) => Err(Failure::in_file(&path, &error)),
+        }
+    }
+
+    /// The file is renamed at the end, so that a crash cannot leave half of it.
+    pub(super) async fn write(&self, instance: &Instance) -> Result<(), Failure> {
+        let (path, bytes) = (instance.folder.join(FILE), serde_json::to_vec(self)?);
+        let partial = path.with_extension("partial");
+        let written: io::Result<()> = async {
+            let mut file = fs::File::create(&partial).await?;
+            file.write_all(&bytes).await?;
+            file.flush().await?;
+            file.sync_all().await?;
+            fs::rename(&partial, &path).await
+        }
+        .await;
+        written.map_err(|error| Failure::in_file(&path, &error))
+    }
+
+    /// Notes the risks that a plan shows.
+    ///
+    /// An apply does not tell which of several plans its caller has seen, so only what all of them have shown counts.
+    pub(super) fn show(&mut self, variables: &Variables, mut risks: BTreeSet<String>) {
+        let key = fingerprint(variables);
+        if let Some(earlier) = self.plans.get(&key).filter(|earlier| !earlier.is_started) {
+            risks.retain(|risk| earlier.risks.contains(risk));
+        }
+        self.plans.insert(key, ShownPlan { risks, is_started: false });
+    }
+
+    /// Lets an apply begin if all its risks were shown. After a refusal, the next plan counts alone.
+    pub(super) fn admit(&mut self, variables: &Variables, risks: &BTreeSet<String>) -> Result<(), Failure> {
+        let key = fingerprint(variables);
+        let shown = self.plans.remove(&key).map(|plan| plan.risks).unwrap_or_default();
+        let unseen: Vec<&str> = risks.difference(&shown).map(String::as_str).collect();
+        if !unseen.is_empty() {
+            return Err(Failure::new(format!(
+                "nothing was changed: OpenTofu would now {}, which an earlier plan for these settings did not show, or \
+                 there was none; plan and apply again",
+                unseen.join(", ")
+            )));
+        }
+        self.plans.insert(key, ShownPlan { risks: shown, is_started: true });
+        Ok(())
+    }
+
+    pub(super) fn forget_plans(&mut self) {
+        self.plans.clear();
+    }
+}
+
+fn fingerprint(variables: &Variables) -> String {
+    let mut variables = Value::Object(variables.clone());
+    variables.sort_all_objects();
+    BASE64.encode(digest(&SHA256, variables.to_string().as_bytes()))
+}

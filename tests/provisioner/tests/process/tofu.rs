@@ -1,0 +1,88 @@
+//! OpenTofu modules as types of resources, with the real OpenTofu.
+
+mod database;
+mod scene;
+
+use counterpart_provisioner_tests::Report;
+use counterpart_test_support::random::sample_or_all;
+use serde_json::{Value, json};
+
+use self::scene::{NOTE, Scene, assert_contains};
+
+#[test]
+fn settings_are_variables_and_secrets_stay_secret() {
+    let Some(scene) = Scene::with_note() else { return };
+    for (settings, expected) in [
+        (json!({}), "`note`"),
+        (json!({ "note": "a", "nite": "b" }), "`nite`"),
+        (json!({ "note": "a", "name": "of-another" }), "sets `name` itself"),
+    ] {
+        assert_contains(&scene.change("/plan", "created", &settings).unwrap_err(), expected);
+    }
+    let settings = json!({ "note": "${upper(\"a\")} 'b'", "key": "hunter3" });
+    let result = scene.change("/apply", "created", &settings).unwrap();
+    assert!(result["outputs"]["name"].as_str().unwrap().starts_with("one_"), "{result}");
+    let file = result["outputs"]["key"].as_str().unwrap().replace("https://vault.example.com", "secrets");
+    assert_eq!(scene.world.read(&file), "hunter3");
+    let asked = json!({ "note": "other", "key": "other", "name": "other" });
+    assert_eq!(scene.inspect(&asked)["spec"], json!({ "note": settings["note"] }));
+}
+
+#[test]
+fn a_replacement_is_only_made_if_the_plans_have_shown_it() {
+    let Some(mut scene) = Scene::with_note() else { return };
+    let effect = |scene: &Scene, settings: &Value| {
+        scene.change("/plan", "updated", settings).unwrap()["outputs"]["x-effect"].clone()
+    };
+    let assert_refused = |scene: &Scene, settings: &Value| {
+        let reason = scene.change("/apply", "updated", settings).unwrap_err();
+        assert_contains(&reason, "would now delete or replace terraform_data.note");
+    };
+    scene.change("/apply", "created", &json!({ "note": "a" })).unwrap();
+    assert_refused(&scene, &json!({ "note": "a", "disk": "large" }));
+
+    // The module changes after one caller has planned, and then another caller plans.
+    let settings = json!({ "note": "b" });
+    assert_eq!(effect(&scene, &settings), "keep-data");
+    scene.world.write("module/main.tf", &NOTE.replace("small", "large"));
+    assert_eq!(effect(&scene, &settings), "may-delete-data");
+    assert_refused(&scene, &settings);
+
+    assert_eq!(effect(&scene, &settings), "may-delete-data");
+    scene.restart();
+    scene.change("/apply", "updated", &settings).unwrap();
+}
+
+#[test]
+fn a_lost_state_is_neither_made_anew_nor_forgotten() {
+    let Some(mut scene) = Scene::with_note() else { return };
+    let settings = json!({ "note": "a" });
+    scene.change("/apply", "created", &settings).unwrap();
+    std::fs::remove_dir_all(scene.world.file("module-states")).unwrap();
+    assert_eq!(scene.inspect(&settings)["state"], "unknown");
+    scene.restart();
+    assert_eq!(scene.inspect(&settings)["state"], "unknown");
+    for (action, settings) in [("created", &settings), ("updated", &settings), ("removed", &Value::Null)] {
+        for path in ["/plan", "/apply"] {
+            assert_contains(&scene.change(path, action, settings).unwrap_err(), "state is missing");
+        }
+    }
+    std::fs::remove_dir_all(scene.world.file("provisioner.db.modules")).unwrap();
+    assert_eq!(scene.inspect(&settings)["state"], "absent");
+    assert_contains(&scene.change("/apply", "updated", &settings).unwrap_err(), "would make it anew");
+}
+
+#[test]
+fn a_module_passes_the_kit() {
+    let Some(scene) = Scene::with_note() else { return };
+    let fixture = json!({
+        "kind": "managed-resource", "type": "module", "sensitive": ["key"],
+        "good": { "note": "first" }, "second": { "note": "second", "key": "hunter3" },
+        "failing": { "note": ["no text"] }, "refused": { "note": ["no text"] },
+    });
+    scene.world.write("fixture.yaml", &fixture.to_string());
+    // All rules need thousands of runs of OpenTofu. With this one, the kit checks those that all others rely on.
+    let rules = sample_or_all(&["--rule=P-30"][..], &[]);
+    Report::run(scene.world.kit(scene.address()).arg("--fixture=fixture.yaml").args(rules)).assert_findings(0, &[]);
+    assert_eq!((scene.world.count("secrets"), scene.world.count("provisioner.db.modules/module")), (0, 0));
+}

@@ -1,0 +1,129 @@
+//! A provisioner that serves one module as the type `module`.
+
+use std::path::Path;
+use std::process::Command;
+
+use counterpart_conform::http::{Client, Request};
+use counterpart_provisioner_tests::{Provisioner, World, provisioner};
+use counterpart_test_support::tofu::{OfflineTofu, offline};
+use counterpart_test_support::wait::{PATIENCE, eventually_blocking};
+use serde_json::{Map, Value, json};
+
+const APPLICATION: &str = "3fa85f64-5717-4562-b3fc-2c963f66afa6";
+
+/// It needs no provider, which makes a run of OpenTofu cheap. `note` is updated in place, and `disk` forces a replacement.
+pub(super) const NOTE: &str = r#"
+variable "name" { type = string }
+variable "note" { type = string }
+variable "disk" { default = "small" }
+variable "key" {
+  default   = "hunter2"
+  sensitive = true
+}
+resource "terraform_data" "note" {
+  input            = var.note
+  triggers_replace = var.disk
+}
+output "name" { value = var.name }
+output "key" {
+  value     = var.key
+  sensitive = true
+}
+"#;
+
+pub(super) struct Scene {
+    provisioner: Option<Provisioner>,
+    pub(super) world: World,
+    tofu: OfflineTofu,
+}
+
+impl Scene {
+    /// Serves [`NOTE`] from `main.tf` in the folder `module`.
+    pub(super) fn with_note() -> Option<Self> {
+        let mut scene = Self::new()?;
+        scene.world.write("module/main.tf", NOTE);
+        scene.configure(Path::new("module"), "name_variable = 'name'", &Map::new());
+        Some(scene)
+    }
+
+    pub(super) fn new() -> Option<Self> {
+        let world = World::new("");
+        for folder in ["module", "mirror"] {
+            std::fs::create_dir(world.file(folder)).unwrap();
+        }
+        Some(Self { provisioner: None, tofu: offline(&world.file("mirror"))?, world })
+    }
+
+    /// Writes the settings file, and starts a provisioner with it.
+    pub(super) fn configure(&mut self, folder: &Path, lines: &str, fixed: &Map<String, Value>) {
+        let fixed: Vec<String> = fixed.iter().map(|(name, value)| format!("{name} = {value}")).collect();
+        let (folder, fixed) = (folder.display(), fixed.join(", "));
+        let module = format!("[[module]]\ntype = 'module'\nfolder = '{folder}'\n{lines}\nvariables = {{ {fixed} }}");
+        self.world.write("provisioner.toml", &format!("secrets_url = 'https://vault.example.com'\n{module}\n"));
+        self.restart();
+    }
+
+    /// Kills the provisioner, and starts another.
+    pub(super) fn restart(&mut self) {
+        self.provisioner = None;
+        let mut command = Command::new(provisioner());
+        // With `--slow`, every change set is an operation, however fast the machine is.
+        command.args(["serve", "--listen=127.0.0.1:0", "--config=provisioner.toml", "--slow"]);
+        command.envs(self.tofu.environment.clone()).current_dir(self.world.file(""));
+        self.provisioner = Some(Provisioner::start(&mut command, &self.world.file("serve.log")));
+        let entry = json!({
+            "kind": "managed-resource", "type": "module", "provisioner": format!("http://{}", self.address()),
+            "settings": { "type": "object" },
+            "outputs": { "type": "object", "properties": { "password": { "type": "string", "x-sensitive": true } } },
+        });
+        self.world.write("catalogue.yaml", &json!({ "types": [entry] }).to_string());
+    }
+
+    pub(super) fn address(&self) -> String {
+        self.provisioner.as_ref().unwrap().address().to_string()
+    }
+
+    pub(super) fn declare(&self, resources: &[Value]) {
+        let application =
+            json!({ "id": APPLICATION, "unknown-effects": "stop", "environments": ["test"], "resources": resources });
+        self.world.write("application.yaml", &application.to_string());
+    }
+
+    /// Runs `counterpart-control`, and returns its exit code and all that it prints.
+    pub(super) fn control(&self, arguments: &[&str]) -> (i32, String) {
+        let (code, output, errors) = self.world.run(&[arguments, &["--poll-interval=20ms"]].concat());
+        (code, output + &errors)
+    }
+
+    /// Sends a change of the resource `one`, and returns its result or the reason of its failure.
+    pub(super) fn change(&self, path: &str, action: &str, settings: &Value) -> Result<Value, String> {
+        let change = json!({
+            "id": "one", "environment": "test", "action": action, "description": "", "spec": settings, "unresolvedFields": [],
+        });
+        let set = json!({
+            "applicationId": APPLICATION, "kind": "managed-resource", "resourceType": "module", "changes": [change],
+        });
+        let accepted = self.send(&Request::new("POST", path).with_json(set.to_string()));
+        let poll = Request::new("GET", format!("/operations/{}", accepted["operationId"].as_str().unwrap()));
+        let end = || Some(self.send(&poll)).filter(|outcome| outcome["outcome"] != "in_progress");
+        let result = eventually_blocking("the operation ends", end)["results"][0].clone();
+        if result["outcome"] == "succeeded" { Ok(result) } else { Err(result["description"].to_string()) }
+    }
+
+    pub(super) fn inspect(&self, settings: &Value) -> Value {
+        let resource = json!({ "kind": "managed-resource", "resourceType": "module", "id": "one", "spec": settings });
+        let body = json!({ "applicationId": APPLICATION, "environment": "test", "resources": [resource] });
+        self.send(&Request::new("POST", "/inspect").with_json(body.to_string()))["results"][0].clone()
+    }
+
+    fn send(&self, request: &Request) -> Value {
+        let headers = vec![("Prefer".to_owned(), "x-effect".to_owned())];
+        let client = Client::new(&format!("http://{}", self.address()), headers, PATIENCE).unwrap();
+        client.send(request).unwrap().json().unwrap_or_default()
+    }
+}
+
+#[track_caller]
+pub(super) fn assert_contains(text: &str, part: &str) {
+    assert!(text.contains(part), "`{part}` is not in: {text}");
+}

@@ -1,0 +1,74 @@
+//! Runs OpenTofu to change resources, and passes its events and states to the host.
+
+use counterpart_plugin_sdk::event::{StepSender, Steps, log};
+use counterpart_plugin_sdk::operations::ApplyError;
+use counterpart_plugin_sdk::types::log_line::Level;
+use counterpart_plugin_sdk::{Call, Checkpoint, Outcome, checkpoint};
+use counterpart_tofu::{Event, Plan};
+
+use crate::failure::failure;
+use crate::reports::action;
+use crate::stack::{Stack, StackState};
+
+#[derive(Clone, Copy)]
+pub(crate) enum Change<'p> {
+    Apply(&'p Plan),
+    Destroy,
+}
+
+impl Change<'_> {
+    /// Returns only when OpenTofu has ended, also after a cancellation, and the host has been sent its last state.
+    pub(crate) async fn run<S: StepSender>(
+        self,
+        call: &Call,
+        stack: &mut Stack,
+        mut steps: Steps<S>,
+    ) -> Result<(), ApplyError> {
+        stack.folder.mark()?;
+        let (mut events, canceller) = (stack.workspace.events(), stack.workspace.canceller());
+        let variables = stack.state.settings.variables.clone();
+        let Stack { workspace, state, .. } = &mut *stack;
+        let work = async {
+            let result = match self {
+                Self::Apply(plan) => workspace.apply(plan).await.map(drop),
+                Self::Destroy => workspace.destroy(&variables).await,
+            };
+            // Closes the channel of `relay`.
+            drop(workspace.events());
+            result
+        };
+        let relay = async {
+            while let Some(event) = events.recv().await {
+                // Nothing more may be created that no stored state would name.
+                if forward(event, call, state, &mut steps).await.is_err() {
+                    canceller.cancel();
+                }
+            }
+        };
+        let (result, ()) = tokio::join!(work, relay);
+        stack.collect_state().map_err(|error| failure::<ApplyError>(Outcome::Unknown, error))?;
+        if checkpoint(call, &stack.state).await? == Checkpoint::Stored {
+            stack.folder.unmark();
+        }
+        result.map_err(|error| failure(Outcome::PartlyChanged, error))
+    }
+}
+
+async fn forward<S: StepSender>(
+    event: Event,
+    call: &Call,
+    state: &mut StackState,
+    steps: &mut Steps<S>,
+) -> Result<(), ApplyError> {
+    match event {
+        Event::Started { address, action: started } => steps.next(action(started), &address, "").await?,
+        Event::Finished { .. } => {}
+        Event::Message(text) => steps.log(log(Level::Info, "tofu", &text)).await?,
+        Event::Warning(text) => steps.log(log(Level::Warn, "tofu", &text)).await?,
+        Event::State(written) => {
+            state.set_tofu_state(&written);
+            checkpoint(call, &*state).await?;
+        }
+    }
+    Ok(())
+}

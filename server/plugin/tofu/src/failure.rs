@@ -1,0 +1,40 @@
+//! Errors of the contract for the failures of OpenTofu and of this machine.
+
+use std::io;
+
+use counterpart_plugin_sdk::problem::{Cancelled, Integrity, Invalid, Upstream};
+use counterpart_plugin_sdk::{Outcome, settings};
+use counterpart_tofu::Error;
+
+use crate::settings::problems;
+
+/// The error of any operation that receives a plan.
+pub(crate) trait StackError: From<Invalid> + From<Integrity> + From<Upstream> + From<Cancelled> {}
+
+impl<E: From<Invalid> + From<Integrity> + From<Upstream> + From<Cancelled>> StackError for E {}
+
+/// For a failure before anything was changed.
+pub(crate) fn unchanged<E: StackError>(error: Error) -> E {
+    failure(Outcome::NothingChanged, error)
+}
+
+pub(crate) fn failure<E: StackError>(outcome: Outcome, error: Error) -> E {
+    match error {
+        Error::Cancelled => Cancelled::new(outcome, "OpenTofu has stopped").into(),
+        Error::Settings(_) => Invalid { outcome, ..settings::invalid(problems(&error)) }.into(),
+        Error::Module(message) => Invalid::new(outcome, message).into(),
+        Error::State(_) | Error::OtherLineage => Integrity::new(outcome, error.to_string()).into(),
+        _ => Upstream::new(outcome, error.to_string()).into(),
+    }
+}
+
+/// `task` completes "cannot …".
+pub(crate) fn machine(task: &'static str) -> impl Fn(io::Error) -> Upstream {
+    move |error| Upstream::new(Outcome::NothingChanged, format!("cannot {task}: {error}"))
+}
+
+/// `Describe` cannot tell the host, since it does not receive the settings.
+pub(crate) fn unsupported(command: &str) -> Invalid {
+    let message = format!("`{command}` is unsupported for this stack; set `commands.{command}`, and run `apply`");
+    Invalid::new(Outcome::NothingChanged, message)
+}

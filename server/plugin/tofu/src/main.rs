@@ -1,0 +1,24 @@
+//! A provider that runs a Terraform module with OpenTofu.
+//!
+//! The host's state has everything about a stack: its settings, the files of its module, and OpenTofu's state.
+//! So any member of a team can change it. The folder on this machine matters only after a kill; see [`stack`].
+
+#![expect(clippy::result_large_err, reason = "handlers return the errors of the contract")]
+
+mod backups;
+mod change;
+mod exec;
+mod failure;
+mod logs;
+mod module;
+mod outputs;
+mod provider;
+mod reports;
+mod settings;
+mod stack;
+
+use std::process::ExitCode;
+
+fn main() -> ExitCode {
+    counterpart_plugin_sdk::serve(provider::TofuProvider::default())
+}

@@ -1,0 +1,44 @@
+//! The outputs of a module as values of the contract.
+
+use counterpart_plugin_sdk::Secret;
+use counterpart_plugin_sdk::types::value::Kind;
+use counterpart_plugin_sdk::types::{ListValue, MapValue, Output, SecretOutput, Value, output};
+use serde_json::Value as Json;
+
+/// Shorter texts occur in any message. The host has the same limit.
+const MIN_SECRET: usize = 4;
+
+pub(crate) fn convert(output: &counterpart_tofu::Output) -> Output {
+    let value = value(&output.value);
+    let value = if output.sensitive {
+        output::Value::Secret(SecretOutput { value: Some(value) })
+    } else {
+        output::Value::Plain(value)
+    };
+    Output { value: Some(value) }
+}
+
+/// Removes the texts in a value from all later logs, events and errors.
+pub(crate) fn keep_secret(json: &Json) {
+    match json {
+        Json::String(text) if text.len() >= MIN_SECRET => drop(Secret::new(text.as_str())),
+        Json::Array(items) => items.iter().for_each(keep_secret),
+        Json::Object(entries) => entries.values().for_each(keep_secret),
+        _ => {}
+    }
+}
+
+fn value(json: &Json) -> Value {
+    let kind = match json {
+        Json::Null => None,
+        Json::Bool(flag) => Some(Kind::Flag(*flag)),
+        Json::Number(number) => number.as_i64().map(Kind::Integer).or_else(|| number.as_f64().map(Kind::Number)),
+        Json::String(text) => Some(Kind::Text(text.clone())),
+        Json::Array(items) => Some(Kind::List(ListValue { items: items.iter().map(value).collect() })),
+        Json::Object(entries) => {
+            let entries = entries.iter().map(|(name, json)| (name.clone(), value(json))).collect();
+            Some(Kind::Map(MapValue { entries }))
+        }
+    };
+    Value { kind }
+}

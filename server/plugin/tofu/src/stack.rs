@@ -1,0 +1,178 @@
+//! The state of a stack, and the folder in which OpenTofu works on it.
+//!
+//! The host's state replaces that in the folder, even if it is older: the user may have returned to it, or rejected a
+//! refresh. The exception is a change that was killed before its last checkpoint. Only the folder knows what OpenTofu
+//! has created since, so a mark in it lets the newer state win until the host has caught up.
+
+use std::fs::{self, DirBuilder};
+use std::io;
+use std::os::unix::fs::DirBuilderExt;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use counterpart_plugin_sdk::problem::{Integrity, Invalid, Upstream};
+use counterpart_plugin_sdk::types::{Envelope, StoredPlan};
+use counterpart_plugin_sdk::{Call, Outcome, State};
+use counterpart_tofu::{Error, Import, Outputs, State as TofuState, Tofu, Workspace};
+use serde::{Deserialize, Serialize};
+use tokio::task::JoinHandle;
+
+use crate::failure::{StackError, machine, unchanged};
+use crate::module::Module;
+use crate::outputs::keep_secret;
+use crate::provider::PROFILE;
+use crate::settings::Settings;
+
+/// Leaves time for the work itself within the 60 seconds of `Status`.
+const LOCK_WAIT: Duration = Duration::from_secs(40);
+
+const MARK: &str = "ahead-of-host";
+
+/// What the host stores.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct StackState {
+    pub(crate) settings: Settings,
+    pub(crate) module: Module,
+    /// The names of the sensitive variables.
+    pub(crate) sensitive: Vec<String>,
+    /// OpenTofu's state file.
+    pub(crate) tofu: Option<String>,
+}
+
+impl State for StackState {}
+
+impl StackState {
+    /// Also makes the secrets of the stack known to the log.
+    pub(crate) fn open(envelope: Option<&Envelope>, plan: Option<&StoredPlan>) -> Result<Self, Integrity> {
+        let state: Self = PROFILE.open(envelope, plan)?;
+        state.sensitive.iter().filter_map(|name| state.settings.variables.get(name)).for_each(keep_secret);
+        state.outputs()?.values().filter(|output| output.sensitive).for_each(|output| keep_secret(&output.value));
+        Ok(state)
+    }
+
+    pub(crate) fn outputs(&self) -> Result<Outputs, Integrity> {
+        let state = self.tofu_state().map_err(|error| Integrity::new(Outcome::NothingChanged, error.to_string()))?;
+        Ok(state.map(|state| state.outputs().clone()).unwrap_or_default())
+    }
+
+    pub(crate) fn set_tofu_state(&mut self, state: &TofuState) {
+        self.tofu = Some(String::from_utf8_lossy(state.as_bytes()).into_owned());
+    }
+
+    fn tofu_state(&self) -> Result<Option<TofuState>, Error> {
+        self.tofu.clone().map(|text| TofuState::from_bytes(text.into_bytes())).transpose()
+    }
+}
+
+/// A stack whose folder is locked. When the call is cancelled, OpenTofu is asked to stop.
+pub(crate) struct Stack {
+    pub(crate) state: StackState,
+    pub(crate) workspace: Workspace,
+    pub(crate) folder: Folder,
+    _cancellation: Task,
+}
+
+impl Stack {
+    pub(crate) async fn open<E: StackError>(
+        call: &Call,
+        envelope: Option<&Envelope>,
+        plan: Option<&StoredPlan>,
+    ) -> Result<Self, E> {
+        let state = StackState::open(envelope, plan)?;
+        let folder = Folder::new::<E>(envelope.map_or("", |envelope| &envelope.stack))?;
+        let tofu = Tofu::find().map_err(unchanged::<E>)?.wait_for_lock(LOCK_WAIT);
+        let module = state.module.unpack().map_err(machine("write a copy of the module"))?;
+        let work = folder.path.join("work");
+        let opened = tokio::select! {
+            opened = tofu.open(&module, &work) => opened,
+            () = call.cancelled() => Err(Error::Cancelled),
+        };
+        let workspace = opened.map_err(unchanged::<E>)?;
+        let (call, canceller) = (call.clone(), workspace.canceller());
+        let cancellation = Task(tokio::spawn(async move {
+            call.cancelled().await;
+            canceller.cancel();
+        }));
+        let mut stack = Self { state, workspace, folder, _cancellation: cancellation };
+        stack.take_state_of_host().map_err(unchanged::<E>)?;
+        Ok(stack)
+    }
+
+    /// Copies OpenTofu's present state into the one for the host, and returns the number of its resources.
+    pub(crate) fn collect_state(&mut self) -> Result<usize, Error> {
+        let Some(present) = self.workspace.state()? else { return Ok(0) };
+        self.state.set_tofu_state(&present);
+        Ok(present.resources().len())
+    }
+
+    fn take_state_of_host(&mut self) -> Result<(), Error> {
+        // If the host has lost its state, it learns from the preview that the resources in the folder exist.
+        let Some(stored) = self.state.tofu_state()? else { return Ok(()) };
+        if self.folder.is_ahead() {
+            if self.workspace.import_state(&stored)? == Import::Stored {
+                self.folder.unmark();
+            }
+        } else if self.workspace.state().ok().flatten().as_ref() != Some(&stored) {
+            self.workspace.replace_state(&stored)?;
+        }
+        Ok(())
+    }
+}
+
+/// The files of a stack on this machine.
+pub(crate) struct Folder {
+    pub(crate) name: String,
+    pub(crate) path: PathBuf,
+}
+
+impl Folder {
+    fn new<E: StackError>(name: &str) -> Result<Self, E> {
+        let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || "-._".contains(letter);
+        if !name.starts_with(|first: char| first.is_ascii_alphanumeric()) || !name.chars().all(is_allowed) {
+            let message =
+                "the name of a stack must begin with a letter or digit, and may also contain `-`, `.` and `_`";
+            return Err(Invalid::new(Outcome::NothingChanged, message).into());
+        }
+        let failed = machine("create the folder of the stack");
+        let path = root().map_err(&failed)?.join("stacks").join(name);
+        create_private(&path).map_err(&failed)?;
+        Ok(Self { name: name.to_owned(), path })
+    }
+
+    /// Call it before OpenTofu changes resources.
+    pub(crate) fn mark(&self) -> Result<(), Upstream> {
+        let durable = fs::File::create(self.path.join(MARK)).and_then(|_| fs::File::open(&self.path)?.sync_all());
+        durable.map_err(machine("write to the folder of the stack"))
+    }
+
+    /// Call it when the host has stored the state of the folder.
+    pub(crate) fn unmark(&self) {
+        // A mark that stays loses nothing, and the next operation tries again.
+        let _ = fs::remove_file(self.path.join(MARK));
+    }
+
+    fn is_ahead(&self) -> bool {
+        self.path.join(MARK).exists()
+    }
+}
+
+/// Aborts its task when it is dropped.
+struct Task(JoinHandle<()>);
+
+impl Drop for Task {
+    fn drop(&mut self) {
+        self.0.abort();
+    }
+}
+
+/// The folder for all stacks and modules. A temporary one would not outlast the crash that it is needed for.
+pub(crate) fn root() -> io::Result<PathBuf> {
+    let folder = |name: &str| std::env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
+    let data = folder("XDG_DATA_HOME").or_else(|| Some(folder("HOME")?.join(".local/share")));
+    let root = folder("COUNTERPART_TOFU_ROOT").or_else(|| Some(data?.join("counterpart-tofu")));
+    std::path::absolute(root.ok_or_else(|| io::Error::other("neither COUNTERPART_TOFU_ROOT nor HOME is set"))?)
+}
+
+pub(crate) fn create_private(folder: &Path) -> io::Result<()> {
+    DirBuilder::new().recursive(true).mode(0o700).create(folder)
+}

@@ -52,7 +52,8 @@ pub(crate) const SCHEMA: &str = r##"{
 pub(crate) async fn check(block: Option<&TargetBlock>) -> Result<StackState, Vec<Problem>> {
     let settings: Settings = read(block).map_err(|problem| vec![problem])?;
     let module = Module::read(&settings.module).map_err(|cause| problems(&Error::Module(cause.to_string())))?;
-    let sensitive = check_variables(&module, &settings.variables).await.map_err(|cause| problems(&cause))?;
+    let checked = check_variables(&module, &settings.variables).await;
+    let sensitive = checked.map_err(|cause| join_missing(problems(&cause), &settings.variables))?;
     Ok(StackState { settings, module, sensitive, tofu: None })
 }
 
@@ -70,6 +71,21 @@ async fn check_variables(module: &Module, variables: &Variables) -> Result<Vec<S
 /// The problems in the block that an error stands for.
 pub(crate) fn problems(cause: &Error) -> Vec<Problem> {
     let Error::Settings(found) = cause else { return vec![error("/module", "module", &cause.to_string())] };
-    let path = |variable: &str| format!("/variables/{}", json_pointer::escape(variable));
-    found.iter().map(|problem| error(&path(&problem.variable), "variable", &problem.to_string())).collect()
+    found.iter().map(|problem| error(&pointer(&problem.variable), "variable", &problem.to_string())).collect()
+}
+
+/// A missing variable has no position of its own, and the host shows one problem for each position.
+fn join_missing(problems: Vec<Problem>, given: &Variables) -> Vec<Problem> {
+    let has_position =
+        |problem: &Problem| problem.rule != "variable" || given.keys().any(|name| pointer(name) == problem.path);
+    let (mut placed, missing): (Vec<_>, Vec<_>) = problems.into_iter().partition(has_position);
+    let messages: Vec<String> = missing.into_iter().map(|problem| problem.message).collect();
+    if !messages.is_empty() {
+        placed.push(error("/variables", "variable", &messages.join("; ")));
+    }
+    placed
+}
+
+fn pointer(variable: &str) -> String {
+    format!("/variables/{}", json_pointer::escape(variable))
 }

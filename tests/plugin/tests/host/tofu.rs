@@ -216,8 +216,10 @@ fn settings_are_checked_and_commands_run_without_showing_secrets() {
     let module = "variable \"word\" {\ntype = string\nsensitive = true\n}\n\
                   output \"word\" {\nvalue = var.word\nsensitive = true\n}\noutput \"sizes\" {\nvalue = [1, 2.5]\n}\n";
     project.write("main.tf", module);
+    project.write("size.tf", "variable \"size\" {}\n");
     project.configure("{}", &json!({"module": "module", "variables": {"wrod": PASSWORD}}));
-    project.refuse(&["validate"], &["counterpart.yaml:6:", "variable `wrod`", "variable `word`"]);
+    project.refuse(&["validate"], &["counterpart.yaml:6:", "variable `wrod`", "variable `word`", "variable `size`"]);
+    project.write("size.tf", "");
 
     let commands = json!({"logs": ["sh", "-c", "echo old; echo it is $TOFU_OUTPUT_WORD >&2"], "exec": ["sh", "-c"]});
     project.configure("{}", &json!({"module": "module", "variables": {"word": PASSWORD}, "commands": commands}));

@@ -17,10 +17,12 @@
 //! expand to a large one. [`read_with_tags`] leaves tags such as `!env NAME` to the program.
 
 mod aliases;
+mod external;
 mod node;
 mod problem;
 mod reader;
 
+pub use self::external::{External, looks_like_reference};
 pub use self::node::{Entry, Node, Tagged, Value};
 pub use self::problem::{Position, Problem, Severity};
-pub use self::reader::{read, read_top_level, read_with_aliases, read_with_tags};
+pub use self::reader::{read, read_top_level, read_with_aliases, read_with_aliases_and_tags, read_with_tags};

@@ -1,5 +1,7 @@
 //! Builds the tree from the events of the parser.
 
+use std::collections::BTreeMap;
+
 use granit_parser::{Event, Parser, ScalarStyle};
 
 use crate::aliases::{Anchors, MERGE_KEY, merge};
@@ -25,6 +27,11 @@ pub fn read_with_tags(text: &str, tagged: &mut Vec<Tagged>, problems: &mut Vec<P
     read_scope(text, Scope::Everything, Extra::Tags(tagged), problems)
 }
 
+/// Both [`read_with_aliases`] and [`read_with_tags`]. The alias of a scalar has the tag of that scalar.
+pub fn read_with_aliases_and_tags(text: &str, tagged: &mut Vec<Tagged>, problems: &mut Vec<Problem>) -> Option<Node> {
+    read_scope(text, Scope::Everything, Extra::AliasesAndTags(tagged), problems)
+}
+
 /// Like [`read`], for a file that has sections for other programs. Lists and mappings below the top level only need to be
 /// valid YAML, and are returned empty. Tags are ignored.
 pub fn read_top_level(text: &str, problems: &mut Vec<Problem>) -> Option<Node> {
@@ -36,6 +43,7 @@ enum Extra<'t> {
     None,
     Aliases,
     Tags(&'t mut Vec<Tagged>),
+    AliasesAndTags(&'t mut Vec<Tagged>),
 }
 
 enum Scope {
@@ -64,9 +72,18 @@ fn read_scope(text: &str, scope: Scope, extra: Extra<'_>, problems: &mut Vec<Pro
         flow_nesting_limit: MAX_DEPTH,
         block_nesting_limit: MAX_DEPTH,
     };
-    let anchors = matches!(extra, Extra::Aliases).then(Anchors::default);
-    let tagged = if let Extra::Tags(tagged) = extra { Some(tagged) } else { None };
-    let mut reader = Reader { scope, anchors, tagged, open: Vec::new(), root: None, documents: 0, problems };
+    let anchors = matches!(extra, Extra::Aliases | Extra::AliasesAndTags(_)).then(Anchors::default);
+    let tagged = if let Extra::Tags(tagged) | Extra::AliasesAndTags(tagged) = extra { Some(tagged) } else { None };
+    let mut reader = Reader {
+        scope,
+        anchors,
+        tagged,
+        anchored_tags: BTreeMap::new(),
+        open: Vec::new(),
+        root: None,
+        documents: 0,
+        problems,
+    };
     for next in Parser::new_from_str_with_options(text, options) {
         match next {
             Ok((event, span)) => reader.event(event, Position::new(span.start)),
@@ -85,6 +102,7 @@ struct Reader<'p> {
     anchors: Option<Anchors>,
     /// `None` if tags are refused.
     tagged: Option<&'p mut Vec<Tagged>>,
+    anchored_tags: BTreeMap<usize, Tagged>,
     open: Vec<Open>,
     root: Option<Node>,
     documents: usize,
@@ -120,7 +138,9 @@ impl Reader<'_> {
         if let Some(tag) = event.tag().filter(|_| matches!(self.scope, Scope::Everything)).map(ToString::to_string) {
             match (&mut self.tagged, &event) {
                 (Some(tagged), Event::Scalar { value, .. }) if tag.starts_with('!') => {
-                    tagged.push(Tagged { at, tag, text: value.to_string() });
+                    let scalar = Tagged { at, tag, text: value.to_string() };
+                    self.anchored_tags.extend(event.anchor_id().map(|anchor| (anchor, scalar.clone())));
+                    tagged.push(scalar);
                 }
                 (Some(_), _) if tag.starts_with('!') => self.report(at, "a list or a mapping cannot have a tag"),
                 _ => self.report(at, "tags such as `!!str` are not supported; use quotes for text"),
@@ -162,6 +182,10 @@ impl Reader<'_> {
         };
         if let Err(Some(message)) = value {
             self.report(at, message);
+        }
+        // The scalars inside of a list or mapping keep their positions, and so their tags.
+        if let (Some(tagged), Some(scalar)) = (&mut self.tagged, anchor.and_then(|id| self.anchored_tags.get(&id))) {
+            tagged.push(Tagged { at, ..scalar.clone() });
         }
         self.add(Node { at, value: value.unwrap_or(Value::Null) });
     }

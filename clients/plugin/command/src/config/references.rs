@@ -1,28 +1,13 @@
 //! Secrets from outside the file: `!env NAME` and `!file PATH`.
-//!
-//! They are YAML tags, so no text or mapping that a user wants to pass to a provider can be mistaken for one.
 
-use std::env::{self, VarError};
-use std::fs::File;
-use std::io::Read;
 use std::path::Path;
 
-use counterpart_yaml::{Node, Position, Problem, Severity, Tagged, Value as Yaml};
-
-/// Largest file with a secret, in bytes.
-const MAX_SIZE: u64 = 1 << 20;
+use counterpart_yaml::{External, Node, Position, Problem, Severity, Tagged, Value as Yaml, looks_like_reference};
 
 #[derive(Debug, Clone)]
 pub(super) struct Reference {
     pub(super) at: Position,
-    source: Source,
-}
-
-#[derive(Debug, Clone)]
-enum Source {
-    Variable(String),
-    /// Relative to the configuration.
-    File(String),
+    source: External,
 }
 
 /// All references of a file, sorted by position.
@@ -31,18 +16,11 @@ pub(super) struct References(Vec<Reference>);
 impl References {
     pub(super) fn new(tagged: Vec<Tagged>, problems: &mut Vec<Problem>) -> Self {
         let mut references = Vec::new();
-        for Tagged { at, tag, text, .. } in tagged {
-            let source = match tag.as_str() {
-                "!env" if is_variable_name(&text) => Ok(Source::Variable(text)),
-                "!env" => Err("`!env` must be followed by the name of a variable, such as `DB_PASSWORD`"),
-                "!file" if !["", "~", "null", "Null", "NULL"].contains(&text.as_str()) => Ok(Source::File(text)),
-                "!file" => Err("`!file` must be followed by the path of a file"),
-                // Not quoted in the message: it can be a password that begins with `!`.
-                _ => Err("the only tags are `!env NAME` and `!file PATH`; put text that begins with `!` in quotes"),
-            };
-            match source {
+        for scalar in tagged {
+            let at = scalar.at;
+            match External::new(scalar) {
                 Ok(source) => references.push(Reference { at, source }),
-                Err(message) => problems.push(Problem::error(at, message)),
+                Err(problem) => problems.push(problem),
             }
         }
         references.sort_by_key(|reference| reference.at);
@@ -65,46 +43,16 @@ impl References {
 
 impl Reference {
     pub(super) fn read(&self, folder: &Path) -> Result<String, Problem> {
-        let (name, value) = match &self.source {
-            Source::Variable(name) => (format!("the variable `{name}`"), read_variable(name)),
-            Source::File(path) => {
-                let path = folder.join(path);
-                (format!("the file `{}`", path.display()), read_file(&path))
-            }
-        };
-        // CI systems pass a secret that they do not have as empty text.
-        let value = value.and_then(|value| if value.is_empty() { Err("is empty".to_owned()) } else { Ok(value) });
-        value.map_err(|reason| Problem::error(self.at, format!("{name} {reason}")))
+        self.source.read(folder).map_err(|reason| Problem::error(self.at, reason))
     }
 
     /// The value, if it is available. A pipe is not read, since that could block, and works only once.
     pub(super) fn peek(&self, folder: &Path) -> Option<String> {
         match &self.source {
-            Source::File(path) if !folder.join(path).is_file() => None,
+            External::File(path) if !folder.join(path).is_file() => None,
             _ => self.read(folder).ok(),
         }
     }
-}
-
-fn read_variable(name: &str) -> Result<String, String> {
-    env::var(name).map_err(|error| match error {
-        VarError::NotPresent => "is not set".to_owned(),
-        VarError::NotUnicode(_) => "is not UTF-8".to_owned(),
-    })
-}
-
-fn read_file(path: &Path) -> Result<String, String> {
-    let mut bytes = Vec::new();
-    let read = File::open(path).and_then(|file| file.take(MAX_SIZE + 1).read_to_end(&mut bytes));
-    if read.map_err(|error| format!("cannot be read: {error}"))? as u64 > MAX_SIZE {
-        return Err("is larger than 1 MiB".to_owned());
-    }
-    // UTF-16 without a byte order mark can be valid UTF-8.
-    let text = String::from_utf8(bytes).ok().filter(|text| !text.contains('\0')).ok_or("is not text in UTF-8")?;
-    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
-    // An editor ends a password with a line end, but a key in several lines can need its last one.
-    let line = text.trim_end_matches('\n');
-    Ok(if line.contains('\n') { text } else { line.to_owned() })
 }
 
 /// Warns about text that other programs would replace by a variable. The message omits it, since it can be a password.
@@ -116,63 +64,11 @@ pub(super) fn look_alikes(node: &Node) -> Vec<Problem> {
     found.map(|node| Problem { at: node.at, severity: Severity::Warning, message: message.to_owned() }).collect()
 }
 
-/// `$NAME` counts only as a whole value, since shell commands contain it on purpose.
-fn looks_like_reference(text: &str) -> bool {
-    let encloses = |open, close| text.split_once(open).is_some_and(|(_, rest): (_, &str)| rest.contains(close));
-    let is_whole = |(open, close)| {
-        let name = text.strip_prefix(open).and_then(|rest: &str| rest.strip_suffix(close));
-        name.is_some_and(is_variable_name)
-    };
-    encloses("${", "}")
-        || text.starts_with("{{") && text.ends_with("}}")
-        || ["!env ", "!file "].iter().any(|tag| text.starts_with(tag))
-        || [("$", ""), ("$(", ")"), ("%", "%"), ("env:", "")].into_iter().any(is_whole)
-}
-
-fn is_variable_name(text: &str) -> bool {
-    text.starts_with(|first: char| !first.is_ascii_digit())
-        && !["null", "Null", "NULL"].contains(&text)
-        && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
-}
-
 /// All values that are neither lists nor mappings.
 pub(super) fn scalars(node: &Node) -> Vec<&Node> {
     match &node.value {
         Yaml::List(items) => items.iter().flat_map(scalars).collect(),
         Yaml::Map(entries) => entries.iter().flat_map(|entry| scalars(&entry.node)).collect(),
         _ => vec![node],
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn files_are_read_as_people_save_them() {
-        let file = tempfile::NamedTempFile::new().unwrap();
-        for (content, expected) in [
-            (&b"word"[..], Ok("word")),
-            (b"\xef\xbb\xbfword\r\n\r\n", Ok("word")),
-            (b" two words \n", Ok(" two words ")),
-            (b"first\r\nsecond\r\n", Ok("first\nsecond\n")),
-            (b"\xff\xfew\0", Err("is not text in UTF-8")),
-            (b"w\0o\0", Err("is not text in UTF-8")),
-            (&vec![b'x'; (1 << 20) + 1], Err("is larger than 1 MiB")),
-        ] {
-            std::fs::write(file.path(), content).unwrap();
-            assert_eq!(read_file(file.path()), expected.map(str::to_owned).map_err(str::to_owned));
-        }
-    }
-
-    #[test]
-    fn the_references_of_other_programs_are_recognized() {
-        for text in ["${A}", "db://a:${B:-c}@d", "${{ secrets.A }}", "$A", "$(A)", "%A%", "{{ a }}", "env:A", "!env A"]
-        {
-            assert!(looks_like_reference(text), "{text}");
-        }
-        for text in ["", "$", "$5", "100%", "%%", "{port}", "exec app --port $PORT", "$2b$12$hash"] {
-            assert!(!looks_like_reference(text), "{text}");
-        }
     }
 }

@@ -1,0 +1,128 @@
+//! Secrets from outside the file: `!env NAME` and `!file PATH`.
+//!
+//! They are YAML tags, so no text or mapping that a user wants to pass on can be mistaken for one.
+
+use std::env::{self, VarError};
+use std::fs::File;
+use std::io::Read;
+use std::path::Path;
+
+use crate::{Problem, Tagged};
+
+/// Largest file with a secret, in bytes.
+const MAX_SIZE: u64 = 1 << 20;
+
+/// The source of a secret.
+#[derive(Debug, Clone)]
+pub enum External {
+    Variable(String),
+    /// Relative to the YAML file.
+    File(String),
+}
+
+impl External {
+    pub fn new(Tagged { at, tag, text }: Tagged) -> Result<Self, Problem> {
+        let external = match tag.as_str() {
+            "!env" if is_variable_name(&text) => Ok(Self::Variable(text)),
+            "!env" => Err("`!env` must be followed by the name of a variable, such as `DB_PASSWORD`"),
+            "!file" if !["", "~", "null", "Null", "NULL"].contains(&text.as_str()) => Ok(Self::File(text)),
+            "!file" => Err("`!file` must be followed by the path of a file"),
+            // Not quoted in the message: it can be a password that begins with `!`.
+            _ => Err("the only tags are `!env NAME` and `!file PATH`; put text that begins with `!` in quotes"),
+        };
+        external.map_err(|message| Problem::error(at, message))
+    }
+
+    /// Reads the secret. `folder` is that of the YAML file.
+    ///
+    /// # Errors
+    ///
+    /// A sentence that names the variable or the file.
+    pub fn read(&self, folder: &Path) -> Result<String, String> {
+        let (name, value) = match self {
+            Self::Variable(name) => (format!("the variable `{name}`"), read_variable(name)),
+            Self::File(path) => {
+                let path = folder.join(path);
+                (format!("the file `{}`", path.display()), read_file(&path))
+            }
+        };
+        // CI systems pass a secret that they do not have as empty text.
+        let value = value.and_then(|value| if value.is_empty() { Err("is empty".to_owned()) } else { Ok(value) });
+        value.map_err(|reason| format!("{name} {reason}"))
+    }
+}
+
+/// Whether other programs would replace a part of the text by a variable.
+///
+/// `$NAME` counts only as a whole value, since shell commands contain it on purpose.
+pub fn looks_like_reference(text: &str) -> bool {
+    let encloses = |open, close| text.split_once(open).is_some_and(|(_, rest): (_, &str)| rest.contains(close));
+    let is_whole = |(open, close)| {
+        let name = text.strip_prefix(open).and_then(|rest: &str| rest.strip_suffix(close));
+        name.is_some_and(is_variable_name)
+    };
+    encloses("${", "}")
+        || text.starts_with("{{") && text.ends_with("}}")
+        || ["!env ", "!file "].iter().any(|tag| text.starts_with(tag))
+        || [("$", ""), ("$(", ")"), ("%", "%"), ("env:", "")].into_iter().any(is_whole)
+}
+
+fn is_variable_name(text: &str) -> bool {
+    text.starts_with(|first: char| !first.is_ascii_digit())
+        && !["null", "Null", "NULL"].contains(&text)
+        && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
+}
+
+fn read_variable(name: &str) -> Result<String, String> {
+    env::var(name).map_err(|error| match error {
+        VarError::NotPresent => "is not set".to_owned(),
+        VarError::NotUnicode(_) => "is not UTF-8".to_owned(),
+    })
+}
+
+fn read_file(path: &Path) -> Result<String, String> {
+    let mut bytes = Vec::new();
+    let read = File::open(path).and_then(|file| file.take(MAX_SIZE + 1).read_to_end(&mut bytes));
+    if read.map_err(|error| format!("cannot be read: {error}"))? as u64 > MAX_SIZE {
+        return Err("is larger than 1 MiB".to_owned());
+    }
+    // UTF-16 without a byte order mark can be valid UTF-8.
+    let text = String::from_utf8(bytes).ok().filter(|text| !text.contains('\0')).ok_or("is not text in UTF-8")?;
+    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+    // An editor ends a password with a line end, but a key in several lines can need its last one.
+    let line = text.trim_end_matches('\n');
+    Ok(if line.contains('\n') { text } else { line.to_owned() })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn files_are_read_as_people_save_them() {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        for (content, expected) in [
+            (&b"word"[..], Ok("word")),
+            (b"\xef\xbb\xbfword\r\n\r\n", Ok("word")),
+            (b" two words \n", Ok(" two words ")),
+            (b"first\r\nsecond\r\n", Ok("first\nsecond\n")),
+            (b"\xff\xfew\0", Err("is not text in UTF-8")),
+            (b"w\0o\0", Err("is not text in UTF-8")),
+            (&vec![b'x'; (1 << 20) + 1], Err("is larger than 1 MiB")),
+        ] {
+            std::fs::write(file.path(), content).unwrap();
+            assert_eq!(read_file(file.path()), expected.map(str::to_owned).map_err(str::to_owned));
+        }
+    }
+
+    #[test]
+    fn the_references_of_other_programs_are_recognized() {
+        for text in ["${A}", "db://a:${B:-c}@d", "${{ secrets.A }}", "$A", "$(A)", "%A%", "{{ a }}", "env:A", "!env A"]
+        {
+            assert!(looks_like_reference(text), "{text}");
+        }
+        for text in ["", "$", "$5", "100%", "%%", "{port}", "exec app --port $PORT", "$2b$12$hash"] {
+            assert!(!looks_like_reference(text), "{text}");
+        }
+    }
+}

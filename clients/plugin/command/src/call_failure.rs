@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use counterpart_grpc::{CallError, Effect, Method, MethodError, Outcome};
+use counterpart_plugin_launcher::transcode;
 use plugin::types::OperationError;
 use serde_json::{Value as Json, json};
 
@@ -18,12 +19,13 @@ pub(crate) struct CallFailure {
     pub(crate) detail: OperationError,
 }
 
-impl<E: MethodError<Detail = OperationError>> From<CallError<E>> for CallFailure {
+impl<E: MethodError> From<CallError<E>> for CallFailure {
     fn from(error: CallError<E>) -> Self {
         let (is_retryable, retry_after) = (error.is_retryable(), error.retry_after());
         let outcome = if E::METHOD.effect == Effect::Mutate { error.outcome() } else { Outcome::NothingChanged };
         let (code, detail) = match error {
-            CallError::Problem(problem) => (problem.code().name, problem.into_detail()),
+            // The contract `plugin-deploy` has a type of its own for the same message.
+            CallError::Problem(problem) => (problem.code().name, transcode(&problem.into_detail())),
             CallError::Violation(violation) => {
                 ("VIOLATION", message(format!("invalid response of the provider: {violation}")))
             }

@@ -10,7 +10,7 @@ use std::time::Duration;
 use counterpart_clients::console::{Failure, Line};
 use counterpart_grpc::{CallError, Effect, EventHead, EventMessage, EventStream, Method, MethodError, RetryPolicy};
 use counterpart_plugin_launcher::{Connection, Reason as Crash};
-use plugin::types::{ConfigSchema, OperationError, ProviderState};
+use plugin::types::{ConfigSchema, ProviderState};
 use serde_json::Value as Json;
 use sha2::{Digest, Sha256};
 
@@ -80,7 +80,7 @@ impl<'h> Session<'h> {
     /// Calls an operation that changes nothing, again after errors for which the contract allows it.
     pub(crate) async fn read<R, E, F>(&self, call: impl FnMut() -> F) -> Result<R, Failure>
     where
-        E: MethodError<Detail = OperationError>,
+        E: MethodError,
         F: Future<Output = Result<R, CallError<E>>>,
     {
         self.try_read(call).await.map_err(|failure| self.reporter.failed(&failure))
@@ -89,7 +89,7 @@ impl<'h> Session<'h> {
     /// Like [`Self::read`], for a call whose failure is not that of the command.
     pub(crate) async fn try_read<R, E, F>(&self, call: impl FnMut() -> F) -> Result<R, CallFailure>
     where
-        E: MethodError<Detail = OperationError>,
+        E: MethodError,
         F: Future<Output = Result<R, CallError<E>>>,
     {
         self.run(RetryPolicy::default().run(call), &Cell::new(false)).await
@@ -102,7 +102,7 @@ impl<'h> Session<'h> {
     ) -> Result<V::Done, CallFailure>
     where
         V: EventMessage<Kind: Into<Event>>,
-        E: MethodError<Detail = OperationError>,
+        E: MethodError,
     {
         self.follow_with_checkpoints(call, async |_| Err("this operation has no state to store".to_owned())).await
     }
@@ -117,7 +117,7 @@ impl<'h> Session<'h> {
     ) -> Result<V::Done, CallFailure>
     where
         V: EventMessage<Kind: Into<Event>>,
-        E: MethodError<Detail = OperationError>,
+        E: MethodError,
     {
         let has_changes = Cell::new(false);
         let mut observer =
@@ -137,7 +137,7 @@ impl<'h> Session<'h> {
     }
 
     /// Runs a call to its end. After a cancellation or a timeout, that is the end of the provider's handler.
-    async fn run<T, E: MethodError<Detail = OperationError>>(
+    async fn run<T, E: MethodError>(
         &self,
         call: impl Future<Output = Result<T, CallError<E>>>,
         has_changes: &Cell<bool>,
@@ -170,7 +170,7 @@ impl<'h> Session<'h> {
         }
     }
 
-    async fn explain<E: MethodError<Detail = OperationError>>(&self, error: CallError<E>) -> CallFailure {
+    async fn explain<E: MethodError>(&self, error: CallError<E>) -> CallFailure {
         let crash = self.provider.crash(&error).await;
         let mut failure = CallFailure::from(error);
         if let Some(crash) = crash

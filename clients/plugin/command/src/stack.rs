@@ -8,7 +8,8 @@ use counterpart_clients::console::Failure;
 use counterpart_clients::journal::{EntryId, JournalError, SubjectLock};
 use counterpart_grpc::{CallError, EventMessage, EventStream, Method, MethodError, Outcome};
 use plugin::method::{APPLY, BACKUP};
-use plugin::types::{CallContext, OperationError, PreviewOwnership, ProviderState, StackRequest, StoredPlan};
+use plugin::types::{CallContext, PreviewOwnership, ProviderState, StackRequest, StoredPlan};
+use plugin_deploy::method::DEPLOY_APP_PHASE;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
@@ -64,7 +65,8 @@ impl Stack {
             return Err(Failure::work("cancelled; nothing was changed"));
         }
         let id = Uuid::now_v7();
-        if let Some(record) = record.as_mut().filter(|_| method.operation != BACKUP.operation) {
+        let keeps_state = [BACKUP.operation, DEPLOY_APP_PHASE.operation].contains(&method.operation);
+        if let Some(record) = record.as_mut().filter(|_| !keeps_state) {
             // It depends on the incomplete operation, which this one replaces.
             let expectation = record.expectation();
             record.facts.set_expectation(expectation);
@@ -97,7 +99,7 @@ impl Change<'_> {
     ) -> Result<V::Done, CallFailure>
     where
         V: EventMessage<Kind: Into<Event>>,
-        E: MethodError<Detail = OperationError>,
+        E: MethodError,
     {
         self.calls += 1;
         let session = self.session;

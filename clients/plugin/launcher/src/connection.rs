@@ -2,6 +2,7 @@
 
 mod checkpoints;
 mod cleanup;
+mod deploy;
 
 use std::ops::Deref;
 use std::process::ExitStatus;

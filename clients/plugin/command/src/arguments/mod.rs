@@ -71,6 +71,8 @@ pub(crate) enum Command {
     Logs(Logs),
     /// Run a command in a workload
     Exec(Exec),
+    /// Run a phase of a deployment, such as a migration
+    Deploy(Deploy),
     /// Show the outputs of a stack, such as its URL
     Outputs(Outputs),
     /// Create short-lived credentials
@@ -259,6 +261,22 @@ pub(crate) struct Credentials {
     /// Print the credentials themselves
     #[arg(long)]
     pub(crate) show_secrets: bool,
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct Deploy {
+    #[command(flatten)]
+    pub(crate) stack: Stack,
+    /// Name of the phase, which the provider defines
+    pub(crate) phase: String,
+    /// File that the provider receives unchanged, up to 16 MiB; `-` is the standard input
+    #[arg(long, value_name = "FILE")]
+    pub(crate) inputs: Option<PathBuf>,
+    /// Run the phase on a protected stack, although it may delete data
+    #[arg(long)]
+    pub(crate) allow_unknown_effect: bool,
+    #[command(flatten)]
+    pub(crate) limit: Limit,
 }
 
 #[derive(Debug, Args)]

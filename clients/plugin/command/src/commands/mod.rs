@@ -3,6 +3,7 @@
 mod apply;
 mod consent;
 mod data;
+mod deploy;
 mod destroy;
 mod exec;
 mod lists;
@@ -58,6 +59,7 @@ async fn dispatch(host: Host, command: Command) -> Result<(), Exit> {
         Command::Preview(arguments) => return plans::preview(&host.project()?, &arguments).await,
         Command::Cost(stack) => plans::cost(&host.project()?, &stack).await,
         Command::Apply(arguments) => apply::apply(&host.project()?, &arguments).await,
+        Command::Deploy(arguments) => deploy::deploy(&host.project()?, &arguments).await,
         Command::Refresh(arguments) => refresh::refresh(&host.project()?, &arguments).await,
         Command::Destroy(arguments) => destroy::destroy(&host.project()?, &arguments).await,
         Command::Teardown(arguments) => teardown::teardown(&host.project()?, &arguments).await,

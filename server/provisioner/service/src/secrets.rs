@@ -94,7 +94,7 @@ impl Secrets {
     }
 
     /// The file is renamed at the end, so that a crash cannot leave half a secret.
-    async fn write(&self, name: &str, secret: &str) -> io::Result<()> {
+    pub(crate) async fn write(&self, name: &str, secret: &str) -> io::Result<()> {
         let partial = self.partial(name);
         let mut file =
             fs::OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&partial).await?;

@@ -43,6 +43,9 @@ impl BackendFlags {
             check.take::<()>(Err("--postgres needs COUNTERPART_SECRETS_URL (--secrets-url)".to_owned()));
         }
         let (url, address) = check.finish(url.zip(address))?;
+        for warning in address.iter().flat_map(Address::warnings) {
+            eprintln!("warning: {warning}");
+        }
         let secrets = url.map(|url| Secrets::open(self.secrets.clone(), url)).transpose()?;
         let login_check = if self.skip_login_check { LoginCheck::Skipped } else { LoginCheck::Made };
         let postgres =

@@ -2,6 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod callers;
 mod cloud;
 mod commands;
 mod consent;
@@ -20,3 +21,4 @@ mod settings;
 mod states;
 mod team;
 mod template;
+mod tofu;

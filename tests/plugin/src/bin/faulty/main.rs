@@ -108,6 +108,9 @@ fn misbehave(fault: &str, path: &str, script: &Arc<Script>) {
         return;
     };
     eprintln!("called {method}");
+    if let Some(script) = fault.strip_prefix("run ") {
+        eprintln!("{:?}", Command::new("sh").arg(script).status());
+    }
     match fault {
         "crash" => {
             eprintln!("panicked with token=hunter2");

@@ -118,7 +118,7 @@ fn a_database_keeps_its_data_if_its_successor_is_refused() {
     let Some(scene) = Scene::start() else { return };
     declare(&scene, "shop-db", &scene.version, "5");
     let name = scene.create("shop-db");
-    assert_eq!(scene.world.run(&["apply", "--yes"]).0, 0);
+    assert_eq!(scene.world.run(&["apply", "--yes", "--take-over"]).0, 0);
     declare(&scene, "shop-database", "9", "5");
     let (code, output, errors) = scene.world.run(&["apply", "--yes", "--allow-delete"]);
     assert_eq!(code, 1, "{output}{errors}");

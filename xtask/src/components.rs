@@ -163,6 +163,13 @@ pub(crate) const ALL: &[Component] = &[
         needs: "the folder with `initdb` and `postgres`, such as `/usr/lib/postgresql/15/bin` from Debian's package `postgresql`",
     },
     Component {
+        name: "OpenTofu",
+        variable: "COUNTERPART_TOFU",
+        // One in `PATH` would lack the providers.
+        program: None,
+        needs: "`bin/tofu` of an environment with conda-forge's `opentofu=1.11.5`, `terraform-provider-local` and `terraform-provider-postgresql`",
+    },
+    Component {
         name: "Schemathesis",
         variable: "COUNTERPART_SCHEMATHESIS",
         program: Some("schemathesis"),

@@ -14,6 +14,7 @@
 //! - [`ports`]: reserves a port for a program.
 //! - [`postgres`]: a PostgreSQL server for a test.
 //! - [`spicedb`]: a SpiceDB server for a test.
+//! - `tofu`: OpenTofu with providers that work offline.
 //! - [`programs`]: finds and starts the programs under test.
 //! - [`sandbox`]: runs commands outside the workspace, with the packaged crates in place of crates.io.
 //! - [`dependencies`]: saves other workspaces from compiling third-party crates again.
@@ -48,6 +49,8 @@ pub mod random;
 pub mod records;
 pub mod sandbox;
 pub mod spicedb;
+#[cfg(unix)]
+pub mod tofu;
 pub mod wait;
 
 use std::path::{Path, PathBuf};

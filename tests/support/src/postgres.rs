@@ -25,7 +25,7 @@ const ADMIN: &str = "admin";
 pub struct Postgres {
     programs: PathBuf,
     folder: PathBuf,
-    /// Where it also listens with TLS.
+    /// Where it also listens on TCP.
     address: Option<SocketAddr>,
     server: Child,
 }
@@ -41,7 +41,17 @@ impl Postgres {
         Self::start_on(None, |_, _| {})
     }
 
-    /// Starts a server that also listens on [`address`](Self::address), where it asks for a password and offers TLS.
+    /// Starts a server that also listens on [`address`](Self::address), where it asks for a password.
+    ///
+    /// # Panics
+    ///
+    /// If the server does not start.
+    #[must_use]
+    pub fn start_on_tcp() -> Option<Self> {
+        Self::start_on(Some(crate::ports::reserve_address()), |_, _| {})
+    }
+
+    /// Like [`start_on_tcp`](Self::start_on_tcp), and the server offers TLS.
     ///
     /// # Panics
     ///
@@ -94,14 +104,14 @@ impl Postgres {
         format!("postgres://{user}:{password}@{socket}{port}/{database}")
     }
 
-    /// The address of a server with TLS.
+    /// The address of a server that listens on TCP.
     ///
     /// # Panics
     ///
     /// If it was started without.
     #[must_use]
     pub fn address(&self) -> SocketAddr {
-        self.address.expect("the server was started with TLS")
+        self.address.expect("the server was started on TCP")
     }
 
     /// The file with the authority that has signed the certificate for [`address`](Self::address).
@@ -229,7 +239,10 @@ impl Account {
             postgres.args(["-c", setting]);
         }
         if let Some(address) = address {
-            postgres.args(["-h", &address.ip().to_string(), "-p", &address.port().to_string(), "-c", "ssl=on"]);
+            postgres.args(["-h", &address.ip().to_string(), "-p", &address.port().to_string()]);
+        }
+        if folder.join("data/server.crt").exists() {
+            postgres.args(["-c", "ssl=on"]);
         }
         let started = postgres.stdin(Stdio::null()).stdout(Stdio::null()).stderr(log).spawn();
         started.unwrap_or_else(|error| panic!("`postgres` cannot be started: {error}"))

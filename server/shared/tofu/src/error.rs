@@ -1,0 +1,82 @@
+//! The errors of all operations.
+
+use std::path::Path;
+use std::{fmt, io};
+
+/// Why an operation has failed. The text is complete, and contains no sensitive value.
+#[derive(Debug)]
+#[non_exhaustive]
+pub enum Error {
+    /// The program of this name was not found.
+    NotInstalled(String),
+    /// The module is missing or cannot be used.
+    Module(String),
+    /// The settings do not fit the module's variables. Nothing has changed.
+    Settings(Vec<Problem>),
+    /// Another operation on this instance, or its `tofu`, is still running.
+    Busy,
+    /// The operation was cancelled, and OpenTofu has stopped.
+    Cancelled,
+    /// OpenTofu has reported these errors.
+    Failed(String),
+    /// The state is damaged or incomplete.
+    State(String),
+    /// The state to import and the stored one both have resources, and no common origin.
+    OtherLineage,
+    /// One of the user's commands has failed.
+    Command(String),
+    /// A file or process could not be used.
+    Io(String),
+}
+
+/// What is wrong with the value of one variable.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Problem {
+    /// The name of the variable, which the module need not declare.
+    pub variable: String,
+    /// The reason, without that name.
+    pub message: String,
+}
+
+impl fmt::Display for Error {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NotInstalled(program) => write!(
+                f,
+                "`{program}` was not found; install OpenTofu 1.11 or later (https://opentofu.org/docs/intro/install/), \
+                 and put it in PATH or its path in COUNTERPART_TOFU"
+            ),
+            Self::Settings(problems) => {
+                f.write_str(&problems.iter().map(Problem::to_string).collect::<Vec<_>>().join("; "))
+            }
+            Self::Busy => f.write_str("OpenTofu is still working on this instance; try again when it has finished"),
+            Self::Cancelled => f.write_str("the operation was cancelled"),
+            Self::Failed(text) => write!(f, "OpenTofu failed: {text}"),
+            Self::OtherLineage => f.write_str(
+                "the instance's folder has another state with resources (its lineage differs); \
+                 move the folder away if those resources are gone or managed elsewhere",
+            ),
+            Self::Module(text) | Self::State(text) | Self::Command(text) | Self::Io(text) => f.write_str(text),
+        }
+    }
+}
+
+impl std::error::Error for Error {}
+
+impl fmt::Display for Problem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "variable `{}`: {}", self.variable, self.message)
+    }
+}
+
+/// Adds the path to an error of the operating system.
+pub(crate) trait AtPath<T> {
+    fn at(self, path: &Path) -> Result<T, Error>;
+}
+
+impl<T> AtPath<T> for io::Result<T> {
+    fn at(self, path: &Path) -> Result<T, Error> {
+        self.map_err(|error| Error::Io(format!("{}: {error}", path.display())))
+    }
+}

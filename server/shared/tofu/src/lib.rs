@@ -1,0 +1,42 @@
+//! Runs an unchanged OpenTofu module with the real `tofu`, version 1.11 or later.
+//!
+//! Each instance of a module has a folder with a copy of the module and the state. [`Tofu::open`] locks that folder for
+//! one operation:
+//!
+//! ```no_run
+//! use std::path::Path;
+//!
+//! use counterpart_tofu::{Effect, Error, Tofu, Variables};
+//!
+//! async fn update(variables: &Variables) -> Result<(), Error> {
+//!     let mut workspace = Tofu::find()?.open(Path::new("modules/database"), Path::new("instances/shop")).await?;
+//!     let plan = workspace.plan(variables).await?;
+//!     if plan.effect() != Effect::DeletesData {
+//!         workspace.apply(&plan).await?;
+//!     }
+//!     Ok(())
+//! }
+//! ```
+
+mod commands;
+mod copy;
+mod error;
+mod folder;
+mod messages;
+mod plan;
+mod process;
+mod program;
+mod secrets;
+mod state;
+mod variables;
+mod workspace;
+
+pub use commands::{BACKUP_FILE, Commands};
+pub use error::{Error, Problem};
+pub use messages::Event;
+pub use plan::{Action, Change, Effect, Plan};
+pub use process::Canceller;
+pub use program::Tofu;
+pub use state::{Import, Output, Outputs, State};
+pub use variables::{Variable, Variables};
+pub use workspace::Workspace;

@@ -1,0 +1,123 @@
+//! Reads the lines that OpenTofu prints with `-json`.
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use crate::error::{Error, Problem};
+use crate::plan::Action;
+use crate::secrets::Secrets;
+use crate::state::{State, text};
+
+/// The summaries of errors that point to the declaration of a variable whose value is wrong.
+const ABOUT_VALUES: &[&str] = &[
+    "Invalid value for variable",
+    "Invalid value for input variable",
+    "No value for required variable",
+    "Required variable not set",
+];
+
+/// The progress of an operation. Texts contain no sensitive values.
+#[derive(Debug, Clone)]
+pub enum Event {
+    /// OpenTofu has begun to change a resource. A replacement is a deletion and a creation.
+    Started {
+        /// The address of the resource.
+        address: String,
+        /// What happens to it.
+        action: Action,
+    },
+    /// That change has succeeded.
+    Finished {
+        /// The address of the resource.
+        address: String,
+        /// What has happened to it.
+        action: Action,
+    },
+    /// A sign of life of a slow change, or output of a provisioner.
+    Message(String),
+    /// A warning of OpenTofu or of a provider.
+    Warning(String),
+    /// OpenTofu has written a new state.
+    State(State),
+}
+
+pub(crate) fn events(lines: &[u8], secrets: &Secrets) -> Vec<Event> {
+    parse(lines).filter_map(|message| event(&message, secrets)).collect()
+}
+
+/// The addresses of the resources that an apply has begun to create.
+pub(crate) fn attempted_creations(lines: &[u8]) -> BTreeSet<String> {
+    let created = events(lines, &Secrets::default()).into_iter().filter_map(|event| match event {
+        Event::Started { address, action: Action::Create } => Some(address),
+        _ => None,
+    });
+    created.collect()
+}
+
+/// The error for the diagnostics of a failed run; `None` if it has printed none.
+pub(crate) fn failure(lines: &[u8], secrets: &Secrets) -> Option<Error> {
+    let errors: Vec<Value> = parse(lines)
+        .map(|message| message["diagnostic"].clone())
+        .filter(|diagnostic| diagnostic["severity"] == "error")
+        .collect();
+    if errors.is_empty() {
+        return None;
+    }
+    if errors.iter().any(|error| text(&error["summary"]).contains("ackend initialization required")) {
+        // To override it would hide the resources of that state, and create them again.
+        let reason = "the module declares a `backend` or `cloud` block, but Counterpart keeps the state of each instance; \
+                      remove the block, or call the module from one without it";
+        return Some(Error::Module(reason.to_owned()));
+    }
+    if let Some(problems) = errors.iter().map(|error| problem(error, secrets)).collect::<Option<Vec<_>>>() {
+        return Some(Error::Settings(problems));
+    }
+    let mut texts: Vec<String> = errors.iter().map(|error| describe(error, secrets)).collect();
+    texts.dedup();
+    Some(Error::Failed(texts.join("; ")))
+}
+
+/// Puts a text on one line. Secrets go first, since they can contain line breaks.
+pub(crate) fn one_line(text: &str, secrets: &Secrets) -> String {
+    let redacted = secrets.redact(text);
+    redacted.split_whitespace().filter(|word| !["╷", "│", "╵"].contains(word)).collect::<Vec<_>>().join(" ")
+}
+
+fn parse(lines: &[u8]) -> impl Iterator<Item = Value> {
+    lines.split(|byte| *byte == b'\n').filter_map(|line| serde_json::from_slice(line).ok())
+}
+
+fn event(message: &Value, secrets: &Secrets) -> Option<Event> {
+    let address = text(&message["hook"]["resource"]["addr"]).to_owned();
+    let action = Action::from_name(text(&message["hook"]["action"]));
+    match text(&message["type"]) {
+        "apply_start" => Some(Event::Started { address, action: action? }),
+        "apply_complete" => Some(Event::Finished { address, action: action? }),
+        "apply_progress" | "provision_progress" => Some(Event::Message(secrets.redact(text(&message["@message"])))),
+        "diagnostic" if message["diagnostic"]["severity"] == "warning" => {
+            Some(Event::Warning(describe(&message["diagnostic"], secrets)))
+        }
+        _ => None,
+    }
+}
+
+fn problem(error: &Value, secrets: &Secrets) -> Option<Problem> {
+    // The files of a child module are in another folder, and its variables are not settings.
+    if !ABOUT_VALUES.contains(&text(&error["summary"])) || text(&error["range"]["filename"]).contains('/') {
+        return None;
+    }
+    let declaration = text(&error["snippet"]["code"]).trim_start().strip_prefix("variable")?;
+    let variable = declaration.split(['"', ' ', '\t', '{']).find(|word| !word.is_empty())?.to_owned();
+    Some(Problem { variable, message: one_line(text(&error["detail"]), secrets) })
+}
+
+/// The snippet is not shown: it can be a line of the file with the variables.
+fn describe(diagnostic: &Value, secrets: &Secrets) -> String {
+    let range = &diagnostic["range"];
+    let line = range["filename"].as_str().map(|file| format!("{file}:{}", range["start"]["line"]));
+    let place = diagnostic["address"].as_str().map(str::to_owned).or(line).unwrap_or_default();
+    let parts =
+        [place, one_line(text(&diagnostic["summary"]), secrets), one_line(text(&diagnostic["detail"]), secrets)];
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": ")
+}

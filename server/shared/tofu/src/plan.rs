@@ -1,0 +1,265 @@
+//! What a saved plan would do, from its JSON form.
+
+use std::collections::BTreeSet;
+use std::fmt;
+use std::sync::Arc;
+
+use serde_json::{Value, json};
+
+use crate::copy::digest;
+use crate::error::Error;
+use crate::secrets::Secrets;
+use crate::state::{Outputs, items, known_outputs, properties, text};
+use crate::variables::Variables;
+
+/// A saved plan of a [`Workspace`](crate::Workspace).
+#[derive(Clone)]
+pub struct Plan {
+    effect: Effect,
+    changes: Vec<Change>,
+    drift: Vec<Change>,
+    resources: Vec<String>,
+    outputs: Outputs,
+    digest: String,
+    /// The workspace recognizes its latest plan by this allocation.
+    pub(crate) variables: Arc<Variables>,
+}
+
+/// What a plan does to existing data.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Effect {
+    /// Neither resources nor outputs change.
+    Nothing,
+    /// No resource is deleted or replaced.
+    KeepsData,
+    /// A resource is deleted or replaced.
+    DeletesData,
+}
+
+/// A change of one managed resource.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Change {
+    /// Such as `module.shop.postgresql_database.this`.
+    pub address: String,
+    /// Such as `postgresql_database`.
+    pub resource_type: String,
+    /// What happens to the resource.
+    pub action: Action,
+    /// The names of the attributes that an update changes, or that force a replacement.
+    pub attributes: Vec<String>,
+}
+
+/// What happens to a resource.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Action {
+    /// It is created.
+    Create,
+    /// It is changed in place, imported, or moved to another address.
+    Update,
+    /// It is deleted and created again, in either order.
+    Replace,
+    /// It is deleted.
+    Delete,
+    /// It is removed from the state, and continues to exist.
+    Forget,
+}
+
+impl Plan {
+    /// What applying the plan does to existing data.
+    pub fn effect(&self) -> Effect {
+        self.effect
+    }
+
+    /// The changes, sorted by address.
+    pub fn changes(&self) -> &[Change] {
+        &self.changes
+    }
+
+    /// The addresses of the resources that are deleted or replaced.
+    pub fn losses(&self) -> Vec<&str> {
+        self.changes.iter().filter(|change| change.is_loss()).map(|change| change.address.as_str()).collect()
+    }
+
+    /// What was updated or deleted outside of OpenTofu since the state was written.
+    pub fn drift(&self) -> &[Change] {
+        &self.drift
+    }
+
+    /// The sorted addresses of the managed resources that exist before the changes.
+    pub fn resources(&self) -> &[String] {
+        &self.resources
+    }
+
+    /// The outputs after the changes, as far as their values are known.
+    pub fn outputs(&self) -> &Outputs {
+        &self.outputs
+    }
+
+    /// SHA-256 of the changes with their values, except sensitive ones, in hexadecimal. Equal plans have equal digests.
+    pub fn digest(&self) -> &str {
+        &self.digest
+    }
+
+    /// One line without values, such as `create a.b, replace c.d (name)`.
+    pub fn summary(&self) -> String {
+        if self.changes.is_empty() {
+            return if self.effect == Effect::Nothing { "no changes" } else { "only outputs change" }.to_owned();
+        }
+        let describe = |Change { action, address, attributes, .. }: &Change| {
+            let names = if attributes.is_empty() { String::new() } else { format!(" ({})", attributes.join(", ")) };
+            format!("{action} {address}{names}")
+        };
+        self.changes.iter().map(describe).collect::<Vec<_>>().join(", ")
+    }
+
+    /// Reads the output of `tofu show -json`, and adds the sensitive values in it to `secrets`.
+    pub(crate) fn parse(shown: &[u8], variables: Arc<Variables>, secrets: &mut Secrets) -> Result<Self, Error> {
+        let plan: Value = serde_json::from_slice(shown).unwrap_or_default();
+        if !text(&plan["format_version"]).starts_with("1.") {
+            return Err(Error::Failed("its plan has a format that this version of Counterpart cannot read".to_owned()));
+        }
+        let (mut changes, mut digested) = (Vec::new(), BTreeSet::new());
+        for entry in items(&plan["resource_changes"]) {
+            let values = public_values(&entry["change"], secrets);
+            if let Some(change) = Change::parse(entry) {
+                digested.insert(json!([entry["address"], entry["previous_address"], values]).to_string());
+                changes.push(change);
+            }
+        }
+        for (name, change) in properties(&plan["output_changes"]).filter(|(_, change)| change["actions"][0] != "no-op")
+        {
+            digested.insert(json!([name, public_values(change, secrets)]).to_string());
+        }
+        changes.sort_by(|left, right| left.address.cmp(&right.address));
+        let effect = match (changes.iter().any(Change::is_loss), digested.is_empty()) {
+            (true, _) => Effect::DeletesData,
+            (false, false) => Effect::KeepsData,
+            (false, true) => Effect::Nothing,
+        };
+        let drift = items(&plan["resource_drift"]).iter().filter_map(Change::parse);
+        let drift = drift.filter(|change| change.action != Action::Update || !change.attributes.is_empty()).collect();
+        let mut resources = BTreeSet::new();
+        collect_addresses(&plan["prior_state"]["values"]["root_module"], &mut resources);
+        let outputs = known_outputs(&plan["planned_values"]["outputs"]);
+        secrets.add_outputs(&outputs);
+        let digest = digest(json!(digested).to_string().as_bytes());
+        Ok(Self { effect, changes, drift, resources: resources.into_iter().collect(), outputs, digest, variables })
+    }
+}
+
+impl Change {
+    fn parse(entry: &Value) -> Option<Self> {
+        if entry["mode"] != "managed" {
+            return None;
+        }
+        let change = &entry["change"];
+        let actions: Vec<&str> = items(&change["actions"]).iter().map(text).collect();
+        let action = match actions[..] {
+            ["no-op"] if entry["previous_address"].is_null() && change["importing"].is_null() => return None,
+            ["no-op"] => Action::Update,
+            // An action of a later version counts as a loss.
+            [name] => Action::from_name(name).unwrap_or(Action::Replace),
+            _ => Action::Replace,
+        };
+        let attributes: BTreeSet<&str> = match action {
+            Action::Replace => items(&change["replace_paths"]).iter().filter_map(|path| path[0].as_str()).collect(),
+            Action::Update => differing(&change["before"], &change["after"]).collect(),
+            Action::Create | Action::Delete | Action::Forget => BTreeSet::new(),
+        };
+        Some(Self {
+            address: text(&entry["address"]).to_owned(),
+            resource_type: text(&entry["type"]).to_owned(),
+            action,
+            attributes: attributes.into_iter().map(str::to_owned).collect(),
+        })
+    }
+
+    fn is_loss(&self) -> bool {
+        matches!(self.action, Action::Replace | Action::Delete)
+    }
+}
+
+impl Action {
+    pub(crate) fn from_name(name: &str) -> Option<Self> {
+        [Self::Create, Self::Update, Self::Replace, Self::Delete, Self::Forget]
+            .into_iter()
+            .find(|action| action.name() == name)
+    }
+
+    fn name(self) -> &'static str {
+        match self {
+            Self::Create => "create",
+            Self::Update => "update",
+            Self::Replace => "replace",
+            Self::Delete => "delete",
+            Self::Forget => "forget",
+        }
+    }
+}
+
+impl fmt::Display for Action {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.name())
+    }
+}
+
+impl fmt::Debug for Plan {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Plan").field("changes", &self.changes).field("drift", &self.drift).finish_non_exhaustive()
+    }
+}
+
+/// The keys of `after` with another value. Providers turn `null` into an empty value at the first refresh; that is none.
+fn differing<'a>(before: &'a Value, after: &'a Value) -> impl Iterator<Item = &'a str> {
+    properties(after)
+        .filter(move |(name, value)| !is_alike(&before[name.as_str()], value))
+        .map(|(name, _)| name.as_str())
+}
+
+fn is_alike(before: &Value, after: &Value) -> bool {
+    match (before, after) {
+        (Value::Null, Value::Array(items)) => items.is_empty(),
+        (Value::Null, Value::Object(properties)) => properties.is_empty(),
+        (Value::Null, Value::String(text)) => text.is_empty(),
+        (Value::Array(old), Value::Array(new)) => {
+            old.len() == new.len() && old.iter().zip(new).all(|(old, new)| is_alike(old, new))
+        }
+        (Value::Object(old), Value::Object(new)) => {
+            old.keys().all(|key| new.contains_key(key)) && differing(before, after).next().is_none()
+        }
+        _ => before == after,
+    }
+}
+
+/// What the digest covers of a change. A digest is shown to users, who could test guesses of a secret against it.
+fn public_values(change: &Value, secrets: &mut Secrets) -> Value {
+    let before = mask(&change["before"], &change["before_sensitive"], secrets);
+    let after = mask(&change["after"], &change["after_sensitive"], secrets);
+    json!([change["actions"], change["importing"], before, after, change["after_unknown"]])
+}
+
+/// Moves the parts of a value for which `marks` has `true` to `secrets`.
+fn mask(value: &Value, marks: &Value, secrets: &mut Secrets) -> Value {
+    match value {
+        _ if *marks == true => {
+            secrets.add(value);
+            Value::Null
+        }
+        Value::Array(items) => {
+            items.iter().enumerate().map(|(index, item)| mask(item, &marks[index], secrets)).collect()
+        }
+        Value::Object(properties) => Value::Object(
+            properties.iter().map(|(key, item)| (key.clone(), mask(item, &marks[key.as_str()], secrets))).collect(),
+        ),
+        _ => value.clone(),
+    }
+}
+
+fn collect_addresses(module: &Value, addresses: &mut BTreeSet<String>) {
+    let managed = items(&module["resources"]).iter().filter(|resource| resource["mode"] == "managed");
+    addresses.extend(managed.map(|resource| text(&resource["address"]).to_owned()));
+    for child in items(&module["child_modules"]) {
+        collect_addresses(child, addresses);
+    }
+}

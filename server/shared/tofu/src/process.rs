@@ -1,0 +1,103 @@
+//! Runs a process so that it stops in order, whatever happens to us.
+//!
+//! During an apply, OpenTofu writes its state only every 20 seconds and at the end. SIGKILL, a second SIGINT, or a closed
+//! pipe as standard output end it without that. So it writes to a file, has a process group of its own, which Ctrl-C in a
+//! terminal does not reach, and gets its only signal from a [`Lifeline`].
+
+use std::fs::File;
+use std::io::Read;
+use std::path::Path;
+use std::process::{ExitStatus, Stdio};
+use std::time::Duration;
+
+use tokio::process::{Child, ChildStdin, Command};
+use tokio::sync::watch;
+
+use crate::error::{AtPath, Error};
+
+/// How often files and locks are checked.
+pub(crate) const POLL: Duration = Duration::from_millis(50);
+
+/// Cancels the operations of a [`Workspace`](crate::Workspace).
+#[derive(Debug, Clone)]
+pub struct Canceller(watch::Sender<bool>);
+
+impl Canceller {
+    /// Sends OpenTofu one SIGINT. The running call returns when OpenTofu has stopped, and later calls start nothing.
+    pub fn cancel(&self) {
+        self.0.send_replace(true);
+    }
+
+    pub(crate) fn new() -> Self {
+        Self(watch::Sender::new(false))
+    }
+
+    pub(crate) fn check(&self) -> Result<(), Error> {
+        if *self.0.borrow() { Err(Error::Cancelled) } else { Ok(()) }
+    }
+
+    pub(crate) async fn cancelled(&self) {
+        let mut receiver = self.0.subscribe();
+        _ = receiver.wait_for(|is_cancelled| *is_cancelled).await;
+    }
+}
+
+/// A shell that sends a signal when its input closes: when this value is dropped, or when our process ends in any way.
+pub(crate) struct Lifeline {
+    shell: Child,
+    input: Option<ChildStdin>,
+}
+
+impl Lifeline {
+    /// Sends SIGINT only to the leader of a process group. OpenTofu stops its providers itself.
+    pub(crate) fn interrupting(leader: &Child) -> Result<Self, Error> {
+        Self::start(leader, r#"read -r line; kill -s INT "$1""#)
+    }
+
+    /// Sends SIGTERM to the whole group.
+    pub(crate) fn terminating(leader: &Child) -> Result<Self, Error> {
+        Self::start(leader, "read -r line; kill -s TERM 0")
+    }
+
+    /// Ends the shell without a signal to the others.
+    pub(crate) async fn release(mut self) {
+        _ = self.shell.kill().await;
+    }
+
+    fn start(leader: &Child, script: &str) -> Result<Self, Error> {
+        let id = leader.id().and_then(|id| i32::try_from(id).ok()).expect("the process has not been awaited");
+        let program = Path::new("/bin/sh");
+        let mut command = Command::new(program);
+        // In the leader's group, the shell survives a signal to ours, and keeps the leader's ID from being used again.
+        command.args(["-c", script, "sh"]).arg(id.to_string()).process_group(id).env_clear();
+        let mut shell =
+            command.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn().at(program)?;
+        Ok(Self { input: shell.stdin.take(), shell })
+    }
+}
+
+/// Waits for OpenTofu. Meanwhile it calls `report` regularly, with the new complete lines of the file `output`.
+pub(crate) async fn follow(
+    tofu: &mut Child,
+    output: &Path,
+    canceller: &Canceller,
+    mut report: impl FnMut(&[u8]),
+) -> Result<ExitStatus, Error> {
+    let mut lifeline = Lifeline::interrupting(tofu)?;
+    let mut file = File::open(output).at(output)?;
+    let mut pending = Vec::new();
+    loop {
+        let status = tokio::time::timeout(POLL, tofu.wait()).await.ok();
+        file.read_to_end(&mut pending).at(output)?;
+        let complete = pending.iter().rposition(|byte| *byte == b'\n').map_or(0, |last| last + 1);
+        report(&pending[..complete]);
+        pending.drain(..complete);
+        if let Some(status) = status {
+            lifeline.release().await;
+            return status.at(output);
+        }
+        if canceller.check().is_err() {
+            drop(lifeline.input.take());
+        }
+    }
+}

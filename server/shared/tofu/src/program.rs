@@ -1,0 +1,96 @@
+//! Finds `tofu`, and decides its environment.
+
+use std::ffi::{OsStr, OsString};
+use std::fmt;
+use std::os::unix::fs::PermissionsExt;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use tokio::process::Command;
+
+use crate::error::{AtPath, Error};
+use crate::workspace::Workspace;
+
+/// Prefixes of our variables that are not passed on. OpenTofu's providers would take those of go-plugin for their own.
+/// The others would change the plan, move the state or log secrets.
+const WITHHELD: &[&str] = &["PLUGIN_", "TF_CLI_ARGS", "TF_DATA_DIR", "TF_LOG", "TF_WORKSPACE"];
+
+/// The program `tofu`.
+#[derive(Clone)]
+pub struct Tofu {
+    pub(crate) program: PathBuf,
+    pub(crate) lock_wait: Duration,
+    environment: Vec<(OsString, OsString)>,
+}
+
+impl Tofu {
+    /// The program that `COUNTERPART_TOFU` names, or else `tofu` in `PATH`.
+    pub fn find() -> Result<Self, Error> {
+        let named = std::env::var_os("COUNTERPART_TOFU").filter(|value| !value.is_empty());
+        Self::at(named.unwrap_or_else(|| "tofu".into()))
+    }
+
+    /// The program with this path, or with this name in `PATH`.
+    pub fn at(program: impl AsRef<Path>) -> Result<Self, Error> {
+        let program = program.as_ref();
+        let candidates: Vec<PathBuf> = if program.components().count() == 1 {
+            let folders = std::env::var_os("PATH").unwrap_or_default();
+            std::env::split_paths(&folders).map(|folder| folder.join(program)).collect()
+        } else {
+            vec![program.to_owned()]
+        };
+        let found = candidates.into_iter().find(|path| is_executable(path));
+        let found = found.ok_or_else(|| Error::NotInstalled(program.display().to_string()))?;
+        let program = std::path::absolute(&found).at(&found)?;
+        Ok(Self { program, lock_wait: Duration::from_mins(1), environment: Vec::new() })
+    }
+
+    /// Adds a variable to the environment of OpenTofu and of the user's commands.
+    #[must_use]
+    pub fn env(mut self, name: impl Into<OsString>, value: impl Into<OsString>) -> Self {
+        self.environment.push((name.into(), value.into()));
+        self
+    }
+
+    /// Sets how long [`open`](Self::open) waits for another operation. The default is one minute.
+    #[must_use]
+    pub fn wait_for_lock(mut self, limit: Duration) -> Self {
+        self.lock_wait = limit;
+        self
+    }
+
+    /// Creates and locks the folder of an instance, and copies the module into it. The folder holds the state.
+    ///
+    /// The lock lasts until the workspace is dropped and its last `tofu` has ended, even if this process is killed.
+    pub async fn open(&self, module: &Path, folder: &Path) -> Result<Workspace, Error> {
+        Workspace::open(self.clone(), module, folder).await
+    }
+
+    pub(crate) fn command(&self, program: &Path) -> Command {
+        let mut command = Command::new(program);
+        for (name, _) in std::env::vars_os() {
+            if WITHHELD.iter().any(|prefix| name.as_encoded_bytes().starts_with(prefix.as_bytes())) {
+                command.env_remove(name);
+            }
+        }
+        command.envs(self.environment.iter().cloned());
+        command
+    }
+
+    /// The value that the environment gives to a variable of the module.
+    pub(crate) fn preset(&self, variable: &str) -> Option<String> {
+        let name = format!("TF_VAR_{variable}");
+        let added = self.environment.iter().rfind(|(added, _)| added.as_os_str() == OsStr::new(&name));
+        added.map(|(_, value)| value.clone()).or_else(|| std::env::var_os(&name))?.into_string().ok()
+    }
+}
+
+impl fmt::Debug for Tofu {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Tofu").field("program", &self.program).finish_non_exhaustive()
+    }
+}
+
+fn is_executable(path: &Path) -> bool {
+    path.metadata().is_ok_and(|file| file.is_file() && file.permissions().mode() & 0o111 != 0)
+}

@@ -1,0 +1,60 @@
+//! Removes sensitive values from text. Providers and `validation` blocks can quote them in errors.
+
+use std::collections::BTreeSet;
+use std::fmt;
+
+use serde_json::Value;
+
+use crate::state::{Outputs, State};
+
+#[derive(Default)]
+pub(crate) struct Secrets(BTreeSet<String>);
+
+impl Secrets {
+    /// Adds each string and number in a value.
+    pub(crate) fn add(&mut self, value: &Value) {
+        match value {
+            Value::String(text) if !text.is_empty() => {
+                let quoted = value.to_string();
+                self.0.extend([text.clone(), quoted[1..quoted.len() - 1].to_owned()]);
+            }
+            Value::Number(number) => _ = self.0.insert(number.to_string()),
+            Value::Array(items) => items.iter().for_each(|item| self.add(item)),
+            Value::Object(properties) => properties.values().for_each(|property| self.add(property)),
+            Value::String(_) | Value::Bool(_) | Value::Null => {}
+        }
+    }
+
+    pub(crate) fn add_outputs(&mut self, outputs: &Outputs) {
+        outputs.values().filter(|output| output.sensitive).for_each(|output| self.add(&output.value));
+    }
+
+    pub(crate) fn add_state(&mut self, state: &State) {
+        self.add_outputs(state.outputs());
+        state.sensitive_attributes.iter().for_each(|value| self.add(value));
+    }
+
+    pub(crate) fn redact(&self, text: &str) -> String {
+        let mut redacted = String::new();
+        // Secrets can overlap, so each position is checked, also inside another secret.
+        let mut hidden_until = 0;
+        for (index, character) in text.char_indices() {
+            let found = self.0.iter().filter(|secret| text[index..].starts_with(secret.as_str()));
+            let length = found.map(String::len).max();
+            if index >= hidden_until {
+                match length {
+                    Some(_) => redacted.push_str("(sensitive)"),
+                    None => redacted.push(character),
+                }
+            }
+            hidden_until = hidden_until.max(index + length.unwrap_or(0));
+        }
+        redacted
+    }
+}
+
+impl fmt::Debug for Secrets {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Secrets").finish_non_exhaustive()
+    }
+}

@@ -1,0 +1,175 @@
+//! OpenTofu's state, and the outputs in it.
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::path::Path;
+
+use serde_json::Value;
+
+use crate::error::Error;
+use crate::folder::{PREVIOUS_STATE, STATE, read_if_present};
+
+/// The outputs of a module, by name.
+pub type Outputs = BTreeMap<String, Output>;
+
+/// The value of an output. `Debug` does not show it.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Output {
+    /// The value, also if it is sensitive.
+    pub value: Value,
+    /// Whether the module declares it as `sensitive`.
+    pub sensitive: bool,
+}
+
+/// A state file of OpenTofu: JSON in UTF-8, with secrets.
+#[derive(Clone, PartialEq, Eq)]
+pub struct State {
+    bytes: Vec<u8>,
+    serial: u64,
+    lineage: String,
+    resources: Vec<String>,
+    outputs: Outputs,
+    pub(crate) sensitive_attributes: Vec<Value>,
+}
+
+/// The result of [`Workspace::import_state`](crate::Workspace::import_state).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Import {
+    /// The folder now has the imported state.
+    Stored,
+    /// The folder has a later state, such as that of an apply whose caller was killed.
+    KeptNewer,
+}
+
+impl Output {
+    /// A string as it is, and any other value as JSON.
+    pub fn text(&self) -> String {
+        self.value.as_str().map_or_else(|| self.value.to_string(), str::to_owned)
+    }
+}
+
+impl State {
+    /// Parses the content of a state file.
+    pub fn from_bytes(bytes: Vec<u8>) -> Result<Self, Error> {
+        let damaged = || Error::State("OpenTofu's state is damaged or encrypted, and cannot be read".to_owned());
+        let file: Value = serde_json::from_slice(&bytes).map_err(|_| damaged())?;
+        let mut state = Self {
+            serial: file["serial"].as_u64().ok_or_else(damaged)?,
+            lineage: file["lineage"].as_str().ok_or_else(damaged)?.to_owned(),
+            outputs: known_outputs(&file["outputs"]),
+            resources: Vec::new(),
+            sensitive_attributes: Vec::new(),
+            bytes,
+        };
+        for resource in file["resources"].as_array().ok_or_else(damaged)? {
+            for instance in items(&resource["instances"]) {
+                if resource["mode"] == "managed" {
+                    state.resources.push(instance_address(resource, instance));
+                }
+                let paths = items(&instance["sensitive_attributes"]).iter();
+                state.sensitive_attributes.extend(paths.map(|path| attribute(&instance["attributes"], path).clone()));
+            }
+        }
+        // An object that awaits its deletion has the address of its replacement.
+        state.resources.sort();
+        state.resources.dedup();
+        Ok(state)
+    }
+
+    /// Reads the state in the folder of an instance, without waiting for its lock. `None` if nothing was applied.
+    pub fn read(folder: &Path) -> Result<Option<Self>, Error> {
+        let bytes = match read_if_present(&folder.join(STATE))? {
+            // OpenTofu empties the file before it writes to it.
+            Some(bytes) if bytes.is_empty() => read_if_present(&folder.join(PREVIOUS_STATE))?,
+            other => other,
+        };
+        bytes.filter(|bytes| !bytes.is_empty()).map(Self::from_bytes).transpose()
+    }
+
+    /// The content of the file.
+    pub fn as_bytes(&self) -> &[u8] {
+        &self.bytes
+    }
+
+    /// Rises with each change. It orders only states of the same [lineage](Self::lineage).
+    pub fn serial(&self) -> u64 {
+        self.serial
+    }
+
+    /// The ID that the first apply has chosen.
+    pub fn lineage(&self) -> &str {
+        &self.lineage
+    }
+
+    /// The sorted addresses of the managed resources.
+    pub fn resources(&self) -> &[String] {
+        &self.resources
+    }
+
+    /// The outputs of the root module.
+    pub fn outputs(&self) -> &Outputs {
+        &self.outputs
+    }
+
+    /// Decides whether this state may replace the stored one without losing track of a resource.
+    pub(crate) fn import_over(&self, stored: &Self) -> Result<Import, Error> {
+        if self.lineage == stored.lineage {
+            return Ok(if stored.serial > self.serial { Import::KeptNewer } else { Import::Stored });
+        }
+        match (stored.resources.is_empty(), self.resources.is_empty()) {
+            (true, _) => Ok(Import::Stored),
+            (false, true) => Ok(Import::KeptNewer),
+            (false, false) => Err(Error::OtherLineage),
+        }
+    }
+}
+
+impl fmt::Debug for Output {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Output").field("sensitive", &self.sensitive).finish_non_exhaustive()
+    }
+}
+
+impl fmt::Debug for State {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("State").field("serial", &self.serial).field("lineage", &self.lineage).finish_non_exhaustive()
+    }
+}
+
+/// Reads the outputs of a state or plan.
+pub(crate) fn known_outputs(outputs: &Value) -> Outputs {
+    let known = properties(outputs).filter_map(|(name, output)| {
+        Some((name.clone(), Output { value: output.get("value")?.clone(), sensitive: output["sensitive"] == true }))
+    });
+    known.collect()
+}
+
+/// The items of an array. OpenTofu omits empty ones.
+pub(crate) fn items(array: &Value) -> &[Value] {
+    array.as_array().map(Vec::as_slice).unwrap_or_default()
+}
+
+pub(crate) fn properties(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
+    object.as_object().into_iter().flatten()
+}
+
+pub(crate) fn text(string: &Value) -> &str {
+    string.as_str().unwrap_or_default()
+}
+
+fn instance_address(resource: &Value, instance: &Value) -> String {
+    let module = resource["module"].as_str().map(|module| format!("{module}.")).unwrap_or_default();
+    let key = instance.get("index_key").map(|key| format!("[{key}]")).unwrap_or_default();
+    format!("{module}{}.{}{key}", text(&resource["type"]), text(&resource["name"]))
+}
+
+/// Follows a path of `sensitive_attributes`.
+fn attribute<'a>(attributes: &'a Value, path: &Value) -> &'a Value {
+    items(path).iter().fold(attributes, |parent, step| {
+        let key = step["value"].get("value").unwrap_or(&step["value"]);
+        match key.as_u64().and_then(|index| usize::try_from(index).ok()) {
+            Some(index) => &parent[index],
+            None => &parent[text(key)],
+        }
+    })
+}

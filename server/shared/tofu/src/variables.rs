@@ -1,0 +1,115 @@
+//! The variables that a module declares, and the check of settings against them.
+//!
+//! OpenTofu only warns about an unknown variable, and drops an unknown attribute silently, so a typo would select a default.
+
+use serde_json::{Map, Value, json};
+
+use crate::error::{Error, Problem};
+use crate::state::{items, properties, text};
+
+/// The values of variables, by name.
+pub type Variables = Map<String, Value>;
+
+/// A `variable` block of the root module.
+#[derive(Debug, Clone)]
+#[non_exhaustive]
+pub struct Variable {
+    /// The label of the block.
+    pub name: String,
+    /// The module's text for users.
+    pub description: Option<String>,
+    /// Whether settings must have it. Not if it has a default, or may get a value from `TF_VAR_…` or a `.tfvars` file.
+    pub required: bool,
+    /// Whether it is `sensitive` or `ephemeral`.
+    pub sensitive: bool,
+    /// The default, unless the variable is sensitive.
+    pub default: Option<Value>,
+    /// A JSON Schema for its type; `{}` for any.
+    pub schema: Value,
+}
+
+/// Reads the output of `tofu show -json -module`.
+pub(crate) fn parse(shown: &[u8]) -> Result<Vec<Variable>, Error> {
+    let module: Value = serde_json::from_slice(shown)
+        .map_err(|_| Error::Failed("its description of the module is not JSON".to_owned()))?;
+    let declared = properties(&module["root_module"]["variables"]).map(|(name, block)| {
+        let sensitive = block["sensitive"] == true || block["ephemeral"] == true;
+        Variable {
+            name: name.clone(),
+            description: block["description"].as_str().map(str::to_owned),
+            required: block["required"] == true,
+            sensitive,
+            default: block.get("default").filter(|_| !sensitive).cloned(),
+            schema: schema(&block["type"]),
+        }
+    });
+    Ok(declared.collect())
+}
+
+pub(crate) fn check(declared: &[Variable], values: &Variables) -> Result<(), Error> {
+    let mut problems = Vec::new();
+    for name in values.keys().filter(|name| !declared.iter().any(|variable| variable.name == **name)) {
+        let names: Vec<&str> = declared.iter().map(|variable| variable.name.as_str()).collect();
+        let names = if names.is_empty() { "none".to_owned() } else { names.join(", ") };
+        let message = format!("the module has no such variable; it has {names}");
+        problems.push(Problem { variable: name.clone(), message });
+    }
+    for variable in declared {
+        let message = match values.get(&variable.name) {
+            Some(value) => mismatch(&variable.schema, value),
+            None => variable.required.then(|| "the module requires a value".to_owned()),
+        };
+        problems.extend(message.map(|message| Problem { variable: variable.name.clone(), message }));
+    }
+    if problems.is_empty() { Ok(()) } else { Err(Error::Settings(problems)) }
+}
+
+/// Converts a type such as `["list", "string"]`.
+fn schema(kind: &Value) -> Value {
+    let inner = &kind[1];
+    match kind.as_str().unwrap_or_else(|| text(&kind[0])) {
+        name @ ("string" | "number") => json!({ "type": name }),
+        "bool" => json!({ "type": "boolean" }),
+        "list" | "set" => json!({ "type": "array", "items": schema(inner) }),
+        "tuple" => json!({ "type": "array", "prefixItems": items(inner).iter().map(schema).collect::<Vec<_>>() }),
+        "map" => json!({ "type": "object", "additionalProperties": schema(inner) }),
+        "object" => {
+            let all: Variables = properties(inner).map(|(name, kind)| (name.clone(), schema(kind))).collect();
+            let is_optional = |name: &str| items(&kind[2]).iter().any(|optional| text(optional) == name);
+            let required: Vec<String> = all.keys().filter(|name| !is_optional(name)).cloned().collect();
+            json!({ "type": "object", "properties": all, "required": required, "additionalProperties": false })
+        }
+        _ => json!({}),
+    }
+}
+
+/// Finds the first part of a value that OpenTofu cannot convert to its type. The text quotes no value.
+fn mismatch(schema: &Value, value: &Value) -> Option<String> {
+    match (schema["type"].as_str()?, value) {
+        (_, Value::Null)
+        | ("string", Value::String(_) | Value::Number(_) | Value::Bool(_))
+        | ("number", Value::Number(_))
+        | ("boolean", Value::Bool(_)) => None,
+        ("number", Value::String(text)) if text.parse::<f64>().is_ok() => None,
+        ("boolean", Value::String(text)) if ["true", "false", "1", "0"].contains(&text.as_str()) => None,
+        ("array", Value::Array(values)) => values.iter().enumerate().find_map(|(index, value)| {
+            let reason = mismatch(schema.get("items").unwrap_or(&schema["prefixItems"][index]), value)?;
+            Some(format!("item {index}: {reason}"))
+        }),
+        ("object", Value::Object(values)) => object_mismatch(schema, values),
+        (expected @ ("array" | "object"), _) => Some(format!("expected an {expected}")),
+        (expected, _) => Some(format!("expected a {expected}")),
+    }
+}
+
+fn object_mismatch(schema: &Value, values: &Variables) -> Option<String> {
+    if let Some(missing) = items(&schema["required"]).iter().map(text).find(|name| !values.contains_key(*name)) {
+        return Some(format!("attribute `{missing}` is required"));
+    }
+    values.iter().find_map(|(name, value)| {
+        match schema["properties"].get(name).unwrap_or(&schema["additionalProperties"]) {
+            Value::Bool(false) => Some(format!("there is no attribute `{name}`")),
+            inner => mismatch(inner, value).map(|reason| format!("attribute `{name}`: {reason}")),
+        }
+    })
+}

@@ -1,0 +1,353 @@
+//! The operations on one instance of a module.
+
+use std::fs::File;
+use std::path::{Path, PathBuf};
+use std::process::{ExitStatus, Stdio};
+use std::sync::{Arc, Weak};
+
+use tokio::process::Child;
+use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
+
+use crate::copy::{self, COPY};
+use crate::error::{AtPath, Error};
+use crate::folder::{APPLY_LOG, Folder, LOCK, PREVIOUS_STATE, STATE};
+use crate::messages::{self, Event};
+use crate::plan::Plan;
+use crate::process::{self, Canceller};
+use crate::program::Tofu;
+use crate::secrets::Secrets;
+use crate::state::{Import, Outputs, State};
+use crate::variables::{self, Variable, Variables};
+
+/// Exists once `init` has succeeded for the present copy.
+const INITIALIZED: &str = "initialized";
+/// The description of the present copy.
+const DECLARATIONS: &str = "module.json";
+const VARIABLES: &str = "variables.tfvars.json";
+const APPLIED_VARIABLES: &str = "applied.tfvars.json";
+const PLAN: &str = "saved.tfplan";
+const OUTPUT: &str = "output.log";
+
+/// One instance of a module, locked. It runs `tofu init` when that is needed.
+///
+/// If the future of a call is dropped or this process is killed, OpenTofu gets one SIGINT and stops in order.
+#[derive(Debug)]
+pub struct Workspace {
+    pub(crate) tofu: Tofu,
+    pub(crate) module: PathBuf,
+    pub(crate) canceller: Canceller,
+    folder: Folder,
+    secrets: Secrets,
+    events: Option<UnboundedSender<Event>>,
+    /// Identifies the plan in the file [`PLAN`].
+    saved_plan: Weak<Variables>,
+    /// It is still there after a call if the future was dropped.
+    running: Option<Child>,
+}
+
+impl Workspace {
+    /// The events of all later calls. Those of a call are in the channel when it returns.
+    pub fn events(&mut self) -> UnboundedReceiver<Event> {
+        let (sender, receiver) = unbounded_channel();
+        self.events = Some(sender);
+        receiver
+    }
+
+    /// A handle that cancels the running call and all later ones.
+    pub fn canceller(&self) -> Canceller {
+        self.canceller.clone()
+    }
+
+    /// The variables of the module, sorted by name. It needs no providers.
+    pub async fn variables(&mut self) -> Result<Vec<Variable>, Error> {
+        if self.folder.read(DECLARATIONS)?.is_none() {
+            let shown = self.run_tofu(&["show", "-json", "-no-color", "-module=."], OUTPUT).await?;
+            self.folder.write(DECLARATIONS, &shown)?;
+        }
+        self.declared()
+    }
+
+    /// Finds unknown names, missing variables and wrong types. Only [`plan`](Self::plan) runs `validation` blocks.
+    pub async fn check(&mut self, variables: &Variables) -> Result<(), Error> {
+        let declared = self.variables().await?;
+        self.add_secrets(&declared, variables);
+        variables::check(&declared, variables)
+    }
+
+    /// Checks the variables, refreshes and plans. Neither resources nor the state change.
+    pub async fn plan(&mut self, variables: &Variables) -> Result<Plan, Error> {
+        self.folder.check_recorded()?;
+        self.save_plan(&[], variables).await
+    }
+
+    /// Plans the deletion of all resources.
+    pub async fn plan_destroy(&mut self, variables: &Variables) -> Result<Plan, Error> {
+        self.folder.check_recorded()?;
+        self.save_plan(&["-destroy"], variables).await
+    }
+
+    /// Finds drift and the present resources, and changes nothing. Applying the result only updates the state.
+    pub async fn refresh(&mut self, variables: &Variables) -> Result<Plan, Error> {
+        self.save_plan(&["-refresh-only"], variables).await
+    }
+
+    /// Applies exactly this plan, which must be the latest of this workspace.
+    ///
+    /// Even after an error, [`state`](Self::state) has what was created.
+    pub async fn apply(&mut self, plan: &Plan) -> Result<Outputs, Error> {
+        if !self.saved_plan.ptr_eq(&Arc::downgrade(&plan.variables)) {
+            return Err(Error::Failed("the plan was applied already, or is not the latest; plan again".to_owned()));
+        }
+        self.saved_plan = Weak::new();
+        self.canceller.check()?;
+        self.write_variables(APPLIED_VARIABLES, &plan.variables)?;
+        // A plan does not contain ephemeral variables.
+        let values = self.path_flag("-var-file", APPLIED_VARIABLES);
+        self.change(&[&values, &self.folder.path(PLAN).to_string_lossy()]).await?;
+        self.outputs()
+    }
+
+    /// Deletes all resources.
+    pub async fn destroy(&mut self, variables: &Variables) -> Result<(), Error> {
+        self.settle().await?;
+        self.folder.check_recorded()?;
+        if self.state()?.is_none_or(|state| state.resources().is_empty()) {
+            return Ok(());
+        }
+        self.prepare(variables).await?;
+        let values = self.path_flag("-var-file", VARIABLES);
+        let flags = ["-destroy", "-auto-approve", values.as_str()];
+        match self.change(&flags).await {
+            Err(error) if needs_init(&error) => self.init().await?,
+            result => return result,
+        }
+        self.change(&flags).await
+    }
+
+    /// The stored state; `None` if nothing was applied.
+    pub fn state(&self) -> Result<Option<State>, Error> {
+        State::read(&self.folder.root)
+    }
+
+    /// The outputs in the stored state.
+    pub fn outputs(&self) -> Result<Outputs, Error> {
+        Ok(self.state()?.map(|state| state.outputs().clone()).unwrap_or_default())
+    }
+
+    /// Stores a state, unless the stored one is newer. Of two unrelated states, the one with resources counts as newer.
+    pub fn import_state(&mut self, state: &State) -> Result<Import, Error> {
+        let import = self.state()?.map_or(Ok(Import::Stored), |stored| state.import_over(&stored))?;
+        if import == Import::Stored {
+            self.replace_state(state)?;
+        }
+        Ok(import)
+    }
+
+    /// Stores a state, even an older one. The folder keeps the one before as `previous.tfstate`.
+    pub fn replace_state(&mut self, state: &State) -> Result<(), Error> {
+        if self.running.as_mut().is_some_and(|tofu| matches!(tofu.try_wait(), Ok(None))) {
+            return Err(Error::Busy);
+        }
+        self.secrets.add_state(state);
+        if self.folder.read(STATE)?.as_deref() == Some(state.as_bytes()) {
+            return Ok(());
+        }
+        self.keep_previous_state()?;
+        self.folder.write(STATE, state.as_bytes())
+    }
+
+    /// The variables of the latest apply that was started in this folder.
+    pub fn applied_variables(&self) -> Result<Option<Variables>, Error> {
+        let Some(bytes) = self.folder.read(APPLIED_VARIABLES)? else { return Ok(None) };
+        let damaged = |_| Error::State(format!("{} is damaged", self.folder.path(APPLIED_VARIABLES).display()));
+        serde_json::from_slice(&bytes).map(Some).map_err(damaged)
+    }
+
+    /// Replaces the sensitive variables, attributes and outputs that this workspace has seen by `(sensitive)`.
+    pub fn redact(&self, text: &str) -> String {
+        self.secrets.redact(text)
+    }
+
+    pub(crate) async fn open(tofu: Tofu, module: &Path, folder: &Path) -> Result<Self, Error> {
+        let missing = |error| Error::Module(format!("the module {} cannot be read: {error}", module.display()));
+        let module = module.canonicalize().map_err(missing)?;
+        if folder.canonicalize().is_ok_and(|folder| module.starts_with(folder)) {
+            return Err(Error::Module(format!("the module {} is in the folder of its instance", module.display())));
+        }
+        let folder = Folder::lock(folder, tofu.lock_wait).await?;
+        folder.recover()?;
+        // The task owns the lock, since it goes on if this future is dropped.
+        let original = module.clone();
+        let copying = tokio::task::spawn_blocking(move || {
+            copy::update(&original, &folder.root, &[INITIALIZED, DECLARATIONS]).map(|()| folder)
+        });
+        let folder = copying.await.map_err(|error| Error::Io(format!("the module was not copied: {error}")))??;
+        let (canceller, secrets) = (Canceller::new(), Secrets::default());
+        let mut workspace =
+            Self { tofu, module, canceller, folder, secrets, events: None, saved_plan: Weak::new(), running: None };
+        workspace.add_stored_secrets();
+        if let (Ok(declared), Ok(Some(applied))) = (workspace.declared(), workspace.applied_variables()) {
+            workspace.add_secrets(&declared, &applied);
+        }
+        Ok(workspace)
+    }
+
+    fn declared(&self) -> Result<Vec<Variable>, Error> {
+        let mut declared = variables::parse(&self.folder.read(DECLARATIONS)?.unwrap_or_default())?;
+        let has_values = copy::has_values(&self.module);
+        for variable in &mut declared {
+            variable.required &= !has_values && self.tofu.preset(&variable.name).is_none();
+        }
+        Ok(declared)
+    }
+
+    fn add_secrets(&mut self, declared: &[Variable], values: &Variables) {
+        for Variable { name, .. } in declared.iter().filter(|variable| variable.sensitive) {
+            if let Some(value) = values.get(name).cloned().or_else(|| self.tofu.preset(name).map(Into::into)) {
+                self.secrets.add(&value);
+            }
+        }
+    }
+
+    fn add_stored_secrets(&mut self) {
+        if let Ok(Some(state)) = self.state() {
+            self.secrets.add_state(&state);
+        }
+    }
+
+    fn write_variables(&self, name: &str, variables: &Variables) -> Result<(), Error> {
+        self.folder.write(name, &serde_json::to_vec(variables).expect("JSON values can be serialized"))
+    }
+
+    fn keep_previous_state(&self) -> Result<(), Error> {
+        match self.folder.read(STATE)? {
+            Some(bytes) if !bytes.is_empty() => self.folder.write(PREVIOUS_STATE, &bytes),
+            _ => Ok(()),
+        }
+    }
+
+    fn path_flag(&self, flag: &str, name: &str) -> String {
+        format!("{flag}={}", self.folder.path(name).display())
+    }
+
+    async fn prepare(&mut self, variables: &Variables) -> Result<(), Error> {
+        self.check(variables).await?;
+        self.write_variables(VARIABLES, variables)?;
+        if self.folder.path(INITIALIZED).exists() { Ok(()) } else { self.init().await }
+    }
+
+    async fn init(&mut self) -> Result<(), Error> {
+        // A backend of the module is never contacted; the next run reports it. Sources of modules can use variables.
+        let values = self.path_flag("-var-file", VARIABLES);
+        self.run_tofu(&["init", "-json", "-input=false", "-backend=false", &values], OUTPUT).await?;
+        self.folder.write(INITIALIZED, b"")
+    }
+
+    async fn save_plan(&mut self, mode: &[&str], variables: &Variables) -> Result<Plan, Error> {
+        self.saved_plan = Weak::new();
+        self.prepare(variables).await?;
+        let files =
+            [self.path_flag("-state", STATE), self.path_flag("-var-file", VARIABLES), self.path_flag("-out", PLAN)];
+        let mut arguments = vec!["plan", "-json", "-input=false"];
+        arguments.extend(mode);
+        arguments.extend(files.iter().map(String::as_str));
+        match self.run_tofu(&arguments, OUTPUT).await {
+            Err(error) if needs_init(&error) => {
+                self.init().await?;
+                self.run_tofu(&arguments, OUTPUT).await?
+            }
+            result => result?,
+        };
+        let file = self.folder.path(PLAN);
+        let shown = self.run_tofu(&["show", "-json", "-no-color", &file.to_string_lossy()], OUTPUT).await?;
+        let plan = Plan::parse(&shown, Arc::new(variables.clone()), &mut self.secrets)?;
+        self.saved_plan = Arc::downgrade(&plan.variables);
+        Ok(plan)
+    }
+
+    async fn change(&mut self, flags: &[&str]) -> Result<(), Error> {
+        self.keep_previous_state()?;
+        let state = self.path_flag("-state", STATE);
+        let mut arguments = vec!["apply", "-json", "-input=false", state.as_str()];
+        arguments.extend(flags);
+        self.run_tofu(&arguments, APPLY_LOG).await.map(drop)
+    }
+
+    /// Waits until the latest `tofu` has ended.
+    async fn settle(&mut self) -> Result<(), Error> {
+        if let Some(tofu) = &mut self.running {
+            tofu.wait().await.at(&self.tofu.program)?;
+            self.running = None;
+            self.folder.recover()?;
+            self.add_stored_secrets();
+        }
+        Ok(())
+    }
+
+    /// Runs OpenTofu with its standard output in the file `log`, and returns that output.
+    async fn run_tofu(&mut self, arguments: &[&str], log: &str) -> Result<Vec<u8>, Error> {
+        self.settle().await?;
+        self.canceller.check()?;
+        let path = self.folder.path(log);
+        let mut command = self.tofu.command(&self.tofu.program);
+        command.args(arguments).current_dir(self.folder.path(COPY)).env("TF_IN_AUTOMATION", "1").process_group(0);
+        command.stdin(Stdio::null()).stdout(File::create(&path).at(&path)?).stderr(self.folder.share_lock()?);
+        let mut reporter = Reporter::new(self.events.as_ref(), &self.folder, &mut self.secrets);
+        let tofu = self.running.insert(command.spawn().at(&self.tofu.program)?);
+        let status = process::follow(tofu, &path, &self.canceller, |lines| reporter.report(lines)).await?;
+        let output = self.folder.read(log)?.unwrap_or_default();
+        self.settle().await?;
+        if status.success() {
+            return Ok(output);
+        }
+        self.canceller.check()?;
+        Err(messages::failure(&output, &self.secrets).unwrap_or_else(|| self.plain_failure(status)))
+    }
+
+    /// The error of a run that has printed no diagnostics as JSON.
+    fn plain_failure(&self, status: ExitStatus) -> Error {
+        let errors = self.folder.read(LOCK).ok().flatten().unwrap_or_default();
+        let text = messages::one_line(&String::from_utf8_lossy(&errors), &self.secrets);
+        if text.contains("flag provided but not defined") {
+            return Error::Failed(format!("version 1.11 or later is required: {text}"));
+        }
+        Error::Failed(if text.is_empty() { status.to_string() } else { text })
+    }
+}
+
+/// Sends the events of one run.
+struct Reporter<'a> {
+    events: Option<&'a UnboundedSender<Event>>,
+    folder: &'a Folder,
+    secrets: &'a mut Secrets,
+    /// The content of the state file when it was last read.
+    known_state: Option<Vec<u8>>,
+}
+
+impl<'a> Reporter<'a> {
+    fn new(events: Option<&'a UnboundedSender<Event>>, folder: &'a Folder, secrets: &'a mut Secrets) -> Self {
+        Self { events, folder, secrets, known_state: folder.read(STATE).ok().flatten() }
+    }
+
+    fn report(&mut self, lines: &[u8]) {
+        let Some(sender) = self.events else { return };
+        let stored = self.folder.read(STATE).ok().flatten();
+        let mut state = None;
+        if stored != self.known_state {
+            // A file that is half written differs again at the next call.
+            state = stored.clone().and_then(|bytes| State::from_bytes(bytes).ok());
+            self.known_state = stored;
+        }
+        if let Some(state) = &state {
+            self.secrets.add_state(state);
+        }
+        for event in messages::events(lines, self.secrets).into_iter().chain(state.map(Event::State)) {
+            _ = sender.send(event);
+        }
+    }
+}
+
+/// A module outside of the copy can change unnoticed, and the cache of providers can be deleted.
+fn needs_init(error: &Error) -> bool {
+    matches!(error, Error::Failed(text) if text.contains("tofu init"))
+}

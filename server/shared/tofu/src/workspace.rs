@@ -239,7 +239,16 @@ impl Workspace {
     async fn init(&mut self) -> Result<(), Error> {
         // A backend of the module is never contacted; the next run reports it. Sources of modules can use variables.
         let values = self.path_flag("-var-file", VARIABLES);
-        self.run_tofu(&["init", "-json", "-input=false", "-backend=false", &values], OUTPUT).await?;
+        let mut arguments = vec!["init", "-json", "-input=false", "-backend=false", values.as_str()];
+        let has_lock_file = self.module.join(".terraform.lock.hcl").exists();
+        match self.run_tofu(&arguments, OUTPUT).await {
+            // The lock file of an earlier `init` keeps the providers' versions only while the module allows them.
+            Err(Error::Failed(text)) if !has_lock_file && text.contains("init -upgrade") => {
+                arguments.push("-upgrade");
+                self.run_tofu(&arguments, OUTPUT).await?
+            }
+            result => result?,
+        };
         self.folder.write(INITIALIZED, b"")
     }
 

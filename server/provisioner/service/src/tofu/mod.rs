@@ -90,10 +90,9 @@ impl DynamicResource for Module {
         }
         // This waits for the OpenTofu of a killed provisioner, which may only now write the first state.
         let mut workspace = self.open(&instance, target).await?;
-        if workspace.state()?.is_some() {
-            let variables = self.last_variables(&mut workspace, target).await?;
-            workspace.destroy(&variables).await?;
-        }
+        let variables = self.last_variables(&mut workspace, target).await?;
+        // Even without a state: it fails if a killed OpenTofu has left resources that it did not record.
+        workspace.destroy(&variables).await?;
         for name in Record::read(&instance).await?.secrets {
             self.secrets.remove(&name).await?;
         }

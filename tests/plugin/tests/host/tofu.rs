@@ -114,7 +114,7 @@ fn use_database_module(project: &mut Project, postgres: &Postgres) -> Value {
 
 #[test]
 fn a_database_is_created_changed_protected_restored_and_destroyed() {
-    let (Some(mut project), Some(postgres)) = (Project::new(), Postgres::start()) else { return };
+    let (Some(mut project), Some(postgres)) = (Project::new(), Postgres::start_with_tls()) else { return };
     let mut settings = use_database_module(&mut project, &postgres);
     let (project, owner) = (&project, postgres.url_for("shop", PASSWORD, "shop"));
     let admin = |sql: &str| postgres.query(&postgres.url(), sql).unwrap();

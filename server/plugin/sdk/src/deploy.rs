@@ -25,7 +25,7 @@ use counterpart_plugin_protocol::transcode;
 use plugin::types::{CallContext, Envelope, LogLine, Progress, Started, StoredPlan};
 pub use plugin_deploy::events::DeployAppPhaseEventSender as PhaseEventSender;
 pub use plugin_deploy::operations::DeployAppPhaseError;
-use plugin_deploy::{server, types as wire, version};
+use plugin_deploy::{server, types as wire};
 
 use crate::event::StepSender;
 use crate::supervisor::Supervisor;
@@ -69,8 +69,6 @@ impl fmt::Debug for Phase {
 }
 
 impl<D: Deploy> server::Deploy for Supervisor<D> {
-    type Implements = version::V1_0_0;
-
     async fn deploy_app_phase(
         &self,
         call: Call,

@@ -1,7 +1,6 @@
 //! The optional service for the phases of a deployment.
 
 use plugin_deploy::client::Client;
-use plugin_deploy::version::V1_0_0;
 
 use super::Connection;
 
@@ -12,6 +11,6 @@ impl Connection {
     /// The messages that it shares with the provider contract have types of their own; [`transcode`](crate::transcode)
     /// converts them.
     pub fn deploy_client(&self) -> Client {
-        Client::new(self.channel.clone(), V1_0_0)
+        Client::new(self.channel.clone())
     }
 }

@@ -136,7 +136,7 @@ impl TestPlugin {
             phase: phase.to_owned(),
             inputs: inputs.to_vec(),
         };
-        let client = plugin_deploy::client::Client::new(self.channel.clone(), plugin_deploy::version::V1_0_0);
+        let client = plugin_deploy::client::Client::new(self.channel.clone());
         client.deploy_app_phase(request).await?.done().await?;
         Ok(())
     }

@@ -126,7 +126,7 @@ impl Application {
             unavailable: unavailable(document, &found),
         };
         if let Some(catalogue) = catalogue {
-            mark_externals(document, &found, catalogue);
+            mark_externals(document, &found, &lifecycle.moves, catalogue);
         }
         Some((Self { id: file.id, resources: sort(document, found) }, lifecycle))
     }
@@ -162,11 +162,15 @@ fn unavailable(document: &Document, found: &Found) -> BTreeMap<ResourceKey, Vec<
     errors.filter(|(_, errors)| !errors.is_empty()).collect()
 }
 
-fn mark_externals(document: &Document, found: &Found, catalogue: &mut Catalogue) {
+/// The record of a resource that is about to move still has a former name, and may have the secret in clear.
+fn mark_externals(document: &Document, found: &Found, moves: &Moves, catalogue: &mut Catalogue) {
     for (Resource { key, settings, .. }, at) in found.values() {
         let Some(known) = catalogue.types.get_mut(&key.pair) else { continue };
-        let names = settings.keys().filter(|name| document.has_external(&join(&format!("{at}/settings"), name)));
-        known.sensitive.external.insert(key.clone(), names.cloned().collect());
+        for name in settings.keys().filter(|name| document.has_external(&join(&format!("{at}/settings"), name))) {
+            for key in moves.former_names(key).into_iter().chain([key.clone()]) {
+                known.sensitive.external.entry(key).or_default().insert(name.clone());
+            }
+        }
     }
 }
 

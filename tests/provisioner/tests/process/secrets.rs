@@ -44,6 +44,15 @@ fn such_a_value_stays_secret_without_a_mark_and_after_it_has_left_the_file() {
 }
 
 #[test]
+fn a_value_that_was_stored_in_clear_is_sealed_also_during_a_move() {
+    let site = Site::applied(&["db, settings: {note: hunter2}"]);
+    site.world.write("key", "hunter2");
+    site.declare(&["main, settings: {note: !file key}"], "moved: [{from: db, to: main}]");
+    let printed = site.expect(0, "apply", "1 to move") + &site.expect(0, "state export", "");
+    assert!(!printed.contains("hunter2") && !printed.contains("prod/main: succeeded"), "{printed}");
+}
+
+#[test]
 fn a_missing_value_stops_only_the_commands_that_need_it() {
     let site = Site::new();
     let disks = ["a, environments: [test]", "b, environments: [prod], settings: {note: !file key}"];

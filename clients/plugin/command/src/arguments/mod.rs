@@ -344,7 +344,7 @@ pub(crate) struct History {
 const GROUPS: &[(&str, &[&str])] = &[
     ("Providers", providers::COMMANDS),
     ("Before a change", &["validate", "plan", "preview", "cost"]),
-    ("Changes", &["apply", "refresh", "destroy", "teardown"]),
+    ("Changes", &["apply", "deploy", "refresh", "destroy", "teardown"]),
     ("Running stacks", &["status", "logs", "exec", "outputs", "credentials", "backup", "backups", "restore"]),
     ("State", &["stacks", "history", "state"]),
 ];

@@ -7,8 +7,10 @@
 //! therefore used for as long as the provider can work with it.
 
 use counterpart_clients::console::Failure;
-use plugin::method::{PLAN, STATUS, VALIDATE_CONFIG};
-use plugin::types::{Application, Health, PlanRequest, StatusRequest, StoredPlan, ValidateConfigRequest};
+use plugin::method::{PLAN, PREVIEW, STATUS, VALIDATE_CONFIG};
+use plugin::types::{
+    Application, Health, PlanRequest, PreviewOwnership, StatusRequest, StoredPlan, ValidateConfigRequest,
+};
 use serde_json::Value as Json;
 use sha2::{Digest, Sha256};
 use uuid::Uuid;
@@ -17,26 +19,29 @@ use crate::config::{Environment, target_block};
 use crate::host::Project;
 use crate::planning::checked_plan;
 use crate::session::Session;
-use crate::stack::call_context;
+use crate::stack::{call_context, stack_request};
 use crate::store::record::{Origin, Record, envelope};
 
 impl Project {
     /// Returns the record with a plan that has the present credentials, if the provider needs them.
     pub(crate) async fn renew(&self, session: &Session<'_>, record: &Record) -> Result<Record, Failure> {
         let mut record = record.clone();
-        let Record { plan, facts } = &mut record;
-        if let Some(origin) = &mut facts.origin
-            && let Some(present) = self.present_settings(session, &envelope(plan).stack)
-            && let Some(settings) = with_present_values(origin, &present)
-            && digest(&settings) != origin.digest
-            && session.offers(&PLAN)
-            && !Box::pin(is_usable(session, plan)).await
-        {
-            session
-                .reporter
-                .note("note: the stored plan does not work; using the present values of `!env` and `!file`");
-            *plan = Box::pin(plan_again(session, plan, &settings, origin.application.clone())).await?;
-            origin.digest = digest(&settings);
+        Box::pin(self.renew_plan(
+            session,
+            &mut record.plan,
+            &mut record.facts.origins,
+            record.facts.ownership.as_ref(),
+        ))
+        .await?;
+        Ok(record)
+    }
+
+    /// Like [`Self::renew`], also for the places where an incomplete `apply` may have left resources.
+    pub(crate) async fn renew_everywhere(&self, session: &Session<'_>, record: &Record) -> Result<Record, Failure> {
+        let mut record = self.renew(session, record).await?;
+        for plan in &mut record.facts.elsewhere {
+            Box::pin(self.renew_plan(session, plan, &mut record.facts.origins, record.facts.ownership.as_ref()))
+                .await?;
         }
         Ok(record)
     }
@@ -51,6 +56,30 @@ impl Project {
             ValidateConfigRequest { target: Some(target_block(&settings)), runtime: runtime.unwrap_or_default() };
         // A deletion does not depend on the values of references, and the rest of the block is checked separately.
         let _ = Box::pin(session.try_read(|| session.provider.validate_config(request.clone()))).await;
+    }
+
+    async fn renew_plan(
+        &self,
+        session: &Session<'_>,
+        plan: &mut StoredPlan,
+        origins: &mut [Origin],
+        ownership: Option<&PreviewOwnership>,
+    ) -> Result<(), Failure> {
+        if let Some(origin) = origins.iter_mut().find(|origin| origin.plan_id == plan.plan_id)
+            && let Some(present) = self.present_settings(session, &envelope(plan).stack)
+            && let Some(settings) = with_present_values(origin, &present)
+            && digest(&settings) != origin.digest
+            && session.offers(&PLAN)
+            && !Box::pin(is_usable(session, plan, ownership)).await
+        {
+            session
+                .reporter
+                .note("note: the stored plan does not work; using the present values of `!env` and `!file`");
+            *plan = Box::pin(plan_again(session, plan, &settings, origin.application.clone())).await?;
+            origin.digest = digest(&settings);
+            origin.plan_id.clone_from(&plan.plan_id);
+        }
+        Ok(())
     }
 
     /// Settings are secrets, so they never reach another provider than the one that they were written for.
@@ -72,7 +101,8 @@ pub(crate) fn origin(environment: &Environment, application: &Application) -> Op
     for path in &references {
         *settings.pointer_mut(path)? = Json::Null;
     }
-    Some(Origin { settings: settings.to_string(), references, digest, application: Some(application.clone()) })
+    let application = Some(application.clone());
+    Some(Origin { settings: settings.to_string(), references, digest, application, ..Origin::default() })
 }
 
 /// The applied settings. Returns nothing if the file no longer has a value for one of their references.
@@ -85,13 +115,24 @@ fn with_present_values(origin: &Origin, present: &Json) -> Option<Json> {
 }
 
 /// Not every provider reports a rejected credential as `CREDENTIAL`, so any failure counts.
-async fn is_usable(session: &Session<'_>, plan: &StoredPlan) -> bool {
-    if !session.offers(&STATUS) {
-        return false;
+///
+/// `Status` is not enough: it may need no credential, or call a stack that it cannot reach unavailable.
+async fn is_usable(session: &Session<'_>, plan: &StoredPlan, ownership: Option<&PreviewOwnership>) -> bool {
+    if session.offers(&STATUS) {
+        let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) };
+        let status = session.try_read(|| session.provider.status(request.clone())).await;
+        if status.map_or(Health::Unspecified, |status| status.overall()) == Health::Unspecified {
+            return false;
+        }
     }
-    let request = StatusRequest { envelope: plan.envelope.clone(), plan: Some(plan.clone()) };
-    let status = session.try_read(|| session.provider.status(request.clone())).await;
-    status.is_ok_and(|status| status.overall() != Health::Unspecified)
+    if !session.offers(&PREVIEW) {
+        return session.offers(&STATUS);
+    }
+    let preview = || async {
+        let request = stack_request(call_context(Uuid::now_v7()), plan.clone(), ownership);
+        Box::pin(session.provider.preview(request)).await?.done().await
+    };
+    Box::pin(session.try_read(preview)).await.is_ok()
 }
 
 async fn plan_again(

@@ -5,9 +5,9 @@ use crate::world::World;
 
 const RENEWED: &str = "using the present values of `!env` and `!file`";
 
-fn declare(world: &World, volumes: &str) {
+fn declare(world: &World, region: &str, volumes: &str) {
     let target = format!("target:\n  cloud:\n    volumes: {{{volumes}}}\n    token: !env SHOP_TOKEN\n");
-    world.configure(&format!("project: shop\nenvironments: {{staging: {{region: eu}}}}\n{target}"));
+    world.configure(&format!("project: shop\nenvironments: {{staging: {{region: {region}}}}}\n{target}"));
 }
 
 /// The cloud accepts only the new token from now on.
@@ -18,7 +18,7 @@ fn renew(world: &mut World, token: &str) {
 
 fn applied() -> World {
     let mut world = World::cloud();
-    declare(&world, "db: ssd");
+    declare(&world, "eu", "db: ssd");
     renew(&mut world, "token-1");
     world.succeed(APPLY);
     world
@@ -27,7 +27,7 @@ fn applied() -> World {
 #[test]
 fn commands_use_a_renewed_token_but_no_other_new_setting() {
     let mut world = applied();
-    declare(&world, "db: disk, media: disk");
+    declare(&world, "eu", "db: disk, media: disk");
     renew(&mut world, "token-2");
     world.refuse(STATUS, 0, &[RENEWED, "is healthy"]);
     world.refuse(&["refresh", "staging"], 0, &[RENEWED, "1 unchanged"]);
@@ -50,4 +50,23 @@ fn a_new_value_waits_for_apply_while_the_stored_one_works() {
     world.succeed(STATUS);
     world.set("CLOUD_TOKEN", "another");
     world.refuse(STATUS, 1, &[RENEWED, "the session has expired"]);
+}
+
+#[test]
+fn a_token_is_renewed_although_status_does_not_fail_without_it() {
+    let mut world = applied();
+    world.set("CLOUD_HEALTH", "lenient");
+    renew(&mut world, "token-2");
+    world.refuse(STATUS, 0, &[RENEWED, "is healthy"]);
+}
+
+#[test]
+fn after_a_failed_move_a_renewed_token_reaches_both_regions() {
+    let mut world = applied();
+    declare(&world, "us", "db: ssd");
+    assert_eq!(world.run_with_fault(&["apply", "staging", "--yes"], "apply:partly").code, Some(1));
+    assert_eq!(world.data().len(), 2);
+    renew(&mut world, "token-2");
+    world.succeed(DESTROY);
+    assert!(world.data().is_empty());
 }

@@ -26,7 +26,7 @@ pub(super) async fn apply(project: &Project, arguments: &Apply) -> Result<(), Fa
     let work = async |session: &Session<'_>| {
         let (plan, _) = Box::pin(project.plan(session, environment, before.as_ref())).await?;
         let mut attempt = Record::attempt(before.as_ref(), plan.clone());
-        attempt.facts.origin = origin(environment, &project.configuration.application);
+        attempt.set_origin(origin(environment, &project.configuration.application));
         attempt.facts.ownership = planned_ownership(environment, before.as_ref());
         let planned = Record { plan, facts: attempt.facts.clone() };
         let client = client(session, arguments.limit);

@@ -20,7 +20,7 @@ pub(super) async fn destroy(project: &Project, arguments: &Destroy) -> Result<()
     let work = async |session: &Session<'_>| {
         let client = client(session, arguments.limit);
         consent::require_valid(project, session, &name).await?;
-        let record = project.renew(session, &record).await?;
+        let record = project.renew_everywhere(session, &record).await?;
         project.offer_settings(session, &name).await;
         show_losses(session, &client, &record).await?;
         consent::require_agreement(session, arguments.yes, &format!("Delete all resources and data of `{name}`?"))

@@ -39,15 +39,15 @@ pub(crate) struct Facts {
     /// Read it with [`Record::expectation`], which also considers the other facts.
     #[prost(enumeration = "Expectation", tag = "6")]
     pub(crate) expectation: i32,
-    /// Only for settings with `!env` or `!file`.
-    #[prost(message, optional, tag = "7")]
-    pub(crate) origin: Option<Origin>,
+    /// One for each of [`Record::plans`] whose settings have `!env` or `!file`.
+    #[prost(message, repeated, tag = "7")]
+    pub(crate) origins: Vec<Origin>,
     /// It stays with an empty owner if the file no longer has one, so that a generation is never used twice.
     #[prost(message, optional, tag = "8")]
     pub(crate) ownership: Option<PreviewOwnership>,
 }
 
-/// What the stored plan was made from, so that it can be made again with renewed credentials.
+/// What a stored plan was made from, so that it can be made again with renewed credentials.
 #[derive(Clone, PartialEq, Message)]
 pub(crate) struct Origin {
     /// JSON, with `null` for each reference: only the provider decides whether the state has those secrets.
@@ -61,6 +61,8 @@ pub(crate) struct Origin {
     pub(crate) digest: Vec<u8>,
     #[prost(message, optional, tag = "4")]
     pub(crate) application: Option<Application>,
+    #[prost(string, tag = "5")]
+    pub(crate) plan_id: String,
 }
 
 /// Which resources of the stored plan the provider should find.
@@ -121,6 +123,13 @@ impl Record {
         let has_existed = before.is_some_and(|before| before.expectation() != Expectation::Nothing);
         facts.set_expectation(if has_existed { Expectation::Part } else { Expectation::Nothing });
         Self { plan, facts }
+    }
+
+    /// Sets the origin of the present plan, and forgets those of plans that are gone.
+    pub(crate) fn set_origin(&mut self, origin: Option<Origin>) {
+        let (present, Facts { origins, elsewhere, .. }) = (&self.plan.plan_id, &mut self.facts);
+        origins.retain(|old| old.plan_id != *present && elsewhere.iter().any(|plan| plan.plan_id == old.plan_id));
+        origins.extend(origin.map(|origin| Origin { plan_id: present.clone(), ..origin }));
     }
 
     /// Completes an [attempt](Self::attempt).

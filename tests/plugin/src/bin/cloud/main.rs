@@ -14,6 +14,7 @@
 //! | `CLOUD_TRUNCATED=1` | its preview has no counts, and calls its list truncated |
 //! | `CLOUD_TOKEN=x` | the setting `token` must be `x` |
 //! | `CLOUD_HEALTH=unknown` | `status` cannot tell the health |
+//! | `CLOUD_HEALTH=lenient` | `status` reports a wrong token as an unavailable stack |
 
 mod operations;
 mod volumes;

@@ -204,9 +204,10 @@ impl Provider for Cloud {
         request: types::StatusRequest,
     ) -> Result<types::StatusResponse, operations::StatusError> {
         let stack: Stack = PROFILE.open(request.envelope.as_ref(), request.plan.as_ref())?;
-        sign_in(&stack.token)?;
-        let health = match variable("CLOUD_HEALTH").as_str() {
-            "unknown" => Health::Unspecified,
+        let health = match (variable("CLOUD_HEALTH").as_str(), sign_in(&stack.token)) {
+            ("lenient", Err(_)) => Health::Unavailable,
+            (_, Err(refusal)) => return Err(refusal.into()),
+            ("unknown", _) => Health::Unspecified,
             _ if files(&stack.volume_folder()).is_empty() => Health::Unavailable,
             _ => Health::Healthy,
         };

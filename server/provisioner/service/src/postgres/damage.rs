@@ -14,7 +14,7 @@ use crate::secrets::Stored;
 pub(super) struct Denied {
     /// With its schema, and quoted.
     name: String,
-    pub(super) owner: String,
+    owner: String,
 }
 
 impl Site<'_> {
@@ -25,17 +25,22 @@ impl Site<'_> {
             damage.push(reason.clone());
         }
         // Other damage could refuse the login too, and any repair sets the password.
-        if !damage.is_empty() {
-            return Ok(damage);
+        let login = if damage.is_empty() { self.log_in().await } else { None };
+        let mut denied = Vec::new();
+        match login {
+            None | Some(Login::Authenticated(None)) => {}
+            Some(Login::Authenticated(Some(objects))) => denied = objects,
+            Some(Login::WrongPassword) => {
+                damage.push("the role cannot log in with the password from its file".to_owned());
+            }
+            Some(Login::Undecided(reason)) => {
+                return Err(Failure::new(format!(
+                    "the provisioner cannot log in as the role of the database; admit it, or use `--skip-login-check`: {reason}"
+                )));
+            }
         }
-        match self.log_in().await {
-            None => Ok(Vec::new()),
-            Some(Login::Authenticated(denied)) => Ok(self.describe_denied(&denied.unwrap_or_default())),
-            Some(Login::WrongPassword) => Ok(vec!["the role cannot log in with the password from its file".to_owned()]),
-            Some(Login::Undecided(reason)) => Err(Failure::new(format!(
-                "the provisioner cannot log in as the role of the database; admit it, or use `--skip-login-check`: {reason}"
-            ))),
-        }
+        damage.extend(self.damage_for_operator(&denied));
+        Ok(damage)
     }
 
     /// Returns nothing if the login check is off, or there is no password.
@@ -46,20 +51,30 @@ impl Site<'_> {
         Some(self.postgres.server.log_in(&self.name, password, include_str!("denied.sql")).await)
     }
 
-    /// Names one object that `apply` gives to the role, and one that it does not.
-    fn describe_denied(&self, denied: &[Denied]) -> Vec<String> {
-        let (ours, others): (Vec<&Denied>, Vec<&Denied>) =
-            denied.iter().partition(|object| object.owner == self.survey.administrator.name);
-        let describe = |objects: &[&Denied], remedy: &str| {
-            let (first, rest) = objects.split_first()?;
+    /// What `apply` leaves as it is, because an operator may have meant it: a database that is frozen for a move, a role
+    /// that installs extensions, or an audit table.
+    fn damage_for_operator(&self, denied: &[Denied]) -> Vec<String> {
+        let mut damage = Vec::new();
+        let mut add = |found: &str, remedy: &str| damage.push(format!("{found} (`apply` leaves this: {remedy})"));
+        if self.survey.role.as_ref().is_some_and(|role| role.is_superuser) {
+            add("the role is a superuser", &format!("run `ALTER ROLE {} NOSUPERUSER`", identifier(&self.name)));
+        }
+        if self.survey.database.as_ref().is_some_and(|database| database.is_read_only) {
+            add("the role cannot write", "reset `default_transaction_read_only` for the database and the role");
+        }
+        if let Some((first, rest)) = denied.split_first() {
             let more = if rest.is_empty() { String::new() } else { format!(" and {} more", rest.len()) };
-            Some(format!("the role may not use {} of {}{more}{remedy}", first.name, identifier(&first.owner)))
-        };
-        let remedy = " (`apply` cannot repair this: change the owner, or grant a privilege)";
-        describe(&ours, "").into_iter().chain(describe(&others, remedy)).collect()
+            let remedy = if first.owner == self.survey.administrator.name {
+                format!("grant a privilege, or run {}", self.adopt_command())
+            } else {
+                "grant a privilege, or change the owner".to_owned()
+            };
+            add(&format!("the role may not use {} of {}{more}", first.name, identifier(&first.owner)), &remedy);
+        }
+        damage
     }
 
-    /// The damage that the catalogues show.
+    /// The damage that the catalogues show, and that `apply` repairs.
     pub(super) fn visible_damage(&self) -> Vec<String> {
         let mut damage = Vec::new();
         match &self.survey.role {
@@ -68,7 +83,6 @@ impl Site<'_> {
                 (!role.can_log_in, "the role may not log in"),
                 (role.has_expired, "the password of the role has expired"),
                 (role.connection_limit == 0, "the connection limit of the role is 0"),
-                (role.is_superuser, "the role is a superuser"),
             ]),
         }
         if let Some(database) = &self.survey.database {
@@ -76,7 +90,6 @@ impl Site<'_> {
                 (!database.allows_connections, "the database does not allow connections"),
                 (!database.owner_has_privileges, "the owner lacks privileges on the database"),
                 (database.is_public, "every role has privileges on the database"),
-                (database.is_read_only, "`default_transaction_read_only` is set, so the role cannot write"),
             ]);
         }
         let owner = self.other_owner().map(|owner| format!("the database belongs to {}", identifier(&owner.name)));

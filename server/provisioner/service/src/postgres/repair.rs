@@ -3,7 +3,7 @@
 use counterpart_provisioner_starter::Failure;
 
 use super::mark::with_mark;
-use super::server::{Login, identifier, literal};
+use super::server::{identifier, literal};
 use super::site::Site;
 use super::survey::Role;
 use crate::secrets::{Stored, scram_verifier};
@@ -36,7 +36,6 @@ impl Site<'_> {
             let options = "TEMPLATE template0 ALLOW_CONNECTIONS false";
             server.execute(&format!("CREATE DATABASE {name} OWNER {name} {options}")).await?;
         }
-        self.allow_writes().await?;
         if let Some(owner) = self.other_owner() {
             self.take_over(owner, &[&owner.name]).await?;
         }
@@ -49,9 +48,6 @@ impl Site<'_> {
              ALTER DATABASE {name} ALLOW_CONNECTIONS true CONNECTION LIMIT {limit}"
         );
         server.execute(&statements).await?;
-        if self.survey.database.is_some() {
-            self.hand_over_denied().await?;
-        }
         self.verify().await
     }
 
@@ -78,37 +74,7 @@ impl Site<'_> {
         if self.survey.role.as_ref().is_some_and(|role| role.connection_limit == 0) {
             statement.push_str(" CONNECTION LIMIT -1");
         }
-        if self.survey.role.as_ref().is_some_and(|role| role.is_superuser) {
-            statement.push_str(" NOSUPERUSER");
-        }
         self.postgres.server.execute(&statement).await
-    }
-
-    /// It comes before the steps in the database, whose setting applies to the administrator too.
-    async fn allow_writes(&self) -> Result<(), Failure> {
-        let Some(database) = self.survey.database.as_ref().filter(|database| database.is_read_only) else {
-            return Ok(());
-        };
-        let name = identifier(&self.name);
-        let mut statements = format!(
-            "ALTER DATABASE {name} RESET default_transaction_read_only;
-             ALTER ROLE {name} RESET default_transaction_read_only;
-             ALTER ROLE {name} IN DATABASE {name} RESET default_transaction_read_only"
-        );
-        if database.owner.name != self.name {
-            statements = self.survey.acting_for(&database.owner, &statements);
-        }
-        self.postgres.server.execute(&statements).await
-    }
-
-    /// Gives the role what the administrator owns in the database, if it may not use some of that.
-    async fn hand_over_denied(&self) -> Result<(), Failure> {
-        let administrator = self.survey.administrator.name.as_str();
-        let Some(Login::Authenticated(Some(denied))) = self.log_in().await else { return Ok(()) };
-        if denied.iter().all(|object| object.owner != administrator) {
-            return Ok(());
-        }
-        self.postgres.server.execute_in(&self.name, &self.transfer(&[administrator])?).await
     }
 
     /// Gives the role the database, and what `holders` own in it. Before a role can be dropped, its tables are given to
@@ -121,20 +87,17 @@ impl Site<'_> {
              ALTER DATABASE {name} ALLOW_CONNECTIONS true CONNECTION LIMIT -1"
         );
         server.execute(&self.survey.acting_for(owner, &open)).await?;
-        server.execute_in(&self.name, &self.survey.acting_for(owner, &self.transfer(holders)?)).await
-    }
-
-    /// The new owner and the objects are one transaction, so that the next call still knows the old owner.
-    fn transfer(&self, holders: &[&str]) -> Result<String, Failure> {
-        let (name, holders) = (identifier(&self.name), literal(&serde_json::to_string(holders)?));
-        // Users of the database can define functions and set its search path.
-        Ok(format!(
+        // The new owner and the objects are one transaction, so that the next call still knows the old owner. Users of the
+        // database can define functions and set its search path.
+        let holders = literal(&serde_json::to_string(holders)?);
+        let transfer = format!(
             "SET LOCAL search_path = pg_catalog, pg_temp;
              SET LOCAL counterpart.holders = {holders};
              ALTER DATABASE {name} OWNER TO {name};
              {}",
             include_str!("take_over.sql")
-        ))
+        );
+        server.execute_in(&self.name, &self.survey.acting_for(owner, &transfer)).await
     }
 
     /// `GRANT` and `REVOKE` only warn if they have no effect.

@@ -124,7 +124,7 @@ impl<'p> Site<'p> {
         !matches!(self.password, Stored::Missing)
     }
 
-    fn adopt_command(&self) -> String {
+    pub(super) fn adopt_command(&self) -> String {
         let (application, id) = (self.target.application(), shell_word(self.target.id()));
         let environment = shell_word(self.target.environment().unwrap_or_default());
         format!("`counterpart-provisioner adopt --application={application} --environment={environment} --id={id}`")

@@ -20,9 +20,6 @@ fn each_lock_out_is_reported_and_repaired() {
         ("ALTER ROLE NAME PASSWORD NULL", "cannot log in with the password"),
         ("ALTER ROLE NAME VALID UNTIL '2001-01-01'", "has expired"),
         ("ALTER ROLE NAME CONNECTION LIMIT 0", "limit of the role is 0"),
-        ("ALTER DATABASE NAME SET default_transaction_read_only = on", "cannot write"),
-        ("ALTER ROLE NAME SET default_transaction_read_only = 'yes'", "cannot write"),
-        ("ALTER ROLE NAME IN DATABASE NAME SET default_transaction_read_only = true", "cannot write"),
         ("ALTER DATABASE NAME ALLOW_CONNECTIONS false", "does not allow connections"),
         ("ALTER DATABASE NAME CONNECTION LIMIT 0", "the connection limit was changed to 0"),
         ("REVOKE CONNECT ON DATABASE NAME FROM NAME", "the owner lacks privileges"),
@@ -99,36 +96,42 @@ fn password_files_are_checked() {
 }
 
 #[test]
-fn a_superuser_is_reported_and_demoted_by_a_superuser() {
+fn a_superuser_and_a_frozen_database_are_reported_and_stay() {
     let Some(mut scene) = Scene::start() else { return };
     let name = scene.apply("shop-db").unwrap();
-    scene.sql(&format!("ALTER ROLE {name} SUPERUSER"));
-    assert_eq!(scene.inspect("shop-db"), "present: the role is a superuser");
-    assert_contains(&scene.apply("shop-db").unwrap_err(), "NOSUPERUSER");
+    // Only a superuser could undo all of these.
     scene.serve(&scene.postgres.url(), &[]);
-    scene.apply("shop-db").unwrap();
+    for (sql, undo, expected) in [
+        ("ROLE NAME SUPERUSER", "ROLE NAME NOSUPERUSER", "is a superuser"),
+        ("DATABASE NAME SET default_transaction_read_only = on", "DATABASE NAME RESET ALL", "cannot write"),
+        ("ROLE NAME SET default_transaction_read_only = 'yes'", "ROLE NAME RESET ALL", "cannot write"),
+    ] {
+        scene.sql(&format!("ALTER {}; ALTER ROLE {name} PASSWORD 'another'", sql.replace("NAME", &name)));
+        assert_contains(&scene.inspect("shop-db"), "cannot log in with the password");
+        scene.apply("shop-db").unwrap();
+        assert_contains(&scene.inspect("shop-db"), &format!("present: the role {expected} (`apply` leaves this"));
+        scene.sql(&format!("ALTER {}", undo.replace("NAME", &name)));
+    }
     assert_eq!(scene.inspect("shop-db"), "present");
 }
 
 #[test]
-fn tables_that_the_role_may_not_use_are_reported() {
+fn tables_that_the_role_may_not_use_are_reported_and_only_adopted_on_request() {
     let Some(scene) = Scene::start() else { return };
     let (name, auditor) = (scene.apply("shop-db").unwrap(), scene.role("auditor"));
     let as_administrator = scene.postgres.tls_url_for(&scene.administrator, PASSWORD, &name);
     scene.psql(&as_administrator, "CREATE TABLE orders (id serial); INSERT INTO orders VALUES (7)").unwrap();
-    let expected = format!("present: the role may not use public.orders of \"{}\" and 1 more", scene.administrator);
-    assert_eq!(scene.inspect("shop-db"), expected);
     scene.apply("shop-db").unwrap();
+    let state = scene.inspect("shop-db");
+    assert_contains(&state, &format!("may not use public.orders of \"{}\" and 1 more", scene.administrator));
+    assert_contains(&state, "run `counterpart-provisioner adopt");
+    scene.adopt(&scene.url(), "shop-db", &[]).unwrap();
     scene.assert_usable(&name);
 
-    // What belongs to others is never taken, and their closed schemas are no damage.
+    // Closed schemas of others are no damage.
     let tables = "CREATE TABLE audit.log (); CREATE TABLE public.prices (cents int)";
     scene.sql_in(&name, &format!("CREATE SCHEMA audit AUTHORIZATION {auditor}; {tables}"));
-    scene.apply("shop-db").unwrap();
-    assert_contains(
-        &scene.inspect("shop-db"),
-        "present: the role may not use public.prices of \"admin\" (`apply` cannot",
-    );
+    assert_contains(&scene.inspect("shop-db"), "present: the role may not use public.prices of \"admin\" (`apply`");
     scene.sql_in(&name, &format!("GRANT SELECT ON prices TO {name}"));
     assert_eq!(scene.inspect("shop-db"), "present");
 }

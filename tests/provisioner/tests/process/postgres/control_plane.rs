@@ -101,7 +101,7 @@ fn a_wrong_folder_of_secrets_changes_no_password() {
     let Some(mut scene) = Scene::start() else { return };
     declare(&scene, "shop-db", &scene.version, "5");
     let name = scene.create("shop-db");
-    assert_eq!(scene.world.run(&["apply", "--yes"]).0, 0);
+    assert_eq!(scene.world.run(&["apply", "--yes", "--take-over"]).0, 0);
     scene.serve(&scene.url(), &["--secrets=elsewhere"]);
     declare(&scene, "shop-db", &scene.version, "6");
     let (code, output, errors) = scene.world.run(&["apply", "--yes"]);

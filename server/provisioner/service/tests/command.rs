@@ -26,7 +26,7 @@ fn wrong_usage_has_exit_code_2_and_shows_no_password() {
         ("serve --postgres postgres://admin:hunter2@localhost?channel_binding=require", "`channel_binding` is not"),
         ("adopt --application 9b1e6f0a-3c58-4d27-8f41-6a0d2be7c913 --environment test --id a", "`adopt` needs"),
         ("serve --secrets-url https://admin:hunter2@vault.example", "--secrets-url"),
-        ("serve --token-file hunter2", "--token-file) cannot be read"),
+        ("serve --provisioner-token-file hunter2", "--provisioner-token-file) cannot be read"),
         ("serve --module hunter2", "expected a table"),
         (r#"serve --module {"type":"a","folder":"."}"#, "--module needs"),
         (r#"serve --module {"type":"a","folder":"missing"}"#, "there is no folder `missing`"),

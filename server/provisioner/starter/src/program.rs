@@ -28,11 +28,10 @@ const DOCUMENT: &str = include_str!("../openapi.json");
 struct CommandLine<Own: clap::Args> {
     #[command(flatten)]
     config: ConfigFlag,
-    // Before `server`, whose `--token-file` gives way to a flag of the same name.
-    #[command(flatten)]
-    own: Own,
     #[command(flatten)]
     server: ServerFlags,
+    #[command(flatten)]
+    own: Own,
 }
 
 /// Flags that every provisioner has.
@@ -100,7 +99,7 @@ impl ServerFlags {
         let listener = self.bind().await?;
         let address = listener.local_addr()?;
         if is_exposed(address, token.as_ref()) {
-            tracing::warn!(%address, "every caller that reaches this address can remove resources; set --token-file");
+            tracing::warn!(%address, "every caller can remove resources; set --provisioner-token-file");
         }
         let limits = limits_for(&service);
         let service = Authenticated { service, token };
@@ -153,18 +152,6 @@ mod tests {
         let addresses = ["127.0.0.1:80", "[::1]:80", "[::ffff:127.0.0.1]:80", "0.0.0.0:80", "[::]:80", "192.0.2.1:80"];
         let exposed = addresses.map(|address| is_exposed(address.parse().unwrap(), None));
         assert_eq!(exposed, [false, false, false, true, true, true]);
-    }
-
-    #[test]
-    fn a_program_keeps_its_own_flag_token_file() {
-        #[derive(Debug, clap::Args)]
-        struct Own {
-            #[arg(long)]
-            token_file: String,
-        }
-        let parsed = CommandLine::<Own>::try_parse_from(["program", "--token-file=cloud"]).unwrap();
-        assert_eq!(parsed.own.token_file, "cloud");
-        assert!(parsed.server.token.read().unwrap().is_none());
     }
 
     #[tokio::test]

@@ -18,7 +18,7 @@ fn status(provisioner: &Provisioner, authorization: Option<&str>, method: &str, 
 fn operations_need_the_token_and_probes_do_not() {
     let world = World::new("");
     world.write("token", "hunter2\r\n");
-    let provisioner = world.serve(&["--token-file=token"]);
+    let provisioner = world.serve(&["--provisioner-token-file=token"]);
     let operation = "/operations/3fa85f64-5717-4562-b3fc-2c963f66afa6";
     for (method, path) in [("POST", "/plan"), ("POST", "/apply"), ("POST", "/inspect"), ("GET", operation)] {
         for wrong in [None, Some("Bearer"), Some("Bearer hunter"), Some("Bearer hunter22"), Some("Basic hunter2")] {
@@ -27,7 +27,8 @@ fn operations_need_the_token_and_probes_do_not() {
     }
     assert_eq!(status(&provisioner, Some("bearer hunter2"), "GET", operation), 404);
     assert_eq!(["/healthz", "/readyz"].map(|path| status(&provisioner, None, "GET", path)), [200, 200]);
-    Report::run(world.kit(provisioner.address()).args(["--token-file=token", "--rule=P-23"])).assert_findings(0, &[]);
+    Report::run(world.kit(provisioner.address()).args(["--provisioner-token-file=token", "--rule=P-23"]))
+        .assert_findings(0, &[]);
     assert!(!world.read("serve.log").contains("hunter"));
 }
 
@@ -35,7 +36,10 @@ fn operations_need_the_token_and_probes_do_not() {
 fn a_refusal_does_not_wait_for_the_body() {
     let world = World::new("");
     let mut command = Command::new(provisioner());
-    command.args(["serve", "--listen=127.0.0.1:0"]).env("COUNTERPART_TOKEN", "hunter2").current_dir(world.file(""));
+    command
+        .args(["serve", "--listen=127.0.0.1:0"])
+        .env("COUNTERPART_PROVISIONER_TOKEN", "hunter2")
+        .current_dir(world.file(""));
     let server = Provisioner::start(&mut command, &world.file("serve.log"));
     let mut stream = TcpStream::connect(server.address()).unwrap();
     stream.set_read_timeout(Some(PATIENCE)).unwrap();

@@ -12,9 +12,13 @@ use tokio::fs;
 
 use crate::secrets::Secrets;
 
+/// The extension of an empty file that records that a directory has a key. It tells a lost key from that of a directory
+/// which was created without `--secrets-url`.
+const MARK: &str = "has-key";
+
 #[derive(Debug)]
 pub(crate) struct Directory {
-    /// Contains a directory for each resource, and the notes next to them.
+    /// Contains a directory for each resource, and the notes and [marks](MARK) next to them.
     folder: PathBuf,
     secrets: Option<Secrets>,
     /// How long each change takes at least.
@@ -39,7 +43,11 @@ pub(crate) struct Outputs {
 impl Directory {
     pub(crate) fn open(folder: &Path, secrets: Option<Secrets>, pause: Duration) -> Result<Self, Failure> {
         let folder = std::fs::create_dir_all(folder).and_then(|()| folder.canonicalize());
-        Ok(Self { folder: folder?, secrets, pause })
+        let folder = folder?;
+        if let Some(secrets) = &secrets {
+            mark_existing_keys(&folder, secrets).map_err(|error| Failure::in_file(&folder, &error))?;
+        }
+        Ok(Self { folder, secrets, pause })
     }
 
     fn paths(&self, target: &Target) -> (PathBuf, PathBuf) {
@@ -53,6 +61,23 @@ impl Directory {
         fs::metadata(&self.folder).await.map(drop).map_err(|error| Failure::in_file(&self.folder, &error))
     }
 
+    fn mark(&self, target: &Target) -> PathBuf {
+        self.paths(target).0.with_extension(MARK)
+    }
+
+    /// A new key would lock out the users of the old one, whose file may only be in another folder.
+    async fn check_key(&self, target: &Target) -> Result<(), Failure> {
+        let Some(secrets) = &self.secrets else { return Ok(()) };
+        let file = secrets.path(&secret_name(&target.safe_name()));
+        if fs::try_exists(self.mark(target)).await? && !fs::try_exists(&file).await? {
+            return Err(Failure::new(format!(
+                "the key file is missing; correct `--secrets`, or write the former or a new key into `{}`",
+                file.display()
+            )));
+        }
+        Ok(())
+    }
+
     async fn work(&self, target: &Target) {
         if !self.pause.is_zero() {
             target.report_progress("working on the directory");
@@ -61,8 +86,20 @@ impl Directory {
     }
 }
 
-fn secret_name(target: &Target) -> String {
-    format!("directory_{}", target.safe_name())
+fn secret_name(directory: &str) -> String {
+    format!("directory_{directory}")
+}
+
+/// Earlier releases wrote no marks.
+fn mark_existing_keys(folder: &Path, secrets: &Secrets) -> io::Result<()> {
+    for entry in std::fs::read_dir(folder)? {
+        let entry = entry?;
+        let (path, key) = (entry.path(), secrets.path(&secret_name(&entry.file_name().to_string_lossy())));
+        if key.exists() && !path.with_extension(MARK).exists() {
+            std::fs::write(path.with_extension(MARK), "")?;
+        }
+    }
+    Ok(())
 }
 
 fn parse_mode(settings: &Settings) -> Result<u32, Failure> {
@@ -97,6 +134,7 @@ impl Resource for Directory {
 
     async fn apply(&self, target: &Target, settings: Settings) -> Result<Outputs, Failure> {
         let mode = parse_mode(&settings)?;
+        self.check_key(target).await?;
         self.work(target).await;
         let (path, note) = self.paths(target);
         unless(ErrorKind::AlreadyExists, fs::create_dir(&path).await)?;
@@ -107,8 +145,9 @@ impl Resource for Directory {
         }
         let key = match &self.secrets {
             Some(secrets) => {
-                let name = secret_name(target);
+                let name = secret_name(&target.safe_name());
                 secrets.get_or_create(&name).await?;
+                fs::write(self.mark(target), "").await?;
                 Some(secrets.url(&name))
             }
             None => None,
@@ -122,8 +161,9 @@ impl Resource for Directory {
         let (path, note) = self.paths(target);
         unless(ErrorKind::NotFound, fs::remove_dir_all(&path).await)?;
         unless(ErrorKind::NotFound, fs::remove_file(&note).await)?;
+        unless(ErrorKind::NotFound, fs::remove_file(self.mark(target)).await)?;
         match &self.secrets {
-            Some(secrets) => secrets.remove(&secret_name(target)).await,
+            Some(secrets) => secrets.remove(&secret_name(&target.safe_name())).await,
             None => Ok(()),
         }
     }
@@ -131,6 +171,7 @@ impl Resource for Directory {
     async fn inspect(&self, target: &Target) -> Result<Option<Settings>, Failure> {
         let (path, note) = self.paths(target);
         self.check_folder().await?;
+        self.check_key(target).await?;
         let Some(metadata) = unless(ErrorKind::NotFound, fs::metadata(&path).await)? else { return Ok(None) };
         let mode = format!("{:03o}", metadata.permissions().mode() & 0o777);
         Ok(Some(Settings { mode, note: unless(ErrorKind::NotFound, fs::read_to_string(&note).await)? }))

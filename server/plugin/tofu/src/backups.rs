@@ -14,7 +14,8 @@ use tokio::task::block_in_place;
 use uuid::Uuid;
 
 use crate::failure::{failure, machine, unchanged};
-use crate::stack::{Stack, create_private};
+use crate::folder::{BACKUPS, create_private};
+use crate::stack::Stack;
 
 pub(crate) async fn create(stack: &mut Stack, command: &[String]) -> Result<BackupItem, BackupError> {
     let folder = folder(stack).and_then(|folder| create_private(&folder).map(|()| folder));
@@ -62,7 +63,7 @@ async fn run(stack: &mut Stack, command: &[String], file: &Path) -> Result<(), E
 fn folder(stack: &Stack) -> io::Result<PathBuf> {
     match &stack.state.settings.backup_folder {
         Some(folder) => std::path::absolute(folder.join(&stack.folder.name)),
-        None => Ok(stack.folder.path.join("backups")),
+        None => Ok(stack.folder.path.join(BACKUPS)),
     }
 }
 

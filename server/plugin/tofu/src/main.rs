@@ -9,6 +9,7 @@ mod backups;
 mod change;
 mod exec;
 mod failure;
+mod folder;
 mod logs;
 mod module;
 mod outputs;
@@ -16,6 +17,7 @@ mod provider;
 mod reports;
 mod settings;
 mod stack;
+mod teardown;
 
 use std::process::ExitCode;
 

@@ -1,28 +1,34 @@
-//! The files of a module, as they were when a stack was planned.
+//! The files of a module and of the local modules that it calls, as they were when a stack was planned.
 //!
 //! The host takes whatever a preview of the stored plan creates for lost. If that plan read the user's folder, each
 //! resource that was added there would count as lost, and a new variable would break `status` and `destroy`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, Permissions};
 use std::io::{self, Read};
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Component, Path, PathBuf};
 
 use base64::Engine;
-use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
+use base64::engine::general_purpose::STANDARD;
 use serde::{Deserialize, Serialize};
-use sha2::{Digest, Sha256};
 
-use crate::stack::{create_private, root};
+use crate::folder::create_private;
 
 /// Each checkpoint contains the module, and the host keeps earlier states.
 const MAX_BYTES: u64 = 8 << 20;
 
-const SKIPPED: [&str; 4] = [".counterpart", ".git", ".terraform", "terraform.tfstate.backup"];
+const SKIPPED: [&str; 3] = [".counterpart", ".git", ".terraform"];
+
+/// The place of the root module when it is unpacked. It leaves room for sources that begin with `../`.
+const ROOT: &str = "_/_/_/_/_/_";
+
+/// Lists the unpacked files, so that those which a module writes itself are never deleted.
+const LIST: &str = "unpacked.json";
 
 #[derive(Default, Serialize, Deserialize)]
 pub(crate) struct Module {
+    /// By their paths from the root module, such as `../network/main.tf`.
     files: BTreeMap<PathBuf, File>,
 }
 
@@ -42,34 +48,62 @@ impl Module {
             return Err(failed(reason.to_owned()));
         }
         let (mut module, mut room) = (Self::default(), MAX_BYTES);
-        module.add(folder, Path::new(""), &mut room).map_err(|error| failed(error.to_string()))?;
+        let (mut pending, mut seen) = (vec![PathBuf::new()], BTreeSet::new());
+        while let Some(called) = pending.pop() {
+            module.add(folder, &called, &mut room).map_err(|error| failed(error.to_string()))?;
+            // OpenTofu reports a source that does not exist.
+            let sources = module.sources(&called).into_iter().filter(|source| folder.join(source).is_dir());
+            pending.extend(sources.filter(|source| seen.insert(source.clone())));
+        }
         Ok(module)
     }
 
-    /// Returns a folder with the files. It is named after its content, so running commands never see it change.
-    pub(crate) fn unpack(&self) -> io::Result<PathBuf> {
-        let modules = root()?.join("modules");
-        let folder = modules.join(URL_SAFE_NO_PAD.encode(Sha256::digest(serde_json::to_vec(self)?)));
-        if folder.exists() {
-            return Ok(folder);
+    /// Replaces the module in a folder, and returns the place of the root module.
+    ///
+    /// That place is the same for each version, since OpenTofu remembers where it has found a called module.
+    pub(crate) fn unpack(&self, folder: &Path) -> io::Result<PathBuf> {
+        create_private(&folder.join(ROOT))?;
+        let list = folder.join(LIST);
+        let unpacked: Vec<PathBuf> =
+            if list.exists() { serde_json::from_slice(&fs::read(&list)?)? } else { Vec::new() };
+        for name in unpacked.iter().filter(|name| !self.files.contains_key(*name)) {
+            let path = folder.join(place(name)?);
+            if path.exists() {
+                fs::remove_file(path)?;
+            }
         }
-        create_private(&modules)?;
-        let draft = tempfile::tempdir_in(&modules)?;
-        self.files.iter().try_for_each(|(name, file)| file.write(draft.path(), name))?;
-        match fs::rename(draft.path(), &folder) {
-            // If it exists, another process was faster.
-            Err(error) if !folder.exists() => Err(error),
-            _ => Ok(folder),
+        let draft = list.with_extension("draft");
+        fs::write(&draft, serde_json::to_vec(&self.files.keys().collect::<Vec<_>>())?)?;
+        fs::rename(draft, list)?;
+        for (name, file) in &self.files {
+            file.write(&folder.join(place(name)?))?;
         }
+        Ok(folder.join(ROOT))
+    }
+
+    /// The local modules that the module in `inner` calls.
+    fn sources(&self, inner: &Path) -> Vec<PathBuf> {
+        let mut sources = Vec::new();
+        for (_, file) in self.files.iter().filter(|(name, _)| name.parent() == Some(inner) && is_configuration(name)) {
+            let content = STANDARD.decode(&file.base64).unwrap_or_default();
+            let text = String::from_utf8_lossy(&content);
+            let code = text.lines().map(str::trim_start).filter(|line| !line.starts_with(['#', '/']));
+            let rests =
+                code.flat_map(|line| line.match_indices("source").map(move |(at, word)| &line[at + word.len()..]));
+            sources.extend(rests.filter_map(local_source).map(|source| normalize(&inner.join(source))));
+        }
+        sources
     }
 
     fn add(&mut self, folder: &Path, inner: &Path, room: &mut u64) -> io::Result<()> {
         for entry in fs::read_dir(folder.join(inner))? {
             let entry = entry?;
-            if SKIPPED.iter().any(|skipped| entry.file_name() == *skipped) {
+            let name = inner.join(entry.file_name());
+            let is_state = entry.file_name().to_string_lossy().contains(".tfstate");
+            if is_state || SKIPPED.iter().any(|skipped| entry.file_name() == *skipped) || self.files.contains_key(&name)
+            {
                 continue;
             }
-            let name = inner.join(entry.file_name());
             let named = |error: io::Error| io::Error::other(format!("`{}`: {error}", name.display()));
             // Follows links.
             let metadata = fs::metadata(entry.path()).map_err(named)?;
@@ -90,17 +124,54 @@ impl Module {
 }
 
 impl File {
-    fn write(&self, folder: &Path, name: &Path) -> io::Result<()> {
-        if !name.components().all(|part| matches!(part, Component::Normal(_))) {
-            return Err(io::Error::other(format!("`{}` is outside of the module", name.display())));
+    fn write(&self, path: &Path) -> io::Result<()> {
+        let content = STANDARD.decode(&self.base64).map_err(io::Error::other)?;
+        // A running command, such as that of a followed log, may be reading the file.
+        if fs::read(path).ok().as_ref() != Some(&content) {
+            path.parent().map_or(Ok(()), create_private)?;
+            fs::write(path, content)?;
         }
-        let path = folder.join(name);
-        fs::create_dir_all(path.parent().unwrap_or(folder))?;
-        fs::write(&path, STANDARD.decode(&self.base64).map_err(io::Error::other)?)?;
         fs::set_permissions(path, Permissions::from_mode(if self.is_executable { 0o700 } else { 0o600 }))
     }
 }
 
+fn is_configuration(name: &Path) -> bool {
+    let name = name.to_string_lossy();
+    Path::new(name.trim_end_matches(".json")).extension().is_some_and(|end| end == "tf" || end == "tofu")
+}
+
+/// Reads what follows the word `source`: ` = "../network"`, or `": "../network"` in JSON.
+fn local_source(rest: &str) -> Option<&str> {
+    let value = rest.trim_start_matches('"').trim_start().strip_prefix(['=', ':'])?;
+    let (source, _) = value.trim_start().strip_prefix('"')?.split_once('"')?;
+    matches!(source.split('/').next(), Some("." | "..")).then_some(source)
+}
+
+/// Resolves `.` and `..`, so that `..` remains only at the start.
+fn normalize(path: &Path) -> PathBuf {
+    let mut normal = PathBuf::new();
+    for part in path.components().filter(|part| *part != Component::CurDir) {
+        if part == Component::ParentDir && normal.file_name().is_some() {
+            normal.pop();
+        } else {
+            normal.push(part);
+        }
+    }
+    normal
+}
+
+/// The path of a file in the folder of an unpacked module.
+fn place(name: &Path) -> io::Result<PathBuf> {
+    let path = normalize(&Path::new(ROOT).join(name));
+    if path.components().all(|part| matches!(part, Component::Normal(_))) {
+        return Ok(path);
+    }
+    Err(io::Error::other(format!("`{}` is more than six folders above the module", name.display())))
+}
+
 fn too_large() -> io::Error {
-    io::Error::other(format!("its files have more than {} MiB; give it a folder of its own", MAX_BYTES >> 20))
+    io::Error::other(format!(
+        "with the modules that it calls, it has more than {} MiB; move other files away",
+        MAX_BYTES >> 20
+    ))
 }

@@ -23,8 +23,9 @@ use counterpart_tofu::{Effect, Plan};
 
 use crate::change::Change;
 use crate::failure::{unchanged, unsupported};
+use crate::folder::Folder;
 use crate::stack::{Stack, StackState};
-use crate::{backups, exec, logs, outputs, reports, settings};
+use crate::{backups, exec, logs, outputs, reports, settings, teardown};
 
 pub(crate) const PROFILE: Profile = Profile {
     id: "tofu",
@@ -34,8 +35,7 @@ pub(crate) const PROFILE: Profile = Profile {
     // They depend on the module.
     outputs: &[],
     capabilities: &["logs.follow"],
-    // Without a state, OpenTofu cannot find the resources of a stack.
-    unsupported: &[&method::TEARDOWN, &method::REFRESH_CREDENTIALS],
+    unsupported: &[&method::REFRESH_CREDENTIALS],
 };
 
 #[derive(Default)]
@@ -247,10 +247,13 @@ impl Provider for TofuProvider {
     async fn teardown(
         &self,
         _: Call,
-        _: types::TeardownRequest,
-        _: TeardownEventSender,
+        request: types::TeardownRequest,
+        events: TeardownEventSender,
     ) -> Result<types::TeardownResult, TeardownError> {
-        Err(refusal("the provider does not support `teardown`; use `destroy`").into())
+        // The marker of a stack is its name.
+        let folder = Folder::lock::<TeardownError>(&request.marker).await?;
+        events.started(PROFILE.started(request.context.as_ref())).await?;
+        teardown::run(&folder, &request)
     }
 
     async fn refresh_credentials(

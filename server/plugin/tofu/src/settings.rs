@@ -1,6 +1,6 @@
 //! The provider's block of the configuration.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use counterpart_formats::json_pointer;
 use counterpart_plugin_sdk::settings::{error, read};
@@ -52,17 +52,17 @@ pub(crate) const SCHEMA: &str = r##"{
 pub(crate) async fn check(block: Option<&TargetBlock>) -> Result<StackState, Vec<Problem>> {
     let settings: Settings = read(block).map_err(|problem| vec![problem])?;
     let module = Module::read(&settings.module).map_err(|cause| problems(&Error::Module(cause.to_string())))?;
-    let checked = check_variables(&module, &settings.variables).await;
+    let checked = check_variables(&settings.module, &settings.variables).await;
     let sensitive = checked.map_err(|cause| join_missing(problems(&cause), &settings.variables))?;
     Ok(StackState { settings, module, sensitive, tofu: None })
 }
 
 /// Returns the names of the sensitive variables.
-async fn check_variables(module: &Module, variables: &Variables) -> Result<Vec<String>, Error> {
-    let tofu = Tofu::find()?;
-    let source = module.unpack().map_err(|cause| Error::Io(format!("cannot write a copy of the module: {cause}")))?;
-    // `ValidateConfig` names no stack. The folder remembers the variables, so that OpenTofu reads each module once.
-    let mut workspace = tofu.open(&source, &source.with_extension("check")).await?;
+async fn check_variables(module: &Path, variables: &Variables) -> Result<Vec<String>, Error> {
+    // `ValidateConfig` names no stack whose folder could be used.
+    let folder =
+        tempfile::tempdir().map_err(|cause| Error::Io(format!("cannot create a temporary folder: {cause}")))?;
+    let mut workspace = Tofu::find()?.open(module, folder.path()).await?;
     workspace.check(variables).await?;
     let declared = workspace.variables().await?;
     Ok(declared.into_iter().filter(|variable| variable.sensitive).map(|variable| variable.name).collect())

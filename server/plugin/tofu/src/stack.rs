@@ -4,13 +4,7 @@
 //! refresh. The exception is a change that was killed before its last checkpoint. Only the folder knows what OpenTofu
 //! has created since, so a mark in it lets the newer state win until the host has caught up.
 
-use std::fs::{self, DirBuilder};
-use std::io;
-use std::os::unix::fs::DirBuilderExt;
-use std::path::{Path, PathBuf};
-use std::time::Duration;
-
-use counterpart_plugin_sdk::problem::{Integrity, Invalid, Upstream};
+use counterpart_plugin_sdk::problem::Integrity;
 use counterpart_plugin_sdk::types::{Envelope, StoredPlan};
 use counterpart_plugin_sdk::{Call, Outcome, State};
 use counterpart_tofu::{Error, Import, Outputs, State as TofuState, Tofu, Workspace};
@@ -18,15 +12,11 @@ use serde::{Deserialize, Serialize};
 use tokio::task::JoinHandle;
 
 use crate::failure::{StackError, machine, unchanged};
+use crate::folder::{Folder, LOCK_WAIT, MODULE, WORK};
 use crate::module::Module;
 use crate::outputs::keep_secret;
 use crate::provider::PROFILE;
 use crate::settings::Settings;
-
-/// Leaves time for the work itself within the 60 seconds of `Status`.
-const LOCK_WAIT: Duration = Duration::from_secs(40);
-
-const MARK: &str = "ahead-of-host";
 
 /// What the host stores.
 #[derive(Serialize, Deserialize)]
@@ -79,10 +69,10 @@ impl Stack {
         plan: Option<&StoredPlan>,
     ) -> Result<Self, E> {
         let state = StackState::open(envelope, plan)?;
-        let folder = Folder::new::<E>(envelope.map_or("", |envelope| &envelope.stack))?;
+        let folder = Folder::lock::<E>(envelope.map_or("", |envelope| &envelope.stack)).await?;
         let tofu = Tofu::find().map_err(unchanged::<E>)?.wait_for_lock(LOCK_WAIT);
-        let module = state.module.unpack().map_err(machine("write a copy of the module"))?;
-        let work = folder.path.join("work");
+        let module = state.module.unpack(&folder.path.join(MODULE)).map_err(machine("write a copy of the module"))?;
+        let work = folder.path.join(WORK);
         let opened = tokio::select! {
             opened = tofu.open(&module, &work) => opened,
             () = call.cancelled() => Err(Error::Cancelled),
@@ -119,43 +109,6 @@ impl Stack {
     }
 }
 
-/// The files of a stack on this machine.
-pub(crate) struct Folder {
-    pub(crate) name: String,
-    pub(crate) path: PathBuf,
-}
-
-impl Folder {
-    fn new<E: StackError>(name: &str) -> Result<Self, E> {
-        let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || "-._".contains(letter);
-        if !name.starts_with(|first: char| first.is_ascii_alphanumeric()) || !name.chars().all(is_allowed) {
-            let message =
-                "the name of a stack must begin with a letter or digit, and may also contain `-`, `.` and `_`";
-            return Err(Invalid::new(Outcome::NothingChanged, message).into());
-        }
-        let failed = machine("create the folder of the stack");
-        let path = root().map_err(&failed)?.join("stacks").join(name);
-        create_private(&path).map_err(&failed)?;
-        Ok(Self { name: name.to_owned(), path })
-    }
-
-    /// Call it before OpenTofu changes resources.
-    pub(crate) fn mark(&self) -> Result<(), Upstream> {
-        let durable = fs::File::create(self.path.join(MARK)).and_then(|_| fs::File::open(&self.path)?.sync_all());
-        durable.map_err(machine("write to the folder of the stack"))
-    }
-
-    /// Call it when the host has stored the state of the folder.
-    pub(crate) fn unmark(&self) {
-        // A mark that stays loses nothing, and the next operation tries again.
-        let _ = fs::remove_file(self.path.join(MARK));
-    }
-
-    fn is_ahead(&self) -> bool {
-        self.path.join(MARK).exists()
-    }
-}
-
 /// Aborts its task when it is dropped.
 struct Task(JoinHandle<()>);
 
@@ -163,16 +116,4 @@ impl Drop for Task {
     fn drop(&mut self) {
         self.0.abort();
     }
-}
-
-/// The folder for all stacks and modules. A temporary one would not outlast the crash that it is needed for.
-pub(crate) fn root() -> io::Result<PathBuf> {
-    let folder = |name: &str| std::env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
-    let data = folder("XDG_DATA_HOME").or_else(|| Some(folder("HOME")?.join(".local/share")));
-    let root = folder("COUNTERPART_TOFU_ROOT").or_else(|| Some(data?.join("counterpart-tofu")));
-    std::path::absolute(root.ok_or_else(|| io::Error::other("neither COUNTERPART_TOFU_ROOT nor HOME is set"))?)
-}
-
-pub(crate) fn create_private(folder: &Path) -> io::Result<()> {
-    DirBuilder::new().recursive(true).mode(0o700).create(folder)
 }

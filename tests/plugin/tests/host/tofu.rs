@@ -195,6 +195,34 @@ fn a_vanished_resource_is_not_forgotten_but_an_added_one_is_not_missing() {
 }
 
 #[test]
+fn modules_outside_of_the_folder_are_stored_and_a_destroyed_stack_is_forgotten() {
+    let Some(project) = Project::new() else { return };
+    for folder in ["module/examples/basic", "resources"] {
+        fs::create_dir_all(project.world.path(folder)).unwrap();
+    }
+    project.write("examples/basic/main.tf", "module \"top\" {\nsource = \"../..\"\n}\n");
+    project.write("examples/basic/more.tf", "module \"more\" {\nsource = \"../../../resources\"\n}\n");
+    project.write("main.tf", DATA);
+    project.write("../resources/first.tf", DATA);
+    project.configure("{}", &json!({"module": "module/examples/basic"}));
+    project.world.succeed(&["apply", "staging"]);
+    project.refuse(&["teardown", "staging", "--without-destroy", "--yes"], &["still has resources"]);
+
+    fs::remove_file(project.world.path("resources/first.tf")).unwrap();
+    project.write("../resources/second.tf", &DATA.replace("first", "second"));
+    let counts = project.result(&["preview", "staging"])["counts"].take();
+    assert_eq!([&counts["create"], &counts["delete"], &counts["same"]], [1, 1, 1]);
+    assert_eq!(project.result(&["status", "staging"])["health"], "healthy");
+
+    project.world.succeed(&["destroy", "staging", "--yes"]);
+    let work = project.scratch.path().join("root/stacks/shop.staging/work");
+    assert!(work.exists());
+    project.world.succeed(&["teardown", "staging", "--delete-backups", "--yes"]);
+    assert!(!work.exists());
+    project.refuse(&["status", "staging"], &["does not exist yet"]);
+}
+
+#[test]
 fn changes_that_differ_from_their_preview_are_refused() {
     let Some(mut project) = Project::new() else { return };
     let (input, tofu) = (project.world.path("input"), project.world.path("changing-tofu"));

@@ -1,0 +1,89 @@
+//! The files of a stack on this machine.
+
+use std::fs::{self, DirBuilder, File, TryLockError};
+use std::io;
+use std::os::unix::fs::DirBuilderExt;
+use std::path::{Path, PathBuf};
+use std::time::{Duration, Instant};
+
+use counterpart_plugin_sdk::Outcome;
+use counterpart_plugin_sdk::problem::{Invalid, Upstream};
+use counterpart_tofu::Error;
+
+use crate::failure::machine;
+
+/// OpenTofu's folder, with its state.
+pub(crate) const WORK: &str = "work";
+pub(crate) const MODULE: &str = "module";
+pub(crate) const BACKUPS: &str = "backups";
+const MARK: &str = "ahead-of-host";
+
+/// Leaves time for the work itself within the 60 seconds of `Status`.
+pub(crate) const LOCK_WAIT: Duration = Duration::from_secs(40);
+const POLL: Duration = Duration::from_millis(50);
+
+/// The locked folder of a stack. The lock of a workspace is not enough, since its module is unpacked before.
+pub(crate) struct Folder {
+    pub(crate) name: String,
+    pub(crate) path: PathBuf,
+    _lock: File,
+}
+
+impl Folder {
+    pub(crate) async fn lock<E: From<Invalid> + From<Upstream>>(name: &str) -> Result<Self, E> {
+        let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || "-._".contains(letter);
+        if !name.starts_with(|first: char| first.is_ascii_alphanumeric()) || !name.chars().all(is_allowed) {
+            let message =
+                "the name of a stack must begin with a letter or digit, and may also contain `-`, `.` and `_`";
+            return Err(Invalid::new(Outcome::NothingChanged, message).into());
+        }
+        let failed = machine("use the folder of the stack");
+        let path = root().map_err(&failed)?.join("stacks").join(name);
+        let lock = wait_for_lock(&path).await.map_err(&failed)?;
+        Ok(Self { name: name.to_owned(), path, _lock: lock })
+    }
+
+    /// Call it before OpenTofu changes resources.
+    pub(crate) fn mark(&self) -> Result<(), Upstream> {
+        let durable = File::create(self.path.join(MARK)).and_then(|_| File::open(&self.path)?.sync_all());
+        durable.map_err(machine("write to the folder of the stack"))
+    }
+
+    /// Call it when the host has stored the state of the folder.
+    pub(crate) fn unmark(&self) {
+        // A mark that stays loses nothing, and the next operation tries again.
+        let _ = fs::remove_file(self.path.join(MARK));
+    }
+
+    pub(crate) fn is_ahead(&self) -> bool {
+        self.path.join(MARK).exists()
+    }
+}
+
+pub(crate) fn create_private(folder: &Path) -> io::Result<()> {
+    DirBuilder::new().recursive(true).mode(0o700).create(folder)
+}
+
+/// The folder for all stacks. A temporary one would not outlast the crash that it is needed for.
+fn root() -> io::Result<PathBuf> {
+    let folder = |name: &str| std::env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
+    let data = folder("XDG_DATA_HOME").or_else(|| Some(folder("HOME")?.join(".local/share")));
+    let root = folder("COUNTERPART_TOFU_ROOT").or_else(|| Some(data?.join("counterpart-tofu")));
+    std::path::absolute(root.ok_or_else(|| io::Error::other("neither COUNTERPART_TOFU_ROOT nor HOME is set"))?)
+}
+
+async fn wait_for_lock(folder: &Path) -> io::Result<File> {
+    create_private(folder)?;
+    // NFS locks only files that are open for writing.
+    let lock = File::options().create(true).append(true).open(folder.join("lock"))?;
+    let since = Instant::now();
+    loop {
+        match lock.try_lock() {
+            Ok(()) => return Ok(lock),
+            Err(TryLockError::WouldBlock) if since.elapsed() < LOCK_WAIT => {}
+            Err(TryLockError::WouldBlock) => return Err(io::Error::other(Error::Busy)),
+            Err(TryLockError::Error(error)) => return Err(error),
+        }
+        tokio::time::sleep(POLL).await;
+    }
+}

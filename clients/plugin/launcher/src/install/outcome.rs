@@ -7,7 +7,7 @@ use crate::error::{ProviderError, Reason};
 use crate::lock::Entry;
 use crate::lock_file::{Digest, LockedProvider, ProviderId, Signer};
 use crate::publisher::Publisher;
-use crate::release::without_query;
+use crate::release::shown_source;
 
 /// A release that was installed.
 #[derive(Debug, Clone)]
@@ -73,16 +73,9 @@ pub(super) fn compare(old: &Entry, new: &Entry) -> Vec<Comparison> {
     for platform in old.sha256.keys().chain(new.sha256.keys()).collect::<BTreeSet<_>>() {
         all.push(property(platform, &|entry| entry.sha256.get(platform).map(Digest::to_string)));
         let subject = format!("source for {platform}");
-        details.push(property(&subject, &|entry| Some(entry.sources.get(platform)?.file.clone())));
+        details.push(property(&subject, &|entry| Some(shown_source(&entry.sources.get(platform)?.file))));
     }
-    // Earlier hosts have locked URLs with their credentials.
-    let shown = |value: Option<String>| value.as_deref().map(without_query).map(str::to_owned);
-    let changed = details.into_iter().filter(|detail| detail.old != detail.new);
-    all.extend(changed.map(|Comparison { subject, old, new }| Comparison {
-        subject,
-        old: shown(old),
-        new: shown(new),
-    }));
+    all.extend(details.into_iter().filter(|detail| detail.old != detail.new));
     all
 }
 

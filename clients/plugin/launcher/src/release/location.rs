@@ -14,11 +14,11 @@ use crate::files::folder_of;
 
 /// Parts of the names of query parameters with credentials, besides those of secret settings.
 const CREDENTIAL_WORDS: [&str; 7] = ["auth", "hmac", "jwt", "key", "pass", "pwd", "sig"];
-/// From this length, a value counts as a credential whatever its name, unless that is one of the [`SELECTORS`].
-const CREDENTIAL_LENGTH: usize = 16;
-/// Query parameters with which servers select a file or its revision.
-const SELECTORS: [&str; 12] =
-    ["at", "file", "filename", "generation", "id", "job", "name", "path", "ref", "tag", "version", "versionid"];
+/// So many letters and digits in a row look random. Names such as `x86_64-unknown-linux-gnu` have shorter words.
+const RANDOM_LENGTH: usize = 16;
+/// Query parameters with which servers select a file or its revision, so that their values may look random.
+const SELECTORS: &str =
+    "at checksum commit digest file filename generation id job name path ref rev sha sha256 tag version versionid";
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Location {
@@ -57,7 +57,7 @@ impl Location {
     }
 
     pub(crate) fn has_credentials(&self) -> bool {
-        matches!(self, Self::Url(url) if url.query().is_some_and(|query| query.split('&').any(is_credential)))
+        matches!(self, Self::Url(url) if has_credentials(url))
     }
 
     pub(crate) fn name(&self) -> String {
@@ -90,7 +90,7 @@ impl Location {
     pub(crate) fn to_path(&self) -> PathBuf {
         match self {
             Self::Path(path) => path.clone(),
-            Self::Url(url) => without_query(url.as_str()).into(),
+            Self::Url(url) => url.as_str().split(['?', '#']).next().unwrap_or_default().into(),
         }
     }
 
@@ -106,9 +106,16 @@ impl fmt::Display for Location {
     }
 }
 
-/// A path or a URL as messages show it.
-pub(crate) fn without_query(source: &str) -> &str {
-    if source.contains("://") { source.split(['?', '#']).next().unwrap_or_default() } else { source }
+/// A source of the lock file as comparisons show it. Earlier hosts have locked URLs with their credentials.
+pub(crate) fn shown_source(source: &str) -> String {
+    match Url::parse(source) {
+        Ok(url) if has_credentials(&url) => format!("{} with credentials", without_credentials(&url)),
+        _ => source.to_owned(),
+    }
+}
+
+fn has_credentials(url: &Url) -> bool {
+    url.query().is_some_and(|query| query.split('&').any(is_credential))
 }
 
 /// The other parameters stay as they were written.
@@ -125,7 +132,12 @@ fn is_credential(parameter: &str) -> bool {
     let (name, value) = parameter.split_once('=').unwrap_or((parameter, parameter));
     let name = name.to_ascii_lowercase();
     let is_named = is_secret_name(&name) || CREDENTIAL_WORDS.iter().any(|word| name.contains(word));
-    is_named || (value.len() >= CREDENTIAL_LENGTH && !SELECTORS.contains(&name.as_str()))
+    is_named || (looks_random(value) && !SELECTORS.split(' ').any(|selector| selector == name))
+}
+
+fn looks_random(value: &str) -> bool {
+    let is_uuid = value.len() == 36 && value.bytes().all(|byte| byte == b'-' || byte.is_ascii_hexdigit());
+    is_uuid || value.split(|character: char| !character.is_ascii_alphanumeric()).any(|word| word.len() >= RANDOM_LENGTH)
 }
 
 /// The target of a redirect, if it may be followed.
@@ -171,11 +183,21 @@ mod tests {
             ("?ref=0123456789abcdef01234567&Job_Token=a&os=a%20b", "?ref=0123456789abcdef01234567&os=a%20b"),
             ("?X-Amz-Credential=a&X-Amz-Signature=b&sig=c&key=d", ""),
             ("?t=0123456789abcdef&0123456789abcdef&raw#token=a", "?raw"),
+            ("?t=123e4567-e89b-12d3-a456-426614174000&target=x86_64-linux-gnu", "?target=x86_64-linux-gnu"),
         ] {
             let location = parse(&format!("https://releases.test/a{query}")).unwrap();
             assert_eq!(locked(&location), format!("https://releases.test/a{kept}"));
             assert_eq!(location.to_string(), "https://releases.test/a");
         }
+    }
+
+    #[test]
+    fn sources_that_differ_in_their_query_are_shown_differently() {
+        for source in ["https://releases.test/a?ref=v2", "dist/a"] {
+            assert_eq!(shown_source(source), source);
+        }
+        let shown = shown_source("https://releases.test/a?ref=v2&token=hunter2");
+        assert_eq!(shown, "https://releases.test/a?ref=v2 with credentials");
     }
 
     #[test]

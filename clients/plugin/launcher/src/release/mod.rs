@@ -20,7 +20,7 @@ pub(crate) use self::checksums::Checksums;
 pub(crate) use self::download::Fetcher;
 pub use self::download::{DownloadLimits, DownloadProgress};
 pub(crate) use self::format::Format;
-pub(crate) use self::location::{Location, without_query};
+pub(crate) use self::location::{Location, shown_source};
 pub use self::tokens::ReleaseTokens;
 pub(crate) use self::tokens::{TOKENS_FILE_VARIABLE, TOKENS_VARIABLE};
 use crate::error::Reason;

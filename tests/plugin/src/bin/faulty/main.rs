@@ -108,8 +108,8 @@ fn misbehave(fault: &str, path: &str, script: &Arc<Script>) {
         return;
     };
     eprintln!("called {method}");
-    if let Some(script) = fault.strip_prefix("run ") {
-        eprintln!("{:?}", Command::new("sh").arg(script).status());
+    if let Some(file) = fault.strip_prefix("run ") {
+        eprintln!("{:?}", Command::new("sh").arg(file).status());
     }
     match fault {
         "crash" => {

@@ -48,7 +48,9 @@ pub(crate) fn update(module: &Path, folder: &Path, derived: &[&str]) -> Result<(
         }
         write_manifest(&manifest, &scan.files)?;
     }
-    let mut surroundings = module.ancestors().zip(copy.ancestors()).skip(1).take(scan.levels);
+    // A module outside of the copy can call one that is further up.
+    let levels = if scan.levels == 0 { 0 } else { LEVELS };
+    let mut surroundings = module.ancestors().zip(copy.ancestors()).skip(1).take(levels);
     surroundings.try_for_each(|(original, links)| link_entries(original, links))
 }
 
@@ -126,6 +128,12 @@ fn copy_entry(from: &Path, to: &Path) -> Result<(), Error> {
 }
 
 fn link_entries(original: &Path, links: &Path) -> Result<(), Error> {
+    // OpenTofu would fail to read the link to a deleted `.tf` file.
+    for link in fs::read_dir(links).into_iter().flatten().flatten().map(|entry| entry.path()) {
+        if link.is_symlink() && !link.exists() {
+            fs::remove_file(&link).at(&link)?;
+        }
+    }
     // A folder that cannot be listed gets no links; OpenTofu reports it if the module needs one.
     for entry in fs::read_dir(original).into_iter().flatten().flatten() {
         let link = links.join(entry.file_name());

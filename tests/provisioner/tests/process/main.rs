@@ -8,6 +8,7 @@ mod commands;
 mod consent;
 mod foreign;
 mod health;
+mod keys;
 mod kills;
 mod kit;
 mod model;

@@ -77,17 +77,19 @@ impl Folder {
         }
     }
 
-    /// If OpenTofu was killed, puts back a state that it has truncated, and notes the resources that the state lacks.
+    /// If OpenTofu could not write its state, puts back one that it has truncated, and notes the resources that it lacks.
     pub(crate) fn recover(&self) -> Result<(), Error> {
-        if self.path(LOCK_INFO).exists() {
+        // On a full disk it ends in order but leaves an empty file, from which it would create everything again.
+        let is_truncated = self.path(STATE).metadata().is_ok_and(|file| file.len() == 0);
+        if is_truncated || self.path(LOCK_INFO).exists() {
             let state = State::read(&self.root)?;
             if let Some(state) = &state {
                 self.write(STATE, state.as_bytes())?;
             }
-            let recorded = state.as_ref().map(State::resources).unwrap_or_default();
+            let before = self.read(PREVIOUS_STATE)?.and_then(|bytes| State::from_bytes(bytes).ok());
             let lines: Vec<String> = attempted_creations(&self.read(APPLY_LOG)?.unwrap_or_default())
                 .into_iter()
-                .filter(|address| !recorded.contains(address))
+                .filter(|address| state.as_ref().is_none_or(|state| !state.has_created(address, before.as_ref())))
                 .collect();
             if !lines.is_empty() {
                 self.write(UNRECORDED, lines.join("\n").as_bytes())?;
@@ -104,7 +106,7 @@ impl Folder {
     pub(crate) fn check_recorded(&self) -> Result<(), Error> {
         let Some(addresses) = self.read(UNRECORDED)? else { return Ok(()) };
         Err(Error::State(format!(
-            "OpenTofu was killed before it recorded these resources, which may exist: {}; import or delete them \
+            "OpenTofu ended before it recorded these resources, which may exist: {}; import or delete them \
              (killed-apply.log has the known IDs), and then delete {}",
             String::from_utf8_lossy(&addresses).replace('\n', ", "),
             self.path(UNRECORDED).display()

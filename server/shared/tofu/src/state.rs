@@ -1,6 +1,6 @@
 //! OpenTofu's state, and the outputs in it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::path::Path;
 
@@ -28,8 +28,16 @@ pub struct State {
     serial: u64,
     lineage: String,
     resources: Vec<String>,
+    objects: BTreeSet<Object>,
     outputs: Outputs,
     pub(crate) sensitive_attributes: Vec<Value>,
+}
+
+/// What the address of a managed resource refers to. A replacement keeps the address, and usually changes the ID.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct Object {
+    address: String,
+    id: String,
 }
 
 /// The result of [`Workspace::import_state`](crate::Workspace::import_state).
@@ -58,20 +66,22 @@ impl State {
             lineage: file["lineage"].as_str().ok_or_else(damaged)?.to_owned(),
             outputs: known_outputs(&file["outputs"]),
             resources: Vec::new(),
+            objects: BTreeSet::new(),
             sensitive_attributes: Vec::new(),
             bytes,
         };
         for resource in file["resources"].as_array().ok_or_else(damaged)? {
             for instance in items(&resource["instances"]) {
                 if resource["mode"] == "managed" {
-                    state.resources.push(instance_address(resource, instance));
+                    let id = instance["attributes"]["id"].to_string();
+                    state.objects.insert(Object { address: instance_address(resource, instance), id });
                 }
                 let paths = items(&instance["sensitive_attributes"]).iter();
                 state.sensitive_attributes.extend(paths.map(|path| attribute(&instance["attributes"], path).clone()));
             }
         }
         // An object that awaits its deletion has the address of its replacement.
-        state.resources.sort();
+        state.resources = state.objects.iter().map(|object| object.address.clone()).collect();
         state.resources.dedup();
         Ok(state)
     }
@@ -109,6 +119,12 @@ impl State {
     /// The outputs of the root module.
     pub fn outputs(&self) -> &Outputs {
         &self.outputs
+    }
+
+    /// Whether this state has an object at `address` that the state `before` lacks.
+    pub(crate) fn has_created(&self, address: &str, before: Option<&Self>) -> bool {
+        let is_new = |object: &Object| before.is_none_or(|before| !before.objects.contains(object));
+        self.objects.iter().any(|object| object.address == address && is_new(object))
     }
 
     /// Decides whether this state may replace the stored one without losing track of a resource.

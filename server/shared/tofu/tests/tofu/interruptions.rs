@@ -15,9 +15,9 @@ const SCRATCH: &str = "COUNTERPART_TEST_SCRATCH";
 
 const MODULE: &str = r#"
 variable "script" {}
-resource "terraform_data" "first" {}
+resource "terraform_data" "first" { triggers_replace = var.script }
 resource "terraform_data" "second" {
-  depends_on = [terraform_data.first]
+  triggers_replace = terraform_data.first.id
   provisioner "local-exec" { command = var.script }
 }
 "#;
@@ -77,9 +77,29 @@ async fn a_killed_caller_loses_no_resource() {
 #[tokio::test]
 async fn resources_of_a_killed_tofu_are_not_created_again() {
     let Some(fixture) = Fixture::new(MODULE) else { return };
+    assert_kill_is_noticed(&mut fixture.open().await).await;
+}
+
+#[tokio::test]
+async fn replacements_of_a_killed_tofu_are_not_created_again() {
+    let Some(fixture) = Fixture::new(MODULE) else { return };
     let mut workspace = fixture.open().await;
+    apply(&mut workspace, "true").await.unwrap();
+    assert_kill_is_noticed(&mut workspace).await;
+}
+
+#[tokio::test]
+async fn an_emptied_state_file_is_filled_again() {
+    let Some(fixture) = Fixture::new(MODULE) else { return };
+    fixture.write("instance/previous.tfstate", r#"{"serial": 7, "lineage": "a", "resources": []}"#);
+    fixture.write("instance/terraform.tfstate", "");
+    fixture.open().await;
+    assert!(std::fs::read_to_string(fixture.path("instance/terraform.tfstate")).unwrap().contains("serial"));
+}
+
+async fn assert_kill_is_noticed(workspace: &mut Workspace) {
     // OpenTofu is the parent of a provisioner. The pause lets it print what it has done.
-    assert!(apply(&mut workspace, "sleep 0.2; kill -s KILL $PPID").await.is_err());
-    let error = apply(&mut workspace, "true").await.unwrap_err();
+    assert!(apply(workspace, "sleep 0.2; kill -s KILL $PPID").await.is_err());
+    let error = apply(workspace, "true").await.expect_err("changes are refused");
     assert!(matches!(&error, Error::State(text) if text.contains("terraform_data.first")), "{error}");
 }

@@ -1,6 +1,6 @@
 //! Runs a process so that it stops in order, whatever happens to us.
 //!
-//! During an apply, OpenTofu writes its state only every 20 seconds and at the end. SIGKILL, a second SIGINT, or a closed
+//! During an apply, OpenTofu writes its state at most every 20 seconds, and at the end. SIGKILL, a second SIGINT, or a closed
 //! pipe as standard output end it without that. So it writes to a file, has a process group of its own, which Ctrl-C in a
 //! terminal does not reach, and gets its only signal from a [`Lifeline`].
 

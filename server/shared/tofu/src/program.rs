@@ -12,8 +12,10 @@ use crate::error::{AtPath, Error};
 use crate::workspace::Workspace;
 
 /// Prefixes of our variables that are not passed on. OpenTofu's providers would take those of go-plugin for their own.
-/// The others would change the plan, move the state or log secrets.
-const WITHHELD: &[&str] = &["PLUGIN_", "TF_CLI_ARGS", "TF_DATA_DIR", "TF_LOG", "TF_WORKSPACE"];
+/// The others would change the plan, move the state, log secrets or delay the writing of the state: OpenTofu crashes if
+/// that interval is below its default.
+const WITHHELD: &[&str] =
+    &["PLUGIN_", "TF_CLI_ARGS", "TF_DATA_DIR", "TF_LOG", "TF_STATE_PERSIST_INTERVAL", "TF_WORKSPACE"];
 
 /// The program `tofu`.
 #[derive(Clone)]

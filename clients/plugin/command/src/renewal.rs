@@ -3,10 +3,12 @@
 //! A provider receives settings only with `Plan`, and keeps them in its opaque state. So the host plans again with the
 //! settings that were *applied*, in which only the values of `!env` and `!file` are the present ones.
 //!
-//! Such a value need not be a credential: it can be a new password that only `apply` may set. The stored plan is
-//! therefore used for as long as the provider can work with it.
+//! Such a value need not be a credential. It can be a new password that only `apply` may set, so the stored plan is used
+//! for as long as the provider can work with it. It can also name another account or database, which `destroy` must not
+//! reach, so only settings with the name of a secret may differ.
 
 use counterpart_clients::console::Failure;
+use counterpart_secret_names::is_secret_name;
 use plugin::method::{PLAN, PREVIEW, STATUS, VALIDATE_CONFIG};
 use plugin::types::{
     Application, Health, PlanRequest, PreviewOwnership, StatusRequest, StoredPlan, ValidateConfigRequest,
@@ -72,6 +74,13 @@ impl Project {
             && session.offers(&PLAN)
             && !Box::pin(is_usable(session, plan, ownership)).await
         {
+            if digest_without_credentials(&settings, &origin.references) != origin.digest_without_credentials {
+                session.reporter.note(
+                    "note: the stored plan does not work, but the present values of `!env` and `!file` are not used, \
+                     since one that is no credential has changed; restore it, or run `apply`",
+                );
+                return Ok(());
+            }
             session
                 .reporter
                 .note("note: the stored plan does not work; using the present values of `!env` and `!file`");
@@ -98,11 +107,13 @@ pub(crate) fn origin(environment: &Environment, application: &Application) -> Op
     }
     let mut settings = environment.target.to_json();
     let digest = digest(&settings);
+    let digest_without_credentials = digest_without_credentials(&settings, &references);
     for path in &references {
         *settings.pointer_mut(path)? = Json::Null;
     }
     let application = Some(application.clone());
-    Some(Origin { settings: settings.to_string(), references, digest, application, ..Origin::default() })
+    let settings = settings.to_string();
+    Some(Origin { settings, references, digest, digest_without_credentials, application, ..Origin::default() })
 }
 
 /// The applied settings. Returns nothing if the file no longer has a value for one of their references.
@@ -156,6 +167,16 @@ async fn plan_again(
     let mut plan = checked_plan(response.plan, &request, &stored.provider_id)?;
     plan.state = plan.state.or(request.prior_state);
     Ok(plan)
+}
+
+fn digest_without_credentials(settings: &Json, references: &[String]) -> Vec<u8> {
+    let mut settings = settings.clone();
+    for path in references.iter().filter(|path| is_secret_name(path)) {
+        if let Some(credential) = settings.pointer_mut(path) {
+            *credential = Json::Null;
+        }
+    }
+    digest(&settings)
 }
 
 fn digest(settings: &Json) -> Vec<u8> {

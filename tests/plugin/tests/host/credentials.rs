@@ -53,6 +53,24 @@ fn a_new_value_waits_for_apply_while_the_stored_one_works() {
 }
 
 #[test]
+fn a_changed_reference_that_is_no_credential_never_reaches_destroy() {
+    let mut world = World::cloud();
+    declare(&world, "eu", "db: !env SHOP_KIND");
+    world.set("SHOP_KIND", "kind-one");
+    renew(&mut world, "token-1");
+    world.succeed(APPLY);
+
+    world.set("SHOP_KIND", "kind-two");
+    renew(&mut world, "token-2");
+    world.refuse(DESTROY, 1, &["one that is no credential has changed"]);
+    assert_eq!(world.data().len(), 1);
+
+    world.set("SHOP_KIND", "kind-one");
+    world.succeed(DESTROY);
+    assert!(world.data().is_empty());
+}
+
+#[test]
 fn a_token_is_renewed_although_status_does_not_fail_without_it() {
     let mut world = applied();
     world.set("CLOUD_HEALTH", "lenient");

@@ -63,6 +63,9 @@ pub(crate) struct Origin {
     pub(crate) application: Option<Application>,
     #[prost(string, tag = "5")]
     pub(crate) plan_id: String,
+    /// Tells whether the references still name the same account and resources.
+    #[prost(bytes = "vec", tag = "6")]
+    pub(crate) digest_without_credentials: Vec<u8>,
 }
 
 /// Which resources of the stored plan the provider should find.

@@ -155,8 +155,8 @@ fn preview(report: &ChangeReport, secrets: &Secrets) -> Json {
         let resource = secrets.printable_in_full(&change.resource);
         json!({"action": action(change.action()), "type": change.r#type, "resource": resource, "properties": paths})
     };
-    let changed = report.changes.iter().filter(|change| change.action() != Action::Same);
-    let mut changes: Vec<Json> = changed.map(describe).collect();
+    let differing = report.changes.iter().filter(|change| change.action() != Action::Same);
+    let mut changes: Vec<Json> = differing.map(describe).collect();
     changes.sort_by_cached_key(ToString::to_string);
     let counts = report.counts.map(|ChangeCounts { create, update, delete, replace, same }| {
         json!({"create": create, "update": update, "delete": delete, "replace": replace, "same": same})

@@ -88,8 +88,8 @@ async fn a_lock_outlives_the_limit_of_a_pooler_for_idle_transactions() {
     let mut command = Command::new(program);
     // It refuses to run as root.
     command.args((folder.path().metadata().unwrap().uid() == 0).then_some("--user=nobody")).arg("pgbouncer.ini");
-    let mut pooler = programs::Program::start(command.current_dir(&folder).stderr(Stdio::piped()));
-    let mut log = BufReader::new(pooler.stderr.take().unwrap()).lines().map_while(Result::ok);
+    let mut bouncer = programs::Program::start(command.current_dir(&folder).stderr(Stdio::piped()));
+    let mut log = BufReader::new(bouncer.stderr.take().unwrap()).lines().map_while(Result::ok);
     assert!(log.any(|line| line.contains(&format!("listening on {pooled}"))));
 
     let location: Location = format!("postgres://team@{pooled}/state").parse().unwrap();

@@ -37,6 +37,7 @@ impl Client {
     /// status 400.
     ///
     /// `POST /plan`
+    #[inline]
     pub fn plan(&self, request: &PlanRequest) -> CallFuture<'_, PlanResponse, PlanError> {
         self.0.call(request)
     }
@@ -69,6 +70,7 @@ impl Client {
     /// Changes that have already been made succeed. No change has unresolved fields.
     ///
     /// `POST /apply`
+    #[inline]
     pub fn apply(&self, request: &ApplyRequest) -> CallFuture<'_, ApplyResponse, ApplyError> {
         self.0.call(request)
     }
@@ -102,6 +104,7 @@ impl Client {
     /// reference. If the state cannot be determined, it is `unknown`.
     ///
     /// `POST /inspect`
+    #[inline]
     pub fn inspect(
         &self,
         request: &InspectRequest,
@@ -114,6 +117,7 @@ impl Client {
     /// Every outcome except `in_progress` is final.
     ///
     /// `GET /operations/{operationId}`
+    #[inline]
     pub fn get_operation(
         &self,
         request: &GetOperationRequest,

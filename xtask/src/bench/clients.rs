@@ -171,7 +171,7 @@ impl<'a> Project<'a> {
             Generator::Counterpart => {
                 ("api::client::Client::new(api::counterpart::client::ReqwestTransport::new(url))", self.api.ours)
             }
-            Generator::Progenitor => ("api::Client::new(&url)", self.api.progenitor),
+            Generator::Progenitor => ("api::Client::new(&url).unwrap()", self.api.progenitor),
             Generator::OpenapiToRust => ("api::client::HttpClient::new().with_base_url(url)", self.api.openapi_to_rust),
         };
         format!(

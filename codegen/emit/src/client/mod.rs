@@ -139,6 +139,8 @@ fn print_method(operation: &Operation, scope: &mut Scope<'_>, sheet: &mut Sheet)
     sheet.blank();
     sheet.docs(&servers::and_server(operation_docs(operation), operation, scope.contract));
     crate::deprecation::print_for_method(operation, scope, sheet);
+    // Only the operations that a program calls get machine code then.
+    sheet.line("#[inline]");
     sheet.open(format!("pub fn {method}(&self, request: &{request}) -> {future}<'_, {response}, {error}> {{"));
     sheet.line("self.0.call(request)");
     sheet.close("}");

@@ -28,8 +28,10 @@ macro_rules! __on_server {
     ($($item:tt)*) => {};
 }
 
-/// Marks a function that a client needs only for a `TestDouble`, so that it gets no machine code unless it is used. With a
-/// server, `inline` would move that work into every build of the crate with the handlers.
+/// Marks a function of an operation that every server needs, and a client only sometimes.
+///
+/// A function with `inline` gets no machine code unless it is used, so all that only clients need of an operation has that
+/// attribute. With a server, it would move the work into every build of the crate with the handlers.
 #[cfg(not(feature = "server"))]
 #[doc(hidden)]
 #[macro_export]

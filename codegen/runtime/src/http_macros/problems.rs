@@ -75,6 +75,7 @@ macro_rules! problems {
             }
         }
         impl $crate::message::Read for $name {
+            #[inline]
             fn read(_r: &mut $crate::message::Reader<'_>) -> Option<Self> {
                 $(if _r.is_next_variant() {
                     $(return <$problem as $crate::message::Read>::read(_r).map(Self::$coded);)?
@@ -89,6 +90,7 @@ macro_rules! problems {
             }
         }
         impl ::std::fmt::Debug for $name {
+            #[inline]
             fn fmt(&self, _f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
                 match *self {
                     $(
@@ -102,6 +104,7 @@ macro_rules! problems {
             }
         }
         impl ::std::fmt::Display for $name {
+            #[inline]
             fn fmt(&self, _f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
                 match *self {
                     $(

@@ -39,22 +39,27 @@ macro_rules! request {
                 fields: &[$($crate::__rule!($presence $type; $place $(($($at)*))? $(.$how($($arg)*))*)),*],
             };
             $(const SERVER: Option<&'static str> = Some($server);)?
+            #[inline]
             fn check(r: &mut $crate::message::Reader<'_>) { let _ = <Self as $crate::message::Read>::read(r); }
         }
         impl $crate::message::Read for $name {
+            $crate::__inline_without_server! {
             fn read(_r: &mut $crate::message::Reader<'_>) -> Option<Self> {
                 $(let $field = $crate::__read!(_r $presence; $place $(($($at)*))? $(.$how($($arg)*))*; $($read $(($($given)*))?)?);)*
                 Some(Self { $($field: $crate::__taken!($presence $field),)* })
             }
+            }
         }
         $crate::__on_client! {
         impl $crate::message::Write for $name {
+            #[inline]
             fn write(&self, _w: &mut $crate::message::Draft) {
                 $($crate::__write_request_field!(_w $presence; $place $(($($at)*))? $(.$how($($arg)*))*; $(&<$view as $crate::own::View<_>>::view)?(&self.$field));)*
             }
         }
         }
         impl ::std::fmt::Debug for $name {
+            #[inline]
             fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
                 let spec = <Self as $crate::message::Request>::SPEC;
                 $crate::message::show(stringify!($name), spec, &[$(&self.$field),*], f)

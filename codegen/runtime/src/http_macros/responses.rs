@@ -17,6 +17,7 @@ macro_rules! responses {
             $($(#[$doc])* $variant $({ $($(#[$field_doc])* #[allow(missing_docs, reason = "the contract may say nothing")] $field: $field_type,)* })? $(($type))?,)*
         }
         impl ::std::fmt::Debug for $name {
+            #[inline]
             fn fmt(&self, _f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
                 match *self {
                     $(Self::$variant $({ $(ref $field),* })? $((ref $place))? => ::std::fmt::Debug::fmt(&$crate::message::ShownVariant {
@@ -56,6 +57,7 @@ macro_rules! responses {
             }
         }
         impl $crate::message::Read for $name {
+            #[inline]
             fn read(_r: &mut $crate::message::Reader<'_>) -> Option<Self> {
                 $(if _r.is_next_variant() {
                     $($(let $field = $crate::__read!(_r $($presence)?; $field_place $(($($field_at)*))? $(.$field_how($($field_arg)*))*;

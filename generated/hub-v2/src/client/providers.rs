@@ -12,6 +12,7 @@ impl Client {
     /// Lists all providers, sorted by name.
     ///
     /// `GET /api/providers`
+    #[inline]
     pub fn list_providers(
         &self,
         request: &ListProvidersRequest,
@@ -27,6 +28,7 @@ impl Client {
     /// provider is not ready either.
     ///
     /// `POST /api/providers/{name}/heartbeat`
+    #[inline]
     pub fn heartbeat_provider(
         &self,
         request: &HeartbeatProviderRequest,

@@ -16,6 +16,7 @@ impl Client {
     /// own token.
     ///
     /// `POST /api/orgs/{org}/workspaces/{ws}/providers/{name}/token`
+    #[inline]
     pub fn create_page_token(
         &self,
         request: &CreatePageTokenRequest,
@@ -31,6 +32,7 @@ impl Client {
     /// `GET /ui/providers/{name}/{path}`
     ///
     /// A pass-through operation. `path` is the rest of the path as it is sent.
+    #[inline]
     pub fn proxy_provider_ui(
         &self,
         request: &ProxyProviderUiRequest,
@@ -51,6 +53,7 @@ impl Client {
     /// `GET /services/providers/{name}/{path}`
     ///
     /// A pass-through operation for all methods. `path` is the rest of the path as it is sent.
+    #[inline]
     pub fn proxy_provider_backend(
         &self,
         request: &ProxyProviderBackendRequest,

@@ -15,6 +15,7 @@ impl Client {
     /// to the portal.
     ///
     /// `POST /api/sign-in`
+    #[inline]
     pub fn begin_sign_in(
         &self,
         request: &BeginSignInRequest,
@@ -25,6 +26,7 @@ impl Client {
     /// Exchanges the code of the issuer for a token.
     ///
     /// `POST /api/sign-in/complete`
+    #[inline]
     pub fn complete_sign_in(
         &self,
         request: &CompleteSignInRequest,
@@ -35,6 +37,7 @@ impl Client {
     /// Exchanges a refresh token for a new token.
     ///
     /// `POST /api/sign-in/renew`
+    #[inline]
     pub fn renew_sign_in(
         &self,
         request: &RenewSignInRequest,

@@ -15,6 +15,7 @@ impl Client {
     /// workspace, named `<provider>__<tool>`. The transport is Streamable HTTP without sessions.
     ///
     /// `POST /services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp`
+    #[inline]
     pub fn call_mcp(
         &self,
         request: &CallMcpRequest,
@@ -25,6 +26,7 @@ impl Client {
     /// Tells clients where to get a token for the hub (RFC 9728).
     ///
     /// `GET /.well-known/oauth-protected-resource`
+    #[inline]
     pub fn describe_hub_resource(
         &self,
         request: &DescribeHubResourceRequest,
@@ -37,6 +39,7 @@ impl Client {
     /// The response is the same whether or not the workspace exists.
     ///
     /// `GET /.well-known/oauth-protected-resource/services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp`
+    #[inline]
     pub fn describe_mcp_resource(
         &self,
         request: &DescribeMcpResourceRequest,

@@ -12,6 +12,7 @@ impl Client {
     /// Lists the workspaces that the caller may enter, sorted by organization and name.
     ///
     /// `GET /api/workspaces`
+    #[inline]
     pub fn list_workspaces(
         &self,
         request: &ListWorkspacesRequest,

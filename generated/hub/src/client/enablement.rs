@@ -12,6 +12,7 @@ impl Client {
     /// Lists the providers that a workspace uses, sorted by name.
     ///
     /// `GET /api/orgs/{org}/workspaces/{ws}/providers/enabled`
+    #[inline]
     pub fn list_enabled_providers(
         &self,
         request: &ListEnabledProvidersRequest,
@@ -27,6 +28,7 @@ impl Client {
     /// changed.
     ///
     /// `POST /api/orgs/{org}/workspaces/{ws}/providers/{name}/enable`
+    #[inline]
     pub fn enable_provider(
         &self,
         request: &EnableProviderRequest,
@@ -39,6 +41,7 @@ impl Client {
     /// Enabling the provider again does not restore the objects.
     ///
     /// `POST /api/orgs/{org}/workspaces/{ws}/providers/{name}/disable`
+    #[inline]
     pub fn disable_provider(
         &self,
         request: &DisableProviderRequest,

@@ -16,6 +16,7 @@ impl Client {
     /// own token.
     ///
     /// `POST /api/orgs/{org}/workspaces/{ws}/providers/{name}/token`
+    #[inline]
     pub fn create_page_token(
         &self,
         request: &CreatePageTokenRequest,
@@ -30,6 +31,7 @@ impl Client {
     /// own.
     ///
     /// `GET /ui/providers/{name}/{path}`
+    #[inline]
     pub fn proxy_provider_ui(
         &self,
         request: &ProxyProviderUiRequest,
@@ -47,6 +49,7 @@ impl Client {
     /// request without a token is passed on without them.
     ///
     /// `GET /services/providers/{name}/{path}`
+    #[inline]
     pub fn proxy_provider_backend(
         &self,
         request: &ProxyProviderBackendRequest,

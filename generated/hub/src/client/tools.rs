@@ -15,6 +15,7 @@ impl Client {
     /// The transport is Streamable HTTP without sessions.
     ///
     /// `POST /services/mcpserver/{cluster}/apis/kedge.faros.sh/v1alpha1/mcpservers/{server}/mcp`
+    #[inline]
     pub fn call_mcp(
         &self,
         request: &CallMcpRequest,

@@ -17,6 +17,7 @@ impl Client {
     /// Cloud pins the latest one.
     ///
     /// `POST /v1/clouds`
+    #[inline]
     pub fn create_cloud(
         &self,
         request: &CreateCloudRequest,
@@ -27,6 +28,7 @@ impl Client {
     /// Lists the Clouds that the caller may observe, sorted by slug.
     ///
     /// `GET /v1/clouds`
+    #[inline]
     pub fn list_clouds(
         &self,
         request: &ListCloudsRequest,
@@ -54,6 +56,7 @@ impl Client {
     /// Returns a Cloud with its effective declaration.
     ///
     /// `GET /v1/clouds/{id}`
+    #[inline]
     pub fn get_cloud(
         &self,
         request: &GetCloudRequest,
@@ -68,6 +71,7 @@ impl Client {
     /// permission.
     ///
     /// `PATCH /v1/clouds/{id}`
+    #[inline]
     pub fn patch_cloud(
         &self,
         request: &PatchCloudRequest,
@@ -78,6 +82,7 @@ impl Client {
     /// Deletes a Cloud, which releases its bundle.
     ///
     /// `DELETE /v1/clouds/{id}`
+    #[inline]
     pub fn delete_cloud(
         &self,
         request: &DeleteCloudRequest,

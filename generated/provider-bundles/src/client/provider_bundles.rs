@@ -16,6 +16,7 @@ impl Client {
     /// the bundle cannot be read and is missing from lists.
     ///
     /// `POST /v1/provider-bundles`
+    #[inline]
     pub fn create_provider_bundle(
         &self,
         request: &CreateProviderBundleRequest,
@@ -29,6 +30,7 @@ impl Client {
     /// short or empty although more pages follow.
     ///
     /// `GET /v1/provider-bundles`
+    #[inline]
     pub fn list_provider_bundles(
         &self,
         request: &ListProviderBundlesRequest,
@@ -56,6 +58,7 @@ impl Client {
     /// Returns a bundle with its latest declaration.
     ///
     /// `GET /v1/provider-bundles/{id}`
+    #[inline]
     pub fn get_provider_bundle(
         &self,
         request: &GetProviderBundleRequest,
@@ -69,6 +72,7 @@ impl Client {
     /// even if nothing differs. Clouds keep the version that they have pinned.
     ///
     /// `PATCH /v1/provider-bundles/{id}`
+    #[inline]
     pub fn patch_provider_bundle(
         &self,
         request: &PatchProviderBundleRequest,
@@ -79,6 +83,7 @@ impl Client {
     /// Deletes a bundle that no Cloud uses.
     ///
     /// `DELETE /v1/provider-bundles/{id}`
+    #[inline]
     pub fn delete_provider_bundle(
         &self,
         request: &DeleteProviderBundleRequest,
@@ -93,6 +98,7 @@ impl Client {
     /// the bundle. If the list is empty, the bundle can be deleted.
     ///
     /// `GET /v1/provider-bundles/{id}/clouds`
+    #[inline]
     pub fn list_provider_bundle_clouds(
         &self,
         request: &ListProviderBundleCloudsRequest,
@@ -120,6 +126,7 @@ impl Client {
     /// Lists the published versions of a bundle, newest first.
     ///
     /// `GET /v1/provider-bundles/{id}/versions`
+    #[inline]
     pub fn list_provider_bundle_versions(
         &self,
         request: &ListProviderBundleVersionsRequest,

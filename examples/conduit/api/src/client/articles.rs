@@ -14,6 +14,7 @@ impl Client {
     /// With a token, `favorited` tells which articles are favorites of the caller.
     ///
     /// `GET /articles`
+    #[inline]
     pub fn list_articles(
         &self,
         request: &ListArticlesRequest,
@@ -24,6 +25,7 @@ impl Client {
     /// Publishes an article.
     ///
     /// `POST /articles`
+    #[inline]
     pub fn create_article(
         &self,
         request: &CreateArticleRequest,
@@ -34,6 +36,7 @@ impl Client {
     /// Lists articles of the users that the caller follows, newest first.
     ///
     /// `GET /articles/feed`
+    #[inline]
     pub fn get_feed(
         &self,
         request: &GetFeedRequest,
@@ -44,6 +47,7 @@ impl Client {
     /// Returns an article.
     ///
     /// `GET /articles/{slug}`
+    #[inline]
     pub fn get_article(
         &self,
         request: &GetArticleRequest,
@@ -56,6 +60,7 @@ impl Client {
     /// Only the author can do this. A new title also changes the slug.
     ///
     /// `PUT /articles/{slug}`
+    #[inline]
     pub fn update_article(
         &self,
         request: &UpdateArticleRequest,
@@ -68,6 +73,7 @@ impl Client {
     /// Only the author can do this.
     ///
     /// `DELETE /articles/{slug}`
+    #[inline]
     pub fn delete_article(
         &self,
         request: &DeleteArticleRequest,

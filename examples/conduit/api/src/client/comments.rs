@@ -12,6 +12,7 @@ impl Client {
     /// Lists the comments on an article, oldest first.
     ///
     /// `GET /articles/{slug}/comments`
+    #[inline]
     pub fn list_comments(
         &self,
         request: &ListCommentsRequest,
@@ -22,6 +23,7 @@ impl Client {
     /// Comments on an article.
     ///
     /// `POST /articles/{slug}/comments`
+    #[inline]
     pub fn create_comment(
         &self,
         request: &CreateCommentRequest,
@@ -34,6 +36,7 @@ impl Client {
     /// Only its author can do this.
     ///
     /// `DELETE /articles/{slug}/comments/{id}`
+    #[inline]
     pub fn delete_comment(
         &self,
         request: &DeleteCommentRequest,

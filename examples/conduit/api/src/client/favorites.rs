@@ -12,6 +12,7 @@ impl Client {
     /// Adds an article to the caller's favorites.
     ///
     /// `POST /articles/{slug}/favorite`
+    #[inline]
     pub fn add_favorite(
         &self,
         request: &AddFavoriteRequest,
@@ -22,6 +23,7 @@ impl Client {
     /// Removes an article from the caller's favorites.
     ///
     /// `DELETE /articles/{slug}/favorite`
+    #[inline]
     pub fn remove_favorite(
         &self,
         request: &RemoveFavoriteRequest,

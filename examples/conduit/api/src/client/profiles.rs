@@ -14,6 +14,7 @@ impl Client {
     /// With a token, `following` tells whether the caller follows the user.
     ///
     /// `GET /profiles/{username}`
+    #[inline]
     pub fn get_profile(
         &self,
         request: &GetProfileRequest,
@@ -24,6 +25,7 @@ impl Client {
     /// Follows a user.
     ///
     /// `POST /profiles/{username}/follow`
+    #[inline]
     pub fn follow(&self, request: &FollowRequest) -> CallFuture<'_, FollowResponse, FollowError> {
         self.0.call(request)
     }
@@ -31,6 +33,7 @@ impl Client {
     /// Stops following a user.
     ///
     /// `DELETE /profiles/{username}/follow`
+    #[inline]
     pub fn unfollow(
         &self,
         request: &UnfollowRequest,

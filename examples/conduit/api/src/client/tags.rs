@@ -12,6 +12,7 @@ impl Client {
     /// Lists the tags of all articles.
     ///
     /// `GET /tags`
+    #[inline]
     pub fn list_tags(
         &self,
         request: &ListTagsRequest,

@@ -12,6 +12,7 @@ impl Client {
     /// Creates a user and logs in.
     ///
     /// `POST /users`
+    #[inline]
     pub fn register(
         &self,
         request: &RegisterRequest,
@@ -22,6 +23,7 @@ impl Client {
     /// Logs in with an email address and a password.
     ///
     /// `POST /users/login`
+    #[inline]
     pub fn login(&self, request: &LoginRequest) -> CallFuture<'_, LoginResponse, LoginError> {
         self.0.call(request)
     }
@@ -29,6 +31,7 @@ impl Client {
     /// Returns the caller.
     ///
     /// `GET /user`
+    #[inline]
     pub fn get_current_user(
         &self,
         request: &GetCurrentUserRequest,
@@ -39,6 +42,7 @@ impl Client {
     /// Changes the caller's properties that the request contains.
     ///
     /// `PUT /user`
+    #[inline]
     pub fn update_current_user(
         &self,
         request: &UpdateCurrentUserRequest,

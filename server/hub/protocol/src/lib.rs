@@ -22,6 +22,7 @@ mod endpoints;
 mod errors;
 pub mod kinds;
 mod kubeconfig;
+mod public_paths;
 pub mod token;
 mod watch;
 
@@ -29,4 +30,5 @@ pub use self::control_plane::{ControlPlane, create_if_missing, if_found};
 pub use self::endpoints::VirtualWorkspace;
 pub use self::errors::{error_text, is_unavailable};
 pub use self::kubeconfig::InvalidKubeconfig;
+pub use self::public_paths::{PUBLIC_PATHS, open_backend_warning};
 pub use self::watch::{watch_config, watch_objects};

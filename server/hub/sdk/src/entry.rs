@@ -1,12 +1,12 @@
 //! Reads the catalogue entry of a provider.
 
 use crate::manifest::read_objects;
+use counterpart_hub_protocol::PUBLIC_PATHS;
 use hub_crds::CatalogEntry;
 use hub_crds::catalog_entry::CatalogEntrySpec;
 use serde_json::{Value, json};
 
 const ANNOTATION_PREFIX: &str = "providers.kedge.faros.sh/";
-const PUBLIC_PATHS: &str = "providers.kedge.faros.sh/public-paths";
 /// The verbs of requests, and those that Kubernetes and kcp check in addition.
 const VERBS: &str = "* get list watch create update patch delete deletecollection \
     access approve attest bind escalate impersonate initialize sign use";

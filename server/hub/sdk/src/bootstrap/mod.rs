@@ -9,7 +9,7 @@ use crate::{Error, Provider};
 use counterpart_hub_protocol::kinds::{
     APIExport, APIExportEndpointSlice, APIResourceSchema, EndpointSliceSpec, ExportReference,
 };
-use counterpart_hub_protocol::{create_if_missing, if_found, is_unavailable};
+use counterpart_hub_protocol::{create_if_missing, if_found, is_unavailable, open_backend_warning};
 use hub_crds::CatalogEntry;
 use k8s_openapi::api::rbac::v1::{ClusterRole, ClusterRoleBinding};
 use kube::api::{DeleteParams, Patch, PatchParams};
@@ -103,6 +103,9 @@ impl Provider {
     ) -> Result<(), Error> {
         let mut progress = Progress { report, told: BTreeSet::new() };
         progress.warn(self.0.manifest.warnings()?);
+        if self.0.entry.spec.backend.is_some() {
+            progress.warn(open_backend_warning(&self.0.entry.metadata));
+        }
         let schemas = self.0.manifest.parse_schemas()?;
         let (start, mut pause) = (Instant::now(), FIRST_PAUSE);
         loop {

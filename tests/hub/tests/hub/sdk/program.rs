@@ -214,3 +214,20 @@ async fn init_waits_reads_files_from_windows_and_names_what_it_skips() {
     assert_eq!(entry["spec"]["displayName"], "Grüße");
     assert_eq!(entry["metadata"]["annotations"]["providers.kedge.faros.sh/public-paths"], json!(""));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn init_warns_about_a_backend_without_public_paths() {
+    let world = World::start().await;
+    let access = world.provision("quickstart").await;
+    let file = world.folder.path().join("entry");
+    let closed = quickstart::manifest().catalog_entry;
+    let open = closed.replace("providers.kedge.faros.sh/public-paths", "example.com/other");
+    for (entry, warnings) in [(open, 1), (closed, 0)] {
+        std::fs::write(&file, entry).unwrap();
+        let mut command = quickstart();
+        command.arg("init").env("KEDGE_PROVIDER_KUBECONFIG", &access.kubeconfig).env("KEDGE_CATALOGENTRY_FILE", &file);
+        let output = run(command).await;
+        let log = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.success() && log.matches("lists no public paths").count() == warnings, "{log}");
+    }
+}

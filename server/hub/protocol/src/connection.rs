@@ -12,12 +12,15 @@ use kube::config::AuthInfo;
 use kube::{Client, Config};
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 /// Maximum time until the control plane begins to respond. A watch begins at once, too.
 const TIMEOUT: Duration = Duration::from_secs(10);
 const CHECK_INTERVAL: Duration = Duration::from_secs(1);
+/// The header field with which a hub marks the responses that it passes on from the control plane.
+const PASS_THROUGH: &str = "x-kedge-pass-through";
 
 /// The receiver of a request, and the credentials that it gets.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -47,6 +50,7 @@ struct State {
 pub(crate) struct Clients {
     pub(crate) config: Config,
     by_target: Mutex<HashMap<Target, Client>>,
+    is_hub: AtomicBool,
 }
 
 impl Connection {
@@ -120,7 +124,10 @@ impl State {
         if has_credentials(&self.clients.config) && !has_credentials(&config) {
             return Err(InvalidKubeconfig::new(file, "has no credentials"));
         }
-        self.clients = Arc::new(Clients::for_file(file, config)?);
+        let clients = Clients::for_file(file, config)?;
+        // After a new token, endpoints must not be reached in another way until the next response.
+        clients.is_hub.store(self.clients.is_hub() && clients.url() == self.clients.url(), Ordering::Relaxed);
+        self.clients = Arc::new(clients);
         tracing::info!(file = %file.display(), "the kubeconfig has changed, and is used from now on");
         Ok(())
     }
@@ -132,8 +139,13 @@ impl Clients {
         base_url(&self.config.cluster_url)
     }
 
+    /// Whether a response has shown that the server is a hub, rather than the control plane itself.
+    pub(crate) fn is_hub(&self) -> bool {
+        self.is_hub.load(Ordering::Relaxed)
+    }
+
     fn new(config: Config) -> Result<Self, kube::Error> {
-        let clients = Self { config, by_target: Mutex::default() };
+        let clients = Self { config, by_target: Mutex::default(), is_hub: AtomicBool::new(false) };
         // This finds invalid certificates and keys before they replace valid ones.
         clients.client(&Target::Server)?;
         Ok(clients)
@@ -155,8 +167,12 @@ impl Clients {
     async fn send(&self, target: &Target, request: Request<Body>) -> Result<Response<Body>, kube::Error> {
         let client = self.client(target)?;
         let response = tokio::time::timeout(TIMEOUT, client.send(request)).await;
-        response
-            .map_err(|_| kube::Error::Service(format!("no response within {} seconds", TIMEOUT.as_secs()).into()))?
+        let silence = |_| kube::Error::Service(format!("no response within {} seconds", TIMEOUT.as_secs()).into());
+        let response = response.map_err(silence)??;
+        if *target == Target::Server && response.headers().contains_key(PASS_THROUGH) {
+            self.is_hub.store(true, Ordering::Relaxed);
+        }
+        Ok(response)
     }
 
     fn client(&self, target: &Target) -> Result<Client, kube::Error> {

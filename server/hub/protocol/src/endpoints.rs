@@ -9,8 +9,10 @@
 //! - Its host cannot be reached, or rejects the credentials. It is tried again after [`RECHECK_INTERVAL`].
 //! - The server of the kubeconfig uses no TLS. That is not kcp itself, but a proxy that the operator has chosen.
 //!
-//! A host that has responded once, or that was one of several, is never bypassed: the other server would show the objects
-//! of another shard, or none, where the truth is that this shard is down.
+//! A host that has responded once, or that is known to be one of several, is never bypassed: the other server would show
+//! the objects of another shard, or none, where the truth is that this shard is down.
+//!
+//! If the server of the kubeconfig is a hub, none of this applies: it has each shard below `/shards/<host and port>`.
 
 use crate::connection::{Connection, Target, lock, origin};
 use crate::errors::error_text;
@@ -19,8 +21,9 @@ use crate::{ControlPlane, watch_config, watch_objects};
 use futures::future::{AbortHandle, abortable};
 use futures::stream::{BoxStream, FuturesUnordered};
 use futures::{Stream, StreamExt};
-use kube::Client;
+use kube::api::{ApiResource, DynamicObject, GroupVersionKind, ListParams};
 use kube::runtime::watcher::{self, Event};
+use kube::{Api, Client};
 use std::collections::HashMap;
 use std::fmt;
 use std::sync::{Arc, Mutex};
@@ -35,7 +38,7 @@ const RECHECK_INTERVAL: Duration = Duration::from_secs(30);
 pub struct VirtualWorkspace {
     connection: Arc<Connection>,
     url: String,
-    target: Target,
+    pub(crate) target: Target,
     path: String,
 }
 
@@ -60,6 +63,14 @@ impl VirtualWorkspace {
         self.connection.client(self.target.clone(), format!("{}/clusters/{cluster}", self.path))
     }
 
+    fn through_hub(self) -> Self {
+        let Target::Shard(origin) = &self.target else { return self };
+        let Some((_, authority)) = origin.split_once("://") else { return self };
+        let path = self.path.find("/services/apiexport/").and_then(|start| self.path.get(start..));
+        let path = format!("/shards/{authority}{}", path.unwrap_or(&self.path));
+        Self { target: Target::Server, path, ..self }
+    }
+
     /// Any response except 401 shows that the host is there, has a valid certificate, and knows the account.
     async fn probe(&self) -> Result<(), kube::Error> {
         let request = http::Request::get("/version").body(Vec::new()).map_err(kube::Error::HttpError)?;
@@ -74,7 +85,7 @@ impl VirtualWorkspace {
 
 impl PartialEq for VirtualWorkspace {
     fn eq(&self, other: &Self) -> bool {
-        self.url == other.url && self.target == other.target
+        self.url == other.url && self.target == other.target && self.path == other.path
     }
 }
 
@@ -152,8 +163,12 @@ impl ControlPlane {
     }
 
     async fn reach(&self, endpoints: &[Endpoint]) -> Vec<VirtualWorkspace> {
-        let server = self.connection.present().url();
+        let clients = self.connection.present();
+        let server = clients.url();
         let mut workspaces: Vec<_> = endpoints.iter().map(|endpoint| self.as_announced(endpoint, &server)).collect();
+        if clients.is_hub() {
+            return workspaces.into_iter().map(VirtualWorkspace::through_hub).collect();
+        }
         if let [only] = &mut workspaces[..] {
             if self.is_bypassed(only, &server).await {
                 only.target = Target::Server;
@@ -190,7 +205,10 @@ impl ControlPlane {
             _ if server.starts_with("http://") || is_same_host => return true,
             _ => {}
         }
-        let probed = only.probe().await;
+        let probed = match only.probe().await {
+            Err(_) if self.has_several_shards().await => Ok(()),
+            probed => probed,
+        };
         if let (Err(error), None) = (&probed, known) {
             let reason = error_text(error);
             tracing::info!(host, reason, "the only endpoint is reached through the server of the kubeconfig instead");
@@ -202,6 +220,13 @@ impl ControlPlane {
             *state = if probed.is_ok() { Host::Direct } else { Host::Bypassed { since: Instant::now() } };
         }
         matches!(state, Host::Bypassed { .. })
+    }
+
+    /// A slice only names the shards that bind its export. Only an administrator may list all, so others get `false`.
+    async fn has_several_shards(&self) -> bool {
+        let kind = ApiResource::from_gvk(&GroupVersionKind::gvk("core.kcp.io", "v1alpha1", "Shard"));
+        let shards = Api::<DynamicObject>::all_with(self.workspace("root"), &kind);
+        shards.list(&ListParams::default()).await.is_ok_and(|shards| shards.items.len() > 1)
     }
 }
 

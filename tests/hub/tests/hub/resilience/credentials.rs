@@ -26,7 +26,7 @@ struct Demands {
     token: &'static str,
 }
 
-/// Responds with its name, the path and the body of the request.
+/// Responds with its name, the path and the body of the request. The one named `sharded` lists two shards.
 struct Server {
     url: String,
     demands: Arc<Mutex<Demands>>,
@@ -57,7 +57,11 @@ impl Server {
             let authorization = format!("Bearer {}", expected.lock().unwrap().token);
             let is_known = request.headers()["authorization"] == authorization;
             let status = if is_known { StatusCode::OK } else { StatusCode::UNAUTHORIZED };
-            let start = format!("{name} {} ", request.uri());
+            let start = if name == "sharded" && request.uri().path().ends_with("/shards") {
+                json!({ "metadata": {}, "items": [{ "metadata": {} }, { "metadata": {} }] }).to_string()
+            } else {
+                format!("{name} {} ", request.uri())
+            };
             async move {
                 let body = axum::body::to_bytes(request.into_body(), usize::MAX).await.unwrap();
                 // Each request begins with a handshake.
@@ -221,4 +225,19 @@ async fn endpoints_are_reached_at_their_own_hosts_unless_the_only_one_is_useless
     // The front would show another shard.
     shard.demand(Demands::new(&foreign, &own, "one"));
     assert!(matches!(&reach(&[&shard.url]).await[..], [Err(_)]));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_only_endpoint_is_not_bypassed_if_there_are_other_shards() {
+    let (own, folder) = (Identity::generate(), tempfile::tempdir().unwrap());
+    let front = Server::start("sharded", Demands::new(&own, &own, "one")).await;
+    let broken = Server::start("broken", Demands::new(&own, &own, "other")).await;
+    mount(folder.path(), &kubeconfig(&front.url, "one"), &own, &own);
+    let plane = ControlPlane::open(&folder.path().join("data/kubeconfig")).unwrap();
+    let spec = serde_json::from_value(json!({ "export": { "name": "e" } })).unwrap();
+    let mut slice = APIExportEndpointSlice::new("e", spec);
+    let endpoint = json!({ "url": format!("{}/services/e", broken.url) });
+    slice.status = serde_json::from_value(json!({ "endpoints": [endpoint] })).unwrap();
+    let client = plane.virtual_workspaces(&slice).await[0].client("c");
+    assert_eq!(post(&client).await, Err("the control plane rejects the credentials (401)".to_owned()));
 }

@@ -39,7 +39,7 @@ impl Provider {
         K: Resource<DynamicType = ()> + Clone + Debug + DeserializeOwned + Send + Sync + 'static,
         F: Future<Output = Result<Action, Error>> + Send + 'static,
     {
-        let slice = self.0.readiness.add_watch(format!("the endpoints of {}", K::plural(&())));
+        let slice = self.0.readiness.add_watch(format!("the endpoints of {}", K::plural(&())), None);
         loop {
             let (plane, export) = match self.plane().and_then(|plane| Ok((plane, self.export_name()?))) {
                 Ok(access) => access,
@@ -107,7 +107,7 @@ impl Provider {
     where
         K: Resource<DynamicType = ()> + Clone + Debug + DeserializeOwned + Send + Sync + 'static,
     {
-        let state = self.0.readiness.add_watch(format!("{} at {}", K::plural(&()), shard.url()));
+        let state = self.0.readiness.add_watch(K::plural(&()).into_owned(), Some(shard.url()));
         watch_objects(Api::all(shard.client("*")), watch_config()).flat_map(move |event| {
             let mut changed = Vec::new();
             match event {

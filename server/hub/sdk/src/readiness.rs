@@ -8,6 +8,7 @@ use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use hub_crds::CatalogEntry;
 use kube::Api;
+use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, Weak};
 use std::time::{Duration, Instant};
@@ -21,7 +22,8 @@ type Verdict = Result<(), &'static str>;
 
 #[derive(Default)]
 pub(crate) struct Readiness {
-    watches: Mutex<Vec<Weak<AtomicBool>>>,
+    /// By their subject, with one for each shard.
+    watches: Mutex<BTreeMap<String, Vec<Weak<AtomicBool>>>>,
     last_probe: tokio::sync::Mutex<Option<Probe>>,
 }
 
@@ -37,17 +39,23 @@ pub(crate) struct WatchState {
 }
 
 impl Readiness {
-    /// `subject` names the watch in the log.
-    pub(crate) fn add_watch(&self, subject: String) -> WatchState {
+    /// `subject` and `shard` name the watch in the log.
+    pub(crate) fn add_watch(&self, subject: String, shard: Option<&str>) -> WatchState {
+        let name = shard.map_or_else(|| subject.clone(), |shard| format!("{subject} at {shard}"));
         let is_broken = Arc::default();
-        let mut watches = lock(&self.watches);
+        let mut all = lock(&self.watches);
+        let watches = all.entry(subject).or_default();
         watches.retain(|watch| watch.strong_count() > 0);
         watches.push(Arc::downgrade(&is_broken));
-        WatchState { subject, is_broken }
+        WatchState { subject: name, is_broken }
     }
 
-    fn has_broken_watch(&self) -> bool {
-        lock(&self.watches).iter().filter_map(Weak::upgrade).any(|is_broken| is_broken.load(Ordering::Relaxed))
+    /// One working shard suffices, since an unready provider is taken from the tenants of all shards.
+    fn has_broken_subject(&self) -> bool {
+        lock(&self.watches).values().any(|watches| {
+            let mut shards = watches.iter().filter_map(Weak::upgrade).peekable();
+            shards.peek().is_some() && shards.all(|is_broken| is_broken.load(Ordering::Relaxed))
+        })
     }
 }
 
@@ -90,7 +98,7 @@ impl Provider {
             _ => Probe { verdict: self.probe().await, at: Instant::now() },
         };
         last.insert(probe).verdict?;
-        if self.0.readiness.has_broken_watch() { Err("the watch of a controller is interrupted") } else { Ok(()) }
+        if self.0.readiness.has_broken_subject() { Err("the watch of a controller is interrupted") } else { Ok(()) }
     }
 
     async fn probe(&self) -> Verdict {

@@ -139,13 +139,20 @@ async fn controllers_and_backends_follow_the_shards_of_their_tenants() {
     assert_eq!(get(&format!("{}/greetings", provider.url), &signed(&access.token, &access.cluster)).await.0, 403);
 
     shards.fail(0, Some(503));
+    shards.announce(&[0]);
     wait_for_status(&readiness, 503).await;
+    // One working shard suffices.
+    shards.announce(&[0, 1]);
+    wait_for_status(&readiness, 200).await;
     greet_again(&world, &bank, "Edsger").await;
     backend_lists(&bank, "Edsger").await;
 
+    shards.fail(1, Some(503));
+    wait_for_status(&readiness, 503).await;
     // A broken watch ends with its endpoint, so the readiness shows that the provider has seen the empty slice.
     shards.announce(&[]);
     wait_for_status(&readiness, 200).await;
+    shards.fail(1, None);
     backend_lists(&bank, "Edsger").await;
     shards.fail(0, None);
     tokio::join!(greet_again(&world, &shop, "Barbara"), async { shards.announce(&[0, 1]) });

@@ -12,7 +12,7 @@ use http::request::Parts;
 use kube::Client;
 use kube::config::AuthInfo;
 use serde_json::{Value, json};
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::sync::{Arc, Mutex};
 use tokio::sync::watch;
 
@@ -40,6 +40,8 @@ pub enum Trouble {
 struct Shared {
     client: Client,
     trouble: Mutex<Trouble>,
+    /// The status of all responses for a workspace, by its path or id.
+    failures: Mutex<HashMap<String, StatusCode>>,
     log: Mutex<Log>,
     /// The user in kubeconfigs. Requests keep the credentials that they arrive with.
     user: Mutex<Value>,
@@ -84,6 +86,7 @@ impl Relay {
         let shared = Arc::new(Shared {
             client: connect(config),
             trouble: Mutex::new(Trouble::None),
+            failures: Mutex::default(),
             log: Mutex::default(),
             user: Mutex::new(user),
             expiry: watch::Sender::new(()),
@@ -129,6 +132,11 @@ impl Relay {
         *self.shared.trouble.lock().unwrap() = trouble;
     }
 
+    /// From now on, responds with this status to all requests that name a workspace by this path or id.
+    pub fn fail_workspace(&self, workspace: &str, status: StatusCode) {
+        self.shared.failures.lock().unwrap().insert(workspace.to_owned(), status);
+    }
+
     /// The [`requests`](Self::requests) that could change something.
     pub fn writes(&self) -> Vec<String> {
         let is_question = |request: &String| request.starts_with("GET ") || request.ends_with("accessreviews");
@@ -159,6 +167,10 @@ async fn pass_on(State(shared): State<Arc<Shared>>, request: Request) -> Respons
         Trouble::NewRequestsLost if is_new => return lost(),
         Trouble::Garbage => return "{}".into_response(),
         _ => {}
+    }
+    let workspace = parts.uri.path().strip_prefix("/clusters/").and_then(|rest| rest.split('/').next());
+    if let Some(status) = workspace.and_then(|workspace| shared.failures.lock().unwrap().get(workspace).copied()) {
+        return status.into_response();
     }
     let expiry = is_watch.then(|| shared.expiry.subscribe());
     parts.headers.remove("host");

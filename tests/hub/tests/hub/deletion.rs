@@ -3,7 +3,7 @@
 use crate::sdk::{SHOP, create_slice_without_path};
 use counterpart_hub::{Provisioner, connect};
 use counterpart_hub_tests::{PROVIDERS, ProviderAccess, Trouble, WORKSPACES, World, eventually};
-use http::Method;
+use http::{Method, StatusCode};
 use serde_json::{Value, json};
 
 const EXPORT: &str = "greeter.example.com";
@@ -115,6 +115,57 @@ async fn no_failed_request_makes_a_provider_look_unused() {
     }
     reasons.dedup();
     assert_eq!(reasons, ["Provisioned", "WorkspaceError", "InUse"]);
+}
+
+/// The embedded control plane has no such state, so there the relay responds as kcp would.
+async fn deactivate(world: &World, workspace: &str) {
+    if !world.is_on_kcp() {
+        return world.relay.fail_workspace(workspace, StatusCode::FORBIDDEN);
+    }
+    annotate_cluster(world, workspace, json!("true")).await;
+    let bindings = format!("/clusters/{workspace}/apis/apis.kcp.io/v1alpha2/apibindings");
+    eventually("the workspace is inactive", async || world.admin.get(&bindings).await.is_none()).await;
+}
+
+async fn annotate_cluster(world: &World, workspace: &str, inactive: Value) {
+    let cluster = format!("/clusters/{workspace}/apis/core.kcp.io/v1alpha1/logicalclusters/cluster");
+    world.admin.patch(&cluster, &json!({ "metadata": { "annotations": { "core.kcp.io/inactive": inactive } } })).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_inactive_workspace_is_skipped_without_dropping_the_guard_for_others() {
+    const SKIP: &str = "admin.kedge.faros.sh/skip-unreadable";
+    const IDLE: &str = "root:kedge:tenants:acme:idle";
+    let (world, ..) = stage().await;
+    let object = format!("{PROVIDERS}/greeter");
+    let skip = async |paths: &str| {
+        world.admin.patch(&object, &json!({ "metadata": { "annotations": { SKIP: paths } } })).await;
+    };
+    world.add_tenant(("acme", "idle"), "ada").await;
+    deactivate(&world, IDLE).await;
+    skip(TENANT).await;
+    world.admin.delete(&object).await;
+    let advice = format!("`{SKIP}={TENANT},{IDLE}`");
+    eventually("the message has the override", async || {
+        let provider = provider_object(&world).await.unwrap();
+        provider["status"]["conditions"][0]["message"].as_str().unwrap().ends_with(&advice)
+    })
+    .await;
+
+    let binding = use_api(&world, TENANT, PATH).await;
+    skip(&format!("{TENANT}, {IDLE}")).await;
+    let held = format!("1 workspace binds the provider's API: `{TENANT}`;");
+    eventually("a workspace that can be read counts, although it is named", async || {
+        let provider = provider_object(&world).await.unwrap();
+        provider["status"]["conditions"][0]["message"].as_str().unwrap().starts_with(&held)
+    })
+    .await;
+    world.admin.delete(&binding).await;
+    wait_for_deletion(&world).await;
+    if world.is_on_kcp() {
+        // The next test has to delete the workspace.
+        annotate_cluster(&world, IDLE, Value::Null).await;
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

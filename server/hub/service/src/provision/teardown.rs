@@ -14,6 +14,8 @@ use std::time::Instant;
 
 /// Allows the deletion of a provider whose API is in use, or whose Secret in the cluster of the pods cannot be deleted.
 const FORCE: &str = "admin.kedge.faros.sh/delete-with-tenants";
+/// The paths of workspaces, separated by commas, that do not hold up the deletion while they cannot be read.
+const SKIP: &str = "admin.kedge.faros.sh/skip-unreadable";
 
 impl Provisioner {
     /// The workspace goes first, because the Secrets are useless without it. The object stays until everything is gone.
@@ -36,9 +38,9 @@ impl Provisioner {
         if workspace.metadata.deletion_timestamp.is_none() {
             let started = Instant::now();
             if !is_forced(provider)
-                && let Err(obstacle) = self.require_unused(workspace).await
+                && let Err(obstacle) = self.require_unused(provider, workspace).await
             {
-                self.report(provider, Err(obstacle.with_advice(&how_to_force()))).await?;
+                self.report(provider, Err(obstacle)).await?;
                 // The search grows with the platform, and must not keep the control plane busy.
                 return Ok(Action::requeue(RETRY.max(started.elapsed() * 10)));
             }
@@ -48,10 +50,14 @@ impl Provisioner {
         Ok(Action::requeue(PROGRESS))
     }
 
-    async fn require_unused(&self, workspace: &Workspace) -> Result<(), Obstacle> {
-        match find_use(&self.plane, workspace).await {
+    async fn require_unused(&self, provider: &Provider, workspace: &Workspace) -> Result<(), Obstacle> {
+        let skippable = skippable_workspaces(provider);
+        match find_use(&self.plane, workspace, &skippable).await {
             Ok(None) => Ok(()),
-            Ok(Some(usage)) => Err(Obstacle::new(Reason::InUse, format!("{usage}; objects would be lost"))),
+            Ok(Some(usage)) => {
+                Err(Obstacle::new(Reason::InUse, format!("{usage}; objects would be lost"))
+                    .with_advice(&how_to_force()))
+            }
             Err(Unreadable { path, error }) => {
                 tracing::warn!(
                     workspace = path,
@@ -59,7 +65,7 @@ impl Provisioner {
                     "the bindings of a workspace are unknown"
                 );
                 let message = format!("the workspace `{path}` cannot be read, and may use the provider's API");
-                Err(Obstacle::new(Reason::WorkspaceError, message))
+                Err(Obstacle::new(Reason::WorkspaceError, message).with_advice(&how_to_skip(&skippable, &path)))
             }
         }
     }
@@ -84,6 +90,16 @@ impl Provisioner {
 
 fn is_forced(provider: &Provider) -> bool {
     provider.annotations().get(FORCE).is_some_and(|value| value == "true")
+}
+
+fn skippable_workspaces(provider: &Provider) -> Vec<&str> {
+    let paths = provider.annotations().get(SKIP).into_iter().flat_map(|paths| paths.split(','));
+    paths.map(str::trim).filter(|path| !path.is_empty()).collect()
+}
+
+fn how_to_skip(skippable: &[&str], path: &str) -> String {
+    let paths = [skippable, &[path]].concat().join(",");
+    format!("if neither it nor a workspace inside it does, annotate the Provider with `{SKIP}={paths}`")
 }
 
 fn how_to_force() -> String {

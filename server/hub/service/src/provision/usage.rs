@@ -21,6 +21,7 @@ pub(super) struct Unreadable {
     pub(super) error: Box<kube::Error>,
 }
 
+#[derive(Default)]
 struct Contents {
     bound: Vec<ExportReference>,
     /// The paths of the workspaces inside.
@@ -28,7 +29,13 @@ struct Contents {
 }
 
 /// Describes the uses of the API of the provider with this workspace.
-pub(super) async fn find_use(plane: &ControlPlane, provider: &Workspace) -> Result<Option<String>, Unreadable> {
+///
+/// The search goes on if a workspace in `skippable` cannot be read. Whatever can be read of it still counts.
+pub(super) async fn find_use(
+    plane: &ControlPlane,
+    provider: &Workspace,
+    skippable: &[&str],
+) -> Result<Option<String>, Unreadable> {
     let Some(cluster) = &provider.spec.cluster else { return Ok(None) };
     let own_path = format!("{PROVIDERS}:{}", provider.name_any());
     let unreadable = |path: &str, error| Unreadable { path: path.to_owned(), error: Box::new(error) };
@@ -36,11 +43,13 @@ pub(super) async fn find_use(plane: &ControlPlane, provider: &Workspace) -> Resu
     let mut open = vec!["root".to_owned()];
     let mut users = BTreeSet::new();
     while let Some(path) = open.pop() {
-        let contents = match read_workspace(plane, &path).await {
-            Ok(contents) => contents,
+        let mut contents = Contents::default();
+        match contents.read(plane, &path).await {
+            Ok(()) => {}
+            Err(_) if skippable.contains(&path.as_str()) => {}
             Err(error) if users.is_empty() => return Err(unreadable(&path, error)),
             Err(_) => return Ok(Some(format!("at least {}", describe(&users)))),
-        };
+        }
         if contents.bound.iter().any(|export| export.path == own_path || export.path == *cluster) {
             users.insert(path);
         }
@@ -49,10 +58,13 @@ pub(super) async fn find_use(plane: &ControlPlane, provider: &Workspace) -> Resu
     if !users.is_empty() {
         return Ok(Some(describe(&users)));
     }
-    // An endpoint reveals bindings outside the tree, and those made during the search. kcp does not keep slices
-    // without a path up to date.
-    let slices = plane.objects::<APIExportEndpointSlice>(cluster).list(&ListParams::default()).await;
-    let slices = slices.map_err(|error| unreadable(&own_path, error))?;
+    // An endpoint reveals bindings outside the tree, in skipped workspaces, and those made during the search. kcp does
+    // not keep slices without a path up to date.
+    let slices = match plane.objects::<APIExportEndpointSlice>(cluster).list(&ListParams::default()).await {
+        Ok(slices) => slices,
+        Err(_) if skippable.contains(&own_path.as_str()) => return Ok(None),
+        Err(error) => return Err(unreadable(&own_path, error)),
+    };
     let used = slices.iter().find(|slice| slice.spec.export.path == own_path && !slice.endpoints().is_empty());
     Ok(used.map(|slice| format!("the endpoint slice `{}` reports a binding", slice.name_any())))
 }
@@ -67,16 +79,20 @@ fn describe(users: &BTreeSet<String>) -> String {
     }
 }
 
-async fn read_workspace(plane: &ControlPlane, path: &str) -> Result<Contents, kube::Error> {
-    let all = ListParams::default();
-    let bindings = plane.objects::<APIBinding>(path).list(&all).await?;
-    let bound: Vec<_> = bindings.into_iter().map(|binding| binding.spec.reference.export).collect();
-    let children = plane.objects::<Workspace>(path).list(&all).await;
-    // 404 means "no children" only where the kind is not expected.
-    let has_tenancy = path == "root" || bound.iter().any(|export| export.name == TENANCY);
-    let children = if has_tenancy { Some(children?) } else { if_found(children)? };
-    let scheduled = children.into_iter().flatten().filter(|child| child.spec.cluster.is_some());
-    Ok(Contents { bound, children: scheduled.map(|child| format!("{path}:{}", child.name_any())).collect() })
+impl Contents {
+    /// After a failure, this has the part that could be read.
+    async fn read(&mut self, plane: &ControlPlane, path: &str) -> Result<(), kube::Error> {
+        let all = ListParams::default();
+        let bindings = plane.objects::<APIBinding>(path).list(&all).await?;
+        self.bound = bindings.into_iter().map(|binding| binding.spec.reference.export).collect();
+        let children = plane.objects::<Workspace>(path).list(&all).await;
+        // 404 means "no children" only where the kind is not expected.
+        let has_tenancy = path == "root" || self.bound.iter().any(|export| export.name == TENANCY);
+        let children = if has_tenancy { Some(children?) } else { if_found(children)? };
+        let scheduled = children.into_iter().flatten().filter(|child| child.spec.cluster.is_some());
+        self.children = scheduled.map(|child| format!("{path}:{}", child.name_any())).collect();
+        Ok(())
+    }
 }
 
 #[cfg(test)]

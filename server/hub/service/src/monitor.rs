@@ -107,6 +107,11 @@ impl Collector for Monitor {
         let mut gauge = encoder.encode_descriptor("counterpart_hub_leader", help, None, MetricType::Gauge)?;
         gauge.encode_gauge(&i64::from(self.candidate.is_leader()))?;
 
+        let help = "Shards whose catalogue entries cannot be read, or that are missing from the endpoint slice.";
+        let mut gauge =
+            encoder.encode_descriptor("counterpart_hub_unreadable_shards", help, None, MetricType::Gauge)?;
+        gauge.encode_gauge(&i64::try_from(self.catalogue.unreadable_shards()).unwrap_or(i64::MAX))?;
+
         let help = "1 if a provider of the catalogue is ready.";
         let mut gauges = encoder.encode_descriptor("counterpart_hub_provider_ready", help, None, MetricType::Gauge)?;
         for listing in self.catalogue.list().unwrap_or_default() {

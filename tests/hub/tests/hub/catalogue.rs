@@ -1,6 +1,7 @@
 //! The list of providers, and their readiness.
 
-use counterpart_hub_tests::{Backend, ENTRIES, Trouble, World, catalogue_entry, eventually, token};
+use counterpart_hub_protocol::PUBLIC_PATHS;
+use counterpart_hub_tests::{Backend, ENTRIES, ProviderAccess, Trouble, World, catalogue_entry, eventually, token};
 use serde_json::json;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
@@ -44,6 +45,29 @@ async fn no_provider_can_take_the_name_of_another() {
     assert_eq!(world.listed("honest").await["displayName"], "honest");
     let list = world.get("/api/providers", Some(&token("ada"))).await.json();
     assert_eq!(list["items"].as_array().unwrap().len(), 1);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_status_warns_while_a_whole_backend_is_public() {
+    async fn wait_for_warning(provider: &ProviderAccess, expected: bool) {
+        eventually("the warning follows entry and hub", async || {
+            let entry = provider.account.get(&format!("{ENTRIES}/open")).await?;
+            let ready = &entry["status"]["conditions"][0];
+            (ready["status"] == "True" && ready["message"].as_str()?.contains(PUBLIC_PATHS) == expected).then_some(())
+        })
+        .await;
+    }
+    let mut world = World::start().await;
+    let provider = world.add_provider("open", catalogue_entry("open", &Backend::start().await.url)).await;
+    wait_for_warning(&provider, true).await;
+    for paths in [Some(""), None] {
+        let changes = json!({ "metadata": { "annotations": { PUBLIC_PATHS: paths } } });
+        provider.account.patch(&format!("{ENTRIES}/open"), &changes).await;
+        wait_for_warning(&provider, paths.is_none()).await;
+    }
+    world.options.closed_backends = true;
+    world.restart().await;
+    wait_for_warning(&provider, false).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -86,12 +86,22 @@ impl Entries {
             && !matches!(self.absence, Absence::Since(_))
     }
 
-    pub(super) fn has_broken_shard(&self) -> bool {
-        self.shards.values().any(|shard| shard.state == WatchState::Broken)
+    /// Whether each shard has been read or has failed. An empty slice that is in doubt has no shards to go on with.
+    pub(super) fn has_tried_all(&self) -> bool {
+        let is_in_doubt = self.shards.is_empty() && matches!(self.absence, Absence::Since(_));
+        self.slice == WatchState::Working
+            && self.shards.values().all(|shard| shard.state != WatchState::Listing)
+            && !is_in_doubt
     }
 
-    pub(super) fn has_lost_shard(&self) -> bool {
-        !self.lost.is_empty()
+    /// The number of shards whose watch is broken, or that are missing from the slice.
+    pub(super) fn unreadable_shards(&self) -> usize {
+        self.shards.values().filter(|shard| shard.state == WatchState::Broken).count() + self.lost.len()
+    }
+
+    /// Whether a working watch has this entry, so that changes to it will be seen.
+    pub(super) fn is_current(&self, key: &Key) -> bool {
+        self.shards.values().any(|shard| shard.state == WatchState::Working && shard.get(key).is_some())
     }
 
     /// While a workspace moves, two shards can have its entry. One whose watch works is preferred.

@@ -4,7 +4,7 @@
 //! replicas agree on them, also after a restart.
 //!
 //! While a watch is broken, the copy keeps its last content. It then still finds the providers that it knows, but no longer
-//! claims that others do not exist.
+//! claims that others do not exist. A broken shard thus concerns only the providers on it, and never the readiness of the hub.
 
 mod address;
 mod entries;
@@ -21,7 +21,10 @@ pub(crate) use self::watch::{watch_entries, watch_providers};
 
 use self::entries::Entries;
 use self::mirror::{Key, Mirror, WatchState};
+use crate::Options;
 use hub_crds::{CatalogEntry, Provider};
+use kube::ResourceExt;
+use std::collections::BTreeSet;
 use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Instant;
 
@@ -34,13 +37,15 @@ struct Shared {
     content: RwLock<Content>,
     changed: tokio::sync::watch::Sender<()>,
     policy: AddressPolicy,
+    /// See [`Options::closed_backends`].
+    closed_backends: bool,
 }
 
 #[derive(Debug, Default)]
 struct Content {
     providers: Mirror<Provider>,
     entries: Entries,
-    /// Whether the content has been complete at some time.
+    /// Whether the providers, and the entries of all shards that respond, have been read at some time.
     is_loaded: bool,
 }
 
@@ -74,6 +79,15 @@ impl Listing {
     }
 }
 
+/// The providers as a controller needs them, which must not act on an entry that is missing or out of date.
+#[derive(Debug, Default)]
+pub(crate) struct Survey {
+    /// Sorted by name.
+    pub(crate) current: Vec<Listing>,
+    /// The names of the providers whose entry may be on a shard that cannot be read.
+    pub(crate) unknown: BTreeSet<String>,
+}
+
 /// Wakes one listener when the catalogue changes.
 #[derive(Debug)]
 pub(crate) struct Changes(tokio::sync::watch::Receiver<()>);
@@ -89,23 +103,48 @@ impl Changes {
 }
 
 impl Catalogue {
-    pub(crate) fn new(policy: AddressPolicy) -> Self {
-        Self(Arc::new(Shared { content: RwLock::default(), changed: tokio::sync::watch::Sender::new(()), policy }))
+    pub(crate) fn new(policy: AddressPolicy, options: &Options) -> Self {
+        let changed = tokio::sync::watch::Sender::new(());
+        let closed_backends = options.closed_backends;
+        Self(Arc::new(Shared { content: RwLock::default(), changed, policy, closed_backends }))
     }
 
-    /// All providers, sorted by name.
+    /// All providers whose entry is known, sorted by name. Fails if there is none only because shards cannot be read.
     pub(crate) fn list(&self) -> Result<Vec<Listing>, Loading> {
-        self.read(|content| content.providers.values().filter_map(|provider| content.listing(provider)).collect())
+        self.read(|content| {
+            let known: Vec<_> = content.providers.values().filter_map(|provider| content.listing(provider)).collect();
+            let has_workspaces = content.providers.values().any(|provider| cluster_of(provider).is_some());
+            let is_hidden = known.is_empty() && has_workspaces && content.entries.unreadable_shards() > 0;
+            if is_hidden { Err(Loading) } else { Ok(known) }
+        })?
+    }
+
+    pub(crate) fn survey(&self) -> Result<Survey, Loading> {
+        self.read(|content| {
+            let mut survey = Survey::default();
+            for provider in content.providers.values() {
+                match content.certain_listing(Some(provider)) {
+                    Ok(None) => {}
+                    Ok(Some(own)) if content.entries.is_current(&Key::of(&*own.entry)) => survey.current.push(own),
+                    Ok(Some(_)) | Err(Loading) => {
+                        survey.unknown.insert(provider.name_any());
+                    }
+                }
+            }
+            survey
+        })
     }
 
     pub(crate) fn find(&self, name: &str) -> Result<Option<Listing>, Loading> {
         self.read(|content| content.certain_listing(content.providers.named(name)))?
     }
 
-    /// Finds a provider by the id of its logical cluster. Unlike [`find`](Self::find), this visits all providers.
-    pub(crate) fn find_by_cluster(&self, cluster: &str) -> Result<Option<Listing>, Loading> {
-        self.read(|content| {
-            content.certain_listing(content.providers.values().find(|provider| cluster_of(provider) == Some(cluster)))
+    /// The name of the provider with this logical cluster. Unlike [`find`](Self::find), this visits all providers.
+    pub(crate) fn name_of_cluster(&self, cluster: &str) -> Result<Option<String>, Loading> {
+        self.read(|content| match content.providers.values().find(|provider| cluster_of(provider) == Some(cluster)) {
+            Some(provider) => Ok(Some(provider.name_any())),
+            None if content.providers.state == WatchState::Working => Ok(None),
+            None => Err(Loading),
         })?
     }
 
@@ -114,14 +153,16 @@ impl Catalogue {
         Changes(self.0.changed.subscribe())
     }
 
-    /// Fails with the reason why the content is not up to date.
+    pub(crate) fn unreadable_shards(&self) -> usize {
+        self.0.content.read().unwrap_or_else(PoisonError::into_inner).entries.unreadable_shards()
+    }
+
+    /// Fails with the reason why the content is out of date for all providers.
     pub(crate) fn check(&self) -> Result<(), &'static str> {
         let content = self.0.content.read().unwrap_or_else(PoisonError::into_inner);
         let faults = [
             (content.providers.state == WatchState::Broken, "the watch for providers is broken"),
             (content.entries.slice == WatchState::Broken, "the watch for the endpoints of shards is broken"),
-            (content.entries.has_broken_shard(), "the watch for catalogue entries is broken"),
-            (content.entries.has_lost_shard(), "a shard with providers is missing from the endpoint slice"),
             (!content.is_loaded, "the catalogue has not been read yet"),
         ];
         faults.into_iter().find(|(applies, _)| *applies).map_or(Ok(()), |(_, reason)| Err(reason))
@@ -159,7 +200,7 @@ impl Catalogue {
 impl Content {
     fn settle(&mut self) {
         self.entries.settle(self.providers.values().filter_map(|provider| cluster_of(provider)), Instant::now());
-        self.is_loaded |= self.providers.state == WatchState::Working && self.entries.is_complete();
+        self.is_loaded |= self.providers.state == WatchState::Working && self.entries.has_tried_all();
     }
 
     /// Returns `Ok(None)` only if the watch that would have shown the missing object works.

@@ -3,7 +3,7 @@
 use super::mirror::Key;
 use super::{Catalogue, Readiness};
 use counterpart::DateTime;
-use counterpart_hub_protocol::{ControlPlane, error_text, if_found};
+use counterpart_hub_protocol::{ControlPlane, error_text, if_found, open_backend_warning};
 use hub_crds::CatalogEntry;
 use hub_crds::catalog_entry::{
     CatalogEntryStatusCondition as Condition, CatalogEntryStatusConditionReason as Reason,
@@ -61,7 +61,9 @@ impl Catalogue {
                 Some((status.workspace_cluster.clone()?, (provider.name_any(), status.workspace_path.clone()?)))
             });
             let providers: BTreeMap<_, _> = providers.collect();
-            (providers, content.entries.values().cloned().collect::<Vec<_>>())
+            // The copy of a broken shard lacks its latest heartbeats, and a write there would hold up all others.
+            let current = content.entries.values().filter(|entry| content.entries.is_current(&Key::of(&***entry)));
+            (providers, current.cloned().collect::<Vec<_>>())
         });
         let Ok((providers, entries)) = state else { return Vec::new() };
         let outdated = entries.iter().filter_map(|entry| {
@@ -78,7 +80,14 @@ impl Catalogue {
         outdated.collect()
     }
 
-    fn status(&self, entry: &CatalogEntry, workspace: &str, readiness: Readiness) -> OwnStatus {
+    fn status(&self, entry: &CatalogEntry, workspace: &str, mut readiness: Readiness) -> OwnStatus {
+        // Released providers cannot parse an entry with a condition other than `Ready`, so the warning has none of its own.
+        if entry.spec.backend.is_some()
+            && !self.0.closed_backends
+            && let Some(warning) = open_backend_warning(&entry.metadata)
+        {
+            readiness.message = format!("{}; warning: {warning}", readiness.message);
+        }
         let address = |url: Option<&String>| url.and_then(|url| self.address(url)).map(|address| address.to_string());
         let endpoints = Endpoints {
             ui: address(entry.spec.ui.as_ref().map(|ui| &ui.url)),

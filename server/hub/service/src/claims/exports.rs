@@ -22,6 +22,8 @@ pub(super) struct Exports {
     plane: ControlPlane,
     /// By the name of the provider.
     owners: BTreeMap<String, Owner>,
+    /// Providers that may have an export on a shard that cannot be read.
+    unknown: BTreeSet<String>,
 }
 
 struct Owner {
@@ -50,11 +52,12 @@ pub(super) struct Source<'e> {
 
 impl Exports {
     pub(super) fn new(plane: ControlPlane) -> Self {
-        Self { plane, owners: BTreeMap::new() }
+        Self { plane, owners: BTreeMap::new(), unknown: BTreeSet::new() }
     }
 
     /// Reads the exports that are due, and describes each failure. The former copy stays after a failure.
-    pub(super) async fn refresh(&mut self, providers: &[Listing]) -> BTreeSet<String> {
+    pub(super) async fn refresh(&mut self, providers: &[Listing], unknown: BTreeSet<String>) -> BTreeSet<String> {
+        self.unknown = unknown;
         self.follow(providers);
         let mut reads = Vec::new();
         for (name, place) in self.due() {
@@ -83,7 +86,12 @@ impl Exports {
 
     /// Whether all exports have been read.
     pub(super) fn is_complete(&self) -> bool {
-        self.owners.values().all(|owner| owner.exports.is_some())
+        self.unknown.is_empty() && self.owners.values().all(|owner| owner.exports.is_some())
+    }
+
+    /// Whether a provider may have an export that has not been read.
+    pub(super) fn is_unknown(&self, provider: &str) -> bool {
+        self.unknown.contains(provider) || self.owners.get(provider).is_some_and(|owner| owner.exports.is_none())
     }
 
     pub(super) fn all(&self) -> impl Iterator<Item = &APIExport> {
@@ -135,9 +143,8 @@ impl Exports {
 }
 
 async fn read(plane: &ControlPlane, location: &Place) -> Result<Vec<APIExport>, kube::Error> {
-    let exports = plane.objects::<APIExport>(&location.workspace);
-    match &location.name {
-        Some(name) => Ok(exports.get_opt(name).await?.into_iter().collect()),
-        None => Ok(exports.list(&ListParams::default()).await?.items),
-    }
+    // A starting shard responds with 404 for the whole kind, so only a list shows that an export is gone.
+    let field_selector = location.name.as_ref().map(|name| format!("metadata.name={name}"));
+    let selection = ListParams { field_selector, ..ListParams::default() };
+    Ok(plane.objects::<APIExport>(&location.workspace).list(&selection).await?.items)
 }

@@ -7,7 +7,7 @@
 mod exports;
 
 use self::exports::Exports;
-use crate::catalogue::{Catalogue, Listing};
+use crate::catalogue::{Catalogue, Listing, Survey};
 use counterpart_hub_protocol::kinds::{APIExport, ClaimOrigin, ExportedClaim, qualified_name};
 use counterpart_hub_protocol::{ControlPlane, error_text};
 use hub_crds::catalog_entry::CatalogEntrySpecApiExportPermissionClaim as DeclaredClaim;
@@ -29,10 +29,10 @@ pub(crate) async fn complete_claims(plane: ControlPlane, catalogue: Catalogue) {
     // A former leader may have added claims that no entry has any more.
     let mut may_have_added = true;
     loop {
-        if let Ok(providers) = catalogue.list()
+        if let Ok(Survey { current: providers, unknown }) = catalogue.survey()
             && (may_have_added || providers.iter().any(|provider| foreign_claims(provider).next().is_some()))
         {
-            let mut problems = exports.refresh(&providers).await;
+            let mut problems = exports.refresh(&providers, unknown).await;
             for provider in &providers {
                 if let Err(error) = complete(&plane, provider, &mut exports, &mut problems).await {
                     problems.insert(format!(
@@ -111,9 +111,13 @@ fn resolve<'e>(
     let mut sources = exports.sources(claim.group(), &claim.resource);
     let dependencies = provider.entry.spec.dependencies.as_deref().unwrap_or_default();
     let is_dependency = |owner: &str| dependencies.iter().any(|dependency| dependency.name == owner);
-    if sources.iter().any(|source| is_dependency(source.owner)) {
+    let are_all_sources_known = if sources.iter().any(|source| is_dependency(source.owner)) {
         sources.retain(|source| is_dependency(source.owner));
-    } else if !exports.is_complete() {
+        present.is_none() || !dependencies.iter().any(|dependency| exports.is_unknown(&dependency.name))
+    } else {
+        exports.is_complete()
+    };
+    if !are_all_sources_known {
         return present.ok_or_else(|| "some exports cannot be read".to_owned());
     }
     // Tenants have accepted the claim with this hash, so a newcomer with the same kind must not end or take it.

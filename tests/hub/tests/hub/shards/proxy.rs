@@ -32,13 +32,19 @@ enum Role {
     Shard(usize),
 }
 
+#[derive(Clone, Copy)]
+enum Failure {
+    Status(StatusCode),
+    Hang,
+}
+
 #[derive(Default)]
 struct Layout {
     urls: Vec<String>,
     announced: Vec<usize>,
     /// The shards of logical clusters. All others are on the first.
     places: HashMap<String, usize>,
-    failures: HashMap<Role, StatusCode>,
+    failures: HashMap<Role, Failure>,
     /// How often the watches of each server have been silenced.
     silences: HashMap<Role, usize>,
 }
@@ -96,6 +102,11 @@ impl Shards {
         self.set_failure(Role::Shard(shard), status);
     }
 
+    /// Like [`fail`](Self::fail), but the shard accepts requests and never responds.
+    pub(crate) fn hang(&self, shard: usize) {
+        self.layout.send_modify(|layout| layout.failures.extend([(Role::Shard(shard), Failure::Hang)]));
+    }
+
     pub(crate) fn fail_front(&self, status: Option<u16>) {
         self.set_failure(Role::Front, status);
     }
@@ -108,7 +119,7 @@ impl Shards {
     fn set_failure(&self, role: Role, status: Option<u16>) {
         self.layout.send_modify(|layout| {
             layout.failures.remove(&role);
-            layout.failures.extend(status.map(|status| (role, StatusCode::from_u16(status).unwrap())));
+            layout.failures.extend(status.map(|status| (role, Failure::Status(StatusCode::from_u16(status).unwrap()))));
         });
     }
 }
@@ -118,8 +129,10 @@ async fn respond(State(server): State<Server>, request: Request) -> Response {
     let path = head.uri.path();
     let cluster = path.split("/clusters/").nth(1).and_then(|rest| rest.split('/').next()).unwrap_or_default();
     let is_virtual = path.starts_with("/services/");
-    if let Some(status) = server.failure() {
-        return status.into_response();
+    match server.failure() {
+        Some(Failure::Status(status)) => return status.into_response(),
+        Some(Failure::Hang) => return std::future::pending().await,
+        None => {}
     }
     if is_virtual && cluster != "*" && !server.has(cluster) {
         return StatusCode::FORBIDDEN.into_response();
@@ -157,7 +170,7 @@ impl Server {
         response.map_or_else(|_| StatusCode::BAD_GATEWAY.into_response(), |response| response.map(Body::new))
     }
 
-    fn failure(&self) -> Option<StatusCode> {
+    fn failure(&self) -> Option<Failure> {
         self.layout.borrow().failures.get(&self.role).copied()
     }
 

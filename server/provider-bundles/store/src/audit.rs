@@ -1,8 +1,10 @@
 //! The audit log: rows in a hash chain, where each row depends on all rows before it.
 
 use crate::error::StoreError;
+use crate::queries::chain::seal;
 use std::future::Future;
 use std::time::SystemTime;
+use uuid::Uuid;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Decision {
@@ -10,7 +12,7 @@ pub enum Decision {
     Denied,
 }
 
-/// One authorized or denied request. It contains names and ids, and never a value of the request.
+/// One authorized or denied request, or a change by an [`Actor`]. It contains names and ids, and never a value of the request.
 #[derive(Debug, Clone, PartialEq)]
 pub struct AuditRow {
     /// Position in the log, from 1. Set to 0 for a row to be appended.
@@ -43,6 +45,50 @@ pub struct AuditHead {
     pub hash: [u8; 32],
 }
 
+impl AuditHead {
+    /// The head of a log without rows.
+    pub const EMPTY: Self = Self { sequence: 0, hash: [0; 32] };
+
+    /// The head of the chain if this row comes next.
+    #[must_use]
+    pub fn followed_by(&self, row: &AuditRow) -> Self {
+        Self { sequence: row.sequence, hash: seal(&self.hash, row) }
+    }
+
+    /// The hash in hexadecimal digits.
+    pub fn hash_text(&self) -> String {
+        self.hash.map(|byte| format!("{byte:02x}")).concat()
+    }
+}
+
+/// The author of a change that is no request.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Actor {
+    /// Such as `operator:ada@laptop`.
+    pub subject: String,
+    /// Such as `TouchRelationships`.
+    pub operation: &'static str,
+}
+
+impl Actor {
+    /// A row with the present time and a new request id, which still lacks its object.
+    pub(crate) fn row(&self, relation: &str) -> AuditRow {
+        AuditRow {
+            sequence: 0,
+            at: SystemTime::now(),
+            relation: relation.to_owned(),
+            operation: self.operation.to_owned(),
+            subject: self.subject.clone(),
+            object: String::new(),
+            decision: Decision::Granted,
+            item_count: None,
+            fields: Vec::new(),
+            correlation_id: None,
+            request_id: Uuid::now_v7().simple().to_string(),
+        }
+    }
+}
+
 /// The result of verifying the chain.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Verdict {
@@ -59,6 +105,6 @@ pub trait AuditLog: Clone + Send + Sync + 'static {
     /// Rows after a sequence number, in order.
     fn rows(&self, after: i64, limit: u32) -> impl Future<Output = Result<Vec<AuditRow>, StoreError>> + Send;
     fn head(&self) -> impl Future<Output = Result<AuditHead, StoreError>> + Send;
-    /// Recomputes the hashes of all rows and compares them.
+    /// Recomputes the hashes of all rows that are not archived, and compares them.
     fn verify(&self) -> impl Future<Output = Result<Verdict, StoreError>> + Send;
 }

@@ -40,6 +40,7 @@ mod error;
 mod failpoint;
 mod location;
 mod outbox;
+mod partial_file;
 mod postgres;
 mod queries;
 mod records;
@@ -47,19 +48,22 @@ mod relationships;
 mod sqlite;
 mod store;
 
-pub use self::audit::{AuditHead, AuditLog, AuditRow, Decision, Verdict};
+pub use self::audit::{Actor, AuditHead, AuditLog, AuditRow, Decision, Verdict};
 pub use self::copy::{CopyError, CopyReport, Progress, copy};
 pub use self::database::{Database, DatabaseChange};
 pub use self::error::StoreError;
 pub use self::location::Location;
 pub use self::outbox::{Event, EventState, Lag, Outbox};
+pub use self::partial_file::PartialFile;
 pub use self::postgres::{Postgres, PostgresChange, PostgresOptions, ServerLock, ServerRole};
 pub use self::queries::Clock;
 pub use self::records::{
     Bundle, BundleCloud, BundlePatch, Cloud, CloudPatch, Content, Declaration, NewBundle, NewCloud, Page, Pin, Source,
     Version,
 };
-pub use self::relationships::{CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships};
+pub use self::relationships::{
+    AccessChange, AccessReport, CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships,
+};
 pub use self::sqlite::{Options, Sqlite, SqliteChange};
 pub use self::store::{Change, DeleteOutcome, InsertOutcome, Store, UpdateOutcome};
 pub use counterpart_database::OpenError;

@@ -71,3 +71,27 @@ pub struct LogState {
     pub urgent: i64,
     pub copy: CopyProgress,
 }
+
+/// What an operator does to relationships, for [`Database::change_access`](crate::Database::change_access).
+#[derive(Debug, Clone, Copy)]
+#[non_exhaustive]
+pub enum AccessChange<'a> {
+    /// Like [`Relationships::touch`].
+    Add(&'a [String]),
+    /// Like [`RelationshipLog::grant`].
+    Grant(&'a [String]),
+    /// Like [`RelationshipLog::revoke`].
+    Revoke(&'a [String]),
+    /// Revokes the stored relationships of a subject, and the `pending` ones that events are going to add. The subject
+    /// `group:board` includes `group:board#member`.
+    RemoveSubject { subject: &'a str, pending: &'a [String] },
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct AccessReport {
+    /// The relationships that were not yet granted, or not yet revoked; sorted.
+    pub changed: Vec<String>,
+    /// Those of them that were revoked, and are granted again.
+    pub restored: Vec<String>,
+}

@@ -1,20 +1,35 @@
 //! `counterpart-server audit`
 
-use super::{read_database, runtime};
+use super::archive_file::{self, Extent, Unsound};
+use super::{archive, moved, read_database, runtime};
 use crate::settings::DatabaseFlag;
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
 use counterpart_store::{AuditHead, AuditLog, AuditRow, Database, Decision, Location, Verdict};
 use serde_json::json;
+use std::path::PathBuf;
 use std::process::ExitCode;
 
-/// Rows that `export` holds in memory at the same time.
-const BATCH: u32 = 500;
+/// Rows that a command holds in memory at the same time.
+pub(super) const BATCH: u32 = 500;
 
 #[derive(Debug, clap::Subcommand)]
 pub(super) enum Command {
     /// Check the hash chain; exit status 0: sound, 1: broken, 2: unreadable
-    Verify(DatabaseFlag),
+    Verify {
+        #[command(flatten)]
+        database: DatabaseFlag,
+        /// Also check these archives, oldest first, and that the database continues the last one
+        archives: Vec<PathBuf>,
+    },
+    /// Check archives without a database; the exit status is that of `verify`
+    VerifyArchives {
+        /// Oldest first; each has to continue the one before it
+        #[arg(required = true)]
+        archives: Vec<PathBuf>,
+    },
+    /// Verify the log, write its oldest rows to a new file, and remove them from the database
+    Archive(archive::Flags),
     /// Print rows as tab-separated columns: sequence, time, decision, relation, subject, object, number of items, changed
     /// properties, correlation id, request id
     List {
@@ -33,10 +48,15 @@ pub(super) enum Command {
 
 pub(super) fn run(command: Command) -> CommandResult {
     match command {
-        Command::Verify(flag) => {
-            let location = flag.into_database()?;
-            runtime()?.block_on(async { report(verify(&location).await) })
+        Command::Verify { database, archives } => {
+            let location = database.into_database()?;
+            moved::warn_if_moved(&location);
+            runtime()?.block_on(async { report(verify(&location, &archives).await) })
         }
+        Command::VerifyArchives { archives } => {
+            report(archive_file::verify_all(&archives).map(|all| all.iter().map(ToString::to_string).collect()))
+        }
+        Command::Archive(flags) => archive::run(flags),
         Command::List { database, after, limit } => read_database(database, async |store| {
             let rows = store.rows(after, limit).await?;
             print(&rows.iter().map(format_columns).collect::<String>())
@@ -45,15 +65,31 @@ pub(super) fn run(command: Command) -> CommandResult {
     }
 }
 
-async fn verify(location: &Location) -> Result<Verdict, Failure> {
-    Ok(Database::open_to_read(location).await?.verify().await?)
+async fn verify(location: &Location, archives: &[PathBuf]) -> Result<String, Unsound> {
+    let archived = archive_file::verify_all(archives)?;
+    let store = Database::open_to_read(location).await.map_err(Failure::from)?;
+    let head = verified_head(&store).await?;
+    let anchor = store.audit_anchor().await.map_err(Failure::from)?;
+    if let Some(Extent { end, .. }) = archived.filter(|archived| archived.end != anchor) {
+        let reason = format!("the database does not continue the last archive, but {}", format_head(&anchor));
+        return Err(Unsound::Broken { sequence: end.sequence.saturating_add(1), reason });
+    }
+    let archived = if anchor.sequence == 0 { String::new() } else { format!("\narchived: {}", format_head(&anchor)) };
+    Ok(format_head(&head) + &archived)
 }
 
-fn report(verdict: Result<Verdict, Failure>) -> CommandResult {
+pub(super) async fn verified_head(store: &Database) -> Result<AuditHead, Unsound> {
+    match store.verify().await.map_err(Failure::from)? {
+        Verdict::Sound(head) => Ok(head),
+        Verdict::Broken { sequence, reason } => Err(Unsound::Broken { sequence, reason }),
+    }
+}
+
+fn report(verdict: Result<String, Unsound>) -> CommandResult {
     let (text, code) = match verdict {
-        Ok(Verdict::Sound(head)) => (format!("sound: {}\n", format_head(&head)), 0),
-        Ok(Verdict::Broken { sequence, reason }) => (format!("broken at {sequence}: {reason}\n"), 1),
-        Err(failure) => (format!("unreadable: {failure}\n"), 2),
+        Ok(summary) => (format!("sound: {summary}\n"), 0),
+        Err(unsound @ Unsound::Broken { .. }) => (format!("{unsound}\n"), 1),
+        Err(unsound @ Unsound::Unreadable(_)) => (format!("{unsound}\n"), 2),
     };
     print(&text)?;
     Ok(ExitCode::from(code))
@@ -61,8 +97,7 @@ fn report(verdict: Result<Verdict, Failure>) -> CommandResult {
 
 /// The head of the chain as the command and the log print it, so that an operator can compare the two.
 pub(crate) fn format_head(head: &AuditHead) -> String {
-    let hash = head.hash.map(|byte| format!("{byte:02x}")).concat();
-    format!("{} rows, head {hash}", head.sequence)
+    format!("{} rows, head {}", head.sequence, head.hash_text())
 }
 
 async fn export(store: Database) -> CommandResult {
@@ -100,7 +135,7 @@ fn format_columns(row: &AuditRow) -> String {
     columns.map(|column| column.escape_debug().to_string()).join("\t") + "\n"
 }
 
-fn to_json(row: &AuditRow) -> serde_json::Value {
+pub(super) fn to_json(row: &AuditRow) -> serde_json::Value {
     json!({
         "sequence": row.sequence,
         "at": humantime::format_rfc3339_micros(row.at).to_string(),

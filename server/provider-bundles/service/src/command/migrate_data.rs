@@ -1,6 +1,6 @@
 //! `counterpart-server migrate-data`
 
-use super::{audit_head, runtime};
+use super::{audit_head, moved, runtime};
 use crate::settings::parse_database_url;
 use counterpart::server::CursorKeys;
 use counterpart_process::Failure;
@@ -37,6 +37,7 @@ pub(super) fn run(flags: &Flags) -> CommandResult {
     let (from, to) = check.finish(from.zip(to))?;
     let keys = read_cursor_keys(&from)?;
     let report = runtime()?.block_on(counterpart_store::copy(&from, &to, keys.as_deref(), progress_printer()))?;
+    moved::leave_note(&from, &to);
     let rows: u64 = report.tables.iter().map(|table| table.copied).sum();
     let cursors = if keys.is_some() { "copied" } else { "none next to the file; keep using --cursor-keys-file" };
     print(&format!(

@@ -1,8 +1,12 @@
 //! The commands of `counterpart-server`. The doc comments of flags and commands are the texts of `--help`.
 
+mod archive;
+mod archive_file;
 mod audit;
+mod author;
 mod backup;
 mod migrate_data;
+mod moved;
 mod outbox;
 mod relationships;
 mod serve;
@@ -18,6 +22,7 @@ use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, exit_code, print};
 use counterpart_process::settings::{self, ConfigFlag};
 use counterpart_store::{Database, Location};
+use std::io::Write;
 use std::process::ExitCode;
 
 /// The provider-bundle service
@@ -59,7 +64,7 @@ enum Command {
     Migrate(DatabaseFlag),
     /// Copy a SQLite database to an empty PostgreSQL database, completely or not at all. Stop the server first
     MigrateData(migrate_data::Flags),
-    /// Print or verify the audit log; works while a server is running
+    /// Print, verify or archive the audit log; works while a server is running
     #[command(subcommand)]
     Audit(audit::Command),
     /// Print undelivered events, or retry dead ones
@@ -71,8 +76,8 @@ enum Command {
     Completions { shell: Shell },
 }
 
-/// Runs the command of this process. The exit status is 2 for invalid settings and 1 for other errors; `audit verify` has
-/// its own.
+/// Runs the command of this process. The exit status is 2 for invalid settings and 1 for other errors; the commands that
+/// verify the audit log have their own.
 pub fn run() -> ExitCode {
     exit_code(settings::parse().map_err(Into::into).and_then(run_command))
 }
@@ -104,6 +109,7 @@ fn print_subject_id(subject: &str) -> CommandResult {
 
 fn migrate(flag: DatabaseFlag) -> CommandResult {
     let location = flag.into_database()?;
+    moved::warn_if_moved(&location);
     runtime()?.block_on(async {
         Database::open(&location).await?.close().await;
         print(&format!("`{location}` has the current schema version\n"))
@@ -124,17 +130,32 @@ fn runtime() -> Result<tokio::runtime::Runtime, Failure> {
 /// Runs a command that only reads the database. A server may have it open at the same time.
 fn read_database(flag: DatabaseFlag, command: impl AsyncFnOnce(Database) -> CommandResult) -> CommandResult {
     let location = flag.into_database()?;
+    moved::warn_if_moved(&location);
     runtime()?.block_on(async { command(Database::open_to_read(&location).await?).await })
 }
 
 /// Runs a command that changes the database. A server may have it open at the same time.
 fn change_database(location: &Location, command: impl AsyncFnOnce(&Database) -> CommandResult) -> CommandResult {
+    moved::warn_if_moved(location);
     runtime()?.block_on(async {
         let store = Database::open_shared(location).await?;
         let result = command(&store).await;
         store.close().await;
         result
     })
+}
+
+/// Fails without creating a file or tables, so that a mistake in the URL does not look like a success.
+fn require_database(location: &Location) -> Result<(), Failure> {
+    runtime()?.block_on(async {
+        Database::open_to_read(location).await?.close().await;
+        Ok(())
+    })
+}
+
+fn warn(text: &str) {
+    // A closed terminal is no reason to fail.
+    let _ = writeln!(std::io::stderr(), "warning: {text}");
 }
 
 #[cfg(test)]

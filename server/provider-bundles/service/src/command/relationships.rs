@@ -3,15 +3,20 @@
 //! The commands only write to the database. Servers look there before each check, so nothing has to reach them or
 //! SpiceDB.
 
-use super::{change_database, read_database, runtime};
+use super::author::AuthorFlag;
+use super::{change_database, read_database, require_database, warn};
 use crate::relationships_text::{RelationshipsText, refuse};
 use crate::settings::DatabaseFlag;
 use counterpart_process::Failure;
 use counterpart_process::command::{CommandResult, print};
-use counterpart_store::{Database, Location, RelationshipLog, Relationships};
+use counterpart_provider_bundles::pending_grants;
+use counterpart_relationships::Subject;
+use counterpart_store::{AccessChange, Actor, Location, RelationshipLog, Relationships};
 use std::collections::{BTreeSet, HashSet};
-use std::io::{Read, Write};
+use std::io::Read;
 use std::path::{Path, PathBuf};
+
+const SPELLING_HELP: &str = "compare its spelling with `relationships export`";
 
 #[derive(Debug, clap::Subcommand)]
 pub(super) enum Command {
@@ -19,6 +24,16 @@ pub(super) enum Command {
     Touch(FileFlags),
     /// Revoke the relationships of a file, at once and on all servers. Only `touch` grants them again
     Delete(FileFlags),
+    /// Revoke all relationships of a subject, including those that it is about to get as a creator, and print them
+    RemoveSubject {
+        #[command(flatten)]
+        database: DatabaseFlag,
+        #[command(flatten)]
+        author: AuthorFlag,
+        /// As in relationships, such as `user:ada` or `group:operators`
+        #[arg(value_parser = parse_subject)]
+        subject: Subject,
+    },
     /// Print all relationships, in the format that `touch` reads
     Export(DatabaseFlag),
     /// Print the revoked relationships, in the same format
@@ -29,36 +44,42 @@ pub(super) enum Command {
 pub(super) struct FileFlags {
     #[command(flatten)]
     database: DatabaseFlag,
+    #[command(flatten)]
+    author: AuthorFlag,
     /// Relationships file (SpiceDB YAML, or one relationship per line); `-` reads standard input
     file: PathBuf,
 }
 
 pub(super) fn run(command: Command) -> CommandResult {
     match command {
-        Command::Touch(FileFlags { database, file }) => grant(&database.into_database()?, &file),
-        Command::Delete(FileFlags { database, file }) => revoke(&database.into_database()?, &file),
+        Command::Touch(FileFlags { database, author, file }) => {
+            grant(&database.into_database()?, &file, &author.into_actor("TouchRelationships"))
+        }
+        Command::Delete(FileFlags { database, author, file }) => {
+            revoke(&database.into_database()?, &file, &author.into_actor("DeleteRelationships"))
+        }
+        Command::RemoveSubject { database, author, subject } => {
+            remove_subject(&database.into_database()?, &subject, &author.into_actor("RemoveSubject"))
+        }
         Command::Export(database) => read_database(database, async |store| print_document(&store.load().await?)),
         Command::Revoked(database) => read_database(database, async |store| print_document(&store.revoked().await?)),
     }
 }
 
-fn grant(location: &Location, file: &Path) -> CommandResult {
+fn grant(location: &Location, file: &Path, actor: &Actor) -> CommandResult {
     let content = read_relationships(file)?;
     refuse(file, &content.ineffective)?;
     change_database(location, async |store| {
-        let restored = store.grant(content.effective.iter().map(ToString::to_string).collect()).await?;
+        let relationships: Vec<_> = content.effective.iter().map(ToString::to_string).collect();
+        let restored = store.change_access(AccessChange::Grant(&relationships), actor).await?.restored;
         let restored: Vec<_> = restored.iter().map(|text| format!("no longer revoked: {text}\n")).collect();
         print(&format!("{}relationships added or already present: {}\n", restored.concat(), content.effective.len()))
     })
 }
 
-fn revoke(location: &Location, file: &Path) -> CommandResult {
+fn revoke(location: &Location, file: &Path, actor: &Actor) -> CommandResult {
     let RelationshipsText { effective, respelled, ineffective } = read_relationships(file)?;
-    // A mistake in the URL or in an id must not look like a revocation, so this creates no file and no tables.
-    runtime()?.block_on(async {
-        Database::open_to_read(location).await?.close().await;
-        Ok::<_, Failure>(())
-    })?;
+    require_database(location)?;
     change_database(location, async |store| {
         let mut relationships: BTreeSet<_> = effective.iter().map(ToString::to_string).collect();
         if !respelled.is_empty() || !ineffective.is_empty() {
@@ -70,18 +91,46 @@ fn revoke(location: &Location, file: &Path) -> CommandResult {
         }
         let relationships = Vec::from_iter(relationships);
         let absent = store.absent(&relationships).await?;
-        store.revoke(relationships).await?;
+        store.change_access(AccessChange::Revoke(&relationships), actor).await?;
         warn_of_absent(location, &absent);
         print(&format!("relationships deleted or already absent: {}\n", effective.len() + ineffective.len()))
     })
 }
 
+fn remove_subject(location: &Location, subject: &Subject, actor: &Actor) -> CommandResult {
+    require_database(location)?;
+    let text = subject.to_string();
+    change_database(location, async |store| {
+        let mut count = 0;
+        // The subject can create more until the first round is committed.
+        loop {
+            // An event leaves the outbox only after its relationships are stored, so this order misses none.
+            let pending: Vec<_> = pending_grants(store, subject).await?.iter().map(ToString::to_string).collect();
+            let removal = AccessChange::RemoveSubject { subject: &text, pending: &pending };
+            let revoked = store.change_access(removal, actor).await?.changed;
+            if revoked.is_empty() {
+                break;
+            }
+            count += revoked.len();
+            let lines: Vec<_> = revoked.iter().map(|relationship| format!("revoked: {relationship}\n")).collect();
+            print(&lines.concat())?;
+        }
+        if count == 0 {
+            warn(&format!("`{subject}` has no relationships in `{location}`; {SPELLING_HELP}"));
+        }
+        print(&format!("relationships revoked: {count}\n"))
+    })
+}
+
+fn parse_subject(text: &str) -> Result<Subject, String> {
+    let help = "`counterpart-server subject` prints the id for a subject such as an e-mail address";
+    text.parse::<Subject>().map_err(|error| format!("{error}; {help}"))
+}
+
 /// This is no error, since a revocation can be repeated, or precede the event that would grant the relationship.
 fn warn_of_absent(location: &Location, absent: &[String]) {
-    let help = "compare its spelling with `relationships export`";
     for relationship in absent {
-        // The revocation is stored, whether or not this can be written.
-        let _ = writeln!(std::io::stderr(), "warning: `{relationship}` was not granted in `{location}`; {help}");
+        warn(&format!("`{relationship}` was not granted in `{location}`; {SPELLING_HELP}"));
     }
 }
 

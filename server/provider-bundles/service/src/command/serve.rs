@@ -11,6 +11,11 @@ pub(super) fn run(flags: ServeFlags) -> CommandResult {
     let (settings, options) = flags.into_settings()?;
     log::start(settings.log);
     warn_about_unknown_variables::<ServeFlags>();
+    if options.postgres.is_none()
+        && let Some(warning) = super::moved::warning(&settings.database)
+    {
+        tracing::warn!("{warning}");
+    }
     tokio::runtime::Runtime::new()?.block_on(serve(settings, options))?;
     Ok(ExitCode::SUCCESS)
 }

@@ -4,7 +4,7 @@ use crate::checker::AnyChecker;
 use crate::relationships_text::RelationshipsText;
 use counterpart_process::Failure;
 use counterpart_relationships::Relationship;
-use counterpart_store::{Database, RelationshipLog, Relationships};
+use counterpart_store::{AccessChange, Actor, Database, RelationshipLog};
 use std::path::PathBuf;
 
 /// Adds the relationships of a file, except those that were revoked. It never removes any: `relationships delete` does
@@ -35,7 +35,9 @@ impl RelationshipsFile {
             }
         }
         // The database skips the revoked ones, also those that are revoked at this moment.
-        self.store.touch(content.effective.iter().map(ToString::to_string).collect()).await?;
+        let relationships: Vec<_> = content.effective.iter().map(ToString::to_string).collect();
+        let actor = Actor { subject: format!("file:{file}"), operation: "LoadRelationshipsFile" };
+        self.store.change_access(AccessChange::Add(&relationships), &actor).await?;
         if let AnyChecker::SpiceDb(spicedb) = &self.checker
             && let Err(error) = spicedb.compare_and_copy().await
         {

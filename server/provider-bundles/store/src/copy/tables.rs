@@ -32,7 +32,7 @@ macro_rules! table {
 }
 
 /// In the order of their foreign keys. Triggers fill `revivals`.
-pub(super) const TABLES: [Table; 10] = [
+pub(super) const TABLES: [Table; 11] = [
     table!(
         "bundles",
         "id, display_name, slug, provider, packages, config_api_version, latest_version, created_at, updated_at, revision"
@@ -53,6 +53,7 @@ pub(super) const TABLES: [Table; 10] = [
         "sequence, at, relation, operation, subject, object, decision, item_count, fields, correlation_id, request_id, hash"
     ),
     table!("audit_head", "id, sequence, hash"),
+    table!("audit_anchors", "sequence, hash"),
 ];
 
 impl Table {

@@ -1,5 +1,6 @@
 //! A database on either engine.
 
+mod administration;
 mod operations;
 
 use crate::audit::AuditLog;

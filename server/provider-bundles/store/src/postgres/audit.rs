@@ -1,14 +1,14 @@
 //! The audit log on PostgreSQL.
 //!
 //! A request makes its row durable in `audit_unsealed`, without a lock. Sealing moves such rows into the chain, in the
-//! order of their ids. Only sealing locks the head, and any process can do it.
+//! order of their ids. Any process can seal. Only that and recording an archive lock the head.
 
 use super::{PooledSession, Postgres, Purpose};
-use crate::audit::{AuditHead, AuditLog, AuditRow, Verdict};
+use crate::audit::{Actor, AuditHead, AuditLog, AuditRow, Verdict};
 use crate::error::StoreError;
 use crate::queries::chain::{fields_text, seal};
 use crate::queries::columns::corrupt;
-use crate::queries::{Arg, Columns, Session, audit};
+use crate::queries::{Arg, Columns, Session, anchors, audit};
 use std::time::Duration;
 
 /// Maximum number of rows that one transaction seals.
@@ -63,6 +63,25 @@ impl Postgres {
         Ok(row.ok_or_else(|| corrupt("count of rows"))?.integer(0)?.unsigned_abs())
     }
 
+    pub(crate) async fn audit_anchor(&self) -> Result<AuditHead, StoreError> {
+        anchors::newest(&mut self.session(Purpose::Background).await?).await
+    }
+
+    pub(crate) async fn record_archive(
+        &self,
+        start: &AuditHead,
+        end: &AuditHead,
+        actor: &Actor,
+    ) -> Result<(), StoreError> {
+        let mut session = self.transaction(Purpose::Background).await?;
+        anchors::record(&mut session, start, end, actor).await?;
+        session.commit().await
+    }
+
+    pub(crate) async fn delete_some_archived_rows(&self) -> Result<u64, StoreError> {
+        anchors::delete_some_rows(&mut self.session(Purpose::Background).await?).await
+    }
+
     /// Seals all rows that are committed at the time of the call. A user who may only read sees the sealed part.
     async fn sealed_session(&self) -> Result<PooledSession, StoreError> {
         const NEWEST: &str = "SELECT id, (has_table_privilege('audit', 'INSERT') \
@@ -82,6 +101,24 @@ impl Postgres {
 
 pub(super) async fn append(session: &mut PooledSession, row: &AuditRow) -> Result<(), StoreError> {
     session.execute(insert_unsealed!(), &audit::content(row, &fields_text(&row.fields))).await?;
+    Ok(())
+}
+
+/// Appends the row once for each object.
+pub(super) async fn append_for_each(
+    session: &mut PooledSession,
+    row: &AuditRow,
+    objects: &[String],
+) -> Result<(), StoreError> {
+    const SQL: &str = concat!(
+        "INSERT INTO audit_unsealed (",
+        content!(),
+        ") SELECT $1, $2, $3, $4, object, $6, $7, $8, $9, $10 FROM unnest($5) AS object"
+    );
+    let objects: Vec<_> = objects.iter().map(String::as_str).collect();
+    for batch in objects.chunks(BATCH as usize) {
+        session.execute(SQL, &audit::content_for_each(row, batch)).await?;
+    }
     Ok(())
 }
 

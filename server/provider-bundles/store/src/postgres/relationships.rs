@@ -1,11 +1,25 @@
 //! Relationships on PostgreSQL.
 
 use super::{Postgres, Purpose};
+use crate::audit::Actor;
 use crate::error::StoreError;
-use crate::queries::relationships;
-use crate::relationships::{CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships};
+use crate::queries::{access, relationships};
+use crate::relationships::{
+    AccessChange, AccessReport, CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships,
+};
 
 impl Postgres {
+    pub(crate) async fn change_access(
+        &self,
+        wanted: AccessChange<'_>,
+        actor: &Actor,
+    ) -> Result<AccessReport, StoreError> {
+        let mut session = self.transaction(Purpose::Background).await?;
+        let report = access::apply(&mut session, wanted).await?;
+        super::audit::append_for_each(&mut session, &actor.row(access::relation(wanted)), &report.changed).await?;
+        session.commit().await?;
+        Ok(report)
+    }
     pub(crate) async fn absent(&self, relationships: &[String]) -> Result<Vec<String>, StoreError> {
         relationships::absent(&mut self.session(Purpose::Background).await?, relationships).await
     }

@@ -1,9 +1,9 @@
 //! Statements of the audit log. The head of the chain has a table of its own with one row.
 
-use super::chain::{Hash, decision_text, fields_text, seal};
+use super::chain::{Hash, decision_text, fields_text};
 use super::clock::{micros, time};
 use super::columns::corrupt;
-use super::{Arg, Columns, Session};
+use super::{Arg, Columns, Session, anchors};
 use crate::audit::{AuditHead, AuditRow, Decision, Verdict};
 use crate::error::StoreError;
 
@@ -14,20 +14,27 @@ macro_rules! columns {
     };
 }
 
-/// Appends rows within the current transaction. The first statement updates the head, so that a concurrent transaction
-/// waits and cannot assign the same sequence numbers.
+/// Appends rows within the current transaction.
 pub(crate) async fn append(session: &mut impl Session, rows: &mut [AuditRow]) -> Result<(), StoreError> {
-    const TAKE: &str = "UPDATE audit_head SET sequence = sequence + $1 WHERE id = 1 RETURNING sequence, hash";
-    const GIVE: &str = "UPDATE audit_head SET hash = $1 WHERE id = 1";
-    let count = i64::try_from(rows.len()).unwrap_or(i64::MAX);
-    let head = session.row(TAKE, &[count.into()]).await?.ok_or_else(no_head)?;
-    let (newest, mut hash) = (head.integer(0)?, hash(&head, 1)?);
-    for (sequence, row) in (newest - count + 1..).zip(rows) {
-        row.sequence = sequence;
-        hash = seal(&hash, row);
-        insert(session, row, &hash).await?;
+    let mut head = reserve(session, rows.len()).await?;
+    for row in rows {
+        row.sequence = head.sequence + 1;
+        head = head.followed_by(row);
+        insert(session, row, &head.hash).await?;
     }
-    session.execute(GIVE, &[hash.as_slice().into()]).await?;
+    store_hash(session, &head).await
+}
+
+/// Takes sequence numbers, and returns the head before them. A concurrent transaction waits, and cannot take the same.
+pub(crate) async fn reserve(session: &mut impl Session, count: usize) -> Result<AuditHead, StoreError> {
+    const SQL: &str = "UPDATE audit_head SET sequence = sequence + $1 WHERE id = 1 RETURNING sequence, hash";
+    let count = i64::try_from(count).unwrap_or(i64::MAX);
+    let row = session.row(SQL, &[count.into()]).await?.ok_or_else(no_head)?;
+    Ok(AuditHead { sequence: row.integer(0)? - count, hash: hash(&row, 1)? })
+}
+
+pub(crate) async fn store_hash(session: &mut impl Session, head: &AuditHead) -> Result<(), StoreError> {
+    session.execute("UPDATE audit_head SET hash = $1 WHERE id = 1", &[head.hash.as_slice().into()]).await?;
     Ok(())
 }
 
@@ -56,6 +63,13 @@ pub(crate) fn content<'a>(row: &'a AuditRow, fields: &'a str) -> [Arg<'a>; 10] {
     ]
 }
 
+/// Like [`content`], with a list of objects as `$5`.
+pub(crate) fn content_for_each<'a>(row: &'a AuditRow, objects: &'a [&'a str]) -> [Arg<'a>; 10] {
+    let mut columns = content(row, "");
+    columns[4] = Arg::Texts(objects);
+    columns
+}
+
 pub(crate) async fn head(session: &mut impl Session) -> Result<AuditHead, StoreError> {
     const SQL: &str = "SELECT sequence, hash FROM audit_head WHERE id = 1";
     let row = session.row(SQL, &[]).await?.ok_or_else(no_head)?;
@@ -74,6 +88,19 @@ async fn sealed<S: Session>(session: &mut S, after: i64, limit: u32) -> Result<V
 /// Verifies the chain up to the head at the time of the call. Rows never change, so this needs no transaction, which
 /// would otherwise stay open for a long time.
 pub(crate) async fn verify(session: &mut impl Session) -> Result<Verdict, StoreError> {
+    let mut anchor = anchors::newest(session).await?;
+    loop {
+        let verdict = verify_from(session, &anchor).await?;
+        // An archive may have taken rows away in the meantime.
+        let newest = anchors::newest(session).await?;
+        if newest == anchor {
+            return Ok(verdict);
+        }
+        anchor = newest;
+    }
+}
+
+async fn verify_from(session: &mut impl Session, anchor: &AuditHead) -> Result<Verdict, StoreError> {
     const BATCH: u32 = 500;
     const ENDS: &str = "SELECT sequence, hash, (SELECT coalesce(max(sequence), 0) FROM audit), \
                         (SELECT coalesce(min(sequence), 1) FROM audit) FROM audit_head WHERE id = 1";
@@ -87,15 +114,17 @@ pub(crate) async fn verify(session: &mut impl Session) -> Result<Verdict, StoreE
     if ends.integer(3)? < 1 {
         return Ok(broken(ends.integer(3)?, "the row is before the first one"));
     }
-    let mut position = ChainPosition { sequence: 0, hash: [0; 32] };
+    let mut position = anchor.clone();
+    let mut is_anchor_recorded = *anchor == AuditHead::EMPTY;
     while position.sequence < head.sequence {
         let rows = sealed(session, position.sequence, BATCH).await?;
         if rows.is_empty() {
             break;
         }
         for row in rows.iter().take_while(|row| row.integer(0).is_ok_and(|sequence| sequence <= head.sequence)) {
-            if let Err(reason) = position.follow(row) {
-                return Ok(broken(position.sequence + 1, reason));
+            match follow(&mut position, row) {
+                Ok(read) => is_anchor_recorded |= anchors::is_recorded_by(anchor, &read),
+                Err(reason) => return Ok(broken(position.sequence + 1, reason)),
             }
         }
         if rows.iter().any(|row| row.integer(0).is_ok_and(|sequence| sequence > head.sequence)) {
@@ -108,31 +137,26 @@ pub(crate) async fn verify(session: &mut impl Session) -> Result<Verdict, StoreE
         broken(head.sequence.max(1), "the row does not match the head of the chain")
     } else if beyond {
         broken(head.sequence + 1, "the row is past the head of the chain")
-    } else {
+    } else if is_anchor_recorded {
         Verdict::Sound(head)
+    } else {
+        broken(anchor.sequence, "the rows up to this one are marked as archived, but the log records no such archive")
     })
 }
 
-/// The last row that was verified.
-struct ChainPosition {
-    sequence: i64,
-    hash: Hash,
-}
-
-impl ChainPosition {
-    fn follow(&mut self, row: &impl Columns) -> Result<(), &'static str> {
-        let read = audit_row(row).and_then(|read| Ok((read, hash(row, 11)?)));
-        let (read, stored) = read.map_err(|_| "a column of the row cannot be read")?;
-        if read.sequence != self.sequence + 1 {
-            return Err("the row is missing");
-        }
-        let computed = seal(&self.hash, &read);
-        if computed != stored {
-            return Err("the row was changed after it was written");
-        }
-        *self = Self { sequence: read.sequence, hash: computed };
-        Ok(())
+/// Moves the position to the next row, if that continues the chain.
+fn follow(position: &mut AuditHead, row: &impl Columns) -> Result<AuditRow, &'static str> {
+    let read = audit_row(row).and_then(|read| Ok((read, hash(row, 11)?)));
+    let (read, stored) = read.map_err(|_| "a column of the row cannot be read")?;
+    if read.sequence != position.sequence + 1 {
+        return Err("the row is missing");
     }
+    let next = position.followed_by(&read);
+    if next.hash != stored {
+        return Err("the row was changed after it was written");
+    }
+    *position = next;
+    Ok(read)
 }
 
 fn broken(sequence: i64, reason: &str) -> Verdict {

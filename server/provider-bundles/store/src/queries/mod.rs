@@ -1,6 +1,8 @@
 //! SQL that does not depend on the database engine. It uses the traits [`Session`] and [`Columns`], which each engine
 //! implements.
 
+pub(crate) mod access;
+pub(crate) mod anchors;
 pub(crate) mod arguments;
 pub(crate) mod audit;
 mod audit_entry;

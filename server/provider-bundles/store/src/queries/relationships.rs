@@ -10,7 +10,7 @@ use crate::relationships::{CopyProgress, LogState, RelationshipChange};
 use std::collections::BTreeSet;
 
 /// Maximum number of relationships per statement, which has to end within the timeout.
-const BATCH: u32 = 5_000;
+pub(crate) const BATCH: u32 = 5_000;
 
 /// A statement that reads the list `$1` as the table `given`, with numbers from 1.
 macro_rules! with_given {
@@ -38,6 +38,24 @@ macro_rules! log {
 enum Urgency {
     Normal,
     Urgent,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum State {
+    Present,
+    /// Never added, or deleted without a revocation.
+    Absent,
+    Revoked,
+}
+
+impl State {
+    fn text(self) -> &'static str {
+        match self {
+            Self::Present => "present",
+            Self::Absent => "deleted",
+            Self::Revoked => "revoked",
+        }
+    }
 }
 
 pub(crate) async fn load(session: &mut impl Session) -> Result<Vec<String>, StoreError> {
@@ -126,6 +144,40 @@ pub(crate) async fn absent<S: Session>(session: &mut S, relationships: &[String]
     Ok(absent)
 }
 
+/// Those of the relationships that are in one of the states, sorted and without repetitions.
+pub(crate) async fn in_states<S: Session>(
+    session: &mut S,
+    relationships: &[String],
+    states: &[State],
+) -> Result<Vec<String>, StoreError> {
+    const SQL: Dialects = with_given!(
+        "SELECT relationship, coalesce((SELECT state FROM relationship_changes \
+         WHERE relationship_changes.relationship = given.relationship), 'deleted') FROM given ORDER BY number"
+    );
+    let distinct = Vec::from_iter(relationships.iter().map(String::as_str).collect::<BTreeSet<_>>());
+    let mut found = Vec::new();
+    for batch in distinct.chunks(BATCH as usize) {
+        for row in session.rows(S::dialect(&SQL), &[Arg::Texts(batch)]).await? {
+            let stored = row.text(1)?;
+            if states.iter().any(|state| state.text() == stored) {
+                found.push(row.text(0)?.to_owned());
+            }
+        }
+    }
+    Ok(found)
+}
+
+/// Reads the whole table: an index for this rare query would slow down every write.
+pub(crate) async fn of_subject<S: Session>(session: &mut S, subject: &str) -> Result<Vec<String>, StoreError> {
+    const SQL: Dialects = Dialects {
+        sqlite: "SELECT relationship FROM relationships WHERE instr(relationship || '#', $1) > 0",
+        postgres: "SELECT relationship FROM relationships WHERE strpos(relationship || '#', $1) > 0",
+    };
+    // No id contains `@` or `#`.
+    let delimited = format!("@{subject}#");
+    texts(&session.rows(S::dialect(&SQL), &[(&delimited).into()]).await?)
+}
+
 pub(crate) async fn installation(session: &mut impl Session) -> Result<String, StoreError> {
     const SQL: &str = "SELECT installation FROM relationship_head WHERE id = 1";
     Ok(session.row(SQL, &[]).await?.ok_or_else(no_head)?.text(0)?.to_owned())
@@ -179,7 +231,7 @@ async fn write<S: Session>(
     Ok(())
 }
 
-async fn lock_head<S: Session>(session: &mut S) -> Result<i64, StoreError> {
+pub(crate) async fn lock_head<S: Session>(session: &mut S) -> Result<i64, StoreError> {
     const SQL: Dialects = Dialects {
         sqlite: "SELECT head FROM relationship_head WHERE id = 1",
         postgres: "SELECT head FROM relationship_head WHERE id = 1 FOR UPDATE",

@@ -1,11 +1,25 @@
 //! Relationships on SQLite.
 
 use super::Sqlite;
+use crate::audit::Actor;
 use crate::error::StoreError;
-use crate::queries::relationships;
-use crate::relationships::{CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships};
+use crate::queries::{access, relationships};
+use crate::relationships::{
+    AccessChange, AccessReport, CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships,
+};
 
 impl Sqlite {
+    pub(crate) async fn change_access(
+        &self,
+        wanted: AccessChange<'_>,
+        actor: &Actor,
+    ) -> Result<AccessReport, StoreError> {
+        let mut change = self.change().await?;
+        let report = access::apply(change.session()?, wanted).await?;
+        super::audit::append_for_each(change.session()?, actor.row(access::relation(wanted)), &report.changed).await?;
+        change.commit_change().await?;
+        Ok(report)
+    }
     pub(crate) async fn absent(&self, relationships: &[String]) -> Result<Vec<String>, StoreError> {
         relationships::absent(&mut self.0.readers.get().await?, relationships).await
     }

@@ -4,8 +4,10 @@ use counterpart_database::{OpenError, Schema};
 use sqlx::sqlite::SqliteConnectOptions;
 use sqlx::{ConnectOptions, SqliteConnection};
 
-pub(super) const SCHEMA: Schema =
-    Schema::new(*b"CPB1", &[include_str!("migrations/0001.sql"), include_str!("migrations/0002.sql")]);
+pub(super) const SCHEMA: Schema = Schema::new(
+    *b"CPB1",
+    &[include_str!("migrations/0001.sql"), include_str!("migrations/0002.sql"), include_str!("migrations/0003.sql")],
+);
 
 /// The tables of the second migration with the content that it would give them. The file is not changed.
 const VIEWS_FOR_FIRST: &str = "
@@ -17,10 +19,15 @@ const VIEWS_FOR_FIRST: &str = "
     FROM relationships;
     CREATE TEMP VIEW revivals AS SELECT object FROM deletions;";
 
+/// The same for the third migration.
+const VIEWS_FOR_SECOND: &str = "
+    CREATE TEMP VIEW audit_anchors AS SELECT sequence, hash FROM audit WHERE false;";
+
 /// The schema of a file that can be read.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum FileSchema {
     First,
+    Second,
     Current,
 }
 
@@ -28,6 +35,7 @@ impl FileSchema {
     pub(super) async fn of(file: &SqliteConnectOptions) -> Result<Self, OpenError> {
         match SCHEMA.check(file).await {
             Err(OpenError::Older { found: 1, .. }) => Ok(Self::First),
+            Err(OpenError::Older { found: 2, .. }) => Ok(Self::Second),
             checked => checked.map(|()| Self::Current),
         }
     }
@@ -37,6 +45,9 @@ impl FileSchema {
         let mut connection = file.connect().await?;
         if self == Self::First {
             sqlx::raw_sql(VIEWS_FOR_FIRST).execute(&mut connection).await?;
+        }
+        if self != Self::Current {
+            sqlx::raw_sql(VIEWS_FOR_SECOND).execute(&mut connection).await?;
         }
         Ok(connection)
     }

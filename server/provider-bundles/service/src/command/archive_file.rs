@@ -1,0 +1,170 @@
+//! Archives of the audit log: JSON lines, with the rows of `audit export` between the two ends of their part of the chain.
+//!
+//! ```text
+//! {"start":{"hash":"0000…","sequence":0}}
+//! {"at":"…","hash":"5f0c…","sequence":1,…}
+//! {"end":{"hash":"5f0c…","sequence":1}}
+//! ```
+
+use super::audit::to_json;
+use counterpart_process::Failure;
+use counterpart_store::{AuditHead, AuditRow, Decision};
+use serde_json::{Value, json};
+use std::fmt;
+use std::fs::File;
+use std::io::{self, BufRead, BufReader, BufWriter, Write};
+use std::path::{Path, PathBuf};
+
+/// The rows after `start` and up to `end`.
+#[derive(Debug)]
+pub(super) struct Extent {
+    pub(super) start: AuditHead,
+    pub(super) end: AuditHead,
+}
+
+impl fmt::Display for Extent {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { start, end } = self;
+        write!(f, "rows {} to {}, head {}", start.sequence.saturating_add(1), end.sequence, end.hash_text())
+    }
+}
+
+/// Why a log or an archive does not verify.
+#[derive(Debug)]
+pub(super) enum Unsound {
+    Broken { sequence: i64, reason: String },
+    Unreadable(Failure),
+}
+
+impl From<Failure> for Unsound {
+    fn from(failure: Failure) -> Self {
+        Self::Unreadable(failure)
+    }
+}
+
+impl fmt::Display for Unsound {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Broken { sequence, reason } => write!(f, "broken at {sequence}: {reason}"),
+            Self::Unreadable(failure) => write!(f, "unreadable: {failure}"),
+        }
+    }
+}
+
+pub(super) struct ArchiveWriter {
+    file: BufWriter<File>,
+    position: AuditHead,
+}
+
+impl ArchiveWriter {
+    /// Writes to an empty file.
+    pub(super) fn begin(path: &Path, start: &AuditHead) -> io::Result<Self> {
+        let mut file = BufWriter::new(File::options().write(true).open(path)?);
+        writeln!(file, "{}", boundary_line("start", start))?;
+        Ok(Self { file, position: start.clone() })
+    }
+
+    pub(super) fn last_sequence(&self) -> i64 {
+        self.position.sequence
+    }
+
+    pub(super) fn append(&mut self, row: &AuditRow) -> io::Result<()> {
+        self.position = self.position.followed_by(row);
+        writeln!(self.file, "{}", row_line(row, &self.position))
+    }
+
+    pub(super) fn finish(mut self) -> io::Result<()> {
+        writeln!(self.file, "{}", boundary_line("end", &self.position))?;
+        self.file.flush()
+    }
+}
+
+/// Verifies each archive, and that it continues the one before it. Returns `None` for an empty list.
+pub(super) fn verify_all(paths: &[PathBuf]) -> Result<Option<Extent>, Unsound> {
+    let mut all: Option<Extent> = None;
+    for path in paths {
+        let next = verify(path)?;
+        all = Some(match all {
+            None => next,
+            Some(earlier) if earlier.end == next.start => Extent { start: earlier.start, end: next.end },
+            Some(earlier) => {
+                let reason = format!("it does not continue the archive before it, but has {next}");
+                return Err(broken_after(&earlier.end, path, &reason));
+            }
+        });
+    }
+    Ok(all)
+}
+
+pub(super) fn verify(path: &Path) -> Result<Extent, Unsound> {
+    let unreadable = |error: io::Error| Failure::in_file(path, &error);
+    let mut lines = BufReader::new(File::open(path).map_err(unreadable)?).split(b'\n');
+    let first = lines.next().transpose().map_err(unreadable)?.unwrap_or_default();
+    let Some(start) = parse_start(&first) else {
+        return Err(Failure::new(format!("`{}` is not an archive of the audit log", path.display())).into());
+    };
+    let mut position = start.clone();
+    while let Some(line) = lines.next() {
+        let line = line.map_err(unreadable)?;
+        let value: Value = serde_json::from_slice(&line).unwrap_or_default();
+        if value.get("end").is_some() && value == boundary_line("end", &position) {
+            return match lines.next() {
+                None => Ok(Extent { start, end: position }),
+                Some(_) => Err(broken_after(&position, path, "lines follow the end of the archive")),
+            };
+        }
+        position = follow(&position, &value).map_err(|reason| broken_after(&position, path, reason))?;
+    }
+    Err(broken_after(&position, path, "the end of the archive is missing"))
+}
+
+fn follow(position: &AuditHead, line: &Value) -> Result<AuditHead, &'static str> {
+    let row = parse_row(line).ok_or("the row is missing or cannot be read")?;
+    if position.sequence.checked_add(1) != Some(row.sequence) {
+        return Err("the row is missing");
+    }
+    let next = position.followed_by(&row);
+    // Comparing the whole line also finds what the hash does not cover, such as an added property.
+    if *line == row_line(&row, &next) { Ok(next) } else { Err("the row was changed after it was written") }
+}
+
+fn broken_after(position: &AuditHead, path: &Path, reason: &str) -> Unsound {
+    Unsound::Broken { sequence: position.sequence.saturating_add(1), reason: format!("`{}`: {reason}", path.display()) }
+}
+
+fn boundary_line(name: &str, head: &AuditHead) -> Value {
+    json!({ name: { "hash": head.hash_text(), "sequence": head.sequence } })
+}
+
+fn row_line(row: &AuditRow, head: &AuditHead) -> Value {
+    let mut line = to_json(row);
+    line["hash"] = head.hash_text().into();
+    line
+}
+
+fn parse_start(line: &[u8]) -> Option<AuditHead> {
+    let line: Value = serde_json::from_slice(line).ok()?;
+    let digits = line["start"]["hash"].as_str()?;
+    let mut hash = [0; 32];
+    for (index, byte) in hash.iter_mut().enumerate() {
+        *byte = u8::from_str_radix(digits.get(2 * index..2 * index + 2)?, 16).ok()?;
+    }
+    Some(AuditHead { sequence: line["start"]["sequence"].as_i64()?, hash })
+}
+
+fn parse_row(line: &Value) -> Option<AuditRow> {
+    let text = |value: &Value| value.as_str().map(str::to_owned);
+    Some(AuditRow {
+        sequence: line["sequence"].as_i64()?,
+        at: humantime::parse_rfc3339(line["at"].as_str()?).ok()?,
+        relation: text(&line["relation"])?,
+        operation: text(&line["operation"])?,
+        subject: text(&line["subject"])?,
+        object: text(&line["object"])?,
+        decision: if line["decision"] == "granted" { Decision::Granted } else { Decision::Denied },
+        item_count: line["item_count"].as_i64(),
+        fields: line["fields"].as_array()?.iter().map(text).collect::<Option<_>>()?,
+        correlation_id: text(&line["correlation_id"]),
+        request_id: text(&line["request_id"])?,
+    })
+}

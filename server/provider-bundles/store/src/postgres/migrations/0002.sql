@@ -1,0 +1,21 @@
+-- The last row of each archive of the audit log. The chain continues from the newest one.
+CREATE TABLE audit_anchors (
+    sequence bigint PRIMARY KEY,
+    hash bytea NOT NULL
+);
+
+DROP TRIGGER audit_only_grows ON audit;
+
+CREATE TRIGGER audit_only_grows BEFORE UPDATE OR TRUNCATE ON audit
+EXECUTE FUNCTION refuse('the audit log only grows');
+
+CREATE FUNCTION refuse_unarchived() RETURNS trigger LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
+BEGIN
+    IF (SELECT max(sequence) FROM deleted) > (SELECT coalesce(max(sequence), 0) FROM audit_anchors) THEN
+        RAISE EXCEPTION 'the audit log only grows; shorten it with `audit archive`';
+    END IF;
+    RETURN NULL;
+END $$;
+
+CREATE TRIGGER audit_keeps_rows AFTER DELETE ON audit REFERENCING OLD TABLE AS deleted
+EXECUTE FUNCTION refuse_unarchived();

@@ -29,9 +29,17 @@ async fn bundle_database_in_postgres() {
 }
 
 fn migrate_bundles(sample: &Sample) {
+    let read = || {
+        sample.check_commands("commands.tsv");
+        assert_eq!(sample.run(&format!("{SERVER} relationships export")), sample.read("relationships.txt"));
+        sample.run(&format!("{SERVER} audit verify"))
+    };
+    // Commands that read do not migrate.
+    let verdict = read();
     sample.run(&format!("{SERVER} migrate"));
-    sample.check_commands("commands.tsv");
-    assert_eq!(sample.run(&format!("{SERVER} relationships export")), sample.read("relationships.txt"));
+    assert_eq!(read(), verdict);
+    sample.run(&format!("{SERVER} audit archive --through 10 first.jsonl"));
+    assert!(sample.run(&format!("{SERVER} audit verify first.jsonl")).contains("archived: 10 rows"));
 }
 
 async fn serve_bundles(sample: &Sample) {

@@ -165,15 +165,15 @@ fn commands_read_and_change_the_database() {
     assert!(done(&["migrate"], 1).contains("in use by another process"));
     assert_eq!(done(&["relationships", "export"], 0), document);
     assert!(done(&["audit", "list"], 0).contains("\tuser:ada\tprovider_bundle\t0\t"));
-    let row: serde_json::Value = serde_json::from_str(done(&["audit", "export"], 0).trim()).unwrap();
-    assert_eq!((row["sequence"].as_i64(), row["decision"].as_str()), (Some(1), Some("granted")));
+    let row: serde_json::Value = serde_json::from_str(done(&["audit", "export"], 0).lines().last().unwrap()).unwrap();
+    assert_eq!((row["sequence"].as_i64(), row["decision"].as_str()), (Some(2), Some("granted")));
     assert_eq!(done(&["outbox", "list"], 0), "");
     done(&["backup", "copy.db"], 0);
     serving.signal("TERM");
     assert_eq!(serving.end().0, Some(0));
 
     assert_eq!(done(&["outbox", "redrive"], 0), "events to retry: 0\n");
-    assert!(done(&["audit", "verify", "--database-url", "sqlite://copy.db"], 0).starts_with("sound: 1 rows"));
+    assert!(done(&["audit", "verify", "--database-url", "sqlite://copy.db"], 0).starts_with("sound: 2 rows"));
     done(&["relationships", "delete", "relationships.yaml"], 0);
     assert_eq!(done(&["relationships", "export"], 0), "relationships: |-\n");
     fs::write(world.file("wrong.yaml"), "relationships: |-\n\n  nonsense\n").unwrap();

@@ -1,9 +1,10 @@
 //! The audit chain with several replicas.
 
 use crate::server::{TestDatabase, VERIFIER, patient};
+use crate::suite::administration::actor;
 use crate::suite::world::{entry, insert, new_bundle};
 use counterpart::server::Transaction;
-use counterpart_store::{AuditLog, Change, Postgres, Store, Verdict};
+use counterpart_store::{AuditHead, AuditLog, Change, Database, Postgres, Store, Verdict};
 use counterpart_test_support::wait::eventually;
 use tokio::task::JoinSet;
 
@@ -105,7 +106,9 @@ async fn changes_by_sql_are_refused_or_found() {
     for id in ["1", "2", "3"] {
         store.append(entry(id).into()).await.expect("append");
     }
-    store.head().await.expect("head");
+    let first = store.rows(0, 1).await.expect("rows").remove(0);
+    let (start, archiver) = (AuditHead::EMPTY, Database::from(store.clone()));
+    archiver.record_archive(&start, &start.followed_by(&first), &actor()).await.expect("record");
     for (sql, reason) in [
         ("UPDATE audit SET subject = 'user:eve'", "only grows"),
         ("DELETE FROM audit", "only grows"),

@@ -1,8 +1,9 @@
 //! Manipulated audit logs. Verification finds the first row that does not match.
 
 use crate::file::{directory, tamper};
+use crate::suite::administration::actor;
 use crate::suite::world::entry;
-use counterpart_store::{AuditLog, AuditRow, Sqlite, Verdict};
+use counterpart_store::{AuditHead, AuditLog, AuditRow, Database, Sqlite, Verdict};
 
 /// Writes ten rows, manipulates the file with SQL, and verifies it.
 async fn verdict(sql: &str) -> Verdict {
@@ -34,6 +35,8 @@ async fn triggers_prevent_changes_of_rows() {
     let path = directory.path().join("store.db");
     let store = Sqlite::open(&path).await.expect("open");
     store.append(entry("1").into()).await.expect("append");
+    let end = store.head().await.expect("head");
+    Database::from(store.clone()).record_archive(&AuditHead::EMPTY, &end, &actor()).await.expect("record");
     store.close().await;
     for sql in ["DELETE FROM audit", "UPDATE audit SET subject = 'user:eve'"] {
         let path = path.clone();
@@ -107,4 +110,11 @@ async fn a_changed_head_is_found() {
     check("UPDATE audit_head SET sequence = 12", 11, "missing").await;
     check("UPDATE audit_head SET hash = x'00'", 1, "cannot be read").await;
     check("DELETE FROM audit_head", 1, "head of the chain is missing").await;
+}
+
+#[tokio::test]
+async fn a_deletion_cannot_pass_for_an_archive() {
+    let forged = "INSERT INTO audit_anchors SELECT sequence, hash FROM audit WHERE sequence = 4; \
+                  DELETE FROM audit WHERE sequence <= 4";
+    check(forged, 4, "records no such archive").await;
 }

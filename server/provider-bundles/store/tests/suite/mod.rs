@@ -1,5 +1,6 @@
 //! Tests for every database engine, written against the traits of the store. Each gets an empty database.
 
+pub(crate) mod administration;
 pub(crate) mod audit;
 pub(crate) mod bundles;
 pub(crate) mod clouds;
@@ -14,12 +15,16 @@ use counterpart_store::{AuditLog, Outbox, RelationshipLog, Store};
 pub(crate) trait Everything: Store + AuditLog + Outbox + RelationshipLog {}
 impl<T: Store + AuditLog + Outbox + RelationshipLog> Everything for T {}
 
-/// Runs all tests on one engine. `$open` is an `async fn(&TestClock) -> Option<(impl Everything, _)>`; the second
+/// Runs all tests on one engine. `$open` is an `async fn(&TestClock) -> Option<(Database, _)>`; the second
 /// value, such as a temporary directory, is dropped at the end of the test. `None` skips the test.
 #[macro_export]
 macro_rules! suite {
     ($open:path) => {
         $crate::suite! { $open:
+            administration:
+                only_real_changes_of_access_are_audited,
+                a_subject_is_removed_without_its_namesakes,
+                the_log_verifies_at_each_step_of_an_archive;
             audit:
                 verification_accepts_an_unchanged_log,
                 rows_are_returned_as_written,

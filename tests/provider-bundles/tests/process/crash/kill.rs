@@ -64,8 +64,8 @@ fn acknowledged(entries: &[Entry]) -> usize {
 
 /// Whether the audit entry belongs to a change.
 fn is_deed(row: &Value) -> bool {
-    let (_, what) = row["relation"].as_str().unwrap().split_once('.').unwrap();
-    row["decision"] == "granted" && what != "read"
+    let (kind, what) = row["relation"].as_str().unwrap().split_once('.').unwrap();
+    row["decision"] == "granted" && what != "read" && kind != "relationship"
 }
 
 fn each_deed_is_written_down_once(entries: &[Entry], rows: &[Value]) {

@@ -27,7 +27,8 @@ async fn databases_of_the_releases_move_with_identical_responses() {
         assert!(output.contains("bundles: 3 of 3 rows") && !output.contains("the-password"), "{output}");
         for command in [["audit", "export"], ["audit", "verify"], ["relationships", "export"]] {
             let print = |url: &str| world.done(&[command[0], command[1], "--database-url", url]);
-            assert_eq!(print(&to), print(&from));
+            let of_file = print(&from);
+            assert_eq!(print(&to), of_file.split_once("warning: ").unwrap().0);
         }
         let (code, text) = world.run(&["migrate-data", "--from", &from, "--to", &to]);
         assert!(code == Some(1) && text.contains("empty"), "{text}");
@@ -43,6 +44,28 @@ async fn databases_of_the_releases_move_with_identical_responses() {
         server.stop().await;
         assert!(world.done(&["audit", "verify", "--database-url", &to]).starts_with("sound: "));
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_old_file_warns_until_the_operator_returns_to_it() {
+    const FILE: &str = "sqlite://bundles.db";
+    const WARNING: &str = "`bundles.db` was copied to `postgres://";
+    let Some(world) = World::on(Engines::POSTGRES) else { return };
+    let on_file = |arguments: &[&str]| world.done(&[arguments, &["--database-url", FILE]].concat());
+    let touch = || on_file(&["relationships", "touch", "relationships.yaml"]);
+    assert!(!touch().contains(WARNING));
+    on_file(&["audit", "archive", "--through", "2", "first.jsonl"]);
+    let verdict = on_file(&["audit", "verify", "first.jsonl"]);
+    world.done(&["migrate-data", "--from", FILE, "--to", world.database_url()]);
+    assert_eq!(world.done(&["audit", "verify", "first.jsonl"]), verdict);
+
+    let output = touch();
+    assert!(output.contains(WARNING) && !output.contains("the-password"), "{output}");
+    let server = world.serve_with(&[("DATABASE_URL", FILE)]);
+    world.caller(&server, "ada").create(BUNDLES, bundle("amber", 0)).await;
+    assert!(server.stop().await.contains(WARNING));
+    fs::remove_file(world.file("bundles.db.moved")).unwrap();
+    assert!(!touch().contains(WARNING));
 }
 
 /// Cursors are encrypted with a random nonce.

@@ -50,11 +50,39 @@ async fn revoke_and_grant<const N: usize>(engines: Engines) {
     assert!(change(&world, "touch", ZOE).contains(&format!("no longer revoked: {ZOE}")));
     expect(&servers, 200).await;
     assert_eq!(world.done(&["relationships", "revoked"]), "relationships: |-\n");
+
+    // Replicas, reloads and restarts have added no rows.
+    let by_file = "file:relationships.yaml LoadRelationshipsFile relationship.grant";
+    let expected = [by_file, "DeleteRelationships relationship.revoke", "TouchRelationships relationship.grant"];
+    let history = audited(&world, ZOE);
+    assert!(history.len() == 3 && history.iter().zip(expected).all(|(row, end)| row.ends_with(end)), "{history:?}");
+
+    world.done(&["relationships", "remove-subject", "user:ada", "--author", "grace"]);
+    for server in &servers {
+        assert_eq!(read_status(&world.caller(server, "ada"), &id).await, 403);
+    }
+    let history = audited(&world, &format!("provider_bundle:{id}#bundle_admin@user:ada"));
+    assert_eq!(history, ["operator:grace RemoveSubject relationship.revoke"]);
+    expect(&servers, 200).await;
+}
+
+/// Subject, operation and relation of the audit rows about a relationship.
+fn audited(world: &World, relationship: &str) -> Vec<String> {
+    let export = world.done(&["audit", "export"]);
+    let rows = export.lines().map(|line| serde_json::from_str::<serde_json::Value>(line).unwrap());
+    let describe =
+        |row: serde_json::Value| ["subject", "operation", "relation"].map(|name| row[name].as_str().unwrap()).join(" ");
+    rows.filter(|row| row["object"] == relationship).map(describe).collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_late_event_does_not_restore_a_creator() {
-    for engines in [Engines::EMBEDDED, Engines::SPICEDB] {
+    for (engines, command) in [
+        (Engines::EMBEDDED, "delete"),
+        (Engines::SPICEDB, "delete"),
+        (Engines::EMBEDDED, "remove-subject"),
+        (Engines::POSTGRES, "remove-subject"),
+    ] {
         let Some(world) = World::on(engines) else { return };
         let server = world.serve_with(&[("OUTBOX_INTERVAL", "1h")]);
         let ada = world.caller(&server, "ada");
@@ -65,7 +93,8 @@ async fn a_late_event_does_not_restore_a_creator() {
             world.done(&["outbox", "list"]).contains(&id).then_some(id)
         })
         .await;
-        change(&world, "delete", &format!("cloud:{late}#cloud_admin@user:ada"));
+        world.write("late.txt", format!("cloud:{late}#cloud_admin@user:ada"));
+        world.done(&["relationships", command, if command == "delete" { "late.txt" } else { "user:ada" }]);
         server.stop().await;
 
         let server = world.serve();
@@ -79,7 +108,12 @@ fn a_mistake_does_not_look_like_a_revocation() {
     let world = World::new();
     let (code, text) = world.run(&["relationships", "delete", "relationships.yaml"]);
     assert!(code == Some(1) && text.contains("does not exist"), "{text}");
+    let (code, text) = world.run(&["relationships", "remove-subject", "user:zoe"]);
+    assert!(code == Some(1) && text.contains("does not exist"), "{text}");
     world.done(&["migrate"]);
+    let (code, text) = world.run(&["relationships", "remove-subject", "user:zoe@example.com"]);
+    assert!(code == Some(2) && text.contains("`counterpart-server subject`"), "{text}");
+    assert!(world.done(&["relationships", "remove-subject", "user:Zoe"]).contains("warning: `user:Zoe` has no"));
     world.write("slug.txt", format!("{ZOE}\nprovider_bundle:aws-core#viewer@user:eve"));
     let (code, text) = world.run(&["relationships", "delete", "slug.txt"]);
     assert!(code == Some(1) && text.contains("line 2: `aws-core` is not the id"), "{text}");

@@ -13,8 +13,9 @@ async fn only_serve_and_migrate_need_the_file_for_themselves() {
     let ada = world.caller(&server, "ada");
     let id = ada.create("/v1/provider-bundles", bundle("watched", 0)).await;
     assert!(world.done(&["audit", "verify"]).starts_with("sound: "));
-    assert!(world.done(&["audit", "list", "--limit", "1"]).contains("provider_bundle.create"));
-    assert!(!world.done(&["audit", "list", "--after", "1"]).contains("provider_bundle.create"));
+    // The relationships file has the first three rows.
+    assert!(world.done(&["audit", "list", "--limit", "4"]).contains("provider_bundle.create"));
+    assert!(!world.done(&["audit", "list", "--after", "4"]).contains("provider_bundle.create"));
     assert!(world.done(&["audit", "export"]).lines().all(|line| line.starts_with('{')));
     eventually("the outbox is empty", async || world.done(&["outbox", "list"]).is_empty()).await;
     assert!(world.done(&["relationships", "export"]).contains(&format!("provider_bundle:{id}#bundle_admin@user:ada")));

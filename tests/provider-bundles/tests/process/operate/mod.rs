@@ -1,5 +1,6 @@
 //! Tasks of an operator.
 
+mod archive;
 mod commands;
 mod cursors;
 mod database;

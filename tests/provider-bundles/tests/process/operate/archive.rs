@@ -1,0 +1,84 @@
+//! Archives of the audit log.
+
+use std::fs;
+
+use counterpart_provider_bundles_tests::process::{Engines, World};
+
+fn assert_fails(world: &World, arguments: &[&str], code: i32, message: &str) {
+    let (status, text) = world.run(arguments);
+    assert!(status == Some(code) && text.contains(message), "{arguments:?}: {status:?} {text}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn archives_continue_one_another_while_a_server_runs() {
+    for engines in [Engines::EMBEDDED, Engines::POSTGRES] {
+        let Some(world) = World::on(engines) else { return };
+        let server = world.serve();
+        let ada = world.caller(&server, "ada");
+        ada.get("/v1/clouds").await.check(200, "");
+        assert_eq!(world.done(&["audit", "archive", "--older-than", "1d", "a"]), "no rows to archive\n");
+        assert_fails(&world, &["audit", "archive", "--through", "5", "a"], 1, "past the last row, which is 4");
+        assert!(world.done(&["audit", "archive", "--through", "2", "a"]).contains("rows 1 to 2, head "));
+        assert_fails(&world, &["audit", "archive", "--through", "3", "a"], 1, "already exists");
+        assert!(world.done(&["audit", "list"]).starts_with("3\t"));
+        assert!(world.done(&["audit", "archive", "--older-than", "0s", "b"]).contains("rows 3 to 5, head "));
+        ada.get("/v1/clouds").await.check(200, "");
+
+        let verdict = world.done(&["audit", "verify", "a", "b"]);
+        assert!(verdict.starts_with("sound: 7 rows") && verdict.contains("\narchived: 5 rows"), "{verdict}");
+        assert_eq!(world.done(&["audit", "export"]).lines().count(), 2);
+        assert!(world.done(&["audit", "verify-archives", "b"]).starts_with("sound: rows 3 to 5"));
+        assert!(world.done(&["audit", "verify-archives", "a", "b"]).starts_with("sound: rows 1 to 5"));
+        assert_fails(&world, &["audit", "verify-archives", "b", "a"], 1, "broken at 6: `a`: it does not continue");
+        assert_fails(&world, &["audit", "verify", "a"], 1, "broken at 3: the database does not continue");
+        if engines == Engines::EMBEDDED {
+            world.done(&["backup", "copy.db"]);
+            assert_eq!(world.done(&["audit", "verify", "--database-url", "sqlite://copy.db"]), verdict);
+        }
+        server.stop().await;
+    }
+}
+
+#[test]
+fn changes_of_an_archive_are_found() {
+    let world = World::new();
+    world.done(&["relationships", "touch", "relationships.yaml"]);
+    world.done(&["audit", "archive", "--through", "3", "whole"]);
+    let whole = fs::read_to_string(world.file("whole")).unwrap();
+    let without = |index: usize| {
+        let mut lines: Vec<_> = whole.lines().collect();
+        lines.remove(index);
+        lines.join("\n")
+    };
+    for (content, code, message) in [
+        (whole.replace("user:zoe", "user:eve"), 1, "broken at 2: `changed`: the row was changed"),
+        (whole.replace("granted", "denied"), 1, "broken at 1: "),
+        (without(2), 1, "broken at 2: `changed`: the row is missing"),
+        (without(3), 1, "broken at 3: "),
+        (without(4), 1, "broken at 4: `changed`: the end of the archive is missing"),
+        (whole.repeat(2), 1, "lines follow the end"),
+        (without(0), 2, "is not an archive"),
+    ] {
+        world.write("changed", content);
+        assert_fails(&world, &["audit", "verify-archives", "changed"], code, message);
+    }
+}
+
+#[tokio::test]
+async fn nothing_is_removed_without_a_sound_archive() {
+    use sqlx::Connection;
+    let world = World::new();
+    assert_fails(&world, &["audit", "archive", "--through", "1", "a"], 1, "does not exist");
+    world.done(&["relationships", "touch", "relationships.yaml"]);
+    assert_fails(&world, &["audit", "archive", "a"], 2, "--older-than");
+    assert_fails(&world, &["audit", "archive", "--through", "1", "nowhere/a"], 1, "nothing was archived");
+
+    let url = format!("sqlite://{}", world.file("bundles.db").display());
+    let mut file = sqlx::SqliteConnection::connect(&url).await.unwrap();
+    let change = "DROP TRIGGER audit_keeps_columns; UPDATE audit SET subject = 'user:eve' WHERE sequence = 1";
+    sqlx::raw_sql(change).execute(&mut file).await.unwrap();
+    file.close().await.unwrap();
+    assert_fails(&world, &["audit", "archive", "--through", "2", "a"], 1, "the log is broken at 1");
+    assert!(!world.file("a").exists() && !world.file("a.partial").exists());
+    assert_eq!(world.done(&["audit", "export"]).lines().count(), 3);
+}

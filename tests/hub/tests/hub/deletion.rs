@@ -127,6 +127,14 @@ async fn deactivate(world: &World, workspace: &str) {
     eventually("the workspace is inactive", async || world.admin.get(&bindings).await.is_none()).await;
 }
 
+async fn wait_for_message(world: &World, provider: &str, text: &str) {
+    eventually(text, async || {
+        let provider = world.admin.get(&format!("{PROVIDERS}/{provider}")).await.unwrap();
+        provider["status"]["conditions"][0]["message"].as_str().unwrap().contains(text)
+    })
+    .await;
+}
+
 async fn annotate_cluster(world: &World, workspace: &str, inactive: Value) {
     let cluster = format!("/clusters/{workspace}/apis/core.kcp.io/v1alpha1/logicalclusters/cluster");
     world.admin.patch(&cluster, &json!({ "metadata": { "annotations": { "core.kcp.io/inactive": inactive } } })).await;
@@ -137,31 +145,29 @@ async fn an_inactive_workspace_is_skipped_without_dropping_the_guard_for_others(
     const SKIP: &str = "admin.kedge.faros.sh/skip-unreadable";
     const IDLE: &str = "root:kedge:tenants:acme:idle";
     let (world, ..) = stage().await;
-    let object = format!("{PROVIDERS}/greeter");
-    let skip = async |paths: &str| {
-        world.admin.patch(&object, &json!({ "metadata": { "annotations": { SKIP: paths } } })).await;
+    let skip = async |provider: &str, paths: &str| {
+        let changes = json!({ "metadata": { "annotations": { SKIP: paths } } });
+        world.admin.patch(&format!("{PROVIDERS}/{provider}"), &changes).await;
     };
+    // An inactive workspace also interrupts the watches of kcp's own controllers, so their work comes first.
+    world.provision("unused").await;
+    use_api(&world, TENANT, PATH).await;
     world.add_tenant(("acme", "idle"), "ada").await;
     deactivate(&world, IDLE).await;
-    skip(TENANT).await;
-    world.admin.delete(&object).await;
-    let advice = format!("`{SKIP}={TENANT},{IDLE}`");
-    eventually("the message has the override", async || {
-        let provider = provider_object(&world).await.unwrap();
-        provider["status"]["conditions"][0]["message"].as_str().unwrap().ends_with(&advice)
+
+    skip("unused", TENANT).await;
+    world.admin.delete(&format!("{PROVIDERS}/unused")).await;
+    wait_for_message(&world, "unused", &format!("`{SKIP}={TENANT},{IDLE}`")).await;
+    skip("unused", &format!("{TENANT}, {IDLE}")).await;
+    eventually("the workspace is deleted", async || {
+        let workspace = world.admin.get(&format!("{WORKSPACES}/unused")).await;
+        workspace.is_none_or(|workspace| workspace["metadata"]["deletionTimestamp"].is_string())
     })
     .await;
 
-    let binding = use_api(&world, TENANT, PATH).await;
-    skip(&format!("{TENANT}, {IDLE}")).await;
-    let held = format!("1 workspace binds the provider's API: `{TENANT}`;");
-    eventually("a workspace that can be read counts, although it is named", async || {
-        let provider = provider_object(&world).await.unwrap();
-        provider["status"]["conditions"][0]["message"].as_str().unwrap().starts_with(&held)
-    })
-    .await;
-    world.admin.delete(&binding).await;
-    wait_for_deletion(&world).await;
+    // A workspace that can be read counts, even if it is named.
+    skip("greeter", &format!("{TENANT},{IDLE}")).await;
+    check_deletion_is_held_by(&world, TENANT).await;
     if world.is_on_kcp() {
         // The next test has to delete the workspace.
         annotate_cluster(&world, IDLE, Value::Null).await;

@@ -1,4 +1,7 @@
 //! Checks, and the explanations of denials.
+//!
+//! Each call also checks for the recorded marker, which SpiceDB does at the same revision. So no decision comes from
+//! relationships that another database has written, or from a SpiceDB that has just lost its data.
 
 use std::collections::HashSet;
 
@@ -8,10 +11,12 @@ use counterpart_relationships::{
 };
 use counterpart_store::{CopyProgress, RelationshipLog};
 use prost::Message;
+use spicedb::grpc::Code;
 use spicedb::grpc::details::{Detail, ErrorInfo};
 use spicedb::types::authzed::api::v1 as api;
 
-use crate::client::Error;
+use crate::client::{Error, ErrorKind};
+use crate::copy::marker::{self, Marker};
 use crate::{SpiceDb, messages};
 
 /// Checks in one call. SpiceDB accepts 10,000, but repeats each in its response, which may have 4 MiB.
@@ -20,38 +25,64 @@ const BATCH: usize = 1000;
 const EXPLAINED: u32 = 64;
 
 impl<R: RelationshipLog> SpiceDb<R> {
-    /// Succeeds if SpiceDB responds and has everything that checks wait for.
+    /// Succeeds if the database is not behind SpiceDB, and a check of each relation and permission gets a decision.
     pub async fn probe(&self) -> Result<(), Error> {
         self.compare_markers(&self.log.log_state().await?.copy).await?;
-        self.required_copy().await.map(drop)
+        self.client.within(self.client.timeout, Box::pin(self.decide(&self.sample_checks()))).await.map(drop)
+    }
+
+    fn sample_checks(&self) -> Vec<api::Check> {
+        let object = |of: &str| Some(api::Object { object_type: of.to_owned(), id: "readiness-probe".to_owned() });
+        let mut checks = Vec::new();
+        for object_type in self.schema.object_types() {
+            checks.extend(self.schema.members(object_type).map(|member| api::Check {
+                object: object(object_type),
+                permission: member.to_owned(),
+                subject: Some(api::Subject { object: object(marker::TYPE), relation: String::new() }),
+            }));
+        }
+        checks
     }
 
     fn empty_graph(&self) -> Graph {
         Graph::new(self.schema.clone())
     }
 
+    /// The caller limits the duration.
     async fn decide(&self, checks: &[api::Check]) -> Result<Vec<Decision>, Error> {
-        let copy = self.required_copy().await?;
-        let decisions = self.decide_with(&copy, checks).await?;
-        // If SpiceDB has lost its data since the row was read, it denies everything until it is filled again.
-        let has_denial = decisions.iter().any(|decision| *decision != Decision::Held);
-        if has_denial && self.may_have_restarted(&copy).await? {
-            return self.decide_with(&self.required_copy().await?, checks).await;
+        loop {
+            let copy = self.required_copy().await?;
+            match self.decide_with(&copy, checks).await {
+                Ok(Some(decisions)) => return Ok(decisions),
+                Err(error) if error.kind != ErrorKind::RefusedRevision || copy.token.is_empty() => return Err(error),
+                Ok(None) | Err(_) => {}
+            }
+            // Usually a replica has written since. If the newest revision has the marker, the token is at fault.
+            if self.compare_markers(&copy).await? && !copy.token.is_empty() {
+                let without_token = CopyProgress { token: String::new(), ..copy.clone() };
+                if self.log.record_copy(&copy.marker, &without_token).await? {
+                    tracing::warn!("SpiceDB does not accept the consistency token; checking at its newest revision");
+                }
+            }
         }
-        Ok(decisions)
     }
 
-    async fn decide_with(&self, copy: &CopyProgress, checks: &[api::Check]) -> Result<Vec<Decision>, Error> {
+    /// Returns `None` if SpiceDB has decided at a revision with another marker.
+    async fn decide_with(&self, copy: &CopyProgress, checks: &[api::Check]) -> Result<Option<Vec<Decision>>, Error> {
         let freshness = messages::at_least(copy.token.clone());
         let mut decisions = Vec::with_capacity(checks.len());
         let mut batches: Vec<_> = checks.chunks(BATCH).rev().collect();
         while let Some(batch) = batches.pop() {
-            let request = api::CheckRequest { freshness: Some(freshness.clone()), checks: batch.to_vec() };
+            let mut request = api::CheckRequest { freshness: Some(freshness.clone()), checks: batch.to_vec() };
+            request.checks.push(Marker(copy.marker.clone()).check());
             let results = self.client.check(request).await?;
-            if results.len() != batch.len() {
+            if results.len() != batch.len() + 1 {
                 return Err(Error::new("SpiceDB returned another number of results than of checks"));
             }
-            let decided = results.into_iter().map(decision).collect::<Result<Vec<_>, _>>()?;
+            let mut decided = results.into_iter().map(decision).collect::<Result<Vec<_>, _>>()?;
+            if decided.pop() != Some(Decision::Held) {
+                return Ok(None);
+            }
             // If one check is too deep, SpiceDB reports that for its neighbours too, which would hide them.
             if batch.len() > 1 && decided.contains(&Decision::TooDeep) {
                 let (first, second) = batch.split_at(batch.len() / 2);
@@ -60,12 +91,12 @@ impl<R: RelationshipLog> SpiceDb<R> {
                 decisions.extend(decided);
             }
         }
-        Ok(decisions)
+        Ok(Some(decisions))
     }
 
     /// A graph with only those relationships that an explanation follows.
     async fn surroundings(&self, object: &Object, permission: &str) -> Result<Graph, Error> {
-        let freshness = messages::at_least(self.required_copy().await?.token);
+        self.required_copy().await?;
         let (mut graph, mut read) = (self.empty_graph(), HashSet::new());
         for _ in 0..EXPLAINED {
             let followed = arrows(&graph, object, permission).unwrap_or_default();
@@ -77,7 +108,7 @@ impl<R: RelationshipLog> SpiceDb<R> {
                 subject: None,
             };
             let request =
-                api::ReadRequest { freshness: Some(freshness.clone()), filter: Some(filter), limit: EXPLAINED };
+                api::ReadRequest { freshness: Some(messages::newest()), filter: Some(filter), limit: EXPLAINED };
             for target in self.client.read(request).await?.into_iter().filter_map(messages::target) {
                 let relationship = Subject::new(&target.object_type, &target.id)
                     .and_then(|subject| Relationship::new(source.clone(), &relation, subject));
@@ -97,7 +128,13 @@ fn decision(result: api::CheckResult) -> Result<Decision, Error> {
         Some(Outcome::Decision(decision)) if decision.verdict() == api::Verdict::Held => Ok(Decision::Held),
         Some(Outcome::Decision(decision)) if decision.verdict() == api::Verdict::NotHeld => Ok(Decision::NotHeld),
         Some(Outcome::Failure(failure)) if is_too_deep(&failure) => Ok(Decision::TooDeep),
-        Some(Outcome::Failure(failure)) => Err(Error::new(format!("SpiceDB cannot decide: {}", failure.message))),
+        Some(Outcome::Failure(failure)) => {
+            let mut error = Error::new(format!("SpiceDB cannot decide: {}", failure.message));
+            if failure.code == Code::OutOfRange as i32 {
+                error.kind = ErrorKind::RefusedRevision;
+            }
+            Err(error)
+        }
         Some(Outcome::Decision(_)) | None => Err(Error::new("SpiceDB has neither granted nor denied a check")),
     }
 }

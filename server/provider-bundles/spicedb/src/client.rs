@@ -33,10 +33,27 @@ pub(crate) enum ErrorKind {
     Conflict,
     /// There is no schema, or it lacks a definition.
     Undefined,
+    /// The consistency token may be from another datastore, or from a state that a restore has undone.
+    RefusedRevision,
+    /// SpiceDB has a write that the database has not announced.
+    Behind,
     Other,
 }
 
 impl Error {
+    /// The message of an error that [`is_behind`](Self::is_behind).
+    pub const BEHIND: &'static str = "the database is behind SpiceDB: after a restore or a failover, run \
+        `counterpart-server relationships take-over`; give a copy of the database its own SpiceDB";
+
+    /// Whether SpiceDB has writes that the database does not know. Only the operator can end that.
+    pub fn is_behind(&self) -> bool {
+        self.kind == ErrorKind::Behind
+    }
+
+    pub(crate) fn behind() -> Self {
+        Self { message: Self::BEHIND.to_owned(), kind: ErrorKind::Behind }
+    }
+
     pub(crate) fn new(message: impl Into<String>) -> Self {
         Self { message: message.into(), kind: ErrorKind::Other }
     }
@@ -112,9 +129,11 @@ impl Client {
         Ok(self.call("WriteRelationships", call).await?.into_inner().revision.unwrap_or_default().token)
     }
 
+    /// A read without a limit has no deadline either.
     pub(crate) async fn read(&self, request: api::ReadRequest) -> Result<Vec<api::Relationship>, Error> {
+        let permissions = self.permissions.with_timeout(if request.limit == 0 { Duration::MAX } else { self.timeout });
         let call = || async {
-            let mut responses = self.permissions.read_relationships(request.clone()).await?.into_inner();
+            let mut responses = permissions.read_relationships(request.clone()).await?.into_inner();
             let mut relationships = Vec::new();
             while let Some(response) = responses.message().await? {
                 relationships.extend(response.relationship);
@@ -189,6 +208,9 @@ fn classify(error: &CallError<StatusError>) -> ErrorKind {
         | "ERROR_REASON_INMEMORY_TOO_MANY_CONCURRENT_UPDATES" => ErrorKind::Conflict,
         "ERROR_REASON_UNKNOWN_DEFINITION" => ErrorKind::Undefined,
         _ if error.code() == Code::Aborted => ErrorKind::Conflict,
+        // These have no reason. The last is from `--mismatch-zed-token-behavior=error`.
+        _ if matches!(error.code(), Code::InvalidArgument | Code::OutOfRange) => ErrorKind::RefusedRevision,
+        _ if with_causes(error).contains("different datastore instance") => ErrorKind::RefusedRevision,
         _ => ErrorKind::Other,
     }
 }

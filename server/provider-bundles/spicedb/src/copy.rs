@@ -7,11 +7,19 @@
 //! prevents that, so SpiceDB itself refuses it: each write replaces a [`Marker`], on the condition that the marker is
 //! still the one that was read before the changes were.
 //!
-//! The database records the marker too, and a write begins only while the two agree. So SpiceDB is at most one write
-//! ahead. Any other difference means that one of them was replaced or restored, and everything is copied again.
+//! The database records the marker too, and a write begins only while the two agree. The database also announces each
+//! marker, in a commit between reading the changes and sending them. So a backup or a standby that has the announcement
+//! has those changes, even one that was visible on the primary before it was replicated. If the markers differ,
+//! SpiceDB has one of these:
+//!
+//! - An announced marker that follows the recorded one. Its writer has not recorded it, and the copy continues.
+//! - Another announced marker, or none. SpiceDB was restored or emptied, and everything is copied again.
+//! - A marker that was not announced. The database is behind, and neither decides nor writes: it was restored, or it
+//!   is a copy whose original still needs this SpiceDB, and only the operator knows which.
 
 pub(crate) mod marker;
 
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
 use counterpart_relationships::{Object, Relationship, WriteError, Writer};
@@ -23,9 +31,11 @@ use crate::client::{Error, ErrorKind};
 use crate::{SpiceDb, messages};
 
 /// SpiceDB accepts 1,000 updates in a write, and the marker takes two.
-const BATCH: u32 = 998;
+pub(crate) const BATCH: u32 = 998;
 /// Time between comparisons of the markers.
 const INTERVAL: Duration = Duration::from_secs(1);
+/// Time for a replica of an earlier release to record its write. It announces none, and runs during a rolling update.
+const GRACE: Duration = Duration::from_millis(250);
 /// A long copy is logged each time it has passed this many changes.
 const REPORT_EVERY: i64 = 50_000;
 
@@ -57,21 +67,18 @@ impl<R: RelationshipLog> SpiceDb<R> {
     /// The copy that a check has to see. If a grant or a revocation by an operator is not copied yet, this does it
     /// first. Relationships from events need not be waited for, since their delivery includes the copy.
     pub(crate) async fn required_copy(&self) -> Result<CopyProgress, Error> {
-        let LogState { urgent, copy, head: _ } = self.log.log_state().await?;
-        if copy.position >= urgent { Ok(copy) } else { self.copy_up_to(urgent).await }
-    }
-
-    /// Whether the copy may have begun again since this progress. That makes all changes urgent, as a command does.
-    pub(crate) async fn may_have_restarted(&self, earlier: &CopyProgress) -> Result<bool, Error> {
-        let LogState { urgent, copy, head: _ } = self.log.log_state().await?;
-        Ok(copy != *earlier && urgent >= earlier.position)
+        let mut state = self.log.log_state().await?;
+        while self.is_behind.load(Ordering::Relaxed) && !self.compare_markers(&state.copy).await? {
+            state = self.log.log_state().await?;
+        }
+        if has_reached(&state.copy, state.urgent) { Ok(state.copy) } else { self.copy_up_to(state.urgent).await }
     }
 
     async fn copy_up_to(&self, target: i64) -> Result<CopyProgress, Error> {
         loop {
             let _guard = self.copying.lock().await;
             let state = self.log.log_state().await?;
-            if state.copy.position >= target.min(state.head) {
+            if has_reached(&state.copy, target.min(state.head)) {
                 return Ok(state.copy);
             }
             if self.compare_markers(&state.copy).await? {
@@ -86,26 +93,52 @@ impl<R: RelationshipLog> SpiceDb<R> {
     }
 
     /// Returns whether SpiceDB has the recorded marker. Otherwise corrects the record, unless it has changed since.
+    /// Fails if the database is behind.
     pub(crate) async fn compare_markers(&self, recorded: &CopyProgress) -> Result<bool, Error> {
         let (found, lacks_schema) = match Marker::read(&self.client).await {
             Err(error) if error.kind == ErrorKind::Undefined => (Marker::default(), true),
             found => (found?, false),
         };
         let expected = Marker(recorded.marker.clone());
+        if found != expected && !self.is_own(&found).await? {
+            return self.confirm_behind(&found, &expected).await.map(|()| false);
+        }
         if found.follows(&expected) {
             // Its writer may have died before it recorded the position. Copying its batch again does no harm.
-            self.log.record_copy(&expected.0, &CopyProgress { marker: found.0.clone(), ..recorded.clone() }).await?;
+            let progress = CopyProgress { position: recorded.position, marker: found.0.clone(), token: String::new() };
+            self.log.record_copy(&expected.0, &progress).await?;
         } else if found != expected {
             let restart = CopyProgress { marker: found.0.clone(), ..CopyProgress::default() };
             if self.log.record_copy(&expected.0, &restart).await? {
-                tracing::warn!("SpiceDB or the database was replaced or restored; copying all relationships again");
+                tracing::warn!("SpiceDB was replaced, restored or taken over; copying all relationships again");
             }
         }
-        // Only after the record makes checks wait: with a schema, an empty SpiceDB would deny them.
+        self.is_behind.store(false, Ordering::Relaxed);
         if lacks_schema {
             self.install().await?;
         }
         Ok(found == expected)
+    }
+
+    /// Whether SpiceDB has no write of another database while it has this marker.
+    pub(crate) async fn is_own(&self, marker: &Marker) -> Result<bool, Error> {
+        Ok(marker.0.is_empty() || self.log.is_announced(&marker.0).await?)
+    }
+
+    /// Fails, unless the record has changed since it was read.
+    async fn confirm_behind(&self, found: &Marker, expected: &Marker) -> Result<(), Error> {
+        if found.follows(expected) && !self.is_behind.load(Ordering::Relaxed) {
+            tokio::time::sleep(GRACE).await;
+        }
+        if self.log.log_state().await?.copy.marker != expected.0 {
+            return Ok(());
+        }
+        let was_behind = self.is_behind.swap(true, Ordering::Relaxed);
+        self.refuse_other_owner().await?;
+        if !was_behind {
+            tracing::error!(spicedb = self.client.url, "{}", Error::BEHIND);
+        }
+        Err(Error::behind())
     }
 
     async fn copy_batch(&self, state: &LogState) -> Result<(), Error> {
@@ -118,6 +151,7 @@ impl<R: RelationshipLog> SpiceDb<R> {
         let previous = Marker(state.copy.marker.clone());
         let next = previous.next();
         let updates = changes.iter().filter_map(|change| self.update(change)).collect();
+        self.log.announce(&next.0).await?;
         let token = self.client.write(previous.replace(&next, updates)).await?;
         let progress = CopyProgress { position, marker: next.0, token };
         // Another replica may have found the new marker already, and recorded it without the position.
@@ -147,6 +181,11 @@ impl<R: RelationshipLog> SpiceDb<R> {
         self.client.within(self.client.timeout.saturating_mul(3), copy).await?;
         Ok(())
     }
+}
+
+/// Checks need a marker, so even a database without relationships writes once.
+fn has_reached(copy: &CopyProgress, position: i64) -> bool {
+    copy.position >= position && !copy.marker.is_empty()
 }
 
 /// A write is one transaction of the database, and returns when checks see it. SpiceDB gets a large one in parts.

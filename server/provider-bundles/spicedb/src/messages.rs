@@ -20,6 +20,15 @@ pub(crate) fn relationship(relationship: &Relationship) -> api::Relationship {
     }
 }
 
+/// The form that the database stores. It also exists for what the embedded checker would not parse.
+pub(crate) fn text(relationship: &api::Relationship) -> String {
+    let api::Relationship { object, relation, subject } = relationship.clone();
+    let (object, subject) = (object.unwrap_or_default(), subject.unwrap_or_default());
+    let target = subject.object.unwrap_or_default();
+    let text = format!("{}:{}#{relation}@{}:{}", object.object_type, object.id, target.object_type, target.id);
+    if subject.relation.is_empty() { text } else { format!("{text}#{}", subject.relation) }
+}
+
 /// The object that a relationship leads to.
 pub(crate) fn target(relationship: api::Relationship) -> Option<api::Object> {
     relationship.subject?.object

@@ -27,10 +27,18 @@ pub(crate) async fn claim(client: &Client, installation: &str) -> Result<(), Err
 }
 
 async fn try_claim(client: &Client, installation: &str) -> Result<(), Error> {
+    if !is_claimed(client, installation).await? {
+        client.write(first_claim(installation)).await?;
+    }
+    Ok(())
+}
+
+/// Fails if the owner is another installation.
+pub(crate) async fn is_claimed(client: &Client, installation: &str) -> Result<bool, Error> {
     let request = api::ReadRequest { freshness: Some(messages::newest()), filter: Some(filter()), limit: 1 };
     match client.read(request).await?.pop().and_then(messages::target) {
-        None => client.write(first_claim(installation)).await.map(drop),
-        Some(owner) if owner.id == installation => Ok(()),
+        None => Ok(false),
+        Some(owner) if owner.id == installation => Ok(true),
         Some(_) => Err(Error::new(format!(
             "SpiceDB at {} has the relationships of another database, which would grant access to this one; \
              check the URL of the database, or use an empty SpiceDB",

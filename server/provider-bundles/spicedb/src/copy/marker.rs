@@ -15,25 +15,25 @@ pub(crate) fn definition() -> String {
 
 /// A random name of a write, a hyphen, and the name of the write before it. It is empty before the first write.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(super) struct Marker(pub(super) String);
+pub(crate) struct Marker(pub(crate) String);
 
 impl Marker {
-    pub(super) async fn read(client: &Client) -> Result<Self, Error> {
+    pub(crate) async fn read(client: &Client) -> Result<Self, Error> {
         let request = api::ReadRequest { freshness: Some(messages::newest()), filter: Some(filter(None)), limit: 1 };
         let found = client.read(request).await?.pop().and_then(messages::target);
         Ok(Self(found.unwrap_or_default().id))
     }
 
-    pub(super) fn next(&self) -> Self {
+    pub(crate) fn next(&self) -> Self {
         Self(format!("{:016x}-{}", fastrand::u64(..), self.name()))
     }
 
-    pub(super) fn follows(&self, other: &Self) -> bool {
+    pub(crate) fn follows(&self, other: &Self) -> bool {
         self.0.split_once('-').is_some_and(|(_, previous)| previous == other.name())
     }
 
     /// A write that puts `next` in the place of this marker, and fails if SpiceDB has another one.
-    pub(super) fn replace(&self, next: &Self, mut updates: Vec<api::Update>) -> api::WriteRequest {
+    pub(crate) fn replace(&self, next: &Self, mut updates: Vec<api::Update>) -> api::WriteRequest {
         updates.push(next.update(api::Action::Touch));
         let (expectation, subject) = if self.0.is_empty() {
             (api::Expectation::None, None)
@@ -45,15 +45,24 @@ impl Marker {
         api::WriteRequest { updates, conditions: vec![condition] }
     }
 
+    /// A check that is granted at exactly those revisions at which SpiceDB has this marker.
+    pub(crate) fn check(&self) -> api::Check {
+        let api::Relationship { object, relation, subject } = self.relationship();
+        api::Check { object, permission: relation, subject }
+    }
+
     fn name(&self) -> &str {
         self.0.split('-').next().unwrap_or_default()
     }
 
     fn update(&self, action: api::Action) -> api::Update {
+        api::Update { action: action.into(), relationship: Some(self.relationship()) }
+    }
+
+    fn relationship(&self) -> api::Relationship {
         let object = |id: &str| Some(api::Object { object_type: TYPE.to_owned(), id: id.to_owned() });
         let subject = Some(api::Subject { object: object(&self.0), relation: String::new() });
-        let relationship = api::Relationship { object: object(ID), relation: RELATION.to_owned(), subject };
-        api::Update { action: action.into(), relationship: Some(relationship) }
+        api::Relationship { object: object(ID), relation: RELATION.to_owned(), subject }
     }
 }
 

@@ -1,0 +1,117 @@
+//! Compares SpiceDB with the database, and makes it equal on the operator's demand.
+//!
+//! A take-over deletes with markers that it does not announce. So until its last write every database is behind: no
+//! server decides or writes, and a take-over that is interrupted can be run again.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use counterpart_store::RelationshipLog;
+use spicedb::types::authzed::api::v1 as api;
+
+use crate::client::{Error, ErrorKind};
+use crate::copy::BATCH;
+use crate::copy::marker::Marker;
+use crate::{SpiceDb, messages};
+
+/// The differences between a database and its SpiceDB. Changes that are being copied are among them.
+#[derive(Debug, Clone)]
+pub struct Comparison {
+    /// Whether SpiceDB has a write that the database does not know. The relationships can be equal all the same.
+    pub is_behind: bool,
+    /// Sorted, and only of the definitions of the service.
+    pub only_in_spicedb: Vec<String>,
+    /// Sorted. After a restore, these include what was revoked since the backup.
+    pub only_in_database: Vec<String>,
+    marker: Marker,
+}
+
+impl Comparison {
+    pub fn has_differences(&self) -> bool {
+        self.is_behind || !self.only_in_spicedb.is_empty() || !self.only_in_database.is_empty()
+    }
+}
+
+impl<R: RelationshipLog> SpiceDb<R> {
+    /// Reads all relationships of both into memory, and changes neither. Fails for another installation's SpiceDB.
+    pub async fn compare(&self) -> Result<Comparison, Error> {
+        or_empty(self.refuse_other_owner().await)?;
+        let marker = or_empty(Marker::read(&self.client).await)?;
+        let is_behind = !self.is_recorded_or_own(&marker).await?;
+        let copied = self.read_all().await?;
+        let stored = BTreeSet::from_iter(self.log.load().await?);
+        let only_in_spicedb = copied.keys().filter(|text| !stored.contains(*text)).cloned().collect();
+        let only_in_database = stored.into_iter().filter(|text| !copied.contains_key(text)).collect();
+        Ok(Comparison { is_behind, only_in_spicedb, only_in_database, marker })
+    }
+
+    /// Deletes the relationships that the database lacks, and copies all that it has. Every other copy of the database
+    /// is behind afterwards. Fails if one of them has written since the comparison, which the operator has agreed to.
+    pub async fn take_over(&self, agreed: &Comparison) -> Result<(), Error> {
+        self.install().await?;
+        let mut marker = self.stop_writers(agreed).await?;
+        let mut surplus = self.read_all().await?;
+        for text in self.log.load().await? {
+            surplus.remove(&text);
+        }
+        let delete =
+            |relationship| api::Update { action: api::Action::Delete.into(), relationship: Some(relationship) };
+        let deletions: Vec<_> = surplus.into_values().map(delete).collect();
+        for batch in deletions.chunks(BATCH as usize) {
+            let next = marker.next();
+            self.client.write(marker.replace(&next, batch.to_vec())).await?;
+            marker = next;
+        }
+        // This marker does not follow the recorded one, so whoever finds it copies from the first change.
+        let last = marker.next();
+        self.log.announce(&last.0).await?;
+        self.client.write(marker.replace(&last, Vec::new())).await?;
+        self.compare_and_copy().await
+    }
+
+    /// Replaces the marker with one that no database knows, and returns that.
+    async fn stop_writers(&self, agreed: &Comparison) -> Result<Marker, Error> {
+        loop {
+            let found = Marker::read(&self.client).await?;
+            if found != agreed.marker && !self.is_recorded_or_own(&found).await? {
+                return Err(Error::new(
+                    "another copy of the database has written to SpiceDB since the comparison; \
+                     stop its servers, or give this database its own SpiceDB",
+                ));
+            }
+            let unknown = found.next();
+            match self.client.write(found.replace(&unknown, Vec::new())).await {
+                Err(error) if error.kind == ErrorKind::Conflict => {}
+                result => return result.map(|_| unknown),
+            }
+        }
+    }
+
+    /// Earlier releases recorded their markers without announcing them.
+    async fn is_recorded_or_own(&self, marker: &Marker) -> Result<bool, Error> {
+        Ok(self.log.log_state().await?.copy.marker == marker.0 || self.is_own(marker).await?)
+    }
+
+    /// The relationships of the service's definitions, by their text.
+    async fn read_all(&self) -> Result<BTreeMap<String, api::Relationship>, Error> {
+        // Other applications may share a definition without relations, such as `user`.
+        let has_members = |name: &&str| self.schema.members(name).next().is_some();
+        let object_types: Vec<_> = self.schema.object_types().filter(has_members).map(str::to_owned).collect();
+        let mut all = BTreeMap::new();
+        for object_type in object_types {
+            let filter = api::Filter { object_type, ..api::Filter::default() };
+            let request = api::ReadRequest { freshness: Some(messages::newest()), filter: Some(filter), limit: 0 };
+            for relationship in or_empty(self.client.read(request).await)? {
+                all.insert(messages::text(&relationship), relationship);
+            }
+        }
+        Ok(all)
+    }
+}
+
+/// A definition that SpiceDB lacks has no relationships.
+fn or_empty<T: Default>(read: Result<T, Error>) -> Result<T, Error> {
+    match read {
+        Err(error) if error.kind == ErrorKind::Undefined => Ok(T::default()),
+        read => read,
+    }
+}

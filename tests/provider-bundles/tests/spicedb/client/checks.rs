@@ -6,7 +6,7 @@ use counterpart_provider_bundles::{Explainer, LiveGraph};
 use counterpart_provider_bundles_tests::spicedb::server::Server;
 use counterpart_relationships::{CheckError, Checker, Decision, Object, Writer};
 use counterpart_spicedb::SpiceDb;
-use counterpart_store::RelationshipLog;
+use counterpart_store::{CopyProgress, RelationshipLog};
 use counterpart_test_support::components::component;
 use counterpart_test_support::spicedb;
 use tokio::task::JoinSet;
@@ -41,6 +41,21 @@ async fn the_error_of_an_item_is_no_denial() {
         matches!(&decisions, Err(CheckError::Unavailable(reason)) if reason.contains("cannot decide")),
         "{decisions:?}"
     );
+    assert!(replica.probe().await.unwrap_err().to_string().contains("cannot decide"));
+}
+
+#[tokio::test]
+async fn a_refused_token_is_dropped() {
+    let Some(world) = World::start().await else { return };
+    let replica = world.replica().await;
+    replica.touch(parsed([viewer(1)])).await.unwrap();
+    // A malformed token, one with a snapshot of PostgreSQL, and a revision of the year 2255.
+    for token in ["no token", "GgYKBENBaz0=", "GhUKEzkwMDAwMDAwMDAwMDAwMDAwMDA="] {
+        let copy = CopyProgress { token: token.to_owned(), ..world.store.log_state().await.unwrap().copy };
+        assert!(world.store.record_copy(&copy.marker, &copy).await.unwrap());
+        assert!(observes(&replica, 1).await && !observes(&replica, 2).await, "{token}");
+        assert_eq!(world.store.log_state().await.unwrap().copy.token, "", "{token}");
+    }
 }
 
 #[tokio::test]

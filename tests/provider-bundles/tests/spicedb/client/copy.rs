@@ -7,7 +7,7 @@ use counterpart_provider_bundles_tests::spicedb::plain::Answer;
 use counterpart_provider_bundles_tests::spicedb::server::{Question, Server};
 use counterpart_relationships::{Checker, Decision, Writer};
 use counterpart_spicedb::SpiceDb;
-use counterpart_store::{RelationshipLog, Relationships, Sqlite};
+use counterpart_store::{RelationshipLog, Relationships};
 use counterpart_test_support::components::component;
 use counterpart_test_support::postgres::Postgres;
 use counterpart_test_support::spicedb;
@@ -18,7 +18,7 @@ use super::slow_log::SlowLog;
 use super::{World, ada, cloud, observes, parsed, schema, viewer};
 
 /// Asks SpiceDB itself for its newest state.
-async fn is_stored(server: &mut Server, id: usize) -> bool {
+pub(super) async fn is_stored(server: &mut Server, id: usize) -> bool {
     let question = Question { object: cloud(id).to_string(), name: "viewer".to_owned(), subject: ada().to_string() };
     server.ask(&question).await == Answer::Yes
 }
@@ -67,7 +67,7 @@ async fn a_late_write_does_not_undo_a_revocation() {
     let Some(mut world) = World::start().await else { return };
     let log = SlowLog::new(&world.store);
     let (slow, other) = (world.connect(log.clone()).await.unwrap(), world.replica().await);
-    // The first write of all has another condition than the later ones.
+    // The second write comes after one that was refused.
     for id in 0..2 {
         log.control.stall.store(true, Ordering::SeqCst);
         let revoke = async {
@@ -108,27 +108,6 @@ async fn a_check_that_reaches_an_emptied_spicedb_is_not_denied() {
     // A failure would be right too.
     assert_ne!(decision, Ok(Decision::NotHeld));
     assert!(observes(&replica, "kept").await);
-}
-
-#[tokio::test]
-async fn a_revocation_in_a_restored_database_is_copied() {
-    let Some(world) = World::start().await else { return };
-    let replica = world.replica().await;
-    replica.touch(parsed([viewer("kept")])).await.unwrap();
-    // SpiceDB is one write ahead of the backup, or several, and has seen the numbers that the next changes get.
-    for writes in 1..=2 {
-        let replica = world.replica().await;
-        replica.touch(parsed([viewer(writes)])).await.unwrap();
-        let backup = world.folder.path().join(format!("backup-{writes}.db"));
-        world.store.backup(&backup).await.unwrap();
-        for write in 0..writes {
-            replica.touch(parsed([viewer(format!("later-{writes}-{write}"))])).await.unwrap();
-        }
-        let restored = Sqlite::open(&backup).await.unwrap();
-        restored.revoke(vec![viewer(writes)]).await.unwrap();
-        let replica = world.connect(restored).await.unwrap();
-        assert!(!observes(&replica, writes).await && observes(&replica, "kept").await);
-    }
 }
 
 /// The datastore in memory runs one write at a time, so only a real one shows that conditions and retries hold.

@@ -24,6 +24,7 @@ pub(super) struct Control {
     pub(super) resume: Notify,
     /// No position from this one on can be recorded, unless it is 0.
     pub(super) fail_from: AtomicUsize,
+    pub(super) fail_announcements: AtomicBool,
     pub(super) changes_read: AtomicUsize,
 }
 
@@ -54,6 +55,15 @@ impl RelationshipLog for SlowLog {
             return Err(StoreError::Unavailable("as the test wants".to_owned()));
         }
         self.store.record_copy(expected, progress).await
+    }
+    async fn announce(&self, marker: &str) -> Result<(), StoreError> {
+        if self.control.fail_announcements.load(Ordering::SeqCst) {
+            return Err(StoreError::Unavailable("as the test wants".to_owned()));
+        }
+        self.store.announce(marker).await
+    }
+    async fn is_announced(&self, marker: &str) -> Result<bool, StoreError> {
+        self.store.is_announced(marker).await
     }
     async fn revoke(&self, relationships: Vec<String>) -> Result<(), StoreError> {
         self.store.revoke(relationships).await

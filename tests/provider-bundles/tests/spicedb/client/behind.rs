@@ -1,0 +1,185 @@
+//! A database and a SpiceDB that differ: after a restore of either, a failover, or a start from a copy.
+
+use std::sync::atomic::Ordering;
+
+use counterpart_provider_bundles_tests::spicedb::plain::Answer;
+use counterpart_provider_bundles_tests::spicedb::server::Question;
+use counterpart_relationships::{CheckError, Checker, Decision, Writer};
+use counterpart_spicedb::{Error, SpiceDb};
+use counterpart_store::{CopyProgress, RelationshipLog, Relationships, Sqlite};
+
+use super::copy::is_stored;
+use super::slow_log::SlowLog;
+use super::{World, ada, cloud, observes, parsed, schema, viewer};
+
+/// What a restore, a test installation or a promoted standby begins with.
+async fn backup(world: &World, name: &str) -> Sqlite {
+    let path = world.folder.path().join(name);
+    world.store.backup(&path).await.unwrap();
+    Sqlite::open(&path).await.unwrap()
+}
+
+async fn assert_behind(replica: &SpiceDb<Sqlite>) {
+    assert!(replica.probe().await.unwrap_err().is_behind());
+    let decision = replica.check(&ada(), &cloud(0), "observe").await;
+    assert_eq!(decision, Err(CheckError::Unavailable(Error::BEHIND.to_owned())));
+}
+
+async fn take_over(replica: &SpiceDb<Sqlite>) {
+    replica.take_over(&replica.compare().await.unwrap()).await.unwrap();
+}
+
+fn stored(object: &str, name: &str, subject: &str) -> Question {
+    Question { object: object.to_owned(), name: name.to_owned(), subject: subject.to_owned() }
+}
+
+/// Leaves SpiceDB with this marker in place of the recorded one.
+async fn set_marker(world: &mut World, marker: &str) {
+    world.server.clear(&["counterpart_copy"]).await;
+    let marker = stored("counterpart_copy:relationships", "last_write", &format!("counterpart_copy:{marker}"));
+    world.server.touch(&[marker]).await.unwrap();
+}
+
+#[tokio::test]
+async fn a_database_that_lacks_a_single_grant_waits_for_a_take_over() {
+    let Some(mut world) = World::start().await else { return };
+    let original = world.replica().await;
+    original.touch(parsed([viewer(0)])).await.unwrap();
+    let restored = backup(&world, "restored.db").await;
+    original.touch(parsed([viewer(1)])).await.unwrap();
+
+    // Both databases now have the same number of changes.
+    restored.grant(vec![viewer(2)]).await.unwrap();
+    let replica = world.connect(restored.clone()).await.unwrap();
+    assert_behind(&replica).await;
+    assert!(replica.touch(parsed([viewer(2)])).await.is_err());
+    let comparison = replica.compare().await.unwrap();
+    assert!(comparison.is_behind);
+    assert_eq!((comparison.only_in_spicedb, comparison.only_in_database), (vec![viewer(1)], vec![viewer(2)]));
+    assert!(!is_stored(&mut world.server, 2).await && observes(&original, 1).await);
+
+    take_over(&SpiceDb::new(&world.options(), restored, schema()).unwrap()).await;
+    assert_eq!(
+        [observes(&replica, 0).await, observes(&replica, 1).await, observes(&replica, 2).await],
+        [true, false, true]
+    );
+    assert!(!replica.compare().await.unwrap().has_differences());
+    assert_behind(&original).await;
+}
+
+#[tokio::test]
+async fn a_copy_that_wrote_as_often_to_its_own_spicedb_is_behind() {
+    let (Some(world), Some(other)) = (World::start().await, World::start().await) else { return };
+    let original = world.replica().await;
+    let copy = backup(&world, "copy.db").await;
+    original.touch(parsed([viewer(1)])).await.unwrap();
+    original.touch(parsed([viewer(2)])).await.unwrap();
+    other.connect(copy.clone()).await.unwrap().touch(parsed([viewer(3)])).await.unwrap();
+    assert_behind(&world.connect(copy).await.unwrap()).await;
+}
+
+/// No comparison of the markers runs between the grant and the check.
+#[tokio::test]
+async fn a_grant_in_a_copy_is_never_in_force_for_the_original() {
+    let Some(world) = World::start().await else { return };
+    let original = world.replica().await;
+    // Without a token, checks see the grant at once.
+    let progress = CopyProgress { token: String::new(), ..world.store.log_state().await.unwrap().copy };
+    world.store.record_copy(&progress.marker, &progress).await.unwrap();
+    let copy = world.connect(backup(&world, "copy.db").await).await.unwrap();
+    copy.touch(parsed([viewer(1)])).await.unwrap();
+    let decision = original.check(&ada(), &cloud(1), "observe").await;
+    assert_eq!(decision, Err(CheckError::Unavailable(Error::BEHIND.to_owned())));
+
+    let agreed = original.compare().await.unwrap();
+    copy.touch(parsed([viewer(2)])).await.unwrap();
+    assert!(original.take_over(&agreed).await.unwrap_err().to_string().contains("since the comparison"));
+    assert!(observes(&copy, 2).await);
+    take_over(&original).await;
+    assert_eq!(original.check(&ada(), &cloud(1), "observe").await, Ok(Decision::NotHeld));
+}
+
+#[tokio::test]
+async fn a_standby_with_only_the_announcement_goes_on() {
+    let Some(mut world) = World::start().await else { return };
+    let log = SlowLog::new(&world.store);
+    let primary = world.connect(log.clone()).await.unwrap();
+    log.control.fail_from.store(1, Ordering::SeqCst);
+    assert!(primary.touch(parsed([viewer(1)])).await.is_err());
+    assert!(is_stored(&mut world.server, 1).await);
+    let standby = backup(&world, "standby.db").await;
+
+    // The standby is gone. The next grant is visible on the primary, but no later commit is acknowledged.
+    log.control.fail_from.store(0, Ordering::SeqCst);
+    log.control.fail_announcements.store(true, Ordering::SeqCst);
+    world.store.grant(vec![viewer(2)]).await.unwrap();
+    assert!(primary.check(&ada(), &cloud(2), "observe").await.is_err());
+    assert!(!is_stored(&mut world.server, 2).await);
+
+    let promoted = world.connect(standby).await.unwrap();
+    assert!(observes(&promoted, 1).await && !observes(&promoted, 2).await);
+}
+
+#[tokio::test]
+async fn a_restored_spicedb_is_filled_without_a_take_over() {
+    let Some(mut world) = World::start().await else { return };
+    let replica = world.replica().await;
+    replica.touch(parsed([viewer(1)])).await.unwrap();
+    let earlier = world.store.log_state().await.unwrap().copy.marker;
+    replica.delete(parsed([viewer(1)])).await.unwrap();
+    replica.touch(parsed([viewer(2)])).await.unwrap();
+
+    world.server.clear(&["cloud"]).await;
+    world.server.touch(&[stored("cloud:1", "viewer", "user:ada")]).await.unwrap();
+    set_marker(&mut world, &earlier).await;
+    replica.compare_and_copy().await.unwrap();
+    assert!(!observes(&replica, 1).await && observes(&replica, 2).await);
+}
+
+#[tokio::test]
+async fn what_a_release_left_serves_and_its_lost_grants_can_be_deleted() {
+    let Some(mut world) = World::start().await else { return };
+    world.store.touch(vec![viewer(0)]).await.unwrap();
+    let unconnected = SpiceDb::new(&world.options(), world.store.clone(), schema()).unwrap();
+    assert_eq!(unconnected.compare().await.unwrap().only_in_database, [viewer(0)]);
+    world.replica().await;
+
+    // A release records its marker, and does not announce it.
+    let recorded = world.store.log_state().await.unwrap().copy;
+    let marker = "0123456789abcdef-fedcba9876543210";
+    set_marker(&mut world, marker).await;
+    let released = CopyProgress { position: recorded.position, marker: marker.to_owned(), token: String::new() };
+    assert!(world.store.record_copy(&recorded.marker, &released).await.unwrap());
+    let replica = world.replica().await;
+    assert!(observes(&replica, 0).await);
+
+    let shared = format!("{}\ndefinition order {{ relation buyer: user }}", world.server.read_schema().await);
+    world.server.schema(&shared).await.unwrap();
+    // More than one read or write of SpiceDB takes.
+    let mut lost: Vec<_> = (1..=1001).map(|id| stored(&format!("cloud:{id}"), "viewer", "group:a#member")).collect();
+    let order = stored("order:1", "buyer", "user:ada");
+    lost.extend([stored("group:a", "member", "user:ada"), order.clone()]);
+    world.server.touch(&lost).await.unwrap();
+    let comparison = replica.compare().await.unwrap();
+    assert_eq!((comparison.is_behind, comparison.only_in_spicedb.len()), (false, 1002));
+    assert_eq!(comparison.only_in_spicedb[0], "cloud:1#viewer@group:a#member");
+
+    replica.take_over(&comparison).await.unwrap();
+    assert!(!replica.compare().await.unwrap().has_differences());
+    assert!(observes(&replica, 0).await && !observes(&replica, 1).await);
+    assert_eq!(world.server.ask(&order).await, Answer::Yes);
+}
+
+#[tokio::test]
+async fn the_spicedb_of_another_installation_is_not_taken_over() {
+    let Some(mut world) = World::start().await else { return };
+    let other = Sqlite::open(world.folder.path().join("other.db")).await.unwrap();
+    let other = SpiceDb::new(&world.options().installation("other"), other, schema()).unwrap();
+    let agreed = other.compare().await.unwrap();
+    let owner = SpiceDb::connect(&world.options().installation("owner"), world.store.clone(), schema()).await.unwrap();
+    owner.touch(parsed([viewer(1)])).await.unwrap();
+    for error in [other.compare().await.unwrap_err(), other.take_over(&agreed).await.unwrap_err()] {
+        assert!(error.to_string().contains("of another database"), "{error}");
+    }
+    assert!(is_stored(&mut world.server, 1).await);
+}

@@ -12,10 +12,14 @@ use sqlx::ConnectOptions;
 use sqlx::postgres::{PgConnectOptions, PgConnection, PgSslMode};
 use url::Url;
 
+use super::hosts::{Hosts, Target, split_url};
 use super::{differences, explain};
 use crate::OpenError;
 
 const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
+
+const HOST_LIST: &str = "several hosts must be listed as in `postgres://USER@HOST1:PORT1,HOST2:PORT2/DATABASE`, \
+                         without the parameters `host` and `hostaddr`";
 
 /// The parameters that sqlx honours.
 const PARAMETERS: &[&str] = &[
@@ -52,9 +56,10 @@ const UNSUPPORTED_VARIABLES: &[(&str, &[&str])] = &[
 /// A server with the credentials for it, from a URL such as `postgres://shop@db.example.com/shop?sslmode=verify-full`.
 ///
 /// The variables `PGPASSWORD`, `PGSSLMODE` and others fill what the URL omits. It is printed without its password.
+/// With several hosts, as in `db1,db2:6432`, a connection goes to one that fits `target_session_attrs`.
 #[derive(Clone)]
 pub struct Address {
-    options: PgConnectOptions,
+    hosts: Hosts,
     timeout: Duration,
     warnings: Vec<String>,
 }
@@ -73,15 +78,23 @@ impl Address {
     /// Selects this database unless the URL names one. PostgreSQL's default is the name of the user.
     #[must_use]
     pub fn or_database(self, name: &str) -> Self {
-        if self.options.get_database().is_some() { self } else { Self { options: self.options.database(name), ..self } }
+        if self.options().get_database().is_some() { self } else { self.with_options(|options| options.database(name)) }
+    }
+
+    /// Changes the options of all hosts.
+    #[must_use]
+    pub fn with_options(self, adjust: impl Fn(PgConnectOptions) -> PgConnectOptions) -> Self {
+        Self { hosts: self.hosts.map(adjust), ..self }
     }
 
     /// The options for a pool, or for a connection as another user. Statements are not logged.
+    ///
+    /// Of several hosts, they name the one that this address or a clone has connected to last, or else the first.
     pub fn options(&self) -> &PgConnectOptions {
-        &self.options
+        self.hosts.current()
     }
 
-    /// How long to wait for a connection: `connect_timeout` of the URL, or 10 seconds.
+    /// How long to wait for a connection to one host: `connect_timeout` of the URL, or 10 seconds.
     pub fn timeout(&self) -> Duration {
         self.timeout
     }
@@ -93,12 +106,15 @@ impl Address {
 
     /// Opens a connection.
     pub async fn connect(&self) -> Result<PgConnection, OpenError> {
-        match tokio::time::timeout(self.timeout, self.options.connect()).await {
-            Ok(Ok(connection)) => Ok(connection),
-            // A difference to `psql` may be the cause.
-            Ok(Err(error)) => Err(self.failed([&[explain(&error)][..], self.warnings()].concat().join("; "))),
-            Err(_) => Err(self.failed(format!("no response within {} seconds", self.timeout.as_secs()))),
-        }
+        // A difference to `psql` may be the cause.
+        let failed = |error| self.failed([&[explain(&error)][..], self.warnings()].concat().join("; "));
+        self.connect_sqlx().await.map_err(failed)
+    }
+
+    /// Like [`connect`](Self::connect), for a caller that interprets the error. That of several hosts is an I/O error with
+    /// the reason for each.
+    pub async fn connect_sqlx(&self) -> Result<PgConnection, sqlx::Error> {
+        self.hosts.connect(self.timeout).await
     }
 
     pub(super) fn failed(&self, reason: String) -> OpenError {
@@ -106,6 +122,22 @@ impl Address {
     }
 
     fn parse(text: &str, variable: &dyn Fn(&str) -> Option<String>) -> Result<Self, AddressError> {
+        let urls = split_url(text.trim());
+        let [first, others @ ..] = urls.as_slice() else { return Err(AddressError::new(HOST_LIST)) };
+        let mut address = Self::parse_host(first, variable)?;
+        for url in others {
+            let Self { hosts, warnings, timeout: _ } = Self::parse_host(url, variable)?;
+            address.hosts.append(hosts);
+            address.warnings.extend(warnings);
+        }
+        address.warnings.dedup();
+        // A parameter would replace all hosts. An empty host becomes such a parameter.
+        let is_replaced = |url: Url| url.query_pairs().any(|(name, _)| name == "host" || name == "hostaddr");
+        let is_unclear = |url: &String| parse_url(url).is_ok_and(is_replaced);
+        if !others.is_empty() && urls.iter().any(is_unclear) { Err(AddressError::new(HOST_LIST)) } else { Ok(address) }
+    }
+
+    fn parse_host(text: &str, variable: &dyn Fn(&str) -> Option<String>) -> Result<Self, AddressError> {
         let mut url = parse_url(text)?;
         let mut parameters = Parameters::read(&url)?;
         check_variables(variable)?;
@@ -121,7 +153,8 @@ impl Address {
         let options = options.ssl_mode(mode).extra_float_digits(None).disable_statement_logging();
         let warning =
             name.zip(numeric).and_then(|(name, numeric)| differences::name_with_address(&options, &name, &numeric));
-        let address = Self { options, timeout: parameters.timeout, warnings: warning.into_iter().collect() };
+        let hosts = Hosts::new(options, parameters.target);
+        let address = Self { hosts, timeout: parameters.timeout, warnings: warning.into_iter().collect() };
         let names_authority = parameters.has_authority || parameters.uses_public_authorities;
         let authority =
             variable("HOME").filter(|_| !names_authority).and_then(|home| differences::default_authority(&home));
@@ -132,9 +165,10 @@ impl Address {
     }
 
     fn with_default_authority(mut self, authority: &Path) -> Self {
-        self.warnings.extend(differences::unused_authority(&self.options, authority));
+        let warning = differences::unused_authority(self.options(), authority);
+        self.warnings.extend(warning);
         // Only the modes that verify read it.
-        Self { options: self.options.ssl_root_cert(authority), ..self }
+        self.with_options(|options| options.ssl_root_cert(authority))
     }
 }
 
@@ -187,6 +221,7 @@ fn check_variables(variable: &dyn Fn(&str) -> Option<String>) -> Result<(), Addr
 struct Parameters {
     passed_on: Vec<(String, String)>,
     timeout: Duration,
+    target: Target,
     /// `ssl=true`, as JDBC and Node.js write it.
     requires_tls: bool,
     has_authority: bool,
@@ -199,6 +234,7 @@ impl Parameters {
         let mut read = Self {
             passed_on: Vec::new(),
             timeout: DEFAULT_TIMEOUT,
+            target: Target::Any,
             requires_tls: false,
             has_authority: false,
             uses_public_authorities: false,
@@ -209,6 +245,12 @@ impl Parameters {
                 ("ssl", "false" | "0") | ("channel_binding" | "gssencmode", "disable" | "prefer") => {}
                 ("sslrootcert", "system") => read.uses_public_authorities = true,
                 ("connect_timeout", seconds) => read.timeout = parse_timeout(seconds)?,
+                ("target_session_attrs", value) => {
+                    read.target = Target::parse(value).ok_or_else(|| unsupported(&name))?;
+                }
+                ("host" | "hostaddr" | "port", list) if list.contains(',') && !list.starts_with('/') => {
+                    return Err(AddressError::new(HOST_LIST));
+                }
                 (name, value) if PARAMETERS.contains(&name) || name.starts_with("options[") => {
                     read.has_authority |= ["sslrootcert", "ssl-root-cert", "ssl-ca"].contains(&name);
                     read.passed_on.push((name.to_owned(), value.to_owned()));
@@ -251,20 +293,24 @@ fn unsupported(name: &str) -> AddressError {
     // Anything else may be a part of a password.
     let is_name = name.len() <= 40 && name.bytes().all(|byte| byte.is_ascii_lowercase() || b"_-".contains(&byte));
     let subject = if is_name { format!("the parameter `{name}`") } else { "a parameter".to_owned() };
-    AddressError(format!(
-        "{subject} is not supported with this value; TLS is set with `sslmode`, `sslrootcert`, `sslcert` and `sslkey`"
-    ))
+    let is_about = |topics: &[&str]| topics.iter().any(|topic| name.starts_with(topic));
+    let limit = if name == "target_session_attrs" {
+        " with this value; use `any`, `read-write`, `read-only`, `primary` or `standby`"
+    } else if is_about(&["keepalives", "tcp_"]) {
+        "; TCP options cannot be set on this side, but `options=-c%20tcp_keepalives_idle%3D60` sets those of the server"
+    } else if is_about(&["ssl", "gss", "channel_binding", "require"]) {
+        " with this value; TLS is set with `sslmode`, `sslrootcert`, `sslcert` and `sslkey`"
+    } else {
+        "; besides those for TLS, the parameters are `application_name`, `connect_timeout`, `dbname`, `host`, `hostaddr`, \
+         `options`, `password`, `port`, `target_session_attrs` and `user`"
+    };
+    AddressError(format!("{subject} is not supported{limit}"))
 }
 
 impl fmt::Display for Address {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { options, .. } = self;
-        write!(f, "postgres://{}@", options.get_username())?;
-        match options.get_socket() {
-            Some(folder) => f.write_str(&folder.display().to_string().replace('/', "%2F"))?,
-            None => write!(f, "{}:{}", options.get_host(), options.get_port())?,
-        }
-        write!(f, "/{}", options.get_database().unwrap_or_default())
+        let (user, database) = (self.options().get_username(), self.options().get_database().unwrap_or_default());
+        write!(f, "postgres://{user}@{}/{database}", self.hosts.names())
     }
 }
 
@@ -295,7 +341,7 @@ mod tests {
     fn mode(query: &str, variables: &[(&str, &str)]) -> String {
         let variable = |name: &str| variables.iter().find(|(known, _)| *known == name).map(|(_, v)| (*v).to_owned());
         match Address::parse(&format!("postgres://shop@db/shop?{query}"), &variable) {
-            Ok(address) => format!("{:?}", address.options.get_ssl_mode()),
+            Ok(address) => format!("{:?}", address.options().get_ssl_mode()),
             Err(error) => error.0,
         }
     }
@@ -318,6 +364,29 @@ mod tests {
         }
         assert!(mode("", &[("PGSSLMODE", "verify_full")]).contains("PGSSLMODE"));
         assert!(mode("", &[("PGCHANNELBINDING", "require")]).contains("PGCHANNELBINDING"));
+    }
+
+    #[test]
+    fn a_refusal_names_the_limit() {
+        for (query, expected) in [
+            ("keepalives_idle=30", "TCP options cannot be set"),
+            ("target_session_attrs=prefer-standby", "use `any`, `read-write`"),
+            ("load_balance_hosts=random", "the parameters are `application_name`"),
+            ("host=a,b", "several hosts must be listed"),
+        ] {
+            assert!(mode(query, &[]).contains(expected), "{query}: {}", mode(query, &[]));
+        }
+    }
+
+    #[test]
+    fn several_hosts_share_the_rest_of_the_url() {
+        let parse = |url| Address::parse(url, &|_| None).map(|address| address.to_string());
+        let listed = parse("postgres://shop:a,b@db:1,[::1]:2,%2Frun/shop?target_session_attrs=read-write");
+        assert_eq!(listed.unwrap(), "postgres://shop@db:1,[::1]:2,%2Frun/shop");
+        for url in ["postgres://shop@a,/shop", "postgres://shop@a,b/shop?host=c"] {
+            assert_eq!(parse(url), Err(AddressError::new(HOST_LIST)), "{url}");
+        }
+        assert!(!parse("postgres://shop:12,Hunter2/x@db/shop").unwrap_err().0.contains("Hunter2"));
     }
 
     #[test]

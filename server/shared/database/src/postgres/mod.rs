@@ -2,6 +2,7 @@
 
 mod address;
 mod differences;
+mod hosts;
 mod schema;
 
 pub use self::address::{Address, AddressError};

@@ -19,15 +19,28 @@ pub(crate) struct EngineProbe {
     pub(crate) metrics: ServiceMetrics,
 }
 
+impl EngineProbe {
+    async fn check_database(&self) -> Result<(), &'static str> {
+        if let Database::Postgres(postgres) = &self.store {
+            return postgres.check_ready(TIMEOUT).await.map_err(|failure| not_ready(failure.reason, &failure.error));
+        }
+        let read = timeout(TIMEOUT, self.store.probe()).await.map_err(|_| "the database does not respond")?;
+        read.map_err(|error| not_ready("the database cannot be read", &error))
+    }
+}
+
 impl Probe for EngineProbe {
     async fn check_ready(&self) -> Result<(), &'static str> {
-        let database = timeout(TIMEOUT, self.store.probe()).await.map_err(|_| "the database does not respond")?;
-        database.map_err(|error| not_ready("the database cannot be read", &error))?;
+        self.check_database().await?;
         self.lock.require()?;
         if let AnyChecker::SpiceDb(spicedb) = &self.checker {
             let probed = timeout(TIMEOUT, spicedb.probe()).await;
             let probed = probed.map_err(|_| "SpiceDB does not respond, or relationships are being copied to it")?;
-            probed.map_err(|error| not_ready("SpiceDB cannot be used", &error))?;
+            probed.map_err(|error| {
+                let reason =
+                    if error.is_behind() { counterpart_spicedb::Error::BEHIND } else { "SpiceDB cannot be used" };
+                not_ready(reason, &error)
+            })?;
         }
         Ok(())
     }

@@ -4,7 +4,7 @@
 //! continues when it has it again.
 
 use counterpart_process::Failure;
-use counterpart_store::{Database, ServerLock, ServerRole};
+use counterpart_store::{Database, ServerLock, ServerRole, StoreError};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -50,6 +50,10 @@ impl KeptLock {
             match store.try_lock(role).await? {
                 Some(lock) => break lock,
                 None if since.elapsed() < PATIENCE => sleep(PAUSE).await,
+                None if has_expiring_lock(&store).await? => {
+                    tracing::info!("waiting until the lock of a silent server expires");
+                    sleep(PAUSE * 4).await;
+                }
                 None => return Err(Failure::new(TAKEN)),
             }
         };
@@ -68,6 +72,14 @@ impl KeptLock {
         if self.keeper.await.is_err() {
             tracing::error!("the keeper of the lock had panicked");
         }
+    }
+}
+
+/// Behind a pooler, the lock of a killed server lasts until the end of its lease.
+async fn has_expiring_lock(store: &Database) -> Result<bool, StoreError> {
+    match store {
+        Database::Postgres(postgres) => postgres.has_expiring_lock().await,
+        Database::Sqlite(_) => Ok(false),
     }
 }
 

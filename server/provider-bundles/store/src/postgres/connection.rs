@@ -9,7 +9,8 @@ use crate::error::StoreError;
 use crate::queries::{Arg, Columns};
 use sqlx::postgres::{PgArguments, PgConnection, PgRow};
 use sqlx::query::Query;
-use sqlx::{AssertSqlSafe, ConnectOptions, Decode, Postgres, Row, SqlSafeStr, SqlStr, Type};
+use sqlx::{AssertSqlSafe, Connection as _, Decode, Postgres, Row, SqlSafeStr, SqlStr, Type};
+use std::time::Duration;
 use uuid::Uuid;
 
 /// Each statement has one good plan, which follows an index. The planner would prefer a scan while a table is small, and
@@ -46,13 +47,26 @@ pub(super) struct Connection {
 
 impl Connection {
     pub(super) async fn open(options: &PostgresOptions) -> Result<Self, StoreError> {
-        let timeout = options.address.timeout();
-        let opened = tokio::time::timeout(timeout, Box::pin(Self::connect(options))).await;
+        let address = options.address.clone().with_options(|host| host.statement_cache_capacity(STATEMENT_CACHE));
+        let raw = address.connect_sqlx().await.map_err(|error| classify::store_error(&error))?;
+        let timeout = address.timeout();
+        let opened = tokio::time::timeout(timeout, Box::pin(Self::configure(raw, options))).await;
         opened.map_err(|_| super::no_response(timeout))?.map_err(|error| classify::store_error(&error))
     }
 
-    async fn connect(options: &PostgresOptions) -> Result<Self, sqlx::Error> {
-        let mut raw = options.address.options().clone().statement_cache_capacity(STATEMENT_CACHE).connect().await?;
+    /// Sends statements in one message, and returns the rows of all.
+    pub(super) async fn run_script(&mut self, sql: &str, timeout: Duration) -> Result<Vec<PgRow>, StoreError> {
+        let script = sqlx::raw_sql(AssertSqlSafe(sql.to_owned()));
+        let response = tokio::time::timeout(timeout, script.fetch_all(&mut self.raw)).await;
+        response.map_err(|_| super::no_response(timeout))?.map_err(|error| classify::store_error(&error))
+    }
+
+    pub(super) async fn close(self) {
+        // The session ends whether or not the server gets the farewell.
+        let _ = self.raw.close().await;
+    }
+
+    async fn configure(mut raw: PgConnection, options: &PostgresOptions) -> Result<Self, sqlx::Error> {
         if sqlx::raw_sql(IS_DIRECT).fetch_all(&mut raw).await?.is_empty() {
             let begin = format!("{}; {}", SCHEMA.begin_statement(), settings(options, "LOCAL"));
             return Ok(Self { raw, route: Route::Pooler, begin: AssertSqlSafe(begin).into_sql_str() });
@@ -82,7 +96,8 @@ fn settings(options: &PostgresOptions, scope: &str) -> String {
     let millis = super::setting_millis(options.timeout);
     let timeouts =
         ["statement_timeout", "idle_in_transaction_session_timeout"].map(|name| format!("{name} = {millis}"));
-    let settings = timeouts.iter().map(String::as_str).chain(PLANNER_SETTINGS);
+    // Only a warning reveals a commit that the standby lacks.
+    let settings = timeouts.iter().map(String::as_str).chain(["client_min_messages = warning"]).chain(PLANNER_SETTINGS);
     settings.map(|setting| format!("SET {scope} {setting}")).collect::<Vec<_>>().join("; ")
 }
 

@@ -4,6 +4,7 @@ mod audit;
 mod change;
 mod classify;
 mod connection;
+mod health;
 mod options;
 mod outbox;
 mod pool;
@@ -11,8 +12,10 @@ mod relationships;
 mod server_lock;
 mod session;
 mod store;
+mod warnings;
 
 pub use self::change::PostgresChange;
+pub use self::health::NotReady;
 pub use self::options::PostgresOptions;
 pub(crate) use self::pool::Purpose;
 pub use self::server_lock::{ServerLock, ServerRole};
@@ -32,7 +35,7 @@ use std::time::Duration;
 use uuid::Uuid;
 
 const SCHEMA_NAME: &str = "counterpart_bundles";
-const MIGRATIONS: &[&str] = &[include_str!("migrations/0001.sql")];
+const MIGRATIONS: &[&str] = &[include_str!("migrations/0001.sql"), include_str!("migrations/0002.sql")];
 const SCHEMA: Schema = Schema::new(SCHEMA_NAME, MIGRATIONS);
 
 /// A database on a PostgreSQL server. Clones share their connections and their leases.
@@ -61,7 +64,7 @@ impl Postgres {
         Box::pin(Self::open_with(options.into(), OldSchema::Migrate)).await
     }
 
-    /// Opens a database that has the current schema.
+    /// Opens a database without migrating it. One of an earlier release can only be read.
     pub async fn open_existing(options: impl Into<PostgresOptions>) -> Result<Self, OpenError> {
         Box::pin(Self::open_with(options.into(), OldSchema::Refuse)).await
     }
@@ -114,8 +117,8 @@ impl Postgres {
         }
         if old_schema == OldSchema::Migrate {
             SCHEMA.migrate(address, &mut connection).await?;
-        } else if SCHEMA.version(address, &mut connection).await? < MIGRATIONS.len() {
-            return Err(refused("its tables are missing or outdated; run `migrate`, or start the server".to_owned()));
+        } else if SCHEMA.version(address, &mut connection).await? == 0 {
+            return Err(refused("its tables are missing; run `migrate`, or start the server".to_owned()));
         }
         // The work is done, whether or not the server gets the farewell.
         let _ = connection.close().await;

@@ -21,7 +21,8 @@ impl PostgresOptions {
         Self { address, max_connections: 16, timeout, lease, clock: Clock::default() }
     }
 
-    /// Maximum number of connections; 16 by default. A [`ServerLock`](super::ServerLock) uses one more.
+    /// Maximum number of connections; 16 by default. A statement that was given up counts until the server has ended it.
+    /// One more connection holds a [`ServerLock`](super::ServerLock), and looks for the cause of failures.
     pub fn max_connections(self, max_connections: u32) -> Self {
         Self { max_connections: max_connections.max(1), ..self }
     }

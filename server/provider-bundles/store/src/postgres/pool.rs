@@ -2,18 +2,24 @@
 //!
 //! The pools of sqlx check a connection when it is returned, which is a second round trip for each read, and one without
 //! a timeout. This one drops its connections after an error instead.
+//!
+//! Closing a connection does not end a commit that waits for a standby. So a connection whose statement was given up keeps
+//! its place until the statement has ended; otherwise each request would leave one more session on the server.
 
 use super::PostgresOptions;
 use super::connection::Connection;
 use crate::error::StoreError;
-use sqlx::Connection as _;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::{Duration, Instant};
-use tokio::sync::{OwnedSemaphorePermit, Semaphore};
+use tokio::sync::{Mutex as AsyncMutex, OwnedSemaphorePermit, Semaphore};
+use uuid::Uuid;
 
 /// Firewalls forget idle connections without telling either side.
 const MAX_IDLE_TIME: Duration = Duration::from_mins(1);
+
+/// How often the database is asked about a statement that does not end.
+const OBSERVATION_INTERVAL: Duration = Duration::from_secs(2);
 
 /// What a round trip is counted for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -27,6 +33,9 @@ pub(super) struct Pool {
     pub(super) options: PostgresOptions,
     permits: Arc<Semaphore>,
     idle: Mutex<Vec<IdleConnection>>,
+    /// The one connection beyond the limit, if a server's lock has it. Whoever opens one in its place holds this mutex.
+    pub(super) outside: AsyncMutex<Weak<AsyncMutex<Connection>>>,
+    lost_leases: Mutex<Vec<Uuid>>,
     pub(super) round_trips: AtomicU64,
     pub(super) background_round_trips: AtomicU64,
 }
@@ -42,6 +51,8 @@ impl Pool {
             permits: Arc::new(Semaphore::new(options.max_connections as usize)),
             options,
             idle: Mutex::default(),
+            outside: AsyncMutex::new(Weak::new()),
+            lost_leases: Mutex::default(),
             round_trips: AtomicU64::new(0),
             background_round_trips: AtomicU64::new(0),
         }
@@ -53,6 +64,36 @@ impl Pool {
         let waited = tokio::time::timeout(self.options.timeout, self.permits.clone().acquire_owned()).await;
         let permit = waited.map_err(|_| unavailable("timed out while waiting for a connection"))?;
         permit.map_err(|_| unavailable("it was closed"))
+    }
+
+    pub(super) fn is_exhausted(&self) -> bool {
+        self.permits.available_permits() == 0
+    }
+
+    /// Waits for the end of a running statement, sends `reset`, and puts the connection back. The caller holds its permit.
+    ///
+    /// A dead host never responds. So the connection is closed once the database shows no session that could be this one.
+    pub(super) async fn recover(&self, mut connection: Connection, reset: &'static str) {
+        let mut resetting = Box::pin(async {
+            // The first attempt may receive the error of the running statement.
+            let is_reset = sqlx::raw_sql(reset).execute(&mut connection.raw).await.is_ok()
+                || sqlx::raw_sql(reset).execute(&mut connection.raw).await.is_ok();
+            if is_reset {
+                self.put_back(connection);
+            }
+        });
+        let mut patience = self.options.timeout;
+        while tokio::time::timeout(patience, &mut resetting).await.is_err() {
+            if self.permits.is_closed() || self.observe().await.is_ok_and(|server| !server.has_stuck_sessions) {
+                return;
+            }
+            patience = patience.min(OBSERVATION_INTERVAL);
+        }
+    }
+
+    /// The leases in `server_leases` that this process may still have, and no longer renews.
+    pub(super) fn lost_leases(&self) -> MutexGuard<'_, Vec<Uuid>> {
+        self.lost_leases.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// The connection that was used last.
@@ -85,8 +126,7 @@ impl Pool {
             self.permits.close();
             let idle = std::mem::take(&mut *self.idle());
             for IdleConnection { connection, since: _ } in idle {
-                // An error here has no effect: the process ends soon.
-                let _ = connection.raw.close().await;
+                connection.close().await;
             }
             drop(all);
         };

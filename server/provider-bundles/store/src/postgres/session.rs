@@ -1,8 +1,8 @@
 //! Runs statements on a connection from the pool, each within the timeout.
 
-use super::classify;
 use super::connection::{Connection, Route};
 use super::pool::{Pool, Purpose};
+use super::{classify, warnings};
 use crate::error::StoreError;
 use crate::queries::{Arg, Dialects, Session, StatementError};
 use sqlx::postgres::PgRow;
@@ -14,8 +14,9 @@ use tokio::sync::OwnedSemaphorePermit;
 pub(crate) struct PooledSession {
     pool: Arc<Pool>,
     purpose: Purpose,
-    /// A running statement owns the connection. If it is cancelled or gets no response, the connection is closed.
     connection: Option<Connection>,
+    /// While a statement has no response: the statement that makes the connection reusable after it.
+    reset: Option<&'static str>,
     state: State,
     permit: Option<OwnedSemaphorePermit>,
 }
@@ -33,8 +34,7 @@ enum State {
 #[derive(Clone, Copy)]
 enum Command<'a> {
     Begin,
-    /// Statements without arguments and results.
-    Script(&'static str),
+    Commit,
     Rows(&'static str, &'a [Arg<'a>]),
     Execute(&'static str, &'a [Arg<'a>]),
     /// `COPY … FROM STDIN` with its data.
@@ -50,7 +50,7 @@ struct Response {
 impl PooledSession {
     pub(super) async fn take(pool: &Arc<Pool>, purpose: Purpose) -> Result<Self, StoreError> {
         let permit = Some(pool.permit().await?);
-        Ok(Self { pool: pool.clone(), purpose, connection: None, state: State::Unused, permit })
+        Ok(Self { pool: pool.clone(), purpose, connection: None, reset: None, state: State::Unused, permit })
     }
 
     pub(super) async fn begin(&mut self) -> Result<(), StoreError> {
@@ -66,7 +66,7 @@ impl PooledSession {
         if self.state == State::Aborted {
             return Err(StoreError::Failed("a statement of the transaction has failed".to_owned()));
         }
-        self.send(Command::Script("COMMIT")).await?;
+        self.send(Command::Commit).await?;
         self.state = State::NoTransaction;
         Ok(())
     }
@@ -103,24 +103,24 @@ impl PooledSession {
 
     /// The server may have closed a connection while it was idle. A command without effects is then sent on a new one.
     async fn send(&mut self, command: Command<'_>) -> Result<Response, StatementError> {
+        if self.reset.is_some() {
+            self.hand_back();
+        }
         let mut may_repeat = self.state == State::Unused && command.is_repeatable();
         // Until a response arrives, the transaction must count as failed.
         let on_success = if self.state == State::Unused { State::NoTransaction } else { self.state };
         self.state = if on_success == State::Transaction { State::Aborted } else { on_success };
         loop {
-            let closed = || StoreError::Unavailable("the connection was lost".to_owned());
-            let mut connection = self.connection.take().ok_or_else(closed)?;
             let timeout = self.pool.options.timeout;
-            let Ok(result) = tokio::time::timeout(timeout, Box::pin(self.exchange(&mut connection, command))).await
-            else {
+            let Ok(result) = tokio::time::timeout(timeout, Box::pin(self.attempt(command))).await else {
                 self.pool.drop_idle();
+                self.hand_back();
                 return Err(super::no_response(timeout).into());
             };
-            let result = result.map_err(|error| classify::failure(&error));
             if !matches!(result, Err(StatementError::Store(StoreError::Unavailable(_)))) {
-                self.connection = Some(connection);
                 return result.inspect(|_| self.state = on_success);
             }
+            self.connection = None;
             self.pool.drop_idle();
             if !std::mem::take(&mut may_repeat) {
                 return result;
@@ -129,45 +129,80 @@ impl PooledSession {
         }
     }
 
-    async fn exchange(&mut self, connection: &mut Connection, command: Command<'_>) -> Result<Response, sqlx::Error> {
-        self.pool.count(self.purpose, 1);
+    async fn attempt(&mut self, command: Command<'_>) -> Result<Response, StatementError> {
+        let closed = || StoreError::Unavailable("the connection was lost".to_owned());
+        let connection = self.connection.as_mut().ok_or_else(closed)?;
+        let is_alone = self.state == State::NoTransaction && !matches!(command, Command::Begin);
+        self.reset = Some(if is_alone { "SELECT" } else { "ROLLBACK" });
+        let exchange = command.exchange(connection, &self.pool, self.purpose);
+        let commits = is_alone || matches!(command, Command::Commit);
+        let (result, warning) = if commits { warnings::listen(exchange).await } else { (exchange.await, None) };
+        self.reset = None;
+        let response = result.map_err(|error| classify::failure(&error))?;
+        match warning {
+            Some(warning) => Err(StoreError::Unavailable(format!("the commit was not confirmed: {warning}")).into()),
+            None => Ok(response),
+        }
+    }
+
+    /// Returns the connection to the pool. Its place is free when it has neither a statement nor a transaction.
+    fn hand_back(&mut self) {
+        let Some(connection) = self.connection.take() else { return };
+        let rollback = matches!(self.state, State::Transaction | State::Aborted).then_some("ROLLBACK");
+        let Some(reset) = self.reset.take().or(rollback) else { return self.pool.put_back(connection) };
+        // Without a runtime the connection is closed, which also rolls back.
+        let Ok(runtime) = tokio::runtime::Handle::try_current() else { return };
+        let (pool, permit) = (self.pool.clone(), self.permit.take());
+        pool.count(self.purpose, 1);
+        runtime.spawn(async move {
+            pool.recover(connection, reset).await;
+            drop(permit);
+        });
+    }
+}
+
+impl Command<'_> {
+    async fn exchange(
+        self,
+        connection: &mut Connection,
+        pool: &Pool,
+        purpose: Purpose,
+    ) -> Result<Response, sqlx::Error> {
+        pool.count(purpose, 1);
         let prepared_before = connection.raw.cached_statements_size();
         let mut response = Response::default();
-        match command {
-            Command::Begin => {
+        match self {
+            Self::Begin => {
                 sqlx::raw_sql(connection.begin.clone()).execute(&mut connection.raw).await?;
             }
-            Command::Script(sql) => {
-                sqlx::raw_sql(sql).execute(&mut connection.raw).await?;
+            Self::Commit => {
+                sqlx::raw_sql("COMMIT").execute(&mut connection.raw).await?;
             }
-            Command::Rows(sql, args) => {
+            Self::Rows(sql, args) => {
                 response.rows = connection.query(SqlStr::from_static(sql), args).fetch_all(&mut connection.raw).await?;
             }
-            Command::Execute(sql, args) => {
+            Self::Execute(sql, args) => {
                 let query = connection.query(SqlStr::from_static(sql), args);
                 response.affected = query.execute(&mut connection.raw).await?.rows_affected();
             }
-            Command::Copy(statement, data) => {
+            Self::Copy(statement, data) => {
                 let mut copy = connection.raw.copy_in_raw(statement).await?;
                 copy.send(data).await?;
                 response.affected = copy.finish().await?;
             }
         }
         // Preparing is a round trip of its own.
-        let is_unnamed =
-            connection.route == Route::Pooler && matches!(command, Command::Rows(..) | Command::Execute(..));
+        let is_unnamed = connection.route == Route::Pooler && matches!(self, Self::Rows(..) | Self::Execute(..));
         let was_prepared = is_unnamed || connection.raw.cached_statements_size() > prepared_before;
-        self.pool.count(self.purpose, u64::from(was_prepared));
+        pool.count(purpose, u64::from(was_prepared));
         Ok(response)
     }
-}
 
-impl Command<'_> {
     fn is_repeatable(self) -> bool {
         match self {
             Self::Begin => true,
             Self::Rows(sql, _) => sql.starts_with("SELECT "),
-            Self::Script(_) | Self::Execute(..) | Self::Copy(..) => false,
+            Self::Commit | Self::Execute(..) | Self::Copy(..) => false,
         }
     }
 }
@@ -188,20 +223,6 @@ impl Session for PooledSession {
 
 impl Drop for PooledSession {
     fn drop(&mut self) {
-        let Some(mut connection) = self.connection.take() else { return };
-        if matches!(self.state, State::Unused | State::NoTransaction) {
-            return self.pool.put_back(connection);
-        }
-        // Without a runtime the connection is closed, which also rolls back.
-        let Ok(runtime) = tokio::runtime::Handle::try_current() else { return };
-        let (pool, permit) = (self.pool.clone(), self.permit.take());
-        pool.count(self.purpose, 1);
-        runtime.spawn(async move {
-            let rollback = sqlx::raw_sql("ROLLBACK").execute(&mut connection.raw);
-            if let Ok(Ok(_)) = tokio::time::timeout(pool.options.timeout, rollback).await {
-                pool.put_back(connection);
-            }
-            drop(permit);
-        });
+        self.hand_back();
     }
 }

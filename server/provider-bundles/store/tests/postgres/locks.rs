@@ -4,7 +4,10 @@ use crate::server::TestDatabase;
 use counterpart_store::{Postgres, ServerLock, ServerRole};
 use counterpart_test_support::wait::{PATIENCE, eventually};
 
-async fn try_lock(store: &Postgres, role: ServerRole) -> Option<ServerLock> {
+/// What the releases without leases run in a transaction that stays open.
+pub(crate) const RELEASED_LOCK: &str = "SELECT pg_advisory_xact_lock(hashtext('counterpart_bundles server'))";
+
+pub(crate) async fn try_lock(store: &Postgres, role: ServerRole) -> Option<ServerLock> {
     store.try_lock(role).await.expect("a response")
 }
 
@@ -29,12 +32,22 @@ async fn the_only_server_and_replicas_exclude_each_other() {
 }
 
 #[tokio::test]
-async fn a_lock_does_not_hold_back_vacuum_and_its_loss_is_noticed() {
+async fn a_released_server_excludes_and_is_excluded() {
+    let Some(database) = TestDatabase::create() else { return };
+    let store = database.open_with(|options| options.lease(PATIENCE)).await;
+    let released = database.hold(RELEASED_LOCK).await;
+    assert!(try_lock(&store, ServerRole::Replica).await.is_none());
+    drop(released);
+    let _lock = eventually("the lock is free", async || try_lock(&store, ServerRole::Replica).await).await;
+    assert_eq!(database.query(&RELEASED_LOCK.replace("pg_", "pg_try_")).unwrap(), "f");
+}
+
+#[tokio::test]
+async fn a_lock_needs_no_transaction_and_its_loss_is_noticed() {
     let Some(database) = TestDatabase::create() else { return };
     let store = database.open_with(|options| options.lease(PATIENCE)).await;
     let mut lock = try_lock(&store, ServerRole::Only).await.expect("free");
-    let harmless = "state = 'idle in transaction' AND backend_xmin IS NULL AND backend_xid IS NULL";
-    database.await_connections(harmless, 1).await;
+    database.await_connections("state = 'idle' AND query LIKE '%transaction_read_only%'", 1).await;
     let of_this_database = "database = (SELECT oid FROM pg_database WHERE datname = current_database())";
     let end =
         format!("SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory' AND {of_this_database}");

@@ -14,7 +14,7 @@ async fn replicas_start_at_once_and_agree_on_cursor_keys() {
     }
     let keys = replicas.join_all().await;
     assert!(keys.iter().all(|key| key.starts_with("key ") && *key == keys[0]), "{keys:?}");
-    assert_eq!(database.query("SELECT count(*) FROM migration").unwrap(), "1");
+    assert_eq!(database.query("SELECT count(*) = max(version) FROM migration").unwrap(), "t");
 }
 
 #[tokio::test]
@@ -29,7 +29,7 @@ async fn unsuitable_databases_are_refused_with_a_reason() {
     let error = Postgres::open_existing(patient(database.address())).await.expect_err("no tables").to_string();
     assert!(error.contains("run `migrate`"), "{error}");
     database.open().await;
-    database.query("INSERT INTO migration VALUES (2, now())").unwrap();
+    database.query("INSERT INTO migration SELECT max(version) + 1, now() FROM migration").unwrap();
     assert!(refusal(database.url()).await.contains("run the newer version"));
 
     let server = database.server;

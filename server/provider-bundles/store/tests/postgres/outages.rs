@@ -1,10 +1,11 @@
-//! A server that crashes, and a network that goes silent.
+//! A server that crashes or lacks its standby, a failover, and a network that goes silent.
 
 use crate::server::{self, PASSWORD, TestDatabase, USER, patient};
 use crate::suite::world::{content, entry, insert, new_bundle, update};
 use counterpart_store::{
     AuditLog, Change, Postgres, PostgresOptions, ServerRole, Store, StoreError, UpdateOutcome, Verdict,
 };
+use counterpart_test_support::postgres::Postgres as Server;
 use counterpart_test_support::wait::{PATIENCE, eventually};
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -43,6 +44,98 @@ async fn a_crash_yields_errors_and_loses_nothing() {
     assert!(matches!(store.verify().await, Ok(Verdict::Sound(head)) if head.sequence == 1));
 }
 
+async fn await_reason(store: &Postgres, reason: &str) {
+    eventually(reason, async || {
+        store.check_ready(SHORT / 2).await.is_err_and(|failure| failure.reason.contains(reason))
+    })
+    .await;
+}
+
+fn configure(server: &Server, setting: &str) {
+    server.query(&server.url(), &format!("ALTER SYSTEM {setting}")).unwrap();
+    server.query(&server.url(), "SELECT pg_reload_conf()").unwrap();
+}
+
+#[tokio::test]
+async fn a_missing_standby_takes_no_more_sessions_than_the_limit_and_nothing_is_acknowledged() {
+    let Some(server) = server::start() else { return };
+    server::create_database(&server, "shop");
+    let options = patient(server.url_for(USER, PASSWORD, "shop").parse().expect("an address"));
+    let other = Postgres::open(options.clone()).await.unwrap();
+    let options = options.timeout(SHORT).max_connections(3);
+    let store = eventually("it opens", async || Postgres::open(options.clone()).await.ok()).await;
+    let of_waiting = |value: &str| {
+        let sql = format!("SELECT {value} FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND datname = 'shop'");
+        server.query(&server.url(), &sql).unwrap()
+    };
+    configure(&server, "SET synchronous_standby_names = 'absent'");
+    await_reason(&store, "synchronous standby").await;
+
+    let hang_up = async || drop(tokio::time::timeout(SHORT / 10, store.append(entry("hung up").into())).await);
+    eventually("all places are taken", async || {
+        hang_up().await;
+        of_waiting("count(*) >= 3") == "t"
+    })
+    .await;
+    for _ in 0..2 {
+        hang_up().await;
+        assert!(is_unavailable(&store.append(entry("unanswered").into()).await));
+    }
+    assert_eq!(of_waiting("count(*)"), "3");
+    await_reason(&store, "synchronous standby").await;
+
+    let mut change = other.begin().await.unwrap();
+    change.insert_bundle(new_bundle("cancelled")).await.unwrap();
+    let cancel = async {
+        eventually("both wait", async || of_waiting("count(*)") == "5").await;
+        of_waiting("pg_cancel_backend(pid)");
+    };
+    let (committed, appended, ()) = tokio::join!(change.commit(), other.append(entry("cancelled").into()), cancel);
+    for result in [committed, appended] {
+        assert!(result.unwrap_err().to_string().contains("not confirmed"));
+    }
+
+    configure(&server, "RESET synchronous_standby_names");
+    eventually("it is ready", async || store.check_ready(SHORT).await.is_ok()).await;
+}
+
+#[tokio::test]
+async fn readiness_names_an_exhausted_pool() {
+    let Some(database) = TestDatabase::create() else { return };
+    let store = database.open_with(|options| options.max_connections(1)).await;
+    let change = store.begin().await.unwrap();
+    await_reason(&store, "in use").await;
+    drop(change);
+    store.check_ready(PATIENCE).await.unwrap();
+}
+
+#[tokio::test]
+async fn a_store_follows_the_host_that_takes_writes() {
+    let (Some(second), Some(mut first)) = (TestDatabase::create(), server::start()) else { return };
+    let name = &second.name;
+    server::create_database(&first, name);
+    insert(&second.open().await, new_bundle("second")).await;
+    let hosts = format!("{},{}", first.address(), second.server.address());
+    let url = format!("postgres://{USER}:{PASSWORD}@{hosts}/{name}?sslmode=disable&target_session_attrs=read-write");
+    let store = Postgres::open(patient(url.parse().unwrap()).lease(PATIENCE)).await.unwrap();
+    let fixed = Postgres::open(patient(first.url_for(USER, PASSWORD, name).parse().unwrap())).await.unwrap();
+    let mut lock = store.try_lock(ServerRole::Only).await.unwrap().expect("free");
+    assert!(store.bundles(None, 1).await.unwrap().rows.is_empty());
+
+    configure(&first, "SET default_transaction_read_only = on");
+    await_reason(&fixed, "is read-only").await;
+    tokio::time::timeout(PATIENCE, lock.lost()).await.expect("noticed");
+    eventually("it is ready", async || store.check_ready(PATIENCE).await.is_ok()).await;
+    assert_eq!(store.bundles(None, 1).await.unwrap().rows.len(), 1);
+
+    first.crash();
+    std::fs::write(first.authority().with_file_name("data/standby.signal"), "").unwrap();
+    first.restart();
+    await_reason(&fixed, "hot standby").await;
+    let started_later = Postgres::open(patient(url.parse().unwrap())).await.unwrap();
+    assert!(started_later.try_lock(ServerRole::Only).await.unwrap().is_some());
+}
+
 /// Forwards connections. Those that it has during a silence stay open and never carry a byte again.
 async fn proxy(to: SocketAddr, silence: watch::Receiver<bool>) -> SocketAddr {
     let listener = TcpListener::bind((to.ip(), 0)).await.expect("a port");
@@ -64,13 +157,13 @@ async fn proxy(to: SocketAddr, silence: watch::Receiver<bool>) -> SocketAddr {
     address
 }
 
-/// A store with short timeouts, and the switch for its network.
+/// A store with short timeouts and one connection, and the switch for its network.
 async fn behind_proxy(database: &TestDatabase) -> (Postgres, watch::Sender<bool>) {
     let (switch, silence) = watch::channel(false);
     let server = database.server.address();
     let url = database.url().replace(&server.to_string(), &proxy(server, silence).await.to_string());
     let address = format!("{url}&connect_timeout=2").parse().expect("an address");
-    let options = PostgresOptions::new(address).timeout(SHORT).lease(SHORT * 2);
+    let options = PostgresOptions::new(address).timeout(SHORT).lease(SHORT * 2).max_connections(1);
     (eventually("it opens", async || Postgres::open(options.clone()).await.ok()).await, switch)
 }
 
@@ -80,7 +173,7 @@ async fn silence_yields_errors_until_it_ends() {
     let (store, silence) = behind_proxy(&database).await;
     eventually("it reads", async || store.bundles(None, 1).await.is_ok()).await;
     silence.send_replace(true);
-    // The first uses the idle connection, and the others have to connect.
+    // The first uses the idle connection, and keeps its place until the server can be asked about it.
     let all = async { tokio::join!(store.bundles(None, 1), store.begin(), store.append(entry("1").into())) };
     let (read, begun, appended) = tokio::time::timeout(PATIENCE, all).await.expect("no operation hangs");
     assert!(is_unavailable(&read) && is_unavailable(&begun) && is_unavailable(&appended));

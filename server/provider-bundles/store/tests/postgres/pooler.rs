@@ -1,19 +1,22 @@
 //! Behind PgBouncer in transaction mode, with fewer connections to the server than the store has to the pooler.
 
+use crate::locks::{RELEASED_LOCK, try_lock};
 use crate::server::{PASSWORD, TestDatabase, USER, patient};
 use crate::suite;
 use crate::suite::world::TestClock;
-use counterpart_store::{Address, Postgres};
+use counterpart_store::{Address, Postgres, ServerRole};
 use counterpart_test_support::components::component;
 use counterpart_test_support::ports::reserve_address;
 use counterpart_test_support::wait::{PATIENCE, eventually};
 use std::fs;
 use std::os::unix::fs::{MetadataExt, PermissionsExt};
 use std::process::{Child, Command, Stdio};
+use std::time::Duration;
 use tempfile::TempDir;
 
 pub(crate) struct Pooler {
     pub(crate) address: Address,
+    console_url: String,
     process: Child,
     _folder: TempDir,
 }
@@ -25,7 +28,8 @@ impl Pooler {
         let (listen, server, name) = (reserve_address(), database.server.address(), &database.name);
         let settings = format!(
             "[databases]\n{name} = host={} port={} user={USER} password={PASSWORD}\n[pgbouncer]\nlisten_addr = {}\n\
-             listen_port = {}\nunix_socket_dir =\nauth_type = any\npool_mode = transaction\ndefault_pool_size = 3\n",
+             listen_port = {}\nunix_socket_dir =\nauth_type = any\npool_mode = transaction\ndefault_pool_size = 3\n\
+             admin_users = {USER}\n",
             server.ip(),
             server.port(),
             listen.ip(),
@@ -41,9 +45,16 @@ impl Pooler {
         let process =
             command.arg(folder.path().join("pgbouncer.ini")).stderr(Stdio::null()).spawn().expect("PgBouncer");
         let address = format!("postgres://{USER}@{listen}/{name}").parse().expect("an address");
-        let pooler = Self { address, process, _folder: folder };
+        let pooler =
+            Self { address, console_url: format!("postgres://{USER}@{listen}/pgbouncer"), process, _folder: folder };
         eventually("PgBouncer listens", async || pooler.address.connect().await.is_ok()).await;
         Some(pooler)
+    }
+
+    async fn command(&self, database: &TestDatabase, command: &'static str) {
+        let (server, url) = (database.server, self.console_url.clone());
+        let done = tokio::task::spawn_blocking(move || server.query(&url, command));
+        tokio::time::timeout(PATIENCE, done).await.expect("it returns").unwrap().unwrap();
     }
 }
 
@@ -74,6 +85,45 @@ crate::suite! { open:
 async fn servers_exclude_each_other() {
     let Some((store, _pooler)) = open(&TestClock::default()).await else { return };
     crate::locks::check_exclusion(&store).await;
+}
+
+#[tokio::test]
+async fn a_pause_does_not_wait_for_the_lock() {
+    let Some(database) = TestDatabase::create() else { return };
+    let Some(pooler) = Pooler::start(&database).await else { return };
+    let store = Postgres::open(patient(pooler.address.clone()).lease(PATIENCE)).await.unwrap();
+    let _lock = try_lock(&store, ServerRole::Only).await.expect("free");
+    pooler.command(&database, "PAUSE").await;
+    assert!(store.check_ready(Duration::from_millis(100)).await.is_err());
+    pooler.command(&database, "RESUME").await;
+    store.check_ready(PATIENCE).await.unwrap();
+    assert!(try_lock(&database.open().await, ServerRole::Replica).await.is_none());
+}
+
+#[tokio::test]
+async fn a_lease_is_lost_to_a_released_server_a_failover_and_a_successor() {
+    let Some(database) = TestDatabase::create() else { return };
+    let Some(pooler) = Pooler::start(&database).await else { return };
+    // No lease expires by itself during the test.
+    let store = Postgres::open(patient(pooler.address.clone()).lease(PATIENCE * 10)).await.unwrap();
+    let mut lock = try_lock(&store, ServerRole::Only).await.expect("free");
+    let released = database.hold(RELEASED_LOCK).await;
+    tokio::time::timeout(PATIENCE, lock.lost()).await.expect("it yields");
+    assert!(try_lock(&store, ServerRole::Only).await.is_none());
+    drop(released);
+
+    let mut lock = eventually("it returns", async || try_lock(&store, ServerRole::Only).await).await;
+    database.query("UPDATE server_leases SET incarnation = 'of another server'").unwrap();
+    tokio::time::timeout(PATIENCE, lock.lost()).await.expect("noticed");
+
+    // A lease that is no longer renewed, as after a kill.
+    let _stale = try_lock(&store, ServerRole::Only).await.expect("free");
+    database.query("UPDATE server_leases SET id = gen_random_uuid(), renewed_at = now() - duration / 2").unwrap();
+    let successor = database.open().await;
+    assert!(try_lock(&successor, ServerRole::Only).await.is_none());
+    assert!(successor.has_expiring_lock().await.unwrap());
+    database.query("UPDATE server_leases SET renewed_at = now() - duration").unwrap();
+    eventually("it has expired", async || try_lock(&successor, ServerRole::Only).await).await;
 }
 
 #[tokio::test]

@@ -12,7 +12,7 @@
 //! - [`issuer`]: an authorization server for client credentials.
 //! - [`markdown`]: the code in Markdown files.
 //! - [`ports`]: reserves a port for a program.
-//! - [`postgres`]: a PostgreSQL server for a test.
+//! - [`postgres`]: a PostgreSQL server for a test, with a standby or a PgBouncer.
 //! - [`spicedb`]: a SpiceDB server for a test.
 //! - `tofu`: OpenTofu with providers that work offline.
 //! - [`programs`]: finds and starts the programs under test.

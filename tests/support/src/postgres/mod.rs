@@ -4,6 +4,9 @@
 
 #![expect(clippy::panic, reason = "test support fails the test")]
 
+mod copies;
+mod pooler;
+
 use std::fs;
 use std::net::SocketAddr;
 use std::os::unix::fs::{PermissionsExt, chown};
@@ -13,6 +16,7 @@ use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::{Duration, Instant};
 
+pub use self::pooler::PgBouncer;
 use crate::components::component;
 
 /// The superuser, who needs no password.
@@ -68,19 +72,16 @@ impl Postgres {
     }
 
     fn start_on(address: Option<SocketAddr>, prepare: impl FnOnce(&Account, &Path)) -> Option<Self> {
-        static COUNT: AtomicUsize = AtomicUsize::new(0);
         let programs = component("COUNTERPART_POSTGRES")?;
-        // Paths of sockets are limited to about 100 bytes, so the folder cannot be in the target directory.
-        let name = format!("counterpart-pg-{}-{}", std::process::id(), COUNT.fetch_add(1, Ordering::Relaxed));
-        let folder = std::env::temp_dir().join(name);
-        fs::create_dir(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
         let account = Account::find();
-        account.own(&folder);
+        let folder = account.create_folder();
         let mut initdb = account.command(&programs.join("initdb"), &folder);
         initdb.args(["--username", ADMIN, "--auth", "trust", "--encoding", "UTF8", "--no-sync", "--pgdata", "data"]);
         let output = initdb.output().unwrap_or_else(|error| panic!("`initdb` cannot be started: {error}"));
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-        let access = format!("local all {ADMIN} trust\nlocal all all scram-sha-256\nhost all all all scram-sha-256\n");
+        let access = format!(
+            "local all,replication {ADMIN} trust\nlocal all all scram-sha-256\nhost all all all scram-sha-256\n"
+        );
         account.write(&folder.join("data/pg_hba.conf"), &access);
         prepare(&account, &folder);
         let server = account.serve(&programs, &folder, address);
@@ -159,8 +160,7 @@ impl Postgres {
     ///
     /// If `psql` cannot be started.
     pub fn query(&self, url: &str, sql: &str) -> Result<String, String> {
-        let program = Some(self.programs.join("psql")).filter(|path| path.exists()).unwrap_or_else(|| "psql".into());
-        let mut psql = Command::new(program);
+        let mut psql = Command::new(self.client("psql"));
         psql.args(["--no-psqlrc", "--no-align", "--tuples-only", "--quiet", "--command", sql, url]);
         let output = psql.output().unwrap_or_else(|error| panic!("`psql` cannot be started: {error}"));
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).trim_end().to_owned();
@@ -172,6 +172,11 @@ impl Postgres {
     pub fn log(&self) -> String {
         let log = fs::read(self.folder.join("log")).unwrap_or_default();
         String::from_utf8_lossy(&log).into_owned()
+    }
+
+    /// The path of a client program. Some distributions have them only on the `PATH`.
+    fn client(&self, name: &str) -> PathBuf {
+        Some(self.programs.join(name)).filter(|path| path.exists()).unwrap_or_else(|| name.into())
     }
 
     fn wait(&self) {
@@ -206,6 +211,16 @@ impl Account {
             Some((fields.nth(1)?.parse().ok()?, fields.next()?.parse().ok()?))
         });
         Self(Some(ids.expect("there is an account for the server besides root")))
+    }
+
+    /// Paths of sockets are limited to about 100 bytes, so the folder cannot be in the target directory.
+    fn create_folder(&self) -> PathBuf {
+        static COUNT: AtomicUsize = AtomicUsize::new(0);
+        let name = format!("counterpart-pg-{}-{}", std::process::id(), COUNT.fetch_add(1, Ordering::Relaxed));
+        let folder = std::env::temp_dir().join(name);
+        fs::create_dir(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
+        self.own(&folder);
+        folder
     }
 
     fn own(&self, path: &Path) {

@@ -1,0 +1,60 @@
+//! A PgBouncer in transaction mode. The component `COUNTERPART_PGBOUNCER` is the program.
+
+#![expect(clippy::missing_panics_doc, reason = "test support fails the test")]
+
+use std::fs;
+use std::net::SocketAddr;
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
+
+use super::{ADMIN, Account, Postgres};
+use crate::components::component;
+use crate::ports::reserve_address;
+use crate::programs::Program;
+use crate::wait::eventually_blocking;
+
+/// A running pooler. Dropping it kills the pooler.
+#[derive(Debug)]
+pub struct PgBouncer {
+    address: SocketAddr,
+    psql: PathBuf,
+    _process: Program,
+}
+
+impl PgBouncer {
+    /// Starts a pooler for a server on TCP. It lets every client in as this user. `None` if the component is missing.
+    #[must_use]
+    pub fn start(postgres: &Postgres, user: &str, password: &str) -> Option<Self> {
+        let program = component("COUNTERPART_PGBOUNCER")?;
+        let (account, server, address) = (Account::find(), postgres.address(), reserve_address());
+        let settings = format!(
+            "[databases]\n* = host={} port={} user={user} password={password}\n[pgbouncer]\nlisten_addr = {}\n\
+             listen_port = {}\nunix_socket_dir =\nauth_type = any\npool_mode = transaction\n\
+             admin_users = {ADMIN}\nlogfile = pgbouncer.log\n",
+            server.ip(),
+            server.port(),
+            address.ip(),
+            address.port()
+        );
+        account.write(&postgres.folder.join("pgbouncer.ini"), &settings);
+        let mut command = account.command(&program, &postgres.folder);
+        let process = Program::start(command.arg("pgbouncer.ini").stderr(Stdio::null()));
+        let (log, greeting) = (postgres.folder.join("pgbouncer.log"), format!("listening on {address}"));
+        eventually_blocking("PgBouncer listens", || fs::read_to_string(&log).is_ok_and(|log| log.contains(&greeting)));
+        Some(Self { address, psql: postgres.client("psql"), _process: process })
+    }
+
+    #[must_use]
+    pub fn address(&self) -> SocketAddr {
+        self.address
+    }
+
+    /// Runs a command of the console, such as `PAUSE`. The test fails if it does not end.
+    pub fn command(&self, command: &str) {
+        let console = format!("postgres://{ADMIN}@{}/pgbouncer", self.address);
+        let arguments = ["--no-psqlrc", "--quiet", "--command", command, &console];
+        let mut psql = Program::start(Command::new(&self.psql).args(arguments));
+        let status = eventually_blocking(&format!("{command} ends"), || psql.try_wait().expect("the process is ours"));
+        assert!(status.success(), "PgBouncer refuses {command}");
+    }
+}

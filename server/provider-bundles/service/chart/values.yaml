@@ -56,6 +56,8 @@ cursorKeys:
 # An OpenTelemetry collector, such as http://collector:4318.
 tracesUrl: ""
 outboxInterval: ""
+# The beginning of the `type` of problems, such as https://docs.example.org/problems/.
+problemTypeBase: ""
 # With `false`, every operation responds with 501.
 apiEnabled: true
 # `text` or `json`

@@ -60,7 +60,7 @@ mod signals;
 pub mod traces;
 
 pub use self::failure::{Failure, with_causes};
-pub use self::http::{ApiDocument, Application, HttpServer, Limits, Operations, Probe};
+pub use self::http::{ApiDocument, Application, HttpServer, Limits, Operations, Probe, ProblemTypeBase};
 pub use self::log::LogFormat;
 pub use self::metrics::Metrics;
 pub use self::open_files::allow_open_files;

@@ -58,6 +58,7 @@ fn the_chart_has_a_value_for_each_setting() {
         "cursorKeys": { "secretName": "i" },
         "tracesUrl": "http://j",
         "outboxInterval": "1s",
+        "problemTypeBase": "urn:k:",
     }));
     assert_eq!(helm.lint(&complete), Ok(()));
     let release = helm.render(&complete).unwrap();

@@ -39,6 +39,7 @@ labels:
 COUNTERPART_LISTEN: 0.0.0.0:8080
 COUNTERPART_LOG: {{ .Values.log | quote }}
 COUNTERPART_OUTBOX_INTERVAL: {{ .Values.outboxInterval | quote }}
+COUNTERPART_PROBLEM_TYPE_BASE: {{ .Values.problemTypeBase | quote }}
 COUNTERPART_PROVIDER_BUNDLES: {{ ternary "on" "off" .Values.apiEnabled | quote }}
 OTEL_EXPORTER_OTLP_ENDPOINT: {{ .Values.tracesUrl | quote }}
 {{- if .Values.relationships }}

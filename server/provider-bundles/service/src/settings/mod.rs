@@ -9,7 +9,7 @@ pub(crate) use self::flags::{DatabaseFlag, ProviderBundles, ServeFlags};
 pub(crate) use self::parse::parse_database_url;
 
 use counterpart_identity::{ExpectedClaims, KeySource, TokenRules};
-use counterpart_process::{Limits, LogFormat};
+use counterpart_process::{Limits, LogFormat, ProblemTypeBase};
 use counterpart_store::Address;
 use std::net::SocketAddr;
 use std::path::PathBuf;
@@ -47,11 +47,19 @@ pub struct Options {
     /// The SpiceDB that takes the place of the embedded checker.
     pub spicedb: Option<counterpart_spicedb::Options>,
     pub token_rules: TokenRules,
+    /// The beginning of the `type` of problems. `None` keeps that of the contract.
+    pub problem_type_base: Option<ProblemTypeBase>,
 }
 
 impl Default for Options {
     fn default() -> Self {
-        Self { postgres: None, postgres_connections: None, spicedb: None, token_rules: TokenRules::for_relationships() }
+        Self {
+            postgres: None,
+            postgres_connections: None,
+            spicedb: None,
+            token_rules: TokenRules::for_relationships(),
+            problem_type_base: None,
+        }
     }
 }
 

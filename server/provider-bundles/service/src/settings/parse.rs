@@ -4,7 +4,7 @@ use super::flags::SpiceDbFlags;
 use super::{ApiSwitch, DatabaseFlag, Options, ServeFlags, Settings};
 use counterpart_identity::TokenRules;
 use counterpart_process::settings::{InvalidSettings, SettingsCheck, parse_listen, parse_path};
-use counterpart_process::{Limits, LogFormat};
+use counterpart_process::{Limits, LogFormat, ProblemTypeBase};
 use counterpart_store::{Address, Location};
 use std::path::PathBuf;
 use std::time::Duration;
@@ -28,14 +28,20 @@ impl ServeFlags {
             self.outbox_interval.as_deref().unwrap_or("200ms"),
         ));
         let api = check.take(parse_api_switch(self.provider_bundles.as_deref()));
+        let problem_type_base = check.take(self.problem_type_base.as_deref().map(ProblemTypeBase::parse).transpose());
         let log = check.take(LogFormat::parse(self.log.as_deref()));
         let settings = || {
             let (database, postgres) = match database? {
                 Location::File(path) => (path, None),
                 Location::Server(address) => (PathBuf::new(), Some(address)),
             };
-            let options =
-                Options { postgres, postgres_connections: connections?, spicedb: spicedb?, token_rules: token_rules? };
+            let options = Options {
+                postgres,
+                postgres_connections: connections?,
+                spicedb: spicedb?,
+                token_rules: token_rules?,
+                problem_type_base: problem_type_base?,
+            };
             let settings = Settings {
                 listen: listen?,
                 database,

@@ -82,6 +82,7 @@ fn all_mistakes_are_reported_together() {
     for url in ["bundles.db", "sqlite://", "sqlite::memory:", "sqlite://:memory:", "sqlite://a?mode=memory"] {
         assert!(settings(&format!("database_url = '{url}'")).unwrap_err().contains("DATABASE_URL"), "{url}");
     }
+    assert!(settings("problem_type_base = 'docs'").unwrap_err().contains("PROBLEM_TYPE_BASE"));
     for interval in ["0s", "2h", "-1s", "200"] {
         assert!(settings(&format!("outbox_interval = '{interval}'")).unwrap_err().contains("INTERVAL"), "{interval}");
     }

@@ -4,6 +4,7 @@ use super::dispatch::Site;
 use super::document::ApiDocument;
 use super::limits::Limits;
 use super::pages::{Page, Probe};
+use super::problem_types::ProblemTypeBase;
 use crate::metrics::Metrics;
 use axum::body::Body;
 use counterpart::server::{Service, ServiceError};
@@ -66,6 +67,9 @@ impl<P: Probe, S: Operations> Site for Application<P, S> {
     }
     fn has_own_limits(&self, request: &Request<Body>) -> bool {
         self.service.has_own_limits(request)
+    }
+    fn problem_type_base(&self) -> Option<&ProblemTypeBase> {
+        self.document.problem_type_base.as_ref()
     }
     fn error_response(&self, error: ServiceError, path: &str, detail: &str) -> Response<Body> {
         self.service.service().error_response(error, path, detail)

@@ -1,6 +1,7 @@
 //! Passes each request to an operator page or to the operations, and logs and counts the response.
 
 use super::limits::Limits;
+use super::problem_types::ProblemTypeBase;
 use super::request_id;
 use crate::metrics::Metrics;
 use axum::body::Body;
@@ -29,6 +30,9 @@ pub(super) trait Site: Send + Sync + 'static {
     fn handle(&self, request: Request<Body>) -> impl Future<Output = Response<Body>> + Send;
     fn has_own_limits(&self, _: &Request<Body>) -> bool {
         false
+    }
+    fn problem_type_base(&self) -> Option<&ProblemTypeBase> {
+        None
     }
     fn error_response(&self, error: ServiceError, path: &str, detail: &str) -> Response<Body>;
 }
@@ -69,6 +73,9 @@ impl<S: Site> Dispatcher<S> {
         let id = request_id::assign(request.headers_mut());
         let method = request.method().clone();
         let mut response = self.dispatch(request).await;
+        if let Some(base) = self.0.site.problem_type_base() {
+            response = base.apply_to_response(response).await;
+        }
         response.headers_mut().insert(REQUEST_ID, id);
         let duration = since.elapsed();
         self.0.site.metrics().requests.count(log_response(&method, &response, duration), duration);

@@ -1,5 +1,6 @@
 //! The OpenAPI document that a server publishes about itself.
 
+use super::problem_types::ProblemTypeBase;
 use serde::ser::Error;
 use serde_transcode::Transcoder;
 
@@ -8,12 +9,26 @@ use serde_transcode::Transcoder;
 pub struct ApiDocument {
     pub(super) json: &'static str,
     pub(super) yaml: String,
+    pub(super) problem_type_base: Option<ProblemTypeBase>,
 }
 
 impl ApiDocument {
     /// Takes the document as JSON and converts it to YAML.
     pub fn new(json: &'static str) -> Result<Self, serde_json::Error> {
-        Ok(Self { json, yaml: to_yaml(json)? })
+        Self::with_problem_type_base(json, None)
+    }
+
+    /// Like [`new`](Self::new). A base replaces `https://errors.example.com/` in the document, and in the `type` of the
+    /// problems that the server sends, so that both agree. The changed document is never freed.
+    pub fn with_problem_type_base(
+        json: &'static str,
+        base: Option<ProblemTypeBase>,
+    ) -> Result<Self, serde_json::Error> {
+        let json: &'static str = match &base {
+            Some(base) => base.apply_to_document(json).leak(),
+            None => json,
+        };
+        Ok(Self { json, yaml: to_yaml(json)?, problem_type_base: base })
     }
 }
 

@@ -20,6 +20,7 @@
 
 #![warn(missing_docs)]
 
+mod authority;
 mod conventions;
 mod propagator;
 mod settings;
@@ -28,7 +29,7 @@ pub use self::propagator::traceparent;
 pub use self::settings::InvalidSettings;
 
 use opentelemetry::trace::TracerProvider;
-use opentelemetry_otlp::{SpanExporter, WithExportConfig};
+use opentelemetry_otlp::{SpanExporter, WithExportConfig, WithHttpConfig};
 use opentelemetry_sdk::Resource;
 use opentelemetry_sdk::trace::SdkTracerProvider;
 use tracing::subscriber::Interest;
@@ -62,8 +63,11 @@ impl Traces {
     }
 
     fn start(settings: &Settings, service: &str) -> Result<Self, InvalidSettings> {
-        let exporter = SpanExporter::builder().with_http().with_endpoint(&settings.url).build();
-        let exporter = exporter.map_err(|error| InvalidSettings(error.to_string()))?;
+        let mut exporter = SpanExporter::builder().with_http().with_endpoint(&settings.url);
+        if let Some(authority) = &settings.authority {
+            exporter = exporter.with_http_client(authority.client()?);
+        }
+        let exporter = exporter.build().map_err(|error| InvalidSettings(error.to_string()))?;
         let mut resource = Resource::builder();
         if !settings.names_service {
             resource = resource.with_service_name(service.to_owned());

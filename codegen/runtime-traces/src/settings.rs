@@ -6,6 +6,8 @@ use std::fmt;
 
 use http::Uri;
 
+use crate::authority::Authority;
+
 /// An error in the settings of the export. It omits URLs, because they can contain credentials.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct InvalidSettings(pub(crate) String);
@@ -15,6 +17,7 @@ pub(crate) struct Settings {
     /// With the path for traces.
     pub(crate) url: String,
     pub(crate) names_service: bool,
+    pub(crate) authority: Option<Authority>,
 }
 
 impl Settings {
@@ -37,11 +40,13 @@ impl Settings {
         }
         let attributes = variable("OTEL_RESOURCE_ATTRIBUTES").unwrap_or_default();
         let is_attribute = attributes.split(',').any(|attribute| attribute.trim().starts_with("service.name="));
-        Ok(Some(Self { url, names_service: is_attribute || variable("OTEL_SERVICE_NAME").is_some() }))
+        let uses_tls = url.to_ascii_lowercase().starts_with("https:");
+        let authority = Authority::read(variable).filter(|_| uses_tls);
+        Ok(Some(Self { url, names_service: is_attribute || variable("OTEL_SERVICE_NAME").is_some(), authority }))
     }
 
     pub(crate) fn for_collector(collector: &str) -> Result<Self, InvalidSettings> {
-        Ok(Self { url: checked("the collector", &traces_url(collector))?, names_service: false })
+        Ok(Self { url: checked("the collector", &traces_url(collector))?, names_service: false, authority: None })
     }
 }
 

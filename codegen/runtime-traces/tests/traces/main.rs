@@ -2,6 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by a panic")]
 
+mod authority;
 mod grpc_calls;
 mod http_calls;
 

@@ -28,7 +28,8 @@ impl From<CompletionError> for Rejection {
 
 fn unavailable(fault: Fault) -> impl FnOnce(Unavailable) -> CompletionError {
     move |unavailable| {
-        tracing::error!(%unavailable, ?fault, "the response cannot be completed");
+        // The fault only selects the response. In the log, `Panic` would suggest a bug.
+        tracing::error!(%unavailable, "the response cannot be completed");
         CompletionError(fault)
     }
 }

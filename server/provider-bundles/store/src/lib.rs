@@ -55,7 +55,7 @@ pub use self::error::StoreError;
 pub use self::location::Location;
 pub use self::outbox::{Event, EventState, Lag, Outbox};
 pub use self::partial_file::PartialFile;
-pub use self::postgres::{Postgres, PostgresChange, PostgresOptions, ServerLock, ServerRole};
+pub use self::postgres::{NotReady, Postgres, PostgresChange, PostgresOptions, ServerLock, ServerRole};
 pub use self::queries::Clock;
 pub use self::records::{
     Bundle, BundleCloud, BundlePatch, Cloud, CloudPatch, Content, Declaration, NewBundle, NewCloud, Page, Pin, Source,

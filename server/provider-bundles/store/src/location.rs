@@ -6,7 +6,6 @@ use std::path::PathBuf;
 
 /// A SQLite file, or a database on a PostgreSQL server. It is printed without a password.
 #[derive(Debug, Clone)]
-#[expect(clippy::large_enum_variant, reason = "a process has one")]
 pub enum Location {
     File(PathBuf),
     Server(Address),

@@ -41,6 +41,15 @@ pub trait RelationshipLog: Relationships {
         expected_marker: &str,
         progress: &CopyProgress,
     ) -> impl Future<Output = Result<bool, StoreError>> + Send;
+    /// Commits the marker of a write before the external checker gets it. It is kept for at least 30 days.
+    ///
+    /// The default keeps nothing, so a write that is not recorded afterwards looks like that of another database.
+    fn announce(&self, _marker: &str) -> impl Future<Output = Result<(), StoreError>> + Send {
+        std::future::ready(Ok(()))
+    }
+    fn is_announced(&self, _marker: &str) -> impl Future<Output = Result<bool, StoreError>> + Send {
+        std::future::ready(Ok(false))
+    }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -10,6 +10,7 @@ mod moved;
 mod outbox;
 mod relationships;
 mod serve;
+mod spicedb;
 
 pub(crate) use self::audit::format_head as audit_head;
 

@@ -4,7 +4,7 @@
 //! SpiceDB.
 
 use super::author::AuthorFlag;
-use super::{change_database, read_database, require_database, warn};
+use super::{change_database, read_database, require_database, spicedb, warn};
 use crate::relationships_text::{RelationshipsText, refuse};
 use crate::settings::DatabaseFlag;
 use counterpart_process::Failure;
@@ -38,6 +38,10 @@ pub(super) enum Command {
     Export(DatabaseFlag),
     /// Print the revoked relationships, in the same format
     Revoked(DatabaseFlag),
+    /// Print the differences between the database and SpiceDB; the exit status is 3 if there are any
+    Compare(spicedb::Flags),
+    /// Make SpiceDB equal to the database, as after a restore. Prints the differences, and asks first
+    TakeOver(spicedb::TakeOverFlags),
 }
 
 #[derive(Debug, clap::Args)]
@@ -61,6 +65,8 @@ pub(super) fn run(command: Command) -> CommandResult {
         Command::RemoveSubject { database, author, subject } => {
             remove_subject(&database.into_database()?, &subject, &author.into_actor("RemoveSubject"))
         }
+        Command::Compare(flags) => spicedb::compare(flags),
+        Command::TakeOver(flags) => spicedb::take_over(flags),
         Command::Export(database) => read_database(database, async |store| print_document(&store.load().await?)),
         Command::Revoked(database) => read_database(database, async |store| print_document(&store.revoked().await?)),
     }

@@ -64,7 +64,7 @@ pub(crate) struct ServeFlags {
 }
 
 #[derive(Debug, Clone, clap::Args)]
-pub(super) struct SpiceDbFlags {
+pub(crate) struct SpiceDbFlags {
     /// gRPC address of a SpiceDB that decides access, such as `https://spicedb:50051`; several replicas need it
     /// [default: the embedded checker]
     #[arg(

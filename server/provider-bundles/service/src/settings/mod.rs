@@ -5,7 +5,7 @@
 mod flags;
 mod parse;
 
-pub(crate) use self::flags::{DatabaseFlag, ProviderBundles, ServeFlags};
+pub(crate) use self::flags::{DatabaseFlag, ProviderBundles, ServeFlags, SpiceDbFlags};
 pub(crate) use self::parse::parse_database_url;
 
 use counterpart_identity::{ExpectedClaims, KeySource, TokenRules};

@@ -1,7 +1,6 @@
 //! Parses the text of settings, with defaults for what is not set.
 
-use super::flags::SpiceDbFlags;
-use super::{ApiSwitch, DatabaseFlag, Options, ServeFlags, Settings};
+use super::{ApiSwitch, DatabaseFlag, Options, ServeFlags, Settings, SpiceDbFlags};
 use counterpart_identity::TokenRules;
 use counterpart_process::settings::{InvalidSettings, SettingsCheck, parse_listen, parse_path};
 use counterpart_process::{Limits, LogFormat, ProblemTypeBase};
@@ -70,7 +69,7 @@ impl DatabaseFlag {
 }
 
 impl SpiceDbFlags {
-    fn into_options(self) -> Result<Option<counterpart_spicedb::Options>, String> {
+    pub(crate) fn into_options(self) -> Result<Option<counterpart_spicedb::Options>, String> {
         const URL: &str = "COUNTERPART_SPICEDB_URL (--spicedb-url)";
         const TOKEN_FILE: &str = "COUNTERPART_SPICEDB_TOKEN_FILE (--spicedb-token-file)";
         const CA_FILE: &str = "COUNTERPART_SPICEDB_CA_FILE (--spicedb-ca-file)";

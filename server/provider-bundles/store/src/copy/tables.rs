@@ -32,7 +32,7 @@ macro_rules! table {
 }
 
 /// In the order of their foreign keys. Triggers fill `revivals`.
-pub(super) const TABLES: [Table; 11] = [
+pub(super) const TABLES: [Table; 12] = [
     table!(
         "bundles",
         "id, display_name, slug, provider, packages, config_api_version, latest_version, created_at, updated_at, revision"
@@ -46,6 +46,7 @@ pub(super) const TABLES: [Table; 11] = [
     table!("relationships", "relationship, object"),
     table!("relationship_changes", "relationship, sequence, state"),
     table!("relationship_head", "id, head, urgent, copy_position, copy_marker, copy_token, installation"),
+    table!("announcements", "marker, at"),
     table!("deletions", "object, at"),
     table!("outbox", "id, name, aggregate, body, request_id, at, next_at, attempts, state, last_error"),
     table!(

@@ -184,6 +184,12 @@ impl RelationshipLog for Database {
     async fn log_state(&self) -> Result<LogState, StoreError> {
         traced!(self, "get_relationship_head", log_state())
     }
+    async fn announce(&self, marker: &str) -> Result<(), StoreError> {
+        traced!(self, "announce_relationship_copy", announce(marker))
+    }
+    async fn is_announced(&self, marker: &str) -> Result<bool, StoreError> {
+        traced!(self, "find_announcement", is_announced(marker))
+    }
     async fn record_copy(&self, expected_marker: &str, progress: &CopyProgress) -> Result<bool, StoreError> {
         traced!(self, "record_relationship_copy", record_copy(expected_marker, progress))
     }

@@ -3,6 +3,7 @@
 use super::{Postgres, Purpose};
 use crate::audit::Actor;
 use crate::error::StoreError;
+use crate::queries::announcements;
 use crate::queries::{access, relationships};
 use crate::relationships::{
     AccessChange, AccessReport, CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships,
@@ -72,6 +73,12 @@ impl RelationshipLog for Postgres {
     }
     async fn log_state(&self) -> Result<LogState, StoreError> {
         relationships::log_state(&mut self.session(Purpose::Request).await?).await
+    }
+    async fn announce(&self, marker: &str) -> Result<(), StoreError> {
+        announcements::insert(&mut self.session(Purpose::Background).await?, marker).await
+    }
+    async fn is_announced(&self, marker: &str) -> Result<bool, StoreError> {
+        announcements::contains(&mut self.session(Purpose::Request).await?, marker).await
     }
     async fn record_copy(&self, expected_marker: &str, progress: &CopyProgress) -> Result<bool, StoreError> {
         relationships::record_copy(&mut self.session(Purpose::Background).await?, expected_marker, progress).await

@@ -3,6 +3,7 @@
 
 pub(crate) mod access;
 pub(crate) mod anchors;
+pub(crate) mod announcements;
 pub(crate) mod arguments;
 pub(crate) mod audit;
 mod audit_entry;

@@ -3,6 +3,7 @@
 use super::Sqlite;
 use crate::audit::Actor;
 use crate::error::StoreError;
+use crate::queries::announcements;
 use crate::queries::{access, relationships};
 use crate::relationships::{
     AccessChange, AccessReport, CopyProgress, LogState, RelationshipChange, RelationshipLog, Relationships,
@@ -72,6 +73,14 @@ impl RelationshipLog for Sqlite {
     }
     async fn log_state(&self) -> Result<LogState, StoreError> {
         relationships::log_state(&mut self.0.readers.get().await?).await
+    }
+    async fn announce(&self, marker: &str) -> Result<(), StoreError> {
+        let mut change = self.change().await?;
+        announcements::insert(change.session()?, marker).await?;
+        change.commit_change().await
+    }
+    async fn is_announced(&self, marker: &str) -> Result<bool, StoreError> {
+        announcements::contains(&mut self.0.readers.get().await?, marker).await
     }
     async fn record_copy(&self, expected_marker: &str, progress: &CopyProgress) -> Result<bool, StoreError> {
         let mut change = self.change().await?;

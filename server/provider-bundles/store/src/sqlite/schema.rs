@@ -21,6 +21,7 @@ const VIEWS_FOR_FIRST: &str = "
 
 /// The same for the third migration.
 const VIEWS_FOR_SECOND: &str = "
+    CREATE TEMP VIEW announcements AS SELECT '' AS marker, 0 AS at WHERE false;
     CREATE TEMP VIEW audit_anchors AS SELECT sequence, hash FROM audit WHERE false;";
 
 /// The schema of a file that can be read.

@@ -78,6 +78,7 @@ macro_rules! suite {
                 the_log_has_the_latest_change_of_each_relationship,
                 only_a_grant_undoes_a_revocation,
                 the_progress_of_a_copy_needs_the_current_marker,
+                an_announcement_outlasts_later_ones,
                 a_follower_of_the_log_misses_no_concurrent_change,
                 more_relationships_than_one_statement_takes;
             time:

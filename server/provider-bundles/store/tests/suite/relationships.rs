@@ -118,6 +118,14 @@ pub(crate) async fn only_a_grant_undoes_a_revocation<S: Everything>(store: S, _:
     assert!(store.log_state().await.expect("state").urgent > revoked.urgent);
 }
 
+pub(crate) async fn an_announcement_outlasts_later_ones<S: Everything>(store: S, _: TestClock) {
+    for marker in ["a", "b"] {
+        assert!(!store.is_announced(marker).await.expect("read"));
+        store.announce(marker).await.expect("announce");
+    }
+    assert!(store.is_announced("a").await.expect("read") && store.is_announced("b").await.expect("read"));
+}
+
 pub(crate) async fn the_progress_of_a_copy_needs_the_current_marker<S: Everything>(store: S, _: TestClock) {
     let at = |position, marker: &str| CopyProgress { position, marker: marker.to_owned(), token: "t".to_owned() };
     store.touch(texts(&[ADA, BOB])).await.expect("touch");

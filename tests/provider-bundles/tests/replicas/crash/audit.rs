@@ -23,6 +23,10 @@ impl AuditLog {
         let mut rows = BTreeMap::new();
         for line in world.done(&["audit", "export"]).lines() {
             let row: Value = serde_json::from_str(line).unwrap();
+            // Grants and revocations belong to no request.
+            if row["relation"].as_str().unwrap().starts_with("relationship.") {
+                continue;
+            }
             let earlier = rows.insert(row["request_id"].as_str().unwrap().to_owned(), row);
             assert!(earlier.is_none(), "a request has two rows: {earlier:?} and {line}");
         }

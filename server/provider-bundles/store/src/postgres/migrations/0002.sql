@@ -19,3 +19,23 @@ END $$;
 
 CREATE TRIGGER audit_keeps_rows AFTER DELETE ON audit REFERENCING OLD TABLE AS deleted
 EXECUTE FUNCTION refuse_unarchived();
+
+
+-- The locks of servers behind a pooler. Unlogged, so that a crash or a failover ends them, as it ends advisory locks.
+CREATE UNLOGGED TABLE server_leases (
+    id uuid PRIMARY KEY,
+    is_exclusive boolean NOT NULL,
+    -- Identifies the run of PostgreSQL and the copy of this table in which the lease was taken.
+    incarnation text NOT NULL,
+    renewed_at timestamptz NOT NULL,
+    duration interval NOT NULL
+);
+
+
+-- The marker of each write to SpiceDB, committed before it is sent, with the time in seconds.
+CREATE TABLE announcements (
+    marker text COLLATE "C" PRIMARY KEY,
+    at bigint NOT NULL
+);
+
+CREATE INDEX announcements_at ON announcements (at);

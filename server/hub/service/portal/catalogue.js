@@ -2,6 +2,7 @@
 
 import { askForClaims, askToDisable, claimName } from "/portal/dialogs.js";
 import { attempt, byId, element, showError, update } from "/portal/dom.js";
+import { loadKinds } from "/portal/kubectl.js";
 import { providersPath, request, session } from "/portal/session.js";
 
 const STATES = {
@@ -46,6 +47,11 @@ const categoryOf = (provider) => provider.category || "Other";
 const categories = () => [...new Set(catalogue?.providers.map(categoryOf))];
 const find = (name) => catalogue?.providers.find((provider) => provider.name === name);
 const displayNames = (names) => names.map((name) => find(name)?.displayName ?? name).join(", ");
+const isActive = (name) => ["enabled", "enabling"].includes(find(name)?.binding?.state);
+const missingFor = ({ dependencies }) => dependencies.filter((name) => !isActive(name));
+const dependentsOf = ({ name }) => catalogue.providers
+  .filter((other) => other.name !== name && isActive(other.name) && other.dependencies.includes(name))
+  .map((other) => other.name);
 
 // All categories share one grid. With a row for each, small categories would leave most of the page empty.
 function render() {
@@ -71,6 +77,7 @@ function card(provider) {
   const { name, displayName, binding, ready, dependencies } = provider;
   const undecided = binding?.undecidedClaims.map(claimName) ?? [];
   const rejected = binding?.rejectedClaims.map(claimName).filter((claim) => !undecided.includes(claim)) ?? [];
+  const missing = missingFor(provider);
   const note = (className, text) => text && element("p", { className: `note ${className}` }, text);
   const state = binding && STATES[binding.state];
   return element("article", { id: `provider-${name}`, tabIndex: -1, ariaLabel: displayName },
@@ -81,6 +88,7 @@ function card(provider) {
         element("small", {}, [provider.category, provider.vendor, provider.version].filter(Boolean).join(" · ")))),
     provider.description && element("p", {}, provider.description),
     note("", dependencies.length && `Requires ${displayNames(dependencies)}`),
+    note("warn", missing.length && `Enable ${displayNames(missing)} first.`),
     note("", rejected.length && `No access to ${rejected.join(", ")}`),
     note("", binding?.state === "enabled" && !provider.isUsable && "You may not use this provider."),
     note("warn", undecided.length ? `A decision is needed: it asks for new access to ${undecided.join(", ")}` : binding?.message),
@@ -117,7 +125,13 @@ function buttons({ name, apiExport, binding, permissionClaims }) {
 
 async function enable(provider) {
   const path = providersPath(session, `${provider.name}/enable`);
-  const acceptedClaims = await askForClaims(provider);
+  const reason = obstacle(provider, { missing: missingFor(provider) });
+  if (reason) return showError(reason, "change");
+  const [page, place] = [location.hash, providersPath(session, "")];
+  // The decision does not depend on the kinds, so it can do without them.
+  const kinds = provider.binding ? [] : await whileBusy(provider, () => loadKinds(provider).catch(() => []));
+  if (!session || location.hash !== page || providersPath(session, "") !== place) return;
+  const acceptedClaims = await askForClaims(provider, kinds);
   if (!acceptedClaims) return;
   // The hub grants the verbs that the provider declares now, which must be those that the user has seen.
   if (JSON.stringify(find(provider.name)?.permissionClaims) !== JSON.stringify(provider.permissionClaims)) {
@@ -128,21 +142,36 @@ async function enable(provider) {
 
 async function disable(provider) {
   const path = providersPath(session, `${provider.name}/disable`);
+  const reason = obstacle(provider, { dependents: dependentsOf(provider) });
+  if (reason) return showError(reason, "change");
   if (await askToDisable(provider, session)) await change(provider, path);
 }
 
-async function change({ name, displayName }, path, body) {
+// Why a provider cannot be enabled or disabled, from the catalogue or from a problem of the hub.
+function obstacle({ displayName }, { missing, dependents }) {
+  if (missing?.length) return `${displayName} requires ${displayNames(missing)}. Enable that first.`;
+  if (dependents?.length) return `${displayName} is required by ${displayNames(dependents)}. Disable that first.`;
+  return null;
+}
+
+async function change(provider, path, body) {
+  await whileBusy(provider, () => attempt("change", () => request("POST", path, body).catch((error) => {
+    // Another user may have changed the workspace since the catalogue was loaded.
+    const reason = obstacle(provider, error.problem ?? {});
+    throw reason ? new Error(reason) : error;
+  })));
+  catalogueEvents.dispatchEvent(new Event("change"));
+}
+
+async function whileBusy({ name }, task) {
   busy.add(name);
   render();
-  await attempt("change", () => request("POST", path, body).catch((error) => {
-    const { missing, dependents } = error.problem ?? {};
-    if (missing) throw new Error(`${displayName} requires ${displayNames(missing)}. Enable that first.`);
-    if (dependents) throw new Error(`${displayName} is required by ${displayNames(dependents)}. Disable that first.`);
-    throw error;
-  }));
-  busy.delete(name);
-  render();
-  catalogueEvents.dispatchEvent(new Event("change"));
+  try {
+    return await task();
+  } finally {
+    busy.delete(name);
+    render();
+  }
 }
 
 byId("search").oninput = render;

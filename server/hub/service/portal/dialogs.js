@@ -7,9 +7,10 @@ const READ_VERBS = ["get", "list", "watch"];
 export const claimName = ({ group, resource }) => (group ? `${resource}.${group}` : resource);
 
 // Returns the accepted claims, or `null` if the user cancels.
-export async function askForClaims({ displayName, permissionClaims: claims, binding }) {
+export async function askForClaims({ displayName, permissionClaims: claims, binding }, kinds) {
   const rows = claims.map((claim) => claimRow(claim, binding));
   const details = [
+    kinds.length && element("p", {}, `It adds these kinds: ${kinds.join(", ")}`),
     element("p", {}, "The provider can read and change the objects of its own API in this workspace."),
     claims.length && element("fieldset", {},
       element("legend", {}, "It also asks for these permissions, and may not work completely without them. Tick those that you grant."),

@@ -3,10 +3,11 @@
 import { catalogueEvents, loadCatalogue, showCatalogue } from "/portal/catalogue.js";
 import { dismissDialogs } from "/portal/dialogs.js";
 import { attempt, byId, showError } from "/portal/dom.js";
+import { showKinds } from "/portal/kubectl.js";
 import { selectedPage, showPages } from "/portal/pages.js";
 import { renewIfDue, session, sessionEvents, setSession } from "/portal/session.js";
 import { showSignIn, signInFromAddress } from "/portal/sign-in.js";
-import { showWorkspaces } from "/portal/workspaces.js";
+import { showNames, showWorkspaces } from "/portal/workspaces.js";
 
 const REFRESH_MS = 5000;
 
@@ -31,6 +32,7 @@ function route() {
   if (view === "sign-in") showSignIn();
   else if (view === "workspaces") showWorkspaces();
   else refresh();
+  showNames();
 }
 
 function showHeader() {
@@ -55,6 +57,7 @@ const refresh = () => isInWorkspace() && attempt("refresh", async () => {
   if (catalogue.problem?.code === "not_a_member") return leaveWorkspace();
   if (catalogue instanceof Error) throw catalogue;
   showCatalogue(catalogue);
+  showKinds(catalogue.providers);
   showPages(catalogue.providers);
 });
 
@@ -77,6 +80,7 @@ sessionEvents.addEventListener("change", () => {
   latest = null;
   showError("");
   showCatalogue(null);
+  showKinds([]);
   showPages([]);
   route();
 });

@@ -4,6 +4,23 @@ import { attempt, byId, element, onSubmit } from "/portal/dom.js";
 import { providersPath, request, session, setSession } from "/portal/session.js";
 
 let listings = 0;
+let lookups = 0;
+
+// The names that an administrator needs for a role binding. They often differ from the name in the header.
+export function showNames() {
+  const own = ++lookups;
+  const places = [...document.querySelectorAll(".names")];
+  for (const place of places) place.replaceChildren();
+  if (!session) return;
+  attempt("names", async () => {
+    const { name, groups } = await request("GET", "/api/portal/user");
+    if (own !== lookups) return;
+    const code = (text) => element("code", {}, text);
+    for (const place of places) {
+      place.append("In role bindings, you are the user ", code(name), " in the groups ", ...groups.flatMap((group) => [code(group), " "]));
+    }
+  });
+}
 
 export function showWorkspaces() {
   byId("workspace-list").replaceChildren();

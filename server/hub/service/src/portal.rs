@@ -22,6 +22,7 @@ pub(crate) fn response(request: &Request<Body>) -> Option<Response<Body>> {
         "/portal/catalogue.js" => (SCRIPT, include_str!("../portal/catalogue.js")),
         "/portal/dialogs.js" => (SCRIPT, include_str!("../portal/dialogs.js")),
         "/portal/dom.js" => (SCRIPT, include_str!("../portal/dom.js")),
+        "/portal/kubectl.js" => (SCRIPT, include_str!("../portal/kubectl.js")),
         "/portal/pages.js" => (SCRIPT, include_str!("../portal/pages.js")),
         "/portal/session.js" => (SCRIPT, include_str!("../portal/session.js")),
         "/portal/sign-in.js" => (SCRIPT, include_str!("../portal/sign-in.js")),

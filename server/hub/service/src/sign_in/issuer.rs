@@ -52,6 +52,10 @@ impl Issuer {
         Ok(Self { url: url.to_owned(), transport, known: Mutex::new(None) })
     }
 
+    pub(super) fn url(&self) -> &str {
+        &self.url
+    }
+
     pub(super) fn transport(&self) -> &Transport {
         &self.transport
     }

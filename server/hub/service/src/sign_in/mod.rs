@@ -13,8 +13,10 @@ use self::issuer::Issuer;
 use self::session::{IdToken, SessionCheck, Tokens};
 use self::transport::TransportError;
 use crate::settings::{Options, Settings};
+use crate::tenants::UserNameRule;
 use counterpart_identity::TokenVerifier;
 use counterpart_process::Failure;
+use hub_portal::types::Login;
 use hub_v2::types::{Session, SignInAttempt, SignInCode};
 use oauth2::basic::{
     BasicErrorResponse, BasicRevocationErrorResponse, BasicTokenIntrospectionResponse, BasicTokenType,
@@ -65,12 +67,14 @@ struct Registration {
     secret_file: Option<PathBuf>,
     scopes: Vec<String>,
     check: SessionCheck,
+    kubectl_client_id: Option<String>,
 }
 
 impl SignInFlow {
     pub(crate) fn new(settings: &Settings, options: &Options, verifier: TokenVerifier) -> Result<Self, Failure> {
         if !is_issuer_url(&settings.expected.issuer) {
-            if options.oidc_client_id.is_some() || options.oidc_client_secret_file.is_some() {
+            let has_client = options.oidc_client_id.is_some() || options.kubectl_client_id.is_some();
+            if has_client || options.oidc_client_secret_file.is_some() {
                 let message =
                     "an OpenID Connect client needs an `https://` URL as COUNTERPART_JWT_ISSUER (--jwt-issuer)";
                 return Err(Failure::new(message));
@@ -81,12 +85,16 @@ impl SignInFlow {
             parse_secret(file, std::fs::read_to_string(file))?;
         }
         let client_id = options.oidc_client_id.as_ref().unwrap_or(&settings.expected.audience);
+        // A credential plugin sends the ID token, whose audience is its client, and users must not get the secret.
+        let suits_kubectl = *client_id == settings.expected.audience && options.oidc_client_secret_file.is_none();
+        let names = UserNameRule::new(&settings.expected.issuer, options);
         Ok(Self(Some(Arc::new(Registration {
             issuer: Issuer::new(&settings.expected.issuer, settings.limits.request_timeout)?,
             client_id: client_id.clone(),
             secret_file: options.oidc_client_secret_file.clone(),
             scopes: scopes(options),
-            check: SessionCheck::new(verifier, client_id.clone()),
+            check: SessionCheck::new(verifier, client_id.clone(), names),
+            kubectl_client_id: options.kubectl_client_id.clone().or_else(|| suits_kubectl.then(|| client_id.clone())),
         }))))
     }
 
@@ -131,6 +139,18 @@ impl SignInFlow {
             Ok(response) => Ok(own.check.next_session(Tokens::from(&response), refresh_token.into_secret()).await),
             Err(error) => rejection(error).map(Err),
         }
+    }
+
+    /// How a credential plugin of `kubectl` signs in; `None` without a client that users may know completely.
+    pub(crate) async fn kubectl_login(&self) -> Option<Login> {
+        let own = self.0.as_deref()?;
+        let client = own.kubectl_client_id.clone()?;
+        let scopes = match own.issuer.configuration().await {
+            Ok(configuration) => configuration.supported(&own.scopes).into_iter().map(String::from).collect(),
+            // A kubeconfig with the user's present token needs no issuer, so its failure must not prevent that.
+            Err(_) => own.scopes.clone(),
+        };
+        Some(Login { issuer: own.issuer.url().to_owned(), client, scopes })
     }
 
     fn registration(&self) -> Result<&Registration, SignInError> {

@@ -1,6 +1,7 @@
 //! Verifies the tokens that the issuer has sent, and selects the bearer token of the session.
 
 use super::Rejection;
+use crate::tenants::UserNameRule;
 use counterpart_identity::{TokenError, TokenVerifier, VerifiedToken};
 use hub_v2::types::Session;
 use oauth2::basic::BasicTokenType;
@@ -40,11 +41,12 @@ impl From<&StandardTokenResponse<IdToken, BasicTokenType>> for Tokens {
 pub(super) struct SessionCheck {
     verifier: TokenVerifier,
     client_id: String,
+    names: UserNameRule,
 }
 
 impl SessionCheck {
-    pub(super) fn new(verifier: TokenVerifier, client_id: String) -> Self {
-        Self { verifier, client_id }
+    pub(super) fn new(verifier: TokenVerifier, client_id: String, names: UserNameRule) -> Self {
+        Self { verifier, client_id, names }
     }
 
     /// For the tokens of a code, which must include an ID token with the nonce of the attempt.
@@ -91,6 +93,7 @@ impl SessionCheck {
         let (token, verified) = bearer.map_err(|error| {
             Rejection(format!("no ID token has the audience of the hub, and the access token is invalid: {error}"))
         })?;
+        self.names.name(&verified.claims).map_err(Rejection)?;
         let named = identity.unwrap_or(&verified);
         let user = NAMES.into_iter().find_map(|claim| text_claim(named, claim)).unwrap_or(named.caller.subject());
         Ok(Session {

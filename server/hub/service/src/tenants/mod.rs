@@ -6,10 +6,12 @@
 mod directory;
 mod right;
 mod user;
+mod user_name;
 
 pub(crate) use self::directory::Directory;
 pub(crate) use self::right::Right;
 pub(crate) use self::user::Groups;
+pub(crate) use self::user_name::UserNameRule;
 
 use self::user::User;
 use crate::platform::TENANTS;
@@ -79,6 +81,11 @@ pub(crate) struct Tenants {
 impl Tenants {
     pub(crate) fn new(plane: ControlPlane, groups_prefix: &str) -> Self {
         Self { plane, groups_prefix: groups_prefix.into(), usages: Recent::new(MEMORY, 10_000) }
+    }
+
+    /// The groups by which role bindings can refer to a caller.
+    pub(crate) fn groups(&self, caller: &Caller) -> Vec<String> {
+        caller.get::<Groups>().cloned().unwrap_or_default().on_control_plane(&self.groups_prefix)
     }
 
     pub(crate) async fn authorize(

@@ -1,5 +1,8 @@
 //! The control plane decides what a user may do, and providers are only available where they are enabled.
 
+mod manual;
+mod tls;
+
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use counterpart_hub_tests::{Backend, ENTRIES, Reply, Trouble, World, catalogue_entry, eventually, token};
@@ -139,6 +142,11 @@ async fn roles_of_the_workspace_decide() {
     groups_use_providers(&world).await;
     page_tokens_carry_groups(&world, &cluster).await;
     workspaces_are_listed(&world).await;
+
+    world.options.username_claim = Some("email".to_owned());
+    world.restart().await;
+    world.wait_until_ready().await;
+    another_claim_names_users(&world, &cluster).await;
 }
 
 async fn enabling_is_split_into_rights(world: &World) {
@@ -210,6 +218,22 @@ async fn page_tokens_carry_groups(world: &World, cluster: &str) {
 
     world.admin.delete(&format!("/clusters/{cluster}/apis/{RBAC}/v1/clusterrolebindings/staff")).await;
     eventually("the right ends", async || page.backend("quickstart").await.code() == "not_a_member").await;
+}
+
+async fn another_claim_names_users(world: &World, cluster: &str) {
+    let subject = json!({ "apiGroup": RBAC, "kind": "User", "name": "joan@example.com" });
+    grant(world, cluster, "joan", "quickstart-user", subject).await;
+    // The subject is that of the administrator, whose rights no longer follow from it.
+    let joan = Visitor::with_claim(world, "ada", "email", json!("joan@example.com"));
+    assert_eq!(joan.rights().await, json!([false, false, ["quickstart"]]));
+    let names = json!({ "name": "joan@example.com", "groups": ["system:authenticated"] });
+    assert_eq!(joan.get("/api/portal/user").await.json(), names);
+    for visitor in [&joan, &joan.page("quickstart").await] {
+        assert_eq!(visitor.backend("quickstart").await.json()["headers"]["x-kedge-user"], "joan@example.com");
+    }
+    assert_eq!(Visitor::user(world, "ada").get("/api/providers").await.code(), "unauthenticated");
+    let reserved = Visitor::with_claim(world, "eve", "email", json!("system:eve"));
+    assert_eq!(reserved.backend("quickstart").await.code(), "not_a_member");
 }
 
 async fn workspaces_are_listed(world: &World) {

@@ -81,6 +81,18 @@ impl Browser {
         self.on_element(&format!("{selector}:not(:disabled)"), "click", json!({})).await;
     }
 
+    /// Clicks on an element, and returns the content of the file that this saves.
+    pub(crate) async fn download(&self, selector: &str, name: &str) -> String {
+        let folder = tempfile::tempdir().unwrap();
+        let behavior = json!({ "behavior": "allow", "downloadPath": folder.path() });
+        self.post("goog/cdp/execute", json!({ "cmd": "Browser.setDownloadBehavior", "params": behavior }))
+            .await
+            .unwrap();
+        self.click(selector).await;
+        let content = async || std::fs::read_to_string(folder.path().join(name)).ok().filter(|text| !text.is_empty());
+        eventually("the file is saved", content).await
+    }
+
     pub(crate) async fn type_into(&self, selector: &str, text: &str) {
         self.on_element(selector, "value", json!({ "text": text })).await;
     }

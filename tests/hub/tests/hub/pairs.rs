@@ -21,6 +21,7 @@ const TENANT: (&str, &str) = ("acme", "shop");
 const IN_WORKSPACE: [&str; 4] = ["ListEnabledProviders", "EnableProvider", "DisableProvider", "CreatePageToken"];
 const PROXIES: [&str; 2] = ["ProxyProviderUi", "ProxyProviderBackend"];
 const METADATA: [&str; 2] = ["DescribeHubResource", "DescribeMcpResource"];
+const PORTAL: [&str; 2] = ["ListKinds", "DescribeCluster"];
 const WELL_KNOWN: &str = "/.well-known/oauth-protected-resource";
 
 /// Checks that a response is the problem with this code, in the documented form.
@@ -57,6 +58,9 @@ impl Draft {
             "ListWorkspaces" => (Method::GET, "/api/workspaces".to_owned()),
             "DescribeHubResource" => (Method::GET, WELL_KNOWN.to_owned()),
             "DescribeMcpResource" => (Method::GET, format!("{WELL_KNOWN}{}", crate::mcp::path("default"))),
+            "DescribeUser" => (Method::GET, "/api/portal/user".to_owned()),
+            "ListKinds" => (Method::GET, format!("/api/portal/providers/{provider}/kinds")),
+            "DescribeCluster" => (Method::GET, format!("/api/portal/orgs/{org}/workspaces/{workspace}/cluster")),
             "ListProviders" => (Method::GET, "/api/providers".to_owned()),
             "HeartbeatProvider" => (Method::POST, format!("/api/providers/{provider}/heartbeat")),
             "ListEnabledProviders" => (Method::GET, format!("{tenant}/enabled")),
@@ -107,8 +111,10 @@ impl Draft {
 async fn every_problem_of_every_operation() {
     let _turn = if Records::is_second_process() { None } else { external_turn().await };
     let Some(records) = Records::of("pairs::every_problem_of_every_operation", provoke).await else { return };
-    let contract = Build::new(root().join("contracts/hub-v2/openapi.yaml")).name("hub-v2");
-    let coverage = Coverage::default().contract(&contract).unwrap();
+    let contract = |name: &str| Build::new(root().join(format!("contracts/{name}/openapi.yaml"))).name(name);
+    let coverage = Coverage::default().contract(&contract("hub-v2")).unwrap();
+    // This operation only repeats the token.
+    let coverage = coverage.contract(&contract("hub-portal")).unwrap().exempt("hub-portal DescribeUser 500 internal");
     let report = coverage.handlers("counterpart_hub").handlers("hub::pairs::Defect").report(records.folder()).unwrap();
     assert!(report.is_complete(), "{report}");
     assert_eq!(report.lines(State::Undeclared), [""; 0]);
@@ -124,6 +130,7 @@ async fn provoke() {
     let provider = world.add_provider("quickstart", catalogue_entry("quickstart", &backend.url)).await;
     world.add_tenant(TENANT, "ada").await;
     callers(&world, &provider).await;
+    portal(&world).await;
     tools(&world).await;
     bodies(&world, &provider).await;
     enabling(&world, &backend).await;
@@ -140,7 +147,7 @@ async fn unavailable(world: &mut World) {
     world.relay.cause(Trouble::Outage);
     world.restart().await;
     let others = ["ListWorkspaces", "ListProviders", "HeartbeatProvider", "CallMcp"];
-    for operation in IN_WORKSPACE.into_iter().chain(PROXIES).chain(others) {
+    for operation in IN_WORKSPACE.into_iter().chain(PROXIES).chain(PORTAL).chain(others) {
         Draft::new(operation, "quickstart").fails("control_plane_unavailable", world).await;
     }
     world.relay.cause(Trouble::None);
@@ -153,6 +160,9 @@ async fn nonsense(world: &World, provider: &ProviderAccess) {
     world.relay.cause(Trouble::Garbage);
     for operation in IN_WORKSPACE.into_iter().chain(["ListWorkspaces", "ProxyProviderBackend", "CallMcp"]) {
         Draft::new(operation, "headless").fails("internal", world).await;
+    }
+    for operation in PORTAL {
+        Draft::new(operation, "quickstart").fails("internal", world).await;
     }
     let heartbeat = Draft::new("HeartbeatProvider", "quickstart").body(r#"{"version":"next"}"#);
     heartbeat.with("authorization", &format!("Bearer {}", provider.token)).fails("internal", world).await;
@@ -202,6 +212,19 @@ async fn defects(world: &mut World) {
     for operation in METADATA.into_iter().chain(["ListProviders", "ProxyProviderUi"]) {
         Draft::new(operation, "quickstart").fails("internal", world).await;
     }
+}
+
+async fn portal(world: &World) {
+    for operation in PORTAL.into_iter().chain(["DescribeUser"]) {
+        Draft::new(operation, "quickstart")
+            .with("authorization", "Bearer forged")
+            .fails("unauthenticated", world)
+            .await;
+    }
+    Draft::new("ListKinds", "unknown").fails("provider_not_found", world).await;
+    let cluster = || Draft::new("DescribeCluster", "");
+    cluster().with("authorization", &format!("Bearer {}", token("eve"))).fails("not_a_member", world).await;
+    cluster().at("/shop/", "/shop:x/").fails("not_a_member", world).await;
 }
 
 async fn callers(world: &World, provider: &ProviderAccess) {

@@ -27,6 +27,7 @@ async fn a_user_signs_in_at_the_issuer_and_works_with_the_rights_of_a_group() {
     choose_workspace(&browser).await;
     twelve_providers_fit(&browser).await;
     the_session_goes_on(&browser).await;
+    secrets_stay_out_of_kubeconfigs(&browser).await;
     a_guest_cannot_change_anything(&browser).await;
 
     // The issuer still knows Ada, and must not let the next person in as her.
@@ -36,6 +37,7 @@ async fn a_user_signs_in_at_the_issuer_and_works_with_the_rights_of_a_group() {
     browser.click("#at-issuer").await;
     log_in(&browser, "bob").await;
     browser.sees("#workspace-note", "You have no workspace yet").await;
+    browser.sees("#workspaces .names code", "bob").await;
 }
 
 async fn add_providers(world: &World) {
@@ -119,6 +121,7 @@ async fn choose_workspace(browser: &Browser) {
     browser.click("#confirm").await;
     browser.sees("#summary", "4 of 12 enabled").await;
     browser.sees("#provider-previews", "Requires Application Templates").await;
+    browser.sees("#kubectl .names", "you are the user ada in the groups shopkeepers").await;
 }
 
 async fn twelve_providers_fit(browser: &Browser) {
@@ -158,6 +161,17 @@ async fn the_session_goes_on(browser: &Browser) {
     change("token: 'expired', refreshToken: 'revoked', obtainedAt: 0").await;
     browser.sees("#summary", "4 of 12 enabled").await;
     assert_ne!(refresh_token().await, "revoked");
+}
+
+async fn secrets_stay_out_of_kubeconfigs(browser: &Browser) {
+    let file = browser.download("#with-own-token", "acme-shop.kubeconfig").await;
+    let session = browser.value("JSON.parse(sessionStorage.session)").await;
+    assert!(file.contains(session["token"].as_str().unwrap()));
+    assert!(!file.contains(session["refreshToken"].as_str().unwrap()));
+    let cluster = "fetch('/api/portal/orgs/acme/workspaces/shop/cluster', \
+                   { headers: { authorization: `Bearer ${JSON.parse(sessionStorage.session).token}` } })";
+    let properties = browser.value(&format!("{cluster}.then(response => response.json()).then(Object.keys)")).await;
+    assert_eq!(properties, json!(["id"]), "a confidential client is not offered to kubelogin");
 }
 
 async fn a_guest_cannot_change_anything(browser: &Browser) {

@@ -9,7 +9,7 @@ use axum::Router;
 use axum::response::Html;
 use axum::routing::get;
 use counterpart_hub_tests::{Backend, ENTRIES, ProviderAccess, World, catalogue_entry, eventually, token};
-use serde_json::json;
+use serde_json::{Value, json};
 
 /// WebDriver's code of the key.
 const ENTER: &str = "\u{e007}";
@@ -25,11 +25,12 @@ async fn a_tenant_enables_uses_and_disables_a_provider() {
     hostile["dependencies"] = json!([{ "name": "reports" }]);
     world.add_provider("hostile", hostile).await;
     let reports = add_reports(&world).await;
-    world.add_tenant(SHOP, "ada").await;
+    let cluster = world.add_tenant(SHOP, "ada").await;
     eventually("Ada has her rights", async || world.tenant("ada", SHOP, "enabled", None).await.status == 200).await;
 
     sign_in(&browser, &world).await;
     enable(&browser).await;
+    download_kubeconfig(&browser, &world, &cluster).await;
     decide_about_new_claims(&browser, &reports).await;
     open_child_page(&browser).await;
     use_page(&browser).await;
@@ -55,6 +56,11 @@ async fn sign_in(browser: &Browser, world: &World) {
     browser.sees("main", "Sign in").await;
     assert_eq!(browser.value("[location.hash, sessionStorage.length]").await, json!(["", 0]));
 
+    browser.open(&format!("{}/#token={}", world.url, token("<i>eve</i>"))).await;
+    browser.sees("#workspace-note", "Ask an administrator for access").await;
+    browser.sees("#workspaces .names", "you are the user <i>eve</i> in the groups system:authenticated").await;
+    browser.click("#sign-out").await;
+
     // Her only workspace opens by itself.
     browser.reload().await;
     browser.type_into("[name=token]", &format!("{}{ENTER}", token("ada"))).await;
@@ -71,17 +77,31 @@ async fn sign_in(browser: &Browser, world: &World) {
 async fn enable(browser: &Browser) {
     // A card is replaced when its icon fails to load, which would end a click on it.
     browser.holds("document.querySelector('#provider-hostile img, #provider-reports img') == null").await;
+    browser.sees("#provider-hostile", "Enable Sales Reports first.").await;
     browser.click("#provider-hostile .enable").await;
-    browser.click("#confirm").await;
     browser.sees("#error", "<i>Hostile</i> requires Sales Reports").await;
+    assert_eq!(browser.value("document.querySelector('dialog') == null").await, true, "nothing is asked in vain");
 
     browser.type_into("#provider-quickstart .enable", ENTER).await;
     browser.sees("dialog", "configmaps: get, list, watch").await;
+    browser.sees("dialog", "It adds these kinds: greetings.quickstart.providers.kedge.faros.sh").await;
     assert_eq!(browser.value(TICKED).await, json!([]));
     browser.type_into("#confirm", ENTER).await;
     browser.sees("#provider-quickstart", "No access to configmaps").await;
     browser.sees("#provider-quickstart", "Enabled").await;
     assert_eq!(browser.value("document.activeElement.id").await, "provider-quickstart", "the focus stays nearby");
+}
+
+async fn download_kubeconfig(browser: &Browser, world: &World, cluster: &str) {
+    browser.sees("#kinds", "Quickstart: greetings.quickstart.providers.kedge.faros.sh").await;
+    browser.click("#with-kubelogin").await;
+    browser.sees("#error", "kubelogin needs TLS").await;
+    let file = browser.download("#with-own-token", "acme-shop.kubeconfig").await;
+    let file: Value = serde_json::from_str(&file).unwrap();
+    let token = browser.value("JSON.parse(sessionStorage.session).token").await;
+    let origin = world.url.replace("://", &format!("://user:{}@", token.as_str().unwrap()));
+    assert_eq!(file["clusters"][0]["cluster"]["server"], format!("{origin}/clusters/{cluster}"));
+    assert_eq!(file["users"][0]["user"], json!({ "token": token }));
 }
 
 async fn decide_about_new_claims(browser: &Browser, reports: &ProviderAccess) {

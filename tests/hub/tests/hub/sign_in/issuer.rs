@@ -28,48 +28,48 @@ pub(super) enum Fault {
     Garbage,
 }
 
-pub(super) struct Issuer {
-    pub(super) url: String,
+pub(crate) struct Issuer {
+    pub(crate) url: String,
     state: Shared,
 }
 
-pub(super) struct IssuerState {
+pub(crate) struct IssuerState {
     pub(super) fault: Fault,
     /// `client:secret`, or only the name of a public client.
     pub(super) client: &'static str,
     pub(super) discoveries: usize,
+    /// The address of a proxy in front of the issuer.
+    pub(crate) public_url: Option<String>,
     key: EcdsaKeyPair,
 }
 
 type Shared = Arc<Mutex<IssuerState>>;
 
 impl Issuer {
-    pub(super) async fn start() -> Self {
-        let state = IssuerState { fault: Fault::None, client: "hub", discoveries: 0, key: new_key() };
+    pub(crate) async fn start() -> Self {
+        let state = IssuerState { fault: Fault::None, client: "hub", discoveries: 0, public_url: None, key: new_key() };
         let state = Arc::new(Mutex::new(state));
         let routes = Router::new()
             .route("/.well-known/openid-configuration", get(configuration))
+            .route("/keys", get(keys))
             .route("/token", post(faulty_token))
             .route("/moved", post(token));
         Self { url: Backend::serve(routes.with_state(state.clone())).await.url, state }
     }
 
-    pub(super) fn state(&self) -> MutexGuard<'_, IssuerState> {
+    pub(crate) fn state(&self) -> MutexGuard<'_, IssuerState> {
         self.state.lock().unwrap()
     }
 
-    pub(super) fn sign(&self, claims: &Value) -> String {
+    pub(crate) fn sign(&self, claims: &Value) -> String {
         sign(&self.state().key, claims)
     }
 
     /// Signs with a new key from now on, and returns the key set.
     pub(super) fn rotate_key(&self) -> String {
-        let key = new_key();
-        let (x, y) = key.public_key().as_ref()[1..].split_at(32);
-        let (x, y) = (BASE64_URL.encode(x), BASE64_URL.encode(y));
-        let keys = json!({ "keys": [{ "kty": "EC", "crv": "P-256", "kid": key_id(&key), "x": x, "y": y }] });
-        self.state().key = key;
-        keys.to_string()
+        let mut state = self.state();
+        state.key = new_key();
+        key_set(&state.key)
     }
 }
 
@@ -83,14 +83,19 @@ async fn configuration(State(state): State<Shared>, headers: HeaderMap) -> Respo
         return StatusCode::SERVICE_UNAVAILABLE.into_response();
     }
     state.discoveries += 1;
-    let url = format!("http://{}", headers["host"].to_str().unwrap());
+    let url = state.public_url.clone().unwrap_or_else(|| format!("http://{}", headers["host"].to_str().unwrap()));
     let configuration = json!({
         "issuer": url,
         "authorization_endpoint": format!("{url}/authorize"),
         "token_endpoint": format!("{url}/token"),
+        "jwks_uri": format!("{url}/keys"),
         "scopes_supported": ["openid", "email"],
     });
     respond(StatusCode::OK, configuration.to_string())
+}
+
+async fn keys(State(state): State<Shared>) -> Response {
+    respond(StatusCode::OK, key_set(&state.lock().unwrap().key))
 }
 
 async fn faulty_token(State(state): State<Shared>, headers: HeaderMap, body: String) -> Response {
@@ -137,6 +142,12 @@ fn respond(status: StatusCode, json: String) -> Response {
 fn new_key() -> EcdsaKeyPair {
     let document = EcdsaKeyPair::generate_pkcs8(&ES256, &SystemRandom::new()).unwrap();
     EcdsaKeyPair::from_pkcs8(&ES256, document.as_ref(), &SystemRandom::new()).unwrap()
+}
+
+fn key_set(key: &EcdsaKeyPair) -> String {
+    let (x, y) = key.public_key().as_ref()[1..].split_at(32);
+    let (x, y) = (BASE64_URL.encode(x), BASE64_URL.encode(y));
+    json!({ "keys": [{ "kty": "EC", "crv": "P-256", "kid": key_id(key), "x": x, "y": y }] }).to_string()
 }
 
 fn key_id(key: &EcdsaKeyPair) -> String {

@@ -1,19 +1,21 @@
 //! The operations for signing in, with an issuer that can misbehave. They need no control plane.
 
-mod issuer;
+pub(crate) mod issuer;
 
 use self::issuer::{Fault, Issuer, parse_query};
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use counterpart_hub::{AddressPolicy, Options, RunningServer, Settings, start_with};
-use counterpart_hub_tests::Reply;
+use counterpart_hub_tests::{Program, Reply};
 use counterpart_identity::{ExpectedClaims, KeySource, PrincipalTypeClaim};
 use counterpart_process::{Failure, Limits, LogFormat};
+use counterpart_test_support::programs::program;
 use http::Request;
 use http_body_util::BodyExt;
 use hyper_util::client::legacy::Client;
 use hyper_util::rt::TokioExecutor;
 use serde_json::{Value, json};
 use std::path::PathBuf;
+use std::process::Command;
 use std::time::{SystemTime, UNIX_EPOCH};
 use tempfile::TempDir;
 
@@ -121,6 +123,30 @@ async fn an_issuer_that_has_failed_is_asked_again() {
     assert_eq!(attempt.complete(&hub).await.status, 200);
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn a_session_needs_a_user_name() {
+    let setup = Setup::new().await;
+    let mut options = Options::default();
+    options.username_claim = Some("email".to_owned());
+    let hub = setup.hub(&options).await;
+    let mut attempt = Attempt::begin(&setup, &hub).await;
+    assert_eq!(attempt.complete(&hub).await.status, 200);
+    assert!(attempt.with("/id/email", Value::Null).complete(&hub).await.text.contains("the claim `email`"));
+    attempt.order["id"]["email_verified"] = json!(false);
+    assert!(attempt.complete(&hub).await.text.contains("has not verified"));
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_issuer_on_loopback_needs_no_key_file() {
+    let setup = Setup::new().await;
+    let mut command = Command::new(program("counterpart-hub"));
+    command.args(["serve", "--listen", "127.0.0.1:0", "--jwt-issuer", &setup.issuer.url, "--username-claim", "sub"]);
+    let hub = Program::start(command.arg("--kubeconfig").arg(setup.kubeconfig()));
+    let request = reqwest::Client::builder().no_proxy().build().unwrap().get(format!("{}/api/portal/user", hub.url));
+    let response = request.bearer_auth(setup.issuer.sign(&setup.claims("hub"))).send().await.unwrap();
+    assert_eq!(response.json::<Value>().await.unwrap()["name"], format!("{}#ada", setup.issuer.url));
+}
+
 /// A response for each problem of the three operations, with the id of its operation.
 pub(crate) async fn problems() -> Vec<(&'static str, Reply)> {
     let setup = Setup::new().await;
@@ -191,15 +217,9 @@ impl Setup {
     }
 
     async fn start(&self, issuer: &str, options: &Options) -> Result<RunningServer, Failure> {
-        let kubeconfig = json!({
-            "clusters": [{ "name": "none", "cluster": { "server": self.issuer.url } }],
-            "users": [{ "name": "none", "user": { "token": "none" } }],
-            "contexts": [{ "name": "none", "context": { "cluster": "none", "user": "none" } }],
-            "current-context": "none",
-        });
         let settings = Settings {
             listen: vec!["127.0.0.1:0".parse().unwrap()],
-            kubeconfig: self.write("kubeconfig", &kubeconfig.to_string()),
+            kubeconfig: self.kubeconfig(),
             keys: KeySource::Jwks(self.folder.path().join("keys")),
             expected: ExpectedClaims { issuer: issuer.to_owned(), audience: "hub".to_owned() },
             principal_type: PrincipalTypeClaim::Optional("principal_type".to_owned()),
@@ -209,6 +229,16 @@ impl Setup {
             limits: Limits::default(),
         };
         Box::pin(start_with(settings, options.clone())).await
+    }
+
+    fn kubeconfig(&self) -> PathBuf {
+        let kubeconfig = json!({
+            "clusters": [{ "name": "none", "cluster": { "server": self.issuer.url } }],
+            "users": [{ "name": "none", "user": { "token": "none" } }],
+            "contexts": [{ "name": "none", "context": { "cluster": "none", "user": "none" } }],
+            "current-context": "none",
+        });
+        self.write("kubeconfig", &kubeconfig.to_string())
     }
 
     fn claims(&self, audience: &str) -> Value {

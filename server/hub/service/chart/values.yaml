@@ -16,6 +16,8 @@ kubeconfig:
 
 # The address at which users reach the hub, such as https://hub.example.com. The Ingress needs it.
 publicUrl: ""
+# PEM of a private authority that verifies it, for `providers.throughHub`: --set-file publicAuthority=ca.pem
+publicAuthority: ""
 
 issuer:
   # Required: the OpenID Connect issuer of users' tokens, as in their claim `iss`.
@@ -39,6 +41,10 @@ issuer:
   principalTypeClaim: ""
 
 providers:
+  # Set this to true. Otherwise, anyone can call a backend whose catalogue entry lists no public paths.
+  closedBackends: false
+  # Whether the kubeconfigs of providers name `publicUrl` instead of kcp. This excludes `serverUrl`.
+  throughHub: false
   # The namespace of the providers' pods, which must exist. The hub keeps their kubeconfigs there, and may read and
   # write all of its Secrets. If it is empty, the hub gets no rights in the cluster and delivers nothing.
   namespace: kedge

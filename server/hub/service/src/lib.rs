@@ -9,7 +9,7 @@
 //! | `catalogue` | knows all providers, and whether they are ready |
 //! | `claims` | completes the permission claims on kinds of other providers |
 //! | `enablement`, `tenants` | add the API of a provider to a tenant's workspace |
-//! | `proxy` | passes requests on to providers |
+//! | `proxy` | passes requests on to providers and to the control plane |
 //! | `mcp` | offers the tools of all providers of a workspace as one MCP server |
 //! | `portal` | serves the page for tenants |
 //! | `sign_in` | gets their tokens from an OpenID Connect issuer |

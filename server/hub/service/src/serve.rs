@@ -7,7 +7,7 @@ use crate::leader::Candidate;
 use crate::monitor::{Monitor, Watches};
 use crate::platform::{connect, install};
 use crate::provision::Provisioner;
-use crate::proxy::Front;
+use crate::proxy::{Front, PassThrough};
 use crate::settings::{Options, Settings};
 use counterpart_hub_protocol::{ControlPlane, error_text};
 use counterpart_identity::TokenVerifier;
@@ -68,7 +68,8 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
     let address = listener.local_addr()?;
     let catalogue = Catalogue::new(settings.provider_hosts.clone());
     let handlers = Handlers::new(plane.clone(), catalogue.clone(), verifier.clone(), &settings, &options)?;
-    let front = Front::new(handlers.into_service(verifier.clone(), &settings, &options), &settings, &options);
+    let service = handlers.into_service(verifier.clone(), &settings, &options);
+    let front = Front::new(service, PassThrough::new(plane.clone(), &settings, &options), &settings, &options);
     let provisioner = Provisioner::new(plane.clone(), settings.provider_server_url).with_options(&options).await?;
     let candidate = Candidate::new(&plane);
     let monitor = Monitor::new(catalogue.clone(), candidate.clone());
@@ -83,6 +84,11 @@ pub async fn start_with(settings: Settings, options: Options) -> Result<RunningS
     background.spawn(verifier.watch());
     background.spawn(control(plane, catalogue, candidate.clone(), provisioner, monitor.watches.clone()));
     background.spawn(monitor.check_control_plane());
+    if !options.closed_backends {
+        tracing::warn!(
+            "backends that list no public paths can be called without a token; --closed-backends closes them"
+        );
+    }
     tracing::info!(%address, "listening");
     Ok(RunningServer { address, http: HttpServer::start(listener, application), background, candidate })
 }

@@ -11,7 +11,7 @@ use self::actor::Actor;
 use self::control_plane::ControlPlane;
 use self::steps::Tour;
 use clap::Parser;
-use counterpart_hub::{AddressPolicy, RunningServer, Settings};
+use counterpart_hub::{AddressPolicy, Options, RunningServer, Settings};
 use counterpart_identity::{ExpectedClaims, Grant, KeySource, PrincipalType, PrincipalTypeClaim, Secret, mint};
 use counterpart_process::command::{CommandResult, exit_code};
 use counterpart_process::{Failure, Limits, LogFormat, Signal, Signals};
@@ -74,7 +74,9 @@ async fn show(flags: &Flags) -> Result<(RunningServer, ControlPlane), Failure> {
     let (from, ttl) = (SystemTime::now(), Duration::from_hours(12));
     let grant = Grant { subject: "ada", principal_type: PrincipalType::User, from, ttl };
     let token = mint(&Secret::parse(secret.as_bytes())?, &settings.expected, &grant);
-    let hub = counterpart_hub::start(settings).await?;
+    let mut options = Options::default();
+    options.closed_backends = true;
+    let hub = counterpart_hub::start_with(settings, options).await?;
     let url = format!("http://{}", hub.address());
     println!("hub:           {url}");
 

@@ -50,6 +50,16 @@ SSL_CERT_DIR: /etc/ssl/certs
 
 COUNTERPART_POD_NAMESPACE: {{ $providers.namespace | quote }}
 COUNTERPART_PROVIDER_SERVER_URL: {{ $providers.serverUrl | quote }}
+{{- if $providers.closedBackends }}
+COUNTERPART_CLOSED_BACKENDS: "true"
+{{- end }}
+{{- if $providers.throughHub }}
+{{- $_ := required "set publicUrl, which providers.throughHub puts into kubeconfigs" .Values.publicUrl }}
+COUNTERPART_KUBECONFIGS_THROUGH_HUB: "true"
+{{- if .Values.publicAuthority }}
+COUNTERPART_PUBLIC_CA_FILE: /etc/counterpart/public-ca.pem
+{{- end }}
+{{- end }}
 {{- if $providers.hosts }}
 COUNTERPART_PROVIDER_HOSTS: {{ join "," $providers.hosts | quote }}
 {{- else if $providers.cluster.secretName }}

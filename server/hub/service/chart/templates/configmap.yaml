@@ -5,4 +5,5 @@ metadata:
 data:
   issuer-ca.pem: {{ .Values.issuer.authority | quote }}
   provider-ca.pem: {{ .Values.providers.authority | quote }}
+  public-ca.pem: {{ .Values.publicAuthority | default "" | quote }}
   jwks.json: {{ .Values.issuer.keys | quote }}

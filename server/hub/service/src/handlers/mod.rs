@@ -13,7 +13,7 @@ use crate::catalogue::{Catalogue, Loading};
 use crate::enablement::{Bindings, RecentBindings, bindings_of};
 use crate::mcp::Gateway;
 use crate::provider_tokens::ProviderTokens;
-use crate::proxy::Forwarder;
+use crate::proxy::{ACCESS_ENDED, Forwarder, Renewal};
 use crate::public_address::PublicAddress;
 use crate::settings::{Options, Settings};
 use crate::sign_in::SignInFlow;
@@ -41,6 +41,9 @@ pub(crate) struct Handlers {
     mcp: Gateway,
     sign_in: SignInFlow,
     public_address: PublicAddress,
+    verifier: TokenVerifier,
+    renewal: Renewal,
+    closed_backends: bool,
 }
 
 impl Handlers {
@@ -59,8 +62,11 @@ impl Handlers {
             recent_bindings: RecentBindings::new(plane.clone()),
             provider_tokens: ProviderTokens::new(plane.clone()),
             mcp: Gateway::new(catalogue.clone(), keys.clone(), &forwarder, settings, options)?,
-            sign_in: SignInFlow::new(settings, options, verifier)?,
+            sign_in: SignInFlow::new(settings, options, verifier.clone())?,
             public_address: PublicAddress::new(options.public_url.clone()),
+            renewal: Renewal { interval: options.access_check_interval, lifetime: options.access_lifetime },
+            closed_backends: options.closed_backends,
+            verifier,
             tenants,
             forwarder,
             keys,
@@ -128,6 +134,10 @@ fn admit<E: From<NotAMember>>(verdict: Verdict, right: Right<'_>) -> Result<Tena
 
 fn not_a_member() -> NotAMember {
     NotAMember::new("you have no access to this workspace, or it does not exist")
+}
+
+fn access_ended() -> NotAMember {
+    NotAMember::new(ACCESS_ENDED)
 }
 
 fn lacks(right: Right<'_>) -> NotAMember {

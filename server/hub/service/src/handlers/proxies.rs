@@ -1,9 +1,9 @@
 //! User interfaces and backends of providers.
 
-use super::access::require_public_or_token;
-use super::{Handlers, failure, loading, provider_not_found};
+use super::access::OpenRequest;
+use super::{Handlers, access_ended, failure, loading, provider_not_found};
 use crate::catalogue::Listing;
-use crate::proxy::{Destination, ForwardError, Mount};
+use crate::proxy::{Destination, ForwardError, Mount, Permit};
 use crate::signing_keys::is_token_missing;
 use counterpart::server::{Call, Failure, Internal, OriginalRequest};
 use counterpart_hub_protocol::error_text;
@@ -41,7 +41,7 @@ impl Proxies for Handlers {
         self.require_ready(&listing)?;
         let path = if is_file(ui, &request.path) { request.path.as_str() } else { ui.index_path() };
         let destination = self.destination(&listing, Mount::Ui, path, original.uri().query())?;
-        let response = self.forwarder.forward(original, destination, HeaderMap::new()).await;
+        let response = self.forwarder.forward(original, destination, HeaderMap::new(), Permit::UNLIMITED).await;
         Ok(response.map_err(forward_failure)?.into())
     }
 
@@ -56,14 +56,18 @@ impl Proxies for Handlers {
             return Err(ProviderHasNoBackend::new("the provider has no backend").into());
         }
         self.require_ready(&listing)?;
-        require_public_or_token(&call, &listing, &request.path)?;
-        let identity = match self.backend_identity(&call, &listing).await? {
+        self.require_public_or_token(&call, &listing, &request.path)?;
+        let identity = self.backend_identity(&call, &listing).await?;
+        let fields = match &identity {
             Some(identity) => identity.headers(&listing, &self.keys).await.map_err(key_failure)?,
             None => HeaderMap::new(),
         };
         let destination = self.destination(&listing, Mount::Backend, &request.path, original.uri().query())?;
-        let response = self.forwarder.forward(original, destination, identity).await;
-        Ok(response.map_err(forward_failure)?.into())
+        let tenant = identity.and_then(|identity| identity.tenant);
+        let permit = self.permit(OpenRequest { call, provider: listing.clone(), tenant, path: request.path.clone() });
+        let response =
+            permit.limit(Box::pin(self.forwarder.forward(original, destination, fields, permit.clone()))).await;
+        Ok(response.ok_or_else(access_ended)?.map_err(forward_failure)?.into())
     }
 }
 

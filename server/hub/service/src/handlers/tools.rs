@@ -1,10 +1,10 @@
 //! The MCP server of a workspace. The generated code checks the request, and [`mcp`](crate::mcp) speaks the protocol.
 
-use super::access::UsableProviders;
-use super::{Handlers, not_a_member};
-use crate::mcp::McpReply;
+use super::access::{OpenRequest, UsableProviders};
+use super::{Handlers, access_ended, not_a_member};
+use crate::mcp::{McpReply, provider_of_call};
 use crate::platform::TENANTS;
-use crate::proxy::Identity;
+use crate::proxy::{Identity, Permit};
 use crate::tenants::TenantName;
 use counterpart::server::{Call, Failure};
 use http::header::ORIGIN;
@@ -24,9 +24,17 @@ impl Tools for Handlers {
         let name = TenantName::from_path(&request.cluster).ok_or_else(not_a_member)?;
         let UsableProviders { tenant, mut providers } = self.usable_providers(&call, &name).await?;
         providers.retain(|own| own.entry.spec.backend.is_some() && self.catalogue.readiness(&own.entry).is_ready);
-        let identity = Identity { user: call.caller().subject().to_owned(), tenant: Some(tenant) };
+        let identity = Identity { user: call.caller().subject().to_owned(), tenant: Some(tenant.clone()) };
+        let headers = call.headers().clone();
+        let permit = match provider_of_call(&request.body, &providers).cloned() {
+            Some(provider) => {
+                self.permit(OpenRequest { call, provider, tenant: Some(tenant), path: "/mcp".to_owned() })
+            }
+            None => Permit::UNLIMITED,
+        };
         let federation = self.mcp.federation(identity, providers, request.server);
-        match federation.handle(call.headers(), &request.body).await? {
+        let reply = permit.limit(Box::pin(federation.handle(&headers, &request.body, permit.clone()))).await;
+        match reply.ok_or_else(access_ended)?? {
             McpReply::Response(response) => Ok(CallMcpResponse::Ok(CallMcpOkBody::Json(response))),
             McpReply::Stream(messages) => Ok(CallMcpResponse::Ok(CallMcpOkBody::EventStream(messages))),
             McpReply::Accepted => Ok(CallMcpResponse::Accepted),

@@ -15,7 +15,7 @@ pub(crate) use self::resource::ProtectedResource;
 use self::streaming::RunningCall;
 use self::upstream::{Offer, ToolCall, Upstreams};
 use crate::catalogue::{Catalogue, Listing};
-use crate::proxy::{Forwarder, Identity};
+use crate::proxy::{Forwarder, Identity, Permit};
 use crate::settings::{Options, Settings};
 use crate::signing_keys::SigningKeys;
 use axum::body::Body;
@@ -89,7 +89,13 @@ pub(crate) struct Federation {
 }
 
 impl Federation {
-    pub(crate) async fn handle(mut self, headers: &HeaderMap, message: &JsonObject) -> Result<McpReply, Internal> {
+    /// A stream fails when the permit ends, which also cancels its call.
+    pub(crate) async fn handle(
+        mut self,
+        headers: &HeaderMap,
+        message: &JsonObject,
+        permit: Permit,
+    ) -> Result<McpReply, Internal> {
         let Ok(message) = serde_json::from_str::<Value>(message.as_json().as_raw()) else {
             return Ok(McpReply::Invalid);
         };
@@ -102,7 +108,7 @@ impl Federation {
         }
         let (stream, notifications) = mpsc::channel(PENDING_NOTIFICATIONS);
         self.stream = Some(stream);
-        RunningCall { reply: Box::pin(self.respond(request)), notifications }.into_reply().await
+        RunningCall { reply: Box::pin(self.respond(request)), notifications, permit }.into_reply().await
     }
 
     /// Passes a message through the HTTP transport of the SDK, which negotiates the version of the protocol.
@@ -195,6 +201,13 @@ impl ServerHandler for Federation {
             None => Err(ErrorData::internal_error("the client has disconnected", None)),
         }
     }
+}
+
+/// The provider whose tool a message calls.
+pub(crate) fn provider_of_call<'a>(message: &JsonObject, providers: &'a [Listing]) -> Option<&'a Listing> {
+    let message: Value = serde_json::from_str(message.as_json().as_raw()).ok()?;
+    let (name, _) = message["params"]["name"].as_str()?.split_once(SEPARATOR)?;
+    providers.iter().find(|provider| provider.name == name)
 }
 
 /// `*/*` does not count, so that scripts with curl get JSON.

@@ -1,6 +1,7 @@
 //! Turns the call of a slow tool into an event stream, which no deadline of the hub ends.
 
 use super::McpReply;
+use crate::proxy::{ACCESS_ENDED, Permit};
 use counterpart::server::Internal;
 use counterpart::{BodyError, Event, Events, JsonObject};
 use futures::future::BoxFuture;
@@ -16,6 +17,7 @@ pub(super) struct RunningCall {
     pub(super) reply: BoxFuture<'static, Result<McpReply, Internal>>,
     /// Messages for the client that precede the reply.
     pub(super) notifications: Receiver<JsonObject>,
+    pub(super) permit: Permit,
 }
 
 enum Step {
@@ -33,7 +35,11 @@ impl RunningCall {
         };
         let rest = stream::unfold(Some(self), async |call: Option<Self>| {
             let mut call = call?;
-            Some(match call.next_step().await {
+            let permit = call.permit.clone();
+            let Some(step) = permit.limit(call.next_step()).await else {
+                return Some((Err(BodyError::Failed(ACCESS_ENDED.into())), None));
+            };
+            Some(match step {
                 Step::Notification(message) => (Ok(message), Some(call)),
                 Step::End(Ok(McpReply::Response(message))) => (Ok(message), None),
                 Step::End(_) => (Err(BodyError::Failed("the call of a tool has no response".into())), None),

@@ -1,5 +1,6 @@
-//! Serves the portal next to the operations, and adds the header fields that browsers and MCP clients need.
+//! Serves the portal and the control plane next to the operations, and adds the header fields that browsers and MCP clients need.
 
+use super::clusters::{PassThrough, is_for_control_plane};
 use crate::mcp::ProtectedResource;
 use crate::portal;
 use crate::settings::{Options, Settings};
@@ -45,6 +46,7 @@ impl Mount {
 #[derive(Debug)]
 pub(crate) struct Front {
     service: Service,
+    pass_through: PassThrough,
     resource: ProtectedResource,
 }
 
@@ -58,6 +60,7 @@ impl Operations for Front {
             request.headers_mut().entry(HOST).or_insert(host);
         }
         match request.uri().path() {
+            path if is_for_control_plane(path) => self.pass_through.handle(request).await,
             path if Mount::containing(path).is_some() => self.for_any_origin(request).await,
             path if path.starts_with(MCP_SERVERS) => self.with_challenge(request).await,
             _ => self.operation(request).await,
@@ -70,13 +73,16 @@ impl Operations for Front {
 
     /// Tools wait for providers too, and count towards their shares.
     fn has_own_limits(&self, request: &Request<Body>) -> bool {
-        request.uri().path().starts_with(MCP_SERVERS) || self.service.is_pass_through(request.method(), request.uri())
+        let path = request.uri().path();
+        path.starts_with(MCP_SERVERS)
+            || is_for_control_plane(path)
+            || self.service.is_pass_through(request.method(), request.uri())
     }
 }
 
 impl Front {
-    pub(crate) fn new(service: Service, settings: &Settings, options: &Options) -> Self {
-        Self { service, resource: ProtectedResource::new(settings, options) }
+    pub(crate) fn new(service: Service, pass_through: PassThrough, settings: &Settings, options: &Options) -> Self {
+        Self { service, pass_through, resource: ProtectedResource::new(settings, options) }
     }
 
     /// A sandboxed page has no origin, so all of its requests are cross-origin. The hub uses no cookies.

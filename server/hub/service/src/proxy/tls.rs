@@ -19,7 +19,7 @@ pub(super) fn client_config(authorities: Option<&Path>) -> Result<ClientConfig, 
     Ok(builder.dangerous().with_custom_certificate_verifier(Arc::new(verifier)).with_no_client_auth())
 }
 
-fn read_authorities(path: &Path) -> Result<Vec<CertificateDer<'static>>, Failure> {
+pub(crate) fn read_authorities(path: &Path) -> Result<Vec<CertificateDer<'static>>, Failure> {
     let file = std::fs::read(path).map_err(|error| Failure::in_file(path, &error))?;
     let text = file.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&file);
     let certificates: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(text).collect();

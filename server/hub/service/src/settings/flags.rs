@@ -58,6 +58,17 @@ pub(crate) struct OptionFlags {
     /// Address at which users reach the hub, such as `https://hub.example.com` [default: that of each request]
     #[arg(long, env = "COUNTERPART_PUBLIC_URL", value_name = "URL")]
     pub(super) public_url: Option<String>,
+    /// Refuse all requests without a token to a backend whose catalogue entry lists no public paths. Recommended; without
+    /// it, anyone can call such a backend
+    #[arg(long, env = "COUNTERPART_CLOSED_BACKENDS")]
+    pub(super) closed_backends: bool,
+    /// Name the public URL in the kubeconfigs of providers, so that they need not reach the control plane
+    #[arg(long, env = "COUNTERPART_KUBECONFIGS_THROUGH_HUB")]
+    pub(super) kubeconfigs_through_hub: bool,
+    /// PEM file with the authority that verifies the public URL, for these kubeconfigs [default: those of each provider's
+    /// system]
+    #[arg(long, env = "COUNTERPART_PUBLIC_CA_FILE", value_name = "FILE")]
+    pub(super) public_ca_file: Option<String>,
     /// Client at the OpenID Connect issuer with which the portal signs users in [default: the audience]
     #[arg(long, env = "COUNTERPART_OIDC_CLIENT_ID", value_name = "ID")]
     pub(super) oidc_client_id: Option<String>,

@@ -32,6 +32,18 @@ pub struct Options {
     pub pod_namespace: Option<String>,
     /// The kubeconfig of the cluster that runs these pods. `None` selects the cluster that the hub runs in.
     pub pod_kubeconfig: Option<PathBuf>,
+    /// Whether a backend that lists no public paths has none. Otherwise, all of its paths are public.
+    pub closed_backends: bool,
+    /// Whether the kubeconfigs of providers name [`public_url`](Self::public_url), which must then be set, instead of
+    /// the control plane.
+    pub kubeconfigs_through_hub: bool,
+    /// A PEM file with the authorities that verify this address. `None` leaves it to the system of each provider.
+    pub public_ca_file: Option<PathBuf>,
+    /// The pause between two checks of the access of an open request. A token is accepted for 30 seconds after its
+    /// expiry, and an answer of the control plane is used for 5 seconds.
+    pub access_check_interval: Duration,
+    /// How long a request stays open after the last check that has confirmed its access, if later ones get no answer.
+    pub access_lifetime: Duration,
 }
 
 impl Default for Options {
@@ -49,6 +61,11 @@ impl Default for Options {
             tool_timeout: Duration::from_mins(10),
             pod_namespace: None,
             pod_kubeconfig: None,
+            closed_backends: false,
+            kubeconfigs_through_hub: false,
+            public_ca_file: None,
+            access_check_interval: Duration::from_secs(10),
+            access_lifetime: Duration::from_secs(45),
         }
     }
 }

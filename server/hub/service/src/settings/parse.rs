@@ -14,6 +14,7 @@ const PROVIDER_HOSTS: &str = "*.svc,*.svc.cluster.local,localhost,127.0.0.1,::1"
 impl ServeFlags {
     pub(crate) fn into_settings(self) -> Result<(Settings, Options), InvalidSettings> {
         let mut check = SettingsCheck::default();
+        check.take(self.check_server_of_providers());
         let listen = check.take(parse_listen(self.listen.as_deref().unwrap_or("127.0.0.1:8080")));
         let kubeconfig = check.take(parse_kubeconfig(self.control_plane.kubeconfig));
         let expected = check.take(self.token.expected_claims());
@@ -40,6 +41,22 @@ impl ServeFlags {
         };
         check.finish(settings().zip(options))
     }
+
+    fn check_server_of_providers(&self) -> Result<(), String> {
+        const THROUGH_HUB: &str = "COUNTERPART_KUBECONFIGS_THROUGH_HUB (--kubeconfigs-through-hub)";
+        let OptionFlags { kubeconfigs_through_hub, public_url, public_ca_file, .. } = &self.options;
+        if *kubeconfigs_through_hub && public_url.is_none() {
+            Err(format!("{THROUGH_HUB} needs COUNTERPART_PUBLIC_URL (--public-url)"))
+        } else if *kubeconfigs_through_hub && self.provider_server_url.is_some() {
+            Err(format!(
+                "{THROUGH_HUB} and COUNTERPART_PROVIDER_SERVER_URL both set the server of providers; remove one"
+            ))
+        } else if !kubeconfigs_through_hub && public_ca_file.is_some() {
+            Err(format!("COUNTERPART_PUBLIC_CA_FILE needs {THROUGH_HUB}"))
+        } else {
+            Ok(())
+        }
+    }
 }
 
 impl OptionFlags {
@@ -48,6 +65,7 @@ impl OptionFlags {
         let public_url = check.take(self.public_url.as_deref().map(parse_public_url).transpose());
         let secret_file = check.take(parse_path("COUNTERPART_OIDC_CLIENT_SECRET_FILE", self.oidc_client_secret_file));
         let provider_ca_file = check.take(parse_path("COUNTERPART_PROVIDER_CA_FILE", self.provider_ca_file));
+        let public_ca_file = check.take(parse_path("COUNTERPART_PUBLIC_CA_FILE", self.public_ca_file));
         let provider_requests = check.take(self.provider_requests.as_deref().map(parse_requests).transpose());
         let tool_timeout = self.tool_timeout.map(|text| parse_timeout("COUNTERPART_TOOL_TIMEOUT", &text));
         let tool_timeout = check.take(tool_timeout.transpose());
@@ -72,6 +90,11 @@ impl OptionFlags {
             tool_timeout: tool_timeout?.unwrap_or(default.tool_timeout),
             pod_namespace,
             pod_kubeconfig: pod_kubeconfig?,
+            closed_backends: self.closed_backends,
+            kubeconfigs_through_hub: self.kubeconfigs_through_hub,
+            public_ca_file: public_ca_file?,
+            access_check_interval: default.access_check_interval,
+            access_lifetime: default.access_lifetime,
         })
     }
 }
@@ -164,6 +187,9 @@ mod tests {
             ("provider_requests = '0'", "PROVIDER_REQUESTS"),
             ("tool_timeout = '10'", "TOOL_TIMEOUT"),
             ("pod_kubeconfig = 'cluster'", "POD_NAMESPACE"),
+            ("kubeconfigs_through_hub = true", "PUBLIC_URL"),
+            ("kubeconfigs_through_hub = true\npublic_url = 'http://a'\nprovider_server_url = 'http://b'", "remove one"),
+            ("public_ca_file = 'ca.pem'", "THROUGH_HUB"),
         ] {
             let invalid = settings(&format!("kubeconfig = 'admin'\njwt_issuer = 'https://id.example'\n{line}"));
             assert!(invalid.unwrap_err().contains(name), "{line}");

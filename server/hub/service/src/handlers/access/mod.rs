@@ -5,6 +5,9 @@
 
 pub(super) mod page_token;
 mod public_paths;
+mod renewal;
+
+pub(super) use self::renewal::OpenRequest;
 
 use super::authenticator::KeyUnavailable;
 use super::{Handlers, admit, failure, loading, not_a_member, provider_not_found};
@@ -13,6 +16,7 @@ use crate::enablement::Bindings;
 use crate::proxy::Identity;
 use crate::tenants::{Right, TenantName, keep_allowed};
 use counterpart::server::{Call, Failure};
+use counterpart_hub_protocol::PUBLIC_PATHS;
 use counterpart_hub_protocol::token::{Claims, Tenant};
 use hub_v2::operations::{CreatePageTokenError, CreatePageTokenRequest, ProxyProviderBackendError};
 use hub_v2::problem::{ControlPlaneUnavailable, NotAMember, ProviderNotEnabled, Unauthenticated};
@@ -22,8 +26,6 @@ use std::time::Duration;
 
 /// The portal renews the token of an open page after half of this time.
 const PAGE_TOKEN_LIFETIME: Duration = Duration::from_mins(5);
-/// The annotation of a catalogue entry that limits requests without a token to some paths.
-const PUBLIC_PATHS: &str = "providers.kedge.faros.sh/public-paths";
 
 /// The providers that a caller may use in a workspace.
 pub(super) struct UsableProviders {
@@ -103,15 +105,42 @@ impl Handlers {
             (None, None) => None,
             (Some(org), Some(workspace)) => {
                 let name = TenantName::parse(org, workspace).ok_or_else(not_a_member)?;
-                let verdict =
-                    self.tenants.authorize_use(call.caller(), &name, &provider.name).await.map_err(failure)?;
-                let tenant = admit(verdict, Right::Use { provider: &provider.name })?;
-                self.require_enabled(&tenant, provider).await?;
-                Some(tenant)
+                Some(self.tenant_using(call, &name, provider).await?)
             }
             _ => return Err(not_a_member().into()),
         };
         Ok(Some(Identity { user: call.caller().subject().to_owned(), tenant }))
+    }
+
+    /// Refuses a request without a token, unless its path is public. `path` is the part after the name of the provider,
+    /// as it was sent.
+    pub(super) fn require_public_or_token(
+        &self,
+        call: &Call,
+        provider: &Listing,
+        path: &str,
+    ) -> Result<(), Unauthenticated> {
+        let is_public = match provider.entry.annotations().get(PUBLIC_PATHS) {
+            Some(prefixes) => public_paths::is_public(prefixes, path),
+            None => !self.closed_backends,
+        };
+        if call.caller().is_anonymous() && !is_public {
+            return Err(Unauthenticated::new("this path of the provider needs a token"));
+        }
+        Ok(())
+    }
+
+    /// Returns the workspace, if it has enabled the provider and the caller may use it there.
+    async fn tenant_using(
+        &self,
+        call: &Call,
+        name: &TenantName,
+        provider: &Listing,
+    ) -> Result<Tenant, Failure<ProxyProviderBackendError>> {
+        let verdict = self.tenants.authorize_use(call.caller(), name, &provider.name).await.map_err(failure)?;
+        let tenant = admit(verdict, Right::Use { provider: &provider.name })?;
+        self.require_enabled(&tenant, provider).await?;
+        Ok(tenant)
     }
 
     async fn require_enabled<E: From<ProviderNotEnabled> + From<ControlPlaneUnavailable>>(
@@ -123,16 +152,5 @@ impl Handlers {
             return Ok(());
         }
         Err(Failure::Problem(ProviderNotEnabled::new("the workspace has not enabled this provider").into()))
-    }
-}
-
-/// Refuses a request without a token, if the provider lists its public paths and this is none of them. `path` is the part
-/// after the name of the provider, as it was sent.
-pub(super) fn require_public_or_token(call: &Call, provider: &Listing, path: &str) -> Result<(), Unauthenticated> {
-    match provider.entry.annotations().get(PUBLIC_PATHS) {
-        Some(prefixes) if call.caller().is_anonymous() && !public_paths::is_public(prefixes, path) => {
-            Err(Unauthenticated::new("this path of the provider needs a token"))
-        }
-        _ => Ok(()),
     }
 }

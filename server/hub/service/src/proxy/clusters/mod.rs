@@ -1,0 +1,183 @@
+//! Passes requests on to the control plane, so that `kubectl` and providers only need the address of the hub.
+//!
+//! The control plane authenticates and authorizes each of them by the token of the caller. The hub adds nothing of its
+//! own: these connections have no client certificate, and are not those on which the hub itself works.
+
+mod request;
+mod shards;
+
+use self::request::{Route, credentials, keep_known_fields};
+use self::shards::ShardList;
+use super::permit::Permit;
+use super::shares::Shares;
+use super::transport::{ForwardError, Passage, Transport, tcp_connector};
+use super::{open_places, silence_timeout};
+use crate::recent::Recent;
+use crate::settings::{Options, Settings};
+use axum::body::Body;
+use axum::response::IntoResponse;
+use counterpart_hub_protocol::{ControlPlane, error_text};
+use http::header::{AUTHORIZATION, CONTENT_TYPE, RETRY_AFTER};
+use http::{HeaderMap, HeaderValue, Request, Response, StatusCode, Uri};
+use kube::Config;
+use kube::client::ConfigExt;
+use serde_json::json;
+use std::fmt;
+use std::time::Duration;
+
+pub(super) use self::request::is_for_control_plane;
+
+/// Tells the SDK that its server is a hub, which also leads to the shards.
+const MARK: &str = "x-kedge-pass-through";
+
+pub(crate) struct PassThrough {
+    plane: ControlPlane,
+    shards: ShardList,
+    /// The kubeconfig of the hub can get another authority at any time.
+    transports: Recent<Trust, Transport>,
+    timeout: Duration,
+    /// Requests whose response has not begun, by workspace: one on a broken shard holds up only its own callers.
+    waiting: Shares,
+    /// All requests whose response has not ended.
+    open: Shares,
+}
+
+/// How a server is verified.
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct Trust {
+    authorities: Option<Vec<Vec<u8>>>,
+    server_name: Option<String>,
+    is_insecure: bool,
+}
+
+/// A response of the hub itself. It is sent as a `Status` of Kubernetes, which `kubectl` can show.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct Refusal {
+    status: StatusCode,
+    message: &'static str,
+}
+
+impl PassThrough {
+    pub(crate) fn new(plane: ControlPlane, settings: &Settings, options: &Options) -> Self {
+        Self {
+            shards: ShardList::new(plane.clone()),
+            plane,
+            transports: Recent::new(Duration::from_hours(1), 8),
+            timeout: silence_timeout(settings),
+            waiting: Shares::new(options.provider_requests),
+            open: Shares::new(open_places(settings, options)),
+        }
+    }
+
+    pub(super) async fn handle(&self, request: Request<Body>) -> Response<Body> {
+        let mut response = Box::pin(self.pass(request)).await.unwrap_or_else(Refusal::into_status);
+        response.headers_mut().insert(MARK, HeaderValue::from_static("1"));
+        response
+    }
+
+    async fn pass(&self, request: Request<Body>) -> Result<Response<Body>, Refusal> {
+        let route = Route::parse(request.uri())?;
+        let authorization = credentials(request.headers())?;
+        let _waiting = self.waiting.take(&route.workspace).ok_or(ForwardError::Overloaded)?;
+        let place = self.open.take("").ok_or(ForwardError::Overloaded)?;
+        let config = self.receiver(&route).await?;
+        let target = format!("{}{}", config.cluster_url.to_string().trim_end_matches('/'), route.target);
+        let target = target.parse().map_err(|_| Refusal::new(StatusCode::URI_TOO_LONG, "the address is too long"))?;
+        let prepare = |headers: &mut HeaderMap| {
+            keep_known_fields(headers);
+            headers.insert(AUTHORIZATION, authorization);
+        };
+        let transport = self.transport(&config).map_err(|error| unavailable(&error))?;
+        Ok(transport.pass(request, Passage { target, place, permit: Permit::UNLIMITED }, prepare).await?)
+    }
+
+    /// The address of the server that gets a request, and how to verify it.
+    async fn receiver(&self, route: &Route) -> Result<Config, Refusal> {
+        // Such a hub works through a proxy that adds an administrator's credentials, and would do so for any caller.
+        let message = "the hub passes nothing on, because its own kubeconfig has no credentials";
+        let mut config = self.plane.config_without_credentials().ok_or(Refusal::new(StatusCode::FORBIDDEN, message))?;
+        let Some(authority) = &route.shard else { return Ok(config) };
+        let shard = self.shards.find(authority).await.map_err(|error| unavailable(&error))?;
+        let shard = shard.ok_or(Refusal::new(StatusCode::NOT_FOUND, "the control plane lists no such shard"))?;
+        if let Some(url) = shard.direct_url {
+            if !is_tls(&url) && is_tls(&config.cluster_url) {
+                return Err(Refusal::new(StatusCode::BAD_GATEWAY, "the shard does not use TLS, so it gets no token"));
+            }
+            (config.cluster_url, config.tls_server_name) = (url, None);
+        }
+        Ok(config)
+    }
+
+    fn transport(&self, config: &Config) -> Result<Transport, kube::Error> {
+        let trust = Trust {
+            authorities: config.root_cert.clone(),
+            server_name: config.tls_server_name.clone(),
+            is_insecure: config.accept_invalid_certs,
+        };
+        if let Some(transport) = self.transports.get(&trust) {
+            return Ok(transport);
+        }
+        let transport = Transport::new(config.rustls_https_connector_with_connector(tcp_connector())?, self.timeout);
+        self.transports.insert(trust, transport.clone());
+        Ok(transport)
+    }
+}
+
+impl fmt::Debug for PassThrough {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("PassThrough").finish_non_exhaustive()
+    }
+}
+
+impl Refusal {
+    const fn new(status: StatusCode, message: &'static str) -> Self {
+        Self { status, message }
+    }
+
+    fn into_status(self) -> Response<Body> {
+        let reason = match self.status {
+            StatusCode::GATEWAY_TIMEOUT => "Timeout".to_owned(),
+            status => status.canonical_reason().unwrap_or_default().replace(' ', ""),
+        };
+        let object = json!({
+            "apiVersion": "v1",
+            "kind": "Status",
+            "metadata": {},
+            "status": "Failure",
+            "code": self.status.as_u16(),
+            "reason": reason,
+            "message": self.message,
+        });
+        let mut response = (self.status, [(CONTENT_TYPE, "application/json")], object.to_string()).into_response();
+        // Clients repeat any method after this field, so only a request that was never sent gets it.
+        if self.status == StatusCode::TOO_MANY_REQUESTS {
+            response.headers_mut().insert(RETRY_AFTER, HeaderValue::from_static("1"));
+        }
+        response
+    }
+}
+
+impl From<ForwardError> for Refusal {
+    fn from(error: ForwardError) -> Self {
+        match error {
+            ForwardError::Unreachable => {
+                Self::new(StatusCode::SERVICE_UNAVAILABLE, "the connection to the control plane failed")
+            }
+            ForwardError::TimedOut => {
+                Self::new(StatusCode::GATEWAY_TIMEOUT, "the control plane did not respond in time")
+            }
+            ForwardError::Overloaded => {
+                Self::new(StatusCode::TOO_MANY_REQUESTS, "too many requests to the control plane are open")
+            }
+        }
+    }
+}
+
+fn unavailable(error: &kube::Error) -> Refusal {
+    tracing::warn!(error = error_text(error), "a request cannot be passed on to the control plane");
+    ForwardError::Unreachable.into()
+}
+
+fn is_tls(url: &Uri) -> bool {
+    url.scheme_str() == Some("https")
+}

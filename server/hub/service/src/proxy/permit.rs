@@ -1,0 +1,150 @@
+//! Ends an exchange that outlasts the access of its caller.
+//!
+//! A task repeats the check of the request for as long as a part of the exchange is open. It does not depend on the
+//! caller reading anything, and the permit also ends if the task fails.
+
+use axum::body::{Body, Bytes};
+use futures::future::BoxFuture;
+use http_body::{Frame, SizeHint};
+use std::pin::Pin;
+use std::task::{Context, Poll};
+use std::time::Duration;
+use tokio::sync::watch;
+use tokio::time::{Instant, sleep, timeout_at};
+
+/// The text for callers and for the log.
+pub(crate) const ACCESS_ENDED: &str = "the access of the caller has ended, or could not be confirmed";
+
+/// The result of a repeated check.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Access {
+    Confirmed,
+    Denied,
+    /// The control plane gave no answer. This neither ends a permit nor extends it.
+    Unknown,
+}
+
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Renewal {
+    /// The pause between two checks.
+    pub(crate) interval: Duration,
+    /// How long a permit lasts after the beginning of the last check that has confirmed it.
+    pub(crate) lifetime: Duration,
+}
+
+/// The permission to keep an exchange open. It ends when the sender of the channel is dropped.
+#[derive(Debug, Clone)]
+pub(crate) struct Permit(Option<watch::Receiver<()>>);
+
+impl Permit {
+    /// For exchanges whose access the hub does not decide.
+    pub(crate) const UNLIMITED: Self = Self(None);
+
+    /// A permit for a caller whose access has just been confirmed. The checks stop when its last clone is dropped.
+    pub(crate) fn renewed<F>(renewal: Renewal, check: impl FnMut() -> F + Send + 'static) -> Self
+    where
+        F: Future<Output = Access> + Send + 'static,
+    {
+        let (sender, receiver) = watch::channel(());
+        tokio::spawn(async move {
+            tokio::select! {
+                () = sender.closed() => {}
+                () = renew(renewal, check) => tracing::info!(reason = ACCESS_ENDED, "an open request is ended"),
+            }
+        });
+        Self(Some(receiver))
+    }
+
+    /// Returns `None`, and drops `work`, if the permit ends first.
+    pub(crate) async fn limit<T>(&self, work: impl Future<Output = T>) -> Option<T> {
+        tokio::select! {
+            biased;
+            () = self.clone().ended() => None,
+            result = work => Some(result),
+        }
+    }
+
+    /// Lets a body fail when the permit ends, so that its receiver cannot take it for complete.
+    pub(super) fn guard(&self, body: Body) -> Body {
+        if self.0.is_none() {
+            return body;
+        }
+        Body::new(Guarded { body, ended: Some(Box::pin(self.clone().ended())) })
+    }
+
+    async fn ended(self) {
+        match self.0 {
+            Some(mut receiver) => while receiver.changed().await.is_ok() {},
+            None => std::future::pending().await,
+        }
+    }
+}
+
+/// Returns when access is denied, or has not been confirmed in time.
+async fn renew<F: Future<Output = Access>>(renewal: Renewal, mut check: impl FnMut() -> F) {
+    let mut end = Instant::now() + renewal.lifetime;
+    while timeout_at(end, sleep(renewal.interval)).await.is_ok() {
+        let began = Instant::now();
+        match timeout_at(end, check()).await {
+            Ok(Access::Confirmed) => end = began + renewal.lifetime,
+            Ok(Access::Unknown) if Instant::now() < end => {}
+            Ok(Access::Denied | Access::Unknown) | Err(_) => return,
+        }
+    }
+}
+
+struct Guarded {
+    body: Body,
+    /// `None` after the permit has ended.
+    ended: Option<BoxFuture<'static, ()>>,
+}
+
+impl http_body::Body for Guarded {
+    type Data = Bytes;
+    type Error = axum::Error;
+
+    fn poll_frame(
+        mut self: Pin<&mut Self>,
+        context: &mut Context<'_>,
+    ) -> Poll<Option<Result<Frame<Bytes>, Self::Error>>> {
+        if self.ended.as_mut().is_some_and(|ended| ended.as_mut().poll(context).is_pending()) {
+            return Pin::new(&mut self.body).poll_frame(context);
+        }
+        self.ended = None;
+        Poll::Ready(Some(Err(axum::Error::new(ACCESS_ENDED))))
+    }
+
+    fn is_end_stream(&self) -> bool {
+        self.body.is_end_stream()
+    }
+
+    fn size_hint(&self) -> SizeHint {
+        self.body.size_hint()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::future::{pending, ready};
+
+    const INTERVAL: Duration = Duration::from_millis(1);
+
+    #[tokio::test]
+    async fn an_outage_is_no_denial() {
+        let mut answers = [Access::Unknown, Access::Confirmed, Access::Denied, Access::Confirmed].into_iter();
+        let renewal = Renewal { interval: INTERVAL, lifetime: Duration::from_hours(1) };
+        renew(renewal, || ready(answers.next().unwrap())).await;
+        assert_eq!(answers.len(), 1);
+    }
+
+    #[tokio::test]
+    async fn an_outage_does_not_extend_access() {
+        let renewal = Renewal { interval: INTERVAL, lifetime: 20 * INTERVAL };
+        for permit in [Permit::renewed(renewal, || ready(Access::Unknown)), Permit::renewed(renewal, pending::<Access>)]
+        {
+            assert_eq!(permit.limit(sleep(Duration::from_mins(1))).await, None);
+            assert!(axum::body::to_bytes(permit.guard(Body::from("late")), 4).await.is_err());
+        }
+    }
+}

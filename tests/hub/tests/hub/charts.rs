@@ -50,6 +50,7 @@ fn mistakes_in_values_are_named() {
         (hub(&json!({ "issuer": { "url": "https://id.example", "authority": "ca.pem" } })), "BEGIN CERTIFICATE"),
         (hub(&json!({ "ingress": { "enabled": true } })), "set publicUrl"),
         (hub(&json!({ "providers": { "cluster": { "secretName": "other" } } })), "set providers.hosts"),
+        (hub(&json!({ "providers": { "throughHub": true } })), "set publicUrl"),
         (hub(&json!({ "providers": { "namspace": "kedge" } })), "namspace"),
         (provider(&json!({ "image": "" })), "set image"),
         (provider(&json!({ "hub": { "ulr": "http://hub" } })), "ulr"),
@@ -72,7 +73,9 @@ fn the_chart_of_the_hub_has_a_value_for_each_setting() {
         },
         "providers": {
             "cluster": { "secretName": "h" }, "hosts": ["*.i"], "authority": "-----BEGIN CERTIFICATE-----", "serverUrl": "https://k", "requests": 1,
+            "closedBackends": true, "throughHub": true,
         },
+        "publicAuthority": "-----BEGIN CERTIFICATE-----",
         "requestTimeout": "1m",
         "toolTimeout": "2m",
     }));

@@ -19,6 +19,8 @@ use tokio::io::AsyncWriteExt;
 use tokio::net::{TcpListener, TcpSocket, TcpStream};
 use tokio::sync::watch;
 use tokio_rustls::TlsAcceptor;
+use tokio_rustls::rustls::server::WebPkiClientVerifier;
+use tokio_rustls::rustls::server::danger::ClientCertVerifier;
 use tokio_rustls::rustls::{ServerConfig, crypto};
 
 #[tokio::test(flavor = "multi_thread")]
@@ -62,24 +64,28 @@ async fn a_backend_knows_its_public_address_and_its_redirects_lead_there() {
     assert_eq!(missing.json()["instance"], "/services/providers/nobody/a/b");
 }
 
-/// A server that terminates TLS in front of a backend.
-struct SecureBackend {
-    url: String,
+/// A server that terminates TLS in front of another one.
+pub(crate) struct SecureBackend {
+    pub(crate) url: String,
     /// The certificate of its private authority, as PEM.
-    authority: String,
+    pub(crate) authority: String,
 }
 
 impl SecureBackend {
-    async fn start(backend: &Backend) -> Self {
+    pub(crate) async fn start(plain_url: &str) -> Self {
+        Self::with_clients(plain_url, WebPkiClientVerifier::no_client_auth()).await
+    }
+
+    pub(crate) async fn with_clients(plain_url: &str, clients: Arc<dyn ClientCertVerifier>) -> Self {
         let Identity { authority, certificate, key } = Identity::generate();
         let config = ServerConfig::builder_with_provider(Arc::new(crypto::aws_lc_rs::default_provider()));
-        let config = config.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
+        let config = config.with_safe_default_protocol_versions().unwrap().with_client_cert_verifier(clients);
         let config = config.with_single_cert(vec![certificate.into()], key.serialize_der().try_into().unwrap());
         let acceptor = TlsAcceptor::from(Arc::new(config.unwrap()));
 
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("https://{}", listener.local_addr().unwrap());
-        let plain = backend.url.replace("http://", "");
+        let plain = plain_url.replace("http://", "");
         tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
                 let (handshake, plain) = (acceptor.accept(stream), TcpStream::connect(plain.clone()));
@@ -95,7 +101,7 @@ async fn a_provider_behind_tls_needs_a_known_authority() {
     let mut world = World::start().await;
     let tools = post(async |body: String| crate::mcp::respond(&serde_json::from_str(&body).unwrap(), 1));
     let backend = Backend::serve(Router::new().route("/mcp", tools).fallback(async || "secure")).await;
-    let secure = SecureBackend::start(&backend).await;
+    let secure = SecureBackend::start(&backend.url).await;
     let provider = world.add_provider("secure", catalogue_entry("secure", &secure.url)).await;
     assert_eq!(world.get("/services/providers/secure/x", None).await.code(), "provider_unreachable");
 

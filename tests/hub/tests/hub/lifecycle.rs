@@ -3,6 +3,8 @@
 //! Hubs and the provider are the real programs, and reach the control plane without a relay. On kcp, this covers TLS and
 //! the authority in the kubeconfigs of providers. `template.rs` covers `counterpart new`.
 
+mod through_hub;
+
 use counterpart_hub_tests::{PROVIDERS, Program, World, can_restart, eventually};
 use counterpart_test_support::components::component;
 use counterpart_test_support::ports::reserve_address;
@@ -95,7 +97,7 @@ impl Platform {
     async fn start_hub(&mut self) -> Program {
         let hub = self.spawn(
             "counterpart-hub serve --kubeconfig admin.kubeconfig --listen 127.0.0.1:0 \
-             --jwt-issuer tests --jwt-audience hub --jwt-secret-file secret",
+             --jwt-issuer tests --jwt-audience hub --jwt-secret-file secret --closed-backends",
         );
         self.world.url.clone_from(&hub.url);
         assert_eq!(self.world.get("/healthz", None).await.status, 200);
@@ -109,15 +111,19 @@ impl Platform {
         assert!(self.kubectl(PROVIDER_OBJECTS, "get providers").await.contains("quickstart"));
         self.run("counterpart-hub kubeconfig --kubeconfig admin.kubeconfig quickstart > provider.kubeconfig").unwrap();
         let file = self.read("provider.kubeconfig");
-        assert_eq!(file.contains("certificate-authority-data"), self.world.is_on_kcp());
+        assert_eq!(file.contains("certificate-authority-data"), self.server.starts_with("https://"));
+    }
+
+    async fn start_provider(&self) -> Program {
+        self.start_provider_with(&format!("--hub-url {}", self.world.url)).await
     }
 
     /// Runs `init` and `serve`, as a new pod does.
-    async fn start_provider(&self) -> Program {
-        let (port, hub) = (self.provider_port, &self.world.url);
+    async fn start_provider_with(&self, hub_flags: &str) -> Program {
+        let port = self.provider_port;
         let schemas = if self.world.folder.path().join("schemas").exists() { "--schemas schemas" } else { "" };
         self.run(&format!("quickstart init --url http://127.0.0.1:{port} {schemas}")).unwrap();
-        let provider = self.spawn(&format!("quickstart serve --address 127.0.0.1 --port {port} --hub-url {hub}"));
+        let provider = self.spawn(&format!("quickstart serve --address 127.0.0.1 --port {port} {hub_flags}"));
         self.wait_for_reason(PROVIDER_WORKSPACE, "catalogentry quickstart", "EndpointsResolved").await;
         assert!(self.kubectl(PROVIDER_WORKSPACE, "get catalogentries").await.contains("quickstart"));
         eventually("it is ready", async || self.world.listed("quickstart").await["ready"] == true).await;

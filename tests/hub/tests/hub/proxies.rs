@@ -1,7 +1,7 @@
 //! Requests that the hub passes on to providers.
 
 use counterpart_hub_protocol::token::{Claims, SigningKey};
-use counterpart_hub_tests::{Backend, World, catalogue_entry, token};
+use counterpart_hub_tests::{Backend, ENTRIES, World, catalogue_entry, eventually, token};
 use http::Request;
 use serde_json::{Value, json};
 use std::time::Duration;
@@ -59,6 +59,25 @@ async fn callers_without_a_token_pass_without_an_identity() {
     assert_eq!(reply.json()["headers"]["x-kedge-user"], Value::Null);
     let missing = world.get("/services/providers/quickstart/missing", None).await;
     assert_eq!((missing.status, missing.code().as_str()), (404, ""), "the provider's own response");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn with_closed_backends_no_path_is_public_until_it_is_listed() {
+    let mut world = World::without_hub().await;
+    world.options.closed_backends = true;
+    world.restart().await;
+    world.wait_until_ready().await;
+    let entry = json!({ "displayName": "Store", "backend": { "url": Backend::start().await.url } });
+    let provider = world.add_provider("store", entry).await;
+    let (bucket, hook) = ("/services/providers/store/buckets/1", "/services/providers/store/hooks");
+    assert_eq!(world.send(Request::delete(bucket).body(String::new()).unwrap()).await.code(), "unauthenticated");
+    assert_eq!(world.get(hook, None).await.code(), "unauthenticated");
+    assert_eq!(world.get(bucket, Some(&token("ada"))).await.status, 200);
+
+    let listed = json!({ "metadata": { "annotations": { "providers.kedge.faros.sh/public-paths": "/hooks" } } });
+    provider.account.patch(&format!("{ENTRIES}/store"), &listed).await;
+    eventually("the listed path is public", async || world.get(hook, None).await.status == 200).await;
+    assert_eq!(world.get(bucket, None).await.code(), "unauthenticated");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -1,0 +1,133 @@
+//! Requests that the hub passes on to the control plane. `lifecycle/through_hub.rs` covers `kubectl` and the SDK.
+
+use crate::forwarding::SecureBackend;
+use crate::shards::Shards;
+use axum::Router;
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use counterpart_hub_tests::{Backend, ENTRIES, Identity, PROVIDERS, World, eventually};
+use http::{Request, Uri};
+use serde_json::{Value, json};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use tokio_rustls::rustls::server::WebPkiClientVerifier;
+use tokio_rustls::rustls::{RootCertStore, crypto};
+
+const CONFIG_MAPS: &str = "api/v1/namespaces/default/configmaps";
+
+/// The text of a kubeconfig.
+pub(crate) fn kubeconfig(cluster: &Value, user: &Value) -> String {
+    let file = json!({
+        "apiVersion": "v1",
+        "kind": "Config",
+        "clusters": [{ "name": "own", "cluster": cluster }],
+        "users": [{ "name": "own", "user": user }],
+        "contexts": [{ "name": "own", "context": { "cluster": "own", "user": "own" } }],
+        "current-context": "own",
+    });
+    file.to_string()
+}
+
+pub(crate) fn admin_token(world: &World) -> String {
+    let file: Value = serde_json::from_str(&world.relay.kubeconfig("")).unwrap();
+    file["users"][0]["user"]["token"].as_str().unwrap().to_owned()
+}
+
+async fn restart_with(world: &mut World, cluster: Value, user: Value) {
+    world.end().await;
+    std::fs::write(&world.kubeconfig, kubeconfig(&cluster, &user)).unwrap();
+    world.restart().await;
+}
+
+/// A server that counts its requests.
+async fn counting_backend() -> (Backend, Arc<AtomicUsize>) {
+    let count = Arc::new(AtomicUsize::new(0));
+    let counter = count.clone();
+    let respond = move || std::future::ready(counter.fetch_add(1, Ordering::Relaxed).to_string());
+    (Backend::serve(Router::new().fallback(respond)).await, count)
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_control_plane_decides_by_the_token_of_the_caller() {
+    let world = World::start().await;
+    let provider = world.provision("one").await;
+    let (own, token) = (format!("/clusters/{}/{CONFIG_MAPS}", provider.cluster), Some(provider.token.as_str()));
+    eventually("it reads its own workspace", async || world.get(&own, token).await.status == 200).await;
+    assert_eq!(world.get(PROVIDERS, token).await.status, 403);
+    assert_eq!(world.get(PROVIDERS, Some(&admin_token(&world))).await.status, 200);
+    for token in [None, Some("wrong")] {
+        let reply = world.get(&own, token).await;
+        assert_eq!((reply.status, &reply.json()["reason"]), (401, &json!("Unauthorized")));
+    }
+    assert_eq!(world.get("/clusters/root/../../readyz", token).await.status, 400);
+
+    let password = format!("Basic {}", STANDARD.encode(format!("provider:{}", provider.token)));
+    let request = || Request::get(&own).header("authorization", &password);
+    assert_eq!(world.send(request().body(String::new()).unwrap()).await.status, 200);
+    let refused = world.send(request().header("impersonate-user", "ada").body(String::new()).unwrap()).await;
+    assert!(refused.status == 403 && refused.text.contains("does not pass on impersonation"), "{refused:?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_hub_adds_no_credentials_and_passes_on_no_claims() {
+    let mut world = World::without_hub().await;
+    let (echo, path) = (Backend::start().await, format!("/clusters/root/{CONFIG_MAPS}?labelSelector=a%3Db"));
+    restart_with(&mut world, json!({ "server": echo.url }), json!({ "token": "of-the-hub" })).await;
+    let mut request = Request::get(&path).header("authorization", "Bearer own").header("accept", "application/json");
+    for name in ["x-remote-user", "x-remote-group", "x-forwarded-for", "x-custom-user", "cookie"] {
+        request = request.header(name, "claimed");
+    }
+    let seen = world.send(request.body(String::new()).unwrap()).await.json();
+    let host = echo.url.replace("http://", "");
+    assert_eq!(seen["headers"], json!({ "authorization": "Bearer own", "accept": "application/json", "host": host }));
+    assert_eq!(seen["target"], path);
+
+    // A proxy in front of the control plane would be adding them.
+    restart_with(&mut world, json!({ "server": echo.url }), json!({})).await;
+    assert_eq!(world.get(&path, Some("own")).await.status, 403);
+
+    let (client, mut roots) = (Identity::generate(), RootCertStore::empty());
+    roots.add(client.authority.der().clone()).unwrap();
+    let algorithms = Arc::new(crypto::aws_lc_rs::default_provider());
+    let clients = WebPkiClientVerifier::builder_with_provider(Arc::new(roots), algorithms).build().unwrap();
+    let (backend, requests) = counting_backend().await;
+    let secure = SecureBackend::with_clients(&backend.url, clients).await;
+    let cluster = json!({ "server": secure.url, "certificate-authority-data": STANDARD.encode(&secure.authority) });
+    let user = json!({
+        "client-certificate-data": STANDARD.encode(client.certificate.pem()),
+        "client-key-data": STANDARD.encode(client.key.serialize_pem()),
+    });
+    restart_with(&mut world, cluster, user).await;
+    eventually("the hub's own requests have the certificate", async || requests.load(Ordering::Relaxed) > 0).await;
+    assert_eq!(world.get(&path, Some("own")).await.status, 503, "the server insists on a certificate");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn each_listed_shard_is_reached_and_no_other_host() {
+    let mut world = World::without_hub().await;
+    let direct = world.relay.kubeconfig("");
+    let shards = Shards::start(&direct).await;
+    std::fs::write(&world.kubeconfig, shards.kubeconfig(&direct)).unwrap();
+    world.restart().await;
+    world.wait_until_ready().await;
+    let provider = world.provision("one").await;
+    shards.place(&provider.cluster, 1);
+    provider.enter_catalogue("one", json!({ "displayName": "One" })).await;
+    world.listed("one").await;
+
+    let token = admin_token(&world);
+    let slices = "/clusters/root:kedge:system:controllers/apis/apis.kcp.io/v1alpha1/apiexportendpointslices";
+    let slice = world.get(&format!("{slices}/providers.kedge.faros.sh"), Some(&token)).await.json();
+    let endpoint = |shard: usize| slice["status"]["endpoints"][shard]["url"].as_str().unwrap().parse::<Uri>().unwrap();
+    let entries = format!("{}/clusters/*{ENTRIES}", endpoint(0).path());
+    for (shard, expected) in [(0, 0), (1, 1)] {
+        let reply =
+            world.get(&format!("/shards/{}{entries}", endpoint(shard).authority().unwrap()), Some(&token)).await;
+        assert_eq!(reply.json()["items"].as_array().map(Vec::len), Some(expected), "{reply:?}");
+    }
+    assert_eq!(world.get(&entries, Some(&token)).await.status, 200, "the server of the hub's kubeconfig");
+
+    let (other, requests) = counting_backend().await;
+    let reply = world.get(&format!("/shards/{}{entries}", other.url.replace("http://", "")), Some(&token)).await;
+    assert_eq!((reply.status, requests.load(Ordering::Relaxed)), (404, 0));
+}
